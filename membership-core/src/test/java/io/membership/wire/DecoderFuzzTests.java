@@ -9,6 +9,7 @@ import io.membership.runtime.FrameRefusedException;
 import io.membership.runtime.FrameScanner;
 import io.membership.testing.Allocations;
 import io.membership.testing.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Each decoder of the wire with the bytes of real peers and their variations: it throws
  * nothing but a {@link WireException}, and allocates little.
  */
+@Tag("slow")
+@Tag("ci")
 class DecoderFuzzTests {
 
 	private static final int DECOMPRESSED = 16 * 1024;

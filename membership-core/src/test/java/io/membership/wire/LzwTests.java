@@ -6,6 +6,7 @@ import java.util.Random;
 
 import io.membership.runtime.DropReason;
 import io.membership.testing.Allocations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -104,6 +105,8 @@ class LzwTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("ci")
 	void rejectingABombCostsItsCompressedSizeAndNotItsExpandedSize() {
 		int limit = CodecSettings.DEFAULT_MAX_STREAM_DECOMPRESSED_BYTES;
 		byte[] bomb = Lzw.compress(new byte[limit + 1], 0, limit + 1);
@@ -113,6 +116,8 @@ class LzwTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("ci")
 	void outputExactlyAtTheLimitIsAllocatedOnce() {
 		int limit = 4 * 1024 * 1024;
 		byte[] codes = Lzw.compress(new byte[limit], 0, limit);

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 
 import io.membership.Keyring;
 import io.membership.testing.Allocations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -223,6 +224,8 @@ class PacketCodecTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("ci")
 	void droppingABombAllocatesLessThanTwiceThePacketLimit() {
 		byte[] bomb = new Compression().compress(bombOf(40 * 1024 * 1024));
 		assertThat(bomb).hasSizeLessThan(65_507);

@@ -8,6 +8,7 @@ import java.util.Map;
 
 import io.membership.runtime.DropReason;
 import io.membership.testing.Allocations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -176,6 +177,8 @@ class SerfCodecTests {
 			left members without a name,     ab4c6566744d656d62657273,    a0
 			left members of one letter,      ab4c6566744d656d62657273,    a161
 			""")
+	@Tag("slow")
+	@Tag("ci")
 	void allocationIsProportionalToTheInputSize(String what, String field, String element) {
 		int count = 60_000;
 		byte[] bytes = HexFormat.of().parseHex("0281" + field + "dc%04x".formatted(count) + element.repeat(count));
@@ -183,6 +186,8 @@ class SerfCodecTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("ci")
 	void declaredCountsAllocateNothing() {
 		for (String message : List.of("0281a64576656e7473ddffffffffc0", "0281ac5374617475734c54696d6573dfffffffffa161",
 				"0481a746696c74657273dd7fffffffc0", "0881a44b657973ddffffffffa0")) {

@@ -7,6 +7,7 @@ import io.membership.SafeText;
 import io.membership.testing.Allocations;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
+import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,6 +61,8 @@ class SerfPropertyTests {
 	}
 
 	@Property
+	@Tag("slow")
+	@Tag("ci")
 	void aMessageCostsNoMoreThan64TimesItsBytes(FuzzedDataProvider data) {
 		DrawnMessages drawn = new DrawnMessages(new Draw(data));
 		byte[] bytes = drawn.serfGarbage();

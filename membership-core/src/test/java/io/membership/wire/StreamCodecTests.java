@@ -256,6 +256,8 @@ class StreamCodecTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("ci")
 	void theSmallestNodesCostNoMoreThan64TimesTheirBytes() {
 		int count = 500_000;
 		byte[] start = HexFormat.of().parseHex("0681a54e6f646573ce0007a120");

@@ -11,6 +11,7 @@ import io.membership.runtime.FrameScanner;
 import io.membership.testing.Allocations;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
+import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -203,6 +204,8 @@ class WirePropertyTests {
 	}
 
 	@Property
+	@Tag("slow")
+	@Tag("ci")
 	void aMessageCostsNoMoreThan64TimesItsBytes(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		DrawnMessages drawn = new DrawnMessages(draw);

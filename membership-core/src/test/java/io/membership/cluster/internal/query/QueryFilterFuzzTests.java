@@ -8,11 +8,14 @@ import io.membership.testing.Allocations;
 import io.membership.testing.Property;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Any bytes as the filter of a query: this member matches or not, at a bounded cost. */
+@Tag("slow")
+@Tag("ci")
 class QueryFilterFuzzTests {
 
 	private static final Map<String, String> TAGS = Map.of("role", "a".repeat(400), "zone", "eu-1b");

@@ -6,11 +6,14 @@ import io.membership.SafeText;
 import io.membership.testing.Allocations;
 import io.membership.testing.Property;
 import io.membership.wire.WireException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Any bytes as a message of a channel. */
+@Tag("slow")
+@Tag("ci")
 class ChannelFuzzTests {
 
 	static Stream<byte[]> messages() {

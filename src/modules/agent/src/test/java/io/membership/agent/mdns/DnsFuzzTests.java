@@ -4,11 +4,14 @@ import java.util.stream.Stream;
 
 import io.membership.testing.Allocations;
 import io.membership.testing.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Any bytes as an answer to a question of multicast DNS. */
+@Tag("slow")
+@Tag("ci")
 class DnsFuzzTests {
 
 	static Stream<byte[]> answers() {

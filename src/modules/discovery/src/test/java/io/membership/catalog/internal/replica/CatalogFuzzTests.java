@@ -13,11 +13,14 @@ import io.membership.catalog.ServiceEntry;
 import io.membership.testing.Allocations;
 import io.membership.testing.Property;
 import io.membership.wire.WireException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Any bytes as what another member tells of services. */
+@Tag("slow")
+@Tag("ci")
 class CatalogFuzzTests {
 
 	private static final ServiceEntry ENTRY = new ServiceEntry(
