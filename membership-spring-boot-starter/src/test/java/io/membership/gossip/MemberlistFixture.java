@@ -3,6 +3,7 @@ package io.membership.gossip;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -59,6 +60,8 @@ public final class MemberlistFixture {
 		Memberlist memberlist = mock(Memberlist.class);
 		List<Member> all = List.of(members);
 		GossipCounters metrics = new GossipCounters(System.nanoTime(), new MailboxMetrics());
+		// No event loop renews the heartbeat, so it must not expire during a slow test
+		metrics.heartbeat(System.nanoTime() + Duration.ofDays(1).toNanos());
 		given(memberlist.isRunning()).willReturn(true);
 		NodeRuntime runtime = mock(NodeRuntime.class);
 		given(runtime.wallClock()).willReturn(Instant.EPOCH);

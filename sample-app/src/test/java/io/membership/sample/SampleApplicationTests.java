@@ -19,6 +19,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
+import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The whole application, as a member with a hostile name and a hostile tag. */
@@ -48,7 +49,8 @@ class SampleApplicationTests {
 	@Test
 	void showsTheClusterToOperators() throws Exception {
 		assertThat(get("/actuator/cluster").body()).contains("\"alive\":1");
-		assertThat(get("/actuator/health").body()).contains("\"clusterState\":\"OK\"");
+		// The state is STALLED for a moment after a pause of the JVM
+		eventually(() -> assertThat(get("/actuator/health").body()).contains("\"clusterState\":\"OK\""));
 		assertThat(get("/actuator/prometheus").body()).contains("membership_members{status=\"alive\"} 1.0");
 		assertThat(get("/actuator/metrics/membership.members").statusCode()).isEqualTo(200);
 		assertThat(get("/actuator/info").statusCode()).isEqualTo(200);
