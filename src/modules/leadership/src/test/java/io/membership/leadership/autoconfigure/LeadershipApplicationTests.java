@@ -129,25 +129,25 @@ class LeadershipApplicationTests {
 		}
 	}
 
-	private static void anOperatorMovesTheLeadership(List<ConfigurableApplicationContext> running) throws IOException {
+	private static void anOperatorMovesTheLeadership(List<ConfigurableApplicationContext> running) {
 		await("a leading voter").until(() -> running.stream().anyMatch(LeadershipApplicationTests::leadsVoters));
-		for (ConfigurableApplicationContext context : running) {
-			VoterOperations operations = new VoterOperations(context.getBean(VoterRunner.class),
-					context.getBean(GossipedVoters.class));
-			ConfigurableApplicationContext other = running.get((running.get(0) == context) ? 1 : 0);
-			String id = other.getBean(VoterRunner.class).id();
-			assertThatIllegalArgumentException().isThrownBy(() -> operations.remove(id));
-			if (leadsVoters(context)) {
-				await("the other leader").ignoreExceptionsInstanceOf(IOException.class).until(() -> {
-					// refused until the change of the voters is complete
-					if (leadsVoters(context)) {
-						operations.transfer(id);
-					}
-					return leadsVoters(other);
-				});
-				return;
+		ConfigurableApplicationContext target = running.get(leadsVoters(running.get(0)) ? 1 : 0);
+		String id = target.getBean(VoterRunner.class).id();
+		running.forEach(
+				(context) -> assertThatIllegalArgumentException().isThrownBy(() -> operations(context).remove(id)));
+		// A transfer fails while the voters change, or if a third voter wins the election
+		await("the transfer").ignoreExceptionsInstanceOf(IOException.class).until(() -> {
+			for (ConfigurableApplicationContext context : running) {
+				if (context != target && leadsVoters(context)) {
+					operations(context).transfer(id);
+				}
 			}
-		}
+			return leadsVoters(target);
+		});
+	}
+
+	private static VoterOperations operations(ConfigurableApplicationContext context) {
+		return new VoterOperations(context.getBean(VoterRunner.class), context.getBean(GossipedVoters.class));
 	}
 
 	private static boolean leadsVoters(ConfigurableApplicationContext context) {
