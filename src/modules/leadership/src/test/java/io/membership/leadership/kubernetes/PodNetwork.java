@@ -26,6 +26,10 @@ final class PodNetwork implements AutoCloseable {
 		this.gateway.ip("route", "add", "default", "dev", "eth0");
 		this.gateway.run("sh", "-c", "cd /proc/sys/net/ipv4 && echo 1 > ip_forward"
 				+ " && echo 0 > conf/all/send_redirects && echo 0 > conf/eth0/send_redirects");
+		// A packet for a Service can pass untranslated while kube-proxy changes its
+		// rules. If it were forwarded, its conntrack entry would break later calls
+		// from the same port.
+		this.gateway.run("iptables", "-A", "FORWARD", "!", "-d", GATEWAY + "/24", "-j", "DROP");
 	}
 
 	VirtualHost gateway() {
