@@ -220,8 +220,10 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 */
 	public <T> CompletableFuture<Map<String, T>> queryAsync(Map<String, String> tags, String name,
 			@Nullable Object payload, Class<T> type, Duration timeout) {
+		Payloads.checkAnswerType(type);
 		Map<String, T> answers = new TreeMap<>();
-		return collect(tags, name, payload, timeout, (answer) -> answers.put(answer.from(), read(answer, type)))
+		return collect(tags, name, payload, timeout,
+				(answer) -> read(answer, type).ifPresent((value) -> answers.put(answer.from(), value)))
 			.result()
 			.thenApply((result) -> Collections.unmodifiableMap(answers));
 	}
@@ -239,9 +241,10 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 */
 	public <T> Stream<Map.Entry<String, T>> stream(Map<String, String> tags, String name, @Nullable Object payload,
 			Class<T> type, Duration timeout) {
+		Payloads.checkAnswerType(type);
 		BlockingQueue<Optional<Map.Entry<String, T>>> answers = new LinkedBlockingQueue<>();
-		PendingQuery pending = collect(tags, name, payload, timeout,
-				(answer) -> answers.add(Optional.of(Map.entry(answer.from(), read(answer, type)))));
+		PendingQuery pending = collect(tags, name, payload, timeout, (answer) -> read(answer, type)
+			.ifPresent((value) -> answers.add(Optional.of(Map.entry(answer.from(), value)))));
 		pending.result().whenComplete((result, failure) -> answers.add(Optional.empty()));
 		return Stream.generate(() -> interruptibly(answers::take))
 			.takeWhile(Optional::isPresent)
@@ -295,6 +298,7 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 */
 	public <T> CompletableFuture<@Nullable T> askAsync(String member, String name, @Nullable Object payload,
 			Class<T> type, Duration timeout) {
+		Payloads.checkAnswerType(type);
 		QueryRequest request = request(name, payload, timeout).toNodes(List.of(member));
 		return send(request, new QueryListener() {
 		}).result().<@Nullable T>handle((result, failure) -> {
@@ -302,8 +306,8 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 				throw noAnswer(member, request, result, failure);
 			}
 			QueryAnswer answer = result.answers().get(0);
-			return (answer.payload().length > 0 || type == String.class || type == byte[].class) ? read(answer, type)
-					: null;
+			return (answer.payload().length > 0 || type == String.class || type == byte[].class)
+					? read(answer, type).orElse(null) : null;
 		});
 	}
 
@@ -350,8 +354,8 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	}
 
 	@SuppressWarnings("unchecked") // Class.cast rejects the wrapper of a primitive type
-	private <T> T read(QueryAnswer answer, Class<T> type) {
-		return (T) this.payloads.decode(answer.payload(), type);
+	private <T> Optional<T> read(QueryAnswer answer, Class<T> type) {
+		return Optional.ofNullable((T) this.payloads.decode(answer.payload(), type));
 	}
 
 	private Cluster cluster() {

@@ -1,25 +1,54 @@
 package io.membership.spring;
 
 import java.lang.reflect.Type;
+import java.util.function.UnaryOperator;
 
-import io.membership.Internal;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.cfg.MapperBuilder;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ReflectionUtils;
 
-/** Encodes payloads as JSON. */
-@Internal
+/**
+ * The default {@link PayloadCodec}, which uses JSON. It has a dedicated mapper, because
+ * the members of a cluster differ in their JSON settings and, during a rolling update, in
+ * the fields of a payload. Unknown fields are ignored, and missing fields are
+ * {@code null}, zero or {@code false}.
+ *
+ * @since 0.1.0
+ */
 public final class JacksonPayloadCodec implements PayloadCodec, AopInfrastructureBean {
 
-	private final ObjectMapper mapper;
+	private final JsonMapper mapper;
+
+	/** Creates the codec with the default format. */
+	public JacksonPayloadCodec() {
+		this(UnaryOperator.identity());
+	}
 
 	/**
-	 * Creates the codec.
-	 * @param mapper reads and writes the JSON
+	 * Creates a codec with a customized format, which all members must share.
+	 * @param customizer changes the default settings, for example to add a module
 	 */
-	public JacksonPayloadCodec(ObjectMapper mapper) {
-		this.mapper = mapper;
+	public JacksonPayloadCodec(UnaryOperator<JsonMapper.Builder> customizer) {
+		JsonMapper.Builder defaults = JsonMapper.builder()
+			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES, DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+			.disable(EnumFeature.READ_ENUMS_USING_TO_STRING, EnumFeature.WRITE_ENUMS_USING_TO_STRING)
+			.disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+			.enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID);
+		// Kotlin classes need their module; any other one could change the format
+		MapperBuilder.findModules()
+			.stream()
+			.filter((module) -> module.getClass().getName().startsWith("tools.jackson.module.kotlin."))
+			.forEach(defaults::addModule);
+		this.mapper = customizer.apply(defaults).build();
 	}
 
 	@Override
@@ -29,25 +58,33 @@ public final class JacksonPayloadCodec implements PayloadCodec, AopInfrastructur
 		}
 		catch (JacksonException ex) {
 			throw new IllegalArgumentException(
-					"A " + payload.getClass().getName() + " cannot be written as JSON: " + ex.getOriginalMessage(), ex);
+					"A " + payload.getClass().getName() + " cannot be written as JSON" + location(ex), ex);
 		}
 	}
 
 	@Override
-	public Object decode(byte[] payload, Type type) {
-		Object value;
+	public @Nullable Object decode(byte[] payload, Type type) {
 		try {
-			value = this.mapper.readValue(payload, this.mapper.constructType(type));
+			return (payload.length > 0) ? this.mapper.readValue(payload, this.mapper.constructType(type)) : null;
 		}
 		catch (JacksonException ex) {
 			// without the cause, whose message quotes the payload
-			throw new IllegalArgumentException(
-					"The payload of " + payload.length + " bytes is not JSON for a " + type.getTypeName());
+			throw new IllegalArgumentException("The payload of " + payload.length + " bytes is not JSON for a "
+					+ type.getTypeName() + location(ex));
 		}
-		if (value == null) {
-			throw new IllegalArgumentException("The payload must be a " + type.getTypeName() + ", but is null");
+	}
+
+	/** Names only declared fields, because other names, such as map keys, are data. */
+	private static String location(JacksonException ex) {
+		StringBuilder path = new StringBuilder(": " + ex.getClass().getSimpleName() + " at $");
+		for (JacksonException.Reference step : ex.getPath()) {
+			Class<?> owner = (step.from() instanceof Class<?> type) ? type
+					: ResolvableType.forInstance(step.from()).toClass();
+			String name = step.getPropertyName();
+			path.append((name == null) ? "[" + step.getIndex() + "]"
+					: (ReflectionUtils.findField(owner, name) != null) ? "." + name : ".*");
 		}
-		return value;
+		return path.toString();
 	}
 
 }

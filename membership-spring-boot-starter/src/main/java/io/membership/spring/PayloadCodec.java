@@ -2,10 +2,12 @@ package io.membership.spring;
 
 import java.lang.reflect.Type;
 
+import org.jspecify.annotations.Nullable;
+
 /**
- * Converts objects to payloads of user events, queries and answers, and back. The default
- * uses JSON if a Jackson mapper is available; define a bean of this type to replace it.
- * Not used for strings and byte arrays. Thread-safe.
+ * Converts objects to payloads of user events, queries, answers and remote events, and
+ * back. The default is a {@link JacksonPayloadCodec}; define a bean of this type on all
+ * members to replace it. Not used for strings and byte arrays. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -21,11 +23,11 @@ public interface PayloadCodec {
 
 	/**
 	 * Decodes an object.
-	 * @param payload untrusted bytes from the network
+	 * @param payload untrusted bytes from the network; empty if the sender had no value
 	 * @param type type of the object
-	 * @return the object
+	 * @return the object, or {@code null} if the payload has no value
 	 * @throws IllegalArgumentException if the bytes cannot be decoded as that type
 	 */
-	Object decode(byte[] payload, Type type);
+	@Nullable Object decode(byte[] payload, Type type);
 
 }

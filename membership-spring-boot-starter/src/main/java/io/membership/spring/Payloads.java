@@ -1,11 +1,16 @@
 package io.membership.spring;
 
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
+import io.membership.Internal;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
 
 /**
  * Converts payloads to and from byte arrays, strings and, if a codec is available,
@@ -39,13 +44,16 @@ public final class Payloads implements AopInfrastructureBean {
 	/**
 	 * Encodes a payload.
 	 * @param payload a byte array, a string, or with a codec any object; {@code null} for
-	 * an empty payload
+	 * an empty payload. An {@link Optional} is encoded as its value
 	 * @return the bytes
 	 * @throws IllegalArgumentException if the object cannot be encoded
 	 */
 	public byte[] encode(@Nullable Object payload) {
 		if (payload == null) {
 			return NOTHING;
+		}
+		if (payload instanceof Optional<?> optional) {
+			return encode(optional.orElse(null));
 		}
 		if (payload instanceof byte[] bytes) {
 			return bytes;
@@ -60,10 +68,17 @@ public final class Payloads implements AopInfrastructureBean {
 	 * Decodes a payload.
 	 * @param payload untrusted bytes from the network
 	 * @param type byte array, string, or with a codec any type
-	 * @return the object
+	 * @return the object, or {@code null} if the payload has no value
 	 * @throws IllegalArgumentException if the bytes cannot be decoded as that type
 	 */
-	public Object decode(byte[] payload, Type type) {
+	public @Nullable Object decode(byte[] payload, Type type) {
+		if (type instanceof ParameterizedType generic && generic.getRawType() == Optional.class) {
+			return Optional
+				.ofNullable((payload.length > 0) ? decode(payload, generic.getActualTypeArguments()[0]) : null);
+		}
+		if (type instanceof Class<?> primitive && primitive.isPrimitive()) {
+			return decodeRequired(payload, ClassUtils.resolvePrimitiveIfNecessary(primitive));
+		}
 		if (type == byte[].class) {
 			return payload;
 		}
@@ -71,6 +86,20 @@ public final class Payloads implements AopInfrastructureBean {
 			return new String(payload, StandardCharsets.UTF_8);
 		}
 		return codecFor(type).decode(payload, type);
+	}
+
+	/** Decodes a payload that must have a value. */
+	@Internal
+	public Object decodeRequired(byte[] payload, Class<?> type) {
+		Object value = decode(payload, type);
+		Assert.notNull(value, () -> "The payload must be a " + type.getName() + ", but has no value");
+		return value;
+	}
+
+	/** Rejects a raw type such as {@code List}, whose elements would arrive as maps. */
+	static void checkAnswerType(Class<?> type) {
+		Assert.isTrue(type.getTypeParameters().length == 0, () -> "The answer type " + type.getName()
+				+ " does not state its element type. Use an array such as Room[].class, or wrap the answer in a record");
 	}
 
 	private static boolean isBytesOrText(Type type) {

@@ -30,7 +30,7 @@ class MessagingConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	Payloads membershipPayloads(ObjectProvider<PayloadCodec> codec) {
-		return new Payloads(codec.getIfUnique());
+		return new Payloads(codec.getIfAvailable());
 	}
 
 	@Bean
@@ -55,13 +55,12 @@ class MessagingConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(JsonMapper.class)
-	@ConditionalOnSingleCandidate(JsonMapper.class)
 	static class Json {
 
 		@Bean
 		@ConditionalOnMissingBean(PayloadCodec.class)
-		JacksonPayloadCodec membershipPayloadCodec(JsonMapper mapper) {
-			return new JacksonPayloadCodec(mapper);
+		JacksonPayloadCodec membershipPayloadCodec() {
+			return new JacksonPayloadCodec();
 		}
 
 	}

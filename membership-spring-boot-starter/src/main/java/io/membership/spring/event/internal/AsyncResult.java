@@ -1,5 +1,6 @@
 package io.membership.spring.event.internal;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
@@ -73,7 +74,7 @@ final class AsyncResult {
 		if (result instanceof CompletionStage<?> stage) {
 			return stage.thenCompose(AsyncResult::of);
 		}
-		if (result == null) {
+		if (result == null || Optional.empty().equals(result)) {
 			return CompletableFuture.completedFuture(null);
 		}
 		if (isUnsupported(result.getClass())) {

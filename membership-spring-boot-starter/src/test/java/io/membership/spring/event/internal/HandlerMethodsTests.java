@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
-import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
@@ -38,7 +37,7 @@ class HandlerMethodsTests {
 
 	private static final Order SEVEN = new Order(7);
 
-	private final Payloads payloads = new Payloads(new JacksonPayloadCodec(JsonMapper.builder().build()));
+	private final Payloads payloads = new Payloads(new JacksonPayloadCodec());
 
 	@Test
 	void aHandlerInAGenericBaseClassGetsThePayloadOfItsSubclass() {

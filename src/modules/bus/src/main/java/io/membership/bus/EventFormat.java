@@ -1,22 +1,18 @@
 package io.membership.bus;
 
+import java.util.Set;
+
 import io.membership.cluster.TraceParent;
 import io.membership.spring.JacksonPayloadCodec;
-import io.membership.spring.PayloadCodec;
+import io.membership.spring.Payloads;
 import io.membership.wire.ByteReader;
 import io.membership.wire.ByteWriter;
 import io.membership.wire.WireException;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.cfg.DateTimeFeature;
-import tools.jackson.databind.cfg.EnumFeature;
-import tools.jackson.databind.cfg.MapperBuilder;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The wire format of remote events. It uses a dedicated JSON mapper, because the members
- * of a cluster differ in their JSON settings and, during a rolling upgrade, in the fields
- * of an event. Thread-safe.
+ * The wire format of remote events: the name of the type, the trace context, and the
+ * payload. Thread-safe.
  */
 final class EventFormat {
 
@@ -24,21 +20,21 @@ final class EventFormat {
 
 	private static final int MAX_EVENT_BYTES = 1024 * 1024;
 
-	private final PayloadCodec json = new JacksonPayloadCodec(JsonMapper.builder()
-		.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-		.disable(EnumFeature.READ_ENUMS_USING_TO_STRING, EnumFeature.WRITE_ENUMS_USING_TO_STRING)
-		.disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
-		.enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
-		// Kotlin classes need their module; any other one could change the format
-		.addModules(MapperBuilder.findModules()
-			.stream()
-			.filter((module) -> module.getClass().getName().startsWith("tools.jackson.module.kotlin."))
-			.toList())
-		.build());
+	/** This module's events, which an application's codec need not support. */
+	private static final Set<String> BUILT_IN = Set.of(ClusterRefreshEvent.class.getName(),
+			"io.membership.bus.cache.CacheEviction", "io.membership.bus.cache.EvictionsMissed");
+
+	private final Payloads json = new Payloads(new JacksonPayloadCodec());
+
+	private final Payloads payloads;
+
+	EventFormat(Payloads payloads) {
+		this.payloads = payloads;
+	}
 
 	/** Encodes an event, or throws an {@link IllegalArgumentException}. */
 	byte[] encode(Object event, @Nullable String traceParent) {
-		byte[] body = this.json.encode(event);
+		byte[] body = payloads(event.getClass()).encode(event);
 		if (body.length > MAX_EVENT_BYTES) {
 			throw new IllegalArgumentException(
 					"A remote event of " + body.length + " bytes is over the limit of " + MAX_EVENT_BYTES + " bytes");
@@ -58,8 +54,12 @@ final class EventFormat {
 		ByteReader in = new ByteReader(message, 0);
 		String[] header = in.text(MAX_HEADER_BYTES).split(" ", 3);
 		Class<?> type = types.find(header[0]);
-		return new Decoded(header[0], (type != null) ? this.json.decode(in.rest(), type) : null,
+		return new Decoded(header[0], (type != null) ? payloads(type).decodeRequired(in.rest(), type) : null,
 				(header.length > 1) ? TraceParent.orNull(header[1]) : null);
+	}
+
+	private Payloads payloads(Class<?> type) {
+		return BUILT_IN.contains(type.getName()) ? this.json : this.payloads;
 	}
 
 	/**

@@ -2,6 +2,7 @@ package io.membership.bus;
 
 import io.membership.Internal;
 import io.membership.cluster.Cluster;
+import io.membership.spring.Payloads;
 
 /**
  * Sends remote events from a member that has no application context, such as a member of
@@ -10,15 +11,17 @@ import io.membership.cluster.Cluster;
 @Internal
 public final class RemoteEventSender {
 
-	private final EventFormat format = new EventFormat();
+	private final EventFormat format;
 
 	private final MessageChannel channel;
 
 	/**
 	 * Opens the channel of remote events.
 	 * @param cluster the running member
+	 * @param payloads converts the events
 	 */
-	public RemoteEventSender(Cluster cluster) {
+	public RemoteEventSender(Cluster cluster, Payloads payloads) {
+		this.format = new EventFormat(payloads);
 		this.channel = MessageChannel.open(RemoteEvents.CHANNEL, cluster, new Discard());
 		this.channel.resume();
 	}

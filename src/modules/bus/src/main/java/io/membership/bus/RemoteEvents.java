@@ -11,6 +11,7 @@ import io.membership.Internal;
 import io.membership.SafeText;
 import io.membership.cluster.Cluster;
 import io.membership.runtime.Futures;
+import io.membership.spring.Payloads;
 import io.membership.spring.lifecycle.MembershipLifecycle;
 import io.membership.spring.lifecycle.MembershipTransportLifecycle;
 import io.membership.spring.observation.MessageObserver;
@@ -62,7 +63,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	private final Cluster cluster;
 
-	private final EventFormat format = new EventFormat();
+	private final EventFormat format;
 
 	private final MessageObserver observer;
 
@@ -78,13 +79,16 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	 * @param cluster the member
 	 * @param observer observes events and propagates their trace context
 	 * @param types the types that other members may send
+	 * @param payloads converts the events
 	 */
-	public RemoteEvents(ApplicationContext context, Cluster cluster, MessageObserver observer, RemoteEventTypes types) {
+	public RemoteEvents(ApplicationContext context, Cluster cluster, MessageObserver observer, RemoteEventTypes types,
+			Payloads payloads) {
 		super(MembershipTransportLifecycle.PHASE + 1);
 		this.context = context;
 		this.cluster = cluster;
 		this.observer = observer;
 		this.types = types;
+		this.format = new EventFormat(payloads);
 	}
 
 	@Override

@@ -9,6 +9,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
+import io.membership.spring.JacksonPayloadCodec;
+import io.membership.spring.Payloads;
 import io.membership.spring.observation.MessageObserver;
 import io.membership.testing.GoldenVectors;
 import io.membership.wire.ByteWriter;
@@ -21,7 +23,7 @@ class EventFormatTests implements MessageChannel.Receiver {
 
 	private static final String TRACE_PARENT = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
 
-	private final EventFormat format = new EventFormat();
+	private final EventFormat format = new EventFormat(new Payloads(new JacksonPayloadCodec()));
 
 	private final RemoteEventTypes types = new RemoteEventTypes(getClass().getClassLoader(),
 			List.of(getClass().getPackageName()));

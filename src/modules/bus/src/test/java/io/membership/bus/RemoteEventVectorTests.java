@@ -6,6 +6,8 @@ import java.util.List;
 
 import io.membership.bus.RemoteEventsTests.PriceChanged;
 import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.spring.JacksonPayloadCodec;
+import io.membership.spring.Payloads;
 import io.membership.spring.observation.MessageObserver;
 import io.membership.testing.GoldenVectors;
 import org.junit.jupiter.api.Test;
@@ -25,7 +27,8 @@ class RemoteEventVectorTests implements MessageChannel.Receiver {
 		List<Object> received = new ArrayList<>();
 		try (GenericApplicationContext context = new GenericApplicationContext()) {
 			RemoteEvents events = new RemoteEvents(context, cluster.members().get(0).cluster(), MessageObserver.NONE,
-					new RemoteEventTypes(getClass().getClassLoader(), List.of(getClass().getPackageName())));
+					new RemoteEventTypes(getClass().getClassLoader(), List.of(getClass().getPackageName())),
+					new Payloads(new JacksonPayloadCodec()));
 			context.addApplicationListener(events);
 			context.addApplicationListener((event) -> {
 				if (event instanceof ReceivedRemoteEvent<?> remote) {

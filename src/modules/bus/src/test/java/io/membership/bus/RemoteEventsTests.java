@@ -1,9 +1,12 @@
 package io.membership.bus;
 
+import java.lang.reflect.Type;
 import java.util.ArrayDeque;
+import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -11,6 +14,8 @@ import java.util.stream.Stream;
 
 import io.membership.bus.cache.ClusterCaches;
 import io.membership.cluster.Cluster;
+import io.membership.spring.JacksonPayloadCodec;
+import io.membership.spring.PayloadCodec;
 import io.membership.spring.observation.MessageProcessObservationContext;
 import io.membership.spring.observation.MessageSendObservationContext;
 import io.micrometer.observation.Observation;
@@ -52,6 +57,8 @@ class RemoteEventsTests {
 
 	private static final String TRACE_PARENT = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
 
+	private static final Set<Type> decoded = ConcurrentHashMap.newKeySet();
+
 	private static Shop one;
 
 	private static Shop two;
@@ -83,6 +90,14 @@ class RemoteEventsTests {
 			assertThat(three.heard).contains("last of one", "last of two");
 		});
 		Stream.of(one, two, three).forEach((shop) -> shop.heard.clear());
+	}
+
+	@Test
+	void theCodecBeanConvertsOnlyTheEventsOfTheApplication() {
+		one.publish(new ClusterRefreshEvent());
+		one.publish(new PriceChanged("coded", 1));
+		eventually(() -> assertThat(two.heard).contains("coded of one"));
+		assertThat(decoded).containsExactly(PriceChanged.class);
 	}
 
 	@Test
@@ -214,6 +229,27 @@ class RemoteEventsTests {
 	@EnableAutoConfiguration
 	@EnableCaching
 	static class Application {
+
+		/** Supports only the application's types, as a codec with a schema does. */
+		@Bean
+		PayloadCodec codec() {
+			PayloadCodec json = new JacksonPayloadCodec();
+			return new PayloadCodec() {
+
+				@Override
+				public byte[] encode(Object payload) {
+					assertThat(payload.getClass().getNestHost()).isEqualTo(RemoteEventsTests.class);
+					return Base64.getEncoder().encode(json.encode(payload));
+				}
+
+				@Override
+				public Object decode(byte[] payload, Type type) {
+					decoded.add(type);
+					return json.decode(Base64.getDecoder().decode(payload), type);
+				}
+
+			};
+		}
 
 		@Bean
 		ConcurrentMapCacheManager caches() {

@@ -7,6 +7,8 @@ import java.util.List;
 import io.membership.channel.Channels;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.spring.JacksonPayloadCodec;
+import io.membership.spring.Payloads;
 import io.membership.spring.observation.MessageObserver;
 
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -35,7 +37,8 @@ final class SimulatedApplications implements AutoCloseable {
 		SimulatedMember member = this.world.members().get(index);
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 		RemoteEvents events = new RemoteEvents(context, member.cluster(), observer,
-				new RemoteEventTypes(getClass().getClassLoader(), List.of(getClass().getPackageName())));
+				new RemoteEventTypes(getClass().getClassLoader(), List.of(getClass().getPackageName())),
+				new Payloads(new JacksonPayloadCodec()));
 		context.addApplicationListener(events);
 		context.addApplicationListener((event) -> {
 			if (event instanceof ReceivedRemoteEvent<?> remote) {

@@ -18,6 +18,7 @@ import io.membership.Keyring;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.spring.Payloads;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberLeftEvent;
@@ -83,7 +84,7 @@ public final class TestCluster implements SmartLifecycle {
 		ClusterConfig config = application().config();
 		for (int number = 1; number <= this.count; number++) {
 			TestMember member = new TestMember(settings("member-" + number, config), this.transports, this::seeds,
-					this.context.containsBean("membershipRemoteEvents"));
+					this.context.containsBean("membershipRemoteEvents") ? this.context.getBean(Payloads.class) : null);
 			member.start();
 			this.members.put(member.name(), member);
 		}

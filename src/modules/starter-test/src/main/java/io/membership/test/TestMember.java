@@ -18,6 +18,7 @@ import io.membership.bus.RemoteEventSender;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.runtime.TransportFactory;
+import io.membership.spring.Payloads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,8 @@ public final class TestMember {
 
 	private final Supplier<List<String>> seeds;
 
-	private final boolean remoteEvents;
+	/** Converts remote events; {@code null} if they are not enabled. */
+	private final @Nullable Payloads remoteEvents;
 
 	private @Nullable Cluster cluster;
 
@@ -45,7 +47,8 @@ public final class TestMember {
 
 	private int port;
 
-	TestMember(ClusterConfig config, TransportFactory transports, Supplier<List<String>> seeds, boolean remoteEvents) {
+	TestMember(ClusterConfig config, TransportFactory transports, Supplier<List<String>> seeds,
+			@Nullable Payloads remoteEvents) {
 		this.remoteEvents = remoteEvents;
 		this.config = config;
 		this.transports = transports;
@@ -120,12 +123,12 @@ public final class TestMember {
 	 * @throws IllegalStateException if the application has not enabled remote events
 	 */
 	public void sendRemoteEvent(Object event) {
-		if (!this.remoteEvents) {
+		if (this.remoteEvents == null) {
 			throw new IllegalStateException(
 					"Remote events require membership-bus and membership.remote-events.enabled=true");
 		}
 		if (this.sender == null) {
-			this.sender = new RemoteEventSender(cluster())::send;
+			this.sender = new RemoteEventSender(cluster(), this.remoteEvents)::send;
 		}
 		this.sender.accept(event);
 	}

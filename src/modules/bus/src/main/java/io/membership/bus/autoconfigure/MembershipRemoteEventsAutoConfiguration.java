@@ -11,6 +11,7 @@ import io.membership.bus.cache.ClusterCaches;
 import io.membership.bus.cache.ListedCacheMeterBinderProvider;
 import io.membership.bus.cache.MissedEvictionDetector;
 import io.membership.cluster.Cluster;
+import io.membership.spring.Payloads;
 import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.MembershipProperties;
@@ -53,11 +54,11 @@ public final class MembershipRemoteEventsAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	RemoteEvents membershipRemoteEvents(ConfigurableApplicationContext context, ClusterRuntime runtime,
-			ObjectProvider<MessageObserver> observer, RemoteEventsProperties properties) {
+			ObjectProvider<MessageObserver> observer, RemoteEventsProperties properties, Payloads payloads) {
 		ClassLoader classes = Objects.requireNonNullElse(context.getBeanFactory().getBeanClassLoader(),
 				getClass().getClassLoader());
 		return new RemoteEvents(context, runtime.cluster(), observer.getIfAvailable(() -> MessageObserver.NONE),
-				new RemoteEventTypes(classes, RemoteEventPackages.of(properties.packages(), context)));
+				new RemoteEventTypes(classes, RemoteEventPackages.of(properties.packages(), context)), payloads);
 	}
 
 	@Bean

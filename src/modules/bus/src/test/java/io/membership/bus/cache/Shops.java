@@ -12,6 +12,8 @@ import io.membership.bus.RemoteEventTypes;
 import io.membership.bus.RemoteEvents;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.spring.JacksonPayloadCodec;
+import io.membership.spring.Payloads;
 import io.membership.spring.observation.MessageObserver;
 
 import org.springframework.cache.Cache;
@@ -56,7 +58,8 @@ final class Shops implements AutoCloseable {
 	Shop create(SimulatedMember member, String scope, CacheManager manager) {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 		RemoteEvents events = new RemoteEvents(context, member.cluster(), MessageObserver.NONE,
-				new RemoteEventTypes(getClass().getClassLoader(), List.of(getClass().getPackageName())));
+				new RemoteEventTypes(getClass().getClassLoader(), List.of(getClass().getPackageName())),
+				new Payloads(new JacksonPayloadCodec()));
 		ClusterCaches caches = new ClusterCaches(scope, Set.of("prices"), events::send);
 		context.addApplicationListener(events);
 		context.addApplicationListener(caches);

@@ -1,0 +1,154 @@
+package io.membership.spring.integration;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.membership.spring.ClusterTemplate;
+import io.membership.spring.JacksonPayloadCodec;
+import io.membership.spring.OnQuery;
+import io.membership.spring.PayloadCodec;
+import io.membership.spring.Payloads;
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.testing.Eventually;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.PropertyNamingStrategies;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+/** Payloads between versions of an application, whatever its JSON settings are. */
+class PayloadFormatTests {
+
+	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(MembershipAutoConfiguration.class, JacksonAutoConfiguration.class))
+		.withPropertyValues("membership.bind-address=127.0.0.1", "membership.bind-port=0", "membership.profile=local",
+				"membership.node-name=self")
+		.withBean(Rooms.class);
+
+	@Test
+	void fieldsCanBeAddedAndRemovedWhateverTheSettingsOfTheApplicationsMapper() {
+		this.runner
+			.withPropertyValues("spring.jackson.property-naming-strategy=SNAKE_CASE",
+					"spring.jackson.deserialization.fail-on-unknown-properties=true")
+			.run((context) -> {
+				assertThat(ask(context, "echo", new OldRoom("lobby", 3), String.class))
+					.isEqualTo("{\"roomName\":\"lobby\",\"locked\":false}");
+				assertThat(ask(context, "echo", new Room("lobby", true), OldRoom.class))
+					.isEqualTo(new OldRoom("lobby", 0));
+			});
+	}
+
+	@Test
+	void anOptionalIsSentAsItsValueOrAsNoValue() {
+		this.runner.run((context) -> {
+			assertThat(ask(context, "find", Optional.empty(), Room.class)).isNull();
+			assertThat(ask(context, "find", null, Room.class)).isNull();
+			assertThat(ask(context, "find", Optional.of("lobby"), Room.class)).isEqualTo(new Room("lobby", false));
+			assertThat(ask(context, "name", new Room("lobby", false), String.class)).isEqualTo("lobby");
+			assertThat(ask(context, "echo", null, Room.class)).isNull();
+		});
+	}
+
+	@Test
+	void aJsonNullIsNoValueButNeverAZero() {
+		this.runner.run((context) -> {
+			assertThat(ask(context, "text", "null", Room.class)).isNull();
+			assertThat(ask(context, "echo", "null", Room.class)).isNull();
+			ClusterTemplate template = context.getBean(ClusterTemplate.class);
+			assertThat(template.query(Map.of(), "text", "null", Room.class, Eventually.LIMIT)).isEmpty();
+			assertThat(template.stream(Map.of(), "text", "null", Room.class, Eventually.LIMIT)).isEmpty();
+			assertThatIllegalArgumentException().isThrownBy(() -> decode(context, "null", int.class));
+			assertThatIllegalArgumentException().isThrownBy(() -> decode(context, "1.5", int.class));
+		});
+	}
+
+	@Test
+	void aListKeepsItsElementTypeOrIsRefusedBeforeTheCall() {
+		this.runner.run((context) -> {
+			List<Room> rooms = List.of(new Room("lobby", false), new Room("vault", true));
+			assertThatIllegalArgumentException().isThrownBy(() -> ask(context, "locked", rooms, List.class))
+				.withMessageContainingAll("java.util.List", "[].class", "record");
+			assertThatIllegalArgumentException()
+				.isThrownBy(() -> context.getBean(ClusterTemplate.class).query("locked", rooms, Map.class));
+			assertThat(ask(context, "locked", rooms, Room[].class)).containsExactly(rooms.get(1));
+			assertThat(context.getBean(Rooms.class).calls).hasValue(1);
+		});
+	}
+
+	@Test
+	void anErrorNamesTheFieldAndQuotesNeitherValuesNorMapKeys() {
+		this.runner.run((context) -> assertThatIllegalArgumentException()
+			.isThrownBy(() -> decode(context, "{\"floors\":{\"secret\":[{\"locked\":\"secret\"}]}}", House.class))
+			.withMessageContaining("$.floors.*[0].locked")
+			.withMessageNotContaining("secret")
+			.withNoCause());
+	}
+
+	@Test
+	void oneBeanCustomizesTheFormatAndTwoFailTheStartup() {
+		ApplicationContextRunner custom = this.runner.withBean(PayloadCodec.class, () -> new JacksonPayloadCodec(
+				(json) -> json.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)));
+		custom.run((context) -> assertThat(ask(context, "echo", new OldRoom("lobby", 3), String.class))
+			.isEqualTo("{\"room_name\":\"lobby\",\"locked\":false}"));
+		custom.withBean("second", PayloadCodec.class, () -> new JacksonPayloadCodec())
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("PayloadCodec"));
+	}
+
+	private static <T> T ask(ApplicationContext context, String name, Object payload, Class<T> type) {
+		return context.getBean(ClusterTemplate.class).ask("self", name, payload, type, Eventually.LIMIT);
+	}
+
+	private static Object decode(ApplicationContext context, String json, Class<?> type) {
+		return context.getBean(Payloads.class).decode(json.getBytes(StandardCharsets.UTF_8), type);
+	}
+
+	record OldRoom(String roomName, int seats) {
+	}
+
+	record Room(String roomName, boolean locked) {
+	}
+
+	record House(Map<String, List<Room>> floors) {
+	}
+
+	static class Rooms {
+
+		final AtomicInteger calls = new AtomicInteger();
+
+		@OnQuery("echo")
+		Room echo(Room room) {
+			return room;
+		}
+
+		@OnQuery("text")
+		String text(String text) {
+			return text;
+		}
+
+		@OnQuery("find")
+		Optional<Room> find(Optional<String> name) {
+			return name.map((found) -> new Room(found, false));
+		}
+
+		@OnQuery("name")
+		Optional<String> name(Optional<Room> room) {
+			return room.map(Room::roomName);
+		}
+
+		@OnQuery("locked")
+		List<Room> locked(List<Room> rooms) {
+			this.calls.incrementAndGet();
+			return rooms.stream().filter(Room::locked).toList();
+		}
+
+	}
+
+}
