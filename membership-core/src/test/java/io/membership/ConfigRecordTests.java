@@ -143,8 +143,8 @@ class ConfigRecordTests {
 		if (type == int.class) {
 			return (Integer) value + 1;
 		}
-		if (type == long.class) {
-			return (Long) value + 1;
+		if (type == long.class || type == Long.class) {
+			return (value != null) ? (Long) value + 1 : 1L;
 		}
 		if (type == Duration.class) {
 			return ((Duration) value).plusSeconds(1);

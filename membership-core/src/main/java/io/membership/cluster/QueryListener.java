@@ -26,7 +26,8 @@ public interface QueryListener {
 	 * Called when a member cannot answer, for example because its answer is too large.
 	 * Serf agents never send a reason.
 	 * @param from name of the member, untrusted text
-	 * @param reason why there is no answer; untrusted text, safe to display
+	 * @param reason why there is no answer; untrusted text, safe to display. Empty if the
+	 * member just has nothing to say
 	 */
 	default void refused(String from, String reason) {
 	}

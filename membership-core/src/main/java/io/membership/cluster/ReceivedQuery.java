@@ -70,11 +70,19 @@ public interface ReceivedQuery {
 	CompletableFuture<@Nullable Void> respond(byte[] payload);
 
 	/**
-	 * Declines the query and sends the reason to the sender. Does nothing if the sender
-	 * is a Serf agent, which would mistake the reason for an answer.
-	 * @param reason why there is no answer
+	 * Declines the query and sends the reason to the sender. Does nothing if the query
+	 * was answered, or if the sender is a Serf agent, which would mistake the reason for
+	 * an answer.
+	 * @param reason why there is no answer; empty if there is just nothing to say
 	 */
 	default void refuse(String reason) {
+	}
+
+	/**
+	 * Declares that this listener will not answer. When all listeners have done so, the
+	 * sender is notified and need not wait for this member. Call it at most once.
+	 */
+	default void ignore() {
 	}
 
 	/**

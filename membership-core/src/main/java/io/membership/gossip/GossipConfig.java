@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import io.membership.ConfigException;
 import io.membership.SettingRules;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Dissemination of changes and broadcasts.
@@ -42,15 +43,15 @@ import io.membership.SettingRules;
  * @param bandwidth bytes per second up to which gossip rounds speed up while more
  * broadcasts are queued than one round carries. Raise it to clear bursts sooner; all
  * members then receive more packets during a burst. 0 keeps the interval, as memberlist
- * does
+ * does; {@code null} means 4 MB with up to 32 members, and 128 KB with more
  * @since 0.1.0
  */
 public record GossipConfig(Duration interval, int nodes, Duration toTheDeadTime, int retransmitMultiplier,
 		boolean immediate, int udpBufferSize, int userBroadcastShare, int maxBroadcasts, boolean direct,
-		long bandwidth) {
+		@Nullable Long bandwidth) {
 
 	static final GossipConfig DEFAULT = new GossipConfig(Duration.ofMillis(200), 3, Duration.ofSeconds(30), 4, true,
-			1200, 25, 4096, true, 128 * 1024);
+			1200, 25, 4096, true, null);
 
 	/** Returns a copy with another {@link #interval()}. */
 	public GossipConfig withInterval(Duration value) {
@@ -107,7 +108,7 @@ public record GossipConfig(Duration interval, int nodes, Duration toTheDeadTime,
 	}
 
 	/** Returns a copy with another {@link #bandwidth()}. */
-	public GossipConfig withBandwidth(long value) {
+	public GossipConfig withBandwidth(@Nullable Long value) {
 		return new GossipConfig(this.interval, this.nodes, this.toTheDeadTime, this.retransmitMultiplier,
 				this.immediate, this.udpBufferSize, this.userBroadcastShare, this.maxBroadcasts, this.direct, value);
 	}
@@ -121,7 +122,7 @@ public record GossipConfig(Duration interval, int nodes, Duration toTheDeadTime,
 		SettingRules.between("gossip.udp-buffer-size", this.udpBufferSize, 1000, 65507);
 		SettingRules.between("GossipConfig.userBroadcastShare", this.userBroadcastShare, 0, 90);
 		SettingRules.between("gossip.max-broadcasts", this.maxBroadcasts, 1, 10_000_000);
-		if (this.bandwidth < 0) {
+		if (this.bandwidth != null && this.bandwidth < 0) {
 			throw new ConfigException("gossip.bandwidth", this.bandwidth + " is negative.",
 					"Use a size such as 128KB, or 0 to keep the gossip interval.");
 		}

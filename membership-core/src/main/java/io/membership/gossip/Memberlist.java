@@ -188,9 +188,9 @@ public interface Memberlist extends Membership {
 	 * Sends a message to a member by TCP.
 	 * @param to the member
 	 * @param message the bytes, at most 20 MiB
-	 * @return completes when the bytes have been written; fails with an
-	 * {@link IOException}, or with an {@link IllegalArgumentException} if there are too
-	 * many
+	 * @return completes when the peer has closed the connection, which it does after
+	 * reading; fails with an {@link IOException}, or with an
+	 * {@link IllegalArgumentException} if there are too many
 	 */
 	CompletableFuture<Void> sendReliable(Member to, byte[] message);
 
@@ -198,9 +198,9 @@ public interface Memberlist extends Membership {
 	 * Sends a message to an address by TCP.
 	 * @param to the address of a node
 	 * @param message the bytes, at most 20 MiB
-	 * @return completes when the bytes have been written; fails with an
-	 * {@link IOException}, or with an {@link IllegalArgumentException} if there are too
-	 * many
+	 * @return completes when the peer has closed the connection, which it does after
+	 * reading; fails with an {@link IOException}, or with an
+	 * {@link IllegalArgumentException} if there are too many
 	 */
 	CompletableFuture<Void> sendReliable(InetSocketAddress to, byte[] message);
 

@@ -140,6 +140,12 @@ public final class TransmitLimitedQueue {
 		add(new QueuedBroadcast(encoded, name, null, finished));
 	}
 
+	/** Removes the expired broadcasts, and returns whether any broadcasts are left. */
+	@Internal
+	public boolean expire() {
+		return change(BroadcastTiers::expire);
+	}
+
 	/** Removes all broadcasts, which do not count as dropped. */
 	@Internal
 	public void clear() {
@@ -246,7 +252,8 @@ public final class TransmitLimitedQueue {
 	}
 
 	/** Queues an item, which replaces one of the same name. */
-	private void add(QueuedBroadcast item) {
+	@Internal
+	public void add(QueuedBroadcast item) {
 		int max = this.capacity.getAsInt();
 		change((queued) -> {
 			queued.add(item, max);

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param tcpTimeout limit for connecting to a member and exchanging a message or the full
  * state over TCP. Raise it for slow links or very large clusters. Until it expires, an
  * unreachable seed delays a join
- * @param compression whether the member compresses what it sends; it always understands
- * both forms. Set it to false to save CPU time where bandwidth does not matter
+ * @param compression whether the member compresses what it sends, except application
+ * messages above 1 KB over TCP; it always understands both forms. Set it to false to save
+ * CPU time where bandwidth does not matter
  * @param cidrsAllowed networks that members may have addresses in; the member refuses
  * others. Empty allows all. This limits mistakes but does not authenticate: without
  * encryption, an address is only a claim
@@ -45,7 +46,7 @@ public record TransportConfig(Duration tcpTimeout, boolean compression, List<Cid
 		boolean skipInboundLabelCheck, int maxInboundStreams, int maxInboundStreamsPerAddress, long inboundByteBudget,
 		@Nullable TlsEngines tls, @Nullable PacketProtocol packets) {
 
-	static final TransportConfig DEFAULT = new TransportConfig(Duration.ofSeconds(10), true, List.of(), false, 256, 64,
+	static final TransportConfig DEFAULT = new TransportConfig(Duration.ofSeconds(10), true, List.of(), false, 512, 64,
 			64L * 1024 * 1024, null, null);
 
 	/** Copies the networks. */

@@ -5,6 +5,7 @@ import java.util.function.Function;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
@@ -79,6 +80,16 @@ final class Connector {
 			return new DefaultChannelPromise(connecting.channel(), this.loop).setFailure(connecting.cause());
 		}
 		return connecting;
+	}
+
+	/** Sets how a connection closes: with a reset for 0, and in order for -1. */
+	static void setLinger(Channel connection, int seconds) {
+		try {
+			connection.config().setOption(ChannelOption.SO_LINGER, seconds);
+		}
+		catch (ChannelException ex) {
+			// it has ended already; macOS also refuses options after a reset
+		}
 	}
 
 	/** Closes a connection, unless it never had a socket. */

@@ -14,7 +14,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class InboundStream extends ChannelInboundHandlerAdapter implements TransportHandler.FrameReply {
 
 	/** How long the peer may take to read the reply and close, before we close. */
-	static final long LINGER = TimeUnit.SECONDS.toNanos(1);
+	private static final long LINGER = TimeUnit.SECONDS.toNanos(1);
 
 	private static final Logger logger = LoggerFactory.getLogger(InboundStream.class);
 
@@ -163,7 +162,7 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 		this.deadline.cancel();
 		releaseBuffer();
 		if (resetOnExit) {
-			open.config().setOption(ChannelOption.SO_LINGER, 0);
+			Connector.setLinger(open, 0);
 		}
 		open.writeAndFlush(Unpooled.wrappedBuffer(frame));
 	}
@@ -281,9 +280,9 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 		if (open == null) {
 			return;
 		}
-		if (held && open.isOpen()) {
+		if (held) {
 			// only an exit may reset the connection
-			open.config().setOption(ChannelOption.SO_LINGER, -1);
+			Connector.setLinger(open, -1);
 		}
 		open.close();
 	}

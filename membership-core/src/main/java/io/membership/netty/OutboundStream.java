@@ -22,9 +22,9 @@ import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream opened by this member: connects, writes one frame, reads the reply if one is
- * expected, and closes, all within one timeout. The callback is called exactly once, and
- * may keep the stream open after the reply.
+ * A stream opened by this member: connects, writes one frame, waits for the reply or, if
+ * none is expected, for the peer to close, and closes, all within one timeout. The
+ * callback is called exactly once, and may keep the stream open after the reply.
  */
 final class OutboundStream extends ChannelInboundHandlerAdapter {
 
@@ -55,8 +55,6 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 	private @Nullable Channel channel;
 
 	private @Nullable FrameWriter writer;
-
-	private TimerQueue.@Nullable Timer linger;
 
 	/**
 	 * Creates a stream; the timeout starts now.
@@ -128,27 +126,6 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 			return;
 		}
 		this.state = State.READING;
-		if (this.reply == null) {
-			// Closing immediately would reset the connection if the peer had sent
-			// something, and the reset may overtake our frame. Shut down the output
-			// instead.
-			ChannelFutureListener listener = this::outputShutDown;
-			StreamTls.shutdownOutput(future.channel()).addListener(listener);
-		}
-	}
-
-	private void outputShutDown(ChannelFuture future) {
-		if (this.state != State.READING) {
-			return;
-		}
-		if (!future.isSuccess()) {
-			fail(Failures.broken(this.to, future.cause()));
-			return;
-		}
-		this.state = State.LINGERING;
-		this.linger = this.streams.timers()
-			.schedule(StreamTls.linger(future.channel(), this.streams.options()), this::end);
-		complete(NO_REPLY);
 	}
 
 	@Override
@@ -194,7 +171,16 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 
 	@Override
 	public void userEventTriggered(ChannelHandlerContext context, Object event) {
-		if (event == ChannelInputShutdownEvent.INSTANCE && (this.reply != null || this.state == State.LINGERING)) {
+		if (event != ChannelInputShutdownEvent.INSTANCE) {
+			return;
+		}
+		if (this.reply == null && this.state == State.READING) {
+			// the peer has the frame, and a reset leaves neither side in TIME_WAIT
+			Connector.setLinger(context.channel(), 0);
+			end();
+			complete(NO_REPLY);
+		}
+		else {
 			ended();
 		}
 	}
@@ -233,7 +219,8 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		fail(Failures.timeout(this.to, this.timeout, switch (this.state) {
 			case CONNECTING -> "not connected";
 			case WRITING -> "connected, but the peer did not take the whole frame";
-			default -> "connected, but no complete reply arrived";
+			default -> (this.reply != null) ? "connected, but no complete reply arrived"
+					: "connected, but the peer did not read the frame";
 		}));
 	}
 
@@ -280,9 +267,7 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		this.state = State.ENDED;
 		this.writer = null;
 		this.deadline.cancel();
-		if (this.linger != null) {
-			this.linger.cancel();
-		}
+
 		if (this.reply != null) {
 			this.reply.release();
 		}
@@ -292,7 +277,7 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 
 	private enum State {
 
-		CONNECTING, WRITING, READING, HELD, LINGERING, ENDED
+		CONNECTING, WRITING, READING, HELD, ENDED
 
 	}
 

@@ -8,7 +8,6 @@ import javax.net.ssl.SSLException;
 import io.membership.runtime.FrameRefusedException;
 import io.membership.runtime.TlsEngines;
 import io.membership.runtime.TransportDrop;
-import io.membership.runtime.TransportOptions;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -115,14 +114,6 @@ final class StreamTls {
 			});
 		});
 		return secure;
-	}
-
-	/**
-	 * Returns how long to wait for a peer to close after the last byte has been written.
-	 * With TLS, it must still be able to finish its side of the handshake.
-	 */
-	static long linger(Channel stream, TransportOptions options) {
-		return (stream.pipeline().get(HANDLER) != null) ? options.streamTimeout().toNanos() : InboundStream.LINGER;
 	}
 
 	/** Shuts down the output and leaves the input open. */

@@ -32,11 +32,14 @@ public final class MemoryBudget {
 		EVENTS(7),
 		/** Recent queries. */
 		QUERIES(3),
+
+		/** Which direct queries have arrived, and their latest replies. */
+		CALLS(3),
 		/**
 		 * Answers to queries that are too large for a packet: those to this member until
 		 * their query ends, and those of this member until they are sent.
 		 */
-		ANSWERS(4),
+		ANSWERS(13),
 		/** Broadcasts that wait to be gossiped. */
 		BROADCASTS(5),
 		/** Topic messages of this member that may have to be retransmitted. */

@@ -97,13 +97,17 @@ public final class Subscribers<E> {
 	/**
 	 * Delivers an event to all listeners that want it.
 	 * @param event the event
+	 * @return the number of those listeners
 	 */
-	public void publish(E event) {
+	public int publish(E event) {
+		int count = 0;
 		for (Subscriber<E> subscriber : this.subscribers) {
 			if (subscriber.wanted().test(event)) {
 				subscriber.mailbox().put(event);
+				count++;
 			}
 		}
+		return count;
 	}
 
 	/**

@@ -66,12 +66,11 @@ public interface Transport {
 	}
 
 	/**
-	 * Connects, writes one frame, and closes.
+	 * Connects, writes one frame, and waits for the peer to close.
 	 * @param to the destination
 	 * @param frame the whole frame
 	 * @param timeout limit for the whole operation
-	 * @param callback called exactly once, with an empty reply after the frame has been
-	 * written
+	 * @param callback called exactly once, with an empty reply after the peer has closed
 	 */
 	void sendFrame(InetSocketAddress to, byte[] frame, Duration timeout, ExchangeCallback callback);
 

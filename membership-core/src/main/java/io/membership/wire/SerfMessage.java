@@ -148,10 +148,17 @@ public sealed interface SerfMessage {
 	 * @param name name of the query
 	 * @param payload payload of the query
 	 * @param traceParent the sender's span, as for a {@linkplain UserEvent user event}
+	 * @param run for a direct query of this library, the run of the sender in which IDs
+	 * count up; otherwise 0
+	 * @param toRun the run ID of the only process that may start the query; 0 for any, or
+	 * {@link #NO_RUN}
 	 */
 	record Query(long ltime, long id, byte @Nullable [] addr, int port, String sourceNode, List<byte[]> filters,
-			long flags, int relayFactor, long timeoutNanos, String name, byte @Nullable [] payload,
-			String traceParent) implements SerfMessage {
+			long flags, int relayFactor, long timeoutNanos, String name, byte @Nullable [] payload, String traceParent,
+			long run, long toRun) implements SerfMessage {
+
+		/** As {@link #toRun()}: only requests the reply to an earlier transmission. */
+		public static final long NO_RUN = Long.MAX_VALUE;
 
 		/** Flag: receivers acknowledge immediately. */
 		public static final long FLAG_ACK = 1;
@@ -193,7 +200,7 @@ public sealed interface SerfMessage {
 		 */
 		public Query(long ltime, long id, byte @Nullable [] addr, int port, String sourceNode, List<byte[]> filters,
 				long flags, int relayFactor, long timeoutNanos, String name, byte @Nullable [] payload) {
-			this(ltime, id, addr, port, sourceNode, filters, flags, relayFactor, timeoutNanos, name, payload, "");
+			this(ltime, id, addr, port, sourceNode, filters, flags, relayFactor, timeoutNanos, name, payload, "", 0, 0);
 		}
 
 		@Override
@@ -206,8 +213,41 @@ public sealed interface SerfMessage {
 		 * @return the copy
 		 */
 		public Query withoutTrace() {
+			return copy(this.toRun);
+		}
+
+		/**
+		 * Returns a retransmission that cannot start the query.
+		 * @return a copy for {@link #NO_RUN}
+		 */
+		public Query forNoRun() {
+			return copy(NO_RUN);
+		}
+
+		private Query copy(long receiverRun) {
 			return new Query(this.ltime, this.id, this.addr, this.port, this.sourceNode, this.filters, this.flags,
-					this.relayFactor, this.timeoutNanos, this.name, this.payload);
+					this.relayFactor, this.timeoutNanos, this.name, this.payload, "", this.run, receiverRun);
+		}
+
+		/**
+		 * Returns only what is needed to reply, so that a waiting reply retains no
+		 * payload.
+		 * @return a copy without filters, payload and trace
+		 */
+		public Query withoutContent() {
+			return new Query(this.ltime, this.id, this.addr, this.port, this.sourceNode, List.of(), this.flags,
+					this.relayFactor, this.timeoutNanos, this.name, null, "", this.run, this.toRun);
+		}
+
+		/**
+		 * Creates a reply to this query.
+		 * @param from name of the node that replies
+		 * @param replyFlags the flags of the reply
+		 * @param content its payload
+		 * @return the reply
+		 */
+		public QueryResponse reply(String from, long replyFlags, byte @Nullable [] content) {
+			return new QueryResponse(this.ltime, this.id, from, replyFlags, content, this.run);
 		}
 
 		/**
@@ -260,19 +300,25 @@ public sealed interface SerfMessage {
 	 * @param from name of the node that answers
 	 * @param flags {@link #FLAG_ACK} or {@link #FLAG_REFUSED}, unsigned 32 bits
 	 * @param payload the answer
+	 * @param toRun the {@link Query#run()} of the query; 0 from a Serf agent
 	 */
-	record QueryResponse(long ltime, long id, String from, long flags,
-			byte @Nullable [] payload) implements SerfMessage {
+	record QueryResponse(long ltime, long id, String from, long flags, byte @Nullable [] payload,
+			long toRun) implements SerfMessage {
 
 		/** Flag: this is an acknowledgement, not an answer. */
 		public static final long FLAG_ACK = 1;
 
 		/**
-		 * Flag of this library: the payload is the reason why the node cannot answer.
-		 * Sent only if the query has {@link Query#FLAG_REFUSALS}, as a Serf agent would
-		 * take it for an answer.
+		 * Flag of this library: the payload is the reason why the node cannot answer, or
+		 * empty if it has nothing to say. Sent only if the query has
+		 * {@link Query#FLAG_REFUSALS}, as a Serf agent would take it for an answer.
 		 */
 		public static final long FLAG_REFUSED = 1 << 16;
+
+		/** Creates a reply as Serf sends it. */
+		public QueryResponse(long ltime, long id, String from, long flags, byte @Nullable [] payload) {
+			this(ltime, id, from, flags, payload, 0);
+		}
 
 		@Override
 		public SerfMessageType type() {

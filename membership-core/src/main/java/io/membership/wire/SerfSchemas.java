@@ -119,7 +119,7 @@ final class SerfSchemas {
 				fields.text("SourceNode"),
 				fields.field("Filters", (filters) -> filters.list(MsgpackReader::bytes), List.of()),
 				fields.u32("Flags"), fields.u8("RelayFactor"), fields.i64("Timeout"), fields.text("Name"),
-				fields.bytes("Payload"), fields.text("TraceParent"));
+				fields.bytes("Payload"), fields.text("TraceParent"), fields.u64("Run"), fields.u64("ToRun"));
 	}
 
 	static void writeQuery(MsgpackWriter out, Query query) {
@@ -132,8 +132,10 @@ final class SerfSchemas {
 			.bytes("Payload", query.payload())
 			.u16("Port", query.port())
 			.u8("RelayFactor", query.relayFactor())
+			.optionalU64("Run", query.run())
 			.text("SourceNode", query.sourceNode())
 			.i64("Timeout", query.timeoutNanos())
+			.optionalU64("ToRun", query.toRun())
 			.optionalText("TraceParent", query.traceParent());
 	}
 
@@ -149,7 +151,7 @@ final class SerfSchemas {
 	static QueryResponse readQueryResponse(MsgpackReader in) throws WireException {
 		StructReader fields = in.struct();
 		return new QueryResponse(fields.u64("LTime"), fields.u32("ID"), fields.text("From"), fields.u32("Flags"),
-				fields.bytes("Payload"));
+				fields.bytes("Payload"), fields.u64("ToRun"));
 	}
 
 	static void writeQueryResponse(MsgpackWriter out, QueryResponse response) {
@@ -158,7 +160,8 @@ final class SerfSchemas {
 			.text("From", response.from())
 			.u32("ID", response.id())
 			.u64("LTime", response.ltime())
-			.bytes("Payload", response.payload());
+			.bytes("Payload", response.payload())
+			.optionalU64("ToRun", response.toRun());
 	}
 
 	/** Reads the header of a relay and the relayed message that follows it. */

@@ -25,6 +25,8 @@ public final class StreamCodec {
 	/** Type byte and length in front of an encrypted record. */
 	static final int ENCRYPT_HEADER = 5;
 
+	private static final int MAX_COMPRESSED_USER_BYTES = 1024;
+
 	private final CodecSettings settings;
 
 	private final Label label;
@@ -124,7 +126,9 @@ public final class StreamCodec {
 
 	private byte[] body(Message message) {
 		byte[] plain = MessageCodec.encodeStream(message);
-		return this.settings.compression() ? new Compression().compress(plain) : plain;
+		// for a large call, LZW takes several times as long as everything else together
+		boolean large = message instanceof Message.User && plain.length > MAX_COMPRESSED_USER_BYTES;
+		return (this.settings.compression() && !large) ? new Compression().compress(plain) : plain;
 	}
 
 	private byte[] encode(Message message, byte[] header) {

@@ -2,6 +2,7 @@ package io.membership.cluster;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -9,6 +10,9 @@ import java.util.stream.IntStream;
 
 import io.membership.MemberStatus;
 import io.membership.simulation.LinkConditions;
+import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.wire.SerfMessage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -135,6 +139,115 @@ class DirectQueryTests extends ClusterScenario {
 	void aQueryAboveTheLimitHasFailedWhenTheCallReturns() {
 		form(2);
 		assertThat(ask("n1", new byte[1024 * 1024 + 1]).sent()).isCompletedExceptionally();
+	}
+
+	@Test
+	void aLongCallRunsOnceBesideManyShortOnes() {
+		form(2, (config) -> config, (gossip) -> gossip.withLimits((limits) -> limits.withMemory(4 << 20)));
+		List<ReceivedQuery> slow = new ArrayList<>();
+		node(1).onQuery((query) -> {
+			if (query.payload().length == 0) {
+				slow.add(query);
+			}
+			else {
+				query.respond(query.payload());
+			}
+		});
+		PendingQuery call = ask("n1", new byte[0]);
+		for (int i = 0; i < 1000; i++) {
+			answer(ask("n1", new byte[800]));
+		}
+		run(1);
+		assertThat(slow).hasSize(1);
+		slow.get(0).respond(bytes("done"));
+		assertThat(answer(call)).isEqualTo(bytes("done"));
+	}
+
+	@Test
+	void aCallFailsInsteadOfRunningAgainAfterAnUnnoticedRestart() {
+		form(2);
+		List<ReceivedQuery> runs = new ArrayList<>();
+		node(1).onQuery(runs::add);
+		PendingQuery call = ask("n1", bytes("pay"));
+		run(1);
+		restartUnnoticed(node(1), node(0));
+		assertThat(finish(call.result()).refusals()).containsOnlyKeys("n1");
+		assertThat(runs).hasSize(1);
+	}
+
+	@Test
+	void aReplyFromAnotherMemberOrToAnEarlierRunDoesNotAnswerACall() {
+		form(2);
+		List<ReceivedQuery> runs = new ArrayList<>();
+		node(1).onQuery(runs::add);
+		PendingQuery call = ask("n1", bytes("cart"));
+		run(1);
+		ReceivedQuery query = runs.get(0);
+		inject(node(0), new SerfMessage.QueryResponse(query.time(), query.id(), "n2", 0, bytes("wrong")));
+		inject(node(0), new SerfMessage.QueryResponse(query.time(), query.id(), "n1", 0, bytes("stale"),
+				node(0).cluster().runId() - 1));
+		query.respond(bytes("right"));
+		assertThat(answer(call)).isEqualTo(bytes("right"));
+	}
+
+	@Test
+	void slowLargeCallsDoNotDelayOtherLargeCalls() {
+		form(2);
+		node(1).onQuery((query) -> {
+			if (query.payload().length == 3000) {
+				query.respond(bytes("fast"));
+			}
+		});
+		IntStream.range(0, 100).forEach((i) -> ask("n1", new byte[2000]));
+		PendingQuery fast = ask("n1", new byte[3000]);
+		run(1);
+		assertThat(fast.result()).isCompletedWithValueMatching((result) -> result.answers().size() == 1);
+	}
+
+	@Test
+	void concurrentLargeAnswersWaitInsteadOfExceedingTheCallersConnectionLimit() {
+		form(2);
+		node(1).onQuery((query) -> query.respond(Arrays.copyOf(query.payload(), 20_000)));
+		List<PendingQuery> calls = IntStream.range(0, 300).mapToObj((i) -> ask("n1", bytes(i + "."))).toList();
+		for (int i = 0; i < calls.size(); i++) {
+			assertThat(answer(calls.get(i))).startsWith(bytes(i + "."));
+		}
+	}
+
+	@Test
+	void sixteenAnswersOf900KilobytesFitIntoTheBudgetOfA512MegabyteHeap() {
+		form(2, (config) -> config, (gossip) -> gossip.withLimits((limits) -> limits.withMemory(120 << 20)));
+		node(1).onQuery((query) -> query.respond(new byte[900 * 1024]));
+		List<PendingQuery> calls = IntStream.range(0, 16).mapToObj((i) -> ask("n1", bytes(""))).toList();
+		calls.forEach((call) -> assertThat(answer(call).length).isEqualTo(900 * 1024));
+	}
+
+	@Test
+	@Tag("slow")
+	void fiveHundredMembersCanSendALargeRequestToOne() {
+		formEchoes(501);
+		QueryRequest request = QueryRequest.of("echo", new byte[5000]).toNodes(List.of("n0"));
+		node(0).pause(Duration.ofMillis(100));
+		List<PendingQuery> calls = this.nodes.stream()
+			.map((node) -> node.cluster().query(request, new Answers()))
+			.toList();
+		calls.forEach((call) -> assertThat(answer(call)).hasSize(5000));
+	}
+
+	@Test
+	void theReceiverEnforcesItsOwnSizeLimit() {
+		start("n0", (config) -> config.withQueries((limits) -> limits.withStreamResponseSizeLimit(4 << 20)));
+		finish(start("n1", (config) -> config).join(node(0)));
+		run(1);
+		assertThat(finish(ask("n1", new byte[3 << 20]).result()).refusals().get("n1"))
+			.contains("membership.queries.stream-response-size-limit");
+		assertThat(queries(node(1))).isEmpty();
+	}
+
+	private void restartUnnoticed(SimulatedMember member, SimulatedMember seed) {
+		this.simulation.network().silent(member.address(), true);
+		member.crash();
+		member.start().join(seed);
 	}
 
 	private void formEchoes(int count) {

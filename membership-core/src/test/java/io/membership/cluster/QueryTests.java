@@ -181,8 +181,7 @@ class QueryTests extends ClusterScenario {
 		AtomicReference<CompletableFuture<Void>> refused = new AtomicReference<>();
 		node(1).onQuery((query) -> refused.set(query.respond(new byte[200])));
 		ask(QueryRequest.of("q", bytes("")));
-		assertThat(failure(refused.get()))
-			.hasMessage("failed to respond to key query: response exceeds limit of 200 bytes: it has 243");
+		assertThat(failure(refused.get())).hasMessage("response exceeds limit of 200 bytes: it has 243");
 	}
 
 	@Test
@@ -217,10 +216,10 @@ class QueryTests extends ClusterScenario {
 		PendingQuery query = node(0).cluster().query(QueryRequest.of("load", bytes("x")), new Answers());
 		expect(() -> asked.get() != null, 5);
 		assertThat(failure(asked.get().respond(new byte[1025]))).isInstanceOf(IllegalArgumentException.class)
-			.hasMessage("failed to respond to key query: response exceeds limit of 1024 bytes: it has 1068");
+			.hasMessage("response exceeds limit of 1024 bytes: it has 1068");
 		finish(asked.get().respond(bytes("small")));
 		assertThat(failure(asked.get().respond(bytes("again")))).isInstanceOf(IllegalStateException.class)
-			.hasMessage("failed to respond to key query: response already sent");
+			.hasMessage("response already sent");
 		assertThat(finish(query.result()).answers()).hasSize(1);
 	}
 
@@ -233,7 +232,7 @@ class QueryTests extends ClusterScenario {
 		run(5);
 		assertThat(asked.get().remaining()).isZero();
 		assertThat(failure(asked.get().respond(bytes("late")))).isInstanceOf(IllegalStateException.class)
-			.hasMessage("failed to respond to key query: response is past the deadline");
+			.hasMessage("response is past the deadline");
 	}
 
 	@Test

@@ -268,7 +268,8 @@ class UserEventTests extends ClusterScenario {
 						.withMemberlist((gossip) -> gossip.withGossip((settings) -> settings.withDirect(false)))
 						.withBroadcasts((broadcasts) -> broadcasts.withDepthWarning(40).withMaxDepth(100)));
 			for (int i = 0; i < 50; i++) {
-				lonely.cluster().query(QueryRequest.of("q" + i, bytes("")), new Answers());
+				lonely.cluster()
+					.query(QueryRequest.of("q" + i, bytes("")).withTimeout(Duration.ofHours(1)), new Answers());
 			}
 			run(9 * 60);
 			assertThat(log.list).hasSize(1);

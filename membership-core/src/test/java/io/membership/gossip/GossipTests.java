@@ -184,7 +184,8 @@ class GossipTests {
 	/** memberlist issue 299. */
 	@Test
 	void membershipTrafficThatFillsEveryPacketDoesNotStarveTheApplication() {
-		SimulatedMember a = this.cluster.start("a");
+		SimulatedMember a = this.cluster.startMemberlist("a",
+				(config) -> config.withGossip((gossip) -> gossip.withBandwidth(128 * 1024L)));
 		ScriptedPeer b = peer("b", a);
 		drain(a);
 		b.heard.clear();

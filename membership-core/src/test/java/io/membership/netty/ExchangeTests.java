@@ -31,6 +31,7 @@ import org.junit.jupiter.api.condition.OS;
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 class ExchangeTests extends AllSockets {
 
@@ -185,7 +186,7 @@ class ExchangeTests extends AllSockets {
 	}
 
 	@Test
-	void aOneWayFrameIsReadCompletelyByThePeer() throws IOException {
+	void aOneWayStreamIsResetAfterThePeerHasReadItsFrameAndClosed() throws IOException {
 		TestNode a = new TestNode(this.factory).start();
 		byte[] frame = TestFrames.frame(5_000_000);
 		try (ServerSocket server = listener()) {
@@ -193,7 +194,11 @@ class ExchangeTests extends AllSockets {
 				try (Socket accepted = server.accept()) {
 					// Bytes that we never read would make a plain close reset the stream.
 					accepted.getOutputStream().write(new byte[100_000]);
-					return accepted.getInputStream().readAllBytes();
+					byte[] all = accepted.getInputStream().readNBytes(frame.length);
+					accepted.shutdownOutput();
+					// a reset, unlike an orderly close, leaves no socket in TIME_WAIT
+					assertThatExceptionOfType(SocketException.class).isThrownBy(accepted.getInputStream()::read);
+					return all;
 				}
 				catch (IOException ex) {
 					throw new IllegalStateException(ex);

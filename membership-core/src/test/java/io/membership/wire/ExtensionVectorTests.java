@@ -42,7 +42,11 @@ class ExtensionVectorTests {
 				arguments("query",
 						new SerfMessage.Query(7, 9, IP, 7946, "a", List.of(),
 								SerfMessage.Query.FLAG_REFUSALS | SerfMessage.Query.FLAG_STREAMS, 0, 1_000_000_000,
-								"load", text("v2"), SPAN)),
+								"load", text("v2"), SPAN, 0, 0)),
+				arguments("direct-query",
+						new SerfMessage.Query(7, 9, IP, 7946, "a", List.of(), SerfMessage.Query.FLAG_NO_BROADCAST, 0,
+								1_000_000_000, "load", text("v2"), "", RUN, RUN + 1)),
+				arguments("direct-response", new SerfMessage.QueryResponse(7, 9, "b", 0, text("ok"), RUN)),
 				arguments("query-refusal", new SerfMessage.QueryResponse(7, 9, "b",
 						SerfMessage.QueryResponse.FLAG_REFUSED, text("busy"))));
 	}

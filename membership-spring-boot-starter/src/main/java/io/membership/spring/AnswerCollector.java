@@ -59,7 +59,9 @@ final class AnswerCollector implements QueryListener {
 
 	@Override
 	public void refused(String from, String reason) {
-		logger.warn("Member '{}' has no answer to the query '{}': {}", SafeText.of(from), this.query, reason);
+		if (!reason.isEmpty()) {
+			logger.warn("Member '{}' has no answer to the query '{}': {}", SafeText.of(from), this.query, reason);
+		}
 		replied(from);
 	}
 

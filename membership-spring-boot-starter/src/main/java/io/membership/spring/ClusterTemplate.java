@@ -12,6 +12,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.membership.ClusterMember;
@@ -283,8 +284,9 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 
 	/**
 	 * Calls one member, which may be this one, without blocking. The call takes one round
-	 * trip and involves no other member. Lost packets are repeated, but the handler runs
-	 * only once. The payload and the answer can each have up to 1 MiB.
+	 * trip and involves no other member. The caller gets the answer to its own request or
+	 * an exception. Lost packets are retransmitted, but the handler runs at most once.
+	 * The payload and the answer can each have up to 1 MiB.
 	 * @param <T> the type of the answer
 	 * @param member the name of the member to ask
 	 * @param name selects the {@link OnQuery @OnQuery} method
@@ -300,11 +302,16 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 			Class<T> type, Duration timeout) {
 		Payloads.checkAnswerType(type);
 		QueryRequest request = request(name, payload, timeout).toNodes(List.of(member));
-		return send(request, new QueryListener() {
-		}).result().<@Nullable T>handle((result, failure) -> {
-			if (result == null || result.answers().isEmpty()) {
-				throw noAnswer(member, request, result, failure);
-			}
+		return send(request, (traced) -> {
+			PendingQuery call = cluster().query(traced, new QueryListener() {
+			});
+			return new Call(call, call.sent(), call.result().handle((result, failure) -> {
+				if (result == null || result.answers().isEmpty()) {
+					throw noAnswer(member, request, result, failure);
+				}
+				return result;
+			}));
+		}).result().<@Nullable T>thenApply((result) -> {
 			QueryAnswer answer = result.answers().get(0);
 			return (answer.payload().length > 0 || type == String.class || type == byte[].class)
 					? read(answer, type).orElse(null) : null;
@@ -324,7 +331,7 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 		}
 		return (failure != null) ? new QueryException(subject + ": the request could not be sent", failure)
 				: new QueryTimeoutException(subject + " within " + request.timeout()
-						+ ". Its @OnQuery method is slow or missing, or the network is congested");
+						+ ". Its @OnQuery method is slow, or the network is congested");
 	}
 
 	private PendingQuery collect(Map<String, String> tags, String name, @Nullable Object payload, Duration timeout,
@@ -332,7 +339,8 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 		Map<String, String> expressions = new TreeMap<>(tags);
 		expressions.replaceAll((tag, value) -> "^" + value.replaceAll("\\p{Punct}", "\\\\$0") + "$");
 		AnswerCollector collector = new AnswerCollector(name, members(tags), answers);
-		PendingQuery pending = send(request(name, payload, timeout).toTags(expressions), collector);
+		PendingQuery pending = send(request(name, payload, timeout).toTags(expressions),
+				(traced) -> cluster().query(traced, collector));
 		collector.end(pending);
 		return pending;
 	}
@@ -341,10 +349,9 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 		return QueryRequest.of(name, this.payloads.encode(payload)).withTimeout(timeout);
 	}
 
-	private PendingQuery send(QueryRequest request, QueryListener listener) {
-		Cluster cluster = cluster();
+	private PendingQuery send(QueryRequest request, Function<QueryRequest, PendingQuery> sender) {
 		PendingQuery pending = this.observer.query(request.name(),
-				(span) -> cluster.query(request.withTraceParent(span), listener));
+				(span) -> sender.apply(request.withTraceParent(span)));
 		// callers often ignore a future, so an error that is known now must not be left
 		// in it
 		if (pending.sent().isCompletedExceptionally()) {
@@ -385,6 +392,17 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 			}
 			throw new IllegalStateException(ex);
 		}
+	}
+
+	/** A query whose result fails without an answer, so that observers see the error. */
+	private record Call(PendingQuery query, CompletableFuture<@Nullable Void> sent,
+			CompletableFuture<QueryResult> result) implements PendingQuery {
+
+		@Override
+		public void cancel() {
+			this.query.cancel();
+		}
+
 	}
 
 }

@@ -19,15 +19,16 @@ import org.springframework.aot.hint.annotation.Reflective;
  * object as JSON, a {@link java.util.concurrent.CompletionStage} of one of these, or
  * another type with at most one value that
  * {@link org.springframework.core.ReactiveAdapterRegistry} knows, such as a Mono.
- * {@code null} and {@code void} do not answer a query to all members, and give an empty
- * answer to {@code ask}. A method that takes the event may answer through it instead. An
- * answer that is too large is logged and not sent; the sender is notified, unless it is a
- * Serf agent.
+ * {@code null} and {@code void} leave the member out of the result of a query without
+ * delaying it, and give an empty answer to {@code ask}. A {@code void} method that takes
+ * the event must answer through it, or the sender waits for its timeout. An answer that
+ * is too large is logged and not sent; the sender is notified, unless it is a Serf agent.
  * <p>
- * Queries are handled concurrently, so methods must be thread-safe; they may send queries
- * themselves. Methods are called from the refresh of the application context until the
- * member has left; a graceful shutdown waits for the calls in progress. Exceptions are
- * logged. Each query name can have only one handler.
+ * Queries are handled concurrently, up to {@code membership.queries.max-concurrent-calls}
+ * for each method, so methods must be thread-safe; they may send queries themselves.
+ * Methods are called from the refresh of the application context until the member has
+ * left; a graceful shutdown waits for the calls in progress. Exceptions are logged. Each
+ * query name can have only one handler.
  * <p>
  * Can also be used as a meta-annotation.
  *

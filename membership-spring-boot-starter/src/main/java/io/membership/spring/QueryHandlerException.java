@@ -1,8 +1,10 @@
 package io.membership.spring;
 
 /**
- * Thrown when the handler of the member that was asked has thrown an exception, or has
- * produced an answer that could not be sent. The details are in that member's log.
+ * Thrown when the handler of the member that was asked is missing, has thrown an
+ * exception, or has produced an answer that could not be sent. Also thrown when the
+ * member rejects the call because it is overloaded, is shutting down, or has restarted.
+ * The message names the reason.
  *
  * @since 0.1.0
  */

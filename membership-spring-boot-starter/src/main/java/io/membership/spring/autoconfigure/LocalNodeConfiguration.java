@@ -3,6 +3,7 @@ package io.membership.spring.autoconfigure;
 import io.membership.gossip.Memberlist;
 import io.membership.spring.event.MembershipEventPublisher;
 import io.membership.spring.event.ParentEvents;
+import io.membership.spring.event.internal.QueryThreads;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -27,8 +28,9 @@ class LocalNodeConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	MembershipEventPublisher membershipEventPublisher(ApplicationContext context,
-			ObjectProvider<ClusterRuntime> runtime) {
-		return new MembershipEventPublisher(context, () -> runtime.getObject().node());
+			ObjectProvider<ClusterRuntime> runtime, MembershipProperties properties) {
+		return new MembershipEventPublisher(context, () -> runtime.getObject().node(),
+				new QueryThreads(context.getEnvironment(), properties.queries().maxConcurrentCalls()));
 	}
 
 	/** Defined in every context, because a child does not receive its parent's events. */

@@ -101,7 +101,7 @@ final class MembershipConfigMapper {
 				or(from.toTheDeadTime(), preset.toTheDeadTime()),
 				or(from.retransmitMultiplier(), preset.retransmitMultiplier()), preset.immediate(),
 				PacketSizes.bytes("gossip.udp-buffer-size", from.udpBufferSize()), preset.userBroadcastShare(),
-				from.maxBroadcasts(), from.direct(), from.bandwidth().toBytes());
+				from.maxBroadcasts(), from.direct(), (from.bandwidth() != null) ? from.bandwidth().toBytes() : null);
 	}
 
 	private ProbeConfig probe(ProbeConfig preset) {

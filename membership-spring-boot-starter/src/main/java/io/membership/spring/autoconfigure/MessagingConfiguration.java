@@ -6,6 +6,7 @@ import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.Payloads;
 import io.membership.spring.event.internal.HandlerMethodDispatcher;
+import io.membership.spring.event.internal.QueryThreads;
 import io.membership.spring.observation.MessageObserver;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -48,9 +49,11 @@ class MessagingConfiguration {
 	@ConditionalOnSingleCandidate(Cluster.class)
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	HandlerMethodDispatcher membershipHandlerMethodDispatcher(ConfigurableApplicationContext context,
-			ObjectProvider<ClusterRuntime> runtime, Payloads payloads, ObjectProvider<MessageObserver> observer) {
+			ObjectProvider<ClusterRuntime> runtime, Payloads payloads, ObjectProvider<MessageObserver> observer,
+			MembershipProperties properties) {
 		return new HandlerMethodDispatcher(context, () -> runtime.getObject().cluster(), payloads,
-				observer.getIfAvailable(() -> MessageObserver.NONE));
+				observer.getIfAvailable(() -> MessageObserver.NONE),
+				new QueryThreads(context.getEnvironment(), properties.queries().maxConcurrentCalls()));
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -42,13 +42,11 @@ public abstract class ContextSubscriber
 
 	private final List<Subscription> subscriptions = new ArrayList<>();
 
-	private final QueryThreads queryThreads;
-
 	private Phase phase = Phase.STARTING;
 
 	protected ContextSubscriber(ApplicationContext context) {
 		this.context = context;
-		this.queryThreads = new QueryThreads(context.getEnvironment());
+
 	}
 
 	/**
@@ -82,14 +80,6 @@ public abstract class ContextSubscriber
 			node.memberlist().metrics().listeners().failed(ex);
 			logger.warn("A listener of {} has failed", event, ex);
 		}
-	}
-
-	/**
-	 * Runs a query handler concurrently with other handlers.
-	 * @param handler the handler
-	 */
-	protected final void onQueryThread(Runnable handler) {
-		this.queryThreads.run(handler);
 	}
 
 	/**
@@ -134,11 +124,12 @@ public abstract class ContextSubscriber
 		}
 	}
 
-	private synchronized void close() {
+	/** Ends the subscriptions. */
+	protected synchronized void close() {
 		this.phase = Phase.CLOSED;
 		this.subscriptions.forEach(Subscription::close);
 		this.subscriptions.clear();
-		this.queryThreads.close();
+
 	}
 
 }

@@ -1,7 +1,9 @@
 package io.membership.spring.event;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
@@ -11,13 +13,20 @@ import io.membership.MemberChange;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterListener;
+import io.membership.cluster.internal.query.IncomingQuery;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.MemberlistListener;
 import io.membership.spring.LocalNode;
+import io.membership.spring.event.internal.QueryThreads;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.GenericApplicationListenerAdapter;
+import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Publishes the events of the cluster as application events: {@link MembershipEvent},
@@ -33,7 +42,12 @@ import org.springframework.context.event.ContextRefreshedEvent;
 @Internal
 public final class MembershipEventPublisher extends ContextSubscriber implements SmartInitializingSingleton {
 
+	/** Evaluated at the first query, when all listeners are registered. */
+	private final Supplier<Boolean> hasQueryListener;
+
 	private final Supplier<LocalNode> node;
+
+	private final QueryThreads threads;
 
 	/** The present members, as the listeners last saw them. */
 	private final Map<String, ClusterMember> reported = new ConcurrentHashMap<>();
@@ -44,9 +58,12 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 	 * follows
 	 * @param node supplies the local member to listen to; called only after all
 	 * singletons have been created
+	 * @param threads runs the listeners of queries
 	 */
-	public MembershipEventPublisher(ApplicationContext context, Supplier<LocalNode> node) {
+	public MembershipEventPublisher(ApplicationContext context, Supplier<LocalNode> node, QueryThreads threads) {
 		super(context);
+		this.hasQueryListener = SingletonSupplier.of(() -> hasQueryListener(context));
+		this.threads = threads;
 		this.node = node;
 	}
 
@@ -63,8 +80,35 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 		add(cluster.subscribePaused(listener,
 				Set.of(ClusterEvent.MembersChanged.class, ClusterEvent.NameConflict.class)));
 		add(cluster.subscribePaused(listener, Set.of(ClusterEvent.User.class)));
-		add(cluster.subscribePaused((event) -> onQueryThread(() -> publish(node, event)),
-				Set.of(ClusterEvent.Query.class)));
+		add(cluster.subscribePaused(listener, Set.of(ClusterEvent.Query.class)));
+	}
+
+	/**
+	 * A listener of {@link QueryEvent} may answer at any time, so its sender must wait.
+	 */
+	private void publish(LocalNode node, IncomingQuery query) {
+		this.threads.run(this, query, () -> {
+			publish(node, new QueryEvent(query));
+			if (!this.hasQueryListener.get()) {
+				query.ignore();
+			}
+			return CompletableFuture.completedFuture(null);
+		}, query::skip);
+	}
+
+	private static boolean hasQueryListener(@Nullable ApplicationContext context) {
+		return context instanceof AbstractApplicationContext known
+				&& (hasQueryListener(known.getParent()) || List.copyOf(known.getApplicationListeners())
+					.stream()
+					.map(GenericApplicationListenerAdapter::new)
+					.anyMatch((listener) -> listener.supportsEventType(QueryEvent.class)
+							&& !listener.supportsEventType(ApplicationEvent.class)));
+	}
+
+	@Override
+	protected synchronized void close() {
+		super.close();
+		this.threads.close();
 	}
 
 	private void publish(LocalNode node, ClusterEvent event) {
@@ -77,7 +121,7 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 			publish(node, new UserEvent(user));
 		}
 		else if (event instanceof ClusterEvent.Query query) {
-			publish(node, new QueryEvent(query.query()));
+			publish(node, (IncomingQuery) query.query());
 		}
 		else if (event instanceof ClusterEvent.NameConflict conflict) {
 			publish(node, new NameConflictEvent(conflict));

@@ -28,6 +28,7 @@ import io.membership.gossip.MemberlistListener;
 import io.membership.runtime.Mailbox;
 import io.membership.runtime.Subscribers;
 import io.membership.spring.LocalNode;
+import io.membership.spring.event.internal.QueryThreads;
 import io.membership.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +56,7 @@ class MembershipEventPublisherTests {
 	private final GenericApplicationContext context = new GenericApplicationContext();
 
 	private final MembershipEventPublisher publisher = new MembershipEventPublisher(this.context,
-			() -> new LocalNode(this.memberlist));
+			() -> new LocalNode(this.memberlist), new QueryThreads(this.context.getEnvironment(), 1));
 
 	private final ExecutorService threads = Executors.newCachedThreadPool();
 
@@ -200,7 +201,9 @@ class MembershipEventPublisherTests {
 			}
 			return mock(Subscription.class);
 		});
-		new MembershipEventPublisher(this.context, () -> new LocalNode(cluster)).afterSingletonsInstantiated();
+		new MembershipEventPublisher(this.context, () -> new LocalNode(cluster),
+				new QueryThreads(this.context.getEnvironment(), 1))
+			.afterSingletonsInstantiated();
 		this.context.addApplicationListener((ApplicationListener<MembershipEvent>) (event) -> {
 			throw new IllegalStateException("of the application");
 		});

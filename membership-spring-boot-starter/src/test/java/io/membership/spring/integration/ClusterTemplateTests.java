@@ -8,18 +8,21 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
+import io.membership.cluster.ClusterMetrics;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.QueryHandlerException;
 import io.membership.spring.QueryTimeoutException;
 import io.membership.spring.UnknownMemberException;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.event.QueryEvent;
 import io.membership.testing.Eventually;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.SerfAgent;
@@ -33,6 +36,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
 
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,10 +50,15 @@ class ClusterTemplateTests {
 
 	private static final Duration LIMIT = Eventually.LIMIT;
 
+	private static final Duration FOREVER = Duration.ofHours(1);
+
 	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
 
 	@AfterEach
 	void close() {
+		this.contexts.stream()
+			.filter(ConfigurableApplicationContext::isActive)
+			.forEach((context) -> context.getBean(Handlers.class).answer.complete("closed"));
 		this.contexts.forEach(ConfigurableApplicationContext::close);
 	}
 
@@ -112,8 +121,96 @@ class ClusterTemplateTests {
 			.isThrownBy(() -> a.ask("c", "name", null, String.class, Duration.ofHours(1)))
 			.withMessage("Member 'c' did not answer 'name': it is unknown");
 		assertThatExceptionOfType(QueryTimeoutException.class)
-			.isThrownBy(() -> a.ask("b", "missing", null, String.class, Duration.ofMillis(100)))
+			.isThrownBy(() -> a.ask("b", "slow", null, String.class, Duration.ofMillis(100)))
 			.withMessageContaining("@OnQuery");
+	}
+
+	@Test
+	void aCallerDoesNotWaitForAMemberThatHasNothingToSay() {
+		ClusterTemplate a = start("a");
+		start("b");
+		assertThat(a.queryAsync(Map.of(), "nothing", null, String.class, FOREVER)).succeedsWithin(LIMIT)
+			.isEqualTo(Map.of());
+		assertThat(a.queryAsync(Map.of(), "missing", null, String.class, FOREVER)).succeedsWithin(LIMIT)
+			.isEqualTo(Map.of());
+		assertThat(a.queryAsync(Map.of(), "session", "b", String.class, FOREVER)).succeedsWithin(LIMIT)
+			.isEqualTo(Map.of("b", "for a"));
+		assertThatExceptionOfType(QueryHandlerException.class)
+			.isThrownBy(() -> a.ask("b", "missing", null, String.class, LIMIT))
+			.withMessageContaining("no handler");
+	}
+
+	@Test
+	void aListenerOfQueryEventsCanAnswerAfterItHasReturned() {
+		ClusterTemplate a = start("a", "spring.main.sources=" + Listener.class.getName());
+		CompletableFuture<String> call = a.askAsync("a", "later", null, String.class, LIMIT);
+		QueryEvent event = this.contexts.get(0).getBean(Listener.class).first.join();
+		assertThat(a.ask("a", "name", null, String.class, LIMIT)).isEqualTo("a");
+		event.respond("now");
+		assertThat(call).succeedsWithin(LIMIT).isEqualTo("now");
+	}
+
+	@Test
+	void aBusyHandlerRejectsFurtherCallsAndDoesNotBlockOtherHandlers() {
+		ClusterTemplate a = start("a");
+		start("b", "membership.queries.max-concurrent-calls=20");
+		Handlers handlers = this.contexts.get(1).getBean(Handlers.class);
+		List<CompletableFuture<String>> calls = askMany(a, "b", "blocking", 20);
+		eventually(() -> assertThat(handlers.blocked).hasValue(20));
+		assertThat(a.ask("b", "name", null, String.class, LIMIT)).isEqualTo("b");
+		assertThatExceptionOfType(QueryHandlerException.class)
+			.isThrownBy(() -> a.ask("b", "blocking", null, String.class, LIMIT))
+			.withMessageContaining("membership.queries.max-concurrent-calls");
+		handlers.answer.complete("done");
+		calls.forEach((call) -> assertThat(call).succeedsWithin(LIMIT).isEqualTo("done"));
+		assertThat(handlers.blocked).hasValue(20);
+	}
+
+	@Test
+	void handlersThatHoldAllThreadsWhileTheyCallEachOtherRecoverWithoutATimeout() {
+		ClusterTemplate a = start("a", "membership.queries.max-concurrent-calls=16");
+		ClusterTemplate b = start("b", "membership.queries.max-concurrent-calls=16");
+		List<CompletableFuture<String>> calls = new ArrayList<>(askMany(a, "b", "forward", 40));
+		calls.addAll(askMany(b, "a", "forward", 40));
+		List<Handlers> handlers = this.contexts.stream().map((context) -> context.getBean(Handlers.class)).toList();
+		eventually(() -> assertThat(handlers).allMatch((each) -> each.blocked.get() == 16));
+		handlers.forEach((each) -> each.answer.complete("go"));
+		eventually(() -> assertThat(calls).allMatch(CompletableFuture::isDone));
+		assertThat(a.ask("b", "forward", "a", String.class, LIMIT)).isEqualTo("a");
+	}
+
+	@Test
+	void theRequestsInProgressAreBoundedInBytes() {
+		ClusterTemplate a = start("a", "membership.limits.memory=16MB");
+		Handlers handlers = this.contexts.get(0).getBean(Handlers.class);
+		for (int calls = 1; calls <= 4; calls++) {
+			int expected = calls;
+			a.askAsync("a", "blocking", new byte[1 << 20], String.class, LIMIT);
+			eventually(() -> assertThat(handlers.blocked).hasValue(expected));
+		}
+		assertThatExceptionOfType(QueryHandlerException.class)
+			.isThrownBy(() -> a.ask("a", "blocking", new byte[1 << 20], String.class, LIMIT))
+			.withMessageContaining("membership.limits.memory");
+	}
+
+	@Test
+	void aGracefulShutdownFinishesOrRejectsEveryWaitingCall() {
+		ClusterTemplate a = start("a");
+		start("b", "membership.queries.max-concurrent-calls=16");
+		Handlers handlers = this.contexts.get(1).getBean(Handlers.class);
+		Cluster callee = this.contexts.get(1).getBean(Cluster.class);
+		List<CompletableFuture<String>> calls = askMany(a, "b", "blocking", 60);
+		eventually(() -> assertThat(callee.metrics().count(ClusterMetrics.Counter.QUERIES)).isEqualTo(60));
+		CompletableFuture<Void> closed = CompletableFuture.runAsync(this.contexts.get(1)::close,
+				(task) -> new Thread(task).start());
+		eventually(() -> assertThat(a.members()).hasSize(1));
+		handlers.answer.complete("done");
+		assertThat(closed).succeedsWithin(LIMIT);
+		assertThat(calls.stream()
+			.map((call) -> call.exceptionally((ex) -> ex.getCause().getClass().getSimpleName()).join()))
+			.isSubsetOf("done", "QueryHandlerException")
+			.filteredOn("done"::equals)
+			.hasSize(handlers.blocked.get());
 	}
 
 	@Test
@@ -174,6 +271,13 @@ class ClusterTemplateTests {
 		}
 	}
 
+	private static List<CompletableFuture<String>> askMany(ClusterTemplate caller, String member, String name,
+			int count) {
+		return Stream.generate(() -> caller.askAsync(member, name, caller.self().name(), String.class, FOREVER))
+			.limit(count)
+			.toList();
+	}
+
 	/**
 	 * Starts a member, which joins the earlier ones, and waits until all know each other.
 	 */
@@ -193,6 +297,17 @@ class ClusterTemplateTests {
 		return context.getBean(ClusterTemplate.class);
 	}
 
+	static class Listener {
+
+		final CompletableFuture<QueryEvent> first = new CompletableFuture<>();
+
+		@EventListener
+		void on(QueryEvent event) {
+			this.first.complete(event);
+		}
+
+	}
+
 	record Room(String name, String owner) {
 	}
 
@@ -203,6 +318,8 @@ class ClusterTemplateTests {
 		private final ClusterTemplate cluster;
 
 		final CompletableFuture<String> answer = new CompletableFuture<>();
+
+		final AtomicInteger blocked = new AtomicInteger();
 
 		volatile boolean called;
 
@@ -227,6 +344,23 @@ class ClusterTemplateTests {
 
 		@OnQuery("nothing")
 		void nothing() {
+		}
+
+		@OnQuery("session")
+		String session(String holder, QueryEvent event) {
+			return holder.equals(name()) ? "for " + event.getSourceMember() : null;
+		}
+
+		@OnQuery("blocking")
+		String blocking() {
+			this.blocked.incrementAndGet();
+			return this.answer.join();
+		}
+
+		@OnQuery("forward")
+		String forward(String owner) {
+			blocking();
+			return owner.equals(name()) ? owner : this.cluster.ask(owner, "forward", owner, String.class, FOREVER);
 		}
 
 		@OnQuery("broken")

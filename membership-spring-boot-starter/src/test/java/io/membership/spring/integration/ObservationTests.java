@@ -6,13 +6,16 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.autoconfigure.actuate.MembershipMetricsAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipObservationAutoConfiguration;
 import io.membership.spring.observation.DefaultMessageProcessObservationConvention;
 import io.membership.spring.observation.MessageObserver;
@@ -21,6 +24,8 @@ import io.membership.spring.observation.MessageProcessObservationConvention;
 import io.membership.spring.observation.MessageSendObservationContext;
 import io.membership.testing.Eventually;
 import io.micrometer.common.KeyValue;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
@@ -29,6 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
+import org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
@@ -104,6 +111,40 @@ class ObservationTests {
 			eventually(() -> assertThat(this.recorder.stopped).extracting(Stopped::error)
 				.contains("broken", "broken later"));
 		});
+	}
+
+	@Test
+	void theTimerOfACallHasItsExceptionAsATag() {
+		withMeters((template, meters) -> {
+			template.askAsync("self", "load", null, String.class, DEADLINE);
+			template.askAsync("self", "broken", null, String.class, DEADLINE);
+			template.askAsync("other", "load", null, String.class, DEADLINE);
+			template.askAsync("self", "silent", null, String.class, Duration.ofMillis(50));
+			eventually(() -> assertThat(meters.find("membership.message.send").timers())
+				.extracting((timer) -> timer.getId().getTag("error"))
+				.containsExactlyInAnyOrder("none", "QueryHandlerException", "UnknownMemberException",
+						"QueryTimeoutException"));
+		});
+	}
+
+	@Test
+	void onlyAHundredMessageNamesGetMeters() {
+		withMeters((template, meters) -> {
+			IntStream.range(0, 300).forEach((i) -> template.publish("order-" + i, null).join());
+			assertThat(meters.getMeters()
+				.stream()
+				.filter((meter) -> meter.getId().getName().startsWith("membership.message.send"))
+				.map((meter) -> meter.getId().getTag("name"))
+				.distinct()).hasSize(100);
+		});
+	}
+
+	private void withMeters(BiConsumer<ClusterTemplate, MeterRegistry> test) {
+		this.runner.withBean(SimpleMeterRegistry.class)
+			.withConfiguration(AutoConfigurations.of(MetricsAutoConfiguration.class, ObservationAutoConfiguration.class,
+					MembershipMetricsAutoConfiguration.class))
+			.run((context) -> test.accept(context.getBean(ClusterTemplate.class),
+					context.getBean(MeterRegistry.class)));
 	}
 
 	@Test
@@ -237,6 +278,11 @@ class ObservationTests {
 		@OnQuery("load")
 		String load() {
 			return "0.5";
+		}
+
+		@OnQuery("silent")
+		CompletableFuture<String> silent() {
+			return new CompletableFuture<>();
 		}
 
 		@OnQuery("broken")

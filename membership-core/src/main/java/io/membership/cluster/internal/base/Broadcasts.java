@@ -27,12 +27,12 @@ public final class Broadcasts {
 		IntSupplier limit = () -> (limits.minDepth() > 0) ? Math.max(limits.minDepth(), 2 * members.getAsInt())
 				: limits.maxDepth();
 		// gossip drains its queues in the order of their creation
-		this.intents = new SerfBroadcastQueue("intent", gossip.broadcasts().newUpdateQueue(), limit, maxBytes,
-				context.metrics(), ClusterMetrics.Gauge.INTENT_QUEUE);
+		this.intents = new SerfBroadcastQueue("intent", gossip.broadcasts().newUpdateQueue(), limit, maxBytes, context,
+				ClusterMetrics.Gauge.INTENT_QUEUE);
 		this.queries = new SerfBroadcastQueue("query", gossip.broadcasts().newMessageQueue(false), limit, maxBytes,
-				context.metrics(), ClusterMetrics.Gauge.QUERY_QUEUE);
+				context, ClusterMetrics.Gauge.QUERY_QUEUE);
 		this.events = new SerfBroadcastQueue("event", gossip.broadcasts().newMessageQueue(true), limit, maxBytes,
-				context.metrics(), ClusterMetrics.Gauge.EVENT_QUEUE);
+				context, ClusterMetrics.Gauge.EVENT_QUEUE);
 	}
 
 	/** Starts the periodic check of the queue depths. */

@@ -2,6 +2,7 @@ package io.membership.cluster.internal.base;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
 import io.membership.cluster.ClusterMetrics;
@@ -32,13 +33,19 @@ public final class SerfBroadcastQueue {
 
 	private final IntSupplier maxBytes;
 
+	private final ClusterContext context;
+
+	/** Whether the removal of expired messages is scheduled. */
+	private boolean expiring;
+
 	SerfBroadcastQueue(String name, BroadcastQueue queue, IntSupplier limit, IntSupplier maxBytes,
-			ClusterCounters metrics, ClusterMetrics.Gauge gauge) {
+			ClusterContext context, ClusterMetrics.Gauge gauge) {
+		this.context = context;
 		this.name = name;
 		this.queue = queue;
 		this.limit = limit;
 		this.maxBytes = maxBytes;
-		metrics.observe(gauge, queue::size);
+		context.metrics().observe(gauge, queue::size);
 	}
 
 	/**
@@ -70,24 +77,38 @@ public final class SerfBroadcastQueue {
 	 * Disseminates a message of this member.
 	 * @param encoded the bytes, which must fit into a packet
 	 * @param finished called when its copies have been sent and its gossip has ended
+	 * @param expired whether its gossip should end early; {@code null} for never
 	 */
-	public void originate(byte[] encoded, @Nullable Runnable finished) {
-		this.queue.originate(wrap(encoded), null, finished);
-		this.queue.prune(this.limit.getAsInt());
+	public void originate(byte[] encoded, @Nullable Runnable finished, @Nullable BooleanSupplier expired) {
+		this.queue.originate(wrap(encoded), null, finished, expired);
+		trim(expired != null);
 	}
 
 	/**
 	 * Gossips a message without direct copies. One that is larger than a packet, which a
 	 * member with larger packets may have sent, is not relayed.
 	 * @param encoded the bytes
+	 * @param expired whether its gossip should end early; {@code null} for never
 	 */
-	public void relay(byte[] encoded) {
+	public void relay(byte[] encoded, @Nullable BooleanSupplier expired) {
 		if (fits(encoded)) {
-			this.queue.gossip(wrap(encoded), null);
-			this.queue.prune(this.limit.getAsInt());
+			this.queue.gossip(wrap(encoded), null, null, expired);
+			trim(expired != null);
 		}
 		else {
 			logger.debug("A message of {} bytes is larger than a packet and is not relayed", encoded.length);
+		}
+	}
+
+	/** Enforces the limit, and looks for expired messages in each gossip interval. */
+	private void trim(boolean mayExpire) {
+		this.queue.prune(this.limit.getAsInt());
+		if (mayExpire && !this.expiring) {
+			this.expiring = true;
+			this.context.after(this.context.config().memberlist().gossip().interval(), () -> {
+				this.expiring = false;
+				trim(this.queue.expire());
+			});
 		}
 	}
 
@@ -99,9 +120,9 @@ public final class SerfBroadcastQueue {
 	 * Queues messages if they fit into one packet together.
 	 * @param encoded the bytes of each
 	 */
-	public void queueFew(List<byte[]> encoded) {
+	public void queueFew(List<byte[]> encoded, BooleanSupplier expired) {
 		if (encoded.stream().mapToInt((message) -> message.length).sum() <= this.maxBytes.getAsInt()) {
-			encoded.forEach(this::relay);
+			encoded.forEach((message) -> relay(message, expired));
 		}
 	}
 

@@ -58,7 +58,7 @@ public final class OutgoingEvents {
 	private final Deque<Draft> waiting = new ArrayDeque<>();
 
 	/** Recent events that were published before there was another member, in order. */
-	private final Deque<EventContent> unsent = new ArrayDeque<>();
+	private final Deque<Unsent> unsent = new ArrayDeque<>();
 
 	/** Number of older events that did not fit into {@link #unsent}. */
 	private long forgotten;
@@ -114,6 +114,7 @@ public final class OutgoingEvents {
 	 * the old one.
 	 */
 	public void met() {
+		expire();
 		if (this.forgotten > 0) {
 			this.context.metrics().add(ClusterMetrics.Counter.EVENTS_NOT_SENT, this.forgotten);
 			logger
@@ -122,7 +123,7 @@ public final class OutgoingEvents {
 			this.forgotten = 0;
 		}
 		while (!this.unsent.isEmpty()) {
-			this.waiting.addFirst(new Draft(this.unsent.removeLast(), null));
+			this.waiting.addFirst(new Draft(this.unsent.removeLast().content(), null));
 		}
 		// after the others have become members
 		advanceAfter(Duration.ZERO);
@@ -208,11 +209,30 @@ public final class OutgoingEvents {
 	}
 
 	private void keep(EventContent content) {
-		this.unsent.add(content);
+		if (this.unsent.isEmpty()) {
+			this.context.after(UserEvents.MAX_WAIT, this::expireRepeatedly);
+		}
+		this.unsent.add(new Unsent(content, this.context.now()));
 		this.backlog.add(content.size());
 		if (this.unsent.size() > LamportBuffer.DEFAULT_SIZE) {
-			this.backlog.remove(this.unsent.remove().size());
+			this.backlog.remove(this.unsent.remove().content().size());
 			this.forgotten++;
+		}
+	}
+
+	private void expireRepeatedly() {
+		expire();
+		if (!this.unsent.isEmpty()) {
+			this.context.after(UserEvents.MAX_WAIT, this::expireRepeatedly);
+		}
+	}
+
+	/** An expired event is not lost: it has reached the only member of its time. */
+	private void expire() {
+		while (!this.unsent.isEmpty()
+				&& this.context.now() - this.unsent.element().published() >= UserEvents.MAX_WAIT.toNanos()) {
+			this.backlog.remove(this.unsent.remove().content().size());
+			this.forgotten = 0;
 		}
 	}
 
@@ -229,6 +249,9 @@ public final class OutgoingEvents {
 	 * while this member was alone
 	 */
 	private record Draft(EventContent content, LoopCalls.@Nullable Result<@Nullable Void> result) {
+	}
+
+	private record Unsent(EventContent content, long published) {
 	}
 
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 
 import io.membership.SafeText;
 import io.membership.cluster.ClusterEvent;
@@ -37,6 +38,12 @@ public final class UserEvents {
 
 	private static final Logger logger = LoggerFactory.getLogger(UserEvents.class);
 
+	/**
+	 * How long an event waits for its first receiver: long enough for members that start
+	 * together, but not for one that starts later.
+	 */
+	static final Duration MAX_WAIT = Duration.ofSeconds(10);
+
 	/** Identifies an event among those of the same time: name and payload. */
 	private record Key(String name, ByteBuffer payload) {
 
@@ -49,6 +56,8 @@ public final class UserEvents {
 	private final Broadcasts broadcasts;
 
 	private final EventDispatcher dispatcher;
+
+	private final BooleanSupplier hasOthers;
 
 	/** The times from {@link #checked} on for which an event has arrived. */
 	private final NavigableSet<Long> times = new TreeSet<>(Long::compareUnsigned);
@@ -66,7 +75,9 @@ public final class UserEvents {
 	/** Whether this member has exchanged its state in this run. */
 	private boolean settled;
 
-	public UserEvents(ClusterContext context, Clocks clocks, Broadcasts broadcasts, EventDispatcher dispatcher) {
+	public UserEvents(ClusterContext context, Clocks clocks, Broadcasts broadcasts, EventDispatcher dispatcher,
+			BooleanSupplier hasOthers) {
+		this.hasOthers = hasOthers;
 		this.context = context;
 		this.clocks = clocks;
 		this.broadcasts = broadcasts;
@@ -86,7 +97,7 @@ public final class UserEvents {
 	 */
 	void send(EventContent content, boolean here, Runnable finished) {
 		SerfMessage.UserEvent event = next(content);
-		this.broadcasts.events().originate(here ? encode(event) : encoded(event), finished);
+		this.broadcasts.events().originate(here ? encode(event) : encoded(event), finished, expiry());
 		this.clocks.event().increment();
 		remember(event);
 		if (here) {
@@ -111,6 +122,11 @@ public final class UserEvents {
 	/** Returns whether another event could push one out of the broadcast queue. */
 	boolean isBacklogged() {
 		return this.broadcasts.events().isBacklogged();
+	}
+
+	private BooleanSupplier expiry() {
+		long queued = this.context.now();
+		return () -> this.context.now() - queued > MAX_WAIT.toNanos() && !this.hasOthers.getAsBoolean();
 	}
 
 	private SerfMessage.UserEvent next(EventContent content) {
@@ -167,7 +183,7 @@ public final class UserEvents {
 	public void receive(SerfMessage.UserEvent event, byte[] message) {
 		if (!isOversized(event) && remember(event)) {
 			deliver(event);
-			this.broadcasts.events().relay(message);
+			this.broadcasts.events().relay(message, expiry());
 		}
 	}
 
@@ -286,7 +302,7 @@ public final class UserEvents {
 			}
 		}
 		if (this.settled) {
-			this.broadcasts.events().queueFew(missed);
+			this.broadcasts.events().queueFew(missed, expiry());
 		}
 		this.settled = true;
 	}

@@ -43,12 +43,12 @@ public final class Intents {
 	 * because the other members already consider it one.
 	 */
 	public void join() {
-		this.broadcasts.intents().relay(joinIntent());
+		this.broadcasts.intents().relay(joinIntent(), null);
 	}
 
 	/** Contradicts the announcement that this member leaves. */
 	public void refute() {
-		this.broadcasts.intents().originate(joinIntent(), null);
+		this.broadcasts.intents().originate(joinIntent(), null, null);
 	}
 
 	private byte[] joinIntent() {
@@ -86,7 +86,7 @@ public final class Intents {
 			announced.run();
 		}
 		else {
-			this.broadcasts.intents().originate(SerfCodec.encode(leave), announced);
+			this.broadcasts.intents().originate(SerfCodec.encode(leave), announced, null);
 		}
 	}
 
@@ -112,7 +112,7 @@ public final class Intents {
 
 	private void passOn(byte[] message) {
 		this.context.metrics().increment(ClusterMetrics.Counter.INTENTS);
-		this.broadcasts.intents().relay(message);
+		this.broadcasts.intents().relay(message, null);
 	}
 
 }

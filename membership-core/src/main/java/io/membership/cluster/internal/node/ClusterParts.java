@@ -7,6 +7,7 @@ import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterMetrics.Counter;
 import io.membership.cluster.ViewReport;
 import io.membership.cluster.internal.base.Broadcasts;
@@ -30,11 +31,13 @@ import io.membership.cluster.internal.members.Members;
 import io.membership.cluster.internal.members.Reaper;
 import io.membership.cluster.internal.members.Retention;
 import io.membership.cluster.internal.members.TagAnnouncer;
+import io.membership.cluster.internal.query.IncomingQuery;
 import io.membership.cluster.internal.query.NameConflicts;
 import io.membership.cluster.internal.query.NameRetreat;
 import io.membership.cluster.internal.query.PendingQueries;
 import io.membership.cluster.internal.query.QueryReceiver;
 import io.membership.cluster.internal.query.QuerySender;
+import io.membership.cluster.internal.query.QueryStreams;
 import io.membership.cluster.internal.query.Replies;
 import io.membership.cluster.keys.KeyRequests;
 import io.membership.gossip.Memberlist;
@@ -115,8 +118,12 @@ final class ClusterParts {
 		this.snapshot = persistent.snapshot();
 		this.listeners = listeners;
 		LoopCalls calls = persistent.calls();
-		EventCoalescing coalescing = new EventCoalescing(context.runtime(), config.events().coalescing(),
-				persistent.subscribers()::publish);
+		EventCoalescing coalescing = new EventCoalescing(context.runtime(), config.events().coalescing(), (event) -> {
+			int count = persistent.subscribers().publish(event);
+			if (event instanceof ClusterEvent.Query query && query.query() instanceof IncomingQuery incoming) {
+				incoming.addListeners(count);
+			}
+		});
 		EventDispatcher eventDispatcher = new EventDispatcher(this.snapshot, coalescing);
 
 		this.tags = new TagAnnouncer(context, memberlist, persistent.view(), persistent.tags());
@@ -133,16 +140,17 @@ final class ClusterParts {
 				this::refute);
 		this.broadcasts = new Broadcasts(context, gossip, () -> this.members.size(), memberlist::maxBroadcastBytes);
 		this.intents = new Intents(context, this.clocks, this.members, rules, this.broadcasts, this.snapshot);
-		this.events = new UserEvents(context, this.clocks, this.broadcasts, eventDispatcher);
+		this.events = new UserEvents(context, this.clocks, this.broadcasts, eventDispatcher, this.members::hasOthers);
 		this.outgoing = new OutgoingEvents(context, this.events, this.members, persistent.subscribers()::isBacklogged,
 				gossip.backlog());
 
 		PendingQueries pending = new PendingQueries(context.name());
-		Replies replies = new Replies(context, memberlist, this.members, pending, calls, this::receive);
+		QueryStreams streams = new QueryStreams(context, memberlist);
+		Replies replies = new Replies(context, memberlist, this.members, pending, streams, calls, this::receive);
 		this.queryReceiver = new QueryReceiver(context, this.clocks.query(), persistent.tags(), this.broadcasts,
 				replies, eventDispatcher);
 		this.queries = new QuerySender(context, this.clocks, memberlist, this.members, this.broadcasts, pending,
-				this.queryReceiver, calls, replyListeners);
+				this.queryReceiver, calls, streams, gossip::runOf, replyListeners);
 		this.shutdown = new Shutdown(context, pending, this.outgoing, coalescing, this.snapshot);
 		NameRetreat retreat = new NameRetreat(context, lifecycle, gossip, this.members, this::join);
 		this.conflicts = new NameConflicts(context, lifecycle, memberlist, this.members, this.queries, eventDispatcher,

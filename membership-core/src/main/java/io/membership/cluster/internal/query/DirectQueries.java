@@ -1,69 +1,202 @@
 package io.membership.cluster.internal.query;
 
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-import io.membership.runtime.StableHash;
+import io.membership.gossip.internal.rules.MessageChecks;
+import io.membership.runtime.MemoryBudget;
+import io.membership.runtime.RateLimit;
 import io.membership.wire.SerfMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the latest direct queries that this member has received, with their replies.
- * A sender repeats its query until it has a reply, so a duplicate must not run again, and
- * a lost reply must be repeated. The Lamport buffer cannot do that: other members do not
- * see these queries, so they must not advance the clock. Confined to the event loop.
+ * Ensures that a direct query runs at most once, although its sender repeats it until it
+ * has a reply. The Lamport buffer cannot do that: other members do not see these queries,
+ * so they must not advance the clock.
+ * <p>
+ * IDs count up in each run of a sender, so a sliding window with one bit per ID detects
+ * duplicates, like IPsec's anti-replay window (RFC 4303, section 3.4.3). A query that is
+ * older than the window never runs. The latest replies are cached in case they are lost.
+ * Confined to the event loop.
  */
 final class DirectQueries {
 
-	private static final int MAX_ENTRIES = 16_384;
-
-	/** Estimated memory of an entry without its reply. */
-	private static final int ENTRY_BYTES = 128;
-
-	private static final byte[] NO_REPLY = new byte[0];
-
-	/** The oldest query comes first. */
-	private final Map<Long, byte[]> replies = new LinkedHashMap<>();
-
-	private final long maxBytes;
-
-	private long replyBytes;
-
-	DirectQueries(long maxBytes) {
-		this.maxBytes = maxBytes;
-	}
+	/** How long a sender's transmissions may start a query. */
+	static final Duration START_PERIOD = Duration.ofMinutes(1);
 
 	/**
-	 * Records a query.
-	 * @return {@code null} if it is new; otherwise its reply, which is empty until there
-	 * is one
+	 * Number of start periods for which an idle sender is remembered. They are counted
+	 * rather than measured, so that a pause of this member expires nothing.
 	 */
-	byte @Nullable [] offer(SerfMessage.Query query) {
-		byte[] reply = this.replies.putIfAbsent(key(query), NO_REPLY);
+	private static final int IDLE_PERIODS = 3;
+
+	private static final int MAX_WINDOW = 1 << 18;
+
+	/** Estimated memory of a sender without its window. */
+	private static final int SENDER_BYTES = 512;
+
+	/** Estimated memory of a cached reply without its bytes. */
+	private static final int REPLY_BYTES = 256;
+
+	private final Map<Sender, Window> windows = new HashMap<>();
+
+	/** The oldest reply comes first. */
+	private final Map<Call, byte[]> replies = new LinkedHashMap<>();
+
+	private final RateLimit aging = new RateLimit(START_PERIOD);
+
+	private final MemoryBudget.Share memory;
+
+	private final long run;
+
+	/**
+	 * Creates an empty table.
+	 * @param memory senders and windows use up to a quarter each, and replies the rest
+	 * @param run the run ID of this member
+	 */
+	DirectQueries(MemoryBudget.Share memory, long run) {
+		this.memory = memory;
+		this.run = run;
+		// the table of an earlier run is gone
+		memory.add(-memory.used());
+	}
+
+	/** Records a query, and returns whether it may run. */
+	Verdict offer(SerfMessage.Query query, long now) {
+		Sender sender = new Sender(query.sourceNode(), query.run());
+		Window window = this.windows.get(sender);
+		if (window == null) {
+			window = admit(sender, now);
+		}
+		if (window == null) {
+			return Verdict.FULL;
+		}
+		window.idlePeriods = 0;
+		// an old query may still be running, so it is not refused either
+		if (window.contains(query.id())) {
+			return Verdict.DUPLICATE;
+		}
+		if (query.toRun() != 0 && query.toRun() != this.run) {
+			return Verdict.OTHER_RUN;
+		}
+		window.add(query.id());
 		trim();
-		return reply;
+		return Verdict.NEW;
+	}
+
+	/** Returns the reply to a query, if it is cached. */
+	byte @Nullable [] reply(SerfMessage.Query query) {
+		return this.replies.get(call(query));
 	}
 
 	void replied(SerfMessage.Query query, byte[] reply) {
-		byte[] previous = this.replies.replace(key(query), reply);
-		if (previous != null) {
-			this.replyBytes += reply.length - previous.length;
+		Call call = call(query);
+		if (this.windows.containsKey(call.sender())) {
+			byte[] previous = this.replies.put(call, reply);
+			this.memory.add(reply.length + ((previous != null) ? -previous.length : REPLY_BYTES));
 			trim();
 		}
 	}
 
+	private static Call call(SerfMessage.Query query) {
+		return new Call(new Sender(query.sourceNode(), query.run()), query.id());
+	}
+
+	private @Nullable Window admit(Sender sender, long now) {
+		if (this.aging.tryAcquire(now)) {
+			this.windows.values().removeIf(Window::age);
+		}
+		if (this.windows.size() >= this.memory.limit() / 4 / SENDER_BYTES || MessageChecks.isTooLong(sender.name())) {
+			return null;
+		}
+		Window window = new Window();
+		this.windows.put(sender, window);
+		this.memory.add(window.bytes());
+		if (Integer.bitCount(this.windows.size()) == 1) {
+			this.windows.values().forEach(Window::shrink);
+		}
+		return window;
+	}
+
 	private void trim() {
 		Iterator<byte[]> oldest = this.replies.values().iterator();
-		while (this.replies.size() > 1 && (this.replies.size() > MAX_ENTRIES
-				|| this.replyBytes + (long) ENTRY_BYTES * this.replies.size() > this.maxBytes)) {
-			this.replyBytes -= oldest.next().length;
+		while (oldest.hasNext() && this.memory.used() > this.memory.limit()) {
+			this.memory.add(-oldest.next().length - REPLY_BYTES);
 			oldest.remove();
 		}
 	}
 
-	private static long key(SerfMessage.Query query) {
-		return StableHash.of(query.sourceNode()) ^ query.id();
+	enum Verdict {
+
+		/** The query must run. */
+		NEW,
+
+		/** It has arrived before, or is too old to tell. */
+		DUPLICATE,
+
+		/** An earlier process of this member may have run it. */
+		OTHER_RUN,
+
+		/** There is no room to remember its sender. */
+		FULL
+
+	}
+
+	private record Sender(String name, long run) {
+	}
+
+	private record Call(Sender sender, long id) {
+	}
+
+	/** The IDs of one sender that have arrived. */
+	private final class Window {
+
+		/** The ID of the first bit. All earlier IDs count as arrived. */
+		private long first;
+
+		private BitSet bits = new BitSet();
+
+		private int idlePeriods;
+
+		boolean contains(long id) {
+			return id < this.first || (id - this.first < this.bits.length() && this.bits.get((int) (id - this.first)));
+		}
+
+		void add(long id) {
+			long before = bytes();
+			// the windows are halved whenever the number of senders doubles
+			long size = Math.min(MAX_WINDOW,
+					DirectQueries.this.memory.limit() / 2 / Integer.highestOneBit(DirectQueries.this.windows.size()));
+			if (id - this.first >= size) {
+				long shift = id - this.first - size / 2;
+				this.bits = this.bits.get((int) Math.min(shift, this.bits.length()), this.bits.length());
+				this.first += shift;
+			}
+			this.bits.set((int) (id - this.first));
+			DirectQueries.this.memory.add(bytes() - before);
+		}
+
+		void shrink() {
+			if (!this.bits.isEmpty()) {
+				add(this.first + this.bits.length() - 1);
+			}
+		}
+
+		/** Counts an idle period, and returns whether the window has expired. */
+		boolean age() {
+			boolean expired = ++this.idlePeriods > IDLE_PERIODS;
+			DirectQueries.this.memory.add(expired ? -bytes() : 0);
+			return expired;
+		}
+
+		long bytes() {
+			return SENDER_BYTES + this.bits.size() / Byte.SIZE;
+		}
+
 	}
 
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.SafeText;
 import io.membership.cluster.ClusterMetrics;
@@ -14,6 +15,7 @@ import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.keys.KeyQuery;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
+import io.membership.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,8 +26,8 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 
 	private static final Logger logger = LoggerFactory.getLogger(IncomingQuery.class);
 
-	/** Prefix of Serf's errors, which mention keys for every query. */
-	private static final String REFUSED = "failed to respond to key query: ";
+	/** Estimated memory of a query besides its fields of variable length. */
+	private static final int FIXED_BYTES = 512;
 
 	private static final Duration MAX_TIME = Duration.ofDays(1);
 
@@ -40,6 +42,9 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 	private final long timeout;
 
 	private final AtomicBoolean answered = new AtomicBoolean();
+
+	/** The number of listeners that may still answer; not positive until it is known. */
+	private final AtomicInteger listeners = new AtomicInteger();
 
 	IncomingQuery(ClusterContext context, Replies replies, SerfMessage.Query message, long ageNanos) {
 		this.context = context;
@@ -65,7 +70,18 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 		return expired;
 	}
 
-	void skip(String reason) {
+	public boolean isAnswered() {
+		return this.answered.get();
+	}
+
+	/** Skips the query and notifies its sender. */
+	public void reject(String reason) {
+		skip(reason);
+		refuse(reason);
+	}
+
+	/** Counts and logs that the query does not run. */
+	public void skip(String reason) {
 		this.context.metrics().increment(ClusterMetrics.Counter.QUERIES_SKIPPED);
 		// logs the first, second, fourth and so on, which keeps a flood out of the log
 		long skipped = this.context.metrics().count(ClusterMetrics.Counter.QUERIES_SKIPPED);
@@ -73,10 +89,32 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 			.log("{} is skipped because {} ({} skipped so far)", this, reason, skipped);
 	}
 
-	/** Size of the query in bytes. */
+	/** Returns the estimated memory of the query in bytes. */
 	public int size() {
-		byte[] payload = this.message.payload();
-		return this.message.name().length() + ((payload != null) ? payload.length : 0);
+		return sizeOf(this.message);
+	}
+
+	/** Returns the size of the member's memory budget in bytes. */
+	public long memoryLimit() {
+		return this.context.memory().limit();
+	}
+
+	static int sizeOf(SerfMessage.Query query) {
+		return FIXED_BYTES + query.name().length() + query.sourceNode().length() + query.traceParent().length()
+				+ WireBytes.orEmpty(query.addr()).length + WireBytes.orEmpty(query.payload()).length
+				+ query.filters().stream().mapToInt((filter) -> WireBytes.orEmpty(filter).length).sum();
+	}
+
+	/** Adds to the listeners that may answer, and notifies the sender if none is left. */
+	public void addListeners(int count) {
+		if (this.listeners.addAndGet(count) == 0) {
+			refuse(isDirect() ? "it has no handler for this query" : "");
+		}
+	}
+
+	@Override
+	public void ignore() {
+		addListeners(-1);
 	}
 
 	@Override
@@ -134,13 +172,13 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 			String problem = stream ? OutgoingQuery.tooLarge(limits().streamResponseSizeLimit(), payload.length)
 					: OutgoingQuery.tooLarge(limits().responseSizeLimit(), encoded.length);
 			this.replies.tooLarge(this.message, problem, stream ? "stream-response-size-limit" : "response-size-limit");
-			return CompletableFuture.failedFuture(new IllegalArgumentException(REFUSED + SafeText.of(problem)));
+			return CompletableFuture.failedFuture(new IllegalArgumentException(SafeText.of(problem)));
 		}
 		if (!this.answered.compareAndSet(false, true)) {
-			return CompletableFuture.failedFuture(new IllegalStateException(REFUSED + "response already sent"));
+			return CompletableFuture.failedFuture(new IllegalStateException("response already sent"));
 		}
 		if (remaining().isZero()) {
-			return CompletableFuture.failedFuture(new IllegalStateException(REFUSED + "response is past the deadline"));
+			return CompletableFuture.failedFuture(new IllegalStateException("response is past the deadline"));
 		}
 		CompletableFuture<@Nullable Void> sent = (packet || this.replies.isRepeatable(this.message, encoded))
 				? this.replies.send(this.message, encoded) : this.replies.sendReliable(this.message, encoded);
@@ -153,7 +191,9 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 
 	@Override
 	public void refuse(String reason) {
-		this.replies.refuse(this.message, SafeText.of(reason));
+		if (!this.answered.get()) {
+			this.replies.refuse(this.message, SafeText.of(reason));
+		}
 	}
 
 	private QueryLimits limits() {
@@ -161,8 +201,7 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 	}
 
 	private byte[] encode(byte[] payload) {
-		return SerfCodec.encode(new SerfMessage.QueryResponse(this.message.ltime(), this.message.id(),
-				this.context.name(), 0, payload));
+		return SerfCodec.encode(this.message.reply(this.context.name(), 0, payload));
 	}
 
 	@Override

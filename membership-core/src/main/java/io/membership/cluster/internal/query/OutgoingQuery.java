@@ -82,6 +82,8 @@ final class OutgoingQuery implements PendingQuery {
 
 	private long id;
 
+	private long run;
+
 	private int limit;
 
 	/** The memory that large answers take until the query ends. */
@@ -115,9 +117,10 @@ final class OutgoingQuery implements PendingQuery {
 	}
 
 	/** Called before the query is sent. */
-	void sending(long lamportTime, long number, int members) {
-		this.time = lamportTime;
-		this.id = number;
+	void sending(SerfMessage.Query message, int members) {
+		this.time = message.ltime();
+		this.id = message.id();
+		this.run = message.run();
 		this.limit = 2 * members + SLACK;
 	}
 
@@ -134,10 +137,11 @@ final class OutgoingQuery implements PendingQuery {
 
 	/** Handles a reply with the ID of this query. */
 	void received(SerfMessage.QueryResponse response) {
-		if (this.closed || response.ltime() != this.time) {
+		String from = response.from();
+		if (this.closed || response.ltime() != this.time || (response.toRun() != 0 && response.toRun() != this.run)
+				|| (this.request.isDirect() && !this.request.nodes().contains(from))) {
 			return;
 		}
-		String from = response.from();
 		if (response.ack()) {
 			if (addFirst(this.acks, from)) {
 				this.mailbox.put(() -> this.listener.acknowledged(from));
@@ -230,6 +234,7 @@ final class OutgoingQuery implements PendingQuery {
 			this.closed = true;
 			this.onClosed.run();
 			this.memory.add(-this.reserved);
+			this.refusals.values().removeIf(String::isEmpty);
 			QueryResult all = new QueryResult(List.copyOf(this.acks), this.answers, this.refusals);
 			this.mailbox.put(this.listener::closed);
 			this.calls.release(this.result);

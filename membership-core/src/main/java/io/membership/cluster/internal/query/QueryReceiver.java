@@ -19,6 +19,7 @@ import io.membership.runtime.LimitedExecutor;
 import io.membership.runtime.MemoryBudget;
 import io.membership.wire.SerfCodec;
 import io.membership.wire.SerfMessage;
+import io.membership.wire.WireBytes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +36,7 @@ public final class QueryReceiver {
 	 * Maximum number of queries waiting for their tag filters to be evaluated. Any more
 	 * are not answered.
 	 */
-	private static final int MAX_MATCHING = 64;
+	private static final int MAX_MATCHING = 1024;
 
 	private final ClusterContext context;
 
@@ -47,7 +48,7 @@ public final class QueryReceiver {
 
 	private final EventDispatcher eventDispatcher;
 
-	private final LamportBuffer<Long, Boolean> seen;
+	private final LamportBuffer<Key, Key> seen;
 
 	/** The handlers by the name of their query without its prefix. */
 	private final Map<String, Consumer<IncomingQuery>> internal = new HashMap<>();
@@ -55,7 +56,8 @@ public final class QueryReceiver {
 	/** Matches tags off the event loop, because expressions take time. */
 	private final Executor matcher;
 
-	private int matching;
+	/** The memory of the queries that wait for the matcher. */
+	private long matching;
 
 	public QueryReceiver(ClusterContext context, LamportClock clock, LocalTags tags, Broadcasts broadcasts,
 			Replies replies, EventDispatcher eventDispatcher) {
@@ -64,7 +66,7 @@ public final class QueryReceiver {
 		this.broadcasts = broadcasts;
 		this.replies = replies;
 		this.eventDispatcher = eventDispatcher;
-		this.seen = new LamportBuffer<>(clock, context.config().queries().buffer(), (seen) -> 0,
+		this.seen = new LamportBuffer<>(clock, context.config().queries().buffer(), (key) -> key.sender().length(),
 				context.memory().share(MemoryBudget.Use.QUERIES));
 		this.matcher = new LimitedExecutor(context.runtime().blocking(), 1);
 	}
@@ -90,7 +92,9 @@ public final class QueryReceiver {
 	 */
 	public void receive(SerfMessage.Query query, byte[] encoded, long ageNanos) {
 		if (accept(query, ageNanos) && !query.noBroadcast()) {
-			this.broadcasts.queries().relay(encoded);
+			long sent = this.context.now() - ageNanos;
+			long timeout = query.timeoutNanos();
+			this.broadcasts.queries().relay(encoded, () -> this.context.now() - sent >= timeout);
 		}
 	}
 
@@ -99,9 +103,10 @@ public final class QueryReceiver {
 	 * @return whether it is new and has not expired
 	 */
 	boolean accept(SerfMessage.Query query, long ageNanos) {
-		boolean duplicate = query.noBroadcast() ? this.replies.repeat(query)
-				: this.seen.offer(query.ltime(), query.id(), Boolean.TRUE) != LamportBuffer.Verdict.NEW;
-		if (duplicate) {
+		Key key = new Key(query.sourceNode(), query.id());
+		boolean isNew = (query.noBroadcast() && query.run() != 0) ? this.replies.admit(query)
+				: this.seen.offer(query.ltime(), key, key) == LamportBuffer.Verdict.NEW;
+		if (!isNew) {
 			return false;
 		}
 		IncomingQuery incoming = new IncomingQuery(this.context, this.replies, query, ageNanos);
@@ -117,16 +122,23 @@ public final class QueryReceiver {
 		if (!filters.named()) {
 			return;
 		}
-		if (filters.tags().isEmpty()) {
+		int limit = Math.max(this.context.config().queries().streamResponseSizeLimit(),
+				this.context.config().memberlist().gossip().udpBufferSize());
+		long memory = this.context.memory().share(MemoryBudget.Use.LISTENERS).limit();
+		long size = Math.max(incoming.size(), memory / MAX_MATCHING);
+		if (WireBytes.orEmpty(incoming.message().payload()).length > limit) {
+			incoming.reject("the request exceeds membership.queries.stream-response-size-limit, " + limit + " bytes");
+		}
+		else if (filters.tags().isEmpty()) {
 			matched(incoming);
 		}
-		else if (this.matching < MAX_MATCHING) {
-			this.matching++;
+		else if (this.matching < memory) {
+			this.matching += size;
 			Map<String, String> own = this.tags.get();
 			this.matcher.execute(() -> {
 				boolean match = filters.match(own);
 				this.context.runtime().execute(() -> {
-					this.matching--;
+					this.matching -= size;
 					if (match) {
 						matched(incoming);
 					}
@@ -134,15 +146,15 @@ public final class QueryReceiver {
 			});
 		}
 		else {
-			incoming.skip("too many queries are waiting for their tag filters");
+			incoming.reject("too many queries are waiting for their tag filters");
 		}
 	}
 
 	private void matched(IncomingQuery incoming) {
 		SerfMessage.Query query = incoming.message();
 		if (query.ack()) {
-			this.replies.send(query, SerfCodec.encode(new SerfMessage.QueryResponse(query.ltime(), query.id(),
-					this.context.name(), SerfMessage.QueryResponse.FLAG_ACK, null)));
+			this.replies.send(query,
+					SerfCodec.encode(query.reply(this.context.name(), SerfMessage.QueryResponse.FLAG_ACK, null)));
 		}
 		if (!query.noBroadcast()) {
 			this.eventDispatcher.queried(query.ltime());
@@ -159,6 +171,10 @@ public final class QueryReceiver {
 		else {
 			logger.debug("Unknown internal query {} ignored", SafeText.of(query.name()));
 		}
+	}
+
+	/** Identifies a query among those of the same Lamport time. */
+	private record Key(String sender, long id) {
 	}
 
 }

@@ -2,13 +2,13 @@ package io.membership.cluster.internal.query;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 import io.membership.SafeText;
 import io.membership.cluster.MessageTooLargeException;
@@ -64,14 +64,21 @@ public final class QuerySender {
 
 	private final Executor listeners;
 
+	private final QueryStreams streams;
+
+	private final ToLongFunction<String> runs;
+
 	/**
-	 * The open queries that need a stream, by member. Only the first few have been sent.
+	 * Numbers the queries. It starts at random, because Serf agents identify a query by
+	 * its ID and Lamport time alone.
 	 */
-	private final Map<String, List<Runnable>> onStreams = new HashMap<>();
+	private long sequence = -1;
 
 	public QuerySender(ClusterContext context, Clocks clocks, Memberlist memberlist, Members members,
 			Broadcasts broadcasts, PendingQueries pending, QueryReceiver receiver, LoopCalls calls,
-			Executor listeners) {
+			QueryStreams streams, ToLongFunction<String> runs, Executor listeners) {
+		this.streams = streams;
+		this.runs = runs;
 		this.context = context;
 		this.clocks = clocks;
 		this.memberlist = memberlist;
@@ -104,7 +111,10 @@ public final class QuerySender {
 					| (needsStream(request, filters, timeout) ? SerfMessage.Query.FLAG_ON_STREAM : 0);
 			OutgoingQuery query = new OutgoingQuery(request, listener, this.calls, this.listeners, this.context,
 					(cancelled) -> this.context.runtime().execute(() -> this.pending.close(cancelled)));
-			this.context.runtime().execute(() -> send(query, message(request, newId(), filters, flags, timeout)));
+			this.context.runtime().execute(() -> {
+				long toRun = request.isDirect() ? this.runs.applyAsLong(request.nodes().get(0)) : 0;
+				send(query, message(request, nextNumber(), filters, flags, timeout, toRun));
+			});
 			return query;
 		}
 		catch (IllegalArgumentException | IllegalStateException ex) {
@@ -118,7 +128,9 @@ public final class QuerySender {
 	 */
 	private boolean needsStream(QueryRequest request, List<byte[]> filters, Duration timeout) {
 		QueryLimits limits = this.context.config().queries();
-		SerfMessage.Query message = message(request, ID_BOUND - 1, filters, flags(request), timeout).withoutTrace();
+		SerfMessage.Query message = message(request, ID_BOUND - 1, filters, flags(request), timeout,
+				request.isDirect() ? SerfMessage.Query.NO_RUN : 0)
+			.withoutTrace();
 		byte[] encoded = SerfCodec.encode(message);
 
 		if (fits(message, encoded)) {
@@ -148,17 +160,20 @@ public final class QuerySender {
 				&& this.broadcasts.queries().fits(encoded);
 	}
 
-	private long newId() {
-		long id = this.context.runtime().random().nextLong(ID_BOUND);
-		return (this.pending.get(id) == null) ? id : newId();
+	private long nextNumber() {
+		this.sequence = (this.sequence < 0) ? this.context.runtime().random().nextLong(ID_BOUND / 2)
+				: this.sequence + 1;
+		return this.sequence;
 	}
 
-	private SerfMessage.Query message(QueryRequest request, long id, List<byte[]> filters, long flags,
-			Duration timeout) {
+	private SerfMessage.Query message(QueryRequest request, long number, List<byte[]> filters, long flags,
+			Duration timeout, long toRun) {
 		InetSocketAddress own = this.memberlist.localMember().address();
-		return new SerfMessage.Query(this.clocks.query().time(), id, own.getAddress().getAddress(), own.getPort(),
-				this.context.name(), filters, flags, request.relayFactor(), timeout.toNanos(), request.name(),
-				request.payload(), Objects.requireNonNullElse(request.traceParent(), ""));
+		// IDs never repeat within a run, so the run changes when they wrap around
+		long run = request.isDirect() ? this.memberlist.runId() + number / ID_BOUND : 0;
+		return new SerfMessage.Query(this.clocks.query().time(), number % ID_BOUND, own.getAddress().getAddress(),
+				own.getPort(), this.context.name(), filters, flags, request.relayFactor(), timeout.toNanos(),
+				request.name(), request.payload(), Objects.requireNonNullElse(request.traceParent(), ""), run, toRun);
 	}
 
 	private long flags(QueryRequest request) {
@@ -173,81 +188,66 @@ public final class QuerySender {
 		byte[] encoded = (message.isOnStream() || fits(message, traced)) ? traced
 				: SerfCodec.encode(message.withoutTrace());
 		long id = message.id();
-		query.sending(message.ltime(), id, this.members.presentCount());
+		query.sending(message, this.members.presentCount());
 		this.pending.add(query);
 		query.queued();
 		// by ID, so that the timer does not retain the payload and the answers
 		this.context.after(Duration.ofNanos(message.timeoutNanos()), () -> close(id));
 		if (!query.request().isDirect()) {
-			this.broadcasts.queries().originate(encoded, null);
+			this.broadcasts.queries().originate(encoded, null, () -> this.pending.get(id) == null);
 			this.receiver.accept(message, 0);
 		}
 		else if (query.request().nodes().contains(this.context.name())) {
 			this.receiver.accept(message, 0);
 		}
 		else {
-			Duration delay = this.context.config().memberlist().gossip().interval().dividedBy(REPEAT_DIVISOR);
-			if (message.isOnStream()) {
-				queueForStream(query, encoded);
-			}
-			repeat(id, message.isOnStream() ? null : encoded, delay);
+			sendDirect(query, message, encoded);
 		}
 	}
 
-	/**
-	 * A member refuses connections beyond its limit for one address, and the sender
-	 * cannot notice that. So queries use a third of it, and answers to that member
-	 * another third.
-	 */
-	private void queueForStream(OutgoingQuery query, byte[] encoded) {
-		int limit = Math.max(1, this.context.config().memberlist().transport().maxInboundStreamsPerAddress() / 3);
-		String member = query.request().nodes().get(0);
-		List<Runnable> open = this.onStreams.computeIfAbsent(member, (name) -> new ArrayList<>());
-		Runnable send = () -> sendOnStream(query, encoded);
-		open.add(send);
-		query.whenClosed(() -> {
-			int index = open.indexOf(send);
-			open.remove(index);
-			if (open.isEmpty()) {
-				this.onStreams.remove(member);
-			}
-			else if (index < limit && open.size() >= limit) {
-				this.context.runtime().execute(open.get(limit - 1));
-			}
-		});
-		if (open.size() <= limit) {
-			send.run();
-		}
-	}
-
-	private void sendOnStream(OutgoingQuery query, byte[] encoded) {
+	private void sendDirect(OutgoingQuery query, SerfMessage.Query message, byte[] encoded) {
 		Member target = target(query);
-		if (target != null && this.pending.get(query.id()) != null) {
-			this.memberlist.sendReliable(target, encoded).whenComplete((sent, failure) -> {
-				if (failure != null) {
-					query.refuse(failure);
-					this.pending.close(query);
-				}
-			});
-		}
-	}
-
-	/**
-	 * Sends a direct query at growing intervals, until it has ended or its member is
-	 * gone.
-	 */
-	private void repeat(long id, byte @Nullable [] packet, Duration delay) {
-		OutgoingQuery query = this.pending.get(id);
-		Member target = (query != null) ? target(query) : null;
 		if (target == null) {
-			close(id);
+			this.pending.close(query);
 			return;
 		}
-		if (packet != null) {
-			this.memberlist.sendBestEffort(target, packet);
+		Duration delay = this.context.config().memberlist().gossip().interval().dividedBy(REPEAT_DIVISOR);
+		if (message.isOnStream()) {
+			CompletableFuture<@Nullable Void> sent = this.streams.send(target.address(), encoded);
+			query.whenClosed(() -> sent.cancel(false));
+			sent.exceptionally((failure) -> {
+				query.refuse(failure);
+				this.pending.close(query);
+				return null;
+			});
+			repeat(query.id(), delay, null);
+			return;
 		}
-		Duration max = this.context.config().memberlist().probe().timeout();
-		this.context.after(delay, () -> repeat(id, packet, Collections.min(List.of(delay.multipliedBy(2), max))));
+		this.memberlist.sendBestEffort(target, encoded);
+		// a process that may be new, or may have forgotten this sender, must not start it
+		long startBy = this.context.now() + ((message.toRun() != 0) ? DirectQueries.START_PERIOD.toNanos() : 0);
+		repeat(query.id(), delay,
+				() -> (this.context.now() - startBy < 0) ? encoded : SerfCodec.encode(message.forNoRun()));
+	}
+
+	/**
+	 * Repeats the packet of a direct query, if it has one, at growing intervals. Ends the
+	 * query when its member is gone.
+	 */
+	private void repeat(long id, Duration delay, @Nullable Supplier<byte[]> packet) {
+		this.context.after(delay, () -> {
+			OutgoingQuery query = this.pending.get(id);
+			Member target = (query != null) ? target(query) : null;
+			if (target == null) {
+				close(id);
+				return;
+			}
+			if (packet != null) {
+				this.memberlist.sendBestEffort(target, packet.get());
+			}
+			Duration max = this.context.config().memberlist().probe().timeout();
+			repeat(id, Collections.min(List.of(delay.multipliedBy(2), max)), packet);
+		});
 	}
 
 	/**

@@ -56,17 +56,20 @@ public final class Replies {
 
 	private final DirectQueries direct;
 
+	private final QueryStreams streams;
+
 	private final LoopCalls calls;
 
 	private final Consumer<byte[]> inbox;
 
 	public Replies(ClusterContext context, Memberlist memberlist, Members members, PendingQueries queries,
-			LoopCalls calls, Consumer<byte[]> inbox) {
+			QueryStreams streams, LoopCalls calls, Consumer<byte[]> inbox) {
+		this.streams = streams;
 		this.context = context;
 		this.memberlist = memberlist;
 		this.members = members;
 		this.queries = queries;
-		this.direct = new DirectQueries(context.memory().share(MemoryBudget.Use.QUERIES).limit());
+		this.direct = new DirectQueries(context.memory().share(MemoryBudget.Use.CALLS), memberlist.runId());
 		this.calls = calls;
 		this.inbox = inbox;
 	}
@@ -78,14 +81,14 @@ public final class Replies {
 	 * @return completes off the event loop when it was sent
 	 */
 	CompletableFuture<@Nullable Void> send(SerfMessage.Query query, byte[] encoded) {
+		// the sender does not repeat a query on a stream, so a lost packet would not be
+		// repaired
+		return query.isOnStream() ? sendReliable(query, encoded) : sendPacket(query, encoded);
+	}
+
+	private CompletableFuture<@Nullable Void> sendPacket(SerfMessage.Query query, byte[] encoded) {
 		return deliver(query, encoded, (address) -> {
-			if (query.isOnStream()) {
-				// the sender does not repeat it, so a lost packet would not be repaired
-				return this.memberlist.sendReliable(address, encoded);
-			}
-			if (query.noBroadcast()) {
-				this.direct.replied(query, encoded);
-			}
+			this.direct.replied(query, encoded);
 			CompletableFuture<Void> sent = send(query.sourceNode(), address, encoded);
 			relay(query, address, encoded);
 			return sent;
@@ -99,20 +102,22 @@ public final class Replies {
 	 * @param encoded the answer
 	 * @return completes off the event loop when it was sent
 	 */
-	CompletableFuture<@Nullable Void> sendReliable(SerfMessage.Query query, byte[] encoded) {
+	CompletableFuture<@Nullable Void> sendReliable(SerfMessage.Query request, byte[] encoded) {
+		SerfMessage.Query query = request.withoutContent();
 		MemoryBudget.Share memory = this.context.memory().share(MemoryBudget.Use.ANSWERS);
+		long size = (long) encoded.length + IncomingQuery.sizeOf(query);
 		return deliver(query, encoded, (address) -> {
-			if (!memory.take(encoded.length)) {
+			if (!memory.take(size)) {
 				String reason = "no memory for a response of " + encoded.length + " bytes";
-				refuse(query, reason);
+				sendPacket(query, refusal(query, reason));
 				return CompletableFuture
 					.failedFuture(new IOException("There is " + reason + "; raise membership.limits.memory"));
 			}
-			return this.memberlist.sendReliable(address, encoded).whenComplete((sent, failure) -> {
-				memory.add(-encoded.length);
+			return this.streams.send(address, encoded).whenComplete((sent, failure) -> {
+				memory.add(-size);
 				if (failure != null) {
-					refuse(query, "the response could not be sent over TCP: "
-							+ SafeText.of(String.valueOf(failure.getMessage())));
+					sendPacket(query, refusal(query, "the response could not be sent over TCP: "
+							+ SafeText.of(String.valueOf(failure.getMessage()))));
 				}
 			});
 		});
@@ -127,15 +132,21 @@ public final class Replies {
 	}
 
 	/**
-	 * Returns whether a direct query is a duplicate, and repeats its reply if there is
-	 * one. Event loop only.
+	 * Returns whether a direct query must run. Otherwise repeats its reply if there is
+	 * one, or refuses it. Event loop only.
 	 */
-	boolean repeat(SerfMessage.Query query) {
-		byte[] reply = this.direct.offer(query);
-		if (reply != null && reply.length > 0) {
+	boolean admit(SerfMessage.Query query) {
+		DirectQueries.Verdict verdict = this.direct.offer(query, this.context.now());
+		byte[] reply = switch (verdict) {
+			case NEW -> null;
+			case DUPLICATE -> this.direct.reply(query);
+			case OTHER_RUN -> refusal(query, "it may have restarted since the request was sent");
+			case FULL -> refusal(query, "it has no memory for more callers; raise membership.limits.memory");
+		};
+		if (reply != null) {
 			send(query, reply);
 		}
-		return reply != null;
+		return verdict == DirectQueries.Verdict.NEW;
 	}
 
 	private CompletableFuture<@Nullable Void> deliver(SerfMessage.Query query, byte[] encoded,
@@ -176,9 +187,13 @@ public final class Replies {
 	 */
 	void refuse(SerfMessage.Query query, String reason) {
 		if (query.takesRefusals()) {
-			send(query, SerfCodec.encode(new SerfMessage.QueryResponse(query.ltime(), query.id(), this.context.name(),
-					SerfMessage.QueryResponse.FLAG_REFUSED, reason.getBytes(StandardCharsets.UTF_8))));
+			send(query, refusal(query, reason));
 		}
+	}
+
+	private byte[] refusal(SerfMessage.Query query, String reason) {
+		return SerfCodec.encode(query.reply(this.context.name(), SerfMessage.QueryResponse.FLAG_REFUSED,
+				reason.getBytes(StandardCharsets.UTF_8)));
 	}
 
 	private IOException refused(SerfMessage.Query query) {

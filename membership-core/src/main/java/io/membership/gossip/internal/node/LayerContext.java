@@ -141,6 +141,12 @@ public final class LayerContext {
 				(lives) -> answer.accept(lives == NameOwnerCheck.Answer.YES));
 	}
 
+	/** Returns the run ID of a member, or 0 if it is unknown. */
+	public long runOf(String name) {
+		NodeRecord node = this.parts.table.get(name);
+		return (node != null) ? node.state().run() : 0;
+	}
+
 	/** Returns the tally of the messages that wait outside of the gossip queues. */
 	public Backlog backlog() {
 		return this.parts.context.backlog();

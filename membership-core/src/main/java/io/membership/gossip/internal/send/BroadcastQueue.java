@@ -1,6 +1,7 @@
 package io.membership.gossip.internal.send;
 
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 import io.membership.gossip.TransmitLimitedQueue;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,20 @@ public final class BroadcastQueue {
 	 * @param name replaces a queued message of the same name; {@code null} for none
 	 */
 	public void gossip(byte[] encoded, @Nullable String name) {
-		this.gossip.queue(encoded, name, null);
+		gossip(encoded, name, null, null);
+	}
+
+	/**
+	 * Gossips a message that may expire.
+	 * @param finished called when the gossip has ended
+	 * @param expired whether {@link #expire()} removes the message; {@code null} for
+	 * never
+	 */
+	public void gossip(byte[] encoded, @Nullable String name, @Nullable Runnable finished,
+			@Nullable BooleanSupplier expired) {
+		QueuedBroadcast item = new QueuedBroadcast(encoded, name, null, finished);
+		item.expired = expired;
+		this.gossip.add(item);
 		this.onQueued.run();
 	}
 
@@ -43,12 +57,28 @@ public final class BroadcastQueue {
 	 * @param finished called when the copies have been sent and the gossip has ended
 	 */
 	public void originate(byte[] encoded, @Nullable String name, @Nullable Runnable finished) {
+		originate(encoded, name, finished, null);
+	}
+
+	/** Originates a message whose gossip may {@linkplain #expire() expire}. */
+	public void originate(byte[] encoded, @Nullable String name, @Nullable Runnable finished,
+			@Nullable BooleanSupplier expired) {
 		Runnable each = (this.copies != null && finished != null) ? onSecondCall(finished) : finished;
 		if (this.copies != null) {
 			this.copies.queue(encoded, name, each);
 		}
-		this.gossip.queue(encoded, name, each);
-		this.onQueued.run();
+		gossip(encoded, name, each, expired);
+	}
+
+	/** Ends the gossip of the expired messages, and returns whether any are left. */
+	public boolean expire() {
+		int before = size();
+		boolean left = this.gossip.expire();
+		if (size() < before) {
+			// updates the gauges
+			this.onQueued.run();
+		}
+		return left;
 	}
 
 	private static Runnable onSecondCall(Runnable callback) {

@@ -172,6 +172,12 @@ public final class BroadcastTiers {
 		}
 	}
 
+	/** Removes the expired items. Returns whether any items are left. */
+	public boolean expire() {
+		remove(this.items.stream().filter((item) -> item.expired != null && item.expired.getAsBoolean()).toList());
+		return !this.items.isEmpty();
+	}
+
 	/** Removes all items. Returns how many there were. */
 	public int clear() {
 		int before = this.items.size();
@@ -184,8 +190,11 @@ public final class BroadcastTiers {
 	/** Drops the most transmitted, shortest, oldest items down to a number. */
 	public void prune(int max) {
 		while (this.items.size() > max || memory() > this.maxBytes) {
-			finish(this.items.last());
-			this.dropped++;
+			QueuedBroadcast item = this.items.last();
+			finish(item);
+			// the end of its repetitions does not lose a message that is short-lived
+			// anyway
+			this.dropped += (item.expired == null || (item.transmits == 0 && !item.expired.getAsBoolean())) ? 1 : 0;
 		}
 	}
 

@@ -3,6 +3,7 @@ package io.membership.gossip.internal.send;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.GossipConfig;
@@ -28,6 +29,11 @@ public final class Gossiper {
 
 	/** Maximum size of a small cluster, including failed and left members. */
 	private static final int SMALL = 32;
+
+	private static final long SMALL_BANDWIDTH = 4 << 20;
+
+	/** Lower, because every member relays every broadcast. */
+	private static final long LARGE_BANDWIDTH = 128 << 10;
 
 	private final NodeContext context;
 
@@ -61,6 +67,9 @@ public final class Gossiper {
 	 * Whether the latest round reached an alive member; if not, speeding up is pointless.
 	 */
 	private boolean heard;
+
+	/** The number of members in the latest round. */
+	private int receivers;
 
 	public Gossiper(NodeContext context, MemberTable table, BroadcastQueues queues, PacketSender sender) {
 		this.context = context;
@@ -120,11 +129,13 @@ public final class Gossiper {
 	/** Returns the time until the next round, in nanoseconds. */
 	private long pause() {
 		GossipConfig config = this.context.config().gossip();
-		long roundBytes = (long) config.nodes() * config.udpBufferSize();
-		if (config.bandwidth() == 0 || this.queues.bytes() <= roundBytes || !this.heard) {
+		long roundBytes = (long) this.receivers * config.udpBufferSize();
+		long bandwidth = Objects.requireNonNullElse(config.bandwidth(),
+				(this.table.clusterSize() <= SMALL) ? SMALL_BANDWIDTH : LARGE_BANDWIDTH);
+		if (bandwidth == 0 || this.queues.bytes() <= roundBytes || !this.heard) {
 			return interval();
 		}
-		return Math.min(interval(), Math.max(MIN_PAUSE_NANOS, roundBytes * 1_000_000_000L / config.bandwidth()));
+		return Math.min(interval(), Math.max(MIN_PAUSE_NANOS, roundBytes * 1_000_000_000L / bandwidth));
 	}
 
 	private long interval() {
@@ -139,6 +150,7 @@ public final class Gossiper {
 		// suspected and failed members are unlikely to receive it; in a small cluster
 		// they would use up the few transmissions that the others need
 		this.heard = chosen.stream().anyMatch((node) -> node.status() == MemberStatus.ALIVE);
+		this.receivers = chosen.size();
 		boolean sent = false;
 		for (NodeRecord node : chosen) {
 			sent |= this.sender.gossip(node, !this.heard || node.status() == MemberStatus.ALIVE);

@@ -1,5 +1,7 @@
 package io.membership.gossip.internal.send;
 
+import java.util.function.BooleanSupplier;
+
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.StandardBroadcast;
 import io.membership.gossip.TransmitLimitedQueue;
@@ -18,6 +20,9 @@ public final class QueuedBroadcast {
 
 	/** Grows with each broadcast, or falls if the oldest goes first. */
 	public long id;
+
+	/** Whether the message is no longer worth sending; {@code null} if it always is. */
+	@Nullable BooleanSupplier expired;
 
 	/** The number of transmissions so far. */
 	int transmits;

@@ -1,7 +1,11 @@
 package io.membership.cluster.internal.query;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 
+import io.membership.cluster.internal.query.DirectQueries.Verdict;
+import io.membership.runtime.MemoryBudget;
 import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
 
@@ -10,21 +14,72 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for {@link DirectQueries}. */
 class DirectQueriesTests {
 
+	private static final long RUN = 7;
+
+	private final MemoryBudget.Share memory = new MemoryBudget(4 << 20).share(MemoryBudget.Use.CALLS);
+
+	private final DirectQueries queries = new DirectQueries(this.memory, RUN);
+
 	@Test
-	void theOldestRepliesAreForgottenWhenTheMemoryIsUsedUp() {
-		DirectQueries queries = new DirectQueries(10_000);
-		for (int id = 0; id < 100; id++) {
-			assertThat(queries.offer(query(id))).isNull();
-			queries.replied(query(id), new byte[1100]);
-			queries.replied(query(id), new byte[1100]);
+	void aQueryStaysADuplicateAfterItsReplyAndItsBitAreForgotten() {
+		for (int id = 0; id < 200_000; id++) {
+			assertThat(offer("a", id, 0)).isEqualTo(Verdict.NEW);
+			this.queries.replied(query("a", 1, id, RUN), new byte[100]);
 		}
-		assertThat(queries.offer(query(92))).hasSize(1100);
-		assertThat(queries.offer(query(91))).isNull();
+		assertThat(this.memory.used()).isBetween(this.memory.limit() / 2, this.memory.limit());
+		assertThat(this.queries.reply(query("a", 1, 199_990, RUN))).hasSize(100);
+		assertThat(this.queries.reply(query("a", 1, 190_000, RUN))).isNull();
+		assertThat(IntStream.range(0, 200_000)).allMatch((id) -> offer("a", id, 0) == Verdict.DUPLICATE);
 	}
 
-	private static SerfMessage.Query query(long id) {
-		return new SerfMessage.Query(1, id, new byte[] { 127, 0, 0, 1 }, 1, "asker", List.of(),
-				SerfMessage.Query.FLAG_NO_BROADCAST, 0, 1, "echo", new byte[0], "");
+	@Test
+	void aQueryThatThousandsHaveOvertakenStillRuns() {
+		offer("a", 1_020_000, 0);
+		assertThat(offer("a", 1_000_000, 0)).isEqualTo(Verdict.NEW);
+	}
+
+	@Test
+	void theSameIdOfAnotherSenderOrRunIsAnotherQuery() {
+		offer("a", 5, 0);
+		assertThat(offer("b", 5, 0)).isEqualTo(Verdict.NEW);
+		assertThat(this.queries.offer(query("a", 2, 5, RUN), 0)).isEqualTo(Verdict.NEW);
+	}
+
+	@Test
+	void aRetransmissionForNoRunCannotStartAQuery() {
+		SerfMessage.Query first = query("a", 1, 5, 0);
+		assertThat(this.queries.offer(first.forNoRun(), 0)).isEqualTo(Verdict.OTHER_RUN);
+		assertThat(this.queries.offer(first, 0)).isEqualTo(Verdict.NEW);
+		assertThat(this.queries.offer(first.forNoRun(), 0)).isEqualTo(Verdict.DUPLICATE);
+	}
+
+	@Test
+	void aFloodOfSendersStaysWithinTheBudgetAndDisplacesNoActiveSender() {
+		offer("a", 5, 0);
+		IntStream.range(0, 10_000).forEach((i) -> offer("forged-" + i, 0xffffffffL - i, 0));
+		assertThat(this.memory.used()).isLessThan(this.memory.limit());
+		for (int minute = 0; minute < 4; minute++) {
+			assertThat(offer("b", 5, minute)).isEqualTo(Verdict.FULL);
+			assertThat(offer("a", 5, minute)).isEqualTo(Verdict.DUPLICATE);
+		}
+		assertThat(offer("b", 5, 4)).isEqualTo(Verdict.NEW);
+		assertThat(offer("a", 5, 4)).isEqualTo(Verdict.DUPLICATE);
+	}
+
+	@Test
+	void aLongPauseForgetsNoSender() {
+		offer("a", 5, 0);
+		offer("b", 5, 600);
+		assertThat(offer("a", 5, 600)).isEqualTo(Verdict.DUPLICATE);
+	}
+
+	private Verdict offer(String sender, long id, int minute) {
+		return this.queries.offer(query(sender, 1, id, RUN), Duration.ofMinutes(minute).toNanos());
+	}
+
+	private static SerfMessage.Query query(String sender, long run, long id, long toRun) {
+		return new SerfMessage.Query(1, id, new byte[] { 127, 0, 0, 1 }, 1, sender, List.of(),
+				SerfMessage.Query.FLAG_NO_BROADCAST, 0, 1, "echo", new byte[0], "", run, toRun);
 	}
 
 }

@@ -124,14 +124,14 @@ class LargeAnswerTests extends ClusterScenario {
 
 	@Test
 	void aSenderThatIsOutOfMemoryRejectsAnAnswerThatDoesNotFit() {
-		start("n0", (config) -> config, (gossip) -> gossip.withLimits((limits) -> limits.withMemory(16_000_000)));
+		start("n0", (config) -> config, (gossip) -> gossip.withLimits((limits) -> limits.withMemory(5_000_000)));
 		for (int i = 1; i < 5; i++) {
 			finish(start("n" + i, (config) -> config).join(node(0)));
 		}
 		run(5);
 		this.nodes.subList(1, 5).forEach((node) -> node.onQuery((query) -> query.respond(LARGE)));
 		QueryResult result = ask();
-		// 5 percent of the memory
+		// 13 percent of the memory
 		assertThat(result.answers()).hasSize(2);
 		assertThat(result.refusals()).hasSize(2)
 			.allSatisfy((from, reason) -> assertThat(reason).startsWith("the sender of the query has no memory"));

@@ -6,12 +6,14 @@ import io.membership.spring.autoconfigure.MembershipProperties;
 import io.membership.spring.metrics.ClusterMeters;
 import io.membership.spring.metrics.RoundTripTimer;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.config.MeterFilter;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.micrometer.metrics.MaximumAllowableTagsMeterFilter;
 import org.springframework.context.annotation.Bean;
 
 /**
@@ -27,10 +29,19 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnSingleCandidate(ClusterRuntime.class)
 public final class MembershipMetricsAutoConfiguration {
 
+	private static final int MAX_MESSAGE_NAMES = 100;
+
 	@Bean
 	@ConditionalOnMissingBean
 	ClusterMeters membershipClusterMeters(ClusterRuntime runtime, MembershipProperties properties) {
 		return new ClusterMeters(runtime.node(), ClusterNameTag.of(properties));
+	}
+
+	/** Applications may build names from data, and each name adds time series. */
+	@Bean
+	MeterFilter membershipMessageNameFilter() {
+		return new MaximumAllowableTagsMeterFilter("membership.message.send", "name", MAX_MESSAGE_NAMES,
+				"Move variable data from the names of events and queries into their payloads.");
 	}
 
 	/** Must not depend on the runtime, which is created with this observer. */

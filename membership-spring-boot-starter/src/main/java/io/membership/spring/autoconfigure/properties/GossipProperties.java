@@ -37,12 +37,11 @@ import org.springframework.util.unit.DataSize;
  * @param bandwidth Bytes per second up to which gossip rounds speed up while more
  * broadcasts are queued than one round carries. Raise it to clear bursts sooner; all
  * members then receive more packets during a burst. 0 keeps the interval, as memberlist
- * does.
+ * does. Defaults to 4MB with up to 32 members, and to 128KB with more.
  * @since 0.1.0
  */
 public record GossipProperties(@Nullable Duration interval, @Nullable Integer nodes, @Nullable Duration toTheDeadTime,
 		@Nullable Integer retransmitMultiplier, @DefaultValue("1200B") DataSize udpBufferSize,
-		@DefaultValue("4096") int maxBroadcasts, @DefaultValue("true") boolean direct,
-		@DefaultValue("128KB") DataSize bandwidth) {
+		@DefaultValue("4096") int maxBroadcasts, @DefaultValue("true") boolean direct, @Nullable DataSize bandwidth) {
 
 }

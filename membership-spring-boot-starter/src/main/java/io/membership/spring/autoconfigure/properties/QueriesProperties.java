@@ -22,10 +22,14 @@ import org.springframework.util.unit.DataSize;
  * @param buffer Approximate number of recent queries that the member remembers, to answer
  * each only once. Raise it if members send very many concurrent queries; each takes some
  * memory.
+ * @param maxConcurrentCalls Number of calls of each OnQuery method that run concurrently.
+ * Additional calls wait for up to a second, and are then rejected. Raise it for slow
+ * methods; each call takes a thread.
  * @since 0.1.0
  */
 public record QueriesProperties(@DefaultValue("1KB") DataSize sizeLimit,
 		@DefaultValue("1KB") DataSize responseSizeLimit, @DefaultValue("1MB") DataSize streamResponseSizeLimit,
-		@DefaultValue("16") int timeoutMultiplier, @DefaultValue("512") int buffer) {
+		@DefaultValue("16") int timeoutMultiplier, @DefaultValue("512") int buffer,
+		@DefaultValue("100") int maxConcurrentCalls) {
 
 }

@@ -14,8 +14,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param tcpTimeout Timeout for connecting to a member and exchanging a message or the
  * full state over TCP. Raise it for slow links or very large clusters. Until it expires,
  * an unreachable seed delays a join.
- * @param compression Whether the member compresses what it sends; it always understands
- * both forms. Set it to false to save CPU time where bandwidth does not matter.
+ * @param compression Whether the member compresses what it sends, except application
+ * messages above 1 KB over TCP; it always understands both forms. Set it to false to save
+ * CPU time where bandwidth does not matter.
  * @param cidrsAllowed Comma-separated list of networks in CIDR notation. The member
  * refuses members with other addresses. Empty allows all. This limits mistakes but does
  * not authenticate: without encryption, an address is only a claim.
@@ -37,7 +38,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 public record TransportProperties(@Nullable Duration tcpTimeout, @DefaultValue("true") boolean compression,
 		@DefaultValue List<String> cidrsAllowed, @DefaultValue("false") boolean skipInboundLabelCheck,
-		@DefaultValue("256") int maxInboundStreams, @DefaultValue("64") int maxInboundStreamsPerAddress,
+		@DefaultValue("512") int maxInboundStreams, @DefaultValue("64") int maxInboundStreamsPerAddress,
 		@Nullable PacketProtocol packets) {
 
 }

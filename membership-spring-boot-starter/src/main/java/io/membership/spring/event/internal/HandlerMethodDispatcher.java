@@ -1,19 +1,16 @@
 package io.membership.spring.event.internal;
 
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import io.membership.SafeText;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ReceivedQuery;
-import io.membership.runtime.Futures;
+import io.membership.cluster.internal.query.IncomingQuery;
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.Payloads;
@@ -48,10 +45,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 
 	private final MessageObserver observer;
 
-	/**
-	 * The queries that are being handled; each completes with its reply.
-	 */
-	private final Map<ReceivedQuery, CompletableFuture<?>> running = new ConcurrentHashMap<>();
+	private final QueryThreads threads;
 
 	private volatile @Nullable Subscription userEvents;
 
@@ -62,10 +56,12 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	 * have been created
 	 * @param payloads encodes and decodes payloads
 	 * @param observer observes the calls of the methods
+	 * @param threads runs the methods for queries
 	 */
 	public HandlerMethodDispatcher(ConfigurableApplicationContext context, Supplier<Cluster> cluster, Payloads payloads,
-			MessageObserver observer) {
+			MessageObserver observer, QueryThreads threads) {
 		super(context);
+		this.threads = threads;
 		this.context = context;
 		this.cluster = cluster;
 		this.payloads = payloads;
@@ -95,15 +91,18 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		}
 	}
 
+	@Override
+	protected synchronized void close() {
+		super.close();
+		this.threads.close();
+	}
+
 	/**
 	 * Waits for the queries that are being handled.
-	 * @return completes when each has been answered or has reached its deadline
+	 * @return completes when each has been answered or rejected, or is overdue
 	 */
 	public CompletableFuture<?> drain() {
-		return CompletableFuture.allOf(this.running.entrySet()
-			.stream()
-			.map((each) -> Futures.within(each.getValue(), each.getKey().remaining()).exceptionally((late) -> null))
-			.toArray(CompletableFuture<?>[]::new));
+		return this.threads.whenFinished();
 	}
 
 	private void userEvent(MessageHandlers methods, Cluster cluster, ClusterEvent event) {
@@ -117,16 +116,13 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 
 	/** A query name has at most one method. */
 	private void query(MessageHandlers methods, HandlerScope scope, Cluster cluster, ClusterEvent event) {
-		ReceivedQuery query = ((ClusterEvent.Query) event).query();
-		methods.onQuery().stream().filter((method) -> method.takes(query.name())).findFirst().ifPresent((method) -> {
-			CompletableFuture<Boolean> done = new CompletableFuture<>();
-			// the result of an asynchronous method may never complete
-			this.running.keySet().removeIf((earlier) -> earlier.remaining().isZero());
-			this.running.put(query, done);
-			done.thenRun(() -> this.running.remove(query));
-			onQueryThread(() -> scope
-				.run(() -> call(method, cluster, query).whenComplete((nothing, failure) -> done.complete(true))));
-		});
+		IncomingQuery query = (IncomingQuery) ((ClusterEvent.Query) event).query();
+		methods.onQuery()
+			.stream()
+			.filter((method) -> method.takes(query.name()))
+			.findFirst()
+			.ifPresentOrElse((method) -> this.threads.run(method, query,
+					() -> scope.call(() -> call(method, cluster, query)), query::reject), query::ignore);
 	}
 
 	private void call(HandlerMethod method, Cluster cluster, UserEvent event) {
@@ -139,7 +135,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		}
 	}
 
-	private CompletionStage<?> call(HandlerMethod method, Cluster cluster, ReceivedQuery query) {
+	private CompletionStage<?> call(HandlerMethod method, Cluster cluster, IncomingQuery query) {
 		QueryEvent event = new QueryEvent(query);
 		CompletionStage<?> result;
 		try {
@@ -160,10 +156,14 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		}).thenCompose((value) -> respond(method, query, value));
 	}
 
-	private CompletableFuture<@Nullable Void> respond(HandlerMethod method, ReceivedQuery query,
+	private CompletableFuture<@Nullable Void> respond(HandlerMethod method, IncomingQuery query,
 			@Nullable Object result) {
-		boolean answersLater = method.parameters().stream().anyMatch((type) -> type.toClass() == QueryEvent.class);
-		if (result == null && (answersLater || !query.isDirect())) {
+		boolean takesEvent = method.parameters().stream().anyMatch((type) -> type.toClass() == QueryEvent.class);
+		if (result == null && (query.isAnswered() || (takesEvent && !method.answers()))) {
+			return CompletableFuture.completedFuture(null);
+		}
+		if (result == null && !query.isDirect()) {
+			query.refuse("");
 			return CompletableFuture.completedFuture(null);
 		}
 		CompletableFuture<@Nullable Void> sent;

@@ -1,6 +1,7 @@
 package io.membership.spring.event.internal;
 
 import java.util.Map;
+import java.util.function.Supplier;
 
 import io.membership.cluster.Cluster;
 import org.slf4j.MDC;
@@ -17,10 +18,17 @@ public record HandlerScope(Cluster cluster) {
 
 	/** Runs a handler with the entry set. */
 	public void run(Runnable handler) {
+		call(() -> {
+			handler.run();
+			return true;
+		});
+	}
+
+	<T> T call(Supplier<T> handler) {
 		Map<String, String> outer = MDC.getCopyOfContextMap();
 		MDC.put(MEMBER, this.cluster.name());
 		try {
-			handler.run();
+			return handler.get();
 		}
 		finally {
 			if (outer != null) {

@@ -18,7 +18,7 @@ final class Backlog {
 	static final int MAX_PACKETS = 2000;
 
 	/** Connections that wait to be accepted. */
-	static final int MAX_ACCEPTS = 128;
+	static final int MAX_ACCEPTS = 512;
 
 	private final ArrayDeque<NodeEvent> inbound = new ArrayDeque<>();
 

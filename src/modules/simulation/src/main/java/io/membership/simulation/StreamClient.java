@@ -124,9 +124,7 @@ final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
 		this.transport.node().traffic.frameSent(this.request.length);
 		// From here on it is the kernel's: it goes out also if this end gives up.
 		this.stream.carryFrame(true, this.request, new RequestCarriage(peer));
-		if (!this.wantsReply) {
-			complete(TraceHash.NO_BYTES);
-		}
+
 	}
 
 	/** A chunk of the reply arrives at the client's host. */
@@ -169,6 +167,9 @@ final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
 		if (this.held) {
 			letGo();
 			this.callback.closed(cause instanceof SocketException);
+		}
+		else if (!this.wantsReply && !this.done && this.writing && cause instanceof EOFException) {
+			complete(TraceHash.NO_BYTES);
 		}
 		else {
 			fail(cause);

@@ -143,7 +143,7 @@ final class StreamServer implements StreamEnd, FrameReply {
 			return;
 		}
 		if (this.received) {
-			// A client that expects no reply also ends its data here.
+			// The client has given up waiting.
 			return;
 		}
 		if (this.begun) {

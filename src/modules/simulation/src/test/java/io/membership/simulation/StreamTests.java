@@ -34,12 +34,12 @@ class StreamTests {
 	}
 
 	@Test
-	void aFrameIsWrittenBeforeItArrives() {
+	void aOneWayFrameCompletesWhenTheServerHasClosed() {
 		this.simulation.network().latency(Duration.ofMillis(10), Duration.ofMillis(10));
 		this.client.sendFrame(this.server.address(), "f", SECOND);
 		this.simulation.runFor(SECOND);
 		assertThat(this.client.log).containsExactly("written");
-		assertThat(this.client.lastAt).isEqualTo(Duration.ofMillis(20));
+		assertThat(this.client.lastAt).isGreaterThanOrEqualTo(this.server.lastAt.plusMillis(10));
 		assertThat(this.server.log).containsExactly("frame f");
 		assertThat(this.server.lastAt).isGreaterThanOrEqualTo(Duration.ofMillis(30));
 	}
@@ -147,7 +147,7 @@ class StreamTests {
 		this.server.faults().pause(SECOND.multipliedBy(2));
 		this.client.exchange(this.server.address(), "patient", SECOND.multipliedBy(5));
 		this.client.exchange(this.server.address(), "hasty", SECOND);
-		this.client.sendFrame(this.server.address(), "one way", SECOND);
+		this.client.sendFrame(this.server.address(), "one way", SECOND.multipliedBy(5));
 		this.simulation.runFor(LONG);
 		assertThat(this.client.log).containsExactlyInAnyOrder("written", "failed SocketTimeoutException",
 				"reply re patient");
@@ -170,9 +170,8 @@ class StreamTests {
 		for (int index = 0; index < Backlog.MAX_ACCEPTS + 5; index++) {
 			this.client.sendFrame(this.server.address(), "f", SECOND);
 		}
-		this.simulation.runFor(SECOND.multipliedBy(4));
-		assertThat(this.client.log).filteredOn("written"::equals).hasSize(Backlog.MAX_ACCEPTS);
-		assertThat(this.client.log).filteredOn("failed SocketTimeoutException"::equals).hasSize(5);
+		this.simulation.runFor(LONG);
+		assertThat(this.server.log).hasSize(Backlog.MAX_ACCEPTS);
 	}
 
 	@Test

@@ -28,7 +28,7 @@ enum Variant {
 		if (this != PLAIN_GOSSIP) {
 			return config;
 		}
-		return config.withGossip((gossip) -> gossip.withDirect(false).withImmediate(false).withBandwidth(0))
+		return config.withGossip((gossip) -> gossip.withDirect(false).withImmediate(false).withBandwidth(0L))
 			.withProbe((probe) -> probe.withExitWatch(false));
 	}
 

@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.MemberChange;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterEvent;
 import io.membership.leadership.session.SessionKeeper;
 import io.membership.leadership.session.VoterConnection;
 import io.membership.leadership.voter.LeaderMonitor;
@@ -57,18 +56,16 @@ public final class SessionLifecycle extends MembershipLifecycle {
 	public void start() {
 		this.cluster.ifPresent((member) -> this.voter.ifPresent((runner) -> runner.checkMember(member.name())));
 		this.voter.ifPresent((runner) -> {
-			this.subscription = this.cluster.orElseThrow().subscribe((event) -> notice(runner, event));
+			this.subscription = this.cluster.orElseThrow().subscribeToMembers((change, member) -> {
+				if (change == MemberChange.REAPED) {
+					runner.forgotten(member.name());
+				}
+			});
 			runner.start();
 		});
 		this.sessions.start();
 		this.monitor.start();
 		this.running = true;
-	}
-
-	private static void notice(VoterRunner runner, ClusterEvent event) {
-		if (event instanceof ClusterEvent.MembersChanged change && change.type() == MemberChange.REAPED) {
-			change.members().forEach((member) -> runner.forgotten(member.name()));
-		}
 	}
 
 	@Override
