@@ -115,7 +115,7 @@ final class Ledger implements Checker {
 		}
 	}
 
-	private void violated(String what) {
+	void violated(String what) {
 		if (!this.swarm.isForged()) {
 			this.swarm.broken(what);
 		}

@@ -52,7 +52,14 @@ final class Life {
 		this.node = node;
 		this.started = swarm.now();
 		SimulatedMember member = swarm.world.create(node.name, node.address(), (preset) -> config);
-		member.onQuery((query) -> query.respond(query.payload()));
+		member.onQuery((query) -> {
+			if (query.name().equals(Calls.NAME)) {
+				swarm.calls.handle(node.name, query);
+			}
+			else {
+				query.respond(query.payload());
+			}
+		});
 		member.onEvent((event) -> {
 			member.clearEvents();
 			swarm.told(this, event);

@@ -45,6 +45,8 @@ final class Swarm {
 
 	final Ledger ledger = new Ledger(this);
 
+	final Calls calls;
+
 	final Work work;
 
 	private final SplittableRandom generators;
@@ -89,6 +91,7 @@ final class Swarm {
 		this.random = this.generators.split();
 		this.timeline = new EventTimeline(this.simulation::now, Integer.MAX_VALUE);
 		this.secrets = new Secrets(this, this.generators.split());
+		this.calls = new Calls(this.simulation, this.ledger::violated);
 		this.work = new Work(this, this.generators.split());
 		for (int number = 1; number <= this.scenario.size(); number++) {
 			boolean direct = !variant.plain() && number <= this.scenario.size() - this.scenario.gossipOnly();

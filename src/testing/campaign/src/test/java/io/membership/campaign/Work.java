@@ -21,15 +21,22 @@ final class Work {
 
 	private final List<Burst> bursts = new ArrayList<>();
 
+	private final RandomGenerator calling;
+
 	private int count;
 
 	Work(Swarm swarm, RandomGenerator random) {
 		this.swarm = swarm;
 		this.random = random;
+		this.calling = swarm.simulation.random("calls");
 	}
 
-	/** Maybe lets one member do something. */
+	/** Makes a call, and maybe lets one member do something else. */
 	void step() {
+		if (!this.swarm.up().isEmpty()) {
+			Life caller = this.swarm.any(this.calling).life();
+			this.swarm.calls.call(caller.cluster, this.swarm.any(this.calling).name, this.calling);
+		}
 		int kind = this.random.nextInt(16);
 		if (kind > 6 || this.swarm.up().isEmpty()) {
 			return;
