@@ -3,10 +3,13 @@
 # the medians and their ratios. A round takes three seconds for each size.
 #
 #   src/benchmarks/run-ask.sh [SIZES] [ROUNDS] [WARM_UP_ROUNDS]      default: 1000 5 20
+#   src/benchmarks/run-ask.sh --events RATE ROUNDS WARM_UP_ROUNDS    user events at RATE a second instead; needs serf
 #
 # SIZES     bytes of JSON in the request and in the answer, separated by commas
 # JAVA_OPTS (of both applications; default: -Xmx1g), OUT (file for the records)
 set -eu
+benchmark=AskBenchmark
+if [ "${1:-}" = --events ]; then benchmark=EventRateBenchmark; shift; fi
 here=$(cd "$(dirname "$0")" && pwd)
 peers=$here/jvm-peers/target
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
@@ -15,5 +18,5 @@ out=${OUT:-$here/jmh/target/ask-$(date +%Y%m%d-%H%M%S).jsonl}
 echo "# load $(cut -d ' ' -f 1-3 /proc/loadavg), records: $out" >&2
 # shellcheck disable=SC2086
 "$java" ${JAVA_OPTS:--Xmx1g} -cp "$peers/classes:$(cat "$peers/class-path"):$here/jmh/target/classes" \
-  io.membership.benchmarks.peers.AskBenchmark "${3:-20}" "${2:-5}" "${1:-1000}" > "$out"
+  "io.membership.benchmarks.peers.$benchmark" "${3:-20}" "${2:-5}" "${1:-1000}" > "$out"
 "$java" -jar "$here/jmh/target/benchmarks.jar" compare "$out"
