@@ -22,6 +22,11 @@ public record EncryptionConfig(Keyring keyring, boolean verifyIncoming, boolean 
 		return new EncryptionConfig(Keyring.empty(), true, true);
 	}
 
+	/** Returns whether the member has a key, but still accepts or sends plaintext. */
+	public boolean isTransitional() {
+		return !this.keyring.isEmpty() && !(this.verifyIncoming && this.verifyOutgoing);
+	}
+
 	/** Returns a copy with another {@link #keyring()}. */
 	public EncryptionConfig withKeyring(Keyring value) {
 		return new EncryptionConfig(value, this.verifyIncoming, this.verifyOutgoing);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamPeer implements TransportHandler {
 
-	final InetSocketAddress address;
+	public final InetSocketAddress address;
 
 	public final List<Message> requests = new ArrayList<>();
 
@@ -60,7 +60,7 @@ public final class StreamPeer implements TransportHandler {
 	}
 
 	/** Sends a packet as it is. */
-	void send(InetSocketAddress to, byte[] packet) {
+	public void send(InetSocketAddress to, byte[] packet) {
 		this.transport.runtime().execute(() -> this.transport.sendPacket(to, packet, null));
 	}
 

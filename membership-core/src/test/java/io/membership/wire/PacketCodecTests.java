@@ -25,6 +25,28 @@ class PacketCodecTests {
 	private static final byte[] LONG = MessageCodec.encode(new Message.User(new byte[400]));
 
 	@Test
+	void anEncryptedPacketWithAnyChangedBitIsDropped() {
+		byte[] packet = encode(Settings.encrypted(), true,
+				MessageCodec.encode(new Message.User(hex("07".repeat(20) + "01"))));
+		for (int bit = 0; bit < 8 * packet.length; bit++) {
+			byte[] changed = packet.clone();
+			changed[bit / 8] ^= (byte) (1 << (bit % 8));
+			assertThat(Received.of(Settings.encrypted(), changed).messages).as("bit %d", bit).isEmpty();
+		}
+	}
+
+	/** The format of memberlist does not authenticate the version of the encryption. */
+	@Test
+	void withoutAChecksumAnOutsiderCanRemoveTrailingBytesThatLookLikePadding() {
+		byte[] packet = encode(Settings.encrypted(), false,
+				MessageCodec.encode(new Message.User(hex("07".repeat(20) + "01"))));
+		packet[0] = 0;
+		assertThat(Received.of(Settings.encrypted(), packet).messages)
+			.map((message) -> ((Message.User) message).payload())
+			.containsExactly(hex("07".repeat(20)));
+	}
+
+	@Test
 	void aSingleMessageIsSentAsIs() {
 		assertThat(encode(Settings.plain(), false, NACK)).isEqualTo(NACK);
 	}

@@ -84,8 +84,8 @@ public final class DefaultCluster implements Cluster {
 		this.core = core;
 		this.memberlist = memberlist;
 		this.reader = new MemberReader(core.persistent().view(), memberlist);
-		this.keys = new ClusterKeys(new KeyRounds(this::query), this::presentNames, this::failedNames,
-				this::isGoneForGood);
+		this.keys = new ClusterKeys(new KeyRounds(this::query, memberlist.config().encryption()), this::presentNames,
+				this::failedNames, this::isGoneForGood);
 	}
 
 	public static Cluster create(ClusterConfig config, GossipHooks hooks, TransportFactory transports) {

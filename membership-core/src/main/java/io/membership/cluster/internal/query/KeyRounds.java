@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.PendingQuery;
@@ -14,6 +15,9 @@ import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
 import io.membership.cluster.keys.KeyTransport;
+import io.membership.gossip.EncryptionConfig;
+import io.membership.wire.SerfCodec;
+import io.membership.wire.SerfMessage;
 
 /**
  * Sends key requests as Serf's internal queries, and ends a query as soon as all expected
@@ -21,19 +25,42 @@ import io.membership.cluster.keys.KeyTransport;
  */
 public final class KeyRounds implements KeyTransport {
 
+	private static final Pattern NAME = Pattern.compile(QueryRequest.INTERNAL_PREFIX + "[a-z]+-keys?");
+
+	private final EncryptionConfig encryption;
+
 	private final BiFunction<QueryRequest, QueryListener, PendingQuery> queries;
 
 	/**
 	 * Creates the transport.
 	 * @param queries sends a query as {@link Cluster#query} does
+	 * @param encryption the settings of this member
 	 */
-	public KeyRounds(BiFunction<QueryRequest, QueryListener, PendingQuery> queries) {
+	public KeyRounds(BiFunction<QueryRequest, QueryListener, PendingQuery> queries, EncryptionConfig encryption) {
 		this.queries = queries;
+		this.encryption = encryption;
+	}
+
+	/**
+	 * Returns whether a query is a key request that must be neither executed nor relayed.
+	 * It may come from an outsider, and relaying would encrypt it, so that even the
+	 * members that reject plaintext would execute it.
+	 */
+	static boolean isUnsafe(SerfMessage.Query query, EncryptionConfig encryption) {
+		return encryption.isTransitional() && NAME.matcher(query.name()).matches();
 	}
 
 	@Override
 	public CompletableFuture<Map<String, byte[]>> ask(Request request) {
-		QueryRequest query = QueryRequest.of(QueryRequest.INTERNAL_PREFIX + request.operation(), request.payload())
+		if (this.encryption.isTransitional()) {
+			return CompletableFuture.failedFuture(
+					new IllegalArgumentException("Key operations are disabled while this member allows plaintext. Set "
+							+ "membership.encryption.verify-incoming and verify-outgoing to true on all members"));
+		}
+		// without encryption, the members refuse as in Serf, and the key stays secret
+		byte[] payload = this.encryption.keyring().isEmpty() ? SerfCodec.encode(new SerfMessage.KeyRequest(new byte[0]))
+				: request.payload();
+		QueryRequest query = QueryRequest.of(QueryRequest.INTERNAL_PREFIX + request.operation(), payload)
 			.toNodes(request.nodes())
 			.withRelayFactor(request.relayFactor());
 		Countdown countdown = new Countdown(request.expected());

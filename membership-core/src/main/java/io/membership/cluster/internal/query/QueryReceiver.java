@@ -110,6 +110,10 @@ public final class QueryReceiver {
 			return false;
 		}
 		IncomingQuery incoming = new IncomingQuery(this.context, this.replies, query, ageNanos);
+		if (KeyRounds.isUnsafe(query, this.context.config().memberlist().encryption())) {
+			incoming.skip("membership.encryption.verify-incoming or verify-outgoing is false");
+			return false;
+		}
 		if (ageNanos > 0 && incoming.expire()) {
 			return false;
 		}

@@ -64,8 +64,7 @@ public final class EncryptionMonitor {
 					"The primary encryption key has been used for very many messages; rotate it (about {} messages)",
 					estimate);
 		}
-		if (remind && !keyring.isEmpty()
-				&& !(config.encryption().verifyIncoming() && config.encryption().verifyOutgoing())) {
+		if (remind && config.encryption().isTransitional()) {
 			logger.warn(
 					"Plaintext is still allowed although there is a key; end the transition to encryption "
 							+ "(verify-incoming: {}, verify-outgoing: {})",
