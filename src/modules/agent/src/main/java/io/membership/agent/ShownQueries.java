@@ -1,7 +1,7 @@
 package io.membership.agent;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 import io.membership.cluster.ReceivedQuery;
 import org.jspecify.annotations.Nullable;
@@ -12,24 +12,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShownQueries {
 
-	/** Beyond this number, the oldest can no longer be answered. */
+	/** Beyond these limits, the oldest can no longer be answered. */
 	private static final int MAX = 1024;
 
-	private final Map<Long, ReceivedQuery> queries = new LinkedHashMap<>() {
+	private static final int MAX_BYTES = 8 * 1024 * 1024;
 
-		private static final long serialVersionUID = 1L;
+	private final NavigableMap<Long, ReceivedQuery> queries = new TreeMap<>();
 
-		@Override
-		protected boolean removeEldestEntry(Map.Entry<Long, ReceivedQuery> eldest) {
-			return size() > MAX || isOver(eldest.getValue());
-		}
-
-	};
+	private long bytes;
 
 	private long lastId;
 
 	/** Assigns a number to a query, from 1 on. */
 	synchronized long add(ReceivedQuery query) {
+		this.bytes += size(query);
+		while (!this.queries.isEmpty() && (this.queries.size() >= MAX || this.bytes > MAX_BYTES
+				|| isOver(this.queries.firstEntry().getValue()))) {
+			this.bytes -= size(this.queries.pollFirstEntry().getValue());
+		}
 		this.queries.put(++this.lastId, query);
 		return this.lastId;
 	}
@@ -42,6 +42,11 @@ final class ShownQueries {
 
 	synchronized void clear() {
 		this.queries.clear();
+		this.bytes = 0;
+	}
+
+	private static int size(ReceivedQuery query) {
+		return query.name().length() + query.payload().length;
 	}
 
 	private static boolean isOver(ReceivedQuery query) {

@@ -15,9 +15,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * for slow programs; until then they count toward the concurrency limit.
  * @param concurrency Number of programs that run at the same time; at most one per
  * handler. Raise it if handlers wait for each other; each is a separate process.
- * @param queueCapacity Maximum number of events queued for one handler. Excess events are
- * dropped and logged. Raise it if events come in bursts; the last ones of a burst are
- * then handled later, and each takes memory.
+ * @param queueCapacity Maximum number of events queued for one handler, up to 8 MiB of
+ * payloads. Excess events are dropped and logged. Raise it if events come in bursts; the
+ * last ones of a burst are then handled later, and each takes memory.
  * @param environment Comma-separated list of environment variables that programs get, in
  * addition to PATH, HOME, LANG and those that begin with SERF_. Name only what a program
  * needs: the environment may hold secrets.

@@ -14,8 +14,8 @@ import io.membership.SafeText;
  * @param timeout time after which a program and its children are killed
  * @param concurrency number of programs that run at the same time; at most one of each
  * handler
- * @param queueCapacity number of events that may wait for one handler; further events are
- * dropped and logged
+ * @param queueCapacity number of events that may wait for one handler, up to 8 MiB of
+ * payloads; further events are dropped and logged
  * @param environment names of the environment variables of this process that a program
  * gets, in addition to {@code PATH}, {@code HOME}, {@code LANG} and all that begin with
  * {@code SERF_}

@@ -25,9 +25,12 @@ final class Handler {
 	/** Number of lines of a program's output that are logged. */
 	private static final int MAX_LINES = 100;
 
+	/** Limits the waiting events, because a query can have a payload of 1 MiB. */
+	private static final int MAX_WAITING_BYTES = 8 * 1024 * 1024;
+
 	/**
 	 * A pending run.
-	 * 
+	 *
 	 * @param invocation the input of the program
 	 * @param earlier completes when the earlier handlers of the event have run
 	 * @param ended completed after the run
@@ -50,6 +53,8 @@ final class Handler {
 	private final ProgramEnvironment environment;
 
 	private final Queue<Turn> waiting = new ArrayDeque<>();
+
+	private long waitingBytes;
 
 	private boolean busy;
 
@@ -86,12 +91,14 @@ final class Handler {
 			if (this.closed) {
 				return earlier;
 			}
-			if (this.waiting.size() >= this.settings.queueCapacity()) {
+			if (this.waiting.size() >= this.settings.queueCapacity()
+					|| this.waitingBytes + invocation.size() > MAX_WAITING_BYTES) {
 				this.drops.log(logger, "Event handler is too slow, dropping an event", this.spec.script(),
 						invocation.label());
 				return earlier;
 			}
 			this.waiting.add(turn);
+			this.waitingBytes += invocation.size();
 			if (this.busy) {
 				return turn.ended();
 			}
@@ -123,6 +130,7 @@ final class Handler {
 				this.busy = false;
 				return;
 			}
+			this.waitingBytes -= next.invocation().size();
 		}
 		next.earlier().thenRun(() -> submit(next));
 	}

@@ -65,6 +65,11 @@ record Invocation(String label, Map<String, String> environment, byte[] input, @
 		throw new IllegalArgumentException("No program is run for " + event.getClass().getSimpleName());
 	}
 
+	/** Returns the approximate size of the name and the payload, in bytes. */
+	int size() {
+		return this.label.length() + this.input.length;
+	}
+
 	/**
 	 * Returns the variable of a tag; the prefix keeps it from overriding a meaningful
 	 * one.
