@@ -94,7 +94,7 @@ class WriteOperationSecurityTests {
 
 	}
 
-	/** Has the filter chain of the security guide. */
+	/** Requires the role of an operator. */
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	@EnableWebSecurity

@@ -59,6 +59,18 @@ class MemberTlsTests {
 	}
 
 	@Test
+	void aTrustedCertificateWithoutThePeerNameIsRefusedInBothDirectionsEvenWithTheKey() {
+		String key = "membership.encryption.keys=AQEBAQEBAQEBAQEBAQEBAQ==";
+		Cluster strict = start("strict", TestCertificates.MEMBER, key, "membership.ssl.peer-name=other.test");
+		for (Cluster outsider : List.of(start("named", TestCertificates.RENEWED, key), start("plain", null, key))) {
+			assertThat(outsider.join(List.of("127.0.0.1:" + port(strict)), false).join().reached()).isZero();
+			assertThat(strict.join(List.of("127.0.0.1:" + port(outsider)), false).join().reached()).isZero();
+			assertThat(outsider.members()).hasSize(1);
+		}
+		assertThat(strict.members()).hasSize(1);
+	}
+
+	@Test
 	void membersWhoseBundlesTrustEachOtherJoin() {
 		Cluster one = start("one", TestCertificates.MEMBER, "membership.ssl.verify-address=true");
 		Cluster two = start("two", TestCertificates.RENEWED, "membership.ssl.peer-name=member.test", join(one));

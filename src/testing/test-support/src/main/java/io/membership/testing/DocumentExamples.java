@@ -106,7 +106,15 @@ public final class DocumentExamples {
 		 * @return {@code false} if the starter is sufficient
 		 */
 		public boolean requiresOptionalModule() {
-			return OPTIONAL_MODULE.matcher(this.source).find() || requiresSpringCloud();
+			return OPTIONAL_MODULE.matcher(this.source).find() || requiresSpringCloud() || requiresSpringSecurity();
+		}
+
+		/**
+		 * Returns whether the example imports a class of Spring Security.
+		 * @return {@code true} if it needs the class path of the console module's tests
+		 */
+		public boolean requiresSpringSecurity() {
+			return this.source.contains("import org.springframework.security.");
 		}
 
 		/**

@@ -8,7 +8,6 @@ import io.membership.console.web.ConsoleWebFilter;
 import io.membership.console.web.EndpointPath;
 import io.membership.console.web.EventStreamFilter;
 import io.membership.console.web.EventStreamWebFilter;
-import jakarta.servlet.Filter;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -20,6 +19,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
+import org.springframework.boot.webmvc.autoconfigure.DispatcherServletPath;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.server.WebFilter;
@@ -34,24 +34,25 @@ public class MembershipConsoleManagementContextConfiguration {
 
 	private static final String CONSOLE = "clusterconsole";
 
-	/** The filters of a servlet container. */
+	/** The filters of a Spring MVC application. */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnWebApplication(type = Type.SERVLET)
-	@ConditionalOnClass(Filter.class)
+	@ConditionalOnClass(DispatcherServletPath.class)
 	static class ServletConfiguration {
 
 		@Bean
 		@ConditionalOnAvailableEndpoint(endpoint = ClusterConsoleEndpoint.class, exposure = EndpointExposure.WEB)
-		ConsoleFilter membershipConsoleFilter(ObjectProvider<PathMappedEndpoints> endpoints) {
-			return new ConsoleFilter(new EndpointPath(CONSOLE, endpoints::getObject));
+		ConsoleFilter membershipConsoleFilter(DispatcherServletPath servlet,
+				ObjectProvider<PathMappedEndpoints> endpoints) {
+			return new ConsoleFilter(new EndpointPath(servlet.getPrefix(), CONSOLE, endpoints::getObject));
 		}
 
 		@Bean
 		@ConditionalOnClass(JsonMapper.class)
 		@ConditionalOnBean(HistoryLifecycle.class)
-		EventStreamFilter membershipEventStreamFilter(ObjectProvider<PathMappedEndpoints> endpoints,
-				ObjectProvider<HistoryLifecycle> lifecycle) {
-			return new EventStreamFilter(new EndpointPath(CONSOLE, endpoints::getObject),
+		EventStreamFilter membershipEventStreamFilter(DispatcherServletPath servlet,
+				ObjectProvider<PathMappedEndpoints> endpoints, ObjectProvider<HistoryLifecycle> lifecycle) {
+			return new EventStreamFilter(new EndpointPath(servlet.getPrefix(), CONSOLE, endpoints::getObject),
 					() -> lifecycle.getObject().history());
 		}
 
@@ -66,7 +67,7 @@ public class MembershipConsoleManagementContextConfiguration {
 		@Bean
 		@ConditionalOnAvailableEndpoint(endpoint = ClusterConsoleEndpoint.class, exposure = EndpointExposure.WEB)
 		ConsoleWebFilter membershipConsoleWebFilter(ObjectProvider<PathMappedEndpoints> endpoints) {
-			return new ConsoleWebFilter(new EndpointPath(CONSOLE, endpoints::getObject));
+			return new ConsoleWebFilter(new EndpointPath("", CONSOLE, endpoints::getObject));
 		}
 
 		@Bean
@@ -74,7 +75,7 @@ public class MembershipConsoleManagementContextConfiguration {
 		@ConditionalOnBean(HistoryLifecycle.class)
 		EventStreamWebFilter membershipEventStreamWebFilter(ObjectProvider<PathMappedEndpoints> endpoints,
 				ObjectProvider<HistoryLifecycle> lifecycle) {
-			return new EventStreamWebFilter(new EndpointPath(CONSOLE, endpoints::getObject),
+			return new EventStreamWebFilter(new EndpointPath("", CONSOLE, endpoints::getObject),
 					() -> lifecycle.getObject().history());
 		}
 

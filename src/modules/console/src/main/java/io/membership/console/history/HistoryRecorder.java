@@ -70,7 +70,8 @@ final class HistoryRecorder {
 			this.history.add("event", null, user.name(), text(user.payload()));
 		}
 		else if (event instanceof ClusterEvent.Query query) {
-			this.history.add("query", query.query().source(), query.query().name(), text(query.query().payload()));
+			// the argument of a query is business data
+			this.history.add("query", query.query().source(), query.query().name(), null);
 		}
 		else if (event instanceof ClusterEvent.NameConflict conflict) {
 			this.history.add("conflict", conflict.name(), null, Addresses.format(conflict.other())

@@ -17,14 +17,18 @@ public final class EndpointPath {
 
 	private final Supplier<PathMappedEndpoints> endpoints;
 
+	private final String prefix;
+
 	private volatile @Nullable String path;
 
 	/**
 	 * Creates the path.
+	 * @param prefix path of the dispatcher servlet; empty for none
 	 * @param endpoint id of the endpoint
 	 * @param endpoints supplies the paths of all endpoints
 	 */
-	public EndpointPath(String endpoint, Supplier<PathMappedEndpoints> endpoints) {
+	public EndpointPath(String prefix, String endpoint, Supplier<PathMappedEndpoints> endpoints) {
+		this.prefix = prefix;
 		this.endpoint = EndpointId.of(endpoint);
 		this.endpoints = endpoints;
 	}
@@ -39,7 +43,7 @@ public final class EndpointPath {
 		String known = this.path;
 		if (known == null) {
 			known = this.endpoints.get().getPath(this.endpoint);
-			known = (known != null) ? known : "";
+			known = (known != null) ? this.prefix + known : "";
 			this.path = known;
 		}
 		if (known.isEmpty() || !request.startsWith(known)) {

@@ -22,9 +22,10 @@ final class ServletRequests {
 				|| !(http.getMethod().equals("GET") || http.getMethod().equals("HEAD"))) {
 			return null;
 		}
-		// the dispatcher servlet may be mapped to a path prefix
-		String within = (http.getPathInfo() != null) ? http.getPathInfo() : http.getServletPath();
-		return path.rest(within);
+		// Spring Security matches this URI. The servlet path and the path info are
+		// normalized, and relative to whichever servlet the container has selected.
+		String uri = http.getRequestURI();
+		return uri.startsWith(http.getContextPath()) ? path.rest(uri.substring(http.getContextPath().length())) : null;
 	}
 
 	static boolean accepts(HttpServletRequest request, String type) {

@@ -11,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 import com.jayway.jsonpath.JsonPath;
 import io.membership.cluster.Cluster;
@@ -19,9 +20,11 @@ import io.membership.console.autoconfigure.MembershipConsoleEndpointAutoConfigur
 import io.membership.console.autoconfigure.MembershipHistoryAutoConfiguration;
 import io.membership.console.history.CoordinationRecorder;
 import io.membership.console.history.HistoryLifecycle;
+import io.membership.spring.ClusterTemplate;
 import io.membership.spring.actuate.ClusterEndpoint;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipEndpointAutoConfiguration;
+import io.membership.testing.Eventually;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,7 +35,10 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.web.SecurityFilterChain;
 
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,6 +51,18 @@ class ConsoleWebTests {
 	private static final HttpClient HTTP = HttpClient.newHttpClient();
 
 	private static final String OPEN = "--management.endpoint.clusterconsole.access=read-only";
+
+	@Test
+	void theHistoryOmitsTheArgumentsOfCallsAndQueries() throws Exception {
+		try (ConfigurableApplicationContext application = start(OPEN)) {
+			ClusterTemplate cluster = application.getBean(ClusterTemplate.class);
+			cluster.askAsync(cluster.self().name(), "charge", "card number", String.class, Eventually.LIMIT);
+			cluster.queryAsync(Map.of(), "locate", "session id", String.class, Eventually.LIMIT);
+			URI events = root(application, "local.server.port", "/actuator/clusterconsole/events");
+			eventually(() -> assertThat(get(events, "application/json").body()).contains("charge", "locate"));
+			assertThat(get(events, "application/json").body()).doesNotContain("card number", "session id");
+		}
+	}
 
 	@Test
 	void nothingIsServedUnlessTheConsoleIsEnabled() throws Exception {
@@ -236,6 +254,11 @@ class ConsoleWebTests {
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class Application {
+
+		@Bean
+		SecurityFilterChain open(HttpSecurity http) {
+			return http.securityMatcher("/unused").build();
+		}
 
 	}
 

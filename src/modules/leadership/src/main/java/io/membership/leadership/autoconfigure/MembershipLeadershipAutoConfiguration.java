@@ -87,7 +87,7 @@ public final class MembershipLeadershipAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	GossipedVoters membershipGossipedVoters() {
-		return new GossipedVoters(this::members);
+		return new GossipedVoters(this::members, this.properties.ssl().bundle() != null);
 	}
 
 	private List<ClusterMember> members() {

@@ -27,6 +27,8 @@ public final class GossipedVoters implements AddressBook {
 
 	private final Supplier<List<ClusterMember>> members;
 
+	private final boolean tls;
+
 	/** The group that this member uses; {@code null} until it has seen one. */
 	private @Nullable UUID followed;
 
@@ -36,8 +38,10 @@ public final class GossipedVoters implements AddressBook {
 	/**
 	 * Creates the view.
 	 * @param members returns all known members, also failed ones
+	 * @param tls whether voters are authenticated by their certificates
 	 */
-	public GossipedVoters(Supplier<List<ClusterMember>> members) {
+	public GossipedVoters(Supplier<List<ClusterMember>> members, boolean tls) {
+		this.tls = tls;
 		this.members = members;
 	}
 
@@ -101,6 +105,10 @@ public final class GossipedVoters implements AddressBook {
 		if (present.isEmpty()) {
 			return Optional.of("no voter is present; set membership.leadership.voter=true on three members");
 		}
+		if (!present.stream().allMatch((voter) -> mayCall(voter.tag().address(voter.member())))) {
+			return Optional.of("voters beyond the loopback interface are not called without TLS; "
+					+ "set membership.leadership.ssl.bundle on all members");
+		}
 		Set<InetAddress> local = members().stream()
 			.filter((member) -> member.name().equals(self))
 			.map((member) -> member.address().getAddress())
@@ -130,7 +138,15 @@ public final class GossipedVoters implements AddressBook {
 			.filter((seen) -> seen.id().equals(voter))
 			.findFirst()
 			.map((seen) -> seen.tag().address(seen.member()))
+			.filter(this::mayCall)
 			.orElse(null);
+	}
+
+	/**
+	 * Any member can announce a voter, and Ratis deserializes the errors that it returns.
+	 */
+	private boolean mayCall(InetSocketAddress address) {
+		return this.tls || address.getAddress().isLoopbackAddress();
 	}
 
 	/**

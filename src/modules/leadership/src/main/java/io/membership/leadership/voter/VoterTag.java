@@ -2,12 +2,12 @@ package io.membership.leadership.voter;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.membership.Addresses;
 import io.membership.ClusterMember;
 import org.jspecify.annotations.Nullable;
 
@@ -51,15 +51,8 @@ record VoterTag(String host, int port, String storage, @Nullable UUID group, boo
 
 	/** Returns the voter's address without a DNS lookup. */
 	InetSocketAddress address(ClusterMember member) {
-		if (!this.host.isEmpty()) {
-			try {
-				return new InetSocketAddress(InetAddress.getByName(this.host), this.port);
-			}
-			catch (UnknownHostException ex) {
-				// colons and digits that are no address
-			}
-		}
-		return new InetSocketAddress(member.address().getAddress(), this.port);
+		InetAddress literal = Addresses.literal(this.host);
+		return new InetSocketAddress((literal != null) ? literal : member.address().getAddress(), this.port);
 	}
 
 	String text() {

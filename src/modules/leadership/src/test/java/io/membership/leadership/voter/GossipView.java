@@ -20,7 +20,11 @@ final class GossipView {
 	private final Map<String, ClusterMember> members = new ConcurrentSkipListMap<>();
 
 	GossipedVoters voters() {
-		return new GossipedVoters(() -> new ArrayList<>(this.members.values()));
+		return voters(false);
+	}
+
+	GossipedVoters voters(boolean tls) {
+		return new GossipedVoters(() -> new ArrayList<>(this.members.values()), tls);
 	}
 
 	void put(VoterFile voter) {

@@ -30,11 +30,21 @@ class GossipedVotersTests {
 	private final GossipedVoters voters = this.gossip.voters();
 
 	@Test
+	void aVoterOnAnotherHostRequiresTlsAndTheObstacleSaysSo() {
+		this.gossip.put("b", MemberStatus.ALIVE, "192.0.2.1:7947/0000000000000001/");
+		String voter = this.voters.all().get(0).id();
+		assertThat(this.voters.find(voter)).isNull();
+		assertThat(this.voters.obstacle("a").orElseThrow()).contains("without TLS", "membership.leadership.ssl.bundle");
+		assertThat(this.gossip.voters(true).find(voter)).isEqualTo(new InetSocketAddress("192.0.2.1", 7947));
+	}
+
+	@Test
 	void aVoterThatListensOnTheLoopbackOfAnotherHostIsNamedAsTheObstacle() {
-		GossipedVoters view = new GossipedVoters(() -> List.of(onHost("a", "192.0.2.1"), onHost("b", "192.0.2.2")));
+		GossipedVoters view = new GossipedVoters(() -> List.of(onHost("a", "192.0.2.1"), onHost("b", "192.0.2.2")),
+				false);
 		assertThat(view.obstacle("a").orElseThrow()).contains("192.0.2.2", "membership.leadership.ssl.bundle");
-		assertThat(new GossipedVoters(() -> List.of(onHost("a", "192.0.2.1"), onHost("b", "192.0.2.1"))).obstacle("a"))
-			.isEmpty();
+		assertThat(new GossipedVoters(() -> List.of(onHost("a", "192.0.2.1"), onHost("b", "192.0.2.1")), false)
+			.obstacle("a")).isEmpty();
 	}
 
 	private static ClusterMember onHost(String name, String host) {

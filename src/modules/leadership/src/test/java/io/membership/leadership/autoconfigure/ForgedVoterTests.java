@@ -1,0 +1,38 @@
+package io.membership.leadership.autoconfigure;
+
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.UUID;
+
+import io.membership.leadership.voter.GossipedVoters;
+import io.membership.spring.ClusterTemplate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.context.ConfigurableApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Any member can announce a voter, and Ratis deserializes the errors that a voter
+ * returns.
+ */
+class ForgedVoterTests {
+
+	@Test
+	void withoutTlsOnlyVotersOnTheLoopbackInterfaceAreCalled(@TempDir Path directory) {
+		try (Applications applications = new Applications(directory)) {
+			ConfigurableApplicationContext application = applications.start("a");
+			GossipedVoters voters = application.getBean(GossipedVoters.class);
+			ClusterTemplate cluster = application.getBean(ClusterTemplate.class);
+			String rest = ":1/0000000000000001/" + new UUID(0, 1) + "+";
+			cluster.updateTags(Map.of("leadership", "127.0.0.1" + rest));
+			String voter = voters.group().orElseThrow().voters().get(0);
+			assertThat(voters.find(voter)).isEqualTo(new InetSocketAddress("127.0.0.1", 1));
+			cluster.updateTags(Map.of("leadership", "192.0.2.1" + rest));
+			assertThat(voters.find(voter)).isNull();
+		}
+	}
+
+}
