@@ -38,6 +38,14 @@ public interface ReceivedQuery {
 	byte[] payload();
 
 	/**
+	 * Returns how much memory the query retains, for queues that are bounded in bytes.
+	 * @return the approximate size in bytes
+	 */
+	default int size() {
+		return name().length() + payload().length;
+	}
+
+	/**
 	 * Returns the name of the sender; empty for senders that speak an old protocol.
 	 * @return the name of a member, untrusted text
 	 */

@@ -89,7 +89,7 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 			.log("{} is skipped because {} ({} skipped so far)", this, reason, skipped);
 	}
 
-	/** Returns the estimated memory of the query in bytes. */
+	@Override
 	public int size() {
 		return sizeOf(this.message);
 	}

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
-import java.util.regex.Pattern;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.PendingQuery;
@@ -24,8 +23,6 @@ import io.membership.wire.SerfMessage;
  * members have answered. Thread-safe.
  */
 public final class KeyRounds implements KeyTransport {
-
-	private static final Pattern NAME = Pattern.compile(QueryRequest.INTERNAL_PREFIX + "[a-z]+-keys?");
 
 	private final EncryptionConfig encryption;
 
@@ -47,7 +44,7 @@ public final class KeyRounds implements KeyTransport {
 	 * members that reject plaintext would execute it.
 	 */
 	static boolean isUnsafe(SerfMessage.Query query, EncryptionConfig encryption) {
-		return encryption.isTransitional() && NAME.matcher(query.name()).matches();
+		return encryption.isTransitional() && query.name().matches("_serf_[a-z]+-keys?");
 	}
 
 	@Override

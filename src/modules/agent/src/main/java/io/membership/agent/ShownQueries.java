@@ -25,10 +25,10 @@ final class ShownQueries {
 
 	/** Assigns a number to a query, from 1 on. */
 	synchronized long add(ReceivedQuery query) {
-		this.bytes += size(query);
+		this.bytes += query.size();
 		while (!this.queries.isEmpty() && (this.queries.size() >= MAX || this.bytes > MAX_BYTES
 				|| isOver(this.queries.firstEntry().getValue()))) {
-			this.bytes -= size(this.queries.pollFirstEntry().getValue());
+			this.bytes -= this.queries.pollFirstEntry().getValue().size();
 		}
 		this.queries.put(++this.lastId, query);
 		return this.lastId;
@@ -43,10 +43,6 @@ final class ShownQueries {
 	synchronized void clear() {
 		this.queries.clear();
 		this.bytes = 0;
-	}
-
-	private static int size(ReceivedQuery query) {
-		return query.name().length() + query.payload().length;
 	}
 
 	private static boolean isOver(ReceivedQuery query) {

@@ -65,9 +65,9 @@ record Invocation(String label, Map<String, String> environment, byte[] input, @
 		throw new IllegalArgumentException("No program is run for " + event.getClass().getSimpleName());
 	}
 
-	/** Returns the approximate size of the name and the payload, in bytes. */
+	/** Returns the approximate size of the event in bytes. */
 	int size() {
-		return this.label.length() + this.input.length;
+		return (this.query != null) ? this.query.size() : this.input.length;
 	}
 
 	/**
