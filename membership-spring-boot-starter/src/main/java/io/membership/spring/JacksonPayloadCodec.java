@@ -1,11 +1,14 @@
 package io.membership.spring;
 
 import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.MapperBuilder;
@@ -44,11 +47,9 @@ public final class JacksonPayloadCodec implements PayloadCodec, AopInfrastructur
 			.disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
 			.enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID);
 		// Kotlin classes need their module; any other one could change the format
-		MapperBuilder.findModules()
-			.stream()
-			.filter((module) -> module.getClass().getName().startsWith("tools.jackson.module.kotlin."))
-			.forEach(defaults::addModule);
-		this.mapper = customizer.apply(defaults).build();
+		List<JacksonModule> modules = new ArrayList<>(MapperBuilder.findModules());
+		modules.removeIf((module) -> !module.getClass().getName().startsWith("tools.jackson.module.kotlin."));
+		this.mapper = customizer.apply(defaults.addModules(modules)).build();
 	}
 
 	@Override

@@ -63,8 +63,8 @@ class MemberTlsTests {
 		String key = "membership.encryption.keys=AQEBAQEBAQEBAQEBAQEBAQ==";
 		Cluster strict = start("strict", TestCertificates.MEMBER, key, "membership.ssl.peer-name=other.test");
 		for (Cluster outsider : List.of(start("named", TestCertificates.RENEWED, key), start("plain", null, key))) {
-			assertThat(outsider.join(List.of("127.0.0.1:" + port(strict)), false).join().reached()).isZero();
-			assertThat(strict.join(List.of("127.0.0.1:" + port(outsider)), false).join().reached()).isZero();
+			assertThat(reaches(outsider, strict)).isFalse();
+			assertThat(reaches(strict, outsider)).isFalse();
 			assertThat(outsider.members()).hasSize(1);
 		}
 		assertThat(strict.members()).hasSize(1);
@@ -200,6 +200,10 @@ class MemberTlsTests {
 			.run(arguments.stream().map((argument) -> "--" + argument).toArray(String[]::new));
 		this.contexts.add(context);
 		return context.getBean(Cluster.class);
+	}
+
+	private static boolean reaches(Cluster from, Cluster to) {
+		return from.join(List.of("127.0.0.1:" + port(to)), false).join().reached() > 0;
 	}
 
 	private static String join(Cluster cluster) {

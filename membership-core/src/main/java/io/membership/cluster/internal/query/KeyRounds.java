@@ -50,9 +50,8 @@ public final class KeyRounds implements KeyTransport {
 	@Override
 	public CompletableFuture<Map<String, byte[]>> ask(Request request) {
 		if (this.encryption.isTransitional()) {
-			return CompletableFuture.failedFuture(
-					new IllegalArgumentException("Key operations are disabled while this member allows plaintext. Set "
-							+ "membership.encryption.verify-incoming and verify-outgoing to true on all members"));
+			return CompletableFuture.failedFuture(new IllegalArgumentException(
+					"Key operations require membership.encryption.verify-incoming and verify-outgoing to be true"));
 		}
 		// without encryption, the members refuse as in Serf, and the key stays secret
 		byte[] payload = this.encryption.keyring().isEmpty() ? SerfCodec.encode(new SerfMessage.KeyRequest(new byte[0]))

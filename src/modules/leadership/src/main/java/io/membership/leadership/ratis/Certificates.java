@@ -16,10 +16,12 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509TrustManager;
 
+import io.membership.ConfigException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslStoreBundle;
 
 /**
  * The current keys and authorities of an SSL bundle. Each handshake looks them up, so a
@@ -110,6 +112,11 @@ final class Certificates extends X509ExtendedKeyManager {
 	private record Managers(X509ExtendedKeyManager keys, X509TrustManager trust) {
 
 		static Managers of(SslBundle bundle) {
+			if (bundle.getStores() != SslStoreBundle.NONE && bundle.getStores().getTrustStore() == null) {
+				throw new ConfigException("leadership.ssl.bundle",
+						"the bundle has no truststore, so any certificate of a public authority would be accepted.",
+						"Add a truststore with the authority of this cluster.");
+			}
 			return new Managers(first(bundle.getManagers().getKeyManagers(), X509ExtendedKeyManager.class),
 					first(bundle.getManagers().getTrustManagers(), X509TrustManager.class));
 		}

@@ -7,18 +7,32 @@ import java.util.UUID;
 
 import io.membership.leadership.voter.GossipedVoters;
 import io.membership.spring.ClusterTemplate;
+import io.membership.testing.TestCertificates;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Any member can announce a voter, and Ratis deserializes the errors that a voter
  * returns.
  */
 class ForgedVoterTests {
+
+	@Test
+	void aBundleWithoutATruststoreFailsTheStartupInsteadOfTrustingPublicAuthorities(@TempDir Path directory) {
+		String files = TestCertificates.MEMBER.writeTo(directory).toUri().toString();
+		String store = "spring.ssl.bundle.pem.web.keystore.";
+		try (Applications applications = new Applications(directory)) {
+			assertThatThrownBy(() -> applications.start("a", "membership.leadership.ssl.bundle=web",
+					store + "certificate=" + files + "cert.pem", store + "private-key=" + files + "key.pem"))
+				.rootCause()
+				.hasMessageContainingAll("leadership.ssl.bundle", "truststore");
+		}
+	}
 
 	@Test
 	void withoutTlsOnlyVotersOnTheLoopbackInterfaceAreCalled(@TempDir Path directory) {
