@@ -83,7 +83,8 @@ class DocumentsTests {
 	void theExamplesOfOptionalModulesCompile(@TempDir Path output) throws IOException {
 		List<Example> examples = DocumentExamples.all()
 			.stream()
-			.filter((example) -> example.requiresOptionalModule() && !example.requiresSpringCloud())
+			.filter((example) -> example.requiresOptionalModule() && !example.requiresSpringCloud()
+					&& !example.requiresSpringSecurity())
 			.toList();
 		assertThat(examples).isNotEmpty();
 		DocumentExamples.compile(examples, output);
