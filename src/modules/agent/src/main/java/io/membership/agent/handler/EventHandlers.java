@@ -111,6 +111,9 @@ public final class EventHandlers implements ClusterListener, AutoCloseable {
 				earlier = handler.handle(invocation, earlier);
 			}
 		}
+		if (invocation == null && event instanceof ClusterEvent.Query asked) {
+			asked.query().ignore();
+		}
 	}
 
 	/**

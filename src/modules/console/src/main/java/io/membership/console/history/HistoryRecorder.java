@@ -72,6 +72,7 @@ final class HistoryRecorder {
 		else if (event instanceof ClusterEvent.Query query) {
 			// the argument of a query is business data
 			this.history.add("query", query.query().source(), query.query().name(), null);
+			query.query().ignore();
 		}
 		else if (event instanceof ClusterEvent.NameConflict conflict) {
 			this.history.add("conflict", conflict.name(), null, Addresses.format(conflict.other())
