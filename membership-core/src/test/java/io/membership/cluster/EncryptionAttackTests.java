@@ -135,7 +135,7 @@ class EncryptionAttackTests extends ClusterScenario {
 	private byte[] keyQuery(int id, String operation, long flags) {
 		return SerfCodec.encode(new SerfMessage.Query(id, id, this.outsider.address.getAddress().getAddress(),
 				this.outsider.address.getPort(), "outsider", List.of(), flags, 0, Duration.ofSeconds(10).toNanos(),
-				"_serf_" + operation, SerfCodec.encode(new SerfMessage.KeyRequest(bytes(OTHER))), ""));
+				"_serf_" + operation, SerfCodec.encode(new SerfMessage.KeyRequest(bytes(OTHER)))));
 	}
 
 	private void send(SimulatedMember to, byte[] message) {
