@@ -187,7 +187,8 @@ public final class LoopCalls {
 	 */
 	public void run(Runnable work) {
 		Open current = this.open;
-		if (current == null || this.refusing) {
+		// the protocol keeps handling packets until its event loop has closed
+		if (current == null || (this.refusing && !current.runtime().inEventLoop())) {
 			throw notRunning();
 		}
 		current.runtime().execute(work);

@@ -13,6 +13,7 @@ import io.membership.MemberChange;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.MemberEvent;
+import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
@@ -94,6 +95,18 @@ class CallsTests {
 		});
 		this.b.tell(this.a, new Message.User(new byte[3]), this.b.dead("b", 1));
 		assertThat(received).containsExactly(3, MemberChange.LEFT);
+	}
+
+	/** Serf's layer updates its coordinate for every ack that arrives. */
+	@Test
+	void theEventLoopCanSetTheAckPayloadDuringShutdown() {
+		Memberlist member = this.a.memberlist();
+		CompletableFuture<Void> handled = CompletableFuture.runAsync(() -> {
+			member.shutdown();
+			member.setAckPayload(new byte[] { 4 });
+		}, member.runtime()::execute);
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(handled).isCompleted();
 	}
 
 	@Test
