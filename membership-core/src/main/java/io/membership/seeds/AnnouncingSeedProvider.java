@@ -13,8 +13,8 @@ import io.membership.gossip.SeedProvider;
 public interface AnnouncingSeedProvider extends SeedProvider, AutoCloseable {
 
 	/**
-	 * Announces the local member until {@link #close()}. Must not block, and may be
-	 * called again after {@code close()}.
+	 * Announces the local member until {@link #close()}. Startup waits for this method
+	 * and fails if it throws an exception. May be called again after {@code close()}.
 	 * @param name name of the local member
 	 * @param advertised the address at which others reach it
 	 */

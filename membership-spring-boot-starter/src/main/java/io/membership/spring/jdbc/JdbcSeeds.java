@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -16,6 +17,8 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import io.membership.Addresses;
+import io.membership.ConfigException;
+import io.membership.runtime.Futures;
 import io.membership.seeds.AnnouncingSeedProvider;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +41,9 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 
 	/** Lets the row be deleted before the application closes its pool. */
 	private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
+
+	/** How long startup waits to learn whether the table is usable. */
+	private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
 
 	private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
@@ -105,11 +111,27 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 		return this.failures.get();
 	}
 
+	/**
+	 * Writes the row of the member. An unavailable database is retried in the background.
+	 * @throws ConfigException if the database responds and the table is unusable
+	 */
 	@Override
-	public synchronized void announce(String name, InetSocketAddress advertised) {
-		withdraw();
-		this.announcement = new Announcement(name, Addresses.formatWithoutScope(advertised));
-		schedule(this.announcement, Duration.ZERO);
+	public void announce(String name, InetSocketAddress advertised) {
+		Announcement own = new Announcement(name, Addresses.formatWithoutScope(advertised));
+		synchronized (this) {
+			withdraw();
+			this.announcement = own;
+		}
+		Exception failure = Futures
+			.within(CompletableFuture.supplyAsync(() -> refresh(own), this.worker), START_TIMEOUT)
+			.exceptionally((timeout) -> null)
+			.join();
+		if (failure instanceof SQLException ex && SeedTable.UNUSABLE.equals(ex.getSQLState())) {
+			withdraw();
+			throw new ConfigException("seeds.jdbc.enabled",
+					"it is true, but the " + this.description + " is unusable, so members cannot find each other.",
+					String.valueOf(ex.getMessage()));
+		}
 	}
 
 	private synchronized void schedule(Announcement own, Duration delay) {
@@ -118,7 +140,8 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 		}
 	}
 
-	private void refresh(Announcement own) {
+	/** Writes the row and schedules the next write. Returns the failure, if any. */
+	private @Nullable Exception refresh(Announcement own) {
 		Duration interval = this.expiry.dividedBy(3);
 		try {
 			this.table.refresh(own.name, own.address, this.expiry);
@@ -126,9 +149,11 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 				logger.info("The address of this member is in the {} again", this.description);
 			}
 			this.failing = false;
+			return null;
 		}
 		catch (SQLException | RuntimeException ex) {
 			failed("write", "New members may not find it until a retry succeeds", ex);
+			return ex;
 		}
 		finally {
 			schedule(own, (this.failing && RETRY_DELAY.compareTo(interval) < 0) ? RETRY_DELAY : interval);

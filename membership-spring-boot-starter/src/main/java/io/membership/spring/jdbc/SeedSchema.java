@@ -49,7 +49,8 @@ public record SeedSchema(String table, String location, @Nullable String platfor
 		String script = this.location.replace("@@platform@@",
 				StringUtils.hasText(this.platform) ? this.platform : platformOf(connection));
 		if (!this.initializes.test(String.valueOf(connection.getMetaData().getURL()))) {
-			throw new SQLException("set membership.seeds.jdbc.initialize-schema=always, or run " + script);
+			throw new SQLException(
+					"If the table is missing, set membership.seeds.jdbc.initialize-schema=always, or run " + script);
 		}
 		String sql = this.resources.getResource(script)
 			.getContentAsString(StandardCharsets.UTF_8)

@@ -26,6 +26,12 @@ import org.springframework.core.NestedExceptionUtils;
  */
 final class SeedTable {
 
+	/** The SQLSTATE of a failure that lasts until someone fixes the table. */
+	static final String UNUSABLE = "MS001";
+
+	/** How long an expired row is kept. */
+	private static final Duration RETENTION = Duration.ofHours(1);
+
 	private static final int MAX_ROWS = 1000;
 
 	private static final int MAX_NAME_LENGTH = 255;
@@ -44,13 +50,15 @@ final class SeedTable {
 		this.cluster = cluster;
 	}
 
-	/** Returns the addresses that have not expired, the most recent first. */
+	/**
+	 * Returns the addresses, the most recent first. Includes expired ones, because live
+	 * members cannot refresh their rows while the database is read-only.
+	 */
 	List<String> read() throws SQLException {
 		return execute((connection) -> {
 			List<String> addresses = new ArrayList<>();
 			try (PreparedStatement select = prepare(connection,
-					"SELECT ADDRESS FROM %T WHERE CLUSTER_NAME = ? AND EXPIRY_TIME > ? ORDER BY EXPIRY_TIME DESC",
-					this.cluster, now(connection))) {
+					"SELECT ADDRESS FROM %T WHERE CLUSTER_NAME = ? ORDER BY EXPIRY_TIME DESC", this.cluster)) {
 				select.setMaxRows(MAX_ROWS);
 				try (ResultSet rows = select.executeQuery()) {
 					while (rows.next()) {
@@ -62,7 +70,7 @@ final class SeedTable {
 		});
 	}
 
-	/** Writes the row of a member, and deletes the expired rows of all clusters. */
+	/** Writes the row of a member, and deletes the long-expired rows of all clusters. */
 	void refresh(String name, String address, Duration expiry) throws SQLException {
 		execute((connection) -> {
 			long now = now(connection);
@@ -73,9 +81,10 @@ final class SeedTable {
 				update(connection,
 						"INSERT INTO %T (MEMBER_NAME, EXPIRY_TIME, CLUSTER_NAME, ADDRESS) VALUES (?, ?, ?, ?)", row);
 			}
+			long cutoff = now - RETENTION.toMillis();
 			// counts first, because InnoDB locks every row that a DELETE scans
-			return (number(connection, "SELECT COUNT(*) FROM %T WHERE EXPIRY_TIME <= ?", now) > 0)
-					? update(connection, "DELETE FROM %T WHERE EXPIRY_TIME <= ?", now) : 0;
+			return (number(connection, "SELECT COUNT(*) FROM %T WHERE EXPIRY_TIME <= ?", cutoff) > 0)
+					? update(connection, "DELETE FROM %T WHERE EXPIRY_TIME <= ?", cutoff) : 0;
 		});
 	}
 
@@ -109,29 +118,43 @@ final class SeedTable {
 	 * that fails is no error if the table exists afterward: members race to create it.
 	 */
 	private <T> T retry(Connection connection, Work<T> work, SQLException failure) throws SQLException {
-		String state = String.valueOf(failure.getSQLState());
-		// the SQLSTATE classes for an unknown table, and for a duplicate key or a
-		// deadlock
-		if (!state.startsWith("42") && !state.startsWith("S0")) {
-			if (state.startsWith("23") || state.startsWith("40")) {
-				return work.run(connection);
-			}
+		if (isTransient(failure)) {
+			return work.run(connection);
+		}
+		if (!isUnusable(failure)) {
 			throw failure;
 		}
+		String advice = "Check the columns of the table and the privileges of the database user";
 		try {
 			this.schema.create(connection);
 		}
-		catch (SQLException | IOException | RuntimeException notCreated) {
-			try {
+		catch (SQLException | IOException | RuntimeException ex) {
+			Throwable cause = NestedExceptionUtils.getMostSpecificCause(ex);
+			if (cause instanceof SQLException notCreated && isTransient(notCreated)) {
 				return work.run(connection);
 			}
-			catch (SQLException ex) {
-				throw new SQLException("The table " + this.schema.table() + " is unusable and was not created: "
-						+ NestedExceptionUtils.getMostSpecificCause(notCreated).getMessage() + ". " + ex.getMessage(),
-						ex);
-			}
+			advice = String.valueOf(cause.getMessage());
 		}
-		return work.run(connection);
+		try {
+			return work.run(connection);
+		}
+		catch (SQLException ex) {
+			// the advice comes first, because the diagnosis truncates the message
+			throw isUnusable(ex) ? new SQLException(advice + ". " + ex.getMessage(), UNUSABLE, ex) : ex;
+		}
+	}
+
+	/**
+	 * A duplicate key, a deadlock, a prepared statement that PgBouncer has mixed up, or
+	 * one of MySQL's resource limits.
+	 */
+	private static boolean isTransient(SQLException ex) {
+		return (ex.getSQLState() + ":" + ex.getErrorCode()).matches("(23|40|26|42P05).*|42000:(1203|1226|1461)");
+	}
+
+	/** A missing table, column or privilege. */
+	private static boolean isUnusable(SQLException ex) {
+		return String.valueOf(ex.getSQLState()).matches("(42|S0).*") && !isTransient(ex);
 	}
 
 	/** A query timeout alone does not end the wait for a server that has vanished. */

@@ -1,6 +1,7 @@
 package io.membership.spring.jdbc;
 
 import java.net.InetSocketAddress;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.membership.ConfigException;
 import io.membership.MemberStatus;
 import io.membership.gossip.MergeDelegate;
 import org.junit.jupiter.api.AfterEach;
@@ -33,22 +35,23 @@ import static io.membership.spring.jdbc.JdbcMembers.member;
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** What holds with every database. The pool of the members has auto-commit off. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(OutputCaptureExtension.class)
 abstract class AbstractJdbcSeedsTests {
 
-	private static final String ALWAYS = "membership.seeds.jdbc.initialize-schema=always";
+	static final String ALWAYS = "membership.seeds.jdbc.initialize-schema=always";
 
 	private static final SeedSchema SCHEMA = new SeedSchema("MEMBERSHIP_SEEDS",
 			"classpath:io/membership/jdbc/schema-@@platform@@.sql", null, (url) -> true, new DefaultResourceLoader());
 
-	private JdbcMembers members;
+	JdbcMembers members;
 
 	HikariDataSource pool;
 
-	private JdbcTemplate sql;
+	JdbcTemplate sql;
 
 	abstract String url();
 
@@ -98,10 +101,10 @@ abstract class AbstractJdbcSeedsTests {
 	}
 
 	@Test
-	void theRowsOfCrashedMembersExpireAndThoseOfLiveMembersAreRefreshed() throws Exception {
+	void theRowsOfCrashedMembersAreDeletedAfterAnHourAndThoseOfLiveMembersAreRefreshed() throws Exception {
 		SeedTable crashed = new SeedTable(() -> this.pool, SCHEMA, "default");
 		for (int i = 1; i <= 5; i++) {
-			crashed.refresh("crashed-" + i, "127.0.0." + i + ":1", Duration.ofMillis(900));
+			crashed.refresh("crashed-" + i, "127.0.0." + i + ":1", Duration.ofMillis(900).minusHours(1));
 		}
 		AnnotationConfigApplicationContext first = this.members.start(this.pool, ALWAYS,
 				"membership.seeds.jdbc.expiry=3s");
@@ -114,7 +117,7 @@ abstract class AbstractJdbcSeedsTests {
 	}
 
 	@Test
-	void aMemberReadsTheUnexpiredRowsOfItsClusterInAnyTimeZone() throws Exception {
+	void aMemberReadsAllRowsOfItsClusterInAnyTimeZone() throws Exception {
 		try (HikariDataSource elsewhere = pool()) {
 			elsewhere.setConnectionInitSql(setTimeZone());
 			elsewhere.setAutoCommit(true);
@@ -125,7 +128,8 @@ abstract class AbstractJdbcSeedsTests {
 			tables.get(1).refresh("b", "10.0.0.2:1", Duration.ofMinutes(30));
 			this.sql.update("INSERT INTO MEMBERSHIP_SEEDS VALUES ('orders', '10.0.0.3:1', 'expired', 1)");
 			for (SeedTable table : tables) {
-				assertThat(table.read()).containsExactlyInAnyOrder("10.0.0.1:1", "10.0.0.2:1");
+				assertThat(table.read()).containsExactlyInAnyOrder("10.0.0.1:1", "10.0.0.2:1", "10.0.0.3:1")
+					.endsWith("10.0.0.3:1");
 			}
 		}
 	}
@@ -137,6 +141,38 @@ abstract class AbstractJdbcSeedsTests {
 		table.refresh("new".repeat(1000), "10.0.0.1:1", Duration.ofMinutes(30));
 		table.delete("old", "10.0.0.1:1");
 		assertThat(rows()).containsExactly("10.0.0.1:1");
+	}
+
+	@Test
+	void aRecentlyExpiredRowIsKept() throws Exception {
+		SeedTable table = new SeedTable(() -> this.pool, SCHEMA, "orders");
+		table.refresh("a", "10.0.0.1:1", Duration.ofMinutes(-30));
+		assertThat(table.read()).containsExactly("10.0.0.1:1");
+	}
+
+	@Test
+	void theScriptCanRunWhenTheTableExists() throws Exception {
+		try (Connection connection = this.sql.getDataSource().getConnection()) {
+			SCHEMA.create(connection);
+			SCHEMA.create(connection);
+		}
+		assertThat(rows()).isEmpty();
+	}
+
+	@Test
+	void startupFailsWithoutTheTable() {
+		assertThatThrownBy(() -> this.members.start(this.pool, "membership.seeds.jdbc.initialize-schema=never"))
+			.rootCause()
+			.isInstanceOf(ConfigException.class)
+			.hasMessageContainingAll("MEMBERSHIP_SEEDS is unusable", "initialize-schema=always, or run classpath:");
+	}
+
+	@Test
+	void startupFailsIfTheTableHasOtherColumns() {
+		this.sql.execute("CREATE TABLE MEMBERSHIP_SEEDS (ID INT)");
+		assertThatThrownBy(() -> this.members.start(this.pool, ALWAYS)).rootCause()
+			.isInstanceOf(ConfigException.class)
+			.hasMessageContaining("Check the columns");
 	}
 
 	@Test

@@ -10,14 +10,12 @@ import javax.sql.DataSource;
 
 import io.membership.ConfigException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.test.context.FilteredClassLoader;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -35,7 +33,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchException;
 
 /** The properties of JDBC seeds, and their isolation from the application. */
-@ExtendWith(OutputCaptureExtension.class)
 class JdbcSeedsConfigurationTests {
 
 	private final JdbcMembers members = new JdbcMembers();
@@ -58,10 +55,13 @@ class JdbcSeedsConfigurationTests {
 	}
 
 	@Test
-	void aMissingTableIsReportedWithTheRemedy(CapturedOutput output) {
+	void aTableThatIsDroppedLaterIsDiagnosedWithTheRemedy() {
+		this.members.start(this.database).close();
 		AnnotationConfigApplicationContext context = this.members.start(this.database,
 				"membership.seeds.jdbc.initialize-schema=never");
-		eventually(() -> assertThat(output).contains("initialize-schema=always, or run", "schema-h2.sql"));
+		new JdbcTemplate(this.database).execute("DROP TABLE MEMBERSHIP_SEEDS");
+		eventually(() -> assertThat(JdbcMembers.member(context).diagnose().join().findings().toString())
+			.contains("set membership.seeds.jdbc.initialize-schema=always"));
 		eventually(() -> assertThat(failures(context)).isPositive());
 	}
 
@@ -73,6 +73,7 @@ class JdbcSeedsConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aDatabaseThatNeverAnswersBlocksNeitherStartupNorShutdown() {
 		CompletableFuture<Void> released = new CompletableFuture<>();
 		CompletableFuture<Thread> blocked = new CompletableFuture<>();

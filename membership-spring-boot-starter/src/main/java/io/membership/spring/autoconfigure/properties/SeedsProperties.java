@@ -43,7 +43,8 @@ public record SeedsProperties(@DefaultValue List<String> dns, @DefaultValue List
 	 * script. Detected by default.
 	 * @param tableName Name of the table. All clusters can share one table.
 	 * @param expiry Time after which the row of a crashed member expires, by the clock of
-	 * the database. Each member refreshes its row after a third of this time.
+	 * the database. Each member refreshes its row after a third of this time. An expired
+	 * row is still tried, and is deleted after an hour.
 	 */
 	public record Jdbc(@DefaultValue("false") boolean enabled,
 			@DefaultValue("embedded") InitializeSchema initializeSchema,
@@ -69,7 +70,7 @@ public record SeedsProperties(@DefaultValue List<String> dns, @DefaultValue List
 
 	/**
 	 * Attempts to reach seeds and lost members.
-	 * 
+	 *
 	 * @param enabled Whether the member keeps trying seeds and lost members for as long
 	 * as it runs. Without it, a member that starts first stays alone, and a partition
 	 * that lasts longer than gossip.to-the-dead-time may never heal.
