@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * everything.
  * <p>
  * Most applications need only {@link #name()}, {@link #address()}, {@link #tags()} and
- * {@link #status()}. A member can take work while its status
+ * {@link #status()}. A member has joined and is not shutting down while its status
  * {@linkplain MemberStatus#isAliveOrSuspect() is alive or suspect}.
  * <p>
  * Names and tags come from the network, so treat them as untrusted text.

@@ -222,6 +222,14 @@ public interface Memberlist extends Membership {
 	int maxBroadcastBytes();
 
 	/**
+	 * Returns whether the first attempt to join is still in progress.
+	 * @return {@code true} from the start until the seeds and the members of a snapshot
+	 * have been tried once
+	 */
+	@Internal
+	boolean isJoining();
+
+	/**
 	 * Returns the extension of this member, for the module that provides channels.
 	 * @param factory creates the extension if the member has none yet
 	 * @return the extension, which survives a restart

@@ -93,9 +93,10 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	}
 
 	/**
-	 * Returns the members that can take work, including this one. A member that is
-	 * shutting down is not among them. One that is only {@linkplain MemberStatus#SUSPECT
-	 * suspected} is, because it usually recovers.
+	 * Returns the members that have joined, including this one and those whose
+	 * application is still starting. A member that is shutting down is not among them.
+	 * One that is only {@linkplain MemberStatus#SUSPECT suspected} is, because it usually
+	 * recovers.
 	 * @return an immutable snapshot, sorted by name
 	 */
 	public List<ClusterMember> members() {

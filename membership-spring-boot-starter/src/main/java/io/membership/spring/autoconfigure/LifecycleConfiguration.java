@@ -1,22 +1,20 @@
 package io.membership.spring.autoconfigure;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 
 import io.membership.ConfigException;
 import io.membership.SettingRules;
-import io.membership.spring.event.internal.HandlerMethodDispatcher;
 import io.membership.spring.lifecycle.LeaveCompletionLifecycle;
 import io.membership.spring.lifecycle.MemberLeave;
 import io.membership.spring.lifecycle.MembershipLeaveLifecycle;
 import io.membership.spring.lifecycle.MembershipTransportLifecycle;
+import io.membership.spring.lifecycle.PendingWorkLifecycle;
 
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -46,8 +44,15 @@ class LifecycleConfiguration {
 					"it is " + minMembers + ", but wait-for-join is 0s or not set, so the start waits for no member.",
 					"Set membership.wait-for-join to the longest time that the start may wait.");
 		}
-		return new MembershipTransportLifecycle(runtime.node(), waitForJoin, minMembers, properties.failFast(),
-				runtime.beforeStart());
+		return new MembershipTransportLifecycle(runtime.node(), properties.waitForJoin(), minMembers,
+				properties.failFast(), runtime.beforeStart());
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	PendingWorkLifecycle membershipPendingWorkLifecycle(ConfigurableApplicationContext context,
+			ClusterRuntime runtime) {
+		return new PendingWorkLifecycle(context, runtime.node());
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -71,11 +76,8 @@ class LifecycleConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		LeaveCompletionLifecycle membershipLeaveCompletionLifecycle(MemberLeave leave,
-				ObjectProvider<HandlerMethodDispatcher> dispatchers) {
-			List<HandlerMethodDispatcher> all = dispatchers.stream().toList();
-			return new LeaveCompletionLifecycle(leave, () -> CompletableFuture
-				.allOf(all.stream().map(HandlerMethodDispatcher::drain).toArray(CompletableFuture<?>[]::new)));
+		LeaveCompletionLifecycle membershipLeaveCompletionLifecycle(MemberLeave leave) {
+			return new LeaveCompletionLifecycle(leave);
 		}
 
 	}

@@ -67,8 +67,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param waitForJoin Maximum time that startup waits for another member, and then again
  * for the service catalog. Set it if the application must not serve without knowing the
  * others; the first member of a cluster then starts that much later. If not set, startup
- * tries the seeds once and waits up to 10 seconds for the catalog. Zero waits for
- * neither.
+ * waits up to 5 seconds for the first attempt to join, and up to 10 seconds for the
+ * catalog. Zero waits for neither.
  * @param failFast Whether startup fails if no other member was reached within
  * wait-for-join, instead of continuing alone. Set it to true where the platform restarts
  * a failed application, and not on the first member of a cluster.

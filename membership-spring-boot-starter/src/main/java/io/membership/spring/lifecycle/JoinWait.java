@@ -6,8 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-
-import io.membership.spring.LocalNode;
+import java.util.function.BooleanSupplier;
 
 /**
  * Waits for other members. The caller waits without a timeout, because Spring's shutdown
@@ -17,22 +16,16 @@ final class JoinWait {
 
 	private static final Duration POLL = Duration.ofMillis(20);
 
-	private final LocalNode node;
-
-	private final int members;
-
-	JoinWait(LocalNode node, int members) {
-		this.node = node;
-		this.members = members;
+	private JoinWait() {
 	}
 
 	/**
-	 * Waits by polling the members, because events are still being buffered.
+	 * Waits by polling, because events are still being buffered.
 	 * @param limit the longest time to wait
-	 * @return whether there are enough members
+	 * @return whether the condition was met in time
 	 * @throws InterruptedException if the application stops meanwhile
 	 */
-	boolean await(Duration limit) throws InterruptedException {
+	static boolean await(BooleanSupplier condition, Duration limit) throws InterruptedException {
 		CompletableFuture<Boolean> joined = new CompletableFuture<>();
 		ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor((task) -> {
 			Thread thread = new Thread(task, "membership-join-wait");
@@ -40,7 +33,7 @@ final class JoinWait {
 			return thread;
 		});
 		try {
-			timer.scheduleWithFixedDelay(() -> look(joined), 0, POLL.toNanos(), TimeUnit.NANOSECONDS);
+			timer.scheduleWithFixedDelay(() -> look(condition, joined), 0, POLL.toNanos(), TimeUnit.NANOSECONDS);
 			timer.schedule(() -> joined.complete(false), limit.toNanos(), TimeUnit.NANOSECONDS);
 			return joined.get();
 		}
@@ -52,9 +45,9 @@ final class JoinWait {
 		}
 	}
 
-	private void look(CompletableFuture<Boolean> joined) {
+	private static void look(BooleanSupplier condition, CompletableFuture<Boolean> joined) {
 		try {
-			if (this.node.counts().present() >= this.members) {
+			if (condition.getAsBoolean()) {
 				joined.complete(true);
 			}
 		}

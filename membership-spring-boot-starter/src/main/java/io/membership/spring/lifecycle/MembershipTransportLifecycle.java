@@ -13,20 +13,25 @@ import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.runtime.Futures;
 import io.membership.spring.LocalNode;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the member before the web server, and shuts it down after the web server has
- * stopped, so that requests still being served see the cluster.
+ * Starts the member before the web server and Spring's executors, and shuts it down after
+ * they have stopped, so that requests and tasks in progress can use the cluster.
  */
 public final class MembershipTransportLifecycle extends MembershipLifecycle {
 
 	/**
-	 * Below the phase in which Boot's web servers start and stop, which is
-	 * {@code DEFAULT_PHASE - 2048}: lower phases start earlier and stop later.
+	 * Lower phases start earlier and stop later. This one is below that of Spring's
+	 * executors, {@code DEFAULT_PHASE / 2}, and above that of the connection pools that a
+	 * seed provider may need, 0.
 	 */
-	public static final int PHASE = DEFAULT_PHASE - 3072;
+	public static final int PHASE = DEFAULT_PHASE / 4;
+
+	/** Reached only if the seeds, or their provider, do not respond. */
+	private static final Duration FIRST_ATTEMPT_LIMIT = Duration.ofSeconds(5);
 
 	/** Limits the wait, because the phase must end in any case. */
 	private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(10);
@@ -38,7 +43,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 
 	private final LocalNode node;
 
-	private final Duration waitForJoin;
+	private final @Nullable Duration waitForJoin;
 
 	private final boolean failFast;
 
@@ -50,13 +55,13 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	 * Creates the lifecycle.
 	 * @param node the local member
 	 * @param waitForJoin longest time that {@link #start()} waits for other members; zero
-	 * to not wait
+	 * to not wait, or {@code null} to wait only for the first attempt to join
 	 * @param minMembers number of members to wait for, the local one included
 	 * @param failFast whether the start fails if that time passes
 	 * @param beforeStart prepares the member for each start
 	 */
-	public MembershipTransportLifecycle(LocalNode node, Duration waitForJoin, int minMembers, boolean failFast,
-			Runnable beforeStart) {
+	public MembershipTransportLifecycle(LocalNode node, @Nullable Duration waitForJoin, int minMembers,
+			boolean failFast, Runnable beforeStart) {
 		super(PHASE);
 		this.node = node;
 		this.waitForJoin = waitForJoin;
@@ -93,9 +98,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		if (config.seeds().provider() instanceof JoinDiscovery discovery) {
 			discovery.announce(config.name(), this.node.memberlist().localMember().address());
 		}
-		if (!this.waitForJoin.isZero() && (this.failFast || this.minMembers > 2 || !config.seeds().isEmpty())) {
-			awaitJoin();
-		}
+		awaitJoin();
 	}
 
 	private int port() {
@@ -140,7 +143,14 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 
 	private void awaitJoin() {
 		try {
-			if (new JoinWait(this.node, this.minMembers).await(this.waitForJoin)) {
+			if (this.waitForJoin == null) {
+				JoinWait.await(() -> !this.node.memberlist().isJoining(), FIRST_ATTEMPT_LIMIT);
+				return;
+			}
+			boolean expectsOthers = this.failFast || this.minMembers > 2
+					|| !this.node.memberlist().config().seeds().isEmpty();
+			if (this.waitForJoin.isZero() || !expectsOthers
+					|| JoinWait.await(() -> this.node.counts().present() >= this.minMembers, this.waitForJoin)) {
 				return;
 			}
 			int present = this.node.counts().present();

@@ -227,6 +227,11 @@ public final class DefaultMemberlist implements Memberlist {
 	}
 
 	@Override
+	public boolean isJoining() {
+		return isRunning() && this.core.parts().reconnector.isFirstAttemptRunning();
+	}
+
+	@Override
 	public ProtocolExtension extension(Supplier<? extends ProtocolExtension> factory) {
 		return this.core.extension(factory);
 	}

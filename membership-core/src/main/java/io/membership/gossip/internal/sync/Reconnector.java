@@ -100,13 +100,13 @@ public final class Reconnector {
 	private final @Nullable FirstJoin listener;
 
 	/** The members of the snapshot that have not been tried yet. */
-	private final List<Map.Entry<InetSocketAddress, String>> snapshot = new ArrayList<>();
+	private final List<Map.Entry<InetSocketAddress, String>> snapshot = Collections.synchronizedList(new ArrayList<>());
 
 	private long delay;
 
-	private boolean joined;
+	private volatile boolean joined;
 
-	private boolean seedsTried;
+	private volatile boolean seedsTried;
 
 	private boolean warned;
 
@@ -160,7 +160,10 @@ public final class Reconnector {
 		joinSeeds();
 	}
 
-	/** Returns whether a seed or a member of the snapshot has yet to be tried once. */
+	/**
+	 * Returns whether a seed or a member of the snapshot has yet to be tried once.
+	 * Thread-safe.
+	 */
 	public boolean isFirstAttemptRunning() {
 		return !(this.seedsTried || this.joined) || !this.snapshot.isEmpty();
 	}

@@ -66,22 +66,20 @@ public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
 			this.subscribed = true;
 			this.events.subscribe(this.services.catalog());
 		}
-		if (this.waitForJoin == null) {
-			awaitCatalog(DEFAULT_WAIT);
-		}
-		// a member that is still alone has used up its time
-		else if (!this.waitForJoin.isZero() && this.node.counts().present() > 1) {
-			awaitCatalog(this.waitForJoin);
+		Duration limit = (this.waitForJoin != null) ? this.waitForJoin : DEFAULT_WAIT;
+		if (!limit.isZero()) {
+			awaitCatalog(limit);
 		}
 	}
 
 	/** Waits without a timeout, because only then can Spring's shutdown interrupt it. */
 	private void awaitCatalog(Duration limit) {
 		try {
-			if (!this.services.catchUp(limit).get() && !this.node.memberlist().config().seeds().isEmpty()) {
+			// the member has already waited for its seeds
+			boolean alone = this.node.counts().present() <= 1;
+			if ((alone || !this.services.catchUp(limit).get()) && !this.node.memberlist().config().seeds().isEmpty()) {
 				logger.info("Starting without the services of other members, because {}",
-						(this.node.counts().present() > 1) ? "none of them has a catalog yet"
-								: "the seeds have led to no other member");
+						alone ? "the seeds have led to no other member" : "none of them has a catalog yet");
 			}
 		}
 		catch (ExecutionException ex) {

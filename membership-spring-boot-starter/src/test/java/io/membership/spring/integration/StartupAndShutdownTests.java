@@ -1,0 +1,203 @@
+package io.membership.spring.integration;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.cluster.Cluster;
+import io.membership.gossip.SeedProvider;
+import io.membership.spring.ClusterTemplate;
+import io.membership.spring.OnQuery;
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
+import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.scheduling.annotation.EnableScheduling;
+
+import static io.membership.testing.Eventually.await;
+import static io.membership.testing.Eventually.result;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The cluster is usable from the first runner until the last task that Spring waits for.
+ */
+class StartupAndShutdownTests {
+
+	private static final String AWAIT = "spring.task.execution.shutdown.await-termination=true spring.task.scheduling.shutdown.await-termination=true";
+
+	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
+
+	private final ClusterTemplate peer = start("peer", "", (context) -> {
+	}).getBean(ClusterTemplate.class);
+
+	private final String seed = "127.0.0.1:" + this.peer.self().address().getPort();
+
+	@AfterEach
+	void closeAll() {
+		this.contexts.forEach(ConfigurableApplicationContext::close);
+	}
+
+	@Test
+	void aRunnerSeesThePeersOfASlowSeedProvider() {
+		Thread main = Thread.currentThread();
+		CompletableFuture<List<ClusterMember>> seen = new CompletableFuture<>();
+		start("self", "", (context) -> {
+			context.registerBean(SeedProvider.class, () -> () -> {
+				await("the wait").until(() -> seen.isDone() || isIn(main, "awaitJoin"));
+				return List.of(this.seed);
+			});
+			context.registerBean(ApplicationRunner.class,
+					() -> (arguments) -> seen.complete(context.getBean(ClusterTemplate.class).members()));
+		});
+		assertThat(seen.join()).extracting(ClusterMember::name).containsExactly("peer", "self");
+	}
+
+	@Test
+	void aTagThatFollowsReadinessHidesAMemberDuringItsWarmUp() {
+		Map<String, String> ready = Map.of("ready", "true");
+		ConfigurableApplicationContext self = start("self", "membership.join=" + this.seed, (context) -> {
+			context.registerBean(ReadinessTag.class);
+			context.registerBean(ApplicationRunner.class, () -> (arguments) -> {
+				await("the join").until(() -> this.peer.members().size() == 2);
+				assertThat(this.peer.members(ready)).isEmpty();
+			});
+		});
+		await("the tag").until(() -> this.peer.members(ready).size() == 1);
+		AvailabilityChangeEvent.publish(self, ReadinessState.REFUSING_TRAFFIC);
+		await("the change").until(() -> this.peer.members(ready).isEmpty());
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "applicationTaskExecutor, ''", "taskScheduler, ''", "applicationTaskExecutor, " + AWAIT,
+			"taskScheduler, " + AWAIT, "taskScheduler, membership.leave.on-shutdown=false " + AWAIT })
+	void aTaskThatSpringWaitsForCanCallAnyMember(String executor, String properties) throws Exception {
+		ConfigurableApplicationContext self = join(properties);
+		ClusterTemplate template = self.getBean(ClusterTemplate.class);
+		Thread closing = new Thread(self::close);
+		MemberStatus status = properties.contains("on-shutdown=false") ? MemberStatus.ALIVE : MemberStatus.LEAVING;
+		CompletableFuture<List<String>> answers = CompletableFuture.supplyAsync(() -> {
+			closing.start();
+			await("the wait for this task")
+				.until(() -> properties.isEmpty() ? !self.getBean(executor, Lifecycle.class).isRunning()
+						: isIn(closing, "awaitTermination") || isIn(closing, "destroyBeans"));
+			List<String> names = Stream.of("peer", "self")
+				.map((member) -> template.ask(member, "name", null, String.class, Duration.ofMinutes(1)))
+				.toList();
+			await("the announcement").until(() -> this.peer.member("self").orElseThrow().status() == status);
+			return names;
+		}, self.getBean(executor, Executor.class));
+		assertThat(result(answers, "the task")).containsExactly("peer", "self");
+		closing.join();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "applicationTaskExecutor", "taskScheduler" })
+	@EnabledForJreRange(min = JRE.JAVA_21)
+	void aTaskOnAVirtualThreadCanCallAnyMember(String executor) throws Exception {
+		aTaskThatSpringWaitsForCanCallAnyMember(executor, "spring.threads.virtual.enabled=true " + AWAIT);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { AWAIT, "spring.threads.virtual.enabled=true" })
+	void aDestroyMethodCanStillUseAnIdleExecutor(String properties) {
+		CompletableFuture<Boolean> ran = new CompletableFuture<>();
+		start("self", properties, (context) -> context.registerBean(DisposableBean.class, () -> {
+			Executor executor = context.getBean("applicationTaskExecutor", Executor.class);
+			return () -> ran.completeAsync(() -> true, executor).join();
+		})).close();
+		assertThat(ran).isCompleted();
+	}
+
+	@Test
+	void aRestartedContextRunsTasksAndAnswersCalls() {
+		ConfigurableApplicationContext self = join(AWAIT);
+		self.stop();
+		self.start();
+		assertThat(result(CompletableFuture.supplyAsync(
+				() -> self.getBean(ClusterTemplate.class)
+					.ask("self", "name", null, String.class, Duration.ofMinutes(1)),
+				self.getBean("taskScheduler", Executor.class)), "the task"))
+			.isEqualTo("self");
+	}
+
+	private static boolean isIn(Thread thread, String method) {
+		return Stream.of(thread.getStackTrace()).anyMatch((frame) -> frame.getMethodName().equals(method));
+	}
+
+	private ConfigurableApplicationContext join(String properties) {
+		ConfigurableApplicationContext self = start("self",
+				"membership.wait-for-join=2m membership.join=" + this.seed + " " + properties, (context) -> {
+				});
+		await("the join").until(() -> this.peer.members().size() == 2);
+		return self;
+	}
+
+	private ConfigurableApplicationContext start(String name, String properties,
+			Consumer<GenericApplicationContext> beans) {
+		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
+			.web(WebApplicationType.NONE)
+			.properties("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.bind-port=0",
+					"spring.main.banner-mode=off", "spring.task.execution.shutdown.await-termination-period=2m",
+					"spring.task.scheduling.shutdown.await-termination-period=2m")
+			.properties(properties.split(" "))
+			.initializers((initial) -> beans.accept((GenericApplicationContext) initial))
+			.run();
+		this.contexts.add(0, context);
+		return context;
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportAutoConfiguration({ MembershipAutoConfiguration.class, TaskExecutionAutoConfiguration.class,
+			TaskSchedulingAutoConfiguration.class })
+	@EnableScheduling
+	static class Application {
+
+		@Value("${membership.node-name}")
+		private String name;
+
+		@OnQuery("name")
+		String name() {
+			return this.name;
+		}
+
+	}
+
+	/** The recipe from the guide to member events. */
+	record ReadinessTag(Cluster cluster) {
+
+		@EventListener
+		void changed(AvailabilityChangeEvent<ReadinessState> event) {
+			boolean ready = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
+			this.cluster.updateTags(Map.of("ready", String.valueOf(ready)));
+		}
+
+	}
+
+}
