@@ -39,6 +39,7 @@
 		<module>src/modules/agent</module>
 		<module>src/modules/bus</module>
 		<module>src/modules/console</module>
+		<module>src/testing/workload</module>
 		<module>sample-app</module>
 		<module>src/samples/stock</module>
 		<module>src/samples/shop</module>
@@ -320,6 +321,8 @@
 							<configurationParameters>
 								junit.jupiter.execution.timeout.default = ${test.timeout}
 								junit.jupiter.execution.timeout.mode = disabled_on_debug
+								junit.jupiter.extensions.autodetection.enabled = true
+								junit.jupiter.extensions.autodetection.include = io.membership.testing.*
 							</configurationParameters>
 						</properties>
 						<systemPropertyVariables>

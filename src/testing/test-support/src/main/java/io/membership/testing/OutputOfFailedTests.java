@@ -102,6 +102,7 @@ public final class OutputOfFailedTests implements TestExecutionListener {
 		@Override
 		public void write(byte[] bytes, int offset, int length) {
 			OutputOfFailedTests.this.current.write(bytes, offset, length);
+			UnexpectedErrors.written(new String(bytes, offset, length, StandardCharsets.UTF_8));
 		}
 
 	}

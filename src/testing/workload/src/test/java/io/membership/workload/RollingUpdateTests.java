@@ -1,0 +1,121 @@
+package io.membership.workload;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import io.membership.testing.ApplicationProcess;
+import io.membership.testing.TestProcess;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static io.membership.testing.Eventually.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Replaces three busy instances of {@link ShopApplication} with its next version. */
+@Tag("slow")
+class RollingUpdateTests {
+
+	private final List<ApplicationProcess> all = new ArrayList<>();
+
+	private final List<ApplicationProcess> running = new ArrayList<>();
+
+	private final Path logs;
+
+	@TempDir
+	private Path database;
+
+	RollingUpdateTests() throws IOException {
+		this.logs = TestProcess.newLogFolder("workload");
+	}
+
+	@AfterEach
+	void killAll() {
+		this.all.forEach(ApplicationProcess::close);
+	}
+
+	@Test
+	void aRollingUpdateCausesNoWrongAnswerDoubleRunStaleCacheOrError() {
+		for (int i = 0; i < 3; i++) {
+			start("v1");
+		}
+		for (int i = 0; i < 3; i++) {
+			start("v2");
+			stopOldest();
+		}
+		while (!this.running.isEmpty()) {
+			stopOldest();
+		}
+		assertThat(problems().distinct().limit(20)).as("problems in %s", this.logs).isEmpty();
+		Set<String> ran = new HashSet<>();
+		assertThat(lines("RAN ").filter((work) -> !ran.add(work))).as("double runs").isEmpty();
+		assertThat(lines("EXPECT ").filter((work) -> !ran.contains(work))).as("lost work").isEmpty();
+	}
+
+	private void start(String version) {
+		String name = version + "-" + this.all.size();
+		Map<String, Object> properties = new HashMap<>(Map.of("spring.application.name", "shop",
+				"spring.profiles.active", version, "spring.task.scheduling.pool.size", 8, "membership.node-name", name,
+				"membership.remote-events.enabled", true, "membership.remote-events.caches", "stock", "shop.database",
+				this.database, "shop.peers", this.running.size()));
+		if (!this.running.isEmpty()) {
+			properties.put("membership.join", this.running.get(0).address());
+		}
+		// Spring waits for tasks in two different ways
+		if (this.all.size() % 2 == 1) {
+			properties.put("spring.task.scheduling.shutdown.await-termination", true);
+			properties.put("spring.task.scheduling.shutdown.await-termination-period", "1m");
+		}
+		ApplicationProcess application = new ApplicationProcess(this.logs, name, ShopApplication.class.getName(),
+				System.getProperty("java.class.path"), properties);
+		this.all.add(application);
+		this.running.add(application);
+		application.start();
+		awaitWork();
+	}
+
+	private void stopOldest() {
+		TestProcess process = this.running.remove(0).process();
+		process.mayEnd();
+		process.terminate();
+		process.awaitEnd();
+		if (!this.running.isEmpty()) {
+			awaitWork();
+		}
+	}
+
+	/** Waits for a run of the job, and for each kind of message between each pair. */
+	private void awaitWork() {
+		long jobs = lines("RAN job").count();
+		await("work on all members").until(() -> problems().findAny().isPresent()
+				|| (lines("RAN job").count() > jobs && this.running.stream().allMatch(this::hasHeardFromAll)));
+	}
+
+	private boolean hasHeardFromAll(ApplicationProcess receiver) {
+		String log = receiver.log();
+		return Stream.of("call", "confirm", "event", "shipped")
+			.allMatch((kind) -> this.running.stream()
+				.allMatch((sender) -> log.contains(String.join(" ", "RAN", kind, receiver.name(), sender.name()))));
+	}
+
+	/** Includes failed calls, because Spring logs the exception of a task as an error. */
+	private Stream<String> problems() {
+		return Stream.concat(lines("PROBLEM "), this.all.stream().flatMap((each) -> each.errors().stream()));
+	}
+
+	private Stream<String> lines(String prefix) {
+		return this.all.stream()
+			.flatMap((each) -> each.log().lines())
+			.filter((line) -> line.startsWith(prefix))
+			.map((line) -> line.substring(prefix.length()));
+	}
+
+}

@@ -1,0 +1,308 @@
+package io.membership.workload;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import io.membership.ClusterMember;
+import io.membership.bus.RemoteEvent;
+import io.membership.jobs.OnOwner;
+import io.membership.spring.ClusterTemplate;
+import io.membership.spring.OnQuery;
+import io.membership.spring.OnUserEvent;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Profile;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/**
+ * An application in two versions that uses the cluster continuously. It prints a
+ * {@code RAN} line for work that must happen at most once, an {@code EXPECT} line for
+ * work that must happen, and a {@code PROBLEM} line for a wrong result. It sleeps to
+ * simulate work.
+ */
+@Configuration(proxyBeanMethods = false)
+@EnableAutoConfiguration
+@EnableCaching
+@EnableScheduling
+@Import({ ShopApplication.Version1.class, ShopApplication.Version2.class, ShopApplication.Stock.class,
+		ShopApplication.Billing.class })
+public class ShopApplication {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+	private static final Map<String, String> READY = Map.of("ready", "true");
+
+	public static void main(String[] arguments) {
+		SpringApplication.run(ShopApplication.class, arguments);
+	}
+
+	private static void print(String... words) {
+		System.out.println(String.join(" ", words));
+	}
+
+	interface Order {
+
+		String id();
+
+	}
+
+	record Order1(String id) implements Order {
+	}
+
+	record Order2(String id, boolean express) implements Order {
+	}
+
+	@RemoteEvent
+	record Shipped(String id) {
+	}
+
+	@Profile("v1")
+	static class Version1 extends Shop<Order1> {
+
+		Version1() {
+			super(Order1.class, Order1::new);
+		}
+
+		@OnQuery("forward")
+		Order1 onForward(Order1 order) throws InterruptedException {
+			return forward(order);
+		}
+
+		@OnQuery("confirm")
+		Order1 onConfirm(Order1 order) {
+			return confirm(order);
+		}
+
+		@OnUserEvent("ordered")
+		void onOrdered(Order1 order) {
+			ran("event", order.id());
+		}
+
+	}
+
+	@Profile("v2")
+	static class Version2 extends Shop<Order2> {
+
+		Version2() {
+			super(Order2.class, (id) -> new Order2(id, true));
+		}
+
+		@OnQuery("forward")
+		Order2 onForward(Order2 order) throws InterruptedException {
+			return forward(order);
+		}
+
+		@OnQuery("confirm")
+		Order2 onConfirm(Order2 order) {
+			return confirm(order);
+		}
+
+		@OnUserEvent("ordered")
+		void onOrdered(Order2 order) {
+			ran("event", order.id());
+		}
+
+	}
+
+	abstract static class Shop<T extends Order> implements ApplicationRunner {
+
+		private final CountDownLatch closing = new CountDownLatch(1);
+
+		private final Class<T> type;
+
+		private final Function<String, T> orders;
+
+		@Autowired
+		private ClusterTemplate cluster;
+
+		@Autowired
+		private ApplicationEventPublisher events;
+
+		@Autowired
+		private Stock stock;
+
+		@Value("${membership.node-name}")
+		private String name;
+
+		@Value("${shop.peers}")
+		private int peers;
+
+		Shop(Class<T> type, Function<String, T> orders) {
+			this.type = type;
+			this.orders = orders;
+		}
+
+		@Override
+		public void run(ApplicationArguments arguments) {
+			if (this.cluster.members().size() <= this.peers) {
+				print("PROBLEM the runner saw only", this.cluster.members().toString());
+			}
+			this.cluster.updateTags(READY);
+		}
+
+		/** Sends bursts of calls whose handlers call back. */
+		@Scheduled(fixedDelay = 300)
+		void call() {
+			ready().stream()
+				.flatMap((member) -> Stream.generate(() -> call(member)).limit(20))
+				.toList()
+				.forEach(CompletableFuture::join);
+		}
+
+		private CompletableFuture<?> call(String member) {
+			T order = newOrder();
+			return this.cluster.askAsync(member, "forward", order, this.type, TIMEOUT)
+				.thenAccept((answer) -> check(order, this.name, answer));
+		}
+
+		T forward(T order) throws InterruptedException {
+			ran("call", order.id());
+			Thread.sleep(20);
+			return this.cluster.ask(order.id().split("/")[0], "confirm", order, this.type, TIMEOUT);
+		}
+
+		T confirm(T order) {
+			ran("confirm", order.id());
+			return this.orders.apply(order.id() + "@" + this.name);
+		}
+
+		@Scheduled(fixedDelay = 200)
+		void query() {
+			T order = newOrder();
+			List<String> before = ready();
+			Map<String, T> answers = this.cluster.query(READY, "confirm", order, this.type, TIMEOUT);
+			answers.forEach((member, answer) -> check(order, member, answer));
+			ready().stream()
+				.filter((member) -> before.contains(member) && !answers.containsKey(member))
+				.forEach((member) -> print("PROBLEM no answer from", member));
+		}
+
+		@Scheduled(fixedDelay = 200)
+		void publish() {
+			T order = newOrder();
+			ready().forEach((member) -> print("EXPECT shipped", member, order.id()));
+			this.events.publishEvent(new Shipped(order.id()));
+			this.cluster.publish("ordered", order).join();
+		}
+
+		@EventListener
+		void shipped(Shipped event) {
+			ran("shipped", event.id());
+		}
+
+		/** Changes this member's row, and waits until no cache has the old value. */
+		@Scheduled(fixedDelay = 200)
+		synchronized void restock() throws IOException, InterruptedException {
+			long count = this.stock.add(this.name);
+			for (String member : ready()) {
+				Instant deadline = Instant.now().plus(TIMEOUT);
+				while (this.cluster.ask(member, "stock", this.name, Long.class, TIMEOUT) != count) {
+					if (Instant.now().isAfter(deadline)) {
+						print("PROBLEM stale cache on", member);
+						break;
+					}
+					Thread.sleep(20);
+				}
+			}
+		}
+
+		@OnQuery("stock")
+		long stock(String row) throws IOException {
+			return this.stock.count(row);
+		}
+
+		/** Is still running when the shutdown begins. */
+		@Scheduled(initialDelay = 0)
+		void lastTask() throws IOException, InterruptedException {
+			print("EXPECT last", this.name, "task");
+			this.closing.await();
+			Thread.sleep(4000);
+			restock();
+			publish();
+			query();
+			call();
+			call(this.name).join();
+			ran("last", "task");
+		}
+
+		@EventListener(ContextClosedEvent.class)
+		void closing() {
+			this.closing.countDown();
+		}
+
+		void ran(String kind, String id) {
+			print("RAN", kind, this.name, id);
+		}
+
+		private T newOrder() {
+			return this.orders.apply(this.name + "/" + UUID.randomUUID());
+		}
+
+		private List<String> ready() {
+			return this.cluster.members(READY).stream().map(ClusterMember::name).toList();
+		}
+
+		private void check(T order, String member, T answer) {
+			if (!answer.id().equals(order.id() + "@" + member)) {
+				print("PROBLEM wrong answer", answer.id(), "to", order.id());
+			}
+		}
+
+	}
+
+	/** A shared database, in which a row is a file and its value is the file's size. */
+	static class Stock {
+
+		@Value("${shop.database}")
+		private String database;
+
+		@Cacheable("stock")
+		public long count(String row) throws IOException {
+			return Files.size(Path.of(this.database, row));
+		}
+
+		@CacheEvict("stock")
+		public long add(String row) throws IOException {
+			return Files.size(Files.write(Path.of(this.database, row), new byte[1], StandardOpenOption.CREATE,
+					StandardOpenOption.APPEND));
+		}
+
+	}
+
+	static class Billing {
+
+		@OnOwner("billing")
+		@Scheduled(cron = "*/2 * * * * *")
+		public void bill() throws InterruptedException {
+			print("RAN job", String.valueOf(Instant.now().getEpochSecond() / 2));
+			Thread.sleep(1000);
+		}
+
+	}
+
+}
