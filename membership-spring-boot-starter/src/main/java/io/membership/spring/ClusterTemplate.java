@@ -368,7 +368,7 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 
 	private Cluster cluster() {
 		Assert.state(this.node.memberlist().isRunning(),
-				"The member is not running. Send messages after the application context has started");
+				"The member is not running. Send messages after the application context has started and before its beans are destroyed");
 		return this.node.cluster()
 			.orElseThrow(() -> new IllegalStateException(
 					"Tags and messages require Serf's protocol. Remove membership.protocol=memberlist, or use the Memberlist bean"));

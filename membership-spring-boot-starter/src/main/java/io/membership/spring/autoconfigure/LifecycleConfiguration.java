@@ -50,9 +50,8 @@ class LifecycleConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	PendingWorkLifecycle membershipPendingWorkLifecycle(ConfigurableApplicationContext context,
-			ClusterRuntime runtime) {
-		return new PendingWorkLifecycle(context, runtime.node());
+	PendingWorkLifecycle membershipPendingWorkLifecycle(ConfigurableApplicationContext context) {
+		return new PendingWorkLifecycle(context);
 	}
 
 	@Configuration(proxyBeanMethods = false)

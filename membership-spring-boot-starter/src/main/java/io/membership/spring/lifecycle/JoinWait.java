@@ -8,6 +8,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+
 /**
  * Waits for other members. The caller waits without a timeout, because Spring's shutdown
  * interrupts startup only in {@link Thread.State#WAITING}; a timer ends the wait instead.
@@ -27,13 +29,15 @@ final class JoinWait {
 	 */
 	static boolean await(BooleanSupplier condition, Duration limit) throws InterruptedException {
 		CompletableFuture<Boolean> joined = new CompletableFuture<>();
-		ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor((task) -> {
-			Thread thread = new Thread(task, "membership-join-wait");
-			thread.setDaemon(true);
-			return thread;
-		});
+		CustomizableThreadFactory threads = new CustomizableThreadFactory("membership-join-wait-");
+		threads.setDaemon(true);
+		ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(threads);
 		try {
-			timer.scheduleWithFixedDelay(() -> look(condition, joined), 0, POLL.toNanos(), TimeUnit.NANOSECONDS);
+			timer.scheduleWithFixedDelay(() -> {
+				if (condition.getAsBoolean()) {
+					joined.complete(true);
+				}
+			}, 0, POLL.toNanos(), TimeUnit.NANOSECONDS);
 			timer.schedule(() -> joined.complete(false), limit.toNanos(), TimeUnit.NANOSECONDS);
 			return joined.get();
 		}
@@ -42,17 +46,6 @@ final class JoinWait {
 		}
 		finally {
 			timer.shutdownNow();
-		}
-	}
-
-	private static void look(BooleanSupplier condition, CompletableFuture<Boolean> joined) {
-		try {
-			if (condition.getAsBoolean()) {
-				joined.complete(true);
-			}
-		}
-		catch (RuntimeException ex) {
-			joined.completeExceptionally(ex);
 		}
 	}
 

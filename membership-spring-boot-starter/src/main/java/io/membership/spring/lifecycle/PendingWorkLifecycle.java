@@ -5,7 +5,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
-import io.membership.spring.LocalNode;
 import io.membership.spring.event.internal.HandlerMethodDispatcher;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -26,27 +25,26 @@ public final class PendingWorkLifecycle extends MembershipLifecycle {
 
 	private final ConfigurableApplicationContext context;
 
-	private final LocalNode node;
+	private volatile boolean running;
 
 	/**
 	 * Creates the lifecycle.
 	 * @param context contains the executors and the query handlers
-	 * @param node the local member
 	 */
-	public PendingWorkLifecycle(ConfigurableApplicationContext context, LocalNode node) {
+	public PendingWorkLifecycle(ConfigurableApplicationContext context) {
 		super(LeaveCompletionLifecycle.PHASE + 16);
 		this.context = context;
-		this.node = node;
 	}
 
-	/** Does nothing: the member was started in an earlier phase. */
 	@Override
 	public void start() {
+		this.running = true;
 	}
 
 	/** Blocks, because an executor's timeout may be longer than that of a phase. */
 	@Override
 	protected CompletableFuture<?> end() {
+		this.running = false;
 		// a context that is only stopped needs its executors again
 		if (this.context.isClosed()) {
 			// schedulers first, because their tasks may call @Async methods
@@ -82,7 +80,7 @@ public final class PendingWorkLifecycle extends MembershipLifecycle {
 
 	@Override
 	public boolean isRunning() {
-		return this.node.memberlist().isRunning();
+		return this.running;
 	}
 
 }

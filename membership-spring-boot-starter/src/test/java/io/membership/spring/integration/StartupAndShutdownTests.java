@@ -16,6 +16,7 @@ import io.membership.gossip.SeedProvider;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.lifecycle.PendingWorkLifecycle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
@@ -37,6 +38,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -44,6 +46,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * The cluster is usable from the first runner until the last task that Spring waits for.
@@ -136,6 +139,36 @@ class StartupAndShutdownTests {
 	}
 
 	@Test
+	void shutdownFinishesAcceptedCallsEvenWithoutALeave() throws Exception {
+		ConfigurableApplicationContext self = join("membership.leave.on-shutdown=false");
+		Lifecycle pending = self.getBean(PendingWorkLifecycle.class);
+		Application application = self.getBean(Application.class);
+		CompletableFuture<String> accepted = this.peer.askAsync("self", "slow", null, String.class,
+				Duration.ofMinutes(2));
+		result(application.entered, "the handler");
+		Thread closing = new Thread(self::close);
+		closing.start();
+		await("the wait for the call").until(() -> !pending.isRunning());
+		assertThat(this.peer.ask("self", "name", null, String.class, Duration.ofMinutes(1))).isEqualTo("self");
+		application.answer.complete("done");
+		assertThat(result(accepted, "the answer")).isEqualTo("done");
+		closing.join();
+	}
+
+	@Test
+	void aCallAfterTheLastAcceptedOneIsRejected() {
+		ConfigurableApplicationContext self = join("");
+		CompletableFuture<Throwable> failure = new CompletableFuture<>();
+		self.addApplicationListener((ContextClosedEvent event) -> {
+			self.getBean(PendingWorkLifecycle.class).stop();
+			failure.complete(
+					catchThrowable(() -> this.peer.ask("self", "name", null, String.class, Duration.ofMinutes(1))));
+		});
+		self.close();
+		assertThat(failure.getNow(null)).hasMessageContaining("shutting down");
+	}
+
+	@Test
 	void aRestartedContextRunsTasksAndAnswersCalls() {
 		ConfigurableApplicationContext self = join(AWAIT);
 		self.stop();
@@ -164,7 +197,8 @@ class StartupAndShutdownTests {
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.web(WebApplicationType.NONE)
 			.properties("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.bind-port=0",
-					"spring.main.banner-mode=off", "spring.task.execution.shutdown.await-termination-period=2m",
+					"spring.main.banner-mode=off", "spring.lifecycle.timeout-per-shutdown-phase=2m",
+					"spring.task.execution.shutdown.await-termination-period=2m",
 					"spring.task.scheduling.shutdown.await-termination-period=2m")
 			.properties(properties.split(" "))
 			.initializers((initial) -> beans.accept((GenericApplicationContext) initial))
@@ -182,6 +216,16 @@ class StartupAndShutdownTests {
 		@Value("${membership.node-name}")
 		private String name;
 
+		private final CompletableFuture<Boolean> entered = new CompletableFuture<>();
+
+		private final CompletableFuture<String> answer = new CompletableFuture<>();
+
+		@OnQuery("slow")
+		String slow() {
+			this.entered.complete(true);
+			return this.answer.join();
+		}
+
 		@OnQuery("name")
 		String name() {
 			return this.name;
@@ -190,7 +234,13 @@ class StartupAndShutdownTests {
 	}
 
 	/** The recipe from the guide to member events. */
-	record ReadinessTag(Cluster cluster) {
+	static class ReadinessTag {
+
+		private final Cluster cluster;
+
+		ReadinessTag(Cluster cluster) {
+			this.cluster = cluster;
+		}
 
 		@EventListener
 		void changed(AvailabilityChangeEvent<ReadinessState> event) {

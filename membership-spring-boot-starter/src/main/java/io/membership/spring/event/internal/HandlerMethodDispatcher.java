@@ -98,11 +98,16 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	}
 
 	/**
-	 * Waits for the queries that are being handled.
+	 * Waits for the queries that are being handled, which may depend on further calls to
+	 * this member. Then rejects new queries if the context is closing, and waits for
+	 * those that were accepted in the meantime.
 	 * @return completes when each has been answered or rejected, or is overdue
 	 */
 	public CompletableFuture<?> drain() {
-		return this.threads.whenFinished();
+		return this.threads.whenFinished().thenCompose((finished) -> {
+			this.threads.setRejecting(this.context.isClosed());
+			return this.threads.whenFinished();
+		});
 	}
 
 	private void userEvent(MessageHandlers methods, Cluster cluster, ClusterEvent event) {
