@@ -17,6 +17,7 @@ import io.membership.runtime.TransportFactory;
 import io.membership.spring.actuate.ClusterHealthIndicator;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipHealthContributorAutoConfiguration;
+import io.membership.testing.ExpectedError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A member whose event loop fails stops, fails its pending calls and is reported as down.
  */
+@ExpectedError("The event loop of a cluster member has failed")
 class EventLoopFailureTests {
 
 	private final CompletableFuture<NodeRuntime> loop = new CompletableFuture<>();

@@ -44,6 +44,9 @@ public final class UnexpectedErrors implements AfterEachCallback, AfterAllCallba
 			.flatMap((annotation) -> Stream.of(annotation.value()))
 			.toList();
 		synchronized (logged) {
+			// for a line that a cached context can log during any test of a module
+			context.getConfigurationParameter("membership.expected-error")
+				.ifPresent((text) -> logged.removeIf((line) -> line.contains(text)));
 			List<String> unexpected = logged.stream()
 				.filter((line) -> expected.stream().noneMatch(line::contains))
 				.toList();

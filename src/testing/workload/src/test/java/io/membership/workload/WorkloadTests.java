@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Replaces three busy instances of {@link ShopApplication} with its next version. */
 @Tag("slow")
-class RollingUpdateTests {
+class WorkloadTests {
 
 	private final List<ApplicationProcess> all = new ArrayList<>();
 
@@ -33,7 +33,7 @@ class RollingUpdateTests {
 	@TempDir
 	private Path database;
 
-	RollingUpdateTests() throws IOException {
+	WorkloadTests() throws IOException {
 		this.logs = TestProcess.newLogFolder("workload");
 	}
 

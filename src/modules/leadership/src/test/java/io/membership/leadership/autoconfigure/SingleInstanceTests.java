@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.leadership.session.HeldLock;
 import io.membership.leadership.session.SessionKeeper;
+import io.membership.testing.ExpectedError;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +38,7 @@ class SingleInstanceTests {
 	}
 
 	@Test
+	@ExpectedError("led as a single instance")
 	void anInstanceWithoutSeedsLeadsUntilItMeetsAnother(CapturedOutput output) throws IOException {
 		ConfigurableApplicationContext first = this.applications.start("one");
 		HeldLock lock = assertLeadsAndLocks(first);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.membership.testing.ExpectedError;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -96,6 +97,7 @@ class CandidateTests {
 	}
 
 	@Test
+	@ExpectedError("failed to take over or give up")
 	void aMemberThatFailsToStartLeadingLetsAnotherLead() {
 		Candidate broken = new Candidate("reports", this.sessionOne, new RoleListener() {
 

@@ -9,6 +9,7 @@ import java.util.UUID;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
+import io.membership.testing.ExpectedError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -54,6 +55,7 @@ class GossipedVotersTests {
 	}
 
 	@Test
+	@ExpectedError("several groups of voters")
 	void aMemberStaysWithItsGroupWhenAnotherIsLarger() {
 		put(ONE, "a", "b", "c");
 		assertThat(group()).isEqualTo(ONE);
@@ -79,6 +81,7 @@ class GossipedVotersTests {
 	}
 
 	@Test
+	@ExpectedError("several groups of voters")
 	void twoGroupsAreReportedOnce(CapturedOutput output) {
 		put(ONE, "a");
 		group();
