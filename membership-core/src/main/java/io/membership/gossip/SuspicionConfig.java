@@ -14,8 +14,8 @@ import io.membership.SettingRules;
  * single member with a bad link; a failure that few members can see then takes longer to
  * detect
  * @param stallGuard whether the member postpones suspecting peers after a local pause,
- * caused for example by garbage collection or CPU limits. Set it to false only to get
- * exactly the behavior of memberlist
+ * caused for example by garbage collection or CPU limits. Also enables the additional
+ * probes during a suspicion. Set it to false only to compare with memberlist
  * @param accusationShare percentage of the cluster that the member can suspect (at least
  * three members) before it assumes a local fault. It then suspects no more peers until
  * they respond again or the maximum suspicion timeout expires. Raise it if many members

@@ -78,7 +78,7 @@ class GossipTests {
 				(config) -> config.withGossip((gossip) -> gossip.withToTheDeadTime(Duration.ofSeconds(30))));
 		ScriptedPeer dead = peer("dead", a);
 		ScriptedPeer other = peer("other", a);
-		other.tell(a, other.dead("dead", 1));
+		other.tell(a, other.exited("dead", 1));
 		this.cluster.advance(Duration.ofSeconds(2));
 		assertThat(dead.heard(Message.Dead.class)).isNotEmpty();
 		dead.heard.clear();

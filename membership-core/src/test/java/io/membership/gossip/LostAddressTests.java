@@ -2,14 +2,19 @@ package io.membership.gossip;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.membership.MemberChange;
 import io.membership.runtime.Transport;
+import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,6 +58,27 @@ class LostAddressTests {
 			.contains("no longer has the address 10.0.0.1", "Restart");
 		moveTo("10.0.0.1");
 		assertThat(member.metrics().addressLost()).isFalse();
+	}
+
+	@Test
+	void aMemberWithoutItsAddressStaysFailedUntilTheAddressReturns() throws IOException {
+		Memberlist member = start((network) -> network);
+		InetSocketAddress address = member.localMember().address();
+		SimulatedMember peer = this.cluster.startMemberlist("b",
+				new InetSocketAddress(FakeNetwork.ip("10.0.0.2"), 7946), (config) -> config, Delegates.none());
+		this.cluster.await(member.join(List.of(peer.joinAddress())));
+		// the connections that it opens from its new address still work
+		this.cluster.simulation().network().inbound(address, LinkConditions.GOOD.withPacketsBlocked());
+		moveTo("192.168.1.7");
+		this.cluster.advance(Duration.ofMinutes(3));
+		assertThat(peer.memberEvents("a")).containsOnlyOnce(MemberChange.JOINED, MemberChange.FAILED);
+		assertThat(peer.memberlist().metrics().healthScore()).isLessThan(4);
+		assertThat(this.cluster.await(member.diagnose()).findings().get(0).problem())
+			.contains("no longer has the address 10.0.0.1");
+
+		this.cluster.simulation().network().inbound(address, null);
+		moveTo("10.0.0.1");
+		assertThat(peer.alive()).contains("a");
 	}
 
 	@Test

@@ -65,11 +65,11 @@ class RestartTests {
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
 		ScriptedPeer b = ScriptedPeer.joined(quiet, "b", a);
 		b.tell(a, b.alive(100));
-		witness.tell(a, witness.dead("b", 100));
+		witness.tell(a, witness.exited("b", 100));
 		quiet.advance(Duration.ofMinutes(2));
 		b.heard.clear();
 		witness.tell(a, b.alive(1));
-		assertThat(b.heard(Message.Dead.class)).containsExactly(new Message.Dead(100, "b", "a"));
+		assertThat(b.heard(Message.Dead.class)).containsExactly(new Message.Dead(100, "b", "a", 1));
 		// at a limited rate
 		for (int i = 0; i < 100; i++) {
 			witness.tell(a, b.alive(1));
@@ -83,7 +83,7 @@ class RestartTests {
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
 		ScriptedPeer b = ScriptedPeer.joined(quiet, "b", a);
-		witness.tell(a, witness.dead("b", 1));
+		witness.tell(a, witness.exited("b", 1));
 		quiet.advance(Duration.ofMinutes(2));
 		b.heard.clear();
 		b.tell(a, new Message.Ping(1, "a", b.address.getAddress().getAddress(), b.address.getPort(), "b"));
@@ -127,7 +127,7 @@ class RestartTests {
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
 		ScriptedPeer b = ScriptedPeer.joined(quiet, "b", a);
-		witness.tell(a, witness.dead("b", 1));
+		witness.tell(a, witness.exited("b", 1));
 		assertThat(quiet.await(a.memberlist().forget("b"))).isTrue();
 		witness.exchange(a, false, b.entry(1, MemberStatus.FAILED));
 		witness.exchange(a, true, b.entry(1, MemberStatus.SUSPECT));

@@ -120,6 +120,13 @@ public final class ScriptedPeer implements TransportHandler {
 		return new Message.Alive(incarnation, name, address.getAddress().getAddress(), address.getPort(), meta, vsn);
 	}
 
+	/**
+	 * Returns a confirmed exit, which unlike {@link #dead} fails a member immediately.
+	 */
+	public Message.Dead exited(String node, long incarnation) {
+		return new Message.Dead(incarnation, node, this.name, 1);
+	}
+
 	public Message.Suspect suspect(String node, long incarnation) {
 		return new Message.Suspect(incarnation, node, this.name);
 	}

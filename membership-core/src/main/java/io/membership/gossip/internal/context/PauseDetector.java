@@ -103,7 +103,10 @@ public final class PauseDetector {
 		});
 	}
 
-	/** Returns the total duration of all pauses since startup. */
+	/**
+	 * Returns the total duration of the pauses that were long enough to make a response
+	 * late.
+	 */
 	public long totalNanos() {
 		return this.totalNanos;
 	}
@@ -118,6 +121,7 @@ public final class PauseDetector {
 		// timers that became due during the same pause count it only once
 		long from = Math.max(due, this.coveredUntil);
 		if (now - from > this.thresholdNanos) {
+			this.totalNanos += now - from;
 			stalled(now - from);
 		}
 		this.coveredUntil = now;
@@ -125,7 +129,8 @@ public final class PauseDetector {
 
 	/**
 	 * Detects pauses that are each too short to delay a timer: a member that ran for less
-	 * than half of the time counts as paused.
+	 * than half of the time is reported as stalled. It still receives its responses in
+	 * time, so failure detection ignores these pauses.
 	 */
 	private void observeShortPauses() {
 		long now = this.runtime.nanoTime();
@@ -144,7 +149,7 @@ public final class PauseDetector {
 	}
 
 	private void stalled(long length) {
-		this.totalNanos += length;
+
 		if (length >= LONG_NANOS) {
 			this.lastLong = new Pause(this.runtime.nanoTime(), length);
 		}

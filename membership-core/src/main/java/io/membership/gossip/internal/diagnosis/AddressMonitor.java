@@ -1,6 +1,7 @@
 package io.membership.gossip.internal.diagnosis;
 
 import java.time.Duration;
+import java.util.function.Consumer;
 
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.context.NodeContext;
@@ -10,10 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports when this machine no longer has the advertised address, for example after a
- * change of network or a new DHCP lease. Such a member can often still send, so it keeps
- * refuting its failure and flaps. A configured advertise address is not monitored, since
- * it may belong to a NAT gateway. Confined to the event loop.
+ * Detaches the member while this machine no longer has the advertised address, for
+ * example after a change of network or a new DHCP lease. Such a member can often still
+ * send, so it would keep refuting its failure. A configured advertise address is not
+ * monitored, since it may belong to a NAT gateway. Confined to the event loop.
  */
 public final class AddressMonitor {
 
@@ -25,7 +26,10 @@ public final class AddressMonitor {
 
 	private final LocalAddress local;
 
-	public AddressMonitor(NodeContext context, LocalAddress local) {
+	private final Consumer<Boolean> detach;
+
+	public AddressMonitor(NodeContext context, LocalAddress local, Consumer<Boolean> detach) {
+		this.detach = detach;
 		this.context = context;
 		this.local = local;
 	}
@@ -39,7 +43,9 @@ public final class AddressMonitor {
 	private void scheduleCheck() {
 		NodeRuntime runtime = this.context.runtime();
 		runtime.schedule(INTERVAL_NANOS, () -> runtime.blocking().execute(() -> {
-			boolean lost = !this.local.network().isOwn(this.local.advertised().getAddress());
+			// no interface at all means that the lookup has failed
+			boolean lost = !this.local.network().isOwn(this.local.advertised().getAddress())
+					&& !this.local.network().links().isEmpty();
 			runtime.execute(() -> checked(lost));
 		}));
 	}
@@ -50,9 +56,10 @@ public final class AddressMonitor {
 			return;
 		}
 		this.context.metrics().addressLost(lost);
+		this.detach.accept(lost);
 		String address = this.local.advertised().getAddress().getHostAddress();
 		if (lost) {
-			logger.warn("This machine no longer has the address {}, so other members cannot reach this one. "
+			logger.warn("This machine no longer has the address {}, so this member withdraws from the cluster. "
 					+ "Restart the application to use the new address", address);
 		}
 		else {

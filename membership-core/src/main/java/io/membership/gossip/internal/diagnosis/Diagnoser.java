@@ -158,7 +158,7 @@ public final class Diagnoser {
 		findings.ofCertificate();
 		findings.ofProviders(this.seeds.providers());
 		if (this.withdrawn.getAsBoolean()) {
-			findings.ofLostName();
+			findings.ofWithdrawal();
 		}
 		else {
 			findings.ofSeeds(checked);

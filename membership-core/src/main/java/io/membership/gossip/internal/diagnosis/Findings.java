@@ -92,7 +92,14 @@ public final class Findings {
 		}
 	}
 
-	void ofLostName() {
+	void ofWithdrawal() {
+		if (this.context.metrics().addressLost()) {
+			add(Rank.CAUSE,
+					"This member has withdrawn from the cluster, because this machine no longer has the address "
+							+ this.local.advertised().getAddress().getHostAddress() + ".",
+					"Restart the application to use the new address.");
+			return;
+		}
 		add(Rank.CAUSE, "This member has withdrawn from the cluster, because its name is already in use.", UNIQUE_NAME);
 	}
 

@@ -22,7 +22,9 @@ final class DetachableTransport implements Transport {
 
 	private final Transport network;
 
-	private boolean detached;
+	private boolean nameLost;
+
+	private boolean addressLost;
 
 	DetachableTransport(Transport network) {
 		this.network = network;
@@ -35,11 +37,19 @@ final class DetachableTransport implements Transport {
 
 	/** Stops or resumes all traffic in both directions. */
 	void detach(boolean detach) {
-		this.detached = detach;
+		this.nameLost = detach;
+	}
+
+	/**
+	 * Detaches the member while it cannot receive, because its refutations would make it
+	 * flap.
+	 */
+	void addressLost(boolean lost) {
+		this.addressLost = lost;
 	}
 
 	boolean isDetached() {
-		return this.detached;
+		return this.nameLost || this.addressLost;
 	}
 
 	@Override
@@ -64,7 +74,7 @@ final class DetachableTransport implements Transport {
 
 	@Override
 	public void sendPacket(InetSocketAddress to, byte[] packet, @Nullable FailureCallback onFailure) {
-		if (!this.detached) {
+		if (!isDetached()) {
 			this.network.sendPacket(to, packet, onFailure);
 		}
 	}
@@ -76,7 +86,7 @@ final class DetachableTransport implements Transport {
 
 	@Override
 	public void sendFrame(InetSocketAddress to, byte[] frame, Duration timeout, ExchangeCallback callback) {
-		if (this.detached) {
+		if (isDetached()) {
 			refuse(callback);
 		}
 		else {
@@ -86,7 +96,7 @@ final class DetachableTransport implements Transport {
 
 	@Override
 	public void exchange(InetSocketAddress to, byte[] request, Duration timeout, ExchangeCallback callback) {
-		if (this.detached) {
+		if (isDetached()) {
 			refuse(callback);
 		}
 		else {
@@ -114,14 +124,14 @@ final class DetachableTransport implements Transport {
 
 		@Override
 		public void packet(InetSocketAddress from, byte[] packet) {
-			if (!DetachableTransport.this.detached) {
+			if (!isDetached()) {
 				this.member.packet(from, packet);
 			}
 		}
 
 		@Override
 		public void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
-			if (DetachableTransport.this.detached) {
+			if (isDetached()) {
 				reply.close();
 			}
 			else {

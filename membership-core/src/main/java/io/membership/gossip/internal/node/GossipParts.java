@@ -21,6 +21,7 @@ import io.membership.gossip.internal.diagnosis.Diagnoser;
 import io.membership.gossip.internal.diagnosis.EncryptionMonitor;
 import io.membership.gossip.internal.diagnosis.SeedCheck;
 import io.membership.gossip.internal.probe.IndirectPinger;
+import io.membership.gossip.internal.probe.NeighborProber;
 import io.membership.gossip.internal.probe.PingResponder;
 import io.membership.gossip.internal.probe.ProbeRound;
 import io.membership.gossip.internal.probe.Prober;
@@ -234,7 +235,7 @@ public final class GossipParts {
 		this.leaving = new LeaveAnnouncement(this.context, joins, this.self, this.table);
 		SeedSource seeds = new SeedSource(this.context, resolver);
 		this.reconnector = new Reconnector(this.context, this.table, joins, seeds, this.joiner, this.lost,
-				this.stateRepair, layer);
+				this.pushPull, layer);
 		this.diagnoser = new Diagnoser(this.context, local, this.table, this.self, seeds, this.joiner,
 				new SeedCheck.Tools(resolver, this.pinger, this.streams, this.pushPull), transport::isDetached);
 
@@ -244,6 +245,8 @@ public final class GossipParts {
 		SuspicionPolicy suspicionPolicy = new SuspicionPolicy(this.context, this.table, awareness, limiter, suspicions,
 				this.state, this.pushPull);
 		this.exits = new SocketFailureDetector(this.context, this.table, this.pinger, this.streams, this::declareDead);
+		this.table.onPublished(new NeighborProber(this.context, this.table, this.acks, this.pinger, indirectPinger,
+				suspicionPolicy, this.exits)::changed);
 		this.prober = new Prober(this.context, this.table,
 				(target, observer) -> new ProbeRound(this.context, this.acks, this.pinger, indirectPinger, awareness,
 						suspicionPolicy, this.delegateDispatcher, target, observer)
@@ -277,7 +280,7 @@ public final class GossipParts {
 		this.pushPull.start();
 		this.reconnector.start();
 		this.diagnoser.start();
-		new AddressMonitor(this.context, this.local).start();
+		new AddressMonitor(this.context, this.local, this.transport::addressLost).start();
 		this.encryptionMonitor.start();
 	}
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistConfig;
@@ -80,10 +81,9 @@ public final class IndirectPinger {
 	 * @param sequence the sequence number that the ack must carry
 	 * @param timeoutNanos how long to wait for the ack; nothing is sent if it is not
 	 * positive
-	 * @param answered called when the ack has arrived
-	 * @param refused called when the host of the member refuses the connection
+	 * @param progress receives each sign of the member or its host
 	 */
-	void pingByStream(NodeRecord target, long sequence, long timeoutNanos, Runnable answered, Runnable refused) {
+	void pingByStream(NodeRecord target, long sequence, long timeoutNanos, Consumer<Contact> progress) {
 		MemberlistConfig config = this.context.config();
 		if (timeoutNanos <= 0 || !config.probe().tcpFallback() || !target.supportsTcpPing()
 				|| config.probe().tcpFallbackDisabledFor().contains(target.name)) {
@@ -93,9 +93,15 @@ public final class IndirectPinger {
 		this.streams.exchange(target.address(), ping, Duration.ofNanos(timeoutNanos), new Streams.ReplyHandler() {
 
 			@Override
+			public boolean connected() {
+				progress.accept(Contact.CONNECTED);
+				return true;
+			}
+
+			@Override
 			public void replied(Message reply) {
 				if (reply instanceof Message.Ack ack && ack.seqNo() == sequence) {
-					answered.run();
+					progress.accept(Contact.ANSWERED);
 				}
 			}
 
@@ -103,7 +109,7 @@ public final class IndirectPinger {
 			public void failed(IOException cause) {
 				// any other failure is inconclusive
 				if (Streams.isRefusal(cause)) {
-					refused.run();
+					progress.accept(Contact.REFUSED);
 				}
 			}
 
@@ -122,6 +128,13 @@ public final class IndirectPinger {
 					? "Member {} answers on a new connection but not on the open ones; check for firewalls that drop connections"
 					: "Member {} answers by TCP but not by UDP; check the network's rules for UDP", target.describe());
 		}
+	}
+
+	/** How far a ping by TCP has come. */
+	enum Contact {
+
+		REFUSED, CONNECTED, ANSWERED
+
 	}
 
 }

@@ -2,6 +2,7 @@ package io.membership.gossip.internal.probe;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.internal.context.NodeContext;
@@ -44,7 +45,7 @@ public final class ProbeRound {
 
 	private final NodeRecord target;
 
-	private final Prober.Observer observer;
+	private final Consumer<ProbeOutcome> observer;
 
 	private final long incarnation;
 
@@ -72,7 +73,7 @@ public final class ProbeRound {
 
 	public ProbeRound(NodeContext context, AckHandlers acks, Pinger pinger, IndirectPinger indirectPinger,
 			Awareness awareness, SuspicionPolicy suspicionPolicy, DelegateDispatcher delegateDispatcher,
-			NodeRecord target, Prober.Observer observer) {
+			NodeRecord target, Consumer<ProbeOutcome> observer) {
 		this.context = context;
 		this.acks = acks;
 		this.pinger = pinger;
@@ -124,18 +125,18 @@ public final class ProbeRound {
 		this.context.pauses().after(this.deadline - this.context.now(), this::timedOut);
 		this.expectedNacks += this.indirectPinger.askOthers(this.target, this.sequence);
 		this.indirectPinger.pingByStream(this.target, this.sequence, this.deadline - this.context.now(),
-				() -> this.answeredByStream = true, this::refused);
+				this::streamPinged);
 	}
 
-	private void refused() {
-		if (this.done) {
+	private void streamPinged(IndirectPinger.Contact contact) {
+		this.answeredByStream |= contact == IndirectPinger.Contact.ANSWERED;
+		if (this.done || contact != IndirectPinger.Contact.REFUSED) {
 			return;
 		}
 		this.refused = true;
 		// the host responds promptly, so local health need not extend the probe
 		long end = this.start + this.context.config().probe().interval().toNanos();
 		this.context.pauses().after(end - this.context.now(), this::timedOut);
-		this.observer.gone();
 
 	}
 
@@ -167,7 +168,7 @@ public final class ProbeRound {
 		this.target.voidProbes = 0;
 		end(ProbeOutcome.FAILED);
 		if (this.refused) {
-			this.suspicionPolicy.gone(this.target, this.incarnation);
+			this.suspicionPolicy.suspect(this.target, this.incarnation, true);
 		}
 		else {
 			this.suspicionPolicy.unanswered(this.target, this.incarnation,
@@ -179,7 +180,7 @@ public final class ProbeRound {
 		this.done = true;
 		this.target.tcpOnlyNanos = (outcome == ProbeOutcome.TCP) ? this.context.now() : 0;
 		this.context.metrics().increment(outcome);
-		this.observer.ended(outcome);
+		this.observer.accept(outcome);
 	}
 
 }

@@ -1,8 +1,8 @@
 package io.membership.gossip.internal.probe;
 
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.MemberTable;
@@ -15,44 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Prober {
 
-	/** Starts the probe of one member. */
-	@FunctionalInterface
-	public interface Probe {
-
-		/**
-		 * Starts a probe.
-		 * @param target the member
-		 * @param observer receives the outcome, never before this method returns
-		 */
-		void start(NodeRecord target, Observer observer);
-
-	}
-
-	/** Receives the outcome of a probe. */
-	public interface Observer {
-
-		/** The member's process has exited. The outcome follows. */
-		void gone();
-
-		/**
-		 * The probe is over. Called once.
-		 * @param outcome the outcome
-		 */
-		void ended(ProbeOutcome outcome);
-
-	}
-
-	/**
-	 * Number of additional members probed in an interval in which a process exit was
-	 * detected.
-	 */
-	private static final int EXTRA_PROBES = 4;
-
 	private final NodeContext context;
 
 	private final MemberTable table;
 
-	private final Probe probe;
+	/** Starts the probe of a member, and reports its outcome later. */
+	private final BiConsumer<NodeRecord, Consumer<ProbeOutcome>> probe;
 
 	private int nextIndex;
 
@@ -64,9 +32,7 @@ public final class Prober {
 
 	private boolean tickMissed;
 
-	private int extraProbes;
-
-	public Prober(NodeContext context, MemberTable table, Probe probe) {
+	public Prober(NodeContext context, MemberTable table, BiConsumer<NodeRecord, Consumer<ProbeOutcome>> probe) {
 		this.context = context;
 		this.table = table;
 		this.probe = probe;
@@ -84,7 +50,7 @@ public final class Prober {
 		long now = this.context.now();
 		this.nextDue = Math.max(this.nextDue + interval(), now);
 		this.context.pauses().after(this.nextDue - now, this::tick);
-		this.extraProbes = EXTRA_PROBES;
+
 		probeNext();
 	}
 
@@ -98,40 +64,7 @@ public final class Prober {
 		NodeRecord target = nextTarget();
 		if (target != null) {
 			this.probing = true;
-			start(target, (outcome) -> ended(target, outcome));
-		}
-	}
-
-	private void start(NodeRecord target, Consumer<ProbeOutcome> ended) {
-		target.probed = true;
-		this.probe.start(target, new Observer() {
-
-			@Override
-			public void gone() {
-				probeOthers();
-			}
-
-			@Override
-			public void ended(ProbeOutcome outcome) {
-				target.probed = false;
-				ended.accept(outcome);
-			}
-
-		});
-	}
-
-	/**
-	 * Probes the next members immediately, because processes often exit together when a
-	 * host or a zone restarts.
-	 */
-	private void probeOthers() {
-		while (this.extraProbes > 0) {
-			this.extraProbes--;
-			NodeRecord target = nextTarget();
-			if (target != null && target.status() == MemberStatus.ALIVE && !target.probed) {
-				start(target, (outcome) -> {
-				});
-			}
+			this.probe.accept(target, (outcome) -> ended(target, outcome));
 		}
 	}
 

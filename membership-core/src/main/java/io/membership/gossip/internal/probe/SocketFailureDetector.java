@@ -162,7 +162,7 @@ public final class SocketFailureDetector {
 	}
 
 	/** Returns how far a node is before this member on the ring. */
-	private long distance(NodeRecord node) {
+	long distance(NodeRecord node) {
 		// names often differ in their last character only
 		return Integer.toUnsignedLong((this.context.name().hashCode() - node.name.hashCode()) * 0x9e3779b9);
 	}

@@ -83,19 +83,20 @@ public final class SuspicionPolicy {
 			this.pushPull.now(ADVISERS);
 			return;
 		}
-		this.state.suspect(new Message.Suspect(incarnation, target.name, this.context.name()));
-		this.suspicions.watch(target);
+		suspect(target, incarnation, false);
 	}
 
 	/**
-	 * Suspects a member whose host refuses connections. The refusal proves that the local
-	 * network works, but not that the process has exited, because a firewall can send it
-	 * too.
+	 * Suspects a member, given that the fault is not local.
 	 * @param incarnation the incarnation that was probed
+	 * @param refused whether its host refuses connections. That shortens the suspicion,
+	 * but does not prove an exit, because a firewall can do it too
 	 */
-	void gone(NodeRecord target, long incarnation) {
+	void suspect(NodeRecord target, long incarnation, boolean refused) {
 		this.state.suspect(new Message.Suspect(incarnation, target.name, this.context.name()));
-		this.suspicions.corroborate(target);
+		if (refused) {
+			this.suspicions.corroborate(target);
+		}
 		this.suspicions.watch(target);
 	}
 

@@ -49,13 +49,6 @@ public final class StateRepair {
 	}
 
 	/**
-	 * Forwards a verdict that this member has just accepted to the node that it is about.
-	 */
-	public void notifyFailedNode(NodeRecord node, Message.Dead verdict) {
-		send(node, verdict);
-	}
-
-	/**
 	 * Responds to a ping from a node that is considered gone. The message names this
 	 * member as the accuser, so a node that has already refuted resends its refutation
 	 * here.

@@ -171,22 +171,35 @@ public final class StateMachine {
 		this.transitions.suspect(node, suspect);
 	}
 
-	/** Records that another member's state lists a node as failed. */
-	void failedElsewhere(Message.NodeState entry) {
-		NodeRecord node = this.table.get(entry.name());
-		if (node != null && entry.incarnation() >= node.incarnation()
-				&& node.isAt(AddressRules.ofWire(entry.addr(), entry.port()))) {
-			if (entry.exited() && entry.run() == node.state().run() && !this.context.isSelf(node.name)) {
-				dead(new Message.Dead(entry.incarnation(), node.name, this.context.name(), entry.run()));
+	/**
+	 * Applies another member's dead message. A leave or a confirmed exit is a fact. Any
+	 * other verdict may come from the far side of a partition, so it counts only as a
+	 * fully confirmed suspicion, which the node can still refute.
+	 */
+	public void dead(Message.Dead dead) {
+		NodeRecord node = this.table.get(dead.node());
+		if (node == null || node.hasExitIn(dead) || dead.from().equals(dead.node())
+				|| this.context.isSelf(dead.node())) {
+			if (apply(dead)) {
+				this.updates.gossip(MessageCodec.encode(dead), dead.node());
 			}
-			this.suspicions.failedElsewhere(node);
+			return;
+		}
+		if (accused(dead.node(), dead.incarnation(), dead.from()) != null && node.status().isPresent()) {
+			suspect(new Message.Suspect(dead.incarnation(), node.name, dead.from()));
+			// or a late refutation of an earlier suspicion would end this one
+			node.incarnation(dead.incarnation());
+			this.suspicions.corroborate(node);
 		}
 	}
 
-	/** Applies a dead message: the node has failed, or left if it says so itself. */
-	public void dead(Message.Dead dead) {
-		if (apply(dead)) {
-			this.updates.gossip(MessageCodec.encode(dead), dead.node());
+	/** Applies a failure in another member's state like that member's dead message. */
+	void failedElsewhere(Message.NodeState entry) {
+		NodeRecord node = this.table.get(entry.name());
+		if (node != null && node.isAt(AddressRules.ofWire(entry.addr(), entry.port()))
+				&& !this.context.isSelf(node.name)) {
+			dead(new Message.Dead(entry.incarnation(), node.name, this.context.name(),
+					(entry.exited() && entry.run() == node.state().run()) ? entry.run() : 0));
 		}
 	}
 
@@ -196,10 +209,13 @@ public final class StateMachine {
 	 * time, so their copies would grow with the square of the cluster size.
 	 */
 	public void declareDead(Message.Dead dead) {
-		if (dead.exited() == 0) {
-			dead(dead);
+		if (!apply(dead)) {
+			return;
 		}
-		else if (apply(dead)) {
+		if (dead.exited() == 0) {
+			this.updates.gossip(MessageCodec.encode(dead), dead.node());
+		}
+		else {
 			this.updates.originate(MessageCodec.encode(dead), dead.node(), null);
 		}
 	}
@@ -222,10 +238,6 @@ public final class StateMachine {
 			return false;
 		}
 		this.transitions.gone(node, dead);
-		if (node.status() == MemberStatus.FAILED && dead.exited() == 0) {
-			// lets the refutation of a wrong verdict start before gossip has spread it
-			this.stateRepair.notifyFailedNode(node, dead);
-		}
 		return true;
 	}
 

@@ -18,8 +18,7 @@ import io.membership.wire.Message;
  * <p>
  * If the local member was paused during a suspicion, the timeout is extended by the
  * length of the pause, and the suspect is probed once more before it is declared dead,
- * because silence during a pause proves nothing. Only the local verdict is delayed;
- * verdicts from other members are still accepted.
+ * because silence during a pause proves nothing.
  */
 public final class Suspicions {
 
@@ -27,6 +26,11 @@ public final class Suspicions {
 	 * Up to this cluster size, all members keep pinging a suspect, not just its accusers.
 	 */
 	private static final int ALL_WATCH = 16;
+
+	/**
+	 * In a larger cluster, further silent suspects of other members get only one ping.
+	 */
+	private static final int MAX_WATCHED = 4;
 
 	private final NodeContext context;
 
@@ -39,6 +43,8 @@ public final class Suspicions {
 	private final Runnable catchUp;
 
 	private final Consumer<Message.Dead> verdict;
+
+	private int watched;
 
 	public Suspicions(NodeContext context, MemberTable table, SuspicionLimiter limiter, Pinger pinger, Runnable catchUp,
 			Consumer<Message.Dead> verdict) {
@@ -61,7 +67,19 @@ public final class Suspicions {
 		arm(node, suspicion);
 		if (this.table.clusterSize() <= ALL_WATCH) {
 			watch(node);
+			return;
 		}
+		// no verdict without trying to reach the suspect, whose refutation gossip can
+		// miss
+		this.context.pauses().after(shortestTimeout() / 3, () -> {
+			if (node.suspicion() == suspicion) {
+				this.pinger.ping(node, (answered) -> {
+					if (answered || this.watched < MAX_WATCHED) {
+						watch(node);
+					}
+				});
+			}
+		});
 	}
 
 	/** Registers an accuser and returns whether to gossip the suspicion. */
@@ -87,19 +105,8 @@ public final class Suspicions {
 
 	/** Shortens a node's suspicion, if any, as if it were fully confirmed. */
 	public void corroborate(NodeRecord node) {
-		if (node.suspicion() != null) {
-			node.suspicion().corroborate();
+		if (node.suspicion() != null && node.suspicion().corroborate()) {
 			arm(node, node.suspicion());
-		}
-	}
-
-	/**
-	 * Ends a suspicion that cannot get confirmations, because the other members have
-	 * already declared the node dead and no longer probe it.
-	 */
-	void failedElsewhere(NodeRecord node) {
-		if (node.suspicion() != null && node.suspicion().hasAskedForAdvice()) {
-			conclude(node, node.suspicion());
 		}
 	}
 
@@ -113,6 +120,7 @@ public final class Suspicions {
 	public void watch(NodeRecord node) {
 		Suspicion suspicion = node.suspicion();
 		if (suspicion != null && this.context.config().suspicion().stallGuard() && suspicion.startWatch()) {
+			this.watched++;
 			watch(node, suspicion);
 		}
 	}
@@ -120,6 +128,7 @@ public final class Suspicions {
 	private void watch(NodeRecord node, Suspicion suspicion) {
 		this.context.pauses().after(this.context.config().probe().timeout().toNanos(), () -> {
 			if (node.suspicion() != suspicion) {
+				this.watched--;
 				return;
 			}
 			this.pinger.ping(node, (answered) -> {

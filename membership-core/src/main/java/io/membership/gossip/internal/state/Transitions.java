@@ -205,8 +205,7 @@ public final class Transitions {
 
 	private boolean recordExit(NodeRecord node, Message.Dead dead) {
 		Message.NodeState known = node.state();
-		boolean applies = dead.exited() != 0 && (known.run() == 0 || known.run() == dead.exited())
-				&& node.status() == MemberStatus.FAILED && !known.exited();
+		boolean applies = node.hasExitIn(dead) && node.status() == MemberStatus.FAILED && !known.exited();
 		if (applies) {
 			change(node, known.withExit(dead.exited()));
 		}

@@ -17,10 +17,10 @@ import io.membership.gossip.JoinResult;
 import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.SeedsConfig;
 import io.membership.gossip.internal.context.NodeContext;
-import io.membership.gossip.internal.send.StateRepair;
 import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,12 +68,6 @@ public final class Reconnector {
 	/** Members that were lost long ago are tried in one of this many rounds. */
 	private static final int ROUNDS_PER_OLD_LOSS = 3;
 
-	/** Number of missing members that are notified after a merge. */
-	private static final int MISSED = 8;
-
-	/** Time for gossip to bring back all members that return together. */
-	private static final long TOGETHER_NANOS = 2_000_000_000L;
-
 	/** Backoff is minimal while the other members may still be starting. */
 	private static final long EAGER_NANOS = 30_000_000_000L;
 
@@ -95,7 +89,10 @@ public final class Reconnector {
 
 	private final LostMembers lost;
 
-	private final StateRepair stateRepair;
+	private final PushPull pushPull;
+
+	/** Is exceeded when members return together. */
+	private final RateLimit returns = new RateLimit(Duration.ofSeconds(1));
 
 	private final @Nullable FirstJoin listener;
 
@@ -110,8 +107,6 @@ public final class Reconnector {
 
 	private boolean warned;
 
-	private boolean returning;
-
 	private boolean toldAlone;
 
 	private final long startedAt;
@@ -123,14 +118,14 @@ public final class Reconnector {
 	private @Nullable Object timer;
 
 	public Reconnector(NodeContext context, MemberTable table, OpenJoins joins, SeedSource seeds, Joiner joiner,
-			LostMembers lost, StateRepair stateRepair, @Nullable FirstJoin listener) {
+			LostMembers lost, PushPull pushPull, @Nullable FirstJoin listener) {
 		this.context = context;
 		this.table = table;
 		this.joins = joins;
 		this.seeds = seeds;
 		this.joiner = joiner;
 		this.lost = lost;
-		this.stateRepair = stateRepair;
+		this.pushPull = pushPull;
 		this.listener = listener;
 		this.delay = context.config().seeds().retry().initialDelay().toNanos();
 		this.startedAt = context.now();
@@ -331,21 +326,12 @@ public final class Reconnector {
 	}
 
 	/**
-	 * After a merge, notifies a few members that are still missing that they are
-	 * considered dead, in case their gossip was missed. Those that are alive refute.
+	 * When several members return together, gossip may miss some of them. The state
+	 * exchange that follows a join repairs that too.
 	 */
 	private void returned() {
-		if (!this.returning) {
-			this.returning = true;
-			this.context.pauses().after(jitter(TOGETHER_NANOS), () -> {
-				this.returning = false;
-				for (LostMembers.Lost member : this.lost.next(MISSED, true)) {
-					NodeRecord node = this.table.get(member.name());
-					if (node != null && !this.joins.isClosed()) {
-						this.stateRepair.notifyGoneNode(node);
-					}
-				}
-			});
+		if (!this.returns.tryAcquire(this.context.now())) {
+			this.pushPull.afterJoin();
 		}
 	}
 

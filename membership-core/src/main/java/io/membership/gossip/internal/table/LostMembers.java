@@ -2,12 +2,13 @@ package io.membership.gossip.internal.table;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.internal.context.NodeContext;
@@ -64,7 +65,7 @@ public final class LostMembers {
 
 	/** Remembers a member that may be at an address. */
 	public void lookFor(String name, InetSocketAddress address) {
-		this.lost.put(name, new Lost(name, address, this.context.now(), this.context.now()));
+		this.lost.put(name, new Lost(name, address, this.context.now()));
 		if (this.lost.size() > MAX_LOST) {
 			this.lost.remove(this.lost.keySet().iterator().next());
 		}
@@ -83,8 +84,9 @@ public final class LostMembers {
 	}
 
 	/**
-	 * Returns the lost members that were tried least recently, except those whose address
-	 * a present member has now.
+	 * Returns random lost members, except those whose address a present member has now.
+	 * The chance falls with the number of later losses, so that earlier crashes do not
+	 * hide the other side of a partition.
 	 * @param count the maximum number
 	 * @param recent whether to choose among the losses of the last hour or the older ones
 	 */
@@ -94,13 +96,15 @@ public final class LostMembers {
 		}
 		long now = this.context.now();
 		Set<InetSocketAddress> present = this.table.presentAddresses();
-		List<Lost> next = this.lost.values()
+		List<Lost> candidates = this.lost.values()
 			.stream()
 			.filter((one) -> (now - one.since < RECENT_NANOS) == recent && !present.contains(one.address))
-			.sorted(Comparator.comparingLong((one) -> one.tried - now))
-			.limit(count)
-			.toList();
-		next.forEach((one) -> this.lost.put(one.name, new Lost(one.name, one.address, one.since, now)));
+			.collect(Collectors.toCollection(ArrayList::new));
+		List<Lost> next = new ArrayList<>();
+		while (next.size() < count && !candidates.isEmpty()) {
+			int rank = (int) StrictMath.pow(candidates.size() + 1, this.context.runtime().random().nextDouble());
+			next.add(candidates.remove(Math.max(0, candidates.size() - rank)));
+		}
 		return next;
 	}
 
@@ -110,9 +114,9 @@ public final class LostMembers {
 	 * @param name its name
 	 * @param address where it was, or may be
 	 * @param since when it was lost
-	 * @param tried when it was last tried, or lost
+	 *
 	 */
-	public record Lost(String name, InetSocketAddress address, long since, long tried) {
+	public record Lost(String name, InetSocketAddress address, long since) {
 
 	}
 

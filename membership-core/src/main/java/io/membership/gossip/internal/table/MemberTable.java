@@ -88,9 +88,9 @@ public final class MemberTable {
 		this.onForgotten = listener;
 	}
 
-	/** Sets the listener that receives the node of each published change. */
+	/** Adds a listener that receives the node of each published change. */
 	public void onPublished(Consumer<NodeRecord> listener) {
-		this.onPublished = listener;
+		this.onPublished = this.onPublished.andThen(listener);
 	}
 
 	public @Nullable NodeRecord get(String name) {

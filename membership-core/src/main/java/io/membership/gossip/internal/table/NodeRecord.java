@@ -36,9 +36,6 @@ public final class NodeRecord {
 	/** Whether the table counts it as a present member that does not run this library. */
 	boolean foreign;
 
-	/** Whether a probe of this node has not ended yet. */
-	public boolean probed;
-
 	/** When it last answered a probe only by TCP; 0 if a later probe ended otherwise. */
 	public long tcpOnlyNanos;
 
@@ -158,7 +155,7 @@ public final class NodeRecord {
 		endSuspicion();
 		this.voidProbes = 0;
 		this.tcpOnlyNanos = 0;
-		this.probed = false;
+
 		if (this.dispute != null) {
 			this.dispute.claim = null;
 			this.dispute.claimInCheck = false;
@@ -203,6 +200,11 @@ public final class NodeRecord {
 	 */
 	public boolean isAliveAs(Message.NodeState entry) {
 		return status() == MemberStatus.ALIVE && state().equals(entry);
+	}
+
+	/** Returns whether a message confirms an exit, unless it is that of another run. */
+	public boolean hasExitIn(Message.Dead dead) {
+		return dead.exited() != 0 && (state().run() == 0 || state().run() == dead.exited());
 	}
 
 	/** Returns name and address, safe to log. */

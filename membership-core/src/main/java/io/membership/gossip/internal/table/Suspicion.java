@@ -33,11 +33,16 @@ public final class Suspicion {
 
 	private boolean freshProbeNeeded;
 
+	private boolean corroborated;
+
 	private boolean watched;
 
 	private boolean reprieved;
 
 	private int questions;
+
+	/** Whether a sweep of the ring has found the suspect silent, and has moved on. */
+	public boolean probedAsNeighbor;
 
 	public Suspicion(String from, int wanted, long minNanos, long maxNanos, long now, long stallMark) {
 		this.wanted = wanted;
@@ -60,14 +65,20 @@ public final class Suspicion {
 		return true;
 	}
 
-	/** Records evidence that is equivalent to full confirmation. */
-	public void corroborate() {
+	/**
+	 * Records evidence that is equivalent to full confirmation, and returns whether that
+	 * shortens the timeout.
+	 */
+	public boolean corroborate() {
+		boolean shortened = this.confirmations < this.wanted;
 		this.confirmations = this.wanted;
+		this.corroborated = true;
+		return shortened;
 	}
 
 	/** Returns whether one member is the only accuser. */
 	public boolean isOnlyOf(String name) {
-		return this.accusers.size() == 1 && this.accusers.contains(name);
+		return !this.corroborated && this.accusers.size() == 1 && this.accusers.contains(name);
 	}
 
 	/**
@@ -88,10 +99,6 @@ public final class Suspicion {
 			this.questions++;
 		}
 		return due;
-	}
-
-	public boolean hasAskedForAdvice() {
-		return this.questions > 0;
 	}
 
 	/** Requires a fresh probe before the verdict. */

@@ -159,7 +159,7 @@ class PauseDetectorTests {
 		ScriptedPeer witness = ScriptedPeer.joined(cluster, "witness", a);
 		ScriptedPeer.joined(cluster, "b", a);
 		a.pause(Duration.ofSeconds(5));
-		witness.tell(a, witness.dead("b", 1));
+		witness.tell(a, witness.exited("b", 1));
 		cluster.advance(Duration.ofSeconds(6));
 		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
 	}

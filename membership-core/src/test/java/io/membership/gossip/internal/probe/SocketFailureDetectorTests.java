@@ -116,11 +116,13 @@ class SocketFailureDetectorTests {
 		b.tell(a, new Message.Alive(1, "b", b.address.getAddress().getAddress(), b.address.getPort(), null,
 				ScriptedPeer.VSN, 0, 8));
 		b.tell(a, new Message.Dead(1, "b", "c", 7));
-		assertThat(a.memberlist().member("b")).get().returns(false, Member::failureConfirmed);
+		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.SUSPECT);
 		b.tell(a, new Message.Dead(1, "b", "c", 8));
 		assertThat(a.memberlist().member("b")).get().returns(true, Member::failureConfirmed);
 		b.tell(a, b.alive(2));
 		b.tell(a, b.suspect("b", 2), new Message.Dead(2, "b", "c"));
+		b.acks = false;
+		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(a.memberlist().member("b")).get()
 			.returns(MemberStatus.FAILED, Member::status)
 			.returns(false, Member::failureConfirmed);

@@ -177,7 +177,7 @@ class SuspicionPolicyTests {
 		moved.crash();
 		this.c.tell(this.a, this.c.dead("b", incarnation));
 		assertThat(this.a.memberlist().member("b").orElseThrow().address()).isEqualTo(moved.address());
-		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.SUSPECT);
 	}
 
 	@Test
@@ -201,18 +201,32 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void aMemberDeclaredDeadByAnotherHasFailed() {
+	void anotherMembersVerdictIsASuspicionThatCanBeRefuted() {
 		this.c.tell(this.a, this.c.dead("b", 5));
+		this.c.tell(this.a, this.b.alive(6));
+		assertThat(this.a.memberEvents("b")).containsExactly(MemberChange.JOINED, MemberChange.SUSPECTED,
+				MemberChange.RECOVERED);
+	}
+
+	@Test
+	void aRefutationThatIsOlderThanAVerdictDoesNotEndTheSuspicion() {
+		this.c.tell(this.a, this.c.suspect("b", 5), this.c.dead("b", 6), this.b.alive(6));
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.SUSPECT);
+	}
+
+	@Test
+	void aMemberWhoseExitAnotherHasConfirmedHasFailed() {
+		this.c.tell(this.a, this.c.exited("b", 5));
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
 		assertThat(this.a.memberEvents("b")).endsWith(MemberChange.FAILED);
 		drain();
 		assertThat(this.witness.heard(Message.Dead.class)).isNotEmpty()
-			.allSatisfy((dead) -> assertThat(dead).isEqualTo(this.c.dead("b", 5)));
+			.allSatisfy((dead) -> assertThat(dead).isEqualTo(this.c.exited("b", 5)));
 	}
 
 	@Test
 	void theDeathOfASuspectEndsTheSuspicion() {
-		this.c.tell(this.a, this.c.suspect("b", 5), this.c.dead("b", 5));
+		this.c.tell(this.a, this.c.suspect("b", 5), this.c.exited("b", 5));
 		this.cluster.advance(Duration.ofSeconds(40));
 		assertThat(this.a.memberEvents("b")).endsWith(MemberChange.SUSPECTED, MemberChange.FAILED);
 		assertThat(this.a.memberlist().metrics().suspicions(SuspicionOutcome.EXPIRED)).isZero();
@@ -221,10 +235,10 @@ class SuspicionPolicyTests {
 
 	@Test
 	void aDeathIsReportedAndGossipedOnlyOnce() {
-		this.c.tell(this.a, this.c.dead("b", 5));
+		this.c.tell(this.a, this.c.exited("b", 5));
 		drain();
 		this.witness.heard.clear();
-		this.c.tell(this.a, this.c.dead("b", 5), this.c.dead("b", 6), this.b.dead("b", 6));
+		this.c.tell(this.a, this.c.exited("b", 5), this.c.exited("b", 6), this.b.dead("b", 6));
 		drain();
 		assertThat(this.witness.heard(Message.Dead.class)).isEmpty();
 		assertThat(this.a.memberEvents("b").stream().filter((type) -> type == MemberChange.FAILED)).hasSize(1);
@@ -241,7 +255,7 @@ class SuspicionPolicyTests {
 
 	@Test
 	void aReplayedAliveMessageDoesNotReviveAFailedMember() {
-		this.c.tell(this.a, this.c.dead("b", 5));
+		this.c.tell(this.a, this.c.exited("b", 5));
 		this.c.tell(this.a, this.b.alive(5), this.b.alive(4), this.b.alive(1));
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
 		assertThat(this.a.memberEvents("b")).endsWith(MemberChange.FAILED);

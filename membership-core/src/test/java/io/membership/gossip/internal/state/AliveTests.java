@@ -213,7 +213,7 @@ class AliveTests {
 
 	@Test
 	void anotherAddressForADeadNameIsAcceptedAfterTheReclaimTime() {
-		this.b.tell(this.a, this.b.alive(7), this.witness.dead("b", 7));
+		this.b.tell(this.a, this.b.alive(7), this.witness.exited("b", 7));
 		this.b.acks = false;
 		this.cluster.advance(Duration.ofSeconds(4));
 		this.b.tell(this.a, claim(1));

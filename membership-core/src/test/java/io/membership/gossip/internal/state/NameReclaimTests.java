@@ -51,7 +51,7 @@ class NameReclaimTests {
 		returned.tell(a, returned.alive(1));
 		assertThat(a.memberlist().member("b").orElseThrow().address()).isEqualTo(old.address);
 		quiet.advance(Duration.ofSeconds(20));
-		witness.tell(a, witness.dead("b", 1));
+		witness.tell(a, witness.exited("b", 1));
 		quiet.advance(Duration.ofMillis(4900));
 		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
 		// the old address is asked first

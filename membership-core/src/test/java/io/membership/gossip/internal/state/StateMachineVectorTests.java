@@ -57,7 +57,9 @@ class StateMachineVectorTests {
 			@Nullable Set<String> broadcasts) {
 	}
 
-	private static final Map<String, Deviation> DEVIATIONS = Map.of(
+	private static final Map<String, Deviation> DEVIATIONS = Map.of("dead_equal",
+			verdict(5, Set.of("suspect b inc=5 from=c")), "dead_newer", verdict(9, Set.of("suspect b inc=9 from=c")),
+			"suspect_then_dead", verdict(5, Set.of()),
 			// 4 bytes and 16 bytes are two spellings of the same address
 			"alive_newer_v4mapped_addr",
 			new Deviation("a v4-mapped address is normalised, so there is no conflict", Map.of("b", "alive 6"),
@@ -100,6 +102,11 @@ class StateMachineVectorTests {
 
 	private final ScriptedPeer stranger = new ScriptedPeer(this.cluster, "stranger", address("10.0.0.99"), "");
 
+	private static Deviation verdict(int incarnation, Set<String> broadcasts) {
+		return new Deviation("another member's verdict is only a confirmed suspicion",
+				Map.of("b", "suspect " + incarnation), Set.of(), broadcasts);
+	}
+
 	static Stream<String> cases() {
 		return vectors().keySet().stream();
 	}
@@ -113,6 +120,12 @@ class StateMachineVectorTests {
 		assertThat(this.a.address()).isEqualTo(address("10.0.0.1"));
 		for (Object packet : Json.array(vector.get("setup_packets"))) {
 			this.stranger.send(this.a.address(), hex(packet));
+			drain();
+		}
+		if (name.startsWith("dead_then_")) {
+			// these cases start from a failed node, for which the verdict alone is not
+			// enough
+			this.c.tell(this.a, this.c.exited("b", 5));
 			drain();
 		}
 		int eventsBefore = this.a.memberEvents().size();

@@ -57,7 +57,7 @@ class MergeTests {
 		switch (local) {
 			case "ALIVE" -> this.b.tell(this.a, this.b.alive(5));
 			case "SUSPECT" -> this.b.tell(this.a, this.b.alive(5), this.witness.suspect("b", 5));
-			case "FAILED" -> this.b.tell(this.a, this.b.alive(5), this.witness.dead("b", 5));
+			case "FAILED" -> this.b.tell(this.a, this.b.alive(5), this.witness.exited("b", 5));
 			case "LEFT" -> this.b.tell(this.a, this.b.alive(5), this.b.dead("b", 5));
 			default -> assertThat(local).isEqualTo("none");
 		}
@@ -84,7 +84,7 @@ class MergeTests {
 		ScriptedPeer gone = ScriptedPeer.joined(this.cluster, "gone", this.a);
 		ScriptedPeer left = ScriptedPeer.joined(this.cluster, "left", this.a);
 		ScriptedPeer suspect = ScriptedPeer.joined(this.cluster, "suspect", this.a);
-		this.witness.tell(this.a, this.witness.dead("gone", 1), left.dead("left", 1),
+		this.witness.tell(this.a, this.witness.exited("gone", 1), left.dead("left", 1),
 				this.witness.suspect("suspect", 1));
 		Message.PushPull answer = this.witness.exchange(this.a, false);
 		assertThat(answer.nodes()).extracting((node) -> node.name() + " " + StatusCodes.ofMemberlist(node.state()))

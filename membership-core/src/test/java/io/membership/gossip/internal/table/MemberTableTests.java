@@ -9,8 +9,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.Member;
@@ -193,17 +196,15 @@ class MemberTableTests {
 	}
 
 	@Test
-	void lostMembersTakeTurnsAndCountAsRecentForAnHour() {
+	void allLostMembersAreTriedTheLatestMostOftenAndCountAsRecentForAnHour() {
 		LostMembers lost = lose(3);
-		List<String> pinged = new ArrayList<>();
-		for (int round = 0; round < 4; round++) {
-			this.runtime.now += SECOND;
-			lost.next(1, true).forEach((member) -> pinged.add(member.name()));
-		}
-		assertThat(pinged).containsExactly("lost0", "lost1", "lost2", "lost0");
+		Map<String, Long> tries = Stream.generate(() -> lost.next(1, true).get(0).name())
+			.limit(1000)
+			.collect(Collectors.groupingBy((name) -> name, TreeMap::new, Collectors.counting()));
+		assertThat(List.copyOf(tries.values())).hasSize(3).isSorted();
 		this.runtime.now = 3600 * SECOND;
 		assertThat(lost.next(1, true)).isEmpty();
-		assertThat(lost.next(1, false)).extracting(LostMembers.Lost::name).containsExactly("lost1");
+		assertThat(lost.next(1, false)).hasSize(1);
 	}
 
 	@Test

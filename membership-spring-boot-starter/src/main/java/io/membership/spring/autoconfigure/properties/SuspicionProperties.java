@@ -15,8 +15,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * single member with a bad link; a failure that few members can see then takes longer to
  * detect.
  * @param stallGuard Whether the member postpones suspecting peers after a local pause,
- * caused for example by garbage collection or CPU limits. Set it to false only to get
- * exactly the behavior of memberlist.
+ * caused for example by garbage collection or CPU limits. Also enables the additional
+ * probes during a suspicion. Set it to false only to compare with memberlist.
  * @since 0.1.0
  */
 public record SuspicionProperties(@Nullable Integer multiplier, @DefaultValue("6") int maxTimeoutMultiplier,

@@ -1,0 +1,134 @@
+package io.membership.gossip;
+
+import java.time.Duration;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+
+import io.membership.MemberChange;
+import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What listeners are told, and when, if hosts vanish or the network is partitioned. */
+class OutageTests {
+
+	@ParameterizedTest
+	@ValueSource(ints = { 45, 25, 10 })
+	void aCpuLimitDoesNotDelayTheDetectionOfAVanishedHost(int percent) {
+		double limited = median(5, (outages) -> {
+			outages.world.members()
+				.forEach((member) -> member.faults().throttle(Duration.ofMillis(percent), Duration.ofMillis(100)));
+			outages.world.advance(Duration.ofSeconds(10));
+			return outages.vanish(1);
+		});
+		assertThat(limited).isLessThan(median(5, (outages) -> outages.vanish(1)) + 1);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "3, 22", "5, 22", "10, 22", "30, 4" })
+	void aPartitionOfAnyLengthFailsNoMemberOnTheObserversSide(int size, int runs) {
+		for (int run = 0; run < runs; run++) {
+			Duration length = Duration.ofMillis(4000 + 21_000L * run / runs);
+			assertThat(new Outages(size, run).partition(size / 3, length).falseFailures()).as("after " + length)
+				.isZero();
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 10, 30 })
+	void aLostZoneIsKnownAtMostTwoSecondsLaterThanALostHost(int size) {
+		double host = median(size, (outages) -> outages.vanish(1));
+		assertThat(median(size, (outages) -> outages.vanish(size / 3))).isLessThanOrEqualTo(host + 2);
+		assertThat(median(size, (outages) -> outages.vanish(size / 2))).isLessThanOrEqualTo(host + 2);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = 40)
+	void earlierCrashesDoNotDelayAHeal(int size) {
+		Outages outages = new Outages(size, 1);
+		outages.vanish(size / 4);
+		assertThat(outages.partition(size * 3 / 8, Duration.ofSeconds(70)).seconds()).isLessThan(10);
+	}
+
+	@Test
+	void aMemberThatJoinsAtAnyMomentOfAFailureDoesNotKeepTheFailedMember() {
+		for (int millis = 0; millis < 8000; millis += 500) {
+			Outages outages = new Outages(10, millis);
+			SimulatedMember lost = outages.pick(1).get(0);
+			outages.world.simulation().network().silent(lost.address(), true);
+			lost.crash();
+			outages.world.advance(Duration.ofMillis(millis));
+			SimulatedMember seed = outages.pick(1).get(0);
+			outages.world.start("new").join(seed);
+			assertThat(outages.secondsUntilAgreement()).isLessThan(10);
+		}
+	}
+
+	/** The table in the guide to member events. */
+	@ParameterizedTest
+	@CsvSource({ "2, 4, 3", "4, 6, 5", "8, 10, 9" })
+	void theSuspicionMultiplierTradesDetectionTimeForToleratedPauses(int multiplier, double detection, int pause) {
+		double[] seconds = IntStream.range(0, 11).mapToDouble((seed) -> {
+			Outages outages = new Outages(10, seed,
+					(config) -> config.withSuspicion((suspicion) -> suspicion.withMultiplier(multiplier)));
+			outages.pick(1).get(0).pause(Duration.ofSeconds(pause));
+			outages.world.advance(Duration.ofSeconds(30));
+			assertThatNoMemberHasFailed(outages);
+			return outages.vanish(1);
+		}).sorted().toArray();
+		assertThat(seconds[5]).isBetween(detection - 1, detection + 1);
+	}
+
+	@Test
+	void neitherAPauseOfFiveSecondsNorThirtyPercentLossFailsAMember() {
+		for (int seed = 0; seed < 5; seed++) {
+			Outages outages = new Outages(20, seed);
+			outages.pick(1).get(0).pause(Duration.ofSeconds(5));
+			outages.world.advance(Duration.ofSeconds(20));
+			outages.world.loss(0.3);
+			outages.world.advance(Duration.ofSeconds(40));
+			assertThatNoMemberHasFailed(outages);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 50, 200 })
+	@Tag("slow")
+	void theSameHoldsInLargerClusters(int size) {
+		aPartitionOfAnyLengthFailsNoMemberOnTheObserversSide(size, 1000 / size);
+		aLostZoneIsKnownAtMostTwoSecondsLaterThanALostHost(size);
+		earlierCrashesDoNotDelayAHeal(size);
+	}
+
+	@Test
+	@EnabledIfSystemProperty(named = "membership.detector.thousand", matches = "true")
+	void aThousandMembersHealWithoutFalseFailuresAndDetectALostZone() {
+		Outages outages = new Outages(1000, 1);
+		assertThat(outages.partition(333, Duration.ofSeconds(17)).falseFailures()).isZero();
+		outages.vanish(100);
+		Outages.Heal heal = outages.partition(450, Duration.ofSeconds(70));
+		assertThat(heal.falseFailures()).isZero();
+		assertThat(heal.seconds()).isLessThan(30);
+		assertThat(new Outages(1000, 2).vanish(333)).isLessThanOrEqualTo(18);
+	}
+
+	private static void assertThatNoMemberHasFailed(Outages outages) {
+		assertThat(outages.world.members()).flatMap(SimulatedMember::memberEvents)
+			.noneMatch((event) -> event.type() == MemberChange.FAILED);
+	}
+
+	private static double median(int size, ToDoubleFunction<Outages> experiment) {
+		return IntStream.rangeClosed(1, 7)
+			.mapToObj((seed) -> new Outages(size, seed))
+			.mapToDouble(experiment)
+			.sorted()
+			.toArray()[3];
+	}
+
+}
