@@ -71,6 +71,8 @@ class CampaignTests {
 		campaign.play(campaign.known());
 		campaign.playVariants(Fault.targeted(1));
 		campaign.playVariants(List.of(Variant.of(1, Fault.SLOW_LEAVE), Variant.of(1, Fault.UNSEEN_RESTART)));
+		campaign
+			.playVariants(LongStream.rangeClosed(1, 4).mapToObj((seed) -> Variant.of(seed, Fault.PARTITION)).toList());
 
 		assertThat(campaign.failures()).isEmpty();
 	}

@@ -1,6 +1,8 @@
 package io.membership.campaign;
 
+import java.net.InetSocketAddress;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -24,6 +26,12 @@ final class Disturbances {
 	private long allUntil = NEVER;
 
 	private long unreachableUntil = NEVER;
+
+	/** Like {@link #allUntil}, but without partitions. */
+	private long degradedUntil = NEVER;
+
+	/** The sides of each partition, and its end. */
+	private final Map<List<List<InetSocketAddress>>, Long> partitions = new HashMap<>();
 
 	/** When each name was last involved in a false failure. */
 	private final Map<String, Long> expelled = new HashMap<>();
@@ -58,12 +66,35 @@ final class Disturbances {
 		degradeAll(end);
 	}
 
+	void partition(List<List<InetSocketAddress>> sides, long end) {
+		this.partitions.merge(sides, end, Math::max);
+		this.unreachableUntil = Math.max(this.unreachableUntil, end);
+		this.allUntil = Math.max(this.allUntil, end);
+	}
+
+	/**
+	 * Whether two members have been healthy and on the same side of all partitions since
+	 * a time.
+	 */
+	boolean connectedSince(Node one, Node other, long time) {
+		return this.degradedUntil < time && this.blindUntil.getOrDefault(one.name, NEVER) < time
+				&& this.blindUntil.getOrDefault(other.name, NEVER) < time
+				&& this.partitions.entrySet()
+					.stream()
+					.allMatch((partition) -> partition.getValue() < time || partition.getKey()
+						.stream()
+						.anyMatch((side) -> side.contains(one.address()) && side.contains(other.address())));
+	}
+
 	void degradeAll(long end) {
+		this.degradedUntil = Math.max(this.degradedUntil, end);
 		this.allUntil = Math.max(this.allUntil, end);
 	}
 
 	/** All faults end. */
 	void end(long now) {
+		this.partitions.replaceAll((sides, end) -> Math.min(end, now));
+		this.degradedUntil = Math.min(this.degradedUntil, now);
 		this.until.replaceAll((name, end) -> Math.min(end, now));
 		this.blindUntil.replaceAll((name, end) -> Math.min(end, now));
 		this.allUntil = Math.min(this.allUntil, now);

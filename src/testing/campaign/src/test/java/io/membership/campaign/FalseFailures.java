@@ -7,11 +7,13 @@ import io.membership.cluster.ClusterEvent;
 /**
  * Counts the reports that a member has failed although its process still runs. Partitions
  * and long pauses justify them, so the number only compares two detectors. Nothing
- * justifies a confirmed failure of a running process, or a failure after a short outage.
+ * justifies a confirmed failure of a running process, a failure after a short outage, or
+ * one on the observer's own side of a partition.
  */
 final class FalseFailures implements Checker {
 
-	private static final long RESTART_NANOS = 2_000_000_000L;
+	/** The length of a probe and a suspicion that an earlier fault may have caused. */
+	private static final int SUSPICION_INTERVALS = 30;
 
 	private final Swarm swarm;
 
@@ -26,27 +28,17 @@ final class FalseFailures implements Checker {
 	public void told(Life at, ClusterEvent event) {
 		if (event instanceof ClusterEvent.MembersChanged change && change.type() == MemberChange.FAILED) {
 			for (ClusterMember member : change.members()) {
-				if (this.swarm.up().stream().anyMatch((life) -> life.is(member))) {
-					failed(at, member);
-				}
+				this.swarm.up().stream().filter((life) -> life.is(member)).forEach((life) -> failed(at, life, member));
 			}
 		}
 	}
 
-	/**
-	 * A dead message names no run, so a member that has just started can apply the
-	 * failure of a previous run to one that started with it. That is a documented limit
-	 * of the wire format, and says nothing about the detector.
-	 */
-	private boolean hasRestartedWith(Life at, ClusterMember member) {
-		long since = this.swarm.now() - RESTART_NANOS;
-		return at.started > since
-				&& this.swarm.up().stream().anyMatch((life) -> life.is(member) && life.started > since);
-	}
-
-	private void failed(Life at, ClusterMember member) {
-		if (!hasRestartedWith(at, member)) {
-			this.report.falseFailure();
+	private void failed(Life at, Life running, ClusterMember member) {
+		this.report.falseFailure();
+		long interval = at.cluster.config().memberlist().probe().interval().toNanos();
+		if (!this.swarm.isHostile() && this.swarm.disturbances.connectedSince(at.node, running.node,
+				this.swarm.now() - SUSPICION_INTERVALS * interval)) {
+			this.swarm.broken(at + " sees the failure of " + member.name() + ", which it could reach all along");
 		}
 		this.swarm.disturbances.expelled(member.name(), this.swarm.now());
 		this.swarm.disturbances.expelled(at.node.name, this.swarm.now());

@@ -1,5 +1,6 @@
 package io.membership.campaign;
 
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +85,11 @@ final class Hit {
 	/** Any member may accuse any other. */
 	void disturbAll() {
 		this.swarm.disturbances.disturbAll(this.swarm.now() + this.length.toNanos());
+	}
+
+	/** A member may report the failure of those on another side, and only of those. */
+	void separate(List<List<InetSocketAddress>> sides) {
+		this.swarm.disturbances.partition(sides, this.swarm.now() + this.length.toNanos());
 	}
 
 	/** The network is bad, but all members can still reach each other. */

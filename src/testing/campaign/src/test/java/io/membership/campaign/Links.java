@@ -76,9 +76,13 @@ final class Links {
 		hit.undo(() -> hit.network().inbound(address, null));
 	}
 
-	static void partition(Hit hit) {
+	/**
+	 * Every other partition is short, so that it ends while verdicts are being gossiped.
+	 */
+	static void partition(Hit whole) {
+		Hit hit = whole.random.nextBoolean() ? whole.shortened(whole.millis(4000, 15_000)) : whole;
 		List<List<InetSocketAddress>> parts = split(hit, hit.random.nextInt(2, 4));
-		hit.disturbAll();
+		hit.separate(parts);
 		hit.network().partition(parts);
 		hit.undo(() -> hit.network().partition(List.of()));
 	}
@@ -86,7 +90,7 @@ final class Links {
 	static void flappingHalves(Hit hit) {
 		List<List<InetSocketAddress>> halves = split(hit, 2);
 		Duration period = hit.millis(1000, 8000);
-		hit.disturbAll();
+		hit.separate(halves);
 		hit.repeat(period.multipliedBy(2), () -> {
 			hit.network().partition(halves);
 			hit.later(period, () -> hit.network().partition(List.of()));
@@ -103,7 +107,7 @@ final class Links {
 			bridged.add(more);
 		});
 		Duration period = hit.millis(1000, 10_000);
-		hit.disturbAll();
+		hit.separate(halves);
 		hit.repeat(period.multipliedBy(2), () -> {
 			hit.network().partition(halves);
 			hit.later(period, () -> hit.network().partition(bridged));
