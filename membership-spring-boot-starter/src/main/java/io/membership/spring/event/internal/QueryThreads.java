@@ -40,6 +40,9 @@ public final class QueryThreads {
 
 	private static final long MAX_QUEUE_SECONDS = 1;
 
+	/** How long a shutdown accepts the calls of members that have yet to learn of it. */
+	private static final long GRACE_MILLIS = 250;
+
 	/** How long a shutdown waits for a handler whose caller has given up. */
 	private static final Duration OVERTIME = Duration.ofSeconds(5);
 
@@ -106,8 +109,21 @@ public final class QueryThreads {
 		this.rejecting = rejecting;
 	}
 
+	/**
+	 * Waits for the calls in progress, then rejects new ones, and waits for those that
+	 * have arrived meanwhile.
+	 */
+	synchronized CompletableFuture<?> drain() {
+		CompletableFuture<Boolean> grace = new CompletableFuture<Boolean>().completeOnTimeout(true,
+				this.bulkheads.isEmpty() ? 0 : GRACE_MILLIS, TimeUnit.MILLISECONDS);
+		return CompletableFuture.allOf(whenFinished(), grace).thenCompose((finished) -> {
+			setRejecting(true);
+			return whenFinished();
+		});
+	}
+
 	/** Returns a future that completes when the calls accepted so far have ended. */
-	synchronized CompletableFuture<?> whenFinished() {
+	private synchronized CompletableFuture<?> whenFinished() {
 		return CompletableFuture.allOf(this.accepted.stream()
 			.map((call) -> call.done()
 				.copy()

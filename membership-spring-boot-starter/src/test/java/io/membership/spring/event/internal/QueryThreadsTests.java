@@ -39,6 +39,12 @@ class QueryThreadsTests {
 		assertThat(threadOrRejection()).isEqualTo("the member is shutting down");
 	}
 
+	@Test
+	void callsAreRejectedAfterTheDrain() {
+		this.threads.drain().join();
+		assertThat(threadOrRejection()).isEqualTo("the member is shutting down");
+	}
+
 	private Object threadOrRejection() {
 		IncomingQuery query = mock();
 		given(query.remaining()).willReturn(Eventually.LIMIT);
