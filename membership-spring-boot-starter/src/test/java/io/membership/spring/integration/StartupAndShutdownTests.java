@@ -146,7 +146,6 @@ class StartupAndShutdownTests {
 		CompletableFuture<String> accepted = this.peer.askAsync("self", "slow", null, String.class,
 				Duration.ofMinutes(2));
 		result(application.entered, "the handler");
-		PendingWorkLifecycle work = self.getBean(PendingWorkLifecycle.class);
 		Thread closing = new Thread(self::close);
 		closing.start();
 		await("the wait for the call").until(() -> !pending.isRunning());

@@ -104,10 +104,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	 * @return completes when each has been answered or rejected, or is overdue
 	 */
 	public CompletableFuture<?> drain() {
-		return this.threads.whenFinished().thenCompose((finished) -> {
-			this.threads.setRejecting(this.context.isClosed());
-			return this.threads.whenFinished();
-		});
+		return this.threads.drain(this.context.isClosed());
 	}
 
 	private void userEvent(MessageHandlers methods, Cluster cluster, ClusterEvent event) {

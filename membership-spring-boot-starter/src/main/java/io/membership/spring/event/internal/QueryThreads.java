@@ -57,7 +57,7 @@ public final class QueryThreads {
 
 	private long bytes;
 
-	private boolean rejecting;
+	private volatile boolean rejecting;
 
 	/**
 	 * Creates the executor, which starts threads on demand.
@@ -104,20 +104,16 @@ public final class QueryThreads {
 		this.bytes -= call.query().size();
 	}
 
-	/** Sets whether new calls are rejected. */
-	synchronized void setRejecting(boolean rejecting) {
-		this.rejecting = rejecting;
-	}
-
 	/**
 	 * Waits for the calls in progress, then rejects new ones, and waits for those that
 	 * have arrived meanwhile.
+	 * @param closing false if the context may restart, in which case nothing is rejected
 	 */
-	synchronized CompletableFuture<?> drain() {
+	synchronized CompletableFuture<?> drain(boolean closing) {
 		CompletableFuture<Boolean> grace = new CompletableFuture<Boolean>().completeOnTimeout(true,
 				this.bulkheads.isEmpty() ? 0 : GRACE_MILLIS, TimeUnit.MILLISECONDS);
 		return CompletableFuture.allOf(whenFinished(), grace).thenCompose((finished) -> {
-			setRejecting(true);
+			this.rejecting = closing;
 			return whenFinished();
 		});
 	}

@@ -41,7 +41,7 @@ class QueryThreadsTests {
 
 	@Test
 	void callsAreRejectedAfterTheDrain() {
-		this.threads.drain().join();
+		this.threads.drain(true).join();
 		assertThat(threadOrRejection()).isEqualTo("the member is shutting down");
 	}
 
