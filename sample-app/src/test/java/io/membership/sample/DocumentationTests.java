@@ -139,7 +139,8 @@ class DocumentationTests {
 			.stream()
 			.filter((property) -> property.isOurs() && property.defaultValue() == null)
 			// their absence has a meaning that no value has
-			.filter((property) -> !List.of("membership.wait-for-join", "membership.transport.packets")
+			.filter((property) -> !List
+				.of("membership.wait-for-join", "membership.transport.packets", "membership.gossip.bandwidth")
 				.contains(property.name()))
 			.filter((property) -> !property.type().equals("java.lang.String")
 					&& !property.type().equals("java.nio.file.Path") && !property.type().startsWith("java.util."))

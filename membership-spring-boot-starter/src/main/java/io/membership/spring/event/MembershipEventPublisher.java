@@ -13,7 +13,7 @@ import io.membership.MemberChange;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterListener;
-import io.membership.cluster.internal.query.IncomingQuery;
+import io.membership.cluster.DispatchedQuery;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.MemberlistListener;
 import io.membership.spring.LocalNode;
@@ -86,7 +86,7 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 	/**
 	 * A listener of {@link QueryEvent} may answer at any time, so its sender must wait.
 	 */
-	private void publish(LocalNode node, IncomingQuery query) {
+	private void publish(LocalNode node, DispatchedQuery query) {
 		this.threads.run(this, query, () -> {
 			publish(node, new QueryEvent(query));
 			if (!this.hasQueryListener.get()) {
@@ -121,7 +121,7 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 			publish(node, new UserEvent(user));
 		}
 		else if (event instanceof ClusterEvent.Query query) {
-			publish(node, (IncomingQuery) query.query());
+			publish(node, (DispatchedQuery) query.query());
 		}
 		else if (event instanceof ClusterEvent.NameConflict conflict) {
 			publish(node, new NameConflictEvent(conflict));

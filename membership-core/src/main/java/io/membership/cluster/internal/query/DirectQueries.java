@@ -194,7 +194,7 @@ final class DirectQueries {
 		}
 
 		long bytes() {
-			return SENDER_BYTES + this.bits.size() / Byte.SIZE;
+			return (long) SENDER_BYTES + this.bits.size() / Byte.SIZE;
 		}
 
 	}

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.SafeText;
 import io.membership.cluster.ClusterMetrics;
+import io.membership.cluster.DispatchedQuery;
 import io.membership.cluster.QueryLimits;
-import io.membership.cluster.ReceivedQuery;
 import io.membership.cluster.TraceParent;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.keys.KeyQuery;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** A received query that this member can answer. Thread-safe. */
-public final class IncomingQuery implements ReceivedQuery, KeyQuery {
+public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 
 	private static final Logger logger = LoggerFactory.getLogger(IncomingQuery.class);
 
@@ -58,10 +58,7 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 		return this.message;
 	}
 
-	/**
-	 * Returns whether the deadline has passed, in which case the query is reported as
-	 * skipped and must not run.
-	 */
+	@Override
 	public boolean expire() {
 		boolean expired = remaining().isZero();
 		if (expired) {
@@ -70,17 +67,12 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 		return expired;
 	}
 
+	@Override
 	public boolean isAnswered() {
 		return this.answered.get();
 	}
 
-	/** Skips the query and notifies its sender. */
-	public void reject(String reason) {
-		skip(reason);
-		refuse(reason);
-	}
-
-	/** Counts and logs that the query does not run. */
+	@Override
 	public void skip(String reason) {
 		this.context.metrics().increment(ClusterMetrics.Counter.QUERIES_SKIPPED);
 		// logs the first, second, fourth and so on, which keeps a flood out of the log
@@ -94,7 +86,7 @@ public final class IncomingQuery implements ReceivedQuery, KeyQuery {
 		return sizeOf(this.message);
 	}
 
-	/** Returns the size of the member's memory budget in bytes. */
+	@Override
 	public long memoryLimit() {
 		return this.context.memory().limit();
 	}

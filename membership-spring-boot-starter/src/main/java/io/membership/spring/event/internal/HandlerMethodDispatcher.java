@@ -10,7 +10,7 @@ import io.membership.SafeText;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.internal.query.IncomingQuery;
+import io.membership.cluster.DispatchedQuery;
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.Payloads;
@@ -118,7 +118,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 
 	/** A query name has at most one method. */
 	private void query(MessageHandlers methods, HandlerScope scope, Cluster cluster, ClusterEvent event) {
-		IncomingQuery query = (IncomingQuery) ((ClusterEvent.Query) event).query();
+		DispatchedQuery query = (DispatchedQuery) ((ClusterEvent.Query) event).query();
 		methods.onQuery()
 			.stream()
 			.filter((method) -> method.takes(query.name()))
@@ -137,7 +137,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		}
 	}
 
-	private CompletionStage<?> call(HandlerMethod method, Cluster cluster, IncomingQuery query) {
+	private CompletionStage<?> call(HandlerMethod method, Cluster cluster, DispatchedQuery query) {
 		QueryEvent event = new QueryEvent(query);
 		CompletionStage<?> result;
 		try {
@@ -158,7 +158,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		}).thenCompose((value) -> respond(method, query, value));
 	}
 
-	private CompletableFuture<@Nullable Void> respond(HandlerMethod method, IncomingQuery query,
+	private CompletableFuture<@Nullable Void> respond(HandlerMethod method, DispatchedQuery query,
 			@Nullable Object result) {
 		boolean takesEvent = method.parameters().stream().anyMatch((type) -> type.toClass() == QueryEvent.class);
 		if (result == null && (query.isAnswered() || (takesEvent && !method.answers()))) {

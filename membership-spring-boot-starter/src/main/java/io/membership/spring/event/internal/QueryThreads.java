@@ -11,6 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.membership.SettingRules;
-import io.membership.cluster.internal.query.IncomingQuery;
+import io.membership.cluster.DispatchedQuery;
 
 import org.springframework.boot.thread.Threading;
 import org.springframework.core.env.Environment;
@@ -41,7 +43,7 @@ public final class QueryThreads {
 	private static final long MAX_QUEUE_SECONDS = 1;
 
 	/** How long a shutdown accepts the calls of members that have yet to learn of it. */
-	private static final long GRACE_MILLIS = 250;
+	private static final Duration GRACE = Duration.ofMillis(250);
 
 	/** How long a shutdown waits for a handler whose caller has given up. */
 	private static final Duration OVERTIME = Duration.ofSeconds(5);
@@ -52,6 +54,8 @@ public final class QueryThreads {
 	private final Set<Call> accepted = new HashSet<>();
 
 	private final Executor threads;
+
+	private final ScheduledThreadPoolExecutor timer;
 
 	private final int limit;
 
@@ -66,16 +70,15 @@ public final class QueryThreads {
 	 */
 	public QueryThreads(Environment environment, int limit) {
 		SettingRules.between("queries.max-concurrent-calls", limit, 1, 1_000_000);
-		this.threads = Threading.VIRTUAL.isActive(environment) ? new VirtualThreadTaskExecutor(PREFIX) : pool();
-		this.limit = limit;
-	}
-
-	/** Starting a platform thread takes longer than most handlers do. */
-	private static Executor pool() {
 		CustomizableThreadFactory factory = new CustomizableThreadFactory(PREFIX);
 		factory.setDaemon(true);
-		return new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(),
-				factory);
+		// pooled, because starting a platform thread takes longer than most handlers do
+		this.threads = Threading.VIRTUAL.isActive(environment) ? new VirtualThreadTaskExecutor(PREFIX)
+				: new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(),
+						factory);
+		this.timer = new ScheduledThreadPoolExecutor(1, factory, new ThreadPoolExecutor.DiscardPolicy());
+		this.timer.setRemoveOnCancelPolicy(true);
+		this.limit = limit;
 	}
 
 	/**
@@ -85,7 +88,7 @@ public final class QueryThreads {
 	 * @param work calls the handler; its result completes when the reply has been sent
 	 * @param reject receives the reason if the call does not run
 	 */
-	public synchronized void run(Object handler, IncomingQuery query, Supplier<CompletionStage<?>> work,
+	public synchronized void run(Object handler, DispatchedQuery query, Supplier<CompletionStage<?>> work,
 			Consumer<String> reject) {
 		if (this.rejecting || this.bytes > query.memoryLimit() / 4) {
 			reject.accept(this.rejecting ? "the member is shutting down"
@@ -110,8 +113,8 @@ public final class QueryThreads {
 	 * @param closing false if the context may restart, in which case nothing is rejected
 	 */
 	synchronized CompletableFuture<?> drain(boolean closing) {
-		CompletableFuture<Boolean> grace = new CompletableFuture<Boolean>().completeOnTimeout(true,
-				this.bulkheads.isEmpty() ? 0 : GRACE_MILLIS, TimeUnit.MILLISECONDS);
+		CompletableFuture<Boolean> grace = within(new CompletableFuture<>(),
+				this.bulkheads.isEmpty() ? Duration.ZERO : GRACE);
 		return CompletableFuture.allOf(whenFinished(), grace).thenCompose((finished) -> {
 			this.rejecting = closing;
 			return whenFinished();
@@ -121,10 +124,20 @@ public final class QueryThreads {
 	/** Returns a future that completes when the calls accepted so far have ended. */
 	private synchronized CompletableFuture<?> whenFinished() {
 		return CompletableFuture.allOf(this.accepted.stream()
-			.map((call) -> call.done()
-				.copy()
-				.completeOnTimeout(false, call.query().remaining().plus(OVERTIME).toNanos(), TimeUnit.NANOSECONDS))
+			.map((call) -> within(call.done().copy(), call.query().remaining().plus(OVERTIME)))
 			.toArray(CompletableFuture<?>[]::new));
+	}
+
+	/**
+	 * Completes a future after a time at the latest, without the JDK's permanent thread.
+	 */
+	private CompletableFuture<Boolean> within(CompletableFuture<Boolean> future, Duration time) {
+		if (time.isZero() || future.isDone() || this.timer.isShutdown()) {
+			future.complete(false);
+			return future;
+		}
+		Future<?> timeout = this.timer.schedule(() -> future.complete(false), time.toNanos(), TimeUnit.NANOSECONDS);
+		return future.whenComplete((done, failure) -> timeout.cancel(false));
 	}
 
 	/**
@@ -133,6 +146,7 @@ public final class QueryThreads {
 	public synchronized void close() {
 		this.rejecting = true;
 		this.bulkheads.values().forEach((bulkhead) -> rejectAll(bulkhead.queue, "the member is shutting down"));
+		this.timer.shutdownNow();
 		if (this.threads instanceof ExecutorService pool) {
 			pool.shutdown();
 		}
@@ -145,20 +159,8 @@ public final class QueryThreads {
 		}
 	}
 
-	private record Call(IncomingQuery query, Supplier<CompletionStage<?>> work, Consumer<String> reject,
+	private record Call(DispatchedQuery query, Supplier<CompletionStage<?>> work, Consumer<String> reject,
 			CompletableFuture<Boolean> done) {
-
-		void run() {
-			try {
-				if (!this.query.expire()) {
-					this.work.get().whenComplete((reply, failure) -> this.done.complete(true));
-				}
-			}
-			finally {
-				// the result of an asynchronous method may never complete
-				this.done.completeOnTimeout(false, this.query.remaining().toNanos(), TimeUnit.NANOSECONDS);
-			}
-		}
 
 	}
 
@@ -178,9 +180,11 @@ public final class QueryThreads {
 			if (this.queue.isEmpty()) {
 				Queue<Call> next = new ArrayDeque<>();
 				this.queue = next;
-				CompletableFuture.delayedExecutor(MAX_QUEUE_SECONDS, TimeUnit.SECONDS, Runnable::run)
-					.execute(() -> rejectAll(next, "its handler is busy with " + QueryThreads.this.limit
-							+ " calls, the limit of membership.queries.max-concurrent-calls"));
+				QueryThreads.this.timer.schedule(
+						() -> rejectAll(next,
+								"its handler is busy with " + QueryThreads.this.limit
+										+ " calls, the limit of membership.queries.max-concurrent-calls"),
+						MAX_QUEUE_SECONDS, TimeUnit.SECONDS);
 			}
 			this.queue.add(call);
 		}
@@ -188,9 +192,13 @@ public final class QueryThreads {
 		private void start(Call call) {
 			QueryThreads.this.threads.execute(() -> {
 				try {
-					call.run();
+					if (!call.query().expire()) {
+						call.work().get().whenComplete((reply, failure) -> call.done().complete(true));
+					}
 				}
 				finally {
+					// the result of an asynchronous method may never complete
+					within(call.done(), call.query().remaining());
 					next();
 				}
 			});

@@ -2,7 +2,7 @@ package io.membership.spring.event.internal;
 
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.cluster.internal.query.IncomingQuery;
+import io.membership.cluster.DispatchedQuery;
 import io.membership.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ class QueryThreadsTests {
 	}
 
 	private Object threadOrRejection() {
-		IncomingQuery query = mock();
+		DispatchedQuery query = mock();
 		given(query.remaining()).willReturn(Eventually.LIMIT);
 		CompletableFuture<Object> outcome = new CompletableFuture<>();
 		this.threads.run(this, query, () -> CompletableFuture.completedFuture(outcome.complete(Thread.currentThread())),

@@ -1,0 +1,27 @@
+package io.membership.cluster;
+
+import io.membership.Internal;
+
+/** What the starter needs of a received query to schedule its handler. Thread-safe. */
+@Internal
+public interface DispatchedQuery extends ReceivedQuery {
+
+	/** Returns whether the deadline has passed, in which case the query is skipped. */
+	boolean expire();
+
+	/** Counts and logs that the query does not run. */
+	void skip(String reason);
+
+	/** Skips the query and notifies its sender. */
+	default void reject(String reason) {
+		skip(reason);
+		refuse(reason);
+	}
+
+	/** Returns whether a listener has responded. */
+	boolean isAnswered();
+
+	/** Returns the size of the member's memory budget in bytes. */
+	long memoryLimit();
+
+}
