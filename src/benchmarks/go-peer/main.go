@@ -35,6 +35,7 @@ func main() {
 	flag.BoolVar(&quick, "quick", false, "a look: idle for 5 s, 2 broadcasts, 1 leave, 1 crash")
 	flag.BoolVar(&o.sustain, "sustain", false, "also raise the rate of broadcasts until the cluster no longer keeps up")
 	flag.BoolVar(&exchange, "exchange", false, "only push/pull exchanges of two members that know n")
+	hosted := flag.String("hosted", "", "only run these members, such as 0,1,2, for run-outages.sh")
 	flag.Parse()
 	if quick {
 		*settle, *idle, o.broadcasts, o.leaves, o.failures = 2, 5, 2, 1, 1
@@ -46,6 +47,9 @@ func main() {
 	run := (&scenario{options: o, records: recorder{o}}).run
 	if exchange {
 		run = func() error { return exchanges(o) }
+	}
+	if *hosted != "" {
+		run = func() error { return host(*hosted) }
 	}
 	if err := run(); err != nil {
 		fmt.Fprintln(os.Stderr, err)

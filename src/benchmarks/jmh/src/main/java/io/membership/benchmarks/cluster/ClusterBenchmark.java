@@ -94,6 +94,10 @@ public final class ClusterBenchmark {
 			ChildProcess.run(peers.apply(options), options.child, out);
 			return;
 		}
+		if (!options.hosted.isEmpty()) {
+			HostedMembers.run(peers.apply(options), options.hosted, out);
+			return;
+		}
 		if (options.warmUp) {
 			WarmUp.run(options, () -> peers.apply(options));
 		}

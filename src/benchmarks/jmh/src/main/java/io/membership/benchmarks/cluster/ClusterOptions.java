@@ -71,6 +71,9 @@ final class ClusterOptions {
 	 */
 	int child;
 
+	/** The members that this process runs as {@link HostedMembers}. */
+	List<Integer> hosted = List.of();
+
 	boolean exchange;
 
 	boolean warmUp;
@@ -140,6 +143,7 @@ final class ClusterOptions {
 			case "-bytes" -> this.payloads = Stream.of(value.split(",")).map(Integer::valueOf).toList();
 			case "-step" -> this.stepSeconds = Integer.parseInt(value);
 			case "-child" -> this.child = Integer.parseInt(value);
+			case "-hosted" -> this.hosted = Stream.of(value.split(",")).map(Integer::valueOf).toList();
 			case "-leaves" -> this.leaves = Integer.parseInt(value);
 			case "-fails" -> this.crashes = Integer.parseInt(value);
 			default -> throw new IllegalArgumentException("Unknown option: " + name);

@@ -1,6 +1,5 @@
 package io.membership.benchmarks.cluster;
 
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,8 +42,9 @@ final class MembershipPeer implements Peer {
 
 	@Override
 	public BenchmarkMember member(Reports cluster, int index) {
+		int port = this.options.hosted.isEmpty() ? 0 : HostedMembers.FIRST_PORT + index;
 		MemberlistConfig config = preset(String.format(Locale.ROOT, "node-%04d", index))
-			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
+			.withNetwork((network) -> network.withBindAddress(HostedMembers.host(index)).withBindPort(port));
 		MembershipMember member = this.options.gossipOnly
 				? new MemberlistBenchmarkMember(cluster, index, config, this.transports)
 				: new ClusterBenchmarkMember(cluster, index, config, this.transports);

@@ -4,7 +4,7 @@ import java.util.Map;
 
 /**
  * A cluster library that the scenario measures: this one, or another. Its members use
- * loopback only.
+ * loopback, unless they are {@link HostedMembers}.
  */
 public interface Peer {
 

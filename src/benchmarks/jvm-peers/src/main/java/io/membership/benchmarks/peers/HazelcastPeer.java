@@ -1,5 +1,8 @@
 package io.membership.benchmarks.peers;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
 import com.hazelcast.cluster.InitialMembershipEvent;
 import com.hazelcast.cluster.InitialMembershipListener;
 import com.hazelcast.cluster.Member;
@@ -45,6 +48,8 @@ final class HazelcastPeer extends TcpPeer {
 
 	private final class HazelcastMember extends TcpMember implements InitialMembershipListener {
 
+		private final Set<Member> members = ConcurrentHashMap.newKeySet();
+
 		private volatile @Nullable HazelcastInstance instance;
 
 		private volatile @Nullable ITopic<byte[]> topic;
@@ -71,7 +76,7 @@ final class HazelcastPeer extends TcpPeer {
 				.addListenerConfig(new ListenerConfig(this));
 			config.getReliableTopicConfig("benchmark").setReadBatchSize(READ_BATCH);
 			NetworkConfig network = config.getNetworkConfig().setPort(port()).setPortAutoIncrement(false);
-			network.getInterfaces().setEnabled(true).addInterface("127.0.0.1");
+			network.getInterfaces().setEnabled(true).addInterface(host(port()).getHostAddress());
 			JoinConfig join = network.getJoin();
 			join.getAutoDetectionConfig().setEnabled(false);
 			join.getTcpIpConfig().setEnabled(true).addMember(TcpPeer.address(TcpPeer.port(0)));
@@ -80,17 +85,25 @@ final class HazelcastPeer extends TcpPeer {
 
 		@Override
 		public void init(InitialMembershipEvent event) {
-			event.getMembers().forEach((member) -> joined());
+			event.getMembers().forEach(this::added);
 		}
 
 		@Override
 		public void memberAdded(MembershipEvent event) {
-			joined();
+			added(event.getMember());
+		}
+
+		/** Counts a member once, even if both kinds of event report it. */
+		private void added(Member member) {
+			if (this.members.add(member)) {
+				joined();
+			}
 		}
 
 		@Override
 		public void memberRemoved(MembershipEvent event) {
 			Member member = event.getMember();
+			this.members.remove(member);
 			gone(TcpPeer.address(member.getAddress().getPort()));
 		}
 

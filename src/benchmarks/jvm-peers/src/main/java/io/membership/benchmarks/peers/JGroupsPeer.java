@@ -54,15 +54,15 @@ final class JGroupsPeer extends TcpPeer {
 			System.setProperty("tcp-nodelay", "true");
 			JChannel created = new JChannel("tcp.xml").name(address());
 			ProtocolStack stack = created.getProtocolStack();
-			InetAddress loopback = InetAddress.getLoopbackAddress();
+			InetAddress host = host(port());
 			TP transport = stack.getTransport();
-			transport.setBindAddress(loopback);
+			transport.setBindAddress(host);
 			transport.setBindPort(port());
 			transport.getDiagnosticsHandler().setEnabled(false);
-			stack.<FD_SOCK2>findProtocol(FD_SOCK2.class).setBindAddress(loopback);
+			stack.<FD_SOCK2>findProtocol(FD_SOCK2.class).setBindAddress(host);
 			stack.<GMS>findProtocol(GMS.class).printLocalAddress(false);
 			stack.<TCPPING>findProtocol(TCPPING.class)
-				.setInitialHosts(List.of(new InetSocketAddress(loopback, TcpPeer.port(0))))
+				.setInitialHosts(List.of(new InetSocketAddress(host(TcpPeer.port(0)), TcpPeer.port(0))))
 				.setPortRange(0);
 			created.setReceiver(this);
 			created.connect("benchmark");

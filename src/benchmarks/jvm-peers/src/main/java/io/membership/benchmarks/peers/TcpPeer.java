@@ -1,14 +1,16 @@
 package io.membership.benchmarks.peers;
 
+import java.net.InetAddress;
 import java.nio.file.Path;
 
+import io.membership.benchmarks.cluster.HostedMembers;
 import io.membership.benchmarks.cluster.Peer;
 import io.membership.benchmarks.cluster.Traffic;
 
 /** A library whose members use only TCP, at ports that follow each other. */
 abstract class TcpPeer implements Peer {
 
-	private static final int FIRST_PORT = 27000;
+	private static final int FIRST_PORT = HostedMembers.FIRST_PORT;
 
 	private static final int MAX_MEMBERS = 200;
 
@@ -39,7 +41,11 @@ abstract class TcpPeer implements Peer {
 
 	/** The address of a member is its name, too. */
 	static String address(int port) {
-		return "127.0.0.1:" + port;
+		return host(port).getHostAddress() + ":" + port;
+	}
+
+	static InetAddress host(int port) {
+		return HostedMembers.host(port - FIRST_PORT);
 	}
 
 	@Override
