@@ -41,6 +41,7 @@
 		<module>src/modules/console</module>
 		<module>src/testing/workload</module>
 		<module>sample-app</module>
+		<module>src/testing/repository</module>
 		<module>src/samples/stock</module>
 		<module>src/samples/shop</module>
 		<module>src/samples/memberlist</module>

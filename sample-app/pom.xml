@@ -16,8 +16,6 @@
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
-		<!-- This module is built last, when nothing else runs. -->
-		<forkCount>2</forkCount>
 		<!-- Ahead-of-time processing takes ten seconds, so only -Pfull and -Pnative run it. -->
 		<spring-boot.aot.skip>true</spring-boot.aot.skip>
 		<native-maven-plugin.version>1.1.8</native-maven-plugin.version>
@@ -78,11 +76,6 @@
 			<artifactId>spring-boot-starter-webmvc-test</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<dependency>
-			<groupId>com.tngtech.archunit</groupId>
-			<artifactId>archunit</artifactId>
-			<scope>test</scope>
-		</dependency>
 	</dependencies>
 
 	<build>
@@ -117,8 +110,6 @@
 		<profile>
 			<id>full</id>
 			<properties>
-				<!-- The slow tests start clusters of applications, which need the whole machine. -->
-				<forkCount>1</forkCount>
 				<spring-boot.aot.skip>false</spring-boot.aot.skip>
 			</properties>
 		</profile>

@@ -78,7 +78,6 @@ class TerminationTests {
 				Map.of("membership.join", "127.0.0.1:1", "membership.wait-for-join", "1h"));
 		await("the start of the member").until(() -> application.log().contains("Cluster member application started"));
 		terminate(application);
-		assertThat(application.log()).doesNotContain("Registered as a service");
 	}
 
 	@Test

@@ -1,4 +1,4 @@
-package io.membership.sample.monitoring;
+package io.membership.repository.monitoring;
 
 import java.io.IOException;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.membership.sample.AllMeters;
+import io.membership.repository.AllMeters;
 import io.membership.spring.metrics.ClusterMeters;
 import io.membership.spring.metrics.MeterDefinition;
 import io.membership.spring.metrics.MeterTag;

@@ -1,4 +1,4 @@
-package io.membership.sample;
+package io.membership.repository;
 
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.membership.sample.monitoring;
+package io.membership.repository.monitoring;
 
 import java.io.IOException;
 import java.nio.file.Files;

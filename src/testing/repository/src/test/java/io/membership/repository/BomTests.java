@@ -1,4 +1,4 @@
-package io.membership.sample;
+package io.membership.repository;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The BOM is complete. */
 class BomTests {
 
-	private static final Path ROOT = Path.of("..");
+	private static final Path ROOT = Path.of("../../..");
 
 	@Test
 	void theBomManagesEveryJarThatIsDeployed() throws Exception {

@@ -1,4 +1,4 @@
-package io.membership.sample;
+package io.membership.repository;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** What the documents name exists. */
 class DocumentsTests {
 
-	private static final Path ROOT = Path.of("..");
+	private static final Path ROOT = Path.of("../../..");
 
 	/** Links and images; the second group is the heading that a link leads to. */
 	private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#]*)#?([^)]*)\\)");
@@ -41,8 +41,6 @@ class DocumentsTests {
 	private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
 	private static final Pattern NAME = Pattern.compile("(?<![\\w./:])(?:membership|management)\\.[a-z][a-z.-]*[a-z]");
-
-	private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```$|`[^`\n]*`");
 
 	/**
 	 * The documents that lead through the code, of which the pictures name classes as
@@ -53,12 +51,6 @@ class DocumentsTests {
 
 	private static final Pattern CLASS = Pattern
 		.compile("(?<=`)[A-Z][a-z]+(?=`)|(?<![\\w@.-])[A-Z][a-z]+(?:[A-Z][a-z]+)+\\b");
-
-	/**
-	 * Words that make technical English hard to read. Constants in capitals may stand.
-	 */
-	private static final Pattern AVOIDED = Pattern
-		.compile("\\b(?:[Nn]obody|[Ss]omebody|[Ee]verybody|[Aa]nybody|[Ww]hom|[Ww]hoever|[Aa]new|[Nn]ow and then)\\b");
 
 	/** Their names continue with what the user chooses. */
 	private static final List<String> ENTRIES = List.of("membership.tags.", "membership.services.selector.",
@@ -105,7 +97,7 @@ class DocumentsTests {
 	@Test
 	void everyClassThatAGuideNamesExists() throws IOException {
 		Set<String> sources = new HashSet<>();
-		for (String module : List.of("membership-core", "membership-spring-boot-starter", "sample-app",
+		for (String module : List.of("membership-core", "membership-spring-boot-starter", "src/testing/repository",
 				"src/modules")) {
 			try (Stream<Path> files = Files.walk(ROOT.resolve(module))) {
 				files.map((file) -> file.getFileName().toString())
@@ -123,35 +115,6 @@ class DocumentsTests {
 			}
 			assertThat(unknown).as("%s names classes that do not exist", guide).isEmpty();
 		}
-	}
-
-	@Test
-	void noDocumentUsesAWordToAvoid() throws IOException {
-		for (Path document : documents()) {
-			Matcher word = AVOIDED.matcher(CODE.matcher(Files.readString(document)).replaceAll(""));
-			Set<String> used = new TreeSet<>();
-			while (word.find()) {
-				used.add(word.group().toLowerCase(Locale.ROOT));
-			}
-			assertThat(used).as("%s uses words to avoid", document).isEmpty();
-		}
-	}
-
-	@Test
-	void noMainSourceUsesAWordToAvoid() throws IOException {
-		Set<String> found = new TreeSet<>();
-		for (Path source : mainSources()) {
-			List<String> lines = Files.readAllLines(source);
-			for (int i = 0; i < lines.size(); i++) {
-				Matcher word = AVOIDED.matcher(lines.get(i));
-				while (word.find()) {
-					found.add(ROOT.relativize(source) + ":" + (i + 1) + " '" + word.group() + "'");
-				}
-			}
-		}
-		assertThat(found)
-			.as("Name the actor instead (member, peer, caller, listener), and say 'again' or 'from time to time'")
-			.isEmpty();
 	}
 
 	@Test

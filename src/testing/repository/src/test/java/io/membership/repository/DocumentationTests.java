@@ -1,4 +1,4 @@
-package io.membership.sample;
+package io.membership.repository;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.membership.gossip.MemberlistConfig;
-import io.membership.sample.ConfigurationMetadata.Property;
+import io.membership.repository.ConfigurationMetadata.Property;
 import io.membership.spring.metrics.MeterDefinition;
 import io.membership.spring.metrics.MeterTag;
 import io.micrometer.core.instrument.Meter;
@@ -202,7 +202,7 @@ class DocumentationTests {
 	}
 
 	private static void check(String file, String expected) throws IOException {
-		Path path = Path.of(System.getProperty("basedir", "."), "..", "src", "docs", "reference", file);
+		Path path = Path.of(System.getProperty("basedir", "."), "../..", "docs", "reference", file);
 		if (Boolean.getBoolean("docs.rewrite")) {
 			Files.createDirectories(path.getParent());
 			Files.writeString(path, expected);

@@ -1,4 +1,4 @@
-package io.membership.sample;
+package io.membership.repository;
 
 import java.io.IOException;
 import java.io.Reader;
@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The plain Kubernetes manifest agrees with the starter's properties and defaults. */
 class KubernetesTests {
 
-	private static final Path SRC = Path.of("..", "src");
+	private static final Path SRC = Path.of("../../..", "src");
 
 	private final List<JsonNode> manifests = new ArrayList<>();
 

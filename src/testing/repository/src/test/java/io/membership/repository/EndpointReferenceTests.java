@@ -1,4 +1,4 @@
-package io.membership.sample;
+package io.membership.repository;
 
 import java.io.IOException;
 import java.net.URLClassLoader;
@@ -36,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class EndpointReferenceTests {
 
-	private static final Path PAGE = Path.of(System.getProperty("basedir", "."), "../src/docs/reference/endpoints.md");
+	private static final Path PAGE = Path.of(System.getProperty("basedir", "."), "../../docs/reference/endpoints.md");
 
 	private static final Pattern TABLE = Pattern.compile("<!-- fields: (\\S+) -->\\s+((?:\\|.*\\R)+)");
 

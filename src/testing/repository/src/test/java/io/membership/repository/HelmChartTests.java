@@ -1,4 +1,4 @@
-package io.membership.sample;
+package io.membership.repository;
 
 import java.io.IOException;
 import java.net.URI;
@@ -52,7 +52,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @RequiresProgram("kube-apiserver")
 class HelmChartTests {
 
-	private static final Path FOLDER = Path.of("..", "src", "deploy", "kubernetes").toAbsolutePath().normalize();
+	private static final Path FOLDER = Path.of("../../..", "src", "deploy", "kubernetes").toAbsolutePath().normalize();
 
 	private static final String CHART = FOLDER.resolve("chart").toString();
 

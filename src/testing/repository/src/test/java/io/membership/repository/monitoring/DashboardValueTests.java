@@ -1,4 +1,4 @@
-package io.membership.sample.monitoring;
+package io.membership.repository.monitoring;
 
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -13,7 +13,7 @@ import java.util.function.IntToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import io.membership.sample.AllMeters;
+import io.membership.repository.AllMeters;
 import io.membership.spring.metrics.MeterDefinition;
 import io.membership.spring.metrics.MeterTag;
 import io.membership.testing.JsonApi;

@@ -1,4 +1,4 @@
-package io.membership.sample;
+package io.membership.repository;
 
 import java.lang.reflect.Proxy;
 import java.net.URL;

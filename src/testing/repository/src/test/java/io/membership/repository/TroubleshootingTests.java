@@ -1,4 +1,4 @@
-package io.membership.sample;
+package io.membership.repository;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The page about problems quotes the texts that the code really logs. */
 class TroubleshootingTests {
 
-	private static final Path PAGE = Path.of("../src/docs/reference/troubleshooting.md");
+	private static final Path PAGE = Path.of("../../docs/reference/troubleshooting.md");
 
 	/** The first cell of a row. */
 	private static final Pattern QUOTE = Pattern.compile("(?m)^\\| `([^`]+)` \\|");

@@ -1,11 +1,11 @@
-package io.membership.sample;
+package io.membership.repository;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import io.membership.sample.ConfigurationMetadata.Property;
+import io.membership.repository.ConfigurationMetadata.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

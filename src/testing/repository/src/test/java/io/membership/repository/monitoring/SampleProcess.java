@@ -1,15 +1,17 @@
-package io.membership.sample.monitoring;
+package io.membership.repository.monitoring;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.sample.SampleApplication;
 import io.membership.testing.ApplicationProcess;
 
 /** The sample application in a process of its own, with the class path of the tests. */
 final class SampleProcess extends ApplicationProcess {
+
+	private static final Path CLASSES = Path.of("../../../sample-app/target/classes").toAbsolutePath().normalize();
 
 	/**
 	 * Creates a member that is not started yet.
@@ -18,7 +20,8 @@ final class SampleProcess extends ApplicationProcess {
 	 * @param properties its properties
 	 */
 	SampleProcess(Path folder, String name, Map<String, Object> properties) {
-		super(folder, name, SampleApplication.class.getName(), System.getProperty("java.class.path"), properties);
+		super(folder, name, "io.membership.sample.SampleApplication",
+				CLASSES + File.pathSeparator + System.getProperty("java.class.path"), properties);
 	}
 
 	@Override

@@ -1,4 +1,4 @@
-package io.membership.sample;
+package io.membership.repository;
 
 import java.net.URL;
 import java.net.URLClassLoader;

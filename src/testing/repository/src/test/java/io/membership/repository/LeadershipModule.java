@@ -1,4 +1,4 @@
-package io.membership.sample;
+package io.membership.repository;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +20,7 @@ import org.springframework.util.ClassUtils;
 final class LeadershipModule {
 
 	private static final Path CLASSES = Path.of(System.getProperty("basedir", "."),
-			"../src/modules/leadership/target/classes");
+			"../../modules/leadership/target/classes");
 
 	private LeadershipModule() {
 	}
