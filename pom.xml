@@ -515,7 +515,7 @@
 				<maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
 			</properties>
 		</profile>
-		<!-- -Dmutation=wire: PIT breaks the code of one package and runs its fast tests and those of the layers above. -->
+		<!-- -Dmutation=internal.wire: PIT breaks the code of one package and runs its fast tests and those of the layers above. -->
 		<profile>
 			<id>mutation</id>
 			<activation>
@@ -750,12 +750,12 @@
 										<excludes>
 											<exclude>@io.membership.Internal</exclude>
 											<exclude>io.membership.*.internal</exclude>
-											<exclude>io.membership.cluster.file</exclude>
-											<exclude>io.membership.cluster.snapshot</exclude>
-											<exclude>io.membership.console.web</exclude>
-											<exclude>io.membership.discovery.registration</exclude>
-											<exclude>io.membership.spring.lifecycle</exclude>
-											<exclude>io.membership.spring.metrics</exclude>
+											<exclude>io.membership.cluster.internal.file</exclude>
+											<exclude>io.membership.cluster.internal.snapshot</exclude>
+											<exclude>io.membership.console.internal.web</exclude>
+											<exclude>io.membership.discovery.internal.registration</exclude>
+											<exclude>io.membership.spring.internal.lifecycle</exclude>
+											<exclude>io.membership.spring.internal.metrics</exclude>
 										</excludes>
 									</parameter>
 								</configuration>

@@ -85,7 +85,7 @@ mutant 'a repeated accuser counts' gossip/internal/table/Suspicion 's/!this\.acc
 mutant 'a contradiction of the same incarnation is not told' gossip/internal/send/StateRepair 's/(void notifyOwner\(NodeRecord node\) \{)/$1 if (node != null) return;/'
 mutant 'no refutation' gossip/internal/state/LocalMember 's/(void refute\(NodeRecord self, long accused\) \{)/$1 if (self != null) return;/'
 mutant 'no look for lost members' gossip/internal/table/LostMembers 's/(void lookFor\(String name, InetSocketAddress address\) \{)/$1 if (name != null) return;/'
-mutant 'a rotation ignores failed members' cluster/keys/KeyRotator 's/if \(!lost\.isEmpty\(\)\)/if (false)/'
+mutant 'a rotation ignores failed members' cluster/internal/keys/KeyRotator 's/if \(!lost\.isEmpty\(\)\)/if (false)/'
 mutant 'forged services are not corrected' catalog/internal/replica/CatalogReplica 's/if \(!this\.own\.isContradictedBy\(update\)\)/if (true)/'
 mutant 'missed user events are not repeated' cluster/internal/events/UserEvents 's/!isOversized\(one\) && remember\(one\)/false/'
 exit $status

@@ -5,8 +5,10 @@ import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.Map;
 
-import io.membership.cluster.AnnouncedTags;
+import io.membership.cluster.internal.AnnouncedTags;
 import io.membership.gossip.Member;
+import io.membership.gossip.Membership;
+import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**

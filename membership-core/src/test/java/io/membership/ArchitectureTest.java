@@ -22,6 +22,7 @@ import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.membership.gossip.Membership;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +46,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ArchitectureTest {
 
 	/** What must run the same in the simulator and on Netty. */
-	private static final String[] DETERMINISTIC = { "io.membership.wire..", "io.membership.gossip..",
+	private static final String[] DETERMINISTIC = { "io.membership.internal.wire..", "io.membership.gossip..",
 			"io.membership.cluster.." };
 
 	private static final int LARGEST_CIRCLE = 3;
@@ -62,11 +63,11 @@ class ArchitectureTest {
 		ArchRule rule = layeredArchitecture().consideringOnlyDependenciesInLayers()
 			.withOptionalLayers(true)
 			.layer("runtime")
-			.definedBy("io.membership.runtime..")
+			.definedBy("io.membership.internal.runtime..")
 			.layer("netty")
-			.definedBy("io.membership.netty..")
+			.definedBy("io.membership.internal.netty..")
 			.layer("wire")
-			.definedBy("io.membership.wire..")
+			.definedBy("io.membership.internal.wire..")
 			.layer("gossip")
 			.definedBy("io.membership.gossip..")
 			.layer("cluster")
@@ -169,7 +170,7 @@ class ArchitectureTest {
 	@Test
 	void onlySocketCodeDependsOnNetty() {
 		noClasses().that()
-			.resideOutsideOfPackages("io.membership.netty..", "io.membership.seeds..")
+			.resideOutsideOfPackages("io.membership.internal.netty..", "io.membership.seeds..")
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("io.netty..")

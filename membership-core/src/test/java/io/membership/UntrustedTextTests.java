@@ -13,14 +13,14 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Text of other members could forge log lines and control terminals. {@link SafeText}
+ * Text of other members could forge log lines and control terminals. {@code SafeText}
  * escapes it.
  */
 @Tag("slow")
 class UntrustedTextTests {
 
 	/** Types whose texts other members have chosen. */
-	private static final Pattern CARRIERS = Pattern.compile("io\\.membership\\.(?:wire\\.(?:Serf)?Message\\..*"
+	private static final Pattern CARRIERS = Pattern.compile("io\\.membership\\.(?:internal\\.wire\\.(?:Serf)?Message\\..*"
 			+ "|gossip\\.(?:Member|NodeRecord)|cluster\\.(?:ClusterMember|MemberEntry|ReceivedQuery|IncomingQuery"
 			+ "|QueryAnswer|ClusterEvent\\..*)|catalog\\.(?:CatalogService|CatalogInstance|OwnerUpdate))");
 
@@ -32,7 +32,7 @@ class UntrustedTextTests {
 	@Test
 	void theSearchTracksTextThroughVariablesAndConcatenations(@TempDir Path folder) throws IOException {
 		Files.writeString(folder.resolve("Example.java"), """
-				import io.membership.SafeText;
+				import io.membership.internal.SafeText;
 				import org.slf4j.*;
 				class Example {
 					Logger logger = LoggerFactory.getLogger("x");

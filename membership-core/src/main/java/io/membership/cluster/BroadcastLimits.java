@@ -2,7 +2,7 @@ package io.membership.cluster;
 
 import java.time.Duration;
 
-import io.membership.SettingRules;
+import io.membership.internal.SettingRules;
 
 /**
  * Limits of each of the three broadcast queues: joins and leaves, user events, queries.

@@ -13,14 +13,15 @@ import java.util.concurrent.TimeoutException;
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.Internal;
-import io.membership.Membership;
 import io.membership.Subscription;
-import io.membership.cluster.coordinate.Coordinate;
+import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.cluster.internal.node.DefaultCluster;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
-import io.membership.runtime.TransportFactory;
+import io.membership.gossip.Membership;
+import io.membership.internal.runtime.TransportFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -259,7 +260,7 @@ public interface Cluster extends Membership {
 	Map<String, String> tags();
 
 	/**
-	 * Sets the location of this member's console, for its {@link ViewReport}.
+	 * Sets the location of this member's console, for its {@code ViewReport}.
 	 * @param location the location, or an empty string for none
 	 */
 	@Internal

@@ -9,10 +9,10 @@ import java.util.function.UnaryOperator;
 import io.membership.ConfigException;
 import io.membership.Internal;
 import io.membership.Keyring;
-import io.membership.SettingRules;
-import io.membership.cluster.keys.KeyringFile;
+import io.membership.cluster.internal.keys.KeyringFile;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.wire.Tags;
+import io.membership.internal.SettingRules;
+import io.membership.internal.wire.Tags;
 import org.jspecify.annotations.Nullable;
 
 /**

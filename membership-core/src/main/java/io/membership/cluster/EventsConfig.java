@@ -5,7 +5,7 @@ import java.util.function.UnaryOperator;
 
 import io.membership.ConfigException;
 import io.membership.Internal;
-import io.membership.SettingRules;
+import io.membership.internal.SettingRules;
 
 /**
  * User events, and how events reach the listeners.

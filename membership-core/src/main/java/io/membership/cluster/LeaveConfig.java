@@ -2,7 +2,7 @@ package io.membership.cluster;
 
 import java.time.Duration;
 
-import io.membership.SettingRules;
+import io.membership.internal.SettingRules;
 
 /**
  * Settings for leaving the cluster.

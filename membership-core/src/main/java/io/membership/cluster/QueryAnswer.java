@@ -1,6 +1,6 @@
 package io.membership.cluster;
 
-import io.membership.SafeText;
+import io.membership.internal.SafeText;
 
 /**
  * A member's answer to a query.

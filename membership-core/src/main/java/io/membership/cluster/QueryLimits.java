@@ -1,6 +1,6 @@
 package io.membership.cluster;
 
-import io.membership.SettingRules;
+import io.membership.internal.SettingRules;
 
 /**
  * Limits and timeouts of queries.

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-import io.membership.SafeText;
+import io.membership.cluster.internal.TraceParent;
+import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,5 +1,7 @@
 package io.membership.gossip;
 
+import io.membership.gossip.internal.StandardBroadcast;
+
 /**
  * A message for all members of the cluster. Most are {@linkplain #unique unique} or
  * {@linkplain #named named}; implement the interface for a broadcast with custom rules

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-import io.membership.runtime.DropReason;
+import io.membership.internal.runtime.DropReason;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package io.membership.gossip;
 import java.time.Duration;
 
 import io.membership.ConfigException;
-import io.membership.SettingRules;
+import io.membership.internal.SettingRules;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,10 +12,10 @@ import io.membership.Addresses;
 import io.membership.Internal;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
-import io.membership.SafeText;
-import io.membership.wire.Message;
-import io.membership.wire.StatusCodes;
-import io.membership.wire.WireBytes;
+import io.membership.internal.SafeText;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.StatusCodes;
+import io.membership.internal.wire.WireBytes;
 
 /**
  * An immutable snapshot of a cluster member, as seen by the local member. The name and

@@ -2,7 +2,7 @@ package io.membership.gossip;
 
 import java.time.Duration;
 
-import io.membership.SettingRules;
+import io.membership.internal.SettingRules;
 
 /**
  * Limits of the member table.

@@ -14,11 +14,11 @@ import io.membership.ConfigException;
 import io.membership.Internal;
 import io.membership.Keyring;
 import io.membership.MemberStatus;
-import io.membership.Membership;
 import io.membership.Subscription;
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.gossip.internal.node.ProtocolExtension;
-import io.membership.runtime.TransportFactory;
+import io.membership.internal.runtime.TransportFactory;
 
 /**
  * A member of a gossip cluster, wire-compatible with HashiCorp memberlist.

@@ -6,8 +6,8 @@ import java.util.function.UnaryOperator;
 
 import io.membership.ConfigException;
 import io.membership.Internal;
-import io.membership.SafeText;
-import io.membership.SettingRules;
+import io.membership.internal.SafeText;
+import io.membership.internal.SettingRules;
 
 /**
  * Settings of a {@link Memberlist}. Immutable. Start from one of the presets

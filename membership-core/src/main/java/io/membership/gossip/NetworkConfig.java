@@ -6,7 +6,7 @@ import java.net.UnknownHostException;
 
 import io.membership.ConfigException;
 import io.membership.Internal;
-import io.membership.SettingRules;
+import io.membership.internal.SettingRules;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package io.membership.gossip;
 import java.io.IOException;
 
 import io.membership.Internal;
-import io.membership.SafeText;
+import io.membership.internal.SafeText;
 
 /**
  * Thrown when a member does not answer a ping in time.

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Set;
 
 import io.membership.ConfigException;
-import io.membership.SettingRules;
+import io.membership.internal.SettingRules;
 
 /**
  * Failure detection (SWIM, with the local health of Lifeguard).

@@ -2,7 +2,7 @@ package io.membership.gossip;
 
 import java.time.Duration;
 
-import io.membership.SettingRules;
+import io.membership.internal.SettingRules;
 
 /**
  * Exchange of the full state with a random member, which repairs what gossip missed.

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 import io.membership.ConfigException;
-import io.membership.SettingRules;
+import io.membership.gossip.internal.JoinAddress;
+import io.membership.internal.SettingRules;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package io.membership.gossip;
 
-import io.membership.SettingRules;
+import io.membership.internal.SettingRules;
 
 /**
  * Time that a suspected member has to refute before it counts as failed.

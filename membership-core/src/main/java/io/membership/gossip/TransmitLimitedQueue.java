@@ -10,7 +10,7 @@ import io.membership.Internal;
 import io.membership.gossip.internal.rules.Formulas;
 import io.membership.gossip.internal.send.BroadcastTiers;
 import io.membership.gossip.internal.send.QueuedBroadcast;
-import io.membership.runtime.Guarded;
+import io.membership.internal.runtime.Guarded;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,9 +6,9 @@ import java.util.List;
 
 import io.membership.ConfigException;
 import io.membership.Internal;
-import io.membership.SettingRules;
-import io.membership.runtime.PacketProtocol;
-import io.membership.runtime.TlsEngines;
+import io.membership.PacketProtocol;
+import io.membership.TlsEngines;
+import io.membership.internal.SettingRules;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,7 @@ package io.membership.gossip;
 
 import io.membership.ConfigException;
 import io.membership.ProtocolVersions;
-import io.membership.SettingRules;
+import io.membership.internal.SettingRules;
 
 /**
  * Protocol versions that the member speaks. Change them only for a cluster with old

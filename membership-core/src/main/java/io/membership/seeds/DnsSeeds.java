@@ -16,8 +16,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 import io.membership.Addresses;
-import io.membership.SafeText;
 import io.membership.gossip.SeedProvider;
+import io.membership.internal.SafeText;
+import io.membership.seeds.internal.Lookups;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

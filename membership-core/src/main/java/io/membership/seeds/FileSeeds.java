@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.membership.FileProblem;
 import io.membership.gossip.SeedProvider;
+import io.membership.internal.FileProblem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

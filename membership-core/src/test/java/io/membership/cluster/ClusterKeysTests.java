@@ -13,10 +13,10 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.Keyring;
 import io.membership.MemberChange;
+import io.membership.cluster.internal.keys.KeyringFile;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.cluster.keys.KeyResult;
 import io.membership.cluster.keys.KeyRotation;
-import io.membership.cluster.keys.KeyringFile;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import java.util.Map;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.runtime.MemoryBudget;
+import io.membership.internal.runtime.MemoryBudget;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 

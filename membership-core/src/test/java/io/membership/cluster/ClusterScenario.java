@@ -12,11 +12,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.Simulation;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;

@@ -9,9 +9,10 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 import io.membership.MemberStatus;
+import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -7,11 +7,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-import io.membership.cluster.ClusterMetrics.Counter;
+import io.membership.cluster.internal.ClusterMetrics.Counter;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.Keyring;
 import io.membership.MemberChange;
+import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.keys.KeyRotation;
 import io.membership.cluster.keys.KeyRotation.Phase;
 import io.membership.simulation.cluster.SimulatedCluster;

@@ -2,8 +2,8 @@ package io.membership.cluster;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.MemberChange.FAILED;

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 
 import io.membership.gossip.GossipConfig;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics;
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

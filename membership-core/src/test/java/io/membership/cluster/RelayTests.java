@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

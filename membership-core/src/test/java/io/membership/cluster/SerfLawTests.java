@@ -13,12 +13,12 @@ import io.membership.cluster.internal.members.IntentBuffer;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.UserDelegate;
-import io.membership.runtime.MemoryBudget;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

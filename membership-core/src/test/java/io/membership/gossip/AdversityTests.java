@@ -8,12 +8,12 @@ import java.util.Random;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.runtime.TransportDrop;
+import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.wire.Message;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -15,12 +15,12 @@ import java.util.concurrent.TimeUnit;
 
 import io.membership.ConfigException;
 import io.membership.MemberStatus;
-import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Eventually;
-import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

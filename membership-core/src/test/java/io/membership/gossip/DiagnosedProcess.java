@@ -17,12 +17,11 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
 
 import io.membership.Keyring;
-import io.membership.Membership;
+import io.membership.PacketProtocol;
+import io.membership.TlsEngines;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.netty.NettyTransportFactory;
-import io.membership.runtime.PacketProtocol;
-import io.membership.runtime.TlsEngines;
+import io.membership.internal.netty.NettyTransportFactory;
 
 /** A member in a separate JVM that prints its first finding repeatedly. */
 public final class DiagnosedProcess {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.Addresses;
-import io.membership.runtime.HostNetwork;
+import io.membership.internal.runtime.HostNetwork;
 import org.jspecify.annotations.Nullable;
 
 /** A host with interfaces and routes at will. */

@@ -6,7 +6,7 @@ import java.util.List;
 
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
-import io.membership.wire.Message.NodeState;
+import io.membership.internal.wire.Message.NodeState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -4,16 +4,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.MemberlistMetrics.Direction;
-import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.MemberlistMetrics.Direction;
+import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.MessageType;
+import io.membership.internal.wire.WireDrop;
 import io.membership.simulation.Traffic;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
-import io.membership.wire.MessageType;
-import io.membership.wire.WireDrop;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

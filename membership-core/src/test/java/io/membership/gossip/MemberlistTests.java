@@ -10,9 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

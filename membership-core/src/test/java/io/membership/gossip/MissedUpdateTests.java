@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.MemberStatus;
-import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -9,9 +9,9 @@ import java.util.Random;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
+import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.Message;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;

@@ -10,20 +10,20 @@ import java.util.function.Predicate;
 
 import io.membership.Keyring;
 import io.membership.MemberStatus;
-import io.membership.runtime.DropReason;
-import io.membership.runtime.FrameScanner;
-import io.membership.runtime.Transport;
-import io.membership.runtime.TransportHandler;
-import io.membership.runtime.TransportOptions;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.runtime.FrameScanner;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportHandler;
+import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.wire.CodecSettings;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.PacketCodec;
+import io.membership.internal.wire.StatusCodes;
+import io.membership.internal.wire.StreamCodec;
+import io.membership.internal.wire.WireException;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.CodecSettings;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
-import io.membership.wire.PacketCodec;
-import io.membership.wire.StatusCodes;
-import io.membership.wire.StreamCodec;
-import io.membership.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package io.membership.gossip;
 import java.time.Duration;
 import java.util.List;
 
-import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 
-import io.membership.runtime.Transport;
+import io.membership.internal.runtime.Transport;
 import io.membership.simulation.cluster.SimulatedCluster;
 import org.junit.jupiter.api.Test;
 

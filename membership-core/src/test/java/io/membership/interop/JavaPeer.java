@@ -22,7 +22,7 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.PingDelegate;
 import io.membership.gossip.UserDelegate;
-import io.membership.runtime.TransportFactory;
+import io.membership.internal.runtime.TransportFactory;
 import io.membership.testing.Eventually;
 
 /**

@@ -19,7 +19,7 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.runtime.TransportFactory;
+import io.membership.internal.runtime.TransportFactory;
 import io.membership.testing.SeenMember;
 import io.membership.testing.SerfAgent;
 import org.awaitility.Awaitility;

@@ -2,10 +2,10 @@ package io.membership.interop;
 
 import java.time.Duration;
 
-import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
+import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.wire.MessageType;
 import io.membership.testing.RequiresGoMemberlist;
-import io.membership.wire.MessageType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;

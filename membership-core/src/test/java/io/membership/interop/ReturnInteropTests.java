@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
+import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.interop.MixedReturnScenario.Departure;
-import io.membership.netty.NettyTransportFactory;
 import io.membership.testing.RequiresProgram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

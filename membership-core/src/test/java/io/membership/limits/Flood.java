@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
 
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
 
 /** A kind of packet that a stranger can send in any number, each one different. */
 enum Flood {

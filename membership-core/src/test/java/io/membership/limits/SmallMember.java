@@ -18,8 +18,8 @@ import io.membership.Keyring;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
+import io.membership.internal.netty.NettyTransportFactory;
 
 /**
  * A program that is a member of a cluster and answers questions about itself, one line

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-import io.membership.runtime.PacketProtocol;
+import io.membership.PacketProtocol;
 import io.membership.testing.Eventually;
 import io.membership.testing.Patience;
 import io.membership.testing.ProgramResult;

@@ -13,7 +13,7 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 
 /**
  * A program that is a member with the default settings. It publishes ten user events a

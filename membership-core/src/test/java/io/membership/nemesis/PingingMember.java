@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
+import io.membership.PacketProtocol;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistListener;
-import io.membership.netty.NettyTransportFactory;
-import io.membership.runtime.PacketProtocol;
+import io.membership.internal.netty.NettyTransportFactory;
 
 /**
  * A member with default timeouts that pings all others and prints what happens, with the

@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import io.membership.ClusterMember;
-import io.membership.SafeText;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
+import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

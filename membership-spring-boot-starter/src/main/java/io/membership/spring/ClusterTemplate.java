@@ -17,16 +17,18 @@ import java.util.stream.Stream;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.Membership;
-import io.membership.SafeText;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
+import io.membership.gossip.Membership;
+import io.membership.internal.SafeText;
 import io.membership.spring.event.MembershipEvent;
-import io.membership.spring.observation.MessageObserver;
+import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.observation.MessageObserver;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;

@@ -46,7 +46,7 @@ class StarterArchitectureTests {
 	@Test
 	void aMemberNeedsNeitherActuatorNorMicrometer() {
 		noClasses().that()
-			.resideInAnyPackage("io.membership.spring.event..", "io.membership.spring.lifecycle..",
+			.resideInAnyPackage("io.membership.spring.event..", "io.membership.spring.internal.lifecycle..",
 					"io.membership.spring.autoconfigure")
 			.should()
 			.dependOnClassesThat()

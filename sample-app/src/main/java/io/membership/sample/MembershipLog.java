@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import io.membership.ClusterMember;
-import io.membership.SafeText;
+import io.membership.internal.SafeText;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberJoinedEvent;

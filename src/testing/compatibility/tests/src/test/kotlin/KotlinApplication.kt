@@ -8,8 +8,8 @@ import io.membership.discovery.OnServiceChange
 import io.membership.spring.OnUserEvent
 import io.membership.spring.event.QueryEvent
 import io.membership.discovery.ServiceEvent
-import io.membership.jobs.guard.GuardPostProcessor
-import io.membership.jobs.guard.Lease
+import io.membership.jobs.internal.guard.GuardPostProcessor
+import io.membership.jobs.internal.guard.Lease
 import jakarta.annotation.PreDestroy
 import java.time.Duration
 import java.time.Instant

@@ -3,7 +3,7 @@ package io.membership.spring.actuate;
 import java.util.Map;
 
 /**
- * Adds top-level sections to the response of the {@link ClusterEndpoint cluster
+ * Adds top-level sections to the response of the {@code ClusterEndpoint cluster
  * endpoint}. Beans of this type are called in order for each request, possibly
  * concurrently, and should not block.
  *
@@ -13,7 +13,7 @@ import java.util.Map;
 public interface ClusterEndpointContributor {
 
 	/**
-	 * Adds sections. A name must differ from the components of {@link ClusterDescriptor}.
+	 * Adds sections. A name must differ from the components of {@code ClusterDescriptor}.
 	 * Values are serialized as JSON and are not sanitized; in a native image, their types
 	 * need reflection hints.
 	 * @param sections the sections by name, including those of earlier contributors

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import io.membership.ConfigException;
-import io.membership.SafeText;
+import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,8 +17,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
 import io.membership.ConfigException;
-import io.membership.runtime.TlsEngines;
-import io.membership.spring.autoconfigure.properties.SslProperties;
+import io.membership.TlsEngines;
+import io.membership.spring.internal.properties.SslProperties;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -6,10 +6,11 @@ import io.membership.cluster.MembersConfig;
 import io.membership.cluster.QueryLimits;
 import io.membership.cluster.SnapshotConfig;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.spring.autoconfigure.properties.EventsProperties;
-import io.membership.spring.autoconfigure.properties.MembersProperties;
-import io.membership.spring.autoconfigure.properties.QueriesProperties;
-import io.membership.spring.autoconfigure.properties.SnapshotProperties;
+import io.membership.spring.internal.properties.EventsProperties;
+import io.membership.spring.internal.properties.MembersProperties;
+import io.membership.spring.internal.properties.MembershipProperties;
+import io.membership.spring.internal.properties.QueriesProperties;
+import io.membership.spring.internal.properties.SnapshotProperties;
 
 /** Maps the properties of Serf's protocol to the core's settings. */
 final class ClusterConfigMapper {

@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-import io.membership.spring.autoconfigure.MembershipProperties.Protocol;
+import io.membership.spring.internal.properties.MembershipProperties.Protocol;
 
 import org.springframework.context.annotation.Conditional;
 

@@ -8,10 +8,12 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import io.membership.ConfigException;
-import io.membership.seeds.AnnouncingSeedProvider;
-import io.membership.spring.autoconfigure.properties.SeedsProperties;
-import io.membership.spring.jdbc.JdbcSeeds;
-import io.membership.spring.jdbc.SeedSchema;
+import io.membership.seeds.internal.AnnouncingSeedProvider;
+import io.membership.spring.internal.context.SeedProviderFactory;
+import io.membership.spring.internal.jdbc.JdbcSeeds;
+import io.membership.spring.internal.jdbc.SeedSchema;
+import io.membership.spring.internal.properties.MembershipProperties;
+import io.membership.spring.internal.properties.SeedsProperties;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;

@@ -4,12 +4,14 @@ import java.time.Duration;
 import java.util.Objects;
 
 import io.membership.ConfigException;
-import io.membership.SettingRules;
-import io.membership.spring.lifecycle.LeaveCompletionLifecycle;
-import io.membership.spring.lifecycle.MemberLeave;
-import io.membership.spring.lifecycle.MembershipLeaveLifecycle;
-import io.membership.spring.lifecycle.MembershipTransportLifecycle;
-import io.membership.spring.lifecycle.PendingWorkLifecycle;
+import io.membership.internal.SettingRules;
+import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.lifecycle.LeaveCompletionLifecycle;
+import io.membership.spring.internal.lifecycle.MemberLeave;
+import io.membership.spring.internal.lifecycle.MembershipLeaveLifecycle;
+import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
+import io.membership.spring.internal.lifecycle.PendingWorkLifecycle;
+import io.membership.spring.internal.properties.MembershipProperties;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;

@@ -4,10 +4,12 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.netty.NettyTransportFactory;
-import io.membership.runtime.TransportFactory;
-import io.membership.spring.autoconfigure.MembershipProperties.Protocol;
-import io.membership.spring.event.internal.IgnoredHandlerMethods;
+import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.runtime.TransportFactory;
+import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.handler.IgnoredHandlerMethods;
+import io.membership.spring.internal.properties.MembershipProperties;
+import io.membership.spring.internal.properties.MembershipProperties.Protocol;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;

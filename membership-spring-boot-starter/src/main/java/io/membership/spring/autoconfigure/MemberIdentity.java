@@ -2,8 +2,8 @@ package io.membership.spring.autoconfigure;
 
 import java.util.function.Supplier;
 
-import io.membership.Membership;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.Membership;
 import io.membership.gossip.NetworkConfig;
 
 import org.springframework.context.support.DefaultLifecycleProcessor;

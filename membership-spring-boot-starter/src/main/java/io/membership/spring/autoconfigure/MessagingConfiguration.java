@@ -4,10 +4,12 @@ import io.membership.cluster.Cluster;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.PayloadCodec;
-import io.membership.spring.Payloads;
-import io.membership.spring.event.internal.HandlerMethodDispatcher;
-import io.membership.spring.event.internal.QueryThreads;
-import io.membership.spring.observation.MessageObserver;
+import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.handler.HandlerMethodDispatcher;
+import io.membership.spring.internal.handler.QueryThreads;
+import io.membership.spring.internal.observation.MessageObserver;
+import io.membership.spring.internal.properties.MembershipProperties;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;

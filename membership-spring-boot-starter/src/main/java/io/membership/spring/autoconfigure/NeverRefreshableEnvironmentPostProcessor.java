@@ -1,5 +1,8 @@
 package io.membership.spring.autoconfigure;
 
+import io.membership.spring.internal.context.NeverRefreshable;
+import io.membership.spring.internal.properties.MembershipProperties;
+
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.ConfigurableEnvironment;

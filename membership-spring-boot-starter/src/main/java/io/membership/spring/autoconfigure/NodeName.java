@@ -4,6 +4,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.function.Supplier;
 
+import io.membership.spring.internal.properties.MembershipProperties;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

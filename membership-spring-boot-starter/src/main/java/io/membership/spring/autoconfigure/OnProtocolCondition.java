@@ -1,6 +1,6 @@
 package io.membership.spring.autoconfigure;
 
-import io.membership.spring.autoconfigure.MembershipProperties.Protocol;
+import io.membership.spring.internal.properties.MembershipProperties.Protocol;
 
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
@@ -10,7 +10,7 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Binds the protocol as {@link MembershipProperties} does, so that both accept the same
+ * Binds the protocol as {@code MembershipProperties} does, so that both accept the same
  * values. A plain string comparison would disable the member for {@code "serf "}, and
  * trailing spaces are common in properties files.
  */

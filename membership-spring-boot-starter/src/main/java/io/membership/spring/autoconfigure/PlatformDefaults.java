@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-import io.membership.spring.autoconfigure.properties.MembersProperties;
+import io.membership.spring.internal.properties.MembersProperties;
+import io.membership.spring.internal.properties.MembershipProperties;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 

@@ -2,6 +2,8 @@ package io.membership.spring.autoconfigure;
 
 import java.util.List;
 
+import io.membership.spring.internal.properties.MembershipProperties;
+
 import org.springframework.aop.framework.AopInfrastructureBean;
 
 /** Takes the members to join and the keys from the properties. */

@@ -4,13 +4,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.membership.gossip.JoinAddress;
 import io.membership.gossip.SeedProvider;
-import io.membership.seeds.AnnouncingSeedProvider;
+import io.membership.gossip.internal.JoinAddress;
 import io.membership.seeds.DnsSeeds;
 import io.membership.seeds.FileSeeds;
-import io.membership.spring.autoconfigure.properties.SeedsProperties;
-import io.membership.spring.lifecycle.JoinDiscovery;
+import io.membership.seeds.internal.AnnouncingSeedProvider;
+import io.membership.spring.internal.context.PropertyValues;
+import io.membership.spring.internal.lifecycle.JoinDiscovery;
+import io.membership.spring.internal.properties.MembershipProperties;
+import io.membership.spring.internal.properties.SeedsProperties;
 import org.jspecify.annotations.Nullable;
 
 /** Maps the properties under {@code seeds} to seed providers. */

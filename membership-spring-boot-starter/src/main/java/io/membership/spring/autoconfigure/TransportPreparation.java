@@ -1,6 +1,6 @@
 package io.membership.spring.autoconfigure;
 
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.Internal;
-import io.membership.SafeText;
 import io.membership.cluster.ReceivedQuery;
+import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationEvent;

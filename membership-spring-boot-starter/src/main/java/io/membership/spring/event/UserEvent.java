@@ -3,8 +3,8 @@ package io.membership.spring.event;
 import java.nio.charset.StandardCharsets;
 
 import io.membership.Internal;
-import io.membership.SafeText;
 import io.membership.cluster.ClusterEvent;
+import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationEvent;

@@ -77,7 +77,7 @@ public final class MessageSendObservationContext extends SenderContext<Map<Strin
 		return this.answers;
 	}
 
-	void setAnswers(int answers) {
+	public void setAnswers(int answers) {
 		this.answers = answers;
 	}
 

@@ -14,6 +14,7 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.EventsConfig;
 import io.membership.cluster.QueryLimits;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.spring.internal.properties.MembershipProperties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -12,6 +12,7 @@ import java.util.Set;
 import io.membership.ConfigException;
 import io.membership.gossip.CidrBlock;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.spring.internal.properties.MembershipProperties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,7 +3,7 @@ package io.membership.spring.autoconfigure;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;

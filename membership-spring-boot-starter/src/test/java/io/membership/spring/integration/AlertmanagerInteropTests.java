@@ -4,9 +4,9 @@ import java.nio.file.Path;
 
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
+import io.membership.internal.wire.MessageType;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.TestCertificates;
-import io.membership.wire.MessageType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

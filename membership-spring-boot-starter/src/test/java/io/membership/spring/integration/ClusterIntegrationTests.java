@@ -14,7 +14,7 @@ import io.membership.MemberStatus;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
+import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberJoinedEvent;

@@ -6,9 +6,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.membership.spring.actuate.ClusterHealthIndicator;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipHealthContributorAutoConfiguration;
+import io.membership.spring.internal.actuate.ClusterHealthIndicator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package io.membership.spring.integration;
 
 import java.util.Map;
 
-import io.membership.spring.autoconfigure.ClusterRuntime;
+import io.membership.spring.internal.context.ClusterRuntime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

@@ -7,11 +7,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.runtime.TransportFactory;
+import io.membership.internal.runtime.TransportFactory;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnUserEvent;
-import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.internal.context.ClusterRuntime;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Qualifier;

@@ -16,7 +16,7 @@ import io.membership.gossip.SeedProvider;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.lifecycle.PendingWorkLifecycle;
+import io.membership.spring.internal.lifecycle.PendingWorkLifecycle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;

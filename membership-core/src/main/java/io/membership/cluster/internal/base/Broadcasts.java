@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.IntSupplier;
 
 import io.membership.cluster.BroadcastLimits;
-import io.membership.cluster.ClusterMetrics;
+import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.gossip.internal.node.LayerContext;
 
 /**

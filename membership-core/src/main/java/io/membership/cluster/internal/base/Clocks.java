@@ -2,7 +2,7 @@ package io.membership.cluster.internal.base;
 
 import java.util.function.LongSupplier;
 
-import io.membership.cluster.ClusterMetrics;
+import io.membership.cluster.internal.ClusterMetrics;
 
 /**
  * Serf's three Lamport clocks. Confined to the event loop.

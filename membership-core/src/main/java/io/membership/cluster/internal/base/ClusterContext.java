@@ -3,8 +3,8 @@ package io.membership.cluster.internal.base;
 import java.time.Duration;
 
 import io.membership.cluster.ClusterConfig;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.NodeRuntime;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.NodeRuntime;
 
 /**
  * The settings, runtime and metrics that all parts of a running member share.

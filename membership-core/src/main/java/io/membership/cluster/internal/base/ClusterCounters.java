@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 
 import io.membership.MemberStatus;
-import io.membership.cluster.ClusterMetrics;
-import io.membership.runtime.MailboxMetrics;
+import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.internal.runtime.MailboxMetrics;
 
 /** Records the measurements that applications read through {@link ClusterMetrics}. */
 public final class ClusterCounters implements ClusterMetrics {

@@ -12,13 +12,13 @@ import java.util.function.LongSupplier;
 
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
-import io.membership.FileProblem;
 import io.membership.MemberChange;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.snapshot.Snapshot;
-import io.membership.cluster.snapshot.SnapshotFile;
-import io.membership.cluster.snapshot.SnapshotWriter;
-import io.membership.runtime.NodeRuntime;
+import io.membership.cluster.internal.snapshot.Snapshot;
+import io.membership.cluster.internal.snapshot.SnapshotFile;
+import io.membership.cluster.internal.snapshot.SnapshotWriter;
+import io.membership.internal.FileProblem;
+import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

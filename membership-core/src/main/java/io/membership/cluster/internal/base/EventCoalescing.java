@@ -10,7 +10,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.EventsConfig;
-import io.membership.runtime.NodeRuntime;
+import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

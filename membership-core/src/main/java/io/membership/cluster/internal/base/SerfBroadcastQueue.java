@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
-import io.membership.cluster.ClusterMetrics;
+import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.gossip.internal.send.BroadcastQueue;
-import io.membership.runtime.RateLimit;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
+import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -7,13 +7,13 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
 import io.membership.MemberStatus;
-import io.membership.cluster.ClusterMetrics;
+import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.LamportBuffer;
 import io.membership.cluster.internal.members.Members;
-import io.membership.runtime.Backlog;
-import io.membership.runtime.LoopCalls;
-import io.membership.runtime.RateLimit;
+import io.membership.internal.runtime.Backlog;
+import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 import io.membership.MemberStatus;
-import io.membership.cluster.AnnouncedTags;
+import io.membership.cluster.internal.AnnouncedTags;
 import io.membership.gossip.Member;
 import org.jspecify.annotations.Nullable;
 

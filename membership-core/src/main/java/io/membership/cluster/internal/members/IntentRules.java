@@ -9,7 +9,7 @@ import io.membership.MemberStatus;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.LamportClock;
 import io.membership.cluster.internal.base.Lifecycle;
-import io.membership.wire.SerfMessage;
+import io.membership.internal.wire.SerfMessage;
 
 /**
  * Applies Lamport-timestamped joins and leaves, from intents and from push/pull states.

@@ -1,13 +1,13 @@
 package io.membership.cluster.internal.members;
 
 import io.membership.MemberStatus;
-import io.membership.cluster.ClusterMetrics;
+import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.Broadcasts;
 import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.ClusterSnapshot;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
 
 /**
  * Sends this member's join and leave intents, and relays those of others. Confined to the

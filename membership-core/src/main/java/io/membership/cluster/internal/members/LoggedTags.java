@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-import io.membership.SafeText;
+import io.membership.internal.SafeText;
 
 /**
  * Formats tags for logging. Masks passwords in URLs and the values of keys that Spring

@@ -7,7 +7,7 @@ import java.util.Map;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.cluster.AnnouncedTags;
+import io.membership.cluster.internal.AnnouncedTags;
 import io.membership.gossip.Member;
 import org.jspecify.annotations.Nullable;
 

@@ -5,14 +5,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-import io.membership.SafeText;
-import io.membership.cluster.AnnouncedTags;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.AnnouncedTags;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.LocalTags;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.node.ChannelSupport;
+import io.membership.internal.SafeText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

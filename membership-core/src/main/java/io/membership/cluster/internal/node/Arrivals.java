@@ -9,7 +9,7 @@ import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.members.Intents;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
-import io.membership.runtime.LoopCalls;
+import io.membership.internal.runtime.LoopCalls;
 
 /**
  * Joins other members at the application's request, and announces this member after every

@@ -24,13 +24,13 @@ import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.UserDelegate;
 import io.membership.gossip.internal.node.LayerContext;
 import io.membership.gossip.internal.node.ProtocolLayer;
-import io.membership.runtime.LimitedExecutor;
-import io.membership.runtime.LoopCalls;
-import io.membership.runtime.Mailbox;
-import io.membership.runtime.MailboxMetrics;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.Subscribers;
+import io.membership.internal.runtime.LimitedExecutor;
+import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.runtime.MailboxMetrics;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.Subscribers;
 import org.jspecify.annotations.Nullable;
 
 /**

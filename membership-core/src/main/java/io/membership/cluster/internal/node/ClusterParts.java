@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMetrics.Counter;
-import io.membership.cluster.ViewReport;
+import io.membership.cluster.internal.ClusterMetrics.Counter;
+import io.membership.cluster.internal.ViewReport;
 import io.membership.cluster.internal.base.Broadcasts;
 import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterContext;
@@ -19,6 +19,7 @@ import io.membership.cluster.internal.base.EventDispatcher;
 import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.events.OutgoingEvents;
 import io.membership.cluster.internal.events.UserEvents;
+import io.membership.cluster.internal.keys.KeyRequests;
 import io.membership.cluster.internal.members.Coordinates;
 import io.membership.cluster.internal.members.IntentBuffer;
 import io.membership.cluster.internal.members.IntentRules;
@@ -39,11 +40,10 @@ import io.membership.cluster.internal.query.QueryReceiver;
 import io.membership.cluster.internal.query.QuerySender;
 import io.membership.cluster.internal.query.QueryStreams;
 import io.membership.cluster.internal.query.Replies;
-import io.membership.cluster.keys.KeyRequests;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.node.LayerContext;
-import io.membership.runtime.LoopCalls;
-import io.membership.runtime.MemoryBudget;
+import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -13,7 +13,7 @@ import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.events.OutgoingEvents;
 import io.membership.cluster.internal.members.Intents;
 import io.membership.gossip.internal.node.LayerContext;
-import io.membership.runtime.LoopCalls;
+import io.membership.internal.runtime.LoopCalls;
 import org.jspecify.annotations.Nullable;
 
 /**

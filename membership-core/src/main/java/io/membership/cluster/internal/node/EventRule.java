@@ -7,7 +7,7 @@ import java.util.List;
 import io.membership.MemberChange;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.internal.query.IncomingQuery;
-import io.membership.runtime.Mailbox;
+import io.membership.internal.runtime.Mailbox;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,18 +1,18 @@
 package io.membership.cluster.internal.node;
 
-import io.membership.cluster.ClusterMetrics;
+import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.events.UserEvents;
 import io.membership.cluster.internal.members.Intents;
 import io.membership.cluster.internal.query.PendingQueries;
 import io.membership.cluster.internal.query.QueryReceiver;
 import io.membership.cluster.internal.query.Replies;
-import io.membership.gossip.MemberlistMetrics;
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.context.PauseDetector;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
-import io.membership.wire.WireDrop;
-import io.membership.wire.WireException;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
+import io.membership.internal.wire.WireDrop;
+import io.membership.internal.wire.WireException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 import io.membership.MemberStatus;
-import io.membership.cluster.ClusterMetrics;
+import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterCounters;
 import io.membership.cluster.internal.base.LamportClock;
@@ -13,9 +13,9 @@ import io.membership.cluster.internal.events.OutgoingEvents;
 import io.membership.cluster.internal.events.UserEvents;
 import io.membership.cluster.internal.members.IntentRules;
 import io.membership.cluster.internal.members.Members;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
-import io.membership.wire.WireException;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
+import io.membership.internal.wire.WireException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -8,9 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 import io.membership.gossip.internal.rules.MessageChecks;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.RateLimit;
-import io.membership.wire.SerfMessage;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.wire.SerfMessage;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -13,10 +13,10 @@ import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
-import io.membership.cluster.keys.KeyTransport;
+import io.membership.cluster.internal.keys.KeyTransport;
 import io.membership.gossip.EncryptionConfig;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
 
 /**
  * Sends key requests as Serf's internal queries, and ends a query as soon as all expected

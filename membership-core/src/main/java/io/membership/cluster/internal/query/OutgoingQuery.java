@@ -11,21 +11,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-import io.membership.SafeText;
-import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryLimits;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
+import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.ClusterCounters;
-import io.membership.runtime.LoopCalls;
-import io.membership.runtime.Mailbox;
-import io.membership.runtime.MemoryBudget;
-import io.membership.wire.SerfMessage;
-import io.membership.wire.WireBytes;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.wire.SerfMessage;
+import io.membership.internal.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.SafeText;
-import io.membership.wire.SerfMessage;
+import io.membership.internal.SafeText;
+import io.membership.internal.wire.SerfMessage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

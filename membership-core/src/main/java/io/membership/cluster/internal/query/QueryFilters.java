@@ -7,12 +7,12 @@ import java.util.TreeMap;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.membership.RegexCost;
-import io.membership.SafeText;
 import io.membership.cluster.QueryRequest;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
-import io.membership.wire.WireException;
+import io.membership.internal.RegexCost;
+import io.membership.internal.SafeText;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
+import io.membership.internal.wire.WireException;
 
 /**
  * Filters that select the members that answer a query. All filters must match; an invalid

@@ -5,21 +5,21 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-import io.membership.SafeText;
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.QueryRequest;
+import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.Broadcasts;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.EventDispatcher;
 import io.membership.cluster.internal.base.LamportBuffer;
 import io.membership.cluster.internal.base.LamportClock;
 import io.membership.cluster.internal.base.LocalTags;
-import io.membership.runtime.LimitedExecutor;
-import io.membership.runtime.MemoryBudget;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
-import io.membership.wire.WireBytes;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.LimitedExecutor;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
+import io.membership.internal.wire.WireBytes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -10,12 +10,11 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-import io.membership.SafeText;
-import io.membership.cluster.MessageTooLargeException;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryLimits;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
+import io.membership.cluster.internal.MessageTooLargeException;
 import io.membership.cluster.internal.base.Broadcasts;
 import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterContext;
@@ -23,10 +22,11 @@ import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.Members;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
-import io.membership.runtime.LoopCalls;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
-import io.membership.wire.WireBytes;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
+import io.membership.internal.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
 
 /**

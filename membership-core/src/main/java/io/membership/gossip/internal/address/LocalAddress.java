@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.NetworkConfig;
-import io.membership.runtime.HostNetwork;
-import io.membership.wire.Message;
+import io.membership.internal.runtime.HostNetwork;
+import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,8 +6,8 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 
-import io.membership.SafeText;
-import io.membership.runtime.TlsEngines;
+import io.membership.TlsEngines;
+import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /** Explains why a certificate is rejected. Pure functions. */

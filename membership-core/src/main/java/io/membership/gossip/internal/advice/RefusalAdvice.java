@@ -4,12 +4,12 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.util.Map;
 
-import io.membership.gossip.GossipDrop;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.runtime.DropReason;
-import io.membership.runtime.FrameRefusedException;
-import io.membership.runtime.TransportDrop;
-import io.membership.wire.WireDrop;
+import io.membership.gossip.internal.GossipDrop;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.wire.WireDrop;
 import org.jspecify.annotations.Nullable;
 
 import static java.util.Map.entry;

@@ -7,13 +7,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-import io.membership.gossip.GossipDrop;
-import io.membership.gossip.MemberlistMetrics;
-import io.membership.runtime.Backlog;
-import io.membership.runtime.DropReason;
-import io.membership.runtime.MailboxMetrics;
-import io.membership.runtime.MemoryBudget;
-import io.membership.wire.MessageType;
+import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.internal.runtime.Backlog;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.runtime.MailboxMetrics;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.wire.MessageType;
 
 /** Records the measurements that applications read through {@link MemberlistMetrics}. */
 public final class GossipCounters implements MemberlistMetrics {

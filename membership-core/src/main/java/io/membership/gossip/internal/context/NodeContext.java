@@ -1,9 +1,9 @@
 package io.membership.gossip.internal.context;
 
 import io.membership.gossip.MemberlistConfig;
-import io.membership.runtime.Backlog;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.NodeRuntime;
+import io.membership.internal.runtime.Backlog;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.NodeRuntime;
 
 /**
  * The context shared by all parts of one member. A part receives all other dependencies
@@ -16,7 +16,7 @@ import io.membership.runtime.NodeRuntime;
  * @param memory the memory budget
  * @param backlog counts the messages that wait outside of the gossip queues
  * @param pauses schedules the timers of the protocol and measures how late they fire
- * @param runId the id of this run, see {@link io.membership.Membership#runId()}
+ * @param runId the id of this run, see {@link io.membership.gossip.Membership#runId()}
  */
 public record NodeContext(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics, Refusals refusals,
 		MemoryBudget memory, Backlog backlog, PauseDetector pauses, long runId) {

@@ -2,7 +2,7 @@ package io.membership.gossip.internal.context;
 
 import java.util.function.BooleanSupplier;
 
-import io.membership.runtime.NodeRuntime;
+import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

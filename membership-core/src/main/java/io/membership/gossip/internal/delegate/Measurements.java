@@ -5,8 +5,8 @@ import java.time.Duration;
 import io.membership.gossip.GossipObserver;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.node.ProtocolLayer;
-import io.membership.runtime.Mailbox;
-import io.membership.runtime.MailboxMetrics;
+import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.runtime.MailboxMetrics;
 import org.jspecify.annotations.Nullable;
 
 /**

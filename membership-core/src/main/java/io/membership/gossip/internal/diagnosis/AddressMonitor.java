@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.context.NodeContext;
-import io.membership.runtime.HostNetwork;
-import io.membership.runtime.NodeRuntime;
+import io.membership.internal.runtime.HostNetwork;
+import io.membership.internal.runtime.NodeRuntime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

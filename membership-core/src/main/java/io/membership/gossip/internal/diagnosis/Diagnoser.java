@@ -13,7 +13,7 @@ import io.membership.Addresses;
 import io.membership.Keyring;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.gossip.internal.context.NodeContext;
@@ -21,7 +21,7 @@ import io.membership.gossip.internal.state.LocalMember;
 import io.membership.gossip.internal.sync.Joiner;
 import io.membership.gossip.internal.sync.SeedSource;
 import io.membership.gossip.internal.table.MemberTable;
-import io.membership.wire.MessageType;
+import io.membership.internal.wire.MessageType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -14,7 +14,7 @@ import java.util.Map;
 
 import io.membership.Addresses;
 import io.membership.MemberStatus;
-import io.membership.SafeText;
+import io.membership.PacketProtocol;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.address.LocalAddress;
@@ -28,7 +28,7 @@ import io.membership.gossip.internal.sync.Joiner;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NameDispute;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.PacketProtocol;
+import io.membership.internal.SafeText;
 
 /**
  * Derives problems and recommended actions from a check of the seeds and from recent

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.membership.Addresses;
-import io.membership.SafeText;
+import io.membership.PacketProtocol;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.PingTimeoutException;
 import io.membership.gossip.internal.address.LocalAddress;
@@ -19,8 +19,8 @@ import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.sync.PushPull;
 import io.membership.gossip.internal.sync.SeedResolver;
 import io.membership.gossip.internal.sync.SeedSource;
-import io.membership.runtime.PacketProtocol;
-import io.membership.wire.Message;
+import io.membership.internal.SafeText;
+import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,8 +8,8 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.address.AddressRules;
 import io.membership.gossip.internal.advice.ForeignAgents;
 import io.membership.gossip.internal.rules.VersionRules;
-import io.membership.wire.Message;
-import io.membership.wire.StatusCodes;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /**

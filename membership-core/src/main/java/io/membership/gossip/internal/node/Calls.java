@@ -15,9 +15,9 @@ import io.membership.gossip.JoinResult;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.send.PacketSender;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.LoopCalls;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
+import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
 
 /**
  * Passes calls from the application or the upper layer to the event loop, and completes

@@ -28,12 +28,12 @@ import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistListener;
-import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.NetworkConfig;
-import io.membership.runtime.Futures;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.TransportFactory;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.internal.runtime.Futures;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.TransportFactory;
 
 /**
  * Implements {@link Memberlist} by passing calls from application threads to the event

@@ -5,12 +5,12 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
-import io.membership.runtime.DropReason;
-import io.membership.runtime.FrameScanner;
-import io.membership.runtime.HostNetwork;
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.Transport;
-import io.membership.runtime.TransportHandler;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.runtime.FrameScanner;
+import io.membership.internal.runtime.HostNetwork;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportHandler;
 import org.jspecify.annotations.Nullable;
 
 /**

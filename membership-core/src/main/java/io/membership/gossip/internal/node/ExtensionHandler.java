@@ -1,10 +1,11 @@
 package io.membership.gossip.internal.node;
 
 import java.net.InetSocketAddress;
+
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.wire.Message;
-import io.membership.wire.WireException;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.WireException;
 
 /** A {@code ProtocolExtension} in one run of a member. Called on the event loop. */
 public interface ExtensionHandler {

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import io.membership.ClusterMember;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.LoopCalls;
-import io.membership.wire.Message;
+import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.wire.Message;
 
 /**
  * The parts of one run of a member that its {@link ProtocolExtension} may use. Confined

@@ -59,14 +59,14 @@ import io.membership.gossip.internal.table.MemberCapacity;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.LimitedExecutor;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.Subscribers;
-import io.membership.wire.CodecSettings;
-import io.membership.wire.Message;
-import io.membership.wire.PacketCodec;
-import io.membership.wire.StreamCodec;
+import io.membership.internal.runtime.LimitedExecutor;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.Subscribers;
+import io.membership.internal.wire.CodecSettings;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.PacketCodec;
+import io.membership.internal.wire.StreamCodec;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,10 +3,10 @@ package io.membership.gossip.internal.node;
 import java.net.InetSocketAddress;
 
 import io.membership.gossip.internal.context.Refusals;
-import io.membership.runtime.DropReason;
-import io.membership.runtime.FrameScanner;
-import io.membership.runtime.TransportHandler;
-import io.membership.wire.StreamCodec;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.runtime.FrameScanner;
+import io.membership.internal.runtime.TransportHandler;
+import io.membership.internal.wire.StreamCodec;
 import org.jspecify.annotations.Nullable;
 
 /** Entry point for all inbound packets and streams. Confined to the event loop. */

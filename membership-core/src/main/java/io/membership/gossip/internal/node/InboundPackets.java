@@ -4,19 +4,19 @@ import java.net.InetSocketAddress;
 import java.util.function.Supplier;
 
 import io.membership.Addresses;
-import io.membership.gossip.GossipDrop;
-import io.membership.gossip.MemberlistMetrics.Direction;
+import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.delegate.DelegateDispatcher;
 import io.membership.gossip.internal.probe.PingResponder;
 import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.Recipient;
 import io.membership.gossip.internal.state.AliveGate;
-import io.membership.runtime.DropReason;
-import io.membership.wire.Message;
-import io.membership.wire.PacketCodec;
-import io.membership.wire.WireDrop;
-import io.membership.wire.WireException;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.PacketCodec;
+import io.membership.internal.wire.WireDrop;
+import io.membership.internal.wire.WireException;
 
 /**
  * Decodes packets and dispatches each message to its handler. Malformed packets are

@@ -10,13 +10,13 @@ import java.util.function.Supplier;
 
 import io.membership.Addresses;
 import io.membership.ClusterMember;
-import io.membership.gossip.JoinAddress;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.send.BroadcastQueues;
 import io.membership.gossip.internal.state.NameOwnerCheck;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.Backlog;
-import io.membership.runtime.MemoryBudget;
+import io.membership.internal.runtime.Backlog;
+import io.membership.internal.runtime.MemoryBudget;
 
 /** The parts of a member that its {@link ProtocolLayer} may use. */
 public final class LayerContext {

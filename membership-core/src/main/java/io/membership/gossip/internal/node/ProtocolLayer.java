@@ -3,8 +3,8 @@ package io.membership.gossip.internal.node;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.sync.Reconnector;
-import io.membership.runtime.MailboxMetrics;
-import io.membership.runtime.NodeRuntime;
+import io.membership.internal.runtime.MailboxMetrics;
+import io.membership.internal.runtime.NodeRuntime;
 
 /**
  * A protocol layered on gossip, as Serf is on memberlist. Unlike an application's

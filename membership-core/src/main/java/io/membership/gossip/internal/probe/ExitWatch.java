@@ -8,8 +8,8 @@ import java.time.Duration;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.wire.ByteWriter;
-import io.membership.wire.Message;
+import io.membership.internal.wire.ByteWriter;
+import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import io.membership.MemberStatus;
+import io.membership.PacketProtocol;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.send.PacketSender;
@@ -14,9 +15,8 @@ import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.PacketProtocol;
-import io.membership.runtime.RateLimit;
-import io.membership.wire.Message;
+import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.wire.Message;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -11,7 +11,7 @@ import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.wire.Message;
+import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**

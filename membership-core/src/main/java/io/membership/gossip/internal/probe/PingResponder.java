@@ -2,7 +2,7 @@ package io.membership.gossip.internal.probe;
 
 import java.net.InetSocketAddress;
 
-import io.membership.gossip.GossipDrop;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.address.AddressRules;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.context.NodeContext;
@@ -10,8 +10,8 @@ import io.membership.gossip.internal.send.PacketSender;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.Recipient;
 import io.membership.gossip.internal.state.StateMachine;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**

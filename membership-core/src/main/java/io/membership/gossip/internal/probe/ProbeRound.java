@@ -4,7 +4,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
+import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.delegate.DelegateDispatcher;
 import io.membership.gossip.internal.send.AckHandlers;

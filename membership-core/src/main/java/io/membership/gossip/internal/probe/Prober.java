@@ -3,7 +3,7 @@ package io.membership.gossip.internal.probe;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
+import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;

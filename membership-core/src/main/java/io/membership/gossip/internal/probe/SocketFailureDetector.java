@@ -13,16 +13,16 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 import io.membership.MemberStatus;
-import io.membership.gossip.GossipDrop;
-import io.membership.gossip.MemberlistMetrics.Direction;
+import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.TransportHandler.FrameReply;
-import io.membership.wire.Message;
-import io.membership.wire.StreamCodec;
+import io.membership.internal.runtime.TransportHandler.FrameReply;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.StreamCodec;
 
 /**
  * Detects almost immediately that another member's process has exited while its host is

@@ -1,6 +1,6 @@
 package io.membership.gossip.internal.probe;
 
-import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.state.Awareness;
 import io.membership.gossip.internal.state.StateMachine;
@@ -9,7 +9,7 @@ import io.membership.gossip.internal.state.Suspicions;
 import io.membership.gossip.internal.sync.PushPull;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.wire.Message;
+import io.membership.internal.wire.Message;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

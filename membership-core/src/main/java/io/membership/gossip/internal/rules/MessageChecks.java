@@ -3,11 +3,11 @@ package io.membership.gossip.internal.rules;
 import java.nio.charset.StandardCharsets;
 
 import io.membership.ProtocolVersions;
-import io.membership.gossip.GossipDrop;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.runtime.DropReason;
-import io.membership.wire.Message;
-import io.membership.wire.WireDrop;
+import io.membership.gossip.internal.GossipDrop;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.WireDrop;
 import org.jspecify.annotations.Nullable;
 
 /** Rejects messages with contents that no valid member sends. Pure functions. */

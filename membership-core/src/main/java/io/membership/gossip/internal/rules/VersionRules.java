@@ -4,10 +4,10 @@ import java.util.List;
 
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
-import io.membership.SafeText;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.wire.Message;
-import io.membership.wire.StatusCodes;
+import io.membership.internal.SafeText;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package io.membership.gossip.internal.send;
 import java.util.HashMap;
 import java.util.Map;
 
-import io.membership.runtime.RecentMap;
+import io.membership.internal.runtime.RecentMap;
 import org.jspecify.annotations.Nullable;
 
 /**

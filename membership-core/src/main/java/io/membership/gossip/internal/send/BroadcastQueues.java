@@ -8,10 +8,10 @@ import java.util.function.ToLongFunction;
 
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.TransmitLimitedQueue;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.context.GossipCounters;
-import io.membership.runtime.MemoryBudget;
+import io.membership.internal.runtime.MemoryBudget;
 
 /**
  * Queues membership and application broadcasts, and divides each packet between them.

@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberlistMetrics.Direction;
+import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.Transport;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
-import io.membership.wire.PacketCodec;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.PacketCodec;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,9 +15,9 @@ import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.delegate.DelegateDispatcher;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.Transport;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**

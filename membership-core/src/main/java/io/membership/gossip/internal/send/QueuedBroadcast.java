@@ -3,8 +3,8 @@ package io.membership.gossip.internal.send;
 import java.util.function.BooleanSupplier;
 
 import io.membership.gossip.Broadcast;
-import io.membership.gossip.StandardBroadcast;
 import io.membership.gossip.TransmitLimitedQueue;
+import io.membership.gossip.internal.StandardBroadcast;
 import org.jspecify.annotations.Nullable;
 
 /** A broadcast in a {@link TransmitLimitedQueue}. The queue guards its mutable fields. */

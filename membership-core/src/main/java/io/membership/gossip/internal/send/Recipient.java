@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.zip.CRC32;
 
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
 
 /**
  * Names the recipient of a packet by the CRC-32 of its name. A sender cannot know that a

@@ -7,8 +7,8 @@ import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.rules.Incarnations;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
 
 /**
  * Sends individual nodes an update that they evidently missed, at most once per probe

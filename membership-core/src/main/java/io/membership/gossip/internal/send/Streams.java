@@ -7,14 +7,14 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-import io.membership.SafeText;
-import io.membership.gossip.MemberlistMetrics.Direction;
+import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.context.GossipCounters;
-import io.membership.runtime.FrameRefusedException;
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.Transport;
-import io.membership.wire.Message;
-import io.membership.wire.StreamCodec;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.StreamCodec;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,14 +7,14 @@ import java.util.Deque;
 import java.util.List;
 
 import io.membership.gossip.BroadcastDelegate;
-import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.TransmitLimitedQueue;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.MemberTable;
-import io.membership.runtime.AsyncCall;
-import io.membership.runtime.RateLimit;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
+import io.membership.internal.runtime.AsyncCall;
+import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

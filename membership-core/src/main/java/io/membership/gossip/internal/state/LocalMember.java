@@ -4,7 +4,7 @@ import java.util.List;
 
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
-import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.rules.Incarnations;
@@ -14,9 +14,9 @@ import io.membership.gossip.internal.send.StateRepair;
 import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
-import io.membership.wire.WireBytes;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
 
 /**

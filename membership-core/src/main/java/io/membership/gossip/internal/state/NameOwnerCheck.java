@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.Streams;
-import io.membership.wire.Message;
+import io.membership.internal.wire.Message;
 
 /**
  * Checks with a TCP ping whether the node at an address uses a name. Unlike UDP silence,

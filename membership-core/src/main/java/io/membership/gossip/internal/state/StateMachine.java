@@ -5,8 +5,7 @@ import java.net.InetSocketAddress;
 import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
-import io.membership.SafeText;
-import io.membership.gossip.GossipDrop;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.address.AddressRules;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.context.NodeContext;
@@ -19,9 +18,10 @@ import io.membership.gossip.internal.table.MemberCapacity;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NameDispute;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.DropReason;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,15 +3,15 @@ package io.membership.gossip.internal.state;
 import java.util.function.Consumer;
 
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.rules.Formulas;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.gossip.internal.table.Suspicion;
-import io.membership.wire.Message;
+import io.membership.internal.wire.Message;
 
 /**
  * Runs the suspicion timers. Confined to the event loop.

@@ -9,18 +9,18 @@ import java.util.function.Consumer;
 
 import io.membership.Addresses;
 import io.membership.MemberStatus;
-import io.membership.gossip.GossipDrop;
-import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.address.AddressRules;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.rules.Formulas;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.FrameRefusedException;
-import io.membership.runtime.RateLimit;
-import io.membership.runtime.TransportDrop;
-import io.membership.wire.Message;
+import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.wire.Message;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

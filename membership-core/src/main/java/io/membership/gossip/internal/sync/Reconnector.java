@@ -14,13 +14,13 @@ import java.util.random.RandomGenerator;
 
 import io.membership.Addresses;
 import io.membership.gossip.JoinResult;
-import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.SeedsConfig;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.RateLimit;
+import io.membership.internal.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

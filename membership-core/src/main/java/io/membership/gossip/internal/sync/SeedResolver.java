@@ -17,12 +17,12 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.Addresses;
-import io.membership.SafeText;
-import io.membership.gossip.JoinAddress;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.SeedProvider;
-import io.membership.runtime.Futures;
-import io.membership.runtime.LimitedExecutor;
+import io.membership.gossip.internal.JoinAddress;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.Futures;
+import io.membership.internal.runtime.LimitedExecutor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 import io.membership.Addresses;
-import io.membership.SafeText;
 import io.membership.gossip.Diagnosis;
-import io.membership.gossip.JoinAddress;
 import io.membership.gossip.SeedProvider;
+import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.context.NodeContext;
-import io.membership.runtime.AsyncCall;
-import io.membership.runtime.RateLimit;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.AsyncCall;
+import io.membership.internal.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.membership.MemberStatus;
-import io.membership.SafeText;
 import io.membership.gossip.Member;
 import io.membership.gossip.internal.address.AddressRules;
 import io.membership.gossip.internal.context.NodeContext;
@@ -20,12 +19,13 @@ import io.membership.gossip.internal.state.AliveGate;
 import io.membership.gossip.internal.state.AliveValidator;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
-import io.membership.wire.StatusCodes;
-import io.membership.wire.WireBytes;
-import io.membership.wire.WireDrop;
-import io.membership.wire.WireException;
+import io.membership.internal.SafeText;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.StatusCodes;
+import io.membership.internal.wire.WireBytes;
+import io.membership.internal.wire.WireDrop;
+import io.membership.internal.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**

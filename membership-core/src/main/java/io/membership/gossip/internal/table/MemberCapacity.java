@@ -6,12 +6,12 @@ import java.util.Deque;
 import java.util.function.Consumer;
 
 import io.membership.Addresses;
-import io.membership.SafeText;
-import io.membership.gossip.GossipDrop;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.context.NodeContext;
-import io.membership.runtime.DropReason;
-import io.membership.runtime.MemoryBudget;
-import io.membership.wire.Message;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**

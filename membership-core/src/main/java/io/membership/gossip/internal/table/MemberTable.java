@@ -25,8 +25,8 @@ import io.membership.ProtocolVersions;
 import io.membership.gossip.Member;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.rules.VersionRules;
-import io.membership.runtime.MemoryBudget;
-import io.membership.wire.Message;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,9 +2,9 @@ package io.membership.gossip.internal.table;
 
 import java.net.InetSocketAddress;
 
-import io.membership.runtime.RateLimit;
-import io.membership.wire.Message;
-import io.membership.wire.Message.Alive;
+import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.Message.Alive;
 import org.jspecify.annotations.Nullable;
 
 /**

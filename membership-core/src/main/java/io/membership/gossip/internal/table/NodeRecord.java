@@ -7,12 +7,12 @@ import java.util.Arrays;
 import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
-import io.membership.SafeText;
 import io.membership.gossip.Member;
 import io.membership.gossip.internal.context.NodeContext;
-import io.membership.runtime.RateLimit;
-import io.membership.wire.Message;
-import io.membership.wire.WireBytes;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,7 +14,7 @@ import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.EventsConfig.Coalescing;
-import io.membership.runtime.ManualRuntime;
+import io.membership.internal.runtime.ManualRuntime;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

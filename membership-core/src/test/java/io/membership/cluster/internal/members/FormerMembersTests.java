@@ -5,7 +5,7 @@ import java.time.Duration;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.cluster.ClusterScenario;
-import io.membership.runtime.MemoryBudget;
+import io.membership.internal.runtime.MemoryBudget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.membership.cluster.internal.query.DirectQueries.Verdict;
-import io.membership.runtime.MemoryBudget;
-import io.membership.wire.SerfMessage;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

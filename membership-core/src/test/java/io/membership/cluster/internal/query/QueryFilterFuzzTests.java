@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
 import io.membership.testing.Allocations;
 import io.membership.testing.Property;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 import io.membership.ConfigException;
 import io.membership.gossip.CidrBlock;
-import io.membership.gossip.JoinAddress;
+import io.membership.gossip.internal.JoinAddress;
 import io.membership.testing.Property;
 import org.junit.jupiter.params.provider.MethodSource;
 

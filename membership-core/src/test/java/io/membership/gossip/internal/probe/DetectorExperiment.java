@@ -12,8 +12,8 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.HoldingTransports;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics.Direction;
 import io.membership.gossip.Memberlists;
+import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 

@@ -7,9 +7,9 @@ import java.util.stream.IntStream;
 
 import io.membership.MemberChange;
 import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
 import io.membership.gossip.Memberlists;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Tag;

@@ -6,15 +6,15 @@ import java.util.Deque;
 import java.util.stream.Stream;
 
 import io.membership.Keyring;
-import io.membership.gossip.GossipDrop;
 import io.membership.gossip.Memberlists;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.node.DefaultMemberlist;
-import io.membership.runtime.TransportHandler.FrameReply;
+import io.membership.internal.runtime.TransportHandler.FrameReply;
+import io.membership.internal.wire.CodecSettings;
+import io.membership.internal.wire.StreamCodec;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Property;
-import io.membership.wire.CodecSettings;
-import io.membership.wire.StreamCodec;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -4,13 +4,13 @@ import java.time.Duration;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
+import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

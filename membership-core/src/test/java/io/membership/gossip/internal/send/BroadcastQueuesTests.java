@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.membership.gossip.Broadcast;
-import io.membership.gossip.MemberlistMetrics;
-import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.runtime.MemoryBudget;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -5,14 +5,14 @@ import java.util.List;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
-import io.membership.gossip.GossipDrop;
-import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.rules.Incarnations;
+import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

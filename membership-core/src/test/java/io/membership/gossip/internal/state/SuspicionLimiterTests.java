@@ -3,9 +3,9 @@ package io.membership.gossip.internal.state;
 import java.time.Duration;
 import java.util.List;
 
-import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
 import io.membership.gossip.Memberlists;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;

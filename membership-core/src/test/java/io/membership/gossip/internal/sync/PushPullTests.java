@@ -8,12 +8,12 @@ import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.TransportDrop;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageType;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.Message;
-import io.membership.wire.MessageType;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

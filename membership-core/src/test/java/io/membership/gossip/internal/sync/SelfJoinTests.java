@@ -25,7 +25,7 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.internal.node.GossipCore;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.AfterEach;

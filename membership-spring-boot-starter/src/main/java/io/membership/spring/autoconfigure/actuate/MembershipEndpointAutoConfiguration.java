@@ -1,11 +1,11 @@
 package io.membership.spring.autoconfigure.actuate;
 
-import io.membership.spring.actuate.ClusterEndpoint;
 import io.membership.spring.actuate.ClusterEndpointContributor;
-import io.membership.spring.actuate.ClusterEndpointWebExtension;
-import io.membership.spring.actuate.TagSanitizer;
-import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.internal.actuate.ClusterEndpoint;
+import io.membership.spring.internal.actuate.ClusterEndpointWebExtension;
+import io.membership.spring.internal.actuate.TagSanitizer;
+import io.membership.spring.internal.context.ClusterRuntime;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;

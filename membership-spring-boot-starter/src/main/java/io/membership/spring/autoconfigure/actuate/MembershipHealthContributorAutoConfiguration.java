@@ -1,8 +1,8 @@
 package io.membership.spring.autoconfigure.actuate;
 
-import io.membership.spring.actuate.ClusterHealthIndicator;
-import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.internal.actuate.ClusterHealthIndicator;
+import io.membership.spring.internal.context.ClusterRuntime;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;

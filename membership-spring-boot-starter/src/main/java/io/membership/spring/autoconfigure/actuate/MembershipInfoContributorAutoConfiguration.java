@@ -1,8 +1,8 @@
 package io.membership.spring.autoconfigure.actuate;
 
-import io.membership.spring.actuate.ClusterInfoContributor;
-import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.internal.actuate.ClusterInfoContributor;
+import io.membership.spring.internal.context.ClusterRuntime;
 
 import org.springframework.boot.actuate.autoconfigure.info.ConditionalOnEnabledInfoContributor;
 import org.springframework.boot.actuate.info.InfoContributor;

@@ -1,9 +1,9 @@
 package io.membership.spring.autoconfigure.actuate;
 
 import io.membership.cluster.Cluster;
-import io.membership.spring.actuate.ClusterKeysEndpoint;
-import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.internal.actuate.ClusterKeysEndpoint;
+import io.membership.spring.internal.context.ClusterRuntime;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;

@@ -1,13 +1,14 @@
 package io.membership.spring.autoconfigure.actuate;
 
 import io.membership.cluster.Cluster;
-import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.autoconfigure.MembershipProperties;
-import io.membership.spring.observation.MessageObserver;
+import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.metrics.ClusterNameTag;
+import io.membership.spring.internal.observation.MessageObserver;
+import io.membership.spring.internal.observation.MicrometerMessageObserver;
+import io.membership.spring.internal.properties.MembershipProperties;
 import io.membership.spring.observation.MessageProcessObservationConvention;
 import io.membership.spring.observation.MessageSendObservationConvention;
-import io.membership.spring.observation.MicrometerMessageObserver;
 import io.micrometer.observation.ObservationRegistry;
 
 import org.springframework.beans.factory.ObjectProvider;

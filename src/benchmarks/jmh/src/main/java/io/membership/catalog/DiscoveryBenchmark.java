@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.membership.ClusterMember;
 import io.membership.benchmarks.micro.Case;
-import io.membership.discovery.cloud.MembershipDiscoveryClient;
+import io.membership.discovery.internal.cloud.MembershipDiscoveryClient;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;

@@ -16,17 +16,17 @@ import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecord;
 import io.membership.catalog.internal.replica.OwnerUpdate;
 import io.membership.channel.StateChannel;
-import io.membership.cluster.AnnouncedTags;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.AnnouncedTags;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.Tags;
 import io.membership.jobs.Coordination;
 import io.membership.jobs.Owners;
 import io.membership.jobs.QuorumConfig;
-import io.membership.netty.NettyTransportFactory;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
-import io.membership.wire.Tags;
 
 /**
  * One running member that has received many other members as data. Each of them has nine

@@ -1,6 +1,6 @@
 package io.membership.bus;
 
-import io.membership.SafeText;
+import io.membership.internal.SafeText;
 
 import org.springframework.context.PayloadApplicationEvent;
 

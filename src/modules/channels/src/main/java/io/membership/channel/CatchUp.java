@@ -12,8 +12,8 @@ import java.util.function.ObjLongConsumer;
 
 import io.membership.ClusterMember;
 import io.membership.gossip.internal.node.ExtensionHost;
-import io.membership.runtime.LoopCalls;
-import io.membership.runtime.NodeRuntime;
+import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.runtime.NodeRuntime;
 
 /**
  * Fetches the state of a channel from another member as early as possible, for

@@ -1,9 +1,9 @@
 package io.membership.channel;
 
-import io.membership.wire.ByteReader;
-import io.membership.wire.ByteWriter;
-import io.membership.wire.WireDrop;
-import io.membership.wire.WireException;
+import io.membership.internal.wire.ByteReader;
+import io.membership.internal.wire.ByteWriter;
+import io.membership.internal.wire.WireDrop;
+import io.membership.internal.wire.WireException;
 
 /**
  * A message of a {@link ChannelExchange}: the body of an extension message on a stream.

@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.membership.Internal;
-import io.membership.Membership;
-import io.membership.channel.topic.TopicMetrics;
-import io.membership.channel.topic.Topics;
+import io.membership.channel.internal.topic.TopicMetrics;
+import io.membership.channel.internal.topic.Topics;
+import io.membership.gossip.Membership;
 import io.membership.gossip.internal.node.ExtensionHandler;
 import io.membership.gossip.internal.node.ExtensionHost;
 import io.membership.gossip.internal.node.ProtocolExtension;

@@ -8,16 +8,16 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.channel.topic.TopicMetrics;
-import io.membership.channel.topic.TopicNetwork;
-import io.membership.channel.topic.Topics;
+import io.membership.channel.internal.topic.TopicMetrics;
+import io.membership.channel.internal.topic.TopicNetwork;
+import io.membership.channel.internal.topic.Topics;
 import io.membership.gossip.internal.node.ChannelSupport;
 import io.membership.gossip.internal.node.ExtensionHandler;
 import io.membership.gossip.internal.node.ExtensionHost;
-import io.membership.runtime.Backlog;
-import io.membership.runtime.NodeRuntime;
-import io.membership.wire.Message;
-import io.membership.wire.WireException;
+import io.membership.internal.runtime.Backlog;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.WireException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

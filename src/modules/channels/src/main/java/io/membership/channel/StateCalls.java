@@ -9,10 +9,10 @@ import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
 import io.membership.channel.ChannelMetrics.Counter;
-import io.membership.runtime.Mailbox;
-import io.membership.runtime.MailboxMetrics;
-import io.membership.runtime.NodeRuntime;
-import io.membership.wire.Sha256;
+import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.runtime.MailboxMetrics;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.wire.Sha256;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -3,7 +3,7 @@ package io.membership.channel;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
-import io.membership.SafeText;
+import io.membership.internal.SafeText;
 
 /**
  * Settings of a {@link StateChannel}. Immutable.

@@ -2,10 +2,10 @@ package io.membership.channel;
 
 import java.util.stream.Stream;
 
-import io.membership.SafeText;
+import io.membership.internal.SafeText;
+import io.membership.internal.wire.WireException;
 import io.membership.testing.Allocations;
 import io.membership.testing.Property;
-import io.membership.wire.WireException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 

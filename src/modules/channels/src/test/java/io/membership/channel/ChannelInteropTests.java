@@ -11,7 +11,7 @@ import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.SerfAgent;
 import org.junit.jupiter.api.Test;

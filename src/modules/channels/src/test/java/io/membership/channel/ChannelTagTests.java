@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.eventually;

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 import io.membership.ClusterMember;
 import io.membership.channel.ChannelMetrics.Counter;
-import io.membership.channel.topic.Topic;
+import io.membership.channel.internal.topic.Topic;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Memberlist;
 import io.membership.simulation.cluster.SimulatedCluster;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.catalog.consul.ConsulCatalogBackend;
+import io.membership.catalog.internal.consul.ConsulCatalogBackend;
 import org.jspecify.annotations.Nullable;
 
 /**

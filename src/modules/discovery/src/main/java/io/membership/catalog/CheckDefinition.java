@@ -4,7 +4,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
 
-import io.membership.SafeText;
+import io.membership.internal.SafeText;
 
 /**
  * A health check of a service, run by its member. The health of a service without checks

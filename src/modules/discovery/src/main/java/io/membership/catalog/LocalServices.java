@@ -8,9 +8,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-import io.membership.SafeText;
 import io.membership.catalog.internal.local.LocalServiceState;
 import io.membership.catalog.internal.local.Maintenances;
+import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**

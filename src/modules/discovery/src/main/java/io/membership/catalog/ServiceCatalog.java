@@ -12,8 +12,8 @@ import java.util.function.BooleanSupplier;
 import io.membership.Subscription;
 import io.membership.catalog.internal.replica.CatalogSubscription;
 import io.membership.catalog.internal.replica.CatalogView;
-import io.membership.runtime.MailboxMetrics;
-import io.membership.runtime.NodeRuntime;
+import io.membership.internal.runtime.MailboxMetrics;
+import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package io.membership.catalog;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.SafeText;
+import io.membership.internal.SafeText;
 
 /**
  * A service of a member. Immutable. Catalog content comes from other members; treat

@@ -28,11 +28,11 @@ import io.membership.channel.Channels;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
-import io.membership.gossip.MemberlistMetrics;
-import io.membership.runtime.LimitedExecutor;
-import io.membership.runtime.LoopCalls;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.NodeRuntime;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.internal.runtime.LimitedExecutor;
+import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-import io.membership.SafeText;
+import io.membership.internal.SafeText;
 
 /**
  * A registration: a service, its checks and its initial health. Immutable.

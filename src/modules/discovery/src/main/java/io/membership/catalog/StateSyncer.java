@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import io.membership.catalog.CatalogMetrics.SyncKind;
 import io.membership.catalog.CatalogMetrics.SyncOutcome;
 import io.membership.catalog.internal.local.SyncTarget;
-import io.membership.runtime.NodeRuntime;
+import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,7 +11,7 @@ import io.membership.catalog.ServiceCatalog;
  */
 public final class ServiceDeregisteredEvent extends ServiceEvent {
 
-	ServiceDeregisteredEvent(ServiceCatalog source, CatalogInstance instance) {
+	public ServiceDeregisteredEvent(ServiceCatalog source, CatalogInstance instance) {
 		super(source, instance);
 	}
 

@@ -1,9 +1,8 @@
 package io.membership.discovery;
 
-import io.membership.catalog.CatalogEvent;
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.ServiceCatalog;
-import io.membership.spring.event.ModuleEvent;
+import io.membership.spring.internal.event.ModuleEvent;
 
 import org.springframework.context.ApplicationEvent;
 
@@ -55,19 +54,6 @@ public abstract sealed class ServiceEvent extends ApplicationEvent implements Mo
 	@Override
 	public String toString() {
 		return getClass().getSimpleName() + "[" + this.instance + "]";
-	}
-
-	static ServiceEvent of(ServiceCatalog source, CatalogEvent event) {
-		if (event instanceof CatalogEvent.ServiceRegistered) {
-			return new ServiceRegisteredEvent(source, event.instance());
-		}
-		if (event instanceof CatalogEvent.ServiceDeregistered) {
-			return new ServiceDeregisteredEvent(source, event.instance());
-		}
-		if (event instanceof CatalogEvent.HealthChanged health) {
-			return new ServiceHealthChangedEvent(source, event.instance(), health.before());
-		}
-		return new ServiceUpdatedEvent(source, event.instance());
 	}
 
 }

@@ -14,7 +14,7 @@ public final class ServiceHealthChangedEvent extends ServiceEvent {
 
 	private final HealthStatus before;
 
-	ServiceHealthChangedEvent(ServiceCatalog source, CatalogInstance instance, HealthStatus before) {
+	public ServiceHealthChangedEvent(ServiceCatalog source, CatalogInstance instance, HealthStatus before) {
 		super(source, instance);
 		this.before = before;
 	}

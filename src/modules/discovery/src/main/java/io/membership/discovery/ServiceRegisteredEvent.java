@@ -10,7 +10,7 @@ import io.membership.catalog.ServiceCatalog;
  */
 public final class ServiceRegisteredEvent extends ServiceEvent {
 
-	ServiceRegisteredEvent(ServiceCatalog source, CatalogInstance instance) {
+	public ServiceRegisteredEvent(ServiceCatalog source, CatalogInstance instance) {
 		super(source, instance);
 	}
 

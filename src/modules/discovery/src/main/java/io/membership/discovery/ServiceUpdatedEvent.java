@@ -11,7 +11,7 @@ import io.membership.catalog.ServiceCatalog;
  */
 public final class ServiceUpdatedEvent extends ServiceEvent {
 
-	ServiceUpdatedEvent(ServiceCatalog source, CatalogInstance instance) {
+	public ServiceUpdatedEvent(ServiceCatalog source, CatalogInstance instance) {
 		super(source, instance);
 	}
 

@@ -55,7 +55,7 @@ class ArchitectureTest {
 	@Test
 	void springCloudAndReactorAreOptional() {
 		noClasses().that()
-			.resideOutsideOfPackage("io.membership.discovery.cloud")
+			.resideOutsideOfPackage("io.membership.discovery.internal.cloud")
 			.and()
 			.haveNameNotMatching(".*\\.Membership(DiscoveryClient|ServiceRegistryEndpoint)AutoConfiguration(\\$.*)?")
 			.should()

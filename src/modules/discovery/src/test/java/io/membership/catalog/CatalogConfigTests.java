@@ -3,8 +3,8 @@ package io.membership.catalog;
 import java.net.URI;
 import java.time.Duration;
 
-import io.membership.SafeText;
-import io.membership.catalog.consul.ConsulConfig;
+import io.membership.catalog.internal.consul.ConsulConfig;
+import io.membership.internal.SafeText;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -13,7 +13,7 @@ import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecord;
 import io.membership.catalog.internal.replica.OwnerUpdate;
 import io.membership.catalog.internal.replica.StoredEntry;
-import io.membership.runtime.MemoryBudget;
+import io.membership.internal.runtime.MemoryBudget;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import io.membership.ClusterMember;
 import io.membership.Subscription;
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.channel.StateChannel;
-import io.membership.cluster.ClusterMetrics;
+import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.simulation.LinkConditions;
 import org.junit.jupiter.api.Test;
 

@@ -11,13 +11,13 @@ import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecord;
 import io.membership.catalog.internal.replica.OwnerUpdate;
 import io.membership.catalog.internal.replica.StoredEntry;
-import io.membership.runtime.Transport;
-import io.membership.runtime.TransportOptions;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.Tags;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
-import io.membership.wire.Tags;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

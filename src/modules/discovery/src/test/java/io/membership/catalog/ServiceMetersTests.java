@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.catalog.CatalogCluster.Node;
-import io.membership.discovery.actuate.ServiceMeters;
-import io.membership.runtime.MemoryBudget;
-import io.membership.spring.metrics.MeterDefinition;
+import io.membership.discovery.internal.actuate.ServiceMeters;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.spring.internal.metrics.MeterDefinition;
 import io.membership.testing.WatchedSeries;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.internal.local.CheckProbe;
 import io.membership.catalog.internal.local.CheckProbe.Finding;
-import io.membership.runtime.NodeRuntime;
+import io.membership.internal.runtime.NodeRuntime;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

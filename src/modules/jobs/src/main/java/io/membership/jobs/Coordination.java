@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-import io.membership.Membership;
 import io.membership.Subscription;
-import io.membership.runtime.Mailbox;
-import io.membership.runtime.MailboxMetrics;
-import io.membership.runtime.Subscribers;
+import io.membership.gossip.Membership;
+import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.runtime.MailboxMetrics;
+import io.membership.internal.runtime.Subscribers;
 import org.jspecify.annotations.Nullable;
 
 /**

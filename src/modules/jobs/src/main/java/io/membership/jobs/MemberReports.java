@@ -13,13 +13,13 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 
 import io.membership.ClusterMember;
-import io.membership.Membership;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
-import io.membership.runtime.StableHash;
-import io.membership.wire.ByteReader;
-import io.membership.wire.ByteWriter;
-import io.membership.wire.WireException;
+import io.membership.gossip.Membership;
+import io.membership.internal.runtime.StableHash;
+import io.membership.internal.wire.ByteReader;
+import io.membership.internal.wire.ByteWriter;
+import io.membership.internal.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**

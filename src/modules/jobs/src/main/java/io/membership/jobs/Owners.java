@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
-import io.membership.Membership;
+import io.membership.gossip.Membership;
 
 /**
  * Assigns keys to members, for work that only one or a few of them should do. Members

@@ -11,13 +11,13 @@ import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
-import io.membership.Membership;
 import io.membership.channel.Channels;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.runtime.NodeRuntime;
+import io.membership.gossip.Membership;
+import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

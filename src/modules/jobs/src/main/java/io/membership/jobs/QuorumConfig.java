@@ -3,7 +3,7 @@ package io.membership.jobs;
 import java.time.Duration;
 
 import io.membership.ConfigException;
-import io.membership.SettingRules;
+import io.membership.internal.SettingRules;
 
 /**
  * Conditions under which a member runs jobs and owns keys.

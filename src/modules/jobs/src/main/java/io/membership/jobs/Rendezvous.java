@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import io.membership.ClusterMember;
-import io.membership.runtime.StableHash;
+import io.membership.internal.runtime.StableHash;
 
 /**
  * Assigns keys to the members of one view by rendezvous hashing (Thaler and Ravishankar,

@@ -3,9 +3,9 @@ package io.membership.jobs;
 import java.net.InetAddress;
 
 import io.membership.Addresses;
-import io.membership.gossip.JoinAddress;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.NetworkConfig;
+import io.membership.gossip.internal.JoinAddress;
 
 /** Decides whether a starting member has a reason to wait for other members. */
 final class Seeds {

@@ -18,10 +18,10 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
-import io.membership.leadership.actuate.LeadershipMeters;
-import io.membership.leadership.autoconfigure.MembershipLeadershipProperties;
-import io.membership.leadership.session.Candidacies;
-import io.membership.leadership.voter.VoterRunner;
+import io.membership.leadership.internal.actuate.LeadershipMeters;
+import io.membership.leadership.internal.properties.MembershipLeadershipProperties;
+import io.membership.leadership.internal.session.Candidacies;
+import io.membership.leadership.internal.voter.VoterRunner;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;

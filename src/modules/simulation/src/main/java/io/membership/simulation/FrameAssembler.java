@@ -2,9 +2,9 @@ package io.membership.simulation;
 
 import java.util.Arrays;
 
-import io.membership.runtime.FrameRefusedException;
-import io.membership.runtime.FrameScanner;
-import io.membership.runtime.TransportDrop;
+import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.FrameScanner;
+import io.membership.internal.runtime.TransportDrop;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the bytes of one stream until its scanner says that the frame is whole. */

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-import io.membership.runtime.Transport.FailureCallback;
+import io.membership.internal.runtime.Transport.FailureCallback;
 import org.jspecify.annotations.Nullable;
 
 /**

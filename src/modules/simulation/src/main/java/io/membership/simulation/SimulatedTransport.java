@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-import io.membership.runtime.DropReason;
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.Transport;
-import io.membership.runtime.TransportDrop;
-import io.membership.runtime.TransportHandler;
-import io.membership.runtime.TransportOptions;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.runtime.TransportHandler;
+import io.membership.internal.runtime.TransportOptions;
 import org.jspecify.annotations.Nullable;
 
 /** The sockets of one simulated node. */

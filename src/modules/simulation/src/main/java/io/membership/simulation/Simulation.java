@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
-import io.membership.runtime.Transport;
-import io.membership.runtime.TransportFactory;
-import io.membership.runtime.TransportOptions;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.runtime.TransportOptions;
 import org.jspecify.annotations.Nullable;
 
 /**

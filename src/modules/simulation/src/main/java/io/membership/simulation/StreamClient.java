@@ -10,8 +10,8 @@ import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 
-import io.membership.runtime.FrameRefusedException;
-import io.membership.runtime.Transport.ExchangeCallback;
+import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.Transport.ExchangeCallback;
 import org.jspecify.annotations.Nullable;
 
 /** The end of a stream that connects, writes one frame, and may read one. */

@@ -3,10 +3,10 @@ package io.membership.simulation;
 import java.net.InetAddress;
 import java.util.concurrent.TimeUnit;
 
-import io.membership.runtime.DropReason;
-import io.membership.runtime.FrameRefusedException;
-import io.membership.runtime.TransportDrop;
-import io.membership.runtime.TransportHandler.FrameReply;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.runtime.TransportHandler.FrameReply;
 import org.jspecify.annotations.Nullable;
 
 /** The end of a stream that accepts it, reads one frame, and may answer with one. */

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import io.membership.runtime.Transport;
-import io.membership.runtime.TransportOptions;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportOptions;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

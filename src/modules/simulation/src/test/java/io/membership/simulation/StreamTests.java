@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.membership.runtime.PacketProtocol;
-import io.membership.runtime.TransportOptions;
+import io.membership.PacketProtocol;
+import io.membership.internal.runtime.TransportOptions;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -9,14 +9,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.membership.runtime.DropReason;
-import io.membership.runtime.FrameRefusedException;
-import io.membership.runtime.FrameScanner;
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.Transport;
-import io.membership.runtime.TransportDrop;
-import io.membership.runtime.TransportHandler;
-import io.membership.runtime.TransportOptions;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.FrameScanner;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.runtime.TransportHandler;
+import io.membership.internal.runtime.TransportOptions;
 import org.jspecify.annotations.Nullable;
 
 /** A node that writes down what happens to it. Its frames begin with their length. */

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
-import io.membership.netty.NettyTransportFactory;
-import io.membership.runtime.HostNetwork;
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.Transport;
-import io.membership.runtime.TransportFactory;
-import io.membership.runtime.TransportHandler;
-import io.membership.runtime.TransportOptions;
+import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.runtime.HostNetwork;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.runtime.TransportHandler;
+import io.membership.internal.runtime.TransportOptions;
 import org.jspecify.annotations.Nullable;
 
 /**

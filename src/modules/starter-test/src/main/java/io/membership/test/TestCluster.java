@@ -18,13 +18,13 @@ import io.membership.Keyring;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.spring.Payloads;
-import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberLeftEvent;
 import io.membership.spring.event.MemberReapedEvent;
 import io.membership.spring.event.MembershipEvent;
-import io.membership.spring.lifecycle.MembershipTransportLifecycle;
+import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
 import org.awaitility.Awaitility;
 
 import org.springframework.beans.factory.ObjectProvider;

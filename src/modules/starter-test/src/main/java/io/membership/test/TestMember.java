@@ -14,11 +14,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import io.membership.bus.RemoteEventSender;
+import io.membership.bus.internal.RemoteEventSender;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.runtime.TransportFactory;
-import io.membership.spring.Payloads;
+import io.membership.internal.runtime.TransportFactory;
+import io.membership.spring.internal.Payloads;
 import org.jspecify.annotations.Nullable;
 
 /**

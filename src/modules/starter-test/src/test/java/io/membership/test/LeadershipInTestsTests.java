@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.membership.jobs.OnOwner;
 import io.membership.leadership.LeaderElected;
 import io.membership.leadership.Leadership;
-import io.membership.leadership.session.HeldLock;
-import io.membership.leadership.session.SessionKeeper;
+import io.membership.leadership.internal.session.HeldLock;
+import io.membership.leadership.internal.session.SessionKeeper;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;

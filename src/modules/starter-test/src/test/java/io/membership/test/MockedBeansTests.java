@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-import io.membership.agent.AgentLog;
+import io.membership.agent.internal.AgentLog;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
@@ -16,16 +16,16 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.runtime.TransportFactory;
 import io.membership.jobs.Owners;
 import io.membership.jobs.Quorum;
 import io.membership.leadership.Leadership;
-import io.membership.runtime.TransportFactory;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.PayloadCodec;
-import io.membership.spring.Payloads;
-import io.membership.spring.actuate.ClusterEndpoint;
-import io.membership.spring.actuate.ClusterHealthIndicator;
-import io.membership.spring.actuate.ClusterInfoContributor;
+import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.actuate.ClusterEndpoint;
+import io.membership.spring.internal.actuate.ClusterHealthIndicator;
+import io.membership.spring.internal.actuate.ClusterInfoContributor;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -50,10 +50,10 @@ class MockedBeansTests {
 
 	/** Packages of beans that applications do not inject. */
 	private static final Set<String> INTERNAL = Set.of("io.membership.agent.autoconfigure",
-			"io.membership.channel.autoconfigure", "io.membership.discovery", "io.membership.discovery.actuate",
-			"io.membership.discovery.registration", "io.membership.discovery.cloud", "io.membership.spring.event",
-			"io.membership.spring.event.internal", "io.membership.jobs.actuate", "io.membership.jobs.event",
-			"io.membership.jobs.guard", "io.membership.spring.lifecycle", "io.membership.spring.metrics",
+			"io.membership.channel.autoconfigure", "io.membership.discovery", "io.membership.discovery.internal.actuate",
+			"io.membership.discovery.internal.registration", "io.membership.discovery.internal.cloud", "io.membership.spring.event",
+			"io.membership.spring.internal.handler", "io.membership.jobs.internal.actuate", "io.membership.jobs.event",
+			"io.membership.jobs.internal.guard", "io.membership.spring.internal.lifecycle", "io.membership.spring.internal.metrics",
 			"io.membership.spring.observation");
 
 	@Nested

@@ -7,7 +7,7 @@ import io.membership.agent.autoconfigure.AgentLifecycle;
 import io.membership.cluster.Cluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.jobs.Quorum;
-import io.membership.spring.autoconfigure.MembershipProperties;
+import io.membership.spring.internal.properties.MembershipProperties;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

@@ -2,7 +2,7 @@ package io.membership.campaign;
 
 import java.util.List;
 
-import io.membership.cluster.ClusterMetrics;
+import io.membership.cluster.internal.ClusterMetrics;
 import org.jspecify.annotations.Nullable;
 
 /**

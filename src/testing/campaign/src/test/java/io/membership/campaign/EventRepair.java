@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMetrics.Gauge;
-import io.membership.wire.MessageType;
+import io.membership.cluster.internal.ClusterMetrics.Gauge;
+import io.membership.internal.wire.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,16 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.Keyring;
-import io.membership.runtime.DropReason;
-import io.membership.runtime.FrameScanner;
-import io.membership.runtime.Transport;
-import io.membership.runtime.TransportHandler;
-import io.membership.runtime.TransportOptions;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.runtime.FrameScanner;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportHandler;
+import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.wire.CodecSettings;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.PacketCodec;
+import io.membership.internal.wire.StreamCodec;
 import io.membership.simulation.PacketOutcome;
-import io.membership.wire.CodecSettings;
-import io.membership.wire.MessageCodec;
-import io.membership.wire.PacketCodec;
-import io.membership.wire.StreamCodec;
 import org.jspecify.annotations.Nullable;
 
 /**

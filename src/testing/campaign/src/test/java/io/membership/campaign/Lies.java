@@ -9,10 +9,10 @@ import java.util.random.RandomGenerator;
 
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.channel.ForgedMessages;
-import io.membership.channel.topic.ForgedDirectMessages;
-import io.membership.wire.Message;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
+import io.membership.channel.internal.topic.ForgedDirectMessages;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
 
 /** What a hostile node says about the members of a swarm, on every layer. */
 final class Lies {

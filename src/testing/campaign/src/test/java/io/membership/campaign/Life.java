@@ -10,7 +10,7 @@ import java.util.function.Function;
 import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.bus.MessageChannel;
+import io.membership.bus.internal.MessageChannel;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.ServiceDiscovery;

@@ -1,7 +1,7 @@
 package io.membership.campaign;
 
-import io.membership.channel.topic.Topic;
-import io.membership.runtime.MemoryBudget;
+import io.membership.channel.internal.topic.Topic;
+import io.membership.internal.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,9 +2,9 @@ package io.membership.campaign;
 
 import java.util.List;
 
-import io.membership.cluster.ClusterMetrics;
-import io.membership.gossip.MemberlistMetrics;
-import io.membership.runtime.MemoryBudget;
+import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.internal.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**

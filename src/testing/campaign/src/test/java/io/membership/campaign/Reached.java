@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import io.membership.catalog.CatalogMetrics;
 import io.membership.channel.ChannelMetrics;
 import io.membership.channel.Channels;
-import io.membership.channel.topic.TopicMetrics;
-import io.membership.cluster.ClusterMetrics;
-import io.membership.gossip.MemberlistMetrics;
+import io.membership.channel.internal.topic.TopicMetrics;
+import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.gossip.internal.MemberlistMetrics;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.bus.cache.CacheMeters;
-import io.membership.channel.autoconfigure.TopicMeters;
-import io.membership.discovery.actuate.ServiceMeters;
-import io.membership.jobs.actuate.JobMeters;
-import io.membership.spring.metrics.ClusterMeters;
-import io.membership.spring.metrics.MeterDefinition;
+import io.membership.channel.internal.metrics.TopicMeters;
+import io.membership.discovery.internal.actuate.ServiceMeters;
+import io.membership.jobs.internal.actuate.JobMeters;
+import io.membership.spring.internal.metrics.ClusterMeters;
+import io.membership.spring.internal.metrics.MeterDefinition;
 
 /** The meters of the starter and of the optional modules . */
 public final class AllMeters {

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 import io.membership.gossip.MemberlistConfig;
 import io.membership.repository.ConfigurationMetadata.Property;
-import io.membership.spring.metrics.MeterDefinition;
-import io.membership.spring.metrics.MeterTag;
+import io.membership.spring.internal.metrics.MeterDefinition;
+import io.membership.spring.internal.metrics.MeterTag;
 import io.micrometer.core.instrument.Meter;
 import org.junit.jupiter.api.Test;
 
@@ -178,15 +178,15 @@ class DocumentationTests {
 			case "java.time.Duration" -> "duration";
 			case "org.springframework.util.unit.DataSize" -> "size";
 			case "org.springframework.boot.actuate.endpoint.Access" -> "`none`, `read-only` or `unrestricted`";
-			case "io.membership.spring.autoconfigure.MembershipProperties$Profile" -> "`lan`, `wan` or `local`";
-			case "io.membership.spring.autoconfigure.MembershipProperties$Protocol" -> "`serf` or `memberlist`";
-			case "io.membership.runtime.PacketProtocol" -> "`udp` or `tcp`";
+			case "io.membership.spring.internal.properties.MembershipProperties$Profile" -> "`lan`, `wan` or `local`";
+			case "io.membership.spring.internal.properties.MembershipProperties$Protocol" -> "`serf` or `memberlist`";
+			case "io.membership.PacketProtocol" -> "`udp` or `tcp`";
 			case "java.util.Map<java.lang.String,java.lang.String>" -> "map of texts";
-			case "io.membership.discovery.autoconfigure.MembershipServicesProperties$Scheme" ->
+			case "io.membership.discovery.internal.properties.MembershipServicesProperties$Scheme" ->
 				"`auto`, `http` or `https`";
-			case "io.membership.discovery.autoconfigure.MembershipServicesProperties$DrainStatus" ->
+			case "io.membership.discovery.internal.properties.MembershipServicesProperties$DrainStatus" ->
 				"`warning` or `critical`";
-			case "io.membership.spring.autoconfigure.properties.SeedsProperties$InitializeSchema" ->
+			case "io.membership.spring.internal.properties.SeedsProperties$InitializeSchema" ->
 				"`embedded`, `always` or `never`";
 			case "java.nio.file.Path" -> "path";
 			default -> throw new IllegalStateException("No word for " + property.type());

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 import javax.net.ssl.X509TrustManager;
 
-import io.membership.spring.autoconfigure.MembershipProperties;
+import io.membership.spring.internal.properties.MembershipProperties;
 import io.membership.testing.Eventually;
 import io.membership.testing.KubernetesControlPlane;
 import io.membership.testing.ProgramResult;

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-import io.membership.spring.metrics.MeterDefinition;
+import io.membership.spring.internal.metrics.MeterDefinition;
 
 import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.ClassUtils;
@@ -37,7 +37,7 @@ final class LeadershipModule {
 	@SuppressWarnings("unchecked")
 	static List<MeterDefinition> meters() {
 		try (URLClassLoader loader = classLoader()) {
-			Class<?> type = ClassUtils.resolveClassName("io.membership.leadership.actuate.LeadershipMeterDefinitions",
+			Class<?> type = ClassUtils.resolveClassName("io.membership.leadership.internal.actuate.LeadershipMeterDefinitions",
 					loader);
 			return (List<MeterDefinition>) Objects.requireNonNull(ReflectionTestUtils.getField(type, "ALL"));
 		}

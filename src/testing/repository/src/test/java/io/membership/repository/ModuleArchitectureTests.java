@@ -14,9 +14,9 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.membership.runtime.Futures;
-import io.membership.spring.event.internal.HandlerScope;
-import io.membership.spring.lifecycle.MembershipLeaveLifecycle;
+import io.membership.internal.runtime.Futures;
+import io.membership.spring.internal.handler.HandlerScope;
+import io.membership.spring.internal.lifecycle.MembershipLeaveLifecycle;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Rules that apply to the starter and to every optional module of the sample. */
 class ModuleArchitectureTests {
 
-	private static final List<String> PACKAGES = List.of("io.membership.spring", "io.membership.agent",
+	private static final List<String> PACKAGES = List.of("io.membership.spring", "io.membership.agent.internal",
 			"io.membership.bus", "io.membership.console", "io.membership.discovery");
 
 	private static final JavaClasses classes = new ClassFileImporter()
@@ -119,7 +119,7 @@ class ModuleArchitectureTests {
 		assertThat(beans).filteredOn((type) -> type.getModifiers().contains(FINAL))
 			.filteredOn((type) -> PACKAGES.stream().anyMatch(type.getPackageName()::startsWith))
 			// like the core, this package does not depend on Spring
-			.filteredOn((type) -> !type.getPackageName().equals("io.membership.agent"))
+			.filteredOn((type) -> !type.getPackageName().equals("io.membership.agent.internal"))
 			.hasSizeGreaterThan(20)
 			.filteredOn((type) -> !type.isAssignableTo(AopInfrastructureBean.class))
 			.isEmpty();

@@ -42,7 +42,7 @@ import com.sun.source.util.Trees;
  */
 public final class UntrustedText {
 
-	private static final String ESCAPING = "io.membership.SafeText";
+	private static final String ESCAPING = "io.membership.internal.SafeText";
 
 	/** Methods of carriers that escape the text themselves. */
 	private static final Set<String> ESCAPED = Set.of("describe");

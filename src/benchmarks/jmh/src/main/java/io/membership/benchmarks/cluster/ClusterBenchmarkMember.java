@@ -9,7 +9,7 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.runtime.TransportFactory;
+import io.membership.internal.runtime.TransportFactory;
 
 /** A member as applications have it: a broadcast is a user event. */
 final class ClusterBenchmarkMember extends MembershipMember {

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.Transport;
-import io.membership.runtime.TransportFactory;
-import io.membership.runtime.TransportHandler;
-import io.membership.runtime.TransportOptions;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.runtime.TransportHandler;
+import io.membership.internal.runtime.TransportOptions;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,8 +15,8 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.netty.NettyTransportFactory;
-import io.membership.runtime.TransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.runtime.TransportFactory;
 
 /**
  * Whole push/pull exchanges between two members that agree about a large cluster, and the

@@ -11,9 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.gossip.Memberlist;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
-import io.membership.wire.StatusCodes;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.StatusCodes;
 
 /** A seed that tells one member of many others, which do not exist. */
 final class MadeUpSeed {

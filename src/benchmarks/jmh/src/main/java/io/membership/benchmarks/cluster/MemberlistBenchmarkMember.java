@@ -7,12 +7,12 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.channel.Channels;
-import io.membership.channel.topic.Topic;
+import io.membership.channel.internal.topic.Topic;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.runtime.TransportFactory;
+import io.membership.internal.runtime.TransportFactory;
 import org.jspecify.annotations.Nullable;
 
 /**

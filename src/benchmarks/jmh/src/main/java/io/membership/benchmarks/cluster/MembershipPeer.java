@@ -10,10 +10,10 @@ import java.util.function.ToLongFunction;
 
 import io.membership.benchmarks.Measurement;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics;
-import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
+import io.membership.internal.netty.NettyTransportFactory;
 
 /** This library. All members share the event loops of one factory. */
 final class MembershipPeer implements Peer {

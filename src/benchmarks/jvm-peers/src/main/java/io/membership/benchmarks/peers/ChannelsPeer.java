@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import io.membership.Membership;
 import io.membership.benchmarks.cluster.Peer;
 import io.membership.benchmarks.cluster.Traffic;
 import io.membership.channel.Channels;
-import io.membership.channel.topic.TopicMetrics;
-import io.membership.channel.topic.TopicMetrics.Counter;
+import io.membership.channel.internal.topic.TopicMetrics;
+import io.membership.channel.internal.topic.TopicMetrics.Counter;
+import io.membership.gossip.Membership;
 
 /** This library's members with reliable topics. Requires {@code -processes}. */
 abstract class ChannelsPeer implements Peer {

@@ -8,12 +8,12 @@ import java.util.Objects;
 import io.membership.benchmarks.Measurement;
 import io.membership.benchmarks.cluster.BenchmarkMember;
 import io.membership.benchmarks.cluster.Reports;
-import io.membership.bus.MessageChannel;
+import io.membership.bus.internal.MessageChannel;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ClusterEvent;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 import org.jspecify.annotations.Nullable;
 
 /**

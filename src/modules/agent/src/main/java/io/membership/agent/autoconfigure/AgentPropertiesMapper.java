@@ -2,11 +2,14 @@ package io.membership.agent.autoconfigure;
 
 import java.util.List;
 
-import io.membership.agent.RpcServerConfig;
-import io.membership.agent.handler.EventHandlerSettings;
-import io.membership.agent.handler.EventHandlerSpec;
-import io.membership.agent.mdns.MdnsDiscovery;
-import io.membership.spring.autoconfigure.PropertyValues;
+import io.membership.agent.internal.RpcServerConfig;
+import io.membership.agent.internal.handler.EventHandlerSettings;
+import io.membership.agent.internal.handler.EventHandlerSpec;
+import io.membership.agent.internal.mdns.MdnsDiscovery;
+import io.membership.agent.internal.properties.EventHandlerProperties;
+import io.membership.agent.internal.properties.MembershipAgentProperties;
+import io.membership.agent.internal.properties.RpcProperties;
+import io.membership.spring.internal.context.PropertyValues;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;

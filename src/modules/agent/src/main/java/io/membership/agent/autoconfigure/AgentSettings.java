@@ -2,9 +2,9 @@ package io.membership.agent.autoconfigure;
 
 import java.util.List;
 
-import io.membership.agent.RpcServerConfig;
-import io.membership.agent.handler.EventHandlerSettings;
-import io.membership.agent.handler.EventHandlerSpec;
+import io.membership.agent.internal.RpcServerConfig;
+import io.membership.agent.internal.handler.EventHandlerSettings;
+import io.membership.agent.internal.handler.EventHandlerSpec;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,7 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import io.membership.agent.AgentLog;
+import io.membership.agent.internal.AgentLog;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
 

@@ -1,11 +1,12 @@
 package io.membership.agent.autoconfigure;
 
 import ch.qos.logback.classic.LoggerContext;
-import io.membership.agent.AgentLog;
+import io.membership.agent.internal.AgentLog;
+import io.membership.agent.internal.properties.MembershipAgentProperties;
 import io.membership.cluster.Cluster;
-import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.autoconfigure.SeedProviderFactory;
+import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.context.SeedProviderFactory;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -1,6 +1,7 @@
 package io.membership.agent.autoconfigure;
 
-import io.membership.spring.autoconfigure.NeverRefreshable;
+import io.membership.agent.internal.properties.MembershipAgentProperties;
+import io.membership.spring.internal.context.NeverRefreshable;
 
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;

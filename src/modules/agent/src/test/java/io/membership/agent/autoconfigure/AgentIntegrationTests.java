@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-import io.membership.agent.AgentLog;
+import io.membership.agent.internal.AgentLog;
 import io.membership.cluster.Cluster;
 import io.membership.gossip.SeedProvider;
 import io.membership.spring.ClusterTemplate;

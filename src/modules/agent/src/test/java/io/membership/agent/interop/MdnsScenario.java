@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.ClusterMember;
-import io.membership.agent.mdns.MdnsDiscovery;
+import io.membership.agent.internal.mdns.MdnsDiscovery;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.SerfAgent;
 
 import static io.membership.testing.Eventually.await;

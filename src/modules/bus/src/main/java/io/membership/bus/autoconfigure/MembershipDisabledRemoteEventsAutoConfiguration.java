@@ -5,7 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEvent;
-import io.membership.bus.RemoteEvents;
+import io.membership.bus.internal.RemoteEvents;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -2,21 +2,22 @@ package io.membership.bus.autoconfigure;
 
 import java.util.Objects;
 
-import io.membership.bus.RemoteEventTypes;
-import io.membership.bus.RemoteEvents;
-import io.membership.bus.TransactionManagerPostProcessor;
 import io.membership.bus.cache.CacheManagerPostProcessor;
 import io.membership.bus.cache.CacheMeters;
 import io.membership.bus.cache.ClusterCaches;
 import io.membership.bus.cache.ListedCacheMeterBinderProvider;
 import io.membership.bus.cache.MissedEvictionDetector;
+import io.membership.bus.internal.RemoteEventTypes;
+import io.membership.bus.internal.RemoteEvents;
+import io.membership.bus.internal.TransactionManagerPostProcessor;
+import io.membership.bus.internal.properties.RemoteEventsProperties;
 import io.membership.cluster.Cluster;
-import io.membership.spring.Payloads;
-import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.autoconfigure.MembershipProperties;
-import io.membership.spring.autoconfigure.actuate.ClusterNameTag;
-import io.membership.spring.observation.MessageObserver;
+import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.metrics.ClusterNameTag;
+import io.membership.spring.internal.observation.MessageObserver;
+import io.membership.spring.internal.properties.MembershipProperties;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -1,8 +1,8 @@
 package io.membership.bus.autoconfigure;
 
 import io.membership.bus.ClusterRefreshEvent;
-import io.membership.bus.RemoteEvents;
-import io.membership.bus.actuate.ClusterRefreshEndpoint;
+import io.membership.bus.internal.RemoteEvents;
+import io.membership.bus.internal.actuate.ClusterRefreshEndpoint;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;

@@ -1,6 +1,7 @@
 package io.membership.bus.autoconfigure;
 
-import io.membership.spring.autoconfigure.NeverRefreshable;
+import io.membership.bus.internal.properties.RemoteEventsProperties;
+import io.membership.spring.internal.context.NeverRefreshable;
 
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;

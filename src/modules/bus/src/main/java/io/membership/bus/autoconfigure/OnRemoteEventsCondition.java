@@ -2,7 +2,7 @@ package io.membership.bus.autoconfigure;
 
 import java.util.Set;
 
-import io.membership.spring.autoconfigure.MembershipProperties.Protocol;
+import io.membership.spring.internal.properties.MembershipProperties.Protocol;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

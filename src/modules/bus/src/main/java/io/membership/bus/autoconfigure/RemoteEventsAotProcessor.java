@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.bus.RemoteEvent;
-import io.membership.bus.RemoteEvents;
+import io.membership.bus.internal.RemoteEvents;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;

@@ -3,9 +3,9 @@ package io.membership.bus.cache;
 import java.util.List;
 
 import io.membership.Internal;
-import io.membership.spring.metrics.MeterDefinition;
-import io.membership.spring.metrics.MeterRegistrar;
-import io.membership.spring.metrics.MeterTag;
+import io.membership.spring.internal.metrics.MeterDefinition;
+import io.membership.spring.internal.metrics.MeterRegistrar;
+import io.membership.spring.internal.metrics.MeterTag;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;

@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.membership.Internal;
-import io.membership.SafeText;
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEventsLostEvent;
+import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

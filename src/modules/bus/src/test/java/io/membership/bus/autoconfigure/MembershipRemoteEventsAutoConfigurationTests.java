@@ -2,6 +2,7 @@ package io.membership.bus.autoconfigure;
 
 import io.membership.bus.RemoteEvent;
 import io.membership.bus.cache.ClusterCaches;
+import io.membership.bus.internal.properties.RemoteEventsProperties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;

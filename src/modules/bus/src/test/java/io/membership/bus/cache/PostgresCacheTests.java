@@ -20,10 +20,10 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
 import io.membership.cluster.Cluster;
-import io.membership.netty.NettyTransportFactory;
-import io.membership.runtime.Transport;
-import io.membership.runtime.TransportFactory;
-import io.membership.runtime.TransportOptions;
+import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.runtime.TransportOptions;
 import io.membership.testing.PostgresServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

@@ -8,13 +8,13 @@ import java.util.UUID;
 
 import javax.sql.DataSource;
 
-import io.membership.bus.RemoteEventTypes;
-import io.membership.bus.RemoteEvents;
+import io.membership.bus.internal.RemoteEventTypes;
+import io.membership.bus.internal.RemoteEvents;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.JacksonPayloadCodec;
-import io.membership.spring.Payloads;
-import io.membership.spring.observation.MessageObserver;
+import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.observation.MessageObserver;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;

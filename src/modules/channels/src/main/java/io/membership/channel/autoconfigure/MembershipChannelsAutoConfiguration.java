@@ -1,9 +1,10 @@
 package io.membership.channel.autoconfigure;
 
 import io.membership.channel.Channels;
-import io.membership.spring.autoconfigure.ClusterRuntime;
+import io.membership.channel.internal.metrics.TopicMeters;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.autoconfigure.actuate.ClusterNameTag;
+import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.metrics.ClusterNameTag;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;

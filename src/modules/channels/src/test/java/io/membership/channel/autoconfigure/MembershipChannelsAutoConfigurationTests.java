@@ -1,7 +1,7 @@
 package io.membership.channel.autoconfigure;
 
 import io.membership.gossip.Memberlist;
-import io.membership.wire.Message;
+import io.membership.internal.wire.Message;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

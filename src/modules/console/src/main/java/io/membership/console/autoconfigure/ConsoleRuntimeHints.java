@@ -10,7 +10,7 @@ final class ConsoleRuntimeHints implements RuntimeHintsRegistrar {
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classes) {
-		hints.resources().registerPattern("io/membership/console/web/*");
+		hints.resources().registerPattern("io/membership/console/internal/web/*");
 	}
 
 }

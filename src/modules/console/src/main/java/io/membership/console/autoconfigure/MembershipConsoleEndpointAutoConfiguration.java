@@ -2,12 +2,12 @@ package io.membership.console.autoconfigure;
 
 import java.util.Optional;
 
-import io.membership.console.actuate.ClusterConsoleEndpoint;
-import io.membership.console.actuate.ClusterConsoleEndpointWebExtension;
-import io.membership.console.history.HistoryLifecycle;
-import io.membership.console.overview.Overviews;
-import io.membership.spring.autoconfigure.ClusterRuntime;
+import io.membership.console.internal.actuate.ClusterConsoleEndpoint;
+import io.membership.console.internal.actuate.ClusterConsoleEndpointWebExtension;
+import io.membership.console.internal.history.HistoryLifecycle;
+import io.membership.console.internal.overview.Overviews;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.internal.context.ClusterRuntime;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;

@@ -1,13 +1,13 @@
 package io.membership.console.autoconfigure;
 
 import io.membership.Internal;
-import io.membership.console.actuate.ClusterConsoleEndpoint;
-import io.membership.console.history.HistoryLifecycle;
-import io.membership.console.web.ConsoleFilter;
-import io.membership.console.web.ConsoleWebFilter;
-import io.membership.console.web.EndpointPath;
-import io.membership.console.web.EventStreamFilter;
-import io.membership.console.web.EventStreamWebFilter;
+import io.membership.console.internal.actuate.ClusterConsoleEndpoint;
+import io.membership.console.internal.history.HistoryLifecycle;
+import io.membership.console.internal.web.ConsoleFilter;
+import io.membership.console.internal.web.ConsoleWebFilter;
+import io.membership.console.internal.web.EndpointPath;
+import io.membership.console.internal.web.EventStreamFilter;
+import io.membership.console.internal.web.EventStreamWebFilter;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;

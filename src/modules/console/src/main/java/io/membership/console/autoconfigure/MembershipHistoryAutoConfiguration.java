@@ -1,13 +1,13 @@
 package io.membership.console.autoconfigure;
 
 import io.membership.cluster.Cluster;
-import io.membership.console.actuate.ClusterConsoleEndpoint;
-import io.membership.console.history.CoordinationRecorder;
-import io.membership.console.history.HistoryLifecycle;
+import io.membership.console.internal.actuate.ClusterConsoleEndpoint;
+import io.membership.console.internal.history.CoordinationRecorder;
+import io.membership.console.internal.history.HistoryLifecycle;
 import io.membership.jobs.event.CoordinationApplicationEvent;
-import io.membership.spring.actuate.ClusterEndpointWebExtension;
-import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.actuate.MembershipEndpointAutoConfiguration;
+import io.membership.spring.internal.actuate.ClusterEndpointWebExtension;
+import io.membership.spring.internal.context.ClusterRuntime;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;

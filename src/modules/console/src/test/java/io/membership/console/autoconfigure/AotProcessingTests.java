@@ -1,7 +1,7 @@
 package io.membership.console.autoconfigure;
 
-import io.membership.console.history.HistoryEntry;
-import io.membership.console.overview.Agreement;
+import io.membership.console.internal.history.HistoryEntry;
+import io.membership.console.internal.overview.Agreement;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.aot.generate.ClassNameGenerator;
@@ -33,7 +33,7 @@ class AotProcessingTests {
 				new ClassNameGenerator(ClassName.get("com.example", "Test")), new InMemoryGeneratedFiles(), hints));
 		assertThat(RuntimeHintsPredicates.reflection().onType(HistoryEntry.class)).accepts(hints);
 		assertThat(RuntimeHintsPredicates.reflection().onType(Agreement.View.class)).accepts(hints);
-		assertThat(RuntimeHintsPredicates.resource().forResource("io/membership/console/web/console.js"))
+		assertThat(RuntimeHintsPredicates.resource().forResource("io/membership/console/internal/web/console.js"))
 			.accepts(hints);
 	}
 

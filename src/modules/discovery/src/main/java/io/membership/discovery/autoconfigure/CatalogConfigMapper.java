@@ -8,8 +8,9 @@ import io.membership.ConfigException;
 import io.membership.catalog.CatalogBackend;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.HealthStatus;
-import io.membership.catalog.consul.ConsulCatalogBackend;
-import io.membership.catalog.consul.ConsulConfig;
+import io.membership.catalog.internal.consul.ConsulCatalogBackend;
+import io.membership.catalog.internal.consul.ConsulConfig;
+import io.membership.discovery.internal.properties.MembershipServicesProperties;
 
 import org.springframework.util.StringUtils;
 

@@ -3,10 +3,11 @@ package io.membership.discovery.autoconfigure;
 import java.util.List;
 
 import io.membership.ConfigException;
-import io.membership.discovery.cloud.DiscoveryClientSeeds;
-import io.membership.discovery.cloud.OtherRegistries;
-import io.membership.seeds.AnnouncingSeedProvider;
-import io.membership.spring.autoconfigure.SeedProviderFactory;
+import io.membership.discovery.internal.cloud.DiscoveryClientSeeds;
+import io.membership.discovery.internal.cloud.OtherRegistries;
+import io.membership.discovery.internal.properties.MembershipDiscoverySeedsProperties;
+import io.membership.seeds.internal.AnnouncingSeedProvider;
+import io.membership.spring.internal.context.SeedProviderFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;

@@ -1,5 +1,7 @@
 package io.membership.discovery.autoconfigure;
 
+import io.membership.discovery.internal.properties.MembershipDiscoverySeedsProperties;
+
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

@@ -2,13 +2,14 @@ package io.membership.discovery.autoconfigure;
 
 import io.membership.catalog.LocalServices;
 import io.membership.cluster.Cluster;
-import io.membership.discovery.autoconfigure.MembershipServicesProperties.Registration;
-import io.membership.discovery.registration.ApplicationService;
-import io.membership.discovery.registration.LocalServiceRegistrar;
-import io.membership.discovery.registration.ServiceRegistrar;
-import io.membership.discovery.registration.ServiceRegistrationLifecycle;
-import io.membership.discovery.registration.WebServerPorts;
-import io.membership.spring.autoconfigure.ClusterRuntime;
+import io.membership.discovery.internal.properties.MembershipServicesProperties;
+import io.membership.discovery.internal.properties.MembershipServicesProperties.Registration;
+import io.membership.discovery.internal.registration.ApplicationService;
+import io.membership.discovery.internal.registration.LocalServiceRegistrar;
+import io.membership.discovery.internal.registration.ServiceRegistrar;
+import io.membership.discovery.internal.registration.ServiceRegistrationLifecycle;
+import io.membership.discovery.internal.registration.WebServerPorts;
+import io.membership.spring.internal.context.ClusterRuntime;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

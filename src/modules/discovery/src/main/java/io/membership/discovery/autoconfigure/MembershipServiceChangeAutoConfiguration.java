@@ -1,10 +1,10 @@
 package io.membership.discovery.autoconfigure;
 
 import io.membership.discovery.OnServiceChange;
-import io.membership.discovery.ServiceChangeListener;
-import io.membership.spring.autoconfigure.ClusterRuntime;
+import io.membership.discovery.internal.event.ServiceChangeListener;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.observation.MessageObserver;
+import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.observation.MessageObserver;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

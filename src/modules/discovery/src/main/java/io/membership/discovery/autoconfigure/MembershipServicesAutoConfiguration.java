@@ -5,11 +5,12 @@ import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.cluster.Cluster;
-import io.membership.discovery.ServiceEventPublisher;
-import io.membership.discovery.registration.ServiceDiscoveryLifecycle;
-import io.membership.spring.autoconfigure.ApplicationBeans;
-import io.membership.spring.autoconfigure.ClusterRuntime;
+import io.membership.discovery.internal.event.ServiceEventPublisher;
+import io.membership.discovery.internal.properties.MembershipServicesProperties;
+import io.membership.discovery.internal.registration.ServiceDiscoveryLifecycle;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.internal.context.ApplicationBeans;
+import io.membership.spring.internal.context.ClusterRuntime;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;

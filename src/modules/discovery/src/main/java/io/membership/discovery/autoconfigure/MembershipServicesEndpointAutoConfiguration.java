@@ -1,8 +1,8 @@
 package io.membership.discovery.autoconfigure;
 
 import io.membership.catalog.ServiceDiscovery;
-import io.membership.discovery.actuate.ClusterServicesEndpoint;
-import io.membership.discovery.actuate.ClusterServicesEndpointWebExtension;
+import io.membership.discovery.internal.actuate.ClusterServicesEndpoint;
+import io.membership.discovery.internal.actuate.ClusterServicesEndpointWebExtension;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;

@@ -1,8 +1,8 @@
 package io.membership.discovery.autoconfigure;
 
-import io.membership.discovery.actuate.ServiceMeters;
-import io.membership.spring.autoconfigure.MembershipProperties;
-import io.membership.spring.autoconfigure.actuate.ClusterNameTag;
+import io.membership.discovery.internal.actuate.ServiceMeters;
+import io.membership.spring.internal.metrics.ClusterNameTag;
+import io.membership.spring.internal.properties.MembershipProperties;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.membership.ConfigException;
-import io.membership.SettingRules;
 import io.membership.cluster.ClusterConfig;
-import io.membership.discovery.autoconfigure.MembershipServicesProperties.Registration;
-import io.membership.discovery.autoconfigure.MembershipServicesProperties.Scheme;
-import io.membership.discovery.registration.ApplicationService;
-import io.membership.discovery.registration.RegistrationSettings;
-import io.membership.discovery.registration.UriHost;
+import io.membership.discovery.internal.properties.MembershipServicesProperties.Registration;
+import io.membership.discovery.internal.properties.MembershipServicesProperties.Scheme;
+import io.membership.discovery.internal.registration.ApplicationService;
+import io.membership.discovery.internal.registration.RegistrationSettings;
+import io.membership.discovery.internal.registration.UriHost;
+import io.membership.internal.SettingRules;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.env.Environment;

@@ -2,7 +2,9 @@ package io.membership.discovery.autoconfigure;
 
 import java.util.Map;
 
-import io.membership.spring.autoconfigure.NeverRefreshable;
+import io.membership.discovery.internal.properties.MembershipDiscoverySeedsProperties;
+import io.membership.discovery.internal.properties.MembershipServicesProperties;
+import io.membership.spring.internal.context.NeverRefreshable;
 
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;

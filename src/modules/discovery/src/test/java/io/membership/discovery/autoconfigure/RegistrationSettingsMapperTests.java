@@ -5,7 +5,8 @@ import java.util.Map;
 
 import io.membership.ConfigException;
 import io.membership.cluster.ClusterConfig;
-import io.membership.discovery.registration.RegistrationSettings;
+import io.membership.discovery.internal.properties.MembershipServicesProperties;
+import io.membership.discovery.internal.registration.RegistrationSettings;
 import io.membership.gossip.MemberlistConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -9,10 +9,10 @@ import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceRegistration;
-import io.membership.discovery.cloud.MembershipRegistration;
-import io.membership.discovery.cloud.MembershipServiceRegistry;
-import io.membership.spring.autoconfigure.ClusterRuntime;
+import io.membership.discovery.internal.cloud.MembershipRegistration;
+import io.membership.discovery.internal.cloud.MembershipServiceRegistry;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.internal.context.ClusterRuntime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 

@@ -9,11 +9,11 @@ import io.membership.MemberStatus;
 import io.membership.discovery.autoconfigure.MembershipDiscoveryClientAutoConfiguration;
 import io.membership.discovery.autoconfigure.MembershipDiscoverySeedsAutoConfiguration;
 import io.membership.discovery.autoconfigure.MembershipServicesAutoConfiguration;
-import io.membership.discovery.cloud.DiscoveryClientSeeds;
-import io.membership.discovery.cloud.OtherRegistries;
+import io.membership.discovery.internal.cloud.DiscoveryClientSeeds;
+import io.membership.discovery.internal.cloud.OtherRegistries;
 import io.membership.gossip.Memberlist;
-import io.membership.spring.autoconfigure.ClusterRuntime;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.internal.context.ClusterRuntime;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;

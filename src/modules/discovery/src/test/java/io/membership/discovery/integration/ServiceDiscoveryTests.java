@@ -22,7 +22,7 @@ import io.membership.discovery.ServiceDeregisteredEvent;
 import io.membership.discovery.ServiceEvent;
 import io.membership.discovery.ServiceHealthChangedEvent;
 import io.membership.discovery.ServiceRegisteredEvent;
-import io.membership.discovery.cloud.MembershipInstanceListSupplier;
+import io.membership.discovery.internal.cloud.MembershipInstanceListSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

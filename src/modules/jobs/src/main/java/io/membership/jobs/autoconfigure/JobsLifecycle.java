@@ -2,8 +2,8 @@ package io.membership.jobs.autoconfigure;
 
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.spring.lifecycle.MembershipLifecycle;
-import io.membership.spring.lifecycle.MembershipTransportLifecycle;
+import io.membership.spring.internal.lifecycle.MembershipLifecycle;
+import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
 
 /** Starts the coordination after each start of the member. It stops with the member. */
 final class JobsLifecycle extends MembershipLifecycle {

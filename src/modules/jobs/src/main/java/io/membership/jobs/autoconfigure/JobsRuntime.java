@@ -2,7 +2,7 @@ package io.membership.jobs.autoconfigure;
 
 import io.membership.Internal;
 import io.membership.jobs.Coordination;
-import io.membership.spring.LocalNode;
+import io.membership.spring.internal.LocalNode;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 

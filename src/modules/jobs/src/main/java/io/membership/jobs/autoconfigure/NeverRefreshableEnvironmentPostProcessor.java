@@ -1,6 +1,7 @@
 package io.membership.jobs.autoconfigure;
 
-import io.membership.spring.autoconfigure.NeverRefreshable;
+import io.membership.jobs.internal.properties.QuorumProperties;
+import io.membership.spring.internal.context.NeverRefreshable;
 
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;

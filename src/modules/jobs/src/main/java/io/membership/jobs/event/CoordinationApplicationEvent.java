@@ -1,9 +1,7 @@
 package io.membership.jobs.event;
 
-import io.membership.jobs.CoordinationEvent;
-import io.membership.jobs.QuorumState;
 import io.membership.spring.event.MembershipEvent;
-import io.membership.spring.event.ModuleEvent;
+import io.membership.spring.internal.event.ModuleEvent;
 
 import org.springframework.context.ApplicationEvent;
 
@@ -19,20 +17,6 @@ public abstract sealed class CoordinationApplicationEvent extends ApplicationEve
 
 	CoordinationApplicationEvent(Object source) {
 		super(source);
-	}
-
-	static CoordinationApplicationEvent of(CoordinationEvent event) {
-		if (event instanceof CoordinationEvent.QuorumChanged changed) {
-			return (changed.status().state() == QuorumState.PRESENT) ? new QuorumRestoredEvent(changed.status())
-					: new QuorumLostEvent(changed.status());
-		}
-		if (event instanceof CoordinationEvent.Split split) {
-			return new ClusterSplitEvent(split.members());
-		}
-		if (event instanceof CoordinationEvent.CandidatesChanged changed) {
-			return new OwnersChangedEvent(changed.candidates());
-		}
-		return new ClusterMergedEvent(((CoordinationEvent.Merged) event).members());
 	}
 
 }

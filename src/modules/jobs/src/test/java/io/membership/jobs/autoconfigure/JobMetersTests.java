@@ -7,8 +7,8 @@ import java.util.concurrent.CountDownLatch;
 
 import io.membership.gossip.Memberlist;
 import io.membership.jobs.OnOwner;
-import io.membership.jobs.actuate.JobMeters;
-import io.membership.spring.metrics.MeterDefinition;
+import io.membership.jobs.internal.actuate.JobMeters;
+import io.membership.spring.internal.metrics.MeterDefinition;
 import io.membership.testing.WatchedSeries;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;

@@ -1,7 +1,7 @@
 package io.membership.leadership.autoconfigure;
 
 import io.membership.leadership.Leadership;
-import io.membership.leadership.session.Candidacies;
+import io.membership.leadership.internal.session.Candidacies;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 

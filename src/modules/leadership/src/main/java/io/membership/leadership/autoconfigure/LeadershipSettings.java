@@ -7,7 +7,8 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 
 import io.membership.ConfigException;
-import io.membership.leadership.voter.VoterSettings;
+import io.membership.leadership.internal.properties.MembershipLeadershipProperties;
+import io.membership.leadership.internal.voter.VoterSettings;
 
 /** Validates the properties and derives the voter's settings from them. */
 final class LeadershipSettings {

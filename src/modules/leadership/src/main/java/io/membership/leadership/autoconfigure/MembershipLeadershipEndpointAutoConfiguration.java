@@ -3,11 +3,11 @@ package io.membership.leadership.autoconfigure;
 import java.util.Optional;
 
 import io.membership.leadership.Leadership;
-import io.membership.leadership.actuate.ClusterLeadershipEndpoint;
-import io.membership.leadership.session.VoterConnection;
-import io.membership.leadership.voter.GossipedVoters;
-import io.membership.leadership.voter.VoterOperations;
-import io.membership.leadership.voter.VoterRunner;
+import io.membership.leadership.internal.actuate.ClusterLeadershipEndpoint;
+import io.membership.leadership.internal.session.VoterConnection;
+import io.membership.leadership.internal.voter.GossipedVoters;
+import io.membership.leadership.internal.voter.VoterOperations;
+import io.membership.leadership.internal.voter.VoterRunner;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;

@@ -3,9 +3,9 @@ package io.membership.leadership.autoconfigure;
 import java.util.Optional;
 
 import io.membership.leadership.Leadership;
-import io.membership.leadership.actuate.LeadershipHealthIndicator;
-import io.membership.leadership.voter.LeaderMonitor;
-import io.membership.leadership.voter.VoterRunner;
+import io.membership.leadership.internal.actuate.LeadershipHealthIndicator;
+import io.membership.leadership.internal.voter.LeaderMonitor;
+import io.membership.leadership.internal.voter.VoterRunner;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

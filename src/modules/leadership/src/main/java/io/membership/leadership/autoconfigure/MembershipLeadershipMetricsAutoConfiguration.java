@@ -3,10 +3,10 @@ package io.membership.leadership.autoconfigure;
 import java.util.Optional;
 
 import io.membership.leadership.Leadership;
-import io.membership.leadership.actuate.LeadershipMeters;
-import io.membership.leadership.voter.VoterRunner;
-import io.membership.spring.autoconfigure.MembershipProperties;
-import io.membership.spring.autoconfigure.actuate.ClusterNameTag;
+import io.membership.leadership.internal.actuate.LeadershipMeters;
+import io.membership.leadership.internal.voter.VoterRunner;
+import io.membership.spring.internal.metrics.ClusterNameTag;
+import io.membership.spring.internal.properties.MembershipProperties;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 

@@ -1,6 +1,7 @@
 package io.membership.leadership.autoconfigure;
 
-import io.membership.spring.autoconfigure.NeverRefreshable;
+import io.membership.leadership.internal.properties.MembershipLeadershipProperties;
+import io.membership.spring.internal.context.NeverRefreshable;
 
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;

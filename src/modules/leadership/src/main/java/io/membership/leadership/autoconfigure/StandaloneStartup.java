@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-import io.membership.leadership.session.Candidacies;
-import io.membership.leadership.voter.StandaloneVoter;
+import io.membership.leadership.internal.session.Candidacies;
+import io.membership.leadership.internal.voter.StandaloneVoter;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;

@@ -3,7 +3,8 @@ package io.membership.leadership.autoconfigure;
 import java.util.List;
 
 import io.membership.leadership.LeaderElected;
-import io.membership.leadership.actuate.ClusterLeadershipEndpoint;
+import io.membership.leadership.internal.actuate.ClusterLeadershipEndpoint;
+import io.membership.leadership.internal.properties.MembershipLeadershipProperties;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.leadership.LeaderElected;
 import io.membership.leadership.Leadership;
-import io.membership.leadership.actuate.LeadershipHealthIndicator;
-import io.membership.spring.autoconfigure.ClusterRuntime;
+import io.membership.leadership.internal.actuate.LeadershipHealthIndicator;
+import io.membership.spring.internal.context.ClusterRuntime;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

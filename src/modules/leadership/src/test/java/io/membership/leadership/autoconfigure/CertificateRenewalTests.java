@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-import io.membership.leadership.session.SessionKeeper;
+import io.membership.leadership.internal.session.SessionKeeper;
 import io.membership.testing.ProgramResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

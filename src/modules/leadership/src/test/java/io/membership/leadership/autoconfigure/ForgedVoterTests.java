@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
 
-import io.membership.leadership.voter.GossipedVoters;
+import io.membership.leadership.internal.voter.GossipedVoters;
 import io.membership.spring.ClusterTemplate;
 import io.membership.testing.TestCertificates;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.membership.ConfigException;
-import io.membership.leadership.voter.VoterSettings;
+import io.membership.leadership.internal.properties.MembershipLeadershipProperties;
+import io.membership.leadership.internal.voter.VoterSettings;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.context.properties.bind.Binder;

@@ -2,7 +2,8 @@ package io.membership.leadership.autoconfigure;
 
 import java.util.regex.Pattern;
 
-import io.membership.spring.autoconfigure.MembershipProperties;
+import io.membership.leadership.internal.properties.MembershipLeadershipProperties;
+import io.membership.spring.internal.properties.MembershipProperties;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.config.BeanDefinition;

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.leadership.Consistency;
-import io.membership.leadership.session.VoterConnection;
-import io.membership.leadership.table.Command;
-import io.membership.leadership.voter.GossipedVoters;
-import io.membership.leadership.voter.VoterRunner;
+import io.membership.leadership.internal.session.VoterConnection;
+import io.membership.leadership.internal.table.Command;
+import io.membership.leadership.internal.voter.GossipedVoters;
+import io.membership.leadership.internal.voter.VoterRunner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.membership.leadership.session.HeldLock;
-import io.membership.leadership.session.SessionKeeper;
+import io.membership.leadership.internal.session.HeldLock;
+import io.membership.leadership.internal.session.SessionKeeper;
 import io.membership.testing.ExpectedError;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -9,8 +9,8 @@ import io.membership.leadership.Leadership;
 import io.membership.leadership.VotersUnavailableException;
 import io.membership.leadership.autoconfigure.RatisPropertiesCustomizer;
 import io.membership.leadership.history.LeaseHistory.Tenure;
-import io.membership.leadership.session.VoterConnection;
-import io.membership.leadership.table.Command;
+import io.membership.leadership.internal.session.VoterConnection;
+import io.membership.leadership.internal.table.Command;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.TimeDuration;
 

@@ -17,7 +17,7 @@ import io.membership.cluster.Cluster;
 import io.membership.jobs.OnOwner;
 import io.membership.leadership.LeaderElected;
 import io.membership.leadership.Leadership;
-import io.membership.leadership.voter.VoterRunner;
+import io.membership.leadership.internal.voter.VoterRunner;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberJoinedEvent;
 

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import io.membership.Addresses;
-import io.membership.SafeText;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.UserDelegate;
+import io.membership.internal.SafeText;
 
 /** Greets the other members and prints their greetings. Thread-safe. */
 final class Greeter implements UserDelegate {

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 
 /**
  * Runs one member until the process is stopped. Every five seconds it prints the members

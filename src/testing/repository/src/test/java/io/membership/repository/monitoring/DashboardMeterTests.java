@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.membership.repository.AllMeters;
-import io.membership.spring.metrics.ClusterMeters;
-import io.membership.spring.metrics.MeterDefinition;
-import io.membership.spring.metrics.MeterTag;
+import io.membership.spring.internal.metrics.ClusterMeters;
+import io.membership.spring.internal.metrics.MeterDefinition;
+import io.membership.spring.internal.metrics.MeterTag;
 import io.membership.testing.PrometheusQuery;
 import io.micrometer.core.instrument.Meter;
 import org.junit.jupiter.api.Test;

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.membership.repository.AllMeters;
-import io.membership.spring.metrics.MeterDefinition;
-import io.membership.spring.metrics.MeterTag;
+import io.membership.spring.internal.metrics.MeterDefinition;
+import io.membership.spring.internal.metrics.MeterTag;
 import io.membership.testing.JsonApi;
 import io.membership.testing.ProgramResult;
 import io.membership.testing.PrometheusQuery;

@@ -17,11 +17,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-import io.membership.SafeText;
 import io.membership.catalog.CatalogBackend;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.ServiceEntry;
-import io.membership.runtime.NodeRuntime;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -7,13 +7,13 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-import io.membership.SafeText;
 import io.membership.catalog.CatalogMetrics.Counter;
 import io.membership.catalog.CheckDefinition;
 import io.membership.catalog.CheckResult;
 import io.membership.catalog.HealthStatus;
-import io.membership.runtime.LimitedExecutor;
-import io.membership.runtime.NodeRuntime;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.LimitedExecutor;
+import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

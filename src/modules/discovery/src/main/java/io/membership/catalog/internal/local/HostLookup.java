@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 import io.membership.Addresses;
-import io.membership.runtime.LimitedExecutor;
+import io.membership.internal.runtime.LimitedExecutor;
 
 /**
  * Resolves host names so that unresolvable names do not delay others: concurrent lookups

@@ -13,7 +13,7 @@ import io.membership.catalog.CatalogConfig.Drain;
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.CheckResult;
 import io.membership.catalog.HealthStatus;
-import io.membership.runtime.NodeRuntime;
+import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

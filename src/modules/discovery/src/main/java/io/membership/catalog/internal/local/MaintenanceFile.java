@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 
-import io.membership.FileProblem;
-import io.membership.SafeText;
 import io.membership.catalog.Maintenance;
-import io.membership.cluster.file.DurableFile;
+import io.membership.cluster.internal.file.DurableFile;
+import io.membership.internal.FileProblem;
+import io.membership.internal.SafeText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

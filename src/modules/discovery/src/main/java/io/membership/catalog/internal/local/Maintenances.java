@@ -10,13 +10,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-import io.membership.FileProblem;
-import io.membership.SafeText;
 import io.membership.catalog.CheckResult;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.Maintenance;
-import io.membership.runtime.LimitedExecutor;
-import io.membership.runtime.NodeRuntime;
+import io.membership.internal.FileProblem;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.LimitedExecutor;
+import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,10 +15,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-import io.membership.SafeText;
 import io.membership.catalog.CheckDefinition;
 import io.membership.catalog.HealthStatus;
-import io.membership.runtime.LimitedExecutor;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.LimitedExecutor;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 
 import io.membership.catalog.CatalogMetrics.Counter;
 import io.membership.channel.StateChannel;
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.RateLimit;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -10,8 +10,8 @@ import io.membership.catalog.CatalogEvent;
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.CatalogListener;
 import io.membership.catalog.internal.replica.CatalogView.Key;
-import io.membership.runtime.Mailbox;
-import io.membership.runtime.MailboxMetrics;
+import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.runtime.MailboxMetrics;
 
 /**
  * Delivers changes in the catalog to one listener. The mailbox holds the keys of changed

@@ -9,10 +9,10 @@ import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceEntry;
-import io.membership.wire.ByteReader;
-import io.membership.wire.ByteWriter;
-import io.membership.wire.WireDrop;
-import io.membership.wire.WireException;
+import io.membership.internal.wire.ByteReader;
+import io.membership.internal.wire.ByteWriter;
+import io.membership.internal.wire.WireDrop;
+import io.membership.internal.wire.WireException;
 
 /**
  * Encodes one entry of the catalog. Equal entries have equal bytes on all members, since

@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
-import io.membership.SafeText;
 import io.membership.catalog.CatalogConfig;
-import io.membership.wire.ByteReader;
-import io.membership.wire.ByteWriter;
-import io.membership.wire.WireDrop;
-import io.membership.wire.WireException;
+import io.membership.internal.SafeText;
+import io.membership.internal.wire.ByteReader;
+import io.membership.internal.wire.ByteWriter;
+import io.membership.internal.wire.WireDrop;
+import io.membership.internal.wire.WireException;
 
 /**
  * An update of the services of one owner, complete or partial. Only the owner creates

@@ -12,9 +12,9 @@ import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceEntry;
+import io.membership.internal.wire.WireException;
 import io.membership.testing.GoldenVectors;
 import io.membership.testing.Property;
-import io.membership.wire.WireException;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import io.membership.SafeText;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceEntry;
+import io.membership.internal.SafeText;
+import io.membership.internal.wire.WireException;
 import io.membership.testing.Allocations;
 import io.membership.testing.Property;
-import io.membership.wire.WireException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 

@@ -1,0 +1,81 @@
+package io.membership.cluster.internal;
+
+import java.util.HashMap;
+import java.util.Map;
+
+import io.membership.gossip.Member;
+import io.membership.gossip.internal.node.ChannelSupport;
+import io.membership.internal.wire.Tags;
+import io.membership.internal.wire.WireException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The tags that a member announces: the application's tags, and the decoded tag for
+ * channel support. Immutable.
+ *
+ * @param own the tags of the application, sorted by name
+ * @param channels whether the member supports channels
+ * @param runId its run id, if it has opened a channel in this run; otherwise 0
+ */
+public record AnnouncedTags(Map<String, String> own, boolean channels, long runId) {
+
+	private static final Logger logger = LoggerFactory.getLogger(AnnouncedTags.class);
+
+	/**
+	 * Radix of the run id in the tag that announces channel support; it keeps the tag
+	 * short.
+	 */
+	private static final int RUN_ID_RADIX = 36;
+
+	private static final AnnouncedTags NONE = new AnnouncedTags(Map.of(), false, 0);
+
+	/** Splits all tags of a member. */
+	public static AnnouncedTags of(Map<String, String> all) {
+		String tag = all.get(ChannelSupport.TAG);
+		if (tag == null) {
+			return all.isEmpty() ? NONE : new AnnouncedTags(sorted(all), false, 0);
+		}
+		Map<String, String> own = new HashMap<>(all);
+		own.remove(ChannelSupport.TAG);
+		long run = run(tag);
+		return new AnnouncedTags(sorted(own), run >= 0, Math.abs(run));
+	}
+
+	/** Returns all tags of a member, sorted by name; none if they are malformed. */
+	public static Map<String, String> decode(Member member) {
+		try {
+			return sorted(Tags.decode(member.metadata()));
+		}
+		catch (WireException ex) {
+			logger.debug("Tags of {} cannot be decoded", member);
+			return Map.of();
+		}
+	}
+
+	/**
+	 * Returns the value of the tag that announces channel support.
+	 * @param runId the run id; negated if the member has closed all its channels
+	 */
+	public static String channelsTag(long runId) {
+		return Long.toString(runId, RUN_ID_RADIX);
+	}
+
+	/** Returns an immutable copy, sorted by name. */
+	public static Map<String, String> sorted(Map<String, String> tags) {
+		if (tags instanceof SortedTags) {
+			return tags;
+		}
+		return tags.isEmpty() ? Map.of() : new SortedTags(tags);
+	}
+
+	private static long run(String tag) {
+		try {
+			return Math.max(-Long.MAX_VALUE, Long.parseLong(tag, RUN_ID_RADIX));
+		}
+		catch (NumberFormatException ex) {
+			return 0;
+		}
+	}
+
+}

@@ -1,0 +1,102 @@
+package io.membership.cluster.internal;
+
+import io.membership.MemberStatus;
+import io.membership.cluster.Cluster;
+import io.membership.internal.runtime.MailboxMetrics;
+
+/**
+ * Counters and gauges of a {@link Cluster}. May be read on any thread at any time.
+ */
+public interface ClusterMetrics {
+
+	/** The available counters. */
+	enum Counter {
+
+		/** User events received for the first time. */
+		USER_EVENTS,
+		/** Queries received for the first time. */
+		QUERIES,
+		/** Answers received more than once. */
+		QUERY_DUPLICATE_RESPONSES,
+		/** New intents to join or to leave. */
+		INTENTS,
+		/** Messages with a Lamport time that is implausibly far ahead. */
+		CLOCK_JUMPS_REFUSED,
+		/** User events that gossip did not deliver before they were too old. */
+		EVENTS_TOO_OLD,
+		/**
+		 * Local user events that were rejected because the send queue was full, or were
+		 * still queued at shutdown.
+		 */
+		EVENTS_NOT_SENT,
+		/**
+		 * Queries that were not run, because their deadline had passed or too many were
+		 * waiting.
+		 */
+		QUERIES_SKIPPED,
+		/** Serf messages that could not be decoded. */
+		UNDECODABLE,
+		/**
+		 * Answers and acks not sent because the query's reply address is invalid, or not
+		 * relayed because their destination is not a member.
+		 */
+		REPLIES_REFUSED,
+		/** Snapshot writes that failed. */
+		SNAPSHOT_ERRORS,
+		/** Conflicts about this member's name. */
+		NAME_CONFLICTS
+
+	}
+
+	/** Values computed on each read. */
+	enum Gauge {
+
+		/** Lamport time of the membership. */
+		MEMBER_TIME,
+		/** Lamport time of the user events. */
+		EVENT_TIME,
+		/** Lamport time of the queries. */
+		QUERY_TIME,
+		/** Intents waiting to be gossiped. */
+		INTENT_QUEUE,
+		/** User events waiting to be gossiped. */
+		EVENT_QUEUE,
+		/** Queries waiting to be gossiped. */
+		QUERY_QUEUE,
+		/**
+		 * Number of times that this member's coordinate was reset because it was invalid.
+		 */
+		COORDINATE_RESETS
+
+	}
+
+	/**
+	 * Returns the value of a counter.
+	 * @param counter the counter
+	 * @return the count since the start
+	 */
+	long count(Counter counter);
+
+	/**
+	 * Returns the current value of a gauge.
+	 * @param gauge the gauge
+	 * @return the value; Lamport times are unsigned
+	 */
+	long value(Gauge gauge);
+
+	/**
+	 * Returns the number of known members in a state. As in Serf, suspected members count
+	 * as alive.
+	 * @param state the state
+	 * @return the number of members
+	 */
+	int members(MemberStatus state);
+
+	/**
+	 * Returns the mailbox metrics of all listeners of this member, including those of its
+	 * services.
+	 * @return a live view of the metrics
+	 */
+	MailboxMetrics listeners();
+
+}

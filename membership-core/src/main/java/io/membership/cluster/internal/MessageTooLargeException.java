@@ -1,0 +1,25 @@
+package io.membership.cluster.internal;
+
+/** Thrown when a user event or a query exceeds its size limit. */
+public final class MessageTooLargeException extends IllegalArgumentException {
+
+	private final String serfMessage;
+
+	/**
+	 * Creates an exception.
+	 * @param serfMessage the error as Serf words it
+	 * @param advice names the message, its size, and what to do
+	 */
+	public MessageTooLargeException(String serfMessage, String advice) {
+		super(serfMessage + ": " + advice);
+		this.serfMessage = serfMessage;
+	}
+
+	/**
+	 * Returns the error without the advice, as a Serf agent reports it to its clients.
+	 */
+	public String serfMessage() {
+		return this.serfMessage;
+	}
+
+}

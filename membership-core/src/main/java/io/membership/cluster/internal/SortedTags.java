@@ -1,0 +1,59 @@
+package io.membership.cluster.internal;
+
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An immutable map of tags, sorted by name. A member holds one for each peer, so it is a
+ * single array, and its strings are interned: most peers have the same names and values.
+ */
+final class SortedTags extends AbstractMap<String, String> {
+
+	/** Each name, followed by its value. */
+	private final String[] texts;
+
+	SortedTags(Map<String, String> tags) {
+		this.texts = new String[2 * tags.size()];
+		int next = 0;
+		for (Entry<String, String> tag : new TreeMap<String, String>(tags).entrySet()) {
+			this.texts[next++] = tag.getKey().intern();
+			this.texts[next++] = tag.getValue().intern();
+		}
+	}
+
+	@Override
+	public @Nullable String get(@Nullable Object name) {
+		for (int i = 0; i < this.texts.length; i += 2) {
+			if (this.texts[i].equals(name)) {
+				return this.texts[i + 1];
+			}
+		}
+		return null;
+	}
+
+	@Override
+	public Set<Entry<String, String>> entrySet() {
+		String[] texts = this.texts;
+		return new AbstractSet<>() {
+
+			@Override
+			public Iterator<Entry<String, String>> iterator() {
+				return IntStream.range(0, size()).mapToObj((i) -> Map.entry(texts[2 * i], texts[2 * i + 1])).iterator();
+			}
+
+			@Override
+			public int size() {
+				return texts.length / 2;
+			}
+
+		};
+	}
+
+}

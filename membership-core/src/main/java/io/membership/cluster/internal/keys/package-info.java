@@ -1,0 +1,7 @@
+/**
+ * Key queries, key rotation and the keyring file.
+ */
+@NullMarked
+package io.membership.cluster.internal.keys;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,125 @@
+package io.membership.gossip;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+
+import io.membership.ClusterMember;
+import io.membership.ConfigException;
+import io.membership.MemberChange;
+import io.membership.Subscription;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.NodeRuntime;
+
+/**
+ * The local member of a cluster. Implemented by {@link Memberlist} and by
+ * {@code Cluster}, so that code written against this type works with memberlist's and
+ * with Serf's protocol. Thread-safe.
+ *
+ * @since 0.1.0
+ */
+public interface Membership extends AutoCloseable {
+
+	/**
+	 * Returns the name of the local member.
+	 * @return the name, unique in the cluster
+	 */
+	default String name() {
+		return memberlist().config().name();
+	}
+
+	/**
+	 * Binds the sockets and starts the protocol.
+	 * @throws IOException if the address or port cannot be bound
+	 * @throws IllegalStateException if it is running, or its shutdown has not ended
+	 */
+	void start() throws IOException;
+
+	/**
+	 * Changes the name and the addresses for the next start, as each copy of a process
+	 * that is restored from a checkpoint must. Listeners and tags are retained.
+	 * @param name the name
+	 * @param network the addresses
+	 * @throws IllegalStateException if it is running, or its shutdown has not ended
+	 * @throws ConfigException if the name or an address is invalid
+	 */
+	void setIdentity(String name, NetworkConfig network);
+
+	/**
+	 * Returns whether the local member takes part in the cluster.
+	 * @return {@code true} if it is running, has not begun to leave and has not lost its
+	 * name
+	 */
+	boolean isActive();
+
+	/**
+	 * Returns the id of the current run, which is assigned at each start. A later run has
+	 * a larger id, unless the clock was set back. Other members see it as
+	 * {@link ClusterMember#runId()}.
+	 * @return the time of the start in epoch milliseconds, at least 1
+	 * @throws IllegalStateException if this member was not started
+	 */
+	default long runId() {
+		return memberlist().runId();
+	}
+
+	/**
+	 * Returns all known members, including the local one, and failed and left ones that
+	 * are still remembered.
+	 * @return an immutable snapshot, sorted by name
+	 */
+	List<ClusterMember> allMembers();
+
+	/**
+	 * Adds a listener for all later changes of members. It has a bounded mailbox; when
+	 * that is full, the changes of one member are merged into their net effect.
+	 * @param listener receives the kind of change and the member after it; called off the
+	 * event loop, one call at a time
+	 * @return ends the subscription
+	 */
+	Subscription subscribeToMembers(BiConsumer<MemberChange, ClusterMember> listener);
+
+	/**
+	 * Forgets a failed or left member immediately and stops trying to reach it. Affects
+	 * the local member only.
+	 * @param name its name
+	 * @return {@code true} if it was forgotten; {@code false} if it is unknown or still
+	 * present
+	 */
+	CompletableFuture<Boolean> forget(String name);
+
+	/**
+	 * Returns the gossip layer, which both protocols have.
+	 * @return the layer below Serf's protocol, or this object
+	 */
+	Memberlist memberlist();
+
+	/**
+	 * Returns the event loop, the clock and the randomness of this member, for layers
+	 * built on it.
+	 * @return the runtime
+	 * @throws IllegalStateException if this member was not started
+	 */
+	NodeRuntime runtime();
+
+	/**
+	 * Returns the memory budget for data received from other nodes, for layers built on
+	 * this member. Each run has its own.
+	 * @return the budget, which {@link io.membership.gossip.LimitsConfig#memory()} sizes
+	 * @throws IllegalStateException if this member was not started
+	 */
+	MemoryBudget memory();
+
+	/**
+	 * Stops without announcing a leave. Unless this member has left before, the others
+	 * will consider it failed. Idempotent.
+	 * @return completes when the sockets are closed
+	 */
+	CompletableFuture<Void> shutdown();
+
+	/** Shuts the member down and waits up to 5 s until its sockets are closed. */
+	@Override
+	void close();
+
+}

@@ -1,0 +1,244 @@
+package io.membership.internal.netty;
+
+import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import io.membership.Addresses;
+import io.membership.ConfigException;
+import io.membership.PacketProtocol;
+import io.membership.internal.runtime.LimitedExecutor;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.runtime.TransportOptions;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoEventLoopGroup;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Binds members to real sockets. All members of a factory share its event-loop threads
+ * and its threads for blocking work: a member needs no separate thread, and stays on one
+ * event loop. Uses the JDK's NIO, or native epoll on Linux if
+ * {@code io.netty:netty-transport-native-epoll} is on the class path. All threads are
+ * daemon threads named {@code membership-...}, and start on demand. Thread-safe.
+ */
+public final class NettyTransportFactory implements TransportFactory, AutoCloseable {
+
+	/**
+	 * Maximum number of threads for blocking work of one member, several times the number
+	 * that ordered callbacks can block.
+	 */
+	static final int BLOCKING_THREADS_PER_MEMBER = 20;
+
+	private static final Logger logger = LoggerFactory.getLogger(NettyTransportFactory.class);
+
+	private static final long IDLE_THREAD_SECONDS = 10;
+
+	private static final long CLOSE_SECONDS = 5;
+
+	private static final TransportFactory SHARED = new SharedTransportFactory(NettyTransportFactory::new);
+
+	private final Sockets sockets;
+
+	private final MultiThreadIoEventLoopGroup loops;
+
+	private final Executor blocking;
+
+	private final Runnable endBlocking;
+
+	private final Set<NettyTransport> transports = ConcurrentHashMap.newKeySet();
+
+	/** Creates a factory with one event-loop thread, which is enough for many members. */
+	public NettyTransportFactory() {
+		this(1);
+	}
+
+	/**
+	 * Creates a factory.
+	 * @param eventLoopThreads the number of event loops that share the members
+	 */
+	public NettyTransportFactory(int eventLoopThreads) {
+		this(eventLoopThreads, Sockets.best());
+	}
+
+	/**
+	 * Creates a factory with one event-loop thread and a custom executor for blocking
+	 * work, such as listener calls.
+	 * @param blocking runs the blocking work, each task on a separate thread, for example
+	 * a virtual one; not closed with the factory
+	 */
+	public NettyTransportFactory(Executor blocking) {
+		this(1, Sockets.best(), blocking, () -> {
+		});
+	}
+
+	NettyTransportFactory(int eventLoopThreads, Sockets sockets) {
+		this(eventLoopThreads, sockets, new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_THREAD_SECONDS,
+				TimeUnit.SECONDS, new SynchronousQueue<>(), new DefaultThreadFactory("membership-blocking", true)));
+	}
+
+	private NettyTransportFactory(int eventLoopThreads, Sockets sockets, ExecutorService own) {
+		this(eventLoopThreads, sockets, own, own::shutdown);
+	}
+
+	private NettyTransportFactory(int eventLoopThreads, Sockets sockets, Executor blocking, Runnable endBlocking) {
+		this.sockets = sockets;
+		this.blocking = blocking;
+		this.endBlocking = endBlocking;
+		this.loops = new MultiThreadIoEventLoopGroup(eventLoopThreads,
+				new DefaultThreadFactory("membership-loop", true), sockets.ioHandler()) {
+
+			@Override
+			protected IoEventLoop newChild(Executor thread, IoHandlerFactory handler, Object... none) {
+				return new ReportingLoop(this, thread, handler);
+			}
+
+		};
+	}
+
+	/**
+	 * Returns the shared factory, which is the right one for most applications. Its
+	 * single event-loop thread starts with the first member and ends with the last.
+	 * @return the shared factory
+	 */
+	public static TransportFactory shared() {
+		return SHARED;
+	}
+
+	/**
+	 * Loads and initializes the parts of Netty that the first factory and its first
+	 * transport need, which takes most of their time. An application can call this on
+	 * another thread while it starts. Binds no port and starts no thread.
+	 */
+	public static void prepare() {
+		Sockets.best().prepare();
+		try {
+			for (Class<?> type : List.of(MultiThreadIoEventLoopGroup.class, GlobalEventExecutor.class,
+					ReportingLoop.class, ServerBootstrap.class, Bootstrap.class, NettyTransport.class)) {
+				MethodHandles.lookup().ensureInitialized(type);
+			}
+		}
+		catch (IllegalAccessException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	/**
+	 * {@inheritDoc}
+	 * <p>
+	 * Blocks until the sockets are bound, so it must not be called on an event loop of
+	 * this factory.
+	 * @throws java.net.BindException if the address or port cannot be bound
+	 * @throws ConfigException if the options ask for TLS or for packets over TCP, and
+	 * {@code io.netty:netty-handler} is not on the class path
+	 */
+	@Override
+	public Transport bind(TransportOptions options) throws IOException {
+		return bindTransport(options);
+	}
+
+	NettyTransport bindTransport(TransportOptions options) throws IOException {
+		if (options.tls() != null) {
+			requireHandlers("transport.tls", "TLS needs");
+		}
+		if (options.packets() == PacketProtocol.TCP) {
+			requireHandlers("transport.packets", "packets over TCP need");
+		}
+		NettyTransport transport = new NettyTransport(this.loops.next(), this.sockets, options,
+				new LimitedExecutor(this.blocking, BLOCKING_THREADS_PER_MEMBER));
+		this.transports.add(transport);
+		transport.whenClosed(() -> this.transports.remove(transport));
+		logger.debug("Transport is bound to {} ({})", Addresses.format(transport.boundAddress()), this.sockets);
+		return transport;
+	}
+
+	private static void requireHandlers(String setting, String needs) {
+		try {
+			logger.trace("Found {}", SslHandler.class);
+		}
+		catch (NoClassDefFoundError ex) {
+			throw new ConfigException(setting, needs + " Netty's handlers, which are not on the class path.",
+					"Add the dependency io.netty:netty-handler.");
+		}
+	}
+
+	/**
+	 * Closes all transports of this factory and ends its threads. Waits a few seconds at
+	 * most until the ports are free, or not at all when called on an event loop. Does not
+	 * interrupt blocking work that is still running.
+	 */
+	@Override
+	public void close() {
+		CompletableFuture<?>[] closed = this.transports.stream()
+			.map((transport) -> transport.close().toCompletableFuture())
+			.toArray(CompletableFuture<?>[]::new);
+		CompletableFuture<Void> all = CompletableFuture.allOf(closed)
+			.whenComplete((done, ex) -> this.loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS));
+		// a member that ends still completes the pending futures of its callers
+		this.loops.terminationFuture().addListener((terminated) -> this.endBlocking.run());
+		for (EventExecutor loop : this.loops) {
+			if (loop.inEventLoop()) {
+				return;
+			}
+		}
+		await(all);
+		this.loops.terminationFuture().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+	}
+
+	boolean isTerminated() {
+		return this.loops.isTerminated();
+	}
+
+	private static void await(CompletableFuture<Void> closed) {
+		try {
+			closed.get(CLOSE_SECONDS, TimeUnit.SECONDS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		catch (ExecutionException | TimeoutException ex) {
+			logger.warn("Not all transports could be closed in time", ex);
+		}
+	}
+
+	/** Netty's event loop, which fails its transports before an error ends it. */
+	private final class ReportingLoop extends SingleThreadIoEventLoop {
+
+		ReportingLoop(IoEventLoopGroup parent, Executor thread, IoHandlerFactory handler) {
+			super(parent, thread, handler);
+		}
+
+		@Override
+		protected void run() {
+			try {
+				super.run();
+			}
+			catch (RuntimeException | Error ex) {
+				NettyTransportFactory.this.transports.forEach((transport) -> transport.loopFailed(this, ex));
+				throw ex;
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,45 @@
+package io.membership.internal.netty;
+
+import java.nio.ByteOrder;
+
+import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.TransportDrop;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Splits a connection into the frames of {@link PacketFrames}, and recognizes by its
+ * first bytes a peer that is configured differently.
+ */
+final class PacketFrameDecoder extends LengthFieldBasedFrameDecoder {
+
+	private boolean begun;
+
+	PacketFrameDecoder() {
+		super(ByteOrder.LITTLE_ENDIAN, PacketFrames.MAX_BYTES, 0, PacketFrames.LENGTH_BYTES, 0,
+				PacketFrames.LENGTH_BYTES, true);
+	}
+
+	/** Returns whether the rest of a frame has yet to arrive. */
+	boolean isWithinFrame() {
+		return actualReadableBytes() > 0;
+	}
+
+	@Override
+	protected @Nullable Object decode(ChannelHandlerContext context, ByteBuf in) throws Exception {
+		if (!this.begun && in.readableBytes() >= PacketFrames.LENGTH_BYTES) {
+			this.begun = true;
+			if (StreamTls.isRecord(in)) {
+				throw StreamTls.unexpected();
+			}
+			if (in.getUnsignedIntLE(in.readerIndex()) > PacketFrames.MAX_BYTES) {
+				throw new FrameRefusedException(TransportDrop.VERSION_INVALID,
+						"the peer sends its packets by UDP, but this member by TCP");
+			}
+		}
+		return super.decode(context, in);
+	}
+
+}

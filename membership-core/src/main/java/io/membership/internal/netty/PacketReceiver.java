@@ -1,0 +1,88 @@
+package io.membership.internal.netty;
+
+import io.membership.internal.runtime.TransportHandler;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.DatagramPacket;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Delivers datagrams to the handler. */
+@ChannelHandler.Sharable
+final class PacketReceiver extends ChannelInboundHandlerAdapter {
+
+	private static final Logger logger = LoggerFactory.getLogger(PacketReceiver.class);
+
+	/** Listeners wake up after this many packets, even if more are waiting. */
+	private static final int RELEASE_AT = 32;
+
+	private final Boundary boundary;
+
+	private final HandOver blocking;
+
+	private @Nullable TransportHandler handler;
+
+	private int held;
+
+	PacketReceiver(Boundary boundary, HandOver blocking) {
+		this.boundary = boundary;
+		this.blocking = blocking;
+	}
+
+	/** Sets the receiver of packets; {@code null} drops them. */
+	void handler(@Nullable TransportHandler handler) {
+		this.handler = handler;
+	}
+
+	@Override
+	public void channelRead(ChannelHandlerContext context, Object message) {
+		DatagramPacket datagram = (DatagramPacket) message;
+		TransportHandler receiver = this.handler;
+		byte[] packet;
+		try {
+			packet = ByteBufUtil.getBytes(datagram.content());
+		}
+		finally {
+			// Released before the handler runs, so that the buffer can be reused.
+			datagram.release();
+		}
+		if (receiver == null) {
+			return;
+		}
+		this.blocking.hold();
+		try {
+			receiver.packet(AddressFamilies.normalize(datagram.sender()), packet);
+		}
+		catch (Throwable ex) {
+			this.boundary.caught(Boundary.Part.PACKET, ex);
+		}
+		if (++this.held == RELEASE_AT) {
+			release();
+		}
+	}
+
+	@Override
+	public void channelReadComplete(ChannelHandlerContext context) {
+		release();
+	}
+
+	private void release() {
+		this.held = 0;
+		this.blocking.release();
+	}
+
+	@Override
+	public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+		if (cause instanceof Error) {
+			this.boundary.caught(Boundary.Part.PACKET, cause);
+			return;
+		}
+		// For example "port unreachable", caused by an earlier packet to a peer that has
+		// gone. Other peers are not affected, so the socket stays open.
+		logger.debug("Could not read a packet", cause);
+	}
+
+}

@@ -1,0 +1,147 @@
+package io.membership.internal.netty;
+
+import java.net.InetSocketAddress;
+
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+
+import io.membership.TlsEngines;
+import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.TransportDrop;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.ssl.SslHandler;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Secures a member's connections with mutual TLS, if configured. Certificates are
+ * verified off the event loop, because that takes milliseconds and may involve network
+ * calls.
+ */
+final class StreamTls {
+
+	/** The types of the records that begin and refuse a handshake. */
+	private static final int HANDSHAKE = 22;
+
+	private static final int ALERT = 21;
+
+	private static final int MAJOR_VERSION = 3;
+
+	/**
+	 * Names the handler in a pipeline. A search by its class would fail in an application
+	 * that uses no TLS and so lacks netty-handler.
+	 */
+	private static final String HANDLER = "tls";
+
+	private final @Nullable TlsEngines engines;
+
+	private final StreamContext streams;
+
+	StreamTls(StreamContext streams) {
+		this.engines = streams.options().tls();
+		this.streams = streams;
+	}
+
+	/** Protects a connection that a peer has opened. */
+	void accept(Channel stream) {
+		if (this.engines != null) {
+			InetSocketAddress from = AddressFamilies.normalize((InetSocketAddress) stream.remoteAddress());
+			protect(stream, this.engines, from, true);
+		}
+	}
+
+	/** Protects a connection that this member opens. */
+	void connect(Channel stream, InetSocketAddress to) {
+		if (this.engines != null) {
+			protect(stream, this.engines, to, false);
+		}
+	}
+
+	private void protect(Channel stream, TlsEngines source, InetSocketAddress peer, boolean inbound) {
+		TrustMonitor monitor = new TrustMonitor(source, peer, this.streams);
+		SSLEngine engine = monitor.engine();
+		engine.setUseClientMode(!inbound);
+		if (inbound) {
+			engine.setNeedClientAuth(true);
+		}
+		TlsGuard guard = new TlsGuard(peer, inbound, this.streams.runtime(), this.streams.boundary());
+		SslHandler handler = new SslHandler(engine, guard);
+		// every connection has a deadline, and Netty would report its own as a TLS
+		// failure
+		handler.setHandshakeTimeoutMillis(0);
+		// Alertmanager drops what follows a frame in the same TLS record
+		handler.setWrapDataSize(0);
+		handler.handshakeFuture().addListener((handshake) -> {
+			guard.handshake(stream, handshake);
+			if (handshake.isSuccess()) {
+				monitor.checkLater(stream);
+			}
+		});
+		stream.pipeline().addLast(guard).addLast(HANDLER, handler).addLast(monitor);
+	}
+
+	/**
+	 * Returns a future that completes after the handshake of a connection that this
+	 * member opens, or the same future without TLS.
+	 */
+	ChannelFuture whenSecure(ChannelFuture connected, InetSocketAddress to) {
+		if (this.engines == null) {
+			return connected;
+		}
+		ChannelPromise secure = connected.channel().newPromise();
+		connected.addListener((ChannelFuture connection) -> {
+			if (!connection.isSuccess()) {
+				secure.setFailure(connection.cause());
+				return;
+			}
+			TrustMonitor monitor = connection.channel().pipeline().get(TrustMonitor.class);
+			TlsGuard guard = connection.channel().pipeline().get(TlsGuard.class);
+			connection.channel().pipeline().get(SslHandler.class).handshakeFuture().addListener((handshake) -> {
+				if (!handshake.isSuccess()) {
+					secure.setFailure(guard.failure(handshake.cause()));
+				}
+				else if (monitor.isExpired()) {
+					secure.setFailure(Failures.tls(to, new SSLException("its certificate has expired")));
+					monitor.close(connection.channel());
+				}
+				else {
+					secure.setSuccess();
+				}
+			});
+		});
+		return secure;
+	}
+
+	/** Shuts down the output and leaves the input open. */
+	static ChannelFuture shutdownOutput(Channel stream) {
+		DuplexChannel socket = (DuplexChannel) stream;
+		ChannelHandler handler = stream.pipeline().get(HANDLER);
+		if (handler == null) {
+			return socket.shutdownOutput();
+		}
+		ChannelPromise done = stream.newPromise();
+		((SslHandler) handler).closeOutbound().addListener((closed) -> socket.shutdownOutput(done));
+		return done;
+	}
+
+	static FrameRefusedException unexpected() {
+		return new FrameRefusedException(TransportDrop.UNEXPECTED_ENCRYPTION,
+				"the peer speaks TLS, but this member does not");
+	}
+
+	/**
+	 * Returns whether bytes start a TLS record. No memberlist message looks like one.
+	 */
+	static boolean isRecord(ByteBuf start) {
+		if (start.readableBytes() < 2) {
+			return false;
+		}
+		int type = start.getUnsignedByte(start.readerIndex());
+		return (type == HANDSHAKE || type == ALERT) && start.getByte(start.readerIndex() + 1) == MAJOR_VERSION;
+	}
+
+}

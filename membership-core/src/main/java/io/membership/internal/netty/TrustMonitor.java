@@ -1,0 +1,131 @@
+package io.membership.internal.netty;
+
+import java.net.InetSocketAddress;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+
+import io.membership.TlsEngines;
+import io.membership.internal.runtime.TransportDrop;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.util.ReferenceCountUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Closes a TLS connection when the peer's certificate expires or the trust store is
+ * replaced. TLS itself verifies a certificate only in a full handshake, not when a
+ * session is resumed or while a connection is open. Confined to the event loop.
+ */
+final class TrustMonitor extends ChannelInboundHandlerAdapter {
+
+	/** The longest time between two checks of an open connection. */
+	private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);
+
+	private final TlsEngines engines;
+
+	private final long generation;
+
+	private final SSLEngine engine;
+
+	private final InetSocketAddress peer;
+
+	private final StreamContext streams;
+
+	/**
+	 * The earliest expiry in the peer's chain, in epoch milliseconds, once it is known.
+	 */
+	private @Nullable Long notAfter;
+
+	private TimerQueue.@Nullable Timer timer;
+
+	TrustMonitor(TlsEngines engines, InetSocketAddress peer, StreamContext streams) {
+		this.engines = engines;
+		// read first, so that a concurrent reload cannot make an old engine look current
+		this.generation = engines.generation();
+		this.engine = engines.create(peer);
+		this.peer = peer;
+		this.streams = streams;
+	}
+
+	SSLEngine engine() {
+		return this.engine;
+	}
+
+	/** Returns whether a certificate of the peer has expired. Requires a handshake. */
+	boolean isExpired() {
+		if (this.notAfter == null) {
+			this.notAfter = notAfter(this.engine.getSession());
+		}
+		return this.engines.clock().millis() > this.notAfter;
+	}
+
+	/** Reads the peer's chain from the session, which a resumed session has too. */
+	private static long notAfter(SSLSession session) {
+		try {
+			long notAfter = Long.MAX_VALUE;
+			for (Certificate certificate : session.getPeerCertificates()) {
+				notAfter = Math.min(notAfter, ((X509Certificate) certificate).getNotAfter().toInstant().toEpochMilli());
+			}
+			return notAfter;
+		}
+		catch (SSLPeerUnverifiedException ex) {
+			return Long.MIN_VALUE;
+		}
+	}
+
+	/**
+	 * Schedules the next check. An ordinary exchange ends before the first one, so a
+	 * reload does not interrupt it.
+	 */
+	void checkLater(Channel connection) {
+		long interval = Math.min(MAX_INTERVAL.toNanos(), this.streams.options().streamTimeout().toNanos());
+		this.timer = this.streams.timers().schedule(interval, () -> {
+			if (this.generation == this.engines.generation() && !isExpired()) {
+				checkLater(connection);
+			}
+			else {
+				close(connection);
+			}
+		});
+	}
+
+	@Override
+	public void channelRead(ChannelHandlerContext context, Object message) {
+		if (isExpired()) {
+			ReferenceCountUtil.release(message);
+			close(context.channel());
+		}
+		else {
+			context.fireChannelRead(message);
+		}
+	}
+
+	@Override
+	public void channelInactive(ChannelHandlerContext context) {
+		if (this.timer != null) {
+			this.timer.cancel();
+		}
+		context.fireChannelInactive();
+	}
+
+	/** Closes the connection, and prevents the resumption of its session. */
+	void close(Channel connection) {
+		this.engine.getSession().invalidate();
+		if (connection.isOpen()) {
+			if (isExpired()) {
+				this.streams.boundary().dropped(TransportDrop.TLS_REFUSED, this.peer);
+			}
+			// a reset would make the peer conclude that this process has exited
+			connection.config().setOption(ChannelOption.SO_LINGER, -1);
+			connection.close();
+		}
+	}
+
+}

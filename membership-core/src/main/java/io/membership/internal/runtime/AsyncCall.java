@@ -1,0 +1,73 @@
+package io.membership.internal.runtime;
+
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls application code off the event loop, one call at a time, and passes the result
+ * back to the loop. Every call completes, even if it throws, so that the next one can
+ * start. Confined to the event loop.
+ */
+public final class AsyncCall {
+
+	private final NodeRuntime runtime;
+
+	private final Executor executor;
+
+	private boolean open;
+
+	/**
+	 * Creates an instance with no call in progress.
+	 * @param runtime the event loop
+	 * @param executor runs the calls
+	 */
+	public AsyncCall(NodeRuntime runtime, Executor executor) {
+		this.runtime = runtime;
+		this.executor = executor;
+	}
+
+	/**
+	 * Returns whether a call is in progress.
+	 * @return {@code true} until its result arrives on the event loop
+	 */
+	public boolean isOpen() {
+		return this.open;
+	}
+
+	/**
+	 * Starts a call.
+	 * @param question runs on the executor
+	 * @param answer receives the result on the event loop; {@code null} if the call threw
+	 * an exception
+	 * @param <T> type of the result
+	 * @throws IllegalStateException if another call {@linkplain #isOpen() is in progress}
+	 */
+	public <T> void ask(Supplier<? extends @Nullable T> question, Consumer<? super @Nullable T> answer) {
+		if (this.open) {
+			throw new IllegalStateException("a call is in progress");
+		}
+		this.executor.execute(() -> run(question, answer));
+		this.open = true;
+	}
+
+	private <T> void run(Supplier<? extends @Nullable T> question, Consumer<? super @Nullable T> answer) {
+		T result = null;
+		try {
+			result = question.get();
+		}
+		finally {
+			deliver(result, answer);
+		}
+	}
+
+	private <T> void deliver(@Nullable T result, Consumer<? super @Nullable T> answer) {
+		this.runtime.execute(() -> {
+			this.open = false;
+			answer.accept(result);
+		});
+	}
+
+}

@@ -1,0 +1,95 @@
+package io.membership.internal.runtime;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Utilities for bounded waits and uniform error handling with futures. The timeouts of
+ * {@link CompletableFuture} are avoided because their thread outlives the application,
+ * which servlet containers report as a leak on undeployment.
+ */
+public final class Futures {
+
+	private Futures() {
+	}
+
+	/**
+	 * Calls a method that returns a future and turns a thrown exception into a failed
+	 * future, so that callers handle all errors in one place.
+	 * @param method the method
+	 * @param <T> type of the result
+	 * @return its future, or one that fails with the exception that the method has thrown
+	 */
+	public static <T extends @Nullable Object> CompletableFuture<T> attempt(Supplier<CompletableFuture<T>> method) {
+		try {
+			return method.get();
+		}
+		catch (IllegalArgumentException | IllegalStateException ex) {
+			return CompletableFuture.failedFuture(ex);
+		}
+	}
+
+	/**
+	 * Blocks until a future completes or the timeout expires. The wait is
+	 * uninterruptible; the interrupt status is restored afterward.
+	 * @param future the future
+	 * @param limit longest time to wait
+	 * @return whether it has completed
+	 */
+	public static boolean await(CompletableFuture<?> future, Duration limit) {
+		long deadline = System.nanoTime() + limit.toNanos();
+		boolean interrupted = false;
+		try {
+			while (true) {
+				try {
+					future.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+					return true;
+				}
+				catch (InterruptedException ex) {
+					interrupted = true;
+				}
+				catch (ExecutionException ex) {
+					return true;
+				}
+				catch (TimeoutException ex) {
+					return false;
+				}
+			}
+		}
+		finally {
+			if (interrupted) {
+				Thread.currentThread().interrupt();
+			}
+		}
+	}
+
+	/**
+	 * Applies a timeout to a future, using a thread that terminates with it.
+	 * @param future the future, which this method does not change
+	 * @param limit longest time to wait
+	 * @param <T> type of the result
+	 * @return completes as the future does; fails with a {@link TimeoutException} after
+	 * the limit
+	 */
+	public static <T extends @Nullable Object> CompletableFuture<T> within(CompletableFuture<T> future,
+			Duration limit) {
+		CompletableFuture<T> limited = future.copy();
+		if (!future.isDone()) {
+			Thread watch = new Thread(() -> {
+				if (!await(future, limit)) {
+					limited.completeExceptionally(new TimeoutException("not done within " + limit));
+				}
+			}, "membership-time-limit");
+			watch.setDaemon(true);
+			watch.start();
+		}
+		return limited;
+	}
+
+}

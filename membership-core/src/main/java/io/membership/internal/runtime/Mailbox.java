@@ -1,0 +1,366 @@
+package io.membership.internal.runtime;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Delivers events to one receiver on another thread, one at a time and in order. All
+ * events from the event loop to application code go through a mailbox.
+ * <p>
+ * A mailbox is bounded by the number of events and by their size in bytes. While it is
+ * full, its {@link Rule} decides what happens to a new event:
+ * <ul>
+ * <li>An event without a key is dropped and counted. The rule may notify the receiver.
+ * <li>An event with a key is never dropped. It is merged with the waiting events of the
+ * same key into one event, their net effect, which takes the place of the oldest of them.
+ * If no such event waits, it is added. So a full mailbox grows with the number of keys,
+ * not with the number of events.
+ * </ul>
+ * At most one task of a mailbox runs on the executor at a time, and yields to other tasks
+ * after a batch of events. A mailbox may start paused; it then buffers events, by the
+ * same rules, until {@link #resume()}. Exceptions of the receiver are logged and counted,
+ * and do not stop the delivery.
+ * <p>
+ * Thread-safe. The lock is held for a few instructions only, never while the receiver
+ * runs; {@link #put} never waits for the receiver.
+ *
+ * @param <E> type of the events
+ */
+public final class Mailbox<E> {
+
+	private static final Logger logger = LoggerFactory.getLogger(Mailbox.class);
+
+	/** Number of events after which a task yields to the executor's other tasks. */
+	private static final int BATCH = 64;
+
+	private static final Duration STUCK = Duration.ofSeconds(5);
+
+	private static final Duration WARN_INTERVAL = Duration.ofSeconds(30);
+
+	/**
+	 * Decides how a full mailbox treats events. Called while the lock of the mailbox is
+	 * held, on the thread that puts; must not call back into the mailbox.
+	 *
+	 * @param <E> type of the events
+	 */
+	public interface Rule<E> {
+
+		/**
+		 * Returns the key of an event.
+		 * @param event the event
+		 * @return the key by which events are merged; {@code null} if the event may be
+		 * dropped
+		 */
+		@Nullable Object key(E event);
+
+		/**
+		 * Returns the size of an event without a key.
+		 * @param event the event
+		 * @return the number of bytes
+		 */
+		default long bytes(E event) {
+			return 0;
+		}
+
+		/**
+		 * Returns an event that notifies the receiver of a dropped one. Called only when
+		 * the mailbox is full.
+		 * @param event an event without a key
+		 * @return an event with a key, to be merged like any other; {@code null}, which
+		 * is the default, if the receiver need not know
+		 */
+		default @Nullable E dropped(E event) {
+			return null;
+		}
+
+		/**
+		 * Splits an event about several keys. Called only when the mailbox is full.
+		 * @param event the event
+		 * @return events with one key each, or the event itself
+		 */
+		default Collection<E> parts(E event) {
+			return List.of(event);
+		}
+
+		/**
+		 * Returns the net effect of several events of one key.
+		 * @param first the first of them, which implies the state that the receiver knew
+		 * before
+		 * @param last the last of them, which holds the current state
+		 * @return the event to deliver instead of all of them; {@code null} for none
+		 */
+		@Nullable E merge(E first, E last);
+
+		/**
+		 * Returns whether a merged event says that its key is permanently gone. The
+		 * mailbox keeps at most its capacity of such events, so keys that come and go
+		 * while the receiver is stuck cannot exhaust memory.
+		 * @param merged a merged event
+		 * @return whether the event may be dropped when there are too many
+		 */
+		default boolean isFinal(E merged) {
+			return false;
+		}
+
+		/**
+		 * Returns the rule for independent events of negligible size: they are dropped
+		 * when the mailbox is full.
+		 * @param <E> type of the events
+		 * @return the rule
+		 */
+		static <E> Rule<E> independent() {
+			return new Rule<>() {
+
+				@Override
+				public @Nullable Object key(E event) {
+					return null;
+				}
+
+				@Override
+				public E merge(E first, E last) {
+					return last;
+				}
+
+			};
+		}
+
+	}
+
+	/**
+	 * Limits for waiting events.
+	 *
+	 * @param events number of events; with 0, events of one key are always merged
+	 * @param bytes total size of the events that may be dropped
+	 */
+	public record Limits(int events, long bytes) {
+
+		/**
+		 * Large enough for any message, and limits the memory that a stuck receiver
+		 * costs.
+		 */
+		private static final long DEFAULT_BYTES = 64L * 1024 * 1024;
+
+		/**
+		 * Returns limits for a listener of a member.
+		 * @param events number of events
+		 * @param memory the memory of the member
+		 * @return the limits, with at most 64 MiB
+		 */
+		public static Limits of(int events, MemoryBudget memory) {
+			return new Limits(events, Math.min(DEFAULT_BYTES, memory.share(MemoryBudget.Use.LISTENERS).limit()));
+		}
+
+		/**
+		 * Returns limits with the default number of bytes, 64 MiB.
+		 * @param events number of events
+		 * @return the limits
+		 */
+		public static Limits of(int events) {
+			return new Limits(events, DEFAULT_BYTES);
+		}
+
+	}
+
+	private final String name;
+
+	private final Consumer<? super E> receiver;
+
+	private final Executor executor;
+
+	private final MailboxMetrics metrics;
+
+	private final LongSupplier clock;
+
+	private final RateLimit warnings = new RateLimit(WARN_INTERVAL);
+
+	/** The waiting events. Also the monitor. */
+	private final MergingQueue<E> queue;
+
+	private final Runnable drain = this::drain;
+
+	private boolean paused;
+
+	private boolean scheduled;
+
+	private boolean closed;
+
+	/**
+	 * Whether the receiver has taken an event since {@link #isBacklogged()} last checked.
+	 */
+	private boolean progressed;
+
+	private long progressNanos;
+
+	/**
+	 * Creates an empty mailbox that is not paused.
+	 * @param name name of the receiver, for the log
+	 * @param receiver called with each event on the executor
+	 * @param executor runs the deliveries; events are lost if it drops a task
+	 * @param limits limits for waiting events
+	 * @param rule merges or drops events when the mailbox is full
+	 * @param metrics counts events; may be shared by several mailboxes
+	 * @param clock monotonic time in nanoseconds
+	 */
+	public Mailbox(String name, Consumer<? super E> receiver, Executor executor, Limits limits, Rule<E> rule,
+			MailboxMetrics metrics, LongSupplier clock) {
+		this.name = name;
+		this.receiver = receiver;
+		this.executor = executor;
+		this.metrics = metrics;
+		this.clock = clock;
+		this.queue = new MergingQueue<>(limits, rule, metrics);
+	}
+
+	/**
+	 * Adds an event. Events put by one thread are delivered in that order.
+	 * @param event the event
+	 */
+	public void put(E event) {
+		int dropped;
+		boolean start;
+		synchronized (this.queue) {
+			if (this.closed) {
+				return;
+			}
+			dropped = this.queue.add(event);
+			start = isToBeScheduled();
+		}
+		if (dropped > 0) {
+			dropped(dropped);
+		}
+		if (start) {
+			start();
+		}
+	}
+
+	/** Pauses the delivery. Events are buffered until {@link #resume()}. */
+	public void pause() {
+		synchronized (this.queue) {
+			this.paused = true;
+		}
+	}
+
+	/** Resumes the delivery, starting with the events buffered during the pause. */
+	public void resume() {
+		boolean start;
+		synchronized (this.queue) {
+			this.paused = false;
+			start = isToBeScheduled();
+		}
+		if (start) {
+			start();
+		}
+	}
+
+	/**
+	 * Discards all waiting and later events. A running call of the receiver continues.
+	 * Idempotent.
+	 */
+	public void close() {
+		synchronized (this.queue) {
+			this.closed = true;
+			this.queue.clear();
+		}
+	}
+
+	/**
+	 * Returns the number of waiting events; merged ones count once.
+	 * @return the number of events
+	 */
+	public int depth() {
+		synchronized (this.queue) {
+			return this.queue.size();
+		}
+	}
+
+	/**
+	 * Returns whether the producer should wait: the mailbox is half full, and its
+	 * receiver has taken an event in the last five seconds. A receiver that is stuck for
+	 * longer must not block the others, so its mailbox overflows instead.
+	 * @return whether to apply back pressure
+	 */
+	public boolean isBacklogged() {
+		long now = this.clock.getAsLong();
+		synchronized (this.queue) {
+			boolean halfFull = this.queue.isHalfFull();
+			if (!halfFull || this.progressed) {
+				this.progressed = false;
+				this.progressNanos = now;
+			}
+			return halfFull && now - this.progressNanos < STUCK.toNanos();
+		}
+	}
+
+	private boolean isToBeScheduled() {
+		if (this.scheduled || this.paused || this.queue.isEmpty()) {
+			return false;
+		}
+		this.scheduled = true;
+		return true;
+	}
+
+	private void dropped(int count) {
+		long total = this.metrics.dropped(count);
+		if (this.warnings.tryAcquire(this.clock.getAsLong())) {
+			logger.warn("The listener {} is too slow: {} events dropped so far", this.name, total);
+		}
+	}
+
+	private void start() {
+		try {
+			this.executor.execute(this.drain);
+		}
+		catch (Throwable ex) {
+			// for example, there is no memory for another thread: the next event tries
+			// again
+			synchronized (this.queue) {
+				this.scheduled = false;
+			}
+			throw ex;
+		}
+	}
+
+	private void drain() {
+		for (int i = 0; i < BATCH; i++) {
+			E next = poll();
+			if (next == null) {
+				return;
+			}
+			deliver(next);
+		}
+		start();
+	}
+
+	private @Nullable E poll() {
+		synchronized (this.queue) {
+			E next = this.paused ? null : this.queue.poll();
+			this.scheduled = next != null;
+			this.progressed |= next != null;
+			return next;
+		}
+	}
+
+	private void deliver(E event) {
+		try {
+			this.receiver.accept(event);
+		}
+		catch (Throwable ex) {
+			failed(ex);
+		}
+		this.metrics.delivered(1);
+	}
+
+	private void failed(Throwable thrown) {
+		this.metrics.failed(thrown);
+		logger.warn("The listener {} has thrown an exception", this.name, thrown);
+	}
+
+}

@@ -1,0 +1,179 @@
+package io.membership.internal.runtime;
+
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * A member's memory budget for data received from peers, in bytes. It is divided into
+ * shares, so that a flood of one kind leaves room for everything else. The sizes are
+ * estimates, measured by {@code MemoryBudgetTests}. Thread-safe.
+ */
+public final class MemoryBudget {
+
+	/** Uses of the memory, with their share in percent. */
+	public enum Use {
+
+		/** Known members with their metadata and tags, in all layers. */
+		MEMBERS(25),
+		/**
+		 * The service catalog. It can be larger than everything else together, so its
+		 * share is in addition to the budget.
+		 */
+		SERVICES(100),
+		/** Members that Serf's layer remembers after gossip has forgotten them. */
+		FORMER_MEMBERS(4),
+		/** Joins and leaves of members that are not known yet. */
+		INTENTS(2),
+		/** Recent user events, which a push/pull repeats. */
+		EVENTS(7),
+		/** Recent queries. */
+		QUERIES(3),
+
+		/** Which direct queries have arrived, and their latest replies. */
+		CALLS(3),
+		/**
+		 * Answers to queries that are too large for a packet: those to this member until
+		 * their query ends, and those of this member until they are sent.
+		 */
+		ANSWERS(13),
+		/** Broadcasts that wait to be gossiped. */
+		BROADCASTS(5),
+		/** Topic messages of this member that may have to be retransmitted. */
+		TOPIC_SEND(3),
+
+		/** Received topic messages that wait for an earlier one or for a listener. */
+		TOPIC_REORDER(2),
+
+		/** Large topic messages whose fragments are arriving. */
+		TOPIC_REASSEMBLY(3),
+
+		/**
+		 * Delivered topic messages that this member relays if their sender crashes.
+		 */
+		TOPIC_RELAY(2),
+		/**
+		 * Messages on streams, once while they arrive and once while they are handled.
+		 */
+		STREAMS(20),
+		/** Events that wait for the listeners of the application. */
+		LISTENERS(8);
+
+		private final int percent;
+
+		Use(int percent) {
+			this.percent = percent;
+		}
+
+	}
+
+	/** The part of the heap that the budget takes by default. */
+	private static final int PART_OF_HEAP = 4;
+
+	private final long limit;
+
+	private final Map<Use, Share> shares = new EnumMap<>(Use.class);
+
+	/**
+	 * Creates a budget.
+	 * @param limit size in bytes
+	 */
+	public MemoryBudget(long limit) {
+		this.limit = limit;
+		for (Use use : Use.values()) {
+			this.shares.put(use, new Share(limit / 100 * use.percent));
+		}
+	}
+
+	/**
+	 * Creates the budget of a member.
+	 * @param configured its size in bytes; 0 for a quarter of the heap
+	 * @param heap the maximum size of the heap
+	 * @return the budget
+	 */
+	public static MemoryBudget of(long configured, long heap) {
+		return new MemoryBudget((configured > 0) ? configured : heap / PART_OF_HEAP);
+	}
+
+	/**
+	 * Returns the share for a use.
+	 * @param use the use
+	 * @return its share, always the same
+	 */
+	public Share share(Use use) {
+		return Objects.requireNonNull(this.shares.get(use));
+	}
+
+	/**
+	 * Returns the size of the budget.
+	 * @return the size in bytes
+	 */
+	public long limit() {
+		return this.limit;
+	}
+
+	/**
+	 * Returns how much is in use, all shares together except {@link Use#SERVICES}.
+	 * @return the size in bytes
+	 */
+	public long used() {
+		return this.shares.values()
+			.stream()
+			.filter((share) -> share != share(Use.SERVICES))
+			.mapToLong(Share::used)
+			.sum();
+	}
+
+	/** The memory for one use. */
+	public static final class Share {
+
+		private final long limit;
+
+		private final AtomicLong used = new AtomicLong();
+
+		private Share(long limit) {
+			this.limit = limit;
+		}
+
+		/**
+		 * Reserves memory if enough is available.
+		 * @param bytes how much
+		 * @return whether there was enough
+		 */
+		public boolean take(long bytes) {
+			if (this.used.addAndGet(bytes) <= this.limit) {
+				return true;
+			}
+			this.used.addAndGet(-bytes);
+			return false;
+		}
+
+		/**
+		 * Changes the used memory, even beyond the limit, for data that cannot be
+		 * rejected.
+		 * @param bytes how much more; negative to release memory
+		 */
+		public void add(long bytes) {
+			this.used.addAndGet(bytes);
+		}
+
+		/**
+		 * Returns how much is in use.
+		 * @return the size in bytes
+		 */
+		public long used() {
+			return this.used.get();
+		}
+
+		/**
+		 * Returns the size of the share.
+		 * @return the size in bytes
+		 */
+		public long limit() {
+			return this.limit;
+		}
+
+	}
+
+}

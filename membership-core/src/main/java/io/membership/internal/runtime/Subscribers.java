@@ -1,0 +1,124 @@
+package io.membership.internal.runtime;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+import io.membership.Subscription;
+
+/**
+ * Delivers the same events to any number of listeners. Each has its own {@link Mailbox},
+ * so a slow listener does not delay the others. Thread-safe.
+ *
+ * @param <E> type of the events
+ */
+public final class Subscribers<E> {
+
+	private record Subscriber<E>(Mailbox<E> mailbox, Predicate<? super E> wanted) {
+	}
+
+	private final List<Subscriber<E>> subscribers = new CopyOnWriteArrayList<>();
+
+	private final Mailbox.Limits limits;
+
+	private final Mailbox.Rule<E> rule;
+
+	private final MailboxMetrics metrics;
+
+	private final Executor executor;
+
+	private final LongSupplier clock;
+
+	/**
+	 * Creates an empty list.
+	 * @param limits limits for the events waiting for one listener
+	 * @param rule merges or drops events when a mailbox is full; stateless
+	 * @param metrics counts the events of all listeners together
+	 * @param executor runs the listeners
+	 * @param clock monotonic time in nanoseconds
+	 */
+	public Subscribers(Mailbox.Limits limits, Mailbox.Rule<E> rule, MailboxMetrics metrics, Executor executor,
+			LongSupplier clock) {
+		this.limits = limits;
+		this.rule = rule;
+		this.metrics = metrics;
+		this.executor = executor;
+		this.clock = clock;
+	}
+
+	/**
+	 * Adds a listener for all later events.
+	 * @param name name of the listener, for the log
+	 * @param listener called on the executor with one event at a time
+	 * @param paused whether events are collected until the subscription is resumed
+	 * @return resumes and ends the subscription
+	 */
+	public Subscription add(String name, Consumer<? super E> listener, boolean paused) {
+		return add(name, listener, paused, (event) -> true);
+	}
+
+	/**
+	 * Adds a listener for some of the later events.
+	 * @param name name of the listener, for the log
+	 * @param listener called on the executor with one event at a time
+	 * @param paused whether events are collected until the subscription is resumed
+	 * @param wanted selects the events; called on the thread that delivers them
+	 * @return resumes and ends the subscription
+	 */
+	public Subscription add(String name, Consumer<? super E> listener, boolean paused, Predicate<? super E> wanted) {
+		Mailbox<E> mailbox = new Mailbox<>(name, listener, this.executor, this.limits, this.rule, this.metrics,
+				this.clock);
+		if (paused) {
+			mailbox.pause();
+		}
+		Subscriber<E> subscriber = new Subscriber<>(mailbox, wanted);
+		this.subscribers.add(subscriber);
+		return new Subscription() {
+
+			@Override
+			public void resume() {
+				mailbox.resume();
+			}
+
+			@Override
+			public void close() {
+				Subscribers.this.subscribers.remove(subscriber);
+				mailbox.close();
+			}
+
+		};
+	}
+
+	/**
+	 * Delivers an event to all listeners that want it.
+	 * @param event the event
+	 * @return the number of those listeners
+	 */
+	public int publish(E event) {
+		int count = 0;
+		for (Subscriber<E> subscriber : this.subscribers) {
+			if (subscriber.wanted().test(event)) {
+				subscriber.mailbox().put(event);
+				count++;
+			}
+		}
+		return count;
+	}
+
+	/**
+	 * Returns whether any listener {@linkplain Mailbox#isBacklogged() is backlogged}.
+	 * @return whether to apply back pressure
+	 */
+	public boolean isBacklogged() {
+		for (Subscriber<E> subscriber : this.subscribers) {
+			if (subscriber.mailbox().isBacklogged()) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+}

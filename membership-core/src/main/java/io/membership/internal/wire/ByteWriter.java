@@ -1,0 +1,100 @@
+package io.membership.internal.wire;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/**
+ * Writes numbers, text and bytes in a plain format for messages of the layers above
+ * Serf's protocol. Numbers are unsigned, with seven bits a byte, lowest first; text and
+ * byte arrays are preceded by their length. Not thread-safe.
+ */
+public final class ByteWriter {
+
+	/** Not a {@code ByteArrayOutputStream}, which locks for each byte. */
+	private byte[] buffer = new byte[128];
+
+	private int size;
+
+	/** Creates an empty writer. */
+	public ByteWriter() {
+	}
+
+	/**
+	 * Writes one byte.
+	 * @param value the byte; only its lowest eight bits count
+	 * @return this
+	 */
+	public ByteWriter u8(int value) {
+		reserve(1);
+		this.buffer[this.size++] = (byte) value;
+		return this;
+	}
+
+	/**
+	 * Writes a number.
+	 * @param value all 64 bits, unsigned
+	 * @return this
+	 */
+	public ByteWriter number(long value) {
+		long left = value;
+		while ((left & ~0x7fL) != 0) {
+			u8((int) (left & 0x7f) | 0x80);
+			left >>>= 7;
+		}
+		return u8((int) left);
+	}
+
+	/**
+	 * Writes bytes, preceded by their number.
+	 * @param value the bytes
+	 * @return this
+	 */
+	public ByteWriter bytes(byte[] value) {
+		number(value.length);
+		return raw(value);
+	}
+
+	/**
+	 * Writes bytes without their number.
+	 * @param value the bytes
+	 * @return this
+	 */
+	public ByteWriter raw(byte[] value) {
+		reserve(value.length);
+		System.arraycopy(value, 0, this.buffer, this.size, value.length);
+		this.size += value.length;
+		return this;
+	}
+
+	/**
+	 * Writes text.
+	 * @param value the text
+	 * @return this
+	 */
+	public ByteWriter text(String value) {
+		return bytes(value.getBytes(StandardCharsets.UTF_8));
+	}
+
+	/**
+	 * Returns the number of bytes written.
+	 * @return the number of bytes
+	 */
+	public int size() {
+		return this.size;
+	}
+
+	/**
+	 * Returns the bytes written.
+	 * @return a copy of the bytes
+	 */
+	public byte[] toByteArray() {
+		return Arrays.copyOf(this.buffer, this.size);
+	}
+
+	private void reserve(int bytes) {
+		if (bytes > this.buffer.length - this.size) {
+			this.buffer = Arrays.copyOf(this.buffer, Math.max(2 * this.buffer.length, this.size + bytes));
+		}
+	}
+
+}

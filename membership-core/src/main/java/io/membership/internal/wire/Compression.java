@@ -1,0 +1,73 @@
+package io.membership.internal.wire;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+import io.membership.internal.wire.msgpack.MsgpackReader;
+import io.membership.internal.wire.msgpack.MsgpackWriter;
+import io.membership.internal.wire.msgpack.StructReader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The compress layer: a message whose body holds another message, compressed. Confined to
+ * one thread.
+ */
+final class Compression {
+
+	/**
+	 * Shorter input never gets shorter: there are 13 bytes around the codes, and even 24
+	 * equal bytes take 7 codes, the clear code and the end code, of 9 bits each.
+	 */
+	static final int MIN_COMPRESSIBLE = 25;
+
+	private static final int LZW = 0;
+
+	private final LzwEncoder encoder = new LzwEncoder();
+
+	private final LzwDecoder decoder = new LzwDecoder();
+
+	/** Compresses, even if the result is longer. */
+	byte[] compress(byte[] in) {
+		return message(this.encoder.encode(in, 0, in.length, Integer.MAX_VALUE));
+	}
+
+	/**
+	 * Compresses if the whole compress message is shorter than the input.
+	 * @return the message, or {@code null} if it is not shorter
+	 */
+	byte @Nullable [] compressIfShorter(byte[] in) {
+		if (in.length < MIN_COMPRESSIBLE) {
+			return null;
+		}
+		int length = this.encoder.encode(in, 0, in.length, in.length);
+		if (length < 0) {
+			return null;
+		}
+		byte[] message = message(length);
+		return (message.length < in.length) ? message : null;
+	}
+
+	/**
+	 * Decompresses a compress message.
+	 * @param off offset of its type byte
+	 * @param max most bytes of output
+	 * @throws WireException if it is malformed, of an unknown algorithm, or over the
+	 * limit
+	 */
+	byte[] decompress(byte[] buf, int off, int len, int max) throws WireException {
+		StructReader fields = new MsgpackReader(buf, off + 1, off + len).struct();
+		int algorithm = fields.u8("Algo");
+		ByteBuffer codes = fields.field("Buf", MsgpackReader::bytesInPlace, ByteBuffer.allocate(0));
+		if (algorithm != LZW) {
+			throw new WireException(WireDrop.COMPRESSION_INVALID, "cannot decompress unknown algorithm " + algorithm);
+		}
+		return this.decoder.decode(codes.array(), codes.arrayOffset() + codes.position(), codes.remaining(), max);
+	}
+
+	private byte[] message(int length) {
+		MsgpackWriter out = MsgpackWriter.forType(MessageType.COMPRESS.code());
+		out.struct().u8("Algo", LZW).bytes("Buf", Arrays.copyOf(this.encoder.output(), length));
+		return out.toByteArray();
+	}
+
+}

@@ -1,0 +1,116 @@
+package io.membership.internal.wire;
+
+/**
+ * The decoder of {@link Lzw}. Confined to one thread; its table is reused.
+ * <p>
+ * A code stands for a section of the output so far: the first defined code for the output
+ * of the first code that was read, and one byte more; and so on. So the dictionary is the
+ * offset at which the output of each code starts, and decoding copies from earlier
+ * output.
+ * <p>
+ * The offsets alone determine the length of the output. So a first pass only counts, and
+ * a second one decodes into an array of the exact size. A decompression bomb is refused
+ * while counting.
+ */
+final class LzwDecoder {
+
+	private static final byte[] NO_ROOM = {};
+
+	/** The start of each code that can be defined, and the end of the last one. */
+	private static final int MAX_OFFSETS = Lzw.MAX_CODE - Lzw.FIRST + 2;
+
+	/** Most sections are shorter. */
+	private static final int BLOCK = 32;
+
+	private int[] offsets = {};
+
+	/**
+	 * Decodes up to the end code; ignores any bytes after it.
+	 * @param max most bytes of output
+	 * @throws WireException if a code is invalid, the end code is missing, or the output
+	 * would exceed the limit
+	 */
+	byte[] decode(byte[] in, int off, int len, int max) throws WireException {
+		// a code is longer than a byte
+		int codes = Math.min(len, MAX_OFFSETS);
+		if (this.offsets.length < codes) {
+			this.offsets = new int[codes];
+		}
+		byte[] out = new byte[run(in, off, off + len, max, NO_ROOM)];
+		run(in, off, off + len, max, out);
+		return out;
+	}
+
+	/**
+	 * Decodes as much as fits into the output, and returns the length of the whole
+	 * output.
+	 */
+	private int run(byte[] in, int off, int end, int max, byte[] out) throws WireException {
+		int[] starts = this.offsets;
+		int at = off;
+		int bits = 0;
+		int bitCount = 0;
+		int width = Lzw.MIN_WIDTH;
+		int count = 0;
+		int total = 0;
+		while (true) {
+			while (bitCount < width) {
+				if (at == end) {
+					throw new WireException(WireDrop.COMPRESSION_INVALID, "compressed data is truncated");
+				}
+				bits |= (in[at++] & 0xff) << bitCount;
+				bitCount += 8;
+			}
+			int code = bits & (1 << width) - 1;
+			bits >>>= width;
+			bitCount -= width;
+			if (code == Lzw.END) {
+				return total;
+			}
+			if (code == Lzw.CLEAR) {
+				width = Lzw.MIN_WIDTH;
+				count = 0;
+				continue;
+			}
+			if (count < MAX_OFFSETS) {
+				if (Lzw.FIRST + count == 1 << width && width < Lzw.MAX_WIDTH) {
+					width++;
+				}
+				starts[count++] = total;
+			}
+			int from = 0;
+			int length = 1;
+			if (code >= Lzw.FIRST) {
+				int index = code - Lzw.FIRST;
+				if (index + 1 >= count) {
+					throw new WireException(WireDrop.COMPRESSION_INVALID, "compressed data has an invalid code");
+				}
+				from = starts[index];
+				length += starts[index + 1] - from;
+			}
+			if (length > max - total) {
+				throw new WireException(WireDrop.TOO_LARGE, "decompressed data is larger than limit");
+			}
+			if (total + length <= out.length) {
+				copy(out, total, code, length, from);
+			}
+			total += length;
+		}
+	}
+
+	private static void copy(byte[] out, int to, int code, int length, int from) {
+		if (code < Lzw.CLEAR) {
+			out[to] = (byte) code;
+			return;
+		}
+		if (length <= BLOCK && from + length <= to && BLOCK <= out.length - to) {
+			// a fixed length is faster; later codes overwrite the surplus
+			System.arraycopy(out, from, out, to, BLOCK);
+			return;
+		}
+		// The last byte of the section may be the first one that this call writes.
+		System.arraycopy(out, from, out, to, length - 1);
+		out[to + length - 1] = out[from + length - 1];
+	}
+
+}

@@ -1,0 +1,185 @@
+package io.membership.internal.wire;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+import io.membership.internal.wire.msgpack.MsgpackReader;
+import io.membership.internal.wire.msgpack.MsgpackWriter;
+
+/**
+ * Encodes and decodes one message: its type byte and its body. Produces the bytes that
+ * memberlist's releases with go-msgpack 0.5 send, and accepts every encoding that one of
+ * its releases accepts. Stateless and thread-safe.
+ */
+public final class MessageCodec {
+
+	private static final List<Message.Extension.Kind> KINDS = List.of(Message.Extension.Kind.values());
+
+	private MessageCodec() {
+	}
+
+	/**
+	 * Encodes a message in its packet form.
+	 * @param message the message
+	 * @return type byte and body
+	 * @throws IllegalArgumentException if the message has no packet form, or a number is
+	 * out of range
+	 */
+	public static byte[] encode(Message message) {
+		MessageType type = message.type();
+		MsgpackWriter out = MsgpackWriter.forType(type.code());
+		switch (type) {
+			case PING -> MessageSchemas.writePing(out, (Message.Ping) message);
+			case INDIRECT_PING -> MessageSchemas.writeIndirectPing(out, (Message.IndirectPing) message);
+			case ACK -> MessageSchemas.writeAck(out, (Message.Ack) message);
+			case NACK -> MessageSchemas.writeNack(out, (Message.Nack) message);
+			case SUSPECT -> MessageSchemas.writeSuspect(out, (Message.Suspect) message);
+			case ALIVE -> MessageSchemas.writeAlive(out, (Message.Alive) message);
+			case DEAD -> MessageSchemas.writeDead(out, (Message.Dead) message);
+			case USER -> out.raw(((Message.User) message).payload());
+			case EXTENSION -> out.raw(bytesOf((Message.Extension) message));
+			case PUSH_PULL, ERROR, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
+				throw new IllegalArgumentException("A " + type + " message has no packet form");
+		}
+		return out.toByteArray();
+	}
+
+	/**
+	 * Decodes a message in its packet form.
+	 * @param buf holds the message
+	 * @param off offset of the type byte
+	 * @param len number of bytes of type byte and body
+	 * @return the message
+	 * @throws WireException if the type has no packet form or is a layer, or the body is
+	 * malformed
+	 */
+	public static Message decode(byte[] buf, int off, int len) throws WireException {
+		MessageType type = type(buf, off, len);
+		MsgpackReader in = new MsgpackReader(buf, off + 1, off + len);
+		return switch (type) {
+			case PING -> MessageSchemas.readPing(in);
+			case INDIRECT_PING -> MessageSchemas.readIndirectPing(in);
+			case ACK -> MessageSchemas.readAck(in);
+			case NACK -> MessageSchemas.readNack(in);
+			case SUSPECT -> MessageSchemas.readSuspect(in);
+			case ALIVE -> MessageSchemas.readAlive(in);
+			case DEAD -> MessageSchemas.readDead(in);
+			case USER -> new Message.User(in.raw(in.remaining()));
+			case EXTENSION -> readExtension(in, in.remaining());
+			case PUSH_PULL, ERROR, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC -> throw notLegal(type);
+		};
+	}
+
+	/**
+	 * Encodes a message in its stream form, without any layer.
+	 * @param message the message
+	 * @return type byte and body
+	 * @throws IllegalArgumentException if the message has no stream form, or exceeds a
+	 * limit of the receiver
+	 */
+	public static byte[] encodeStream(Message message) {
+		MessageType type = message.type();
+		MsgpackWriter out = MsgpackWriter.forType(type.code());
+		switch (type) {
+			case PING -> MessageSchemas.writePing(out, (Message.Ping) message);
+			case ACK -> MessageSchemas.writeAck(out, (Message.Ack) message);
+			case ERROR -> MessageSchemas.writeErrorReply(out, (Message.ErrorReply) message);
+			case USER -> writeUser(out, ((Message.User) message).payload());
+			case EXTENSION -> writeUser(out, bytesOf((Message.Extension) message));
+			case PUSH_PULL -> writePushPull(out, (Message.PushPull) message);
+			case INDIRECT_PING, NACK, SUSPECT, ALIVE, DEAD, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
+				throw new IllegalArgumentException("A " + type + " message has no stream form");
+		}
+		return out.toByteArray();
+	}
+
+	/**
+	 * Decodes a message in its stream form, without any layer.
+	 * @param buf holds the message
+	 * @param off offset of the type byte
+	 * @param len number of bytes of type byte and body
+	 * @return the message
+	 * @throws WireException if the type has no stream form or is a layer, a limit is
+	 * exceeded, or the body is malformed
+	 */
+	public static Message decodeStream(byte[] buf, int off, int len) throws WireException {
+		MessageType type = type(buf, off, len);
+		MsgpackReader in = new MsgpackReader(buf, off + 1, off + len);
+		return switch (type) {
+			case PING -> MessageSchemas.readPing(in);
+			case ACK -> MessageSchemas.readAck(in);
+			case ERROR -> MessageSchemas.readErrorReply(in);
+			case USER -> new Message.User(in.raw(readUserLength(in)));
+			case EXTENSION -> readExtension(in, readUserLength(in));
+			case PUSH_PULL -> readPushPull(in);
+			case INDIRECT_PING, NACK, SUSPECT, ALIVE, DEAD, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
+				throw notLegal(type);
+		};
+	}
+
+	/** Reads the header of a user message on a stream and returns the payload length. */
+	static int readUserLength(MsgpackReader in) throws WireException {
+		return MessageLimits.received("user message length", in.struct().i64("UserMsgLen"),
+				MessageLimits.MAX_USER_BYTES);
+	}
+
+	private static void writeUser(MsgpackWriter out, byte[] payload) {
+		out.struct()
+			.i64("UserMsgLen", MessageLimits.sent("User message", payload.length, MessageLimits.MAX_USER_BYTES));
+		out.raw(payload);
+	}
+
+	private static byte[] bytesOf(Message.Extension extension) {
+		byte[] bytes = new byte[1 + extension.body().length];
+		bytes[0] = (byte) extension.kind().ordinal();
+		System.arraycopy(extension.body(), 0, bytes, 1, extension.body().length);
+		return bytes;
+	}
+
+	private static Message.Extension readExtension(MsgpackReader in, int length) throws WireException {
+		if (length == 0) {
+			throw new WireException(WireDrop.MALFORMED, "extension message without a kind");
+		}
+		int kind = in.raw(1)[0] & 0xff;
+		if (kind >= KINDS.size()) {
+			throw new WireException(WireDrop.UNKNOWN_TYPE, "unknown kind of extension message " + kind);
+		}
+		return new Message.Extension(KINDS.get(kind), in.raw(length - 1));
+	}
+
+	private static Message.PushPull readPushPull(MsgpackReader in) throws WireException {
+		PushPullHeader header = PushPullHeader.read(in);
+		// not presized: the count is unverified until the nodes have been read
+		List<Message.NodeState> nodes = new ArrayList<>();
+		for (int i = 0; i < header.nodes(); i++) {
+			nodes.add(MessageSchemas.readNodeState(in));
+		}
+		return new Message.PushPull(header.join(), Collections.unmodifiableList(nodes), in.raw(header.stateLength()));
+	}
+
+	private static void writePushPull(MsgpackWriter out, Message.PushPull message) {
+		PushPullHeader.write(out, message);
+		for (Message.NodeState node : message.nodes()) {
+			MessageSchemas.writeNodeState(out, node);
+		}
+		out.raw(message.userState());
+	}
+
+	private static MessageType type(byte[] buf, int off, int len) throws WireException {
+		if (len <= 0) {
+			throw new WireException(WireDrop.EMPTY, "empty message");
+		}
+		int code = buf[off] & 0xff;
+		MessageType type = MessageType.ofCode(code);
+		if (type == null) {
+			throw new WireException(WireDrop.UNKNOWN_TYPE, "unknown message type " + code);
+		}
+		return type;
+	}
+
+	private static WireException notLegal(MessageType type) {
+		return new WireException(WireDrop.UNKNOWN_TYPE, "message type " + type + " is not legal here");
+	}
+
+}

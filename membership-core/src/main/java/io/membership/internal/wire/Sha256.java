@@ -1,0 +1,26 @@
+package io.membership.internal.wire;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/** Hashes bytes with SHA-256. */
+public final class Sha256 {
+
+	private Sha256() {
+	}
+
+	/**
+	 * Hashes bytes.
+	 * @param bytes the bytes
+	 * @return their hash, 32 bytes
+	 */
+	public static byte[] of(byte[] bytes) {
+		try {
+			return MessageDigest.getInstance("SHA-256").digest(bytes);
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException("Every Java platform has SHA-256", ex);
+		}
+	}
+
+}

@@ -1,0 +1,59 @@
+package io.membership.internal.wire;
+
+import java.util.List;
+
+import io.membership.MemberStatus;
+
+/**
+ * Converts between a {@link MemberStatus} and the numbers that memberlist and Serf send.
+ */
+public final class StatusCodes {
+
+	private static final List<MemberStatus> MEMBERLIST = List.of(MemberStatus.ALIVE, MemberStatus.SUSPECT,
+			MemberStatus.FAILED, MemberStatus.LEFT);
+
+	private StatusCodes() {
+	}
+
+	/**
+	 * Returns memberlist's number of a status.
+	 * @param status the status; memberlist considers a leaving member alive
+	 * @return the number
+	 */
+	public static int memberlist(MemberStatus status) {
+		return (status != MemberStatus.LEAVING) ? MEMBERLIST.indexOf(status) : 0;
+	}
+
+	/**
+	 * Returns whether memberlist defines a number.
+	 * @param code the number as received
+	 * @return whether {@link #ofMemberlist} accepts it
+	 */
+	public static boolean isMemberlist(int code) {
+		return code >= 0 && code < MEMBERLIST.size();
+	}
+
+	/**
+	 * Returns the status for one of memberlist's numbers.
+	 * @param code the number
+	 * @return the status
+	 */
+	public static MemberStatus ofMemberlist(int code) {
+		return MEMBERLIST.get(code);
+	}
+
+	/**
+	 * Returns Serf's number of a status.
+	 * @param status the status; Serf considers a suspected member alive
+	 * @return the number
+	 */
+	public static int serf(MemberStatus status) {
+		return switch (status) {
+			case ALIVE, SUSPECT -> 1;
+			case LEAVING -> 2;
+			case LEFT -> 3;
+			case FAILED -> 4;
+		};
+	}
+
+}

@@ -1,0 +1,228 @@
+package io.membership.internal.wire.msgpack;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes consecutive msgpack values to a growing buffer, in memberlist's dialect: text
+ * and bytes are both raw (never str8 or bin), and integers take their shortest form.
+ * Other dialects can be built on {@link #number} and {@link #raw}. Not thread-safe.
+ */
+public final class MsgpackWriter {
+
+	private static final int MAX_FIXED_RAW = 31;
+
+	private static final int MAX_FIXED_COUNT = 15;
+
+	private byte[] buf = new byte[128];
+
+	private int length;
+
+	/** Creates an empty writer. */
+	public MsgpackWriter() {
+	}
+
+	/**
+	 * Creates a writer for a message that starts with a type byte.
+	 * @param type the first byte
+	 * @return a new writer
+	 */
+	public static MsgpackWriter forType(int type) {
+		return new MsgpackWriter().put(type);
+	}
+
+	/**
+	 * Starts a struct.
+	 * @return a writer for its fields
+	 */
+	public StructWriter struct() {
+		mapHeader(0);
+		return new StructWriter(this, this.length - 1);
+	}
+
+	/**
+	 * Writes a list.
+	 * @param <E> the type of the elements
+	 * @param list the elements
+	 * @param element writes one element
+	 * @return this writer
+	 */
+	public <E extends @Nullable Object> MsgpackWriter list(List<E> list, BiConsumer<MsgpackWriter, E> element) {
+		arrayHeader(list.size());
+		for (E value : list) {
+			element.accept(this, value);
+		}
+		return this;
+	}
+
+	/**
+	 * Writes a map with text keys, in iteration order.
+	 * @param <V> the type of the values
+	 * @param map the entries
+	 * @param value writes one value
+	 * @return this writer
+	 */
+	public <V> MsgpackWriter map(Map<String, V> map, BiConsumer<MsgpackWriter, V> value) {
+		mapHeader(map.size());
+		for (Map.Entry<String, V> entry : map.entrySet()) {
+			value.accept(text(entry.getKey()), entry.getValue());
+		}
+		return this;
+	}
+
+	/**
+	 * Writes the header of a map.
+	 * @param entries the number of entries that follow
+	 * @return this writer
+	 */
+	public MsgpackWriter mapHeader(int entries) {
+		return (entries <= MAX_FIXED_COUNT) ? put(0x80 | entries) : sized(0xde, entries);
+	}
+
+	/**
+	 * Writes the header of an array.
+	 * @param elements the number of elements that follow
+	 * @return this writer
+	 */
+	public MsgpackWriter arrayHeader(int elements) {
+		return (elements <= MAX_FIXED_COUNT) ? put(0x90 | elements) : sized(0xdc, elements);
+	}
+
+	/**
+	 * Writes nil.
+	 * @return this writer
+	 */
+	public MsgpackWriter nil() {
+		return put(0xc0);
+	}
+
+	/**
+	 * Writes a boolean.
+	 * @param value the value
+	 * @return this writer
+	 */
+	public MsgpackWriter bool(boolean value) {
+		return put(value ? 0xc3 : 0xc2);
+	}
+
+	/**
+	 * Writes an integer in its shortest form, which is unsigned unless it is negative.
+	 * @param value the value
+	 * @return this writer
+	 */
+	public MsgpackWriter integer(long value) {
+		if (value >= -32 && value < 0x80) {
+			return put((int) value);
+		}
+		// a negative number needs a bit for its sign
+		long bits = (value < 0) ? ~value << 1 : value;
+		int bytes = (bits >>> 8 == 0) ? 1 : (bits >>> 16 == 0) ? 2 : (bits >>> 32 == 0) ? 4 : 8;
+		// the formats for 1, 2, 4 and 8 bytes are consecutive
+		return number(((value < 0) ? 0xd0 : 0xcc) + Integer.numberOfTrailingZeros(bytes), value, bytes);
+	}
+
+	/**
+	 * Writes an unsigned 64-bit integer.
+	 * @param value all 64 bits
+	 * @return this writer
+	 */
+	public MsgpackWriter unsigned64(long value) {
+		return (value < 0) ? number(0xcf, value, Long.BYTES) : integer(value);
+	}
+
+	/**
+	 * Writes a floating-point number.
+	 * @param value the value
+	 * @return this writer
+	 */
+	public MsgpackWriter decimal(double value) {
+		return number(0xcb, Double.doubleToRawLongBits(value), Double.BYTES);
+	}
+
+	/**
+	 * Writes text as UTF-8.
+	 * @param value the value
+	 * @return this writer
+	 */
+	public MsgpackWriter text(String value) {
+		return bytes(value.getBytes(StandardCharsets.UTF_8));
+	}
+
+	/**
+	 * Writes bytes.
+	 * @param value the bytes, or {@code null} for nil
+	 * @return this writer
+	 */
+	public MsgpackWriter bytes(byte @Nullable [] value) {
+		if (value == null) {
+			return nil();
+		}
+		return ((value.length <= MAX_FIXED_RAW) ? put(0xa0 | value.length) : sized(0xda, value.length)).raw(value);
+	}
+
+	/**
+	 * Writes bytes without a header.
+	 * @param bytes the bytes
+	 * @return this writer
+	 */
+	public MsgpackWriter raw(byte[] bytes) {
+		ensureCapacity(bytes.length);
+		System.arraycopy(bytes, 0, this.buf, this.length, bytes.length);
+		this.length += bytes.length;
+		return this;
+	}
+
+	/**
+	 * Writes a format byte, followed by a big-endian number.
+	 * @param format the first byte
+	 * @param value the number, or the length of what follows
+	 * @param bytes the width of the number
+	 * @return this writer
+	 */
+	public MsgpackWriter number(int format, long value, int bytes) {
+		put(format);
+		for (int shift = Byte.SIZE * (bytes - 1); shift >= 0; shift -= Byte.SIZE) {
+			put((int) (value >>> shift));
+		}
+		return this;
+	}
+
+	/**
+	 * Returns the bytes written so far.
+	 * @return a copy
+	 */
+	public byte[] toByteArray() {
+		return Arrays.copyOf(this.buf, this.length);
+	}
+
+	/** Adds one to the number of fields in the one-byte header of a struct. */
+	void countField(int header) {
+		if ((this.buf[header] & MAX_FIXED_COUNT) == MAX_FIXED_COUNT) {
+			throw new IllegalStateException("A struct can have at most " + MAX_FIXED_COUNT + " fields");
+		}
+		this.buf[header]++;
+	}
+
+	/** Writes a size in 16 bits, or in 32 bits with the next format. */
+	private MsgpackWriter sized(int format16, int size) {
+		return (size <= 0xffff) ? number(format16, size, Short.BYTES) : number(format16 + 1, size, Integer.BYTES);
+	}
+
+	private MsgpackWriter put(int value) {
+		ensureCapacity(1);
+		this.buf[this.length++] = (byte) value;
+		return this;
+	}
+
+	private void ensureCapacity(int bytes) {
+		if (bytes > this.buf.length - this.length) {
+			this.buf = Arrays.copyOf(this.buf, Math.max(2 * this.buf.length, this.length + bytes));
+		}
+	}
+
+}

@@ -1,0 +1,166 @@
+package io.membership.seeds.internal;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+
+import io.membership.gossip.Diagnosis;
+import io.membership.gossip.SeedProvider;
+import io.membership.internal.SafeText;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Combines several providers. All are queried concurrently on separate threads, so a
+ * provider that fails or is slow delays the others by a second at most. A late result is
+ * used for the next attempt.
+ */
+public final class CompositeSeedProvider implements SeedProvider {
+
+	private static final Logger logger = LoggerFactory.getLogger(CompositeSeedProvider.class);
+
+	/** Shorter than the member's timeout for a provider. */
+	private static final Duration PATIENCE = Duration.ofSeconds(4);
+
+	private final List<Part> parts;
+
+	/**
+	 * Creates a provider.
+	 * @param providers the providers to query
+	 */
+	public CompositeSeedProvider(List<? extends SeedProvider> providers) {
+		this.parts = providers.stream().map(Part::new).toList();
+	}
+
+	/**
+	 * Returns the addresses of all providers.
+	 * @return the addresses, each once
+	 * @throws IOException if every single one has failed
+	 */
+	@Override
+	public List<String> seeds() throws IOException, InterruptedException {
+		Lookups.await(this.parts.stream().map(Part::ask).toList(), PATIENCE);
+		Set<String> all = new LinkedHashSet<>();
+		List<String> problems = new ArrayList<>();
+		for (Part part : this.parts) {
+			String problem = part.take(all);
+			if (problem != null) {
+				problems.add(problem);
+			}
+		}
+		if (!problems.isEmpty() && problems.size() == this.parts.size()) {
+			throw new IOException(String.join("; ", problems));
+		}
+		return List.copyOf(all);
+	}
+
+	@Override
+	public String description() {
+		return this.parts.stream().map((part) -> part.provider.description()).collect(Collectors.joining(", "));
+	}
+
+	@Override
+	public List<Diagnosis.Provider> answers() {
+		return this.parts.stream().map((part) -> part.last).filter(Objects::nonNull).toList();
+	}
+
+	/** One of the providers; never queried concurrently. */
+	private static final class Part {
+
+		private final SeedProvider provider;
+
+		private @Nullable CompletableFuture<List<String>> pending;
+
+		private long askedAt;
+
+		private boolean failing;
+
+		private volatile Diagnosis.@Nullable Provider last;
+
+		private Part(SeedProvider provider) {
+			this.provider = provider;
+		}
+
+		private synchronized CompletableFuture<List<String>> ask() {
+			if (this.pending != null) {
+				// waiters must not accumulate on a call that never returns
+				return this.pending.isDone() ? this.pending : new CompletableFuture<>();
+			}
+			this.askedAt = System.nanoTime();
+			CompletableFuture<List<String>> answer = new CompletableFuture<>();
+			this.pending = answer;
+			Thread thread = new Thread(() -> {
+				try {
+					answer.complete(this.provider.seeds());
+				}
+				catch (Throwable ex) {
+					answer.completeExceptionally(ex);
+				}
+			}, "membership-discovery");
+			thread.setDaemon(true);
+			thread.start();
+			return answer;
+		}
+
+		private synchronized @Nullable String take(Set<String> all) throws InterruptedException {
+			CompletableFuture<List<String>> answer = this.pending;
+			if (answer == null || (!answer.isDone() && System.nanoTime() - this.askedAt < PATIENCE.toNanos())) {
+				return null;
+			}
+			String problem = null;
+			int found = 0;
+			try {
+				List<String> seeds = answer.get(0, TimeUnit.NANOSECONDS);
+				seeds.forEach((seed) -> {
+					if (seed != null) {
+						all.add(seed);
+					}
+				});
+				found = seeds.size();
+				this.pending = null;
+			}
+			catch (TimeoutException ex) {
+				problem = "no answer within " + PATIENCE.toSeconds() + " s";
+			}
+			catch (ExecutionException ex) {
+				problem = String.valueOf(ex.getCause());
+				this.pending = null;
+			}
+			catch (RuntimeException ex) {
+				problem = String.valueOf(ex);
+				this.pending = null;
+			}
+			this.last = new Diagnosis.Provider(SafeText.of(this.provider.description()), found,
+					new Diagnosis.Attempt(Instant.now(), (problem != null) ? SafeText.of(problem) : null));
+			tell(problem);
+			return problem;
+		}
+
+		/** Logs once when a problem starts and once when it ends. */
+		private void tell(@Nullable String problem) {
+			String name = SafeText.of(this.provider.description());
+			if (problem == null) {
+				if (this.failing) {
+					logger.info("The seed provider '{}' answers again", name);
+				}
+			}
+			else if (!this.failing) {
+				logger.warn("The seed provider '{}' has failed: {}", name, SafeText.of(problem));
+			}
+			this.failing = problem != null;
+		}
+
+	}
+
+}

@@ -1,0 +1,50 @@
+package io.membership.internal.netty;
+
+import java.net.InetSocketAddress;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+import io.membership.testing.Eventually;
+import io.netty.channel.ChannelException;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ConnectorTests {
+
+	@Test
+	void aSocketThatCannotBeOpenedIsReportedOnTheLoop() throws InterruptedException {
+		MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, Sockets.NIO.ioHandler());
+		EventLoop loop = loops.next();
+		try {
+			Boundary boundary = new Boundary();
+			StreamTls plain = new StreamTls(new StreamContext(TestNode.options(),
+					new LoopRuntime(loop, Runnable::run, boundary), boundary, new ByteBudget(1)));
+			Connector connector = new Connector(loop, (family) -> () -> {
+				throw new ChannelException("too many open files");
+			}, plain, true);
+			BlockingQueue<Object> reports = new LinkedBlockingQueue<>();
+			loop.execute(() -> {
+				ChannelFuture connected = connector.connect(new InetSocketAddress("127.0.0.1", 1),
+						new ChannelInboundHandlerAdapter());
+				ChannelFutureListener listener = (future) -> {
+					Connector.close(future.channel());
+					reports.add(future.cause().getMessage() + ", on the loop: " + loop.inEventLoop());
+				};
+				connected.addListener(listener);
+			});
+			assertThat(reports.poll(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS))
+				.isEqualTo("too many open files, on the loop: true");
+		}
+		finally {
+			loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+		}
+	}
+
+}

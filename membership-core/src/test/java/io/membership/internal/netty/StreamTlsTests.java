@@ -1,0 +1,156 @@
+package io.membership.internal.netty;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.membership.Addresses;
+import io.membership.PacketProtocol;
+import io.membership.TlsEngines;
+import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.runtime.TransportOptions;
+import io.membership.testing.Eventually;
+import io.membership.testing.TestCertificates;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static io.membership.testing.Eventually.await;
+import static io.membership.testing.Eventually.result;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class StreamTlsTests extends AllSockets {
+
+	@Test
+	void framesOfAllSizesTravelBothWays() throws IOException {
+		TestNode a = node(TestTls.engines(TestCertificates.MEMBER));
+		TestNode b = node(TestTls.engines(TestCertificates.RENEWED));
+		for (int size : List.of(0, 1, 16_384, 100_000, 300_000)) {
+			assertThat(a.exchange(b.address(), TestFrames.frame(size), TestNode.TIMEOUT).reply())
+				.isEqualTo(TestFrames.frame(size));
+		}
+		assertThat(b.drops).isEmpty();
+	}
+
+	/**
+	 * Without the optimizing compiler, the cipher needs seconds of CPU time for this
+	 * frame. So neither side has a deadline of its own, which would measure the machine.
+	 */
+	@Tag("slow")
+	@Tag("ci")
+	@Test
+	void aFrameThatFillsTheSocketBuffersTravelsBothWays() throws IOException {
+		TestNode a = node(TestTls.engines(TestCertificates.MEMBER));
+		TransportOptions options = TestTls.options(TestTls.engines(TestCertificates.RENEWED), PacketProtocol.TCP);
+		TestNode b = new TestNode(this.factory, TestTls.withStreamTimeout(Eventually.LIMIT, options)).start();
+		byte[] frame = TestFrames.frame(5_000_000);
+		assertThat(a.exchange(b.address(), frame, Eventually.LIMIT).reply()).isEqualTo(frame);
+		assertThat(b.drops).isEmpty();
+	}
+
+	@Tag("slow")
+	@Tag("ci")
+	@Test
+	void manyOneWayFramesAllReachTheMember() throws IOException {
+		TestNode a = node(TestTls.engines(TestCertificates.MEMBER));
+		TestNode b = node(TestTls.engines(TestCertificates.MEMBER));
+		b.onFrame = (frame, reply) -> reply.close();
+		List<Outcome> outcomes = new ArrayList<>();
+		for (int i = 0; i < 60; i++) {
+			outcomes.add(a.sendFrame(b.address(), TestFrames.frame(100 * i), TestNode.TIMEOUT));
+		}
+		outcomes.forEach((outcome) -> assertThat(outcome.reply()).isEmpty());
+		await("all frames").until(() -> b.frames.size() == 60);
+		assertThat(b.drops).isEmpty();
+	}
+
+	@Test
+	void aPeerWithoutTlsIsReportedOnBothSides() throws IOException {
+		TestNode secure = node(TestTls.engines(TestCertificates.MEMBER));
+		TestNode plain = new TestNode(this.factory).start();
+		expectRefusal(secure, plain, TransportDrop.NOT_ENCRYPTED, "no TLS connection with "
+				+ Addresses.format(plain.address()) + ": it answers without TLS, or closes the connection");
+		await("the drop").until(() -> plain.drops.contains(TransportDrop.UNEXPECTED_ENCRYPTION));
+		expectRefusal(plain, secure, TransportDrop.UNEXPECTED_ENCRYPTION,
+				"the peer speaks TLS, but this member does not");
+		await("the drop").until(() -> secure.drops.contains(TransportDrop.NOT_ENCRYPTED));
+	}
+
+	@Test
+	void aCertificateOfAnotherAuthorityIsRefusedOnBothSides() throws IOException {
+		TestNode member = node(TestTls.engines(TestCertificates.MEMBER));
+		TestNode stranger = node(TestTls.engines(TestCertificates.STRANGER));
+		expectRefusal(member, stranger, TransportDrop.TLS_REFUSED, "PKIX path building failed");
+		expectRefusal(stranger, member, TransportDrop.TLS_REFUSED, "certificate");
+		await("the drops").until(() -> member.drops.contains(TransportDrop.TLS_REFUSED)
+				&& stranger.drops.contains(TransportDrop.TLS_REFUSED));
+		assertThat(member.frames).isEmpty();
+		assertThat(stranger.frames).isEmpty();
+	}
+
+	@Test
+	void aCertificateForAnotherAddressIsRefusedOnBothSidesIfAddressesAreVerified() throws IOException {
+		TestNode member = node(TestTls.verifyingEngines(TestCertificates.MEMBER));
+		TestNode elsewhere = node(TestTls.engines(TestCertificates.ELSEWHERE));
+		expectRefusal(member, elsewhere, TransportDrop.TLS_REFUSED, "127.0.0.1");
+		expectRefusal(elsewhere, member, TransportDrop.TLS_REFUSED, "certificate");
+		assertThat(member.frames).isEmpty();
+		TestNode another = node(TestTls.verifyingEngines(TestCertificates.RENEWED));
+		assertThat(member.exchange(another.address(), TestFrames.frame(1), TestNode.TIMEOUT).reply()).hasSize(5);
+	}
+
+	@Test
+	void aClientWithoutACertificateIsRefused() throws IOException {
+		TestNode member = node(TestTls.engines(TestCertificates.MEMBER));
+		TestNode anonymous = node(TestTls.enginesWithoutCertificate());
+		expectRefusal(anonymous, member, TransportDrop.TLS_REFUSED, "certificate");
+		assertThat(member.frames).isEmpty();
+	}
+
+	@Test
+	void aPortCheckIsNotCountedAsADrop() throws IOException {
+		TestNode member = node(TestTls.engines(TestCertificates.MEMBER));
+		try (Socket check = member.connect()) {
+			check.shutdownOutput();
+			assertThat(check.getInputStream().read()).isEqualTo(-1);
+		}
+		assertThat(member.drops).isEmpty();
+	}
+
+	/** Netty's own handshake timeout is ten seconds. */
+	@Test
+	@Tag("slow")
+	void aHandshakeThatOutlastsNettysTimeoutIsNotReportedAsARefusedCertificate() throws IOException {
+		expectTimeoutOfASilentClient(Duration.ofSeconds(12));
+	}
+
+	@Test
+	void aHandshakeThatNeverBeginsIsATimeout() throws IOException {
+		expectTimeoutOfASilentClient(Duration.ofMillis(200));
+	}
+
+	private void expectTimeoutOfASilentClient(Duration streamTimeout) throws IOException {
+		TransportOptions options = TestTls.options(TestTls.engines(TestCertificates.MEMBER), PacketProtocol.TCP);
+		TestNode member = new TestNode(this.factory, TestTls.withStreamTimeout(streamTimeout, options)).start();
+		try (Socket silent = member.connect()) {
+			silent.setSoTimeout((int) Eventually.LIMIT.toMillis());
+			silent.getInputStream().readAllBytes();
+		}
+		result(member.transport.close().toCompletableFuture(), "the end of the transport");
+		assertThat(member.drops).containsExactly(TransportDrop.STREAM_TIMEOUT);
+	}
+
+	private TestNode node(TlsEngines engines) throws IOException {
+		return new TestNode(this.factory, TestTls.options(engines, PacketProtocol.TCP)).start();
+	}
+
+	private static void expectRefusal(TestNode from, TestNode to, TransportDrop reason, String message) {
+		assertThat(from.exchange(to.address(), TestFrames.frame(1), TestNode.TIMEOUT).failure())
+			.isInstanceOfSatisfying(FrameRefusedException.class,
+					(refusal) -> assertThat(refusal.reason()).isEqualTo(reason))
+			.hasMessageContaining(message);
+	}
+
+}

@@ -1,5 +1,0 @@
-/** Failure analyzers that name the property or bean to change after a failed startup. */
-@NullMarked
-package io.membership.spring.autoconfigure.diagnostics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,143 @@
+package io.membership.spring.internal;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.cluster.Cluster;
+import io.membership.cluster.internal.coordinate.Coordinate;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.Membership;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The local member of the application, with either protocol. Thread-safe; only
+ * {@link #start()} blocks.
+ *
+ * @param membership the member
+ */
+public record LocalNode(Membership membership) {
+
+	/**
+	 * Returns the gossip layer of the member, which is present with both protocols.
+	 * @return the member of the gossip cluster
+	 */
+	public Memberlist memberlist() {
+		return this.membership.memberlist();
+	}
+
+	/**
+	 * Returns the cluster if the member speaks Serf's protocol.
+	 * @return the cluster; empty with memberlist's protocol
+	 */
+	public Optional<Cluster> cluster() {
+		return (this.membership instanceof Cluster cluster) ? Optional.of(cluster) : Optional.empty();
+	}
+
+	/**
+	 * Looks up a member.
+	 * @param name its name
+	 * @return the member, or empty if it is unknown
+	 */
+	public Optional<ClusterMember> member(String name) {
+		return (this.membership instanceof Cluster cluster) ? cluster.member(name)
+				: memberlist().member(name).map(ClusterMember::of);
+	}
+
+	/**
+	 * Counts the known members.
+	 * @return the number of members by status
+	 */
+	public Counts counts() {
+		int suspect = memberlist().count(MemberStatus.SUSPECT);
+		// Serf's count of alive members includes the suspected ones
+		int alive = count(MemberStatus.ALIVE) + (cluster().isPresent() ? 0 : suspect);
+		return new Counts(alive, suspect, count(MemberStatus.LEAVING), count(MemberStatus.LEFT),
+				count(MemberStatus.FAILED));
+	}
+
+	private int count(MemberStatus status) {
+		return (this.membership instanceof Cluster cluster) ? cluster.metrics().members(status)
+				: memberlist().count(status);
+	}
+
+	/**
+	 * Estimates the round-trip time between the local and another member.
+	 * @param name name of the other member
+	 * @return the estimate; empty for the local member, for a failed or left one, until
+	 * the network coordinates of both members are known, and always with memberlist's
+	 * protocol
+	 */
+	public Optional<Duration> roundTrip(String name) {
+		if (!(this.membership instanceof Cluster cluster) || name.equals(cluster.name())
+				|| cluster.member(name).filter(ClusterMember::isPresent).isEmpty()) {
+			return Optional.empty();
+		}
+		Coordinate own = cluster.coordinate(cluster.name()).orElse(null);
+		Coordinate other = cluster.coordinate(name).orElse(null);
+		return (own == null || other == null || own.dimensions() != other.dimensions()) ? Optional.empty()
+				: Optional.of(own.distanceTo(other));
+	}
+
+	/**
+	 * Binds the sockets and starts the protocol.
+	 * @throws IOException if the address or port cannot be bound, or a file cannot be
+	 * read
+	 */
+	public void start() throws IOException {
+		this.membership.start();
+	}
+
+	/**
+	 * Announces that this member leaves.
+	 * @param timeout maximum time to gossip the leave
+	 * @return completes when the leave has been gossiped, or fails after the timeout
+	 */
+	public CompletableFuture<? extends @Nullable Object> leave(Duration timeout) {
+		return (this.membership instanceof Cluster cluster) ? cluster.leave() : memberlist().leave(timeout);
+	}
+
+	/**
+	 * Returns the maximum duration of {@link #leave}.
+	 * @param timeout the leave timeout
+	 * @return the timeout plus the time for which the member keeps answering afterward
+	 */
+	public Duration leaveLimit(Duration timeout) {
+		return (this.membership instanceof Cluster cluster) ? timeout.plus(cluster.config().leave().propagateDelay())
+				: timeout;
+	}
+
+	/**
+	 * Numbers of members by status.
+	 *
+	 * @param alive members that are considered alive, including suspected ones
+	 * @param suspect members that did not answer a probe and have not refuted yet
+	 * @param leaving members that have announced their leave and are still present; none
+	 * with memberlist's protocol
+	 * @param left members that have left
+	 * @param failed members that did not refute in time
+	 */
+	public record Counts(int alive, int suspect, int leaving, int left, int failed) {
+
+		/**
+		 * Returns the number of members that are alive and answer probes.
+		 * @return the number of members that are alive and not suspected
+		 */
+		public int unsuspected() {
+			return Math.max(0, this.alive - this.suspect);
+		}
+
+		/**
+		 * Returns the number of present members.
+		 * @return the number of members that are alive or leaving
+		 */
+		public int present() {
+			return this.alive + this.leaving;
+		}
+
+	}
+
+}

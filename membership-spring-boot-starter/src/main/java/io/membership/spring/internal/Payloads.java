@@ -1,0 +1,114 @@
+package io.membership.spring.internal;
+
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+import io.membership.spring.PayloadCodec;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Converts payloads to and from byte arrays, strings and, if a codec is available,
+ * arbitrary objects. Thread-safe.
+ */
+public final class Payloads implements AopInfrastructureBean {
+
+	private static final byte[] NOTHING = new byte[0];
+
+	private final @Nullable PayloadCodec codec;
+
+	/**
+	 * Creates the converter.
+	 * @param codec converts objects other than byte arrays and strings, if available
+	 */
+	public Payloads(@Nullable PayloadCodec codec) {
+		this.codec = codec;
+	}
+
+	/**
+	 * Returns whether a type can be converted.
+	 * @param type the type of a parameter or of a result
+	 * @return whether it is a byte array or a string, or there is a codec
+	 */
+	public boolean supports(Type type) {
+		return this.codec != null || isBytesOrText(type);
+	}
+
+	/**
+	 * Encodes a payload.
+	 * @param payload a byte array, a string, or with a codec any object; {@code null} for
+	 * an empty payload. An {@link Optional} is encoded as its value
+	 * @return the bytes
+	 * @throws IllegalArgumentException if the object cannot be encoded
+	 */
+	public byte[] encode(@Nullable Object payload) {
+		if (payload == null) {
+			return NOTHING;
+		}
+		if (payload instanceof Optional<?> optional) {
+			return encode(optional.orElse(null));
+		}
+		if (payload instanceof byte[] bytes) {
+			return bytes;
+		}
+		if (payload instanceof CharSequence text) {
+			return text.toString().getBytes(StandardCharsets.UTF_8);
+		}
+		return codecFor(payload.getClass()).encode(payload);
+	}
+
+	/**
+	 * Decodes a payload.
+	 * @param payload untrusted bytes from the network
+	 * @param type byte array, string, or with a codec any type
+	 * @return the object, or {@code null} if the payload has no value
+	 * @throws IllegalArgumentException if the bytes cannot be decoded as that type
+	 */
+	public @Nullable Object decode(byte[] payload, Type type) {
+		if (type instanceof ParameterizedType generic && generic.getRawType() == Optional.class) {
+			return Optional
+				.ofNullable((payload.length > 0) ? decode(payload, generic.getActualTypeArguments()[0]) : null);
+		}
+		if (type instanceof Class<?> primitive && primitive.isPrimitive()) {
+			return decodeRequired(payload, ClassUtils.resolvePrimitiveIfNecessary(primitive));
+		}
+		if (type == byte[].class) {
+			return payload;
+		}
+		if (isBytesOrText(type)) {
+			return new String(payload, StandardCharsets.UTF_8);
+		}
+		return codecFor(type).decode(payload, type);
+	}
+
+	/** Decodes a payload that must have a value. */
+	public Object decodeRequired(byte[] payload, Class<?> type) {
+		Object value = decode(payload, type);
+		Assert.notNull(value, () -> "The payload must be a " + type.getName() + ", but has no value");
+		return value;
+	}
+
+	/** Rejects a raw type such as {@code List}, whose elements would arrive as maps. */
+	public static void checkAnswerType(Class<?> type) {
+		Assert.isTrue(type.getTypeParameters().length == 0, () -> "The answer type " + type.getName()
+				+ " does not state its element type. Use an array such as Room[].class, or wrap the answer in a record");
+	}
+
+	private static boolean isBytesOrText(Type type) {
+		return type == byte[].class || type == String.class || type == CharSequence.class;
+	}
+
+	private PayloadCodec codecFor(Type type) {
+		if (this.codec == null) {
+			throw new IllegalArgumentException("A " + type.getTypeName()
+					+ " needs JSON, but no Jackson mapper or PayloadCodec is available. Use a byte array or a String.");
+		}
+		return this.codec;
+	}
+
+}

@@ -1,0 +1,240 @@
+package io.membership.spring.internal.actuate;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeoutException;
+
+import io.membership.cluster.Cluster;
+import io.membership.cluster.PendingQuery;
+import io.membership.cluster.QueryAnswer;
+import io.membership.cluster.QueryListener;
+import io.membership.cluster.QueryRequest;
+import io.membership.cluster.QueryResult;
+import io.membership.gossip.JoinResult;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
+import org.springframework.boot.actuate.endpoint.annotation.Selector.Match;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
+import org.springframework.core.NestedExceptionUtils;
+
+/**
+ * Maps the outcomes of {@link ClusterEndpoint} to HTTP statuses, and adds the operations
+ * that join members and send messages.
+ */
+@EndpointWebExtension(endpoint = ClusterEndpoint.class)
+public final class ClusterEndpointWebExtension implements AopInfrastructureBean {
+
+	private static final int CONFLICT = 409;
+
+	private static final int GATEWAY_TIMEOUT = 504;
+
+	/** Maximum time for which a query may hold a request thread. */
+	private static final Duration LONGEST_QUERY = Duration.ofSeconds(60);
+
+	private final ClusterEndpoint endpoint;
+
+	/**
+	 * Creates the extension.
+	 * @param endpoint the endpoint
+	 */
+	public ClusterEndpointWebExtension(ClusterEndpoint endpoint) {
+		this.endpoint = endpoint;
+	}
+
+	/**
+	 * Returns the cluster, or one member.
+	 * @param status statuses of the members to list; {@code null} for all
+	 * @param tag tags of the members to list, each as {@code name=value}; {@code null}
+	 * for all
+	 * @param coordinates whether to include network coordinates; {@code null} means false
+	 * @param name name of the only member to return, as an alternative to the path
+	 * variable for names with special characters, such as slashes; {@code null} for the
+	 * cluster
+	 * @return 200 with the cluster or the member, 400 with the valid values, or 404 if
+	 * the member is not known
+	 */
+	@ReadOperation
+	@RegisterReflectionForBinding(ErrorDescriptor.class)
+	public WebEndpointResponse<OperationResponseBody> cluster(@Nullable List<String> status, @Nullable List<String> tag,
+			@Nullable Boolean coordinates, @Nullable String name) {
+		return Answers.orNotFound(
+				() -> (name != null) ? this.endpoint.member(name) : this.endpoint.cluster(status, tag, coordinates));
+	}
+
+	/**
+	 * Removes a failed or left member whose name may contain any characters.
+	 * @param name its name
+	 * @param prune {@code false} to keep it listed as left
+	 * @return the same as for a name in the path
+	 */
+	@DeleteOperation
+	public WebEndpointResponse<OperationResponseBody> removeNamed(String name, @Nullable Boolean prune) {
+		return remove(prune, name);
+	}
+
+	/**
+	 * Removes a failed or left member.
+	 * @param prune {@code false} to keep it listed as left
+	 * @param name its name, in parts if it contains slashes
+	 * @return 204 if it was removed, 404 if it is not known, 409 if it is present, 504 if
+	 * the removal could not be gossiped in time
+	 */
+	@DeleteOperation
+	public WebEndpointResponse<OperationResponseBody> remove(@Nullable Boolean prune,
+			@Selector(match = Match.ALL_REMAINING) String... name) {
+		try {
+			return switch (this.endpoint.remove(prune, name)) {
+				case REMOVED -> new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
+				case UNKNOWN -> new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND);
+				case REFUSED -> error("Only another member that has failed or left can be removed.", CONFLICT);
+			};
+		}
+		catch (IllegalStateException ex) {
+			if (NestedExceptionUtils.getRootCause(ex) instanceof TimeoutException) {
+				return error("The removal could not be gossiped in time.", GATEWAY_TIMEOUT);
+			}
+			throw ex;
+		}
+	}
+
+	/**
+	 * Joins the cluster through known addresses.
+	 * @param addresses the addresses, in the format of {@code membership.join}
+	 * @param replay whether to receive user events from before the join
+	 * @return 200 with the number of members reached, even if it is zero
+	 */
+	@WriteOperation
+	@RegisterReflectionForBinding(Joined.class)
+	public WebEndpointResponse<OperationResponseBody> join(List<String> addresses, @Nullable Boolean replay) {
+		return Answers.orBadRequest(() -> {
+			if (addresses.isEmpty()) {
+				throw new BadRequestException("No address to join is given.", List.of());
+			}
+			JoinResult result = Waiting.of(serf().join(addresses, !Boolean.TRUE.equals(replay)),
+					"The addresses could not be joined");
+			return new Joined(result.reached(), result.failures());
+		});
+	}
+
+	/**
+	 * Sends a user event or a query. The actuator has no literal path segments, so one
+	 * operation serves both.
+	 * @param kind {@code events} or {@code queries}
+	 * @param name name of the event or query
+	 * @param payload its payload as text
+	 * @param coalesce whether receivers may deliver only the latest event of that name
+	 * @param nodes names of the members that should answer the query; {@code null} for
+	 * all
+	 * @param tags tags that a member must have to answer, each as {@code name=expression}
+	 * @param ack whether each matching member acknowledges the query
+	 * @param relayFactor number of other members that also relay each answer
+	 * @param timeout how long answers are accepted, up to a minute; {@code null} for a
+	 * time that grows with the cluster
+	 * @return 200 once the event has been sent or the query has ended, 400 if the request
+	 * is invalid
+	 */
+	@WriteOperation
+	@RegisterReflectionForBinding({ Published.class, Answered.class })
+	public WebEndpointResponse<OperationResponseBody> send(@Selector String kind, String name, @Nullable String payload,
+			@Nullable Boolean coalesce, @Nullable List<String> nodes, @Nullable List<String> tags,
+			@Nullable Boolean ack, @Nullable Integer relayFactor, @Nullable Duration timeout) {
+		byte[] bytes = ((payload != null) ? payload : "").getBytes(StandardCharsets.UTF_8);
+		return Answers.orNotFound(() -> switch (kind) {
+			case "events" -> publish(name, bytes, Boolean.TRUE.equals(coalesce));
+			case "queries" -> query(
+					QueryRequest.of(name, bytes)
+						.toNodes((nodes != null) ? nodes : List.of())
+						.toTags(TagFilter.parse(tags))
+						.withAck(Boolean.TRUE.equals(ack))
+						.withRelayFactor((relayFactor != null) ? relayFactor : 0),
+					(timeout != null) ? timeout : serf().defaultQueryTimeout());
+			default -> null;
+		});
+	}
+
+	private Published publish(String name, byte[] payload, boolean coalesce) {
+		Waiting.of(serf().publish(name, payload, coalesce), "The event could not be sent");
+		return new Published(name, payload.length);
+	}
+
+	private Answered query(QueryRequest request, Duration timeout) {
+		if (request.name().startsWith(QueryRequest.INTERNAL_PREFIX)) {
+			throw new BadRequestException("Names that begin with " + QueryRequest.INTERNAL_PREFIX + " are Serf's own.",
+					List.of());
+		}
+		if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(LONGEST_QUERY) > 0) {
+			throw new BadRequestException(
+					"The timeout must be positive and at most " + LONGEST_QUERY.toSeconds() + "s.", List.of());
+		}
+		PendingQuery query = serf().query(request.withTimeout(timeout), new QueryListener() {
+		});
+		QueryResult result = Waiting.of(query.result(), LONGEST_QUERY.multipliedBy(2), "The query could not be sent");
+		return new Answered(result.acks(), result.answers().stream().map(Answer::of).toList(), result.refusals());
+	}
+
+	private Cluster serf() {
+		return this.endpoint.node()
+			.cluster()
+			.orElseThrow(() -> new BadRequestException("This operation requires membership.protocol=serf.", List.of()));
+	}
+
+	private static WebEndpointResponse<OperationResponseBody> error(String reason, int status) {
+		return new WebEndpointResponse<>(new ErrorDescriptor(reason, List.of()), status);
+	}
+
+	/**
+	 * The result of a join.
+	 *
+	 * @param reached number of members reached
+	 * @param failures reasons of failures, by address
+	 */
+	public record Joined(int reached, Map<String, String> failures) implements OperationResponseBody {
+	}
+
+	/**
+	 * A user event that was sent.
+	 *
+	 * @param name name of the event
+	 * @param bytes size of its payload
+	 */
+	public record Published(String name, int bytes) implements OperationResponseBody {
+	}
+
+	/**
+	 * The replies to a query.
+	 *
+	 * @param acks names of the members that acknowledged
+	 * @param answers the answers
+	 * @param refusals why members cannot answer, by their names; untrusted text
+	 */
+	public record Answered(List<String> acks, List<Answer> answers,
+			Map<String, String> refusals) implements OperationResponseBody {
+	}
+
+	/**
+	 * The answer of a member.
+	 *
+	 * @param from its name, untrusted text
+	 * @param payload its answer, untrusted text
+	 * @param encoding {@code text}, or {@code base64} for an answer that is not UTF-8
+	 */
+	public record Answer(String from, String payload, String encoding) {
+
+		static Answer of(QueryAnswer answer) {
+			PayloadText payload = PayloadText.of(answer.payload());
+			return new Answer(answer.from(), payload.text(), payload.encoding());
+		}
+
+	}
+
+}

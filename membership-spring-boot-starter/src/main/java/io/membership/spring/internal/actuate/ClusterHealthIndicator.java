@@ -1,0 +1,132 @@
+package io.membership.spring.internal.actuate;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+import io.membership.MemberStatus;
+import io.membership.cluster.Cluster;
+import io.membership.cluster.LifecycleState;
+import io.membership.cluster.internal.ClusterMetrics.Counter;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.spring.internal.LocalNode;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.boot.health.contributor.AbstractHealthIndicator;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.Status;
+
+/**
+ * Reports the health of the local member's event loop, not that of the cluster. Failed or
+ * unreachable members are reported but do not change the status: restarting an
+ * application, or taking it out of service, because of them would make a network fault
+ * worse. The status is down only if the member is not running, its event loop is dead,
+ * the machine has lost its address, or another node has its name, until that node is
+ * gone. It is out of service after a leave requested by an operator or the application.
+ * <p>
+ * Not included in the liveness or readiness group by default. Reads counters and takes no
+ * lock.
+ */
+public final class ClusterHealthIndicator extends AbstractHealthIndicator implements AopInfrastructureBean {
+
+	/** Minimum time without a heartbeat after which the event loop counts as dead. */
+	private static final Duration DEAD_AFTER = Duration.ofSeconds(10);
+
+	/** The same limit in probe intervals. */
+	private static final int DEAD_AFTER_PROBES = 10;
+
+	private final LocalNode node;
+
+	private final LongSupplier nanoTime;
+
+	/**
+	 * Creates the indicator.
+	 * @param node the local member
+	 */
+	public ClusterHealthIndicator(LocalNode node) {
+		this(node, System::nanoTime);
+	}
+
+	ClusterHealthIndicator(LocalNode node, LongSupplier nanoTime) {
+		super("The health of the cluster member could not be read");
+		this.node = node;
+		this.nanoTime = nanoTime;
+	}
+
+	@Override
+	protected void doHealthCheck(Health.Builder builder) {
+		if (this.node.memberlist().isRunning()) {
+			describeGossip(builder, this.node);
+		}
+		else {
+			builder.down().withDetail("clusterState", ClusterCondition.STOPPED);
+		}
+		this.node.cluster().ifPresent((cluster) -> describeSerf(builder, cluster));
+	}
+
+	/**
+	 * Adds details of Serf's protocol. A member is down while another node has its name.
+	 */
+	private static void describeSerf(Health.Builder builder, Cluster cluster) {
+		if (cluster.state() == LifecycleState.NAME_LOST) {
+			builder.down();
+		}
+		builder.withDetail("memberState", cluster.state().text())
+			.withDetail("left", cluster.metrics().members(MemberStatus.LEFT))
+			.withDetail("nameConflicts", cluster.metrics().count(Counter.NAME_CONFLICTS))
+			.withDetail("snapshotErrors", cluster.metrics().count(Counter.SNAPSHOT_ERRORS));
+	}
+
+	private void describeGossip(Health.Builder builder, LocalNode node) {
+		Memberlist memberlist = node.memberlist();
+		MemberlistMetrics metrics = memberlist.metrics();
+		long now = this.nanoTime.getAsLong();
+		// another thread may have written slightly later than now
+		long heartbeatAge = Math.max(0, now - metrics.heartbeatNanoTime());
+		LocalNode.Counts counts = node.counts();
+		boolean dead = heartbeatAge > deadAfterNanos(memberlist.config());
+		boolean left = !memberlist.localMember().status().isPresent();
+		builder.status(status(dead || metrics.addressLost(), left))
+			.withDetail("clusterState",
+					(left && !dead) ? ClusterCondition.LEFT
+							: condition(dead || metrics.stalled(), metrics.healthScore(), counts, memberlist.config()))
+			.withDetail("addressLost", metrics.addressLost())
+			.withDetail("healthScore", metrics.healthScore())
+			.withDetail("alive", counts.unsuspected())
+			.withDetail("suspect", counts.suspect())
+			.withDetail("failed", counts.failed())
+			.withDetail("lastStallMs", Duration.ofNanos(metrics.lastStallNanos()).toMillis())
+			.withDetail("heartbeatAgeMs", Duration.ofNanos(heartbeatAge).toMillis())
+			.withDetail("pushPullAgeMs", Duration.ofNanos(Math.max(0, now - metrics.lastPushPullNanoTime())).toMillis())
+			.withDetail("broadcastQueueDepth", metrics.broadcastQueueDepth())
+			.withDetail("eventQueueDepth", metrics.listeners().depth())
+			.withDetail("listenerErrors", metrics.listeners().errors())
+			.withDetail("encrypted", memberlist.isEncrypted());
+	}
+
+	private static Status status(boolean down, boolean left) {
+		if (down) {
+			return Status.DOWN;
+		}
+		return left ? Status.OUT_OF_SERVICE : Status.UP;
+	}
+
+	private static ClusterCondition condition(boolean stalled, int healthScore, LocalNode.Counts counts,
+			MemberlistConfig config) {
+		if (stalled) {
+			return ClusterCondition.STALLED;
+		}
+		boolean othersExpected = counts.failed() > 0 || !config.seeds().isEmpty();
+		if (counts.present() <= 1 && othersExpected) {
+			return ClusterCondition.ISOLATED;
+		}
+		return (healthScore > 0 || counts.suspect() > 0 || counts.failed() > 0) ? ClusterCondition.DEGRADED
+				: ClusterCondition.OK;
+	}
+
+	private static long deadAfterNanos(MemberlistConfig config) {
+		return Math.max(DEAD_AFTER.toNanos(), config.probe().interval().multipliedBy(DEAD_AFTER_PROBES).toNanos());
+	}
+
+}

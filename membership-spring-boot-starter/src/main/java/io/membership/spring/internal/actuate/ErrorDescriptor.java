@@ -1,0 +1,15 @@
+package io.membership.spring.internal.actuate;
+
+import java.util.List;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+/**
+ * An invalid request.
+ *
+ * @param error the reason
+ * @param known the valid values
+ */
+public record ErrorDescriptor(String error, List<String> known) implements OperationResponseBody {
+
+}

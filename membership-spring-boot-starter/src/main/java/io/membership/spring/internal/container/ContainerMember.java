@@ -1,0 +1,37 @@
+package io.membership.spring.internal.container;
+
+import java.util.List;
+import java.util.Map;
+
+import io.membership.spring.autoconfigure.MembershipConnectionDetails;
+
+import org.springframework.util.StringUtils;
+
+/** Shared code for members in Testcontainers and Docker Compose. */
+final class ContainerMember {
+
+	/** The port of a member, unless another one is configured. */
+	static final int PORT = 7946;
+
+	/** The image of HashiCorp, and the name to give to the connections of all others. */
+	static final String[] CONNECTION_NAMES = { "hashicorp/serf", "serf" };
+
+	/** To Spring Boot the same as {@code membership.encryption.keys}. */
+	private static final String KEYS = "MEMBERSHIP_ENCRYPTION_KEYS";
+
+	private ContainerMember() {
+	}
+
+	static List<String> join(String host, int port) {
+		return List.of(host + ":" + port);
+	}
+
+	/**
+	 * Reads the keys from the environment of a container.
+	 * @see MembershipConnectionDetails#getEncryptionKeys()
+	 */
+	static List<String> encryptionKeys(Map<String, String> environment) {
+		return List.of(StringUtils.tokenizeToStringArray(environment.get(KEYS), ","));
+	}
+
+}

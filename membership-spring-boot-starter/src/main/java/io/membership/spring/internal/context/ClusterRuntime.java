@@ -1,0 +1,30 @@
+package io.membership.spring.internal.context;
+
+import io.membership.cluster.Cluster;
+import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.properties.MembershipProperties;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+
+/**
+ * The local member, together with its properties. The starter and its modules inject it
+ * instead of the beans that applications inject, so that a test can replace those with
+ * mocks while the member keeps running.
+ *
+ * @param node the local member
+ * @param properties its properties
+ * @param beforeStart prepares the member for each start
+ */
+public record ClusterRuntime(LocalNode node, MembershipProperties properties,
+		Runnable beforeStart) implements AopInfrastructureBean {
+
+	/**
+	 * Returns the cluster of a member that uses Serf's protocol.
+	 * @return the cluster
+	 * @throws IllegalStateException if the member uses memberlist's protocol
+	 */
+	public Cluster cluster() {
+		return this.node.cluster().orElseThrow(() -> new IllegalStateException("membership.protocol=serf is required"));
+	}
+
+}

@@ -1,0 +1,103 @@
+package io.membership.spring.internal.context;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+
+import io.membership.ConfigException;
+import io.membership.Keyring;
+import io.membership.cluster.ClusterConfig;
+import io.membership.spring.internal.properties.EncryptionProperties;
+
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/**
+ * Converts the key properties to a keyring. An unusable key is an error and never leads
+ * to plaintext; the error gives its position and length but never shows it.
+ */
+public final class EncryptionKeys {
+
+	private static final String SETTING = "encryption.keys";
+
+	private static final String ACTION = "Use 16, 24 or 32 random bytes in Base64, for example from "
+			+ "'openssl rand -base64 32'.";
+
+	private EncryptionKeys() {
+	}
+
+	public static Keyring keyring(EncryptionProperties properties) {
+		return keyring(properties, properties.keys());
+	}
+
+	/**
+	 * Returns the keys. Those of the keyring file take precedence: it holds the current
+	 * keys of the cluster.
+	 * @param properties settings of the encryption
+	 * @param configured the keys to use without such a file
+	 */
+	public static Keyring keyring(EncryptionProperties properties, List<String> configured) {
+		Path file = properties.keyringFile();
+		if (file != null) {
+			try {
+				Keyring kept = ClusterConfig.readKeyring(file).orElse(null);
+				if (kept != null) {
+					return kept;
+				}
+			}
+			catch (IOException ex) {
+				throw new ConfigException("encryption.keyring-file", ex.getMessage() + ".",
+						"Repair the file, or remove it to start again with membership.encryption.keys.");
+			}
+		}
+		return configured(configured, properties.required());
+	}
+
+	/**
+	 * Checks that a member without a key is meant to have none. Shells and Docker Compose
+	 * turn a missing secret into an empty value, which binds like an absent property.
+	 * @throws ConfigException if the keys are set but empty, unless
+	 * {@code encryption.required} is explicitly false
+	 */
+	public static void checkPlaintextIsIntended(Environment environment) {
+		Binder binder = Binder.get(environment);
+		boolean empty = binder.bind("membership." + SETTING, Bindable.listOf(String.class))
+			.map(List::isEmpty)
+			.orElseGet(() -> false);
+		if (empty && binder.bind("membership.encryption.required", Boolean.class).orElseGet(() -> true)) {
+			throw new ConfigException(SETTING, "it is set, but empty.",
+					ACTION + " To run without a key, remove the property or set membership.encryption.required=false.");
+		}
+	}
+
+	private static Keyring configured(List<String> texts, boolean required) {
+		if (texts.isEmpty() && required) {
+			throw new ConfigException("encryption.required", "it is on, but no key is configured.",
+					"Set membership.encryption.keys, or switch the option off.");
+		}
+		List<byte[]> keys = new ArrayList<>(texts.size());
+		for (int i = 0; i < texts.size(); i++) {
+			keys.add(decode(texts.get(i).strip(), "key " + (i + 1) + " of " + texts.size()));
+		}
+		return Keyring.of(keys);
+	}
+
+	private static byte[] decode(String text, String which) {
+		byte[] key;
+		try {
+			key = Base64.getDecoder().decode(text);
+		}
+		catch (IllegalArgumentException ex) {
+			// without the cause, whose message quotes characters of the key
+			throw new ConfigException(SETTING, which + ", of " + text.length() + " characters, is not Base64.", ACTION);
+		}
+		if (key.length != 16 && key.length != 24 && key.length != 32) {
+			throw new ConfigException(SETTING, which + " has " + key.length + " bytes.", ACTION);
+		}
+		return key;
+	}
+
+}

@@ -1,0 +1,44 @@
+package io.membership.spring.internal.context;
+
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The classes that are excluded from Spring Cloud's refresh. Immutable properties must be
+ * among them, or Spring Cloud logs a stack trace for each.
+ */
+public final class NeverRefreshable {
+
+	private static final String PROPERTY = "spring.cloud.refresh.never-refreshable";
+
+	private static final String SOURCE = "membershipNeverRefreshable";
+
+	private static final String SPRING_CLOUDS_DEFAULT = "com.zaxxer.hikari.HikariDataSource";
+
+	private static final String REFRESHER = "org.springframework.cloud.context.refresh.ContextRefresher";
+
+	private NeverRefreshable() {
+	}
+
+	/**
+	 * Adds classes to those that the application has set, or else to Spring Cloud's
+	 * default. Has no effect without Spring Cloud Context.
+	 * @param environment the environment of the application
+	 * @param classLoader the class loader of the application; {@code null} for the
+	 * default
+	 * @param names names of the classes, separated by commas
+	 */
+	public static void add(ConfigurableEnvironment environment, @Nullable ClassLoader classLoader, String names) {
+		if (ClassUtils.isPresent(REFRESHER, classLoader)) {
+			String others = environment.getProperty(PROPERTY, SPRING_CLOUDS_DEFAULT);
+			environment.getPropertySources()
+				.addFirst(new MapPropertySource(SOURCE, Map.of(PROPERTY, others + "," + names)));
+		}
+	}
+
+}

@@ -1,0 +1,75 @@
+package io.membership.spring.internal.context;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.function.Supplier;
+
+import io.membership.ConfigException;
+import io.membership.internal.SafeText;
+
+import org.springframework.util.StringUtils;
+
+/** Validates property values for the starter and its modules. */
+public final class PropertyValues {
+
+	private PropertyValues() {
+	}
+
+	/**
+	 * Parses an address to listen on.
+	 * @param setting name of the property, without {@code membership.}
+	 * @param text {@code host}, {@code host:port} or {@code :port}
+	 * @param defaultPort the port to use if the text has none
+	 * @return the address
+	 * @throws ConfigException if the text is invalid
+	 */
+	public static InetSocketAddress hostAndPort(String setting, String text, int defaultPort) {
+		String stripped = text.strip();
+		int colon = stripped.lastIndexOf(':');
+		boolean hasPort = colon >= 0 && stripped.indexOf(']') < colon
+				&& (stripped.startsWith("[") || stripped.indexOf(':') == colon);
+		String host = hasPort ? stripped.substring(0, colon) : stripped;
+		int port = hasPort ? port(setting, text, stripped.substring(colon + 1)) : defaultPort;
+		return new InetSocketAddress(AddressProperty.resolve(setting, host.isEmpty() ? "0.0.0.0" : host), port);
+	}
+
+	private static int port(String setting, String text, String port) {
+		if (!port.matches("[0-9]{1,5}") || Integer.parseInt(port) > 65535) {
+			throw new ConfigException(setting, "'" + SafeText.of(text) + "' has no valid port.",
+					"Use a number from 0 to 65535 after the colon.");
+		}
+		return Integer.parseInt(port);
+	}
+
+	/**
+	 * Creates a value, and reports an {@link IllegalArgumentException} as an invalid
+	 * property.
+	 * @param <T> type of the value
+	 * @param setting name of the property, without {@code membership.}
+	 * @param action how to fix the property
+	 * @param create creates the value
+	 * @return the value
+	 * @throws ConfigException if the property is invalid
+	 */
+	public static <T> T valid(String setting, String action, Supplier<T> create) {
+		try {
+			return create.get();
+		}
+		catch (ConfigException ex) {
+			throw ex;
+		}
+		catch (IllegalArgumentException ex) {
+			throw new ConfigException(setting, String.valueOf(ex.getMessage()) + ".", action);
+		}
+	}
+
+	/**
+	 * Strips the entries of a list and drops the blank ones.
+	 * @param texts the entries
+	 * @return the entries that have text
+	 */
+	public static List<String> withText(List<String> texts) {
+		return texts.stream().filter(StringUtils::hasText).map(String::strip).toList();
+	}
+
+}

@@ -1,0 +1,16 @@
+package io.membership.spring.internal.context;
+
+import io.membership.seeds.internal.AnnouncingSeedProvider;
+import org.jspecify.annotations.Nullable;
+
+/** Lets a module add a seed provider to the member. */
+@FunctionalInterface
+public interface SeedProviderFactory {
+
+	/**
+	 * Creates the provider.
+	 * @return the provider, or {@code null} if none is configured
+	 */
+	@Nullable AnnouncingSeedProvider create();
+
+}

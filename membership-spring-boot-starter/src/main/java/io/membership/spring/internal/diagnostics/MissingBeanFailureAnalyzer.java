@@ -1,0 +1,60 @@
+package io.membership.spring.internal.diagnostics;
+
+import io.membership.cluster.Cluster;
+import io.membership.gossip.Memberlist;
+import io.membership.spring.internal.properties.MembershipProperties.Protocol;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
+
+/**
+ * Names the property that disables a starter bean. Runs before Spring Boot's analyzer,
+ * which would suggest defining the bean.
+ */
+@Order(Ordered.HIGHEST_PRECEDENCE)
+final class MissingBeanFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
+
+	private static final String ENABLED = "membership.enabled";
+
+	private final Environment environment;
+
+	MissingBeanFailureAnalyzer(Environment environment) {
+		this.environment = environment;
+	}
+
+	@Override
+	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, NoSuchBeanDefinitionException cause) {
+		Class<?> type = cause.getBeanType();
+		if (type == null || cause.getNumberOfBeansFound() > 0 || !type.getName().startsWith("io.membership.")) {
+			return null;
+		}
+		String enabled = this.environment.getProperty(ENABLED, "true");
+		// the condition of the beans matches only "true"
+		if (!"true".equalsIgnoreCase(enabled)) {
+			String setting = ENABLED + "=" + enabled;
+			return analysis(type, setting + " leaves out all beans of the cluster member.", "Remove " + setting, cause);
+		}
+		if (type == Cluster.class && protocol() == Protocol.MEMBERLIST) {
+			return analysis(type, "membership.protocol=memberlist selects a protocol without it.",
+					"Set membership.protocol=serf or inject " + Memberlist.class.getName() + " instead", cause);
+		}
+		return null;
+	}
+
+	private Protocol protocol() {
+		return Binder.get(this.environment).bind("membership.protocol", Protocol.class).orElse(Protocol.SERF);
+	}
+
+	private static FailureAnalysis analysis(Class<?> type, String reason, String action, Throwable cause) {
+		return new FailureAnalysis("There is no bean of type " + type.getName() + ": " + reason,
+				action + ", or inject an ObjectProvider<" + type.getSimpleName() + "> where the bean may be missing.",
+				cause);
+	}
+
+}

@@ -1,0 +1,29 @@
+package io.membership.spring.internal.diagnostics;
+
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * Fails fast on an unsupported Spring Boot version, before a missing class causes a less
+ * helpful error. Uses only classes that also exist in Spring Boot 3.
+ */
+final class SpringBootVersionVerifier implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+
+	/** The oldest major version on which the starter is tested. */
+	static final int OLDEST = 4;
+
+	@Override
+	public void initialize(ConfigurableApplicationContext context) {
+		// also with membership.enabled=false, which does not disable every
+		// auto-configuration
+		verify(SpringBootVersion.getVersion());
+	}
+
+	static void verify(String version) {
+		if (Integer.parseInt(version.substring(0, version.indexOf('.'))) < OLDEST) {
+			throw new UnsupportedSpringBootVersionException(version);
+		}
+	}
+
+}

@@ -1,0 +1,133 @@
+package io.membership.spring.internal.event;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.membership.Subscription;
+import io.membership.spring.internal.LocalNode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.Ordered;
+
+/**
+ * Ties subscriptions to the lifecycle of the application context. They start paused and
+ * resume after the other listeners of {@link ContextRefreshedEvent} have run, so the
+ * application is ready for its first event, and a slow listener does not delay startup.
+ * They end when the context begins to close. Until they resume, the member buffers events
+ * in its mailboxes, so this class needs no queue.
+ */
+public abstract class ContextSubscriber
+		implements ApplicationListener<ApplicationContextEvent>, Ordered, DisposableBean, AopInfrastructureBean {
+
+	private enum Phase {
+
+		STARTING, READY, CLOSED
+
+	}
+
+	private static final Logger logger = LoggerFactory.getLogger(ContextSubscriber.class);
+
+	private final ApplicationContext context;
+
+	private final List<Subscription> subscriptions = new ArrayList<>();
+
+	private Phase phase = Phase.STARTING;
+
+	protected ContextSubscriber(ApplicationContext context) {
+		this.context = context;
+
+	}
+
+	/**
+	 * Adds a subscription. It resumes immediately if the context is ready, and ends
+	 * immediately if the context has begun to close.
+	 * @param paused the subscription, which must be paused
+	 * @return the subscription, so the caller can end it earlier
+	 */
+	protected final synchronized Subscription add(Subscription paused) {
+		switch (this.phase) {
+			case STARTING -> this.subscriptions.add(paused);
+			case READY -> {
+				this.subscriptions.add(paused);
+				paused.resume();
+			}
+			case CLOSED -> paused.close();
+		}
+		return paused;
+	}
+
+	/**
+	 * Publishes an application event. An exception from a listener is logged and counted.
+	 * @param node the local member
+	 * @param event the event
+	 */
+	protected final void publish(LocalNode node, ApplicationEvent event) {
+		try {
+			this.context.publishEvent(event);
+		}
+		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
+			node.memberlist().metrics().listeners().failed(ex);
+			logger.warn("A listener of {} has failed", event, ex);
+		}
+	}
+
+	/**
+	 * Ignores events of child contexts, which also reach listeners of their parents.
+	 */
+	@Override
+	public final void onApplicationEvent(ApplicationContextEvent event) {
+		if (event.getApplicationContext() != this.context) {
+			return;
+		}
+		if (event instanceof ContextRefreshedEvent) {
+			resume();
+		}
+		else if (event instanceof ContextClosedEvent) {
+			closing();
+		}
+	}
+
+	/** Called when the context begins to close. Ends the subscriptions by default. */
+	protected void closing() {
+		close();
+	}
+
+	@Override
+	public final int getOrder() {
+		return LOWEST_PRECEDENCE;
+	}
+
+	/**
+	 * Ends the subscriptions if the refresh fails: such a context is destroyed without a
+	 * close event.
+	 */
+	@Override
+	public final void destroy() {
+		close();
+	}
+
+	private synchronized void resume() {
+		if (this.phase == Phase.STARTING) {
+			this.phase = Phase.READY;
+			this.subscriptions.forEach(Subscription::resume);
+		}
+	}
+
+	/** Ends the subscriptions. */
+	protected synchronized void close() {
+		this.phase = Phase.CLOSED;
+		this.subscriptions.forEach(Subscription::close);
+		this.subscriptions.clear();
+
+	}
+
+}

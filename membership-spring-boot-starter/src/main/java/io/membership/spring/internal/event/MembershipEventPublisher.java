@@ -1,0 +1,178 @@
+package io.membership.spring.internal.event;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
+import io.membership.cluster.Cluster;
+import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.ClusterListener;
+import io.membership.cluster.internal.query.IncomingQuery;
+import io.membership.gossip.MemberEvent;
+import io.membership.gossip.MemberlistListener;
+import io.membership.spring.event.MemberFailedEvent;
+import io.membership.spring.event.MemberJoinedEvent;
+import io.membership.spring.event.MemberLeftEvent;
+import io.membership.spring.event.MemberReapedEvent;
+import io.membership.spring.event.MemberRecoveredEvent;
+import io.membership.spring.event.MemberSuspectedEvent;
+import io.membership.spring.event.MemberUpdatedEvent;
+import io.membership.spring.event.MembershipEvent;
+import io.membership.spring.event.NameConflictEvent;
+import io.membership.spring.event.QueryEvent;
+import io.membership.spring.event.UserEvent;
+import io.membership.spring.event.UserMessageEvent;
+import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.handler.QueryThreads;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.GenericApplicationListenerAdapter;
+import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Publishes the events of the cluster as application events: {@link MembershipEvent},
+ * {@link UserEvent}, {@link QueryEvent} and {@link NameConflictEvent}; with memberlist's
+ * protocol {@link MembershipEvent} and {@link UserMessageEvent}. Events that arrive
+ * before the {@linkplain ContextRefreshedEvent context is refreshed} are published
+ * afterward.
+ * <p>
+ * Membership changes are published sequentially and in order, as are user events. Queries
+ * are published concurrently, so that any listener can send queries. An exception from a
+ * listener is logged and counted, and affects no other event.
+ */
+public final class MembershipEventPublisher extends ContextSubscriber implements SmartInitializingSingleton {
+
+	/** Evaluated at the first query, when all listeners are registered. */
+	private final Supplier<Boolean> hasQueryListener;
+
+	private final Supplier<LocalNode> node;
+
+	private final QueryThreads threads;
+
+	/** The present members, as the listeners last saw them. */
+	private final Map<String, ClusterMember> reported = new ConcurrentHashMap<>();
+
+	/**
+	 * Creates the publisher.
+	 * @param context the context to publish in, whose refresh and close the publisher
+	 * follows
+	 * @param node supplies the local member to listen to; called only after all
+	 * singletons have been created
+	 * @param threads runs the listeners of queries
+	 */
+	public MembershipEventPublisher(ApplicationContext context, Supplier<LocalNode> node, QueryThreads threads) {
+		super(context);
+		this.hasQueryListener = SingletonSupplier.of(() -> hasQueryListener(context));
+		this.threads = threads;
+		this.node = node;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		LocalNode node = this.node.get();
+		node.cluster()
+			.ifPresentOrElse((cluster) -> subscribe(node, cluster),
+					() -> add(node.memberlist().subscribePaused(new MemberlistEvents(node))));
+	}
+
+	private void subscribe(LocalNode node, Cluster cluster) {
+		ClusterListener listener = (event) -> publish(node, event);
+		add(cluster.subscribePaused(listener,
+				Set.of(ClusterEvent.MembersChanged.class, ClusterEvent.NameConflict.class)));
+		add(cluster.subscribePaused(listener, Set.of(ClusterEvent.User.class)));
+		add(cluster.subscribePaused(listener, Set.of(ClusterEvent.Query.class)));
+	}
+
+	/**
+	 * A listener of {@link QueryEvent} may answer at any time, so its sender must wait.
+	 */
+	private void publish(LocalNode node, IncomingQuery query) {
+		this.threads.run(this, query, () -> {
+			publish(node, new QueryEvent(query));
+			if (!this.hasQueryListener.get()) {
+				query.ignore();
+			}
+			return CompletableFuture.completedFuture(null);
+		}, query::skip);
+	}
+
+	private static boolean hasQueryListener(@Nullable ApplicationContext context) {
+		return context instanceof AbstractApplicationContext known
+				&& (hasQueryListener(known.getParent()) || List.copyOf(known.getApplicationListeners())
+					.stream()
+					.map(GenericApplicationListenerAdapter::new)
+					.anyMatch((listener) -> listener.supportsEventType(QueryEvent.class)
+							&& !listener.supportsEventType(ApplicationEvent.class)));
+	}
+
+	@Override
+	protected synchronized void close() {
+		super.close();
+		this.threads.close();
+	}
+
+	private void publish(LocalNode node, ClusterEvent event) {
+		if (event instanceof ClusterEvent.MembersChanged change) {
+			for (ClusterMember member : change.members()) {
+				publish(node, eventOf(change.type(), member));
+			}
+		}
+		else if (event instanceof ClusterEvent.User user) {
+			publish(node, new UserEvent(user));
+		}
+		else if (event instanceof ClusterEvent.Query query) {
+			publish(node, (IncomingQuery) query.query());
+		}
+		else if (event instanceof ClusterEvent.NameConflict conflict) {
+			publish(node, new NameConflictEvent(conflict));
+		}
+	}
+
+	private MembershipEvent eventOf(MemberChange type, ClusterMember member) {
+		ClusterMember previous = member.isPresent() ? this.reported.put(member.name(), member)
+				: this.reported.remove(member.name());
+		return switch (type) {
+			case JOINED -> new MemberJoinedEvent(member);
+			// a full mailbox can merge a join into an update
+			case UPDATED ->
+				(previous != null) ? new MemberUpdatedEvent(previous, member) : new MemberJoinedEvent(member);
+			case LEFT -> new MemberLeftEvent(member);
+			case FAILED -> new MemberFailedEvent(member);
+			case SUSPECTED -> new MemberSuspectedEvent(member);
+			case RECOVERED -> new MemberRecoveredEvent(member);
+			case REAPED -> new MemberReapedEvent(member);
+		};
+	}
+
+	/** Listens to a member that speaks memberlist's protocol. */
+	private final class MemberlistEvents implements MemberlistListener {
+
+		private final LocalNode node;
+
+		private MemberlistEvents(LocalNode node) {
+			this.node = node;
+		}
+
+		@Override
+		public void memberEvent(MemberEvent event) {
+			publish(this.node, eventOf(event.type(), ClusterMember.of(event.member())));
+		}
+
+		@Override
+		public void message(byte[] message) {
+			publish(this.node, new UserMessageEvent(message));
+		}
+
+	}
+
+}

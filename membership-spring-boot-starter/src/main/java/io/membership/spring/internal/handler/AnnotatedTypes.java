@@ -1,0 +1,73 @@
+package io.membership.spring.internal.handler;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ConcurrentReferenceHashMap;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Determines whether a type or one of its supertypes declares a method with certain
+ * annotations. Few beans do, and this costs far less than Spring's search, which looks
+ * through all supertypes for each method. Thread-safe.
+ */
+public final class AnnotatedTypes {
+
+	/** Packages of many types with many methods, none of which has the annotations. */
+	private static final List<String> INFRASTRUCTURE = List.of("java.", "org.springframework.boot.",
+			"org.springframework.context.", "org.springframework.web.", "io.micrometer.", "tools.jackson.");
+
+	private final Map<Class<?>, Boolean> known = new ConcurrentReferenceHashMap<>();
+
+	private final List<Class<? extends Annotation>> annotations;
+
+	/**
+	 * Creates the search.
+	 * @param annotations the annotations to look for
+	 */
+	public AnnotatedTypes(List<Class<? extends Annotation>> annotations) {
+		this.annotations = annotations;
+	}
+
+	/**
+	 * Returns whether a type has an annotated method.
+	 * @param type the type
+	 * @return whether the type declares or inherits one
+	 */
+	public boolean includes(@Nullable Class<?> type) {
+		if (type == null) {
+			return false;
+		}
+		Boolean included = this.known.get(type);
+		if (included == null) {
+			included = INFRASTRUCTURE.stream().noneMatch(type.getName()::startsWith)
+					&& (declares(type) || inherits(type));
+			this.known.put(type, included);
+		}
+		return included;
+	}
+
+	private boolean declares(Class<?> type) {
+		for (Method method : ReflectionUtils.getDeclaredMethods(type)) {
+			if (this.annotations.stream().anyMatch(MergedAnnotations.from(method)::isPresent)) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private boolean inherits(Class<?> type) {
+		for (Class<?> each : type.getInterfaces()) {
+			if (includes(each)) {
+				return true;
+			}
+		}
+		return includes(type.getSuperclass());
+	}
+
+}

@@ -1,0 +1,127 @@
+package io.membership.spring.internal.handler;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import io.membership.spring.OnQuery;
+import io.membership.spring.internal.observation.MessageObserver.HandledMessage;
+import io.membership.spring.observation.ObservedMessageType;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * An annotated bean method that handles the events with certain names.
+ */
+public final class HandlerMethod {
+
+	private final Supplier<Object> bean;
+
+	private final Method method;
+
+	private final Method invocable;
+
+	private final List<ResolvableType> parameters;
+
+	private final ResolvableType result;
+
+	private final Class<?> annotation;
+
+	private final Set<String> names;
+
+	/**
+	 * Creates the handler method.
+	 * @param bean supplies the bean at each call
+	 * @param method the method of the bean's class
+	 * @param invocable the same method, invocable on the bean, which may be a proxy
+	 * @param types the types that the method declares
+	 * @param annotation the annotation that marks it
+	 * @param names names to listen to; none for all
+	 */
+	HandlerMethod(Supplier<Object> bean, Method method, Method invocable, HandlerTypes types, Class<?> annotation,
+			Set<String> names) {
+		SuspendingFunctions.requireLibraries(method, annotation);
+		this.bean = bean;
+		this.method = method;
+		this.invocable = invocable;
+		this.parameters = types.parameters();
+		this.result = types.result();
+		this.annotation = annotation;
+		this.names = names;
+		if (annotation != OnQuery.class && !isVoid(this.result)) {
+			throw invalid("returns a value, but return values of event handlers are ignored.", "Let it return void.");
+		}
+		ReflectionUtils.makeAccessible(invocable);
+	}
+
+	/** Returns whether the method handles the events with this name. */
+	public boolean takes(String name) {
+		return this.names.isEmpty() || this.names.contains(name);
+	}
+
+	Set<String> names() {
+		return this.names;
+	}
+
+	/** Describes a message for this method to observers. */
+	public HandledMessage message(ObservedMessageType type, String name, @Nullable String traceParent) {
+		return new HandledMessage(type, this.names.isEmpty() ? null : name,
+				ClassUtils.getShortName(this.method.getDeclaringClass()) + "." + this.method.getName(), traceParent);
+	}
+
+	Class<?> annotation() {
+		return this.annotation;
+	}
+
+	/** Returns the types of the parameters. */
+	public List<ResolvableType> parameters() {
+		return this.parameters;
+	}
+
+	/** Returns whether the method returns an answer, directly or asynchronously. */
+	boolean answers() {
+		return !isVoid(AsyncResult.valueType(this.result));
+	}
+
+	/** Returns the class of the result, direct or asynchronous. */
+	Class<?> resultType() {
+		return AsyncResult.valueType(this.result).toClass();
+	}
+
+	private static boolean isVoid(ResolvableType type) {
+		return type.toClass() == void.class || type.toClass() == Void.class;
+	}
+
+	/**
+	 * Calls the method.
+	 * @param resolver provides the argument for each parameter type
+	 * @return the result of the method
+	 */
+	public @Nullable Object call(Function<ResolvableType, @Nullable Object> resolver) {
+		Object[] arguments = this.parameters.stream().map(resolver).toArray();
+		if (!KotlinDetector.isSuspendingFunction(this.method)) {
+			return ReflectionUtils.invokeMethod(this.invocable, this.bean.get(), arguments);
+		}
+		// queries are concurrent, but events are handled in order
+		return (this.annotation == OnQuery.class)
+				? SuspendingFunctions.Invoker.defer(this.invocable, this.bean.get(), arguments)
+				: SuspendingFunctions.Invoker.await(this.invocable, this.bean.get(), arguments);
+	}
+
+	/** Creates the exception that rejects this method at startup. */
+	public InvalidHandlerMethodException invalid(String problem, String action) {
+		return new InvalidHandlerMethodException(this.method, this.annotation, problem, action);
+	}
+
+	@Override
+	public String toString() {
+		return this.method.getDeclaringClass().getName() + "." + this.method.getName();
+	}
+
+}

@@ -1,0 +1,154 @@
+package io.membership.spring.internal.handler;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+
+import io.membership.spring.OnQuery;
+
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.stereotype.Component;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Finds the annotated methods of all beans in the same way as Spring finds event
+ * listeners.
+ */
+public final class HandlerMethods {
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final List<Class<? extends Annotation>> annotations;
+
+	/**
+	 * Creates the search.
+	 * @param beans the beans to inspect
+	 * @param annotations the annotations to look for; their {@code value} lists names
+	 */
+	public HandlerMethods(ConfigurableListableBeanFactory beans, List<Class<? extends Annotation>> annotations) {
+		this.beans = beans;
+		this.annotations = annotations;
+	}
+
+	/**
+	 * Inspects all beans, without creating lazy ones.
+	 * @return the annotated methods
+	 * @throws InvalidHandlerMethodException if a method has an invalid signature or
+	 * annotation
+	 */
+	public List<HandlerMethod> find() {
+		List<HandlerMethod> found = new ArrayList<>();
+		forEachCandidate((name, type) -> found.addAll(find(name, type)));
+		return found;
+	}
+
+	/** Returns the annotated methods of all beans, without checking them. */
+	List<Method> annotated() {
+		List<Method> methods = new ArrayList<>();
+		forEachCandidate((name, type) -> methods.addAll(annotated(type)));
+		return methods;
+	}
+
+	private Set<Method> annotated(Class<?> type) {
+		return MethodIntrospector.selectMethods(type, (ReflectionUtils.MethodFilter) (method) -> {
+			MergedAnnotations present = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
+			return this.annotations.stream().anyMatch(present::isPresent);
+		});
+	}
+
+	private void forEachCandidate(BiConsumer<String, Class<?>> candidate) {
+		AnnotatedTypes annotated = new AnnotatedTypes(this.annotations);
+		for (String name : this.beans.getBeanNamesForType(Object.class, true, false)) {
+			Class<?> type = ScopedProxyUtils.isScopedTarget(name) ? null
+					: AutoProxyUtils.determineTargetClass(this.beans, definition(name));
+			if (type != null && !isPartOfSpring(type) && annotated.includes(type)) {
+				candidate.accept(name, type);
+			}
+		}
+	}
+
+	/** Returns the name under which a bean is defined: behind a scoped proxy, another. */
+	private String definition(String name) {
+		String target = ScopedProxyUtils.getTargetBeanName(name);
+		return this.beans.containsBeanDefinition(target) ? target : name;
+	}
+
+	/**
+	 * Returns whether the bean is one of Spring's own, which are most beans of an
+	 * application. Spring leaves these out when it looks for event listeners, too.
+	 */
+	private static boolean isPartOfSpring(Class<?> type) {
+		return type.getName().startsWith("org.springframework.")
+				&& !AnnotatedElementUtils.isAnnotated(ClassUtils.getUserClass(type), Component.class);
+	}
+
+	private List<HandlerMethod> find(String beanName, Class<?> type) {
+		String definition = definition(beanName);
+		ResolvableType bean = HandlerTypes.ofBean(type, this.beans.containsBeanDefinition(definition)
+				? this.beans.getMergedBeanDefinition(definition).getResolvableType() : null);
+		List<HandlerMethod> found = new ArrayList<>();
+		for (Method method : annotated(type)) {
+			MergedAnnotations present = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
+			for (Class<? extends Annotation> annotation : this.annotations) {
+				present.get(annotation)
+					.getValue("value", String[].class)
+					.ifPresent((names) -> found.add(handler(beanName, bean, method, annotation, names)));
+			}
+		}
+		return found;
+	}
+
+	private HandlerMethod handler(String beanName, ResolvableType bean, Method method, Class<?> annotation,
+			String[] names) {
+		Set<String> resolved = resolve(names);
+		HandlerMethod handler = new HandlerMethod(() -> this.beans.getBean(beanName), method,
+				invocable(beanName, method, bean.toClass()), new HandlerTypes(method, bean), annotation, resolved);
+		if (resolved.contains("") || (resolved.isEmpty() && annotation == OnQuery.class)) {
+			throw handler.invalid("has no name.",
+					"Write the name, as in @" + annotation.getSimpleName() + "(\"name\").");
+		}
+		return handler;
+	}
+
+	private Method invocable(String beanName, Method method, Class<?> target) {
+		Class<?> type = this.beans.getType(beanName);
+		if (type == null) {
+			return method;
+		}
+		// a generic interface declares the method with different parameters from its
+		// class
+		for (Class<?> each : Proxy.isProxyClass(type) ? type.getInterfaces() : new Class<?>[0]) {
+			for (Method declared : each.getMethods()) {
+				Method specific = AopUtils.getMostSpecificMethod(declared, target);
+				if (specific.equals(method)) {
+					return declared;
+				}
+			}
+		}
+		return AopUtils.selectInvocableMethod(method, type);
+	}
+
+	private Set<String> resolve(String[] texts) {
+		return Arrays.stream(texts)
+			.map((text) -> Objects.requireNonNullElse(this.beans.resolveEmbeddedValue(text), ""))
+			.collect(Collectors.toCollection(LinkedHashSet::new));
+	}
+
+}

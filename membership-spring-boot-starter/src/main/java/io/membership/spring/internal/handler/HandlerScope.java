@@ -1,0 +1,43 @@
+package io.membership.spring.internal.handler;
+
+import java.util.Map;
+import java.util.function.Supplier;
+
+import io.membership.cluster.Cluster;
+import org.slf4j.MDC;
+
+/**
+ * Adds the local member to a handler's log lines, as the MDC entry {@value #MEMBER}.
+ *
+ * @param cluster the local member
+ */
+public record HandlerScope(Cluster cluster) {
+
+	/** Key of the member's name in the logging context. */
+	static final String MEMBER = "membership.member";
+
+	/** Runs a handler with the entry set. */
+	public void run(Runnable handler) {
+		call(() -> {
+			handler.run();
+			return true;
+		});
+	}
+
+	<T> T call(Supplier<T> handler) {
+		Map<String, String> outer = MDC.getCopyOfContextMap();
+		MDC.put(MEMBER, this.cluster.name());
+		try {
+			return handler.get();
+		}
+		finally {
+			if (outer != null) {
+				MDC.setContextMap(outer);
+			}
+			else {
+				MDC.clear();
+			}
+		}
+	}
+
+}

@@ -1,0 +1,215 @@
+package io.membership.spring.internal.handler;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.membership.cluster.internal.query.IncomingQuery;
+import io.membership.internal.SettingRules;
+
+import org.springframework.boot.thread.Threading;
+import org.springframework.core.env.Environment;
+import org.springframework.core.task.VirtualThreadTaskExecutor;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+
+/**
+ * Runs the application's query handlers concurrently, with a bulkhead for each handler.
+ * <p>
+ * Calls above a handler's limit wait, but a queue that does not drain within a second is
+ * rejected as a whole. Handlers that call each other could otherwise hold all threads
+ * while the calls that they wait for stay queued behind new ones. Thread-safe.
+ */
+public final class QueryThreads {
+
+	private static final String PREFIX = "membership-query-";
+
+	private static final long IDLE_SECONDS = 10;
+
+	private static final long MAX_QUEUE_SECONDS = 1;
+
+	/** How long a shutdown accepts the calls of members that have yet to learn of it. */
+	private static final long GRACE_MILLIS = 250;
+
+	/** How long a shutdown waits for a handler whose caller has given up. */
+	private static final Duration OVERTIME = Duration.ofSeconds(5);
+
+	private final Map<Object, Bulkhead> bulkheads = new HashMap<>();
+
+	/** The calls that have been neither finished nor rejected. */
+	private final Set<Call> accepted = new HashSet<>();
+
+	private final Executor threads;
+
+	private final int limit;
+
+	private long bytes;
+
+	private boolean rejecting;
+
+	/**
+	 * Creates the executor, which starts threads on demand.
+	 * @param environment decides whether the threads are virtual
+	 * @param limit the number of concurrent calls of each handler
+	 */
+	public QueryThreads(Environment environment, int limit) {
+		SettingRules.between("queries.max-concurrent-calls", limit, 1, 1_000_000);
+		this.threads = Threading.VIRTUAL.isActive(environment) ? new VirtualThreadTaskExecutor(PREFIX) : pool();
+		this.limit = limit;
+	}
+
+	/** Starting a platform thread takes longer than most handlers do. */
+	private static Executor pool() {
+		CustomizableThreadFactory factory = new CustomizableThreadFactory(PREFIX);
+		factory.setDaemon(true);
+		return new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(),
+				factory);
+	}
+
+	/**
+	 * Runs, queues or rejects a call. Never blocks.
+	 * @param handler identifies the bulkhead
+	 * @param query the query
+	 * @param work calls the handler; its result completes when the reply has been sent
+	 * @param reject receives the reason if the call does not run
+	 */
+	public synchronized void run(Object handler, IncomingQuery query, Supplier<CompletionStage<?>> work,
+			Consumer<String> reject) {
+		if (this.rejecting || this.bytes > query.memoryLimit() / 4) {
+			reject.accept(this.rejecting ? "the member is shutting down"
+					: "the requests in progress exceed a quarter of membership.limits.memory");
+			return;
+		}
+		Call call = new Call(query, work, reject, new CompletableFuture<>());
+		this.accepted.add(call);
+		this.bytes += query.size();
+		call.done().thenRun(() -> finished(call));
+		this.bulkheads.computeIfAbsent(handler, (key) -> new Bulkhead()).add(call);
+	}
+
+	private synchronized void finished(Call call) {
+		this.accepted.remove(call);
+		this.bytes -= call.query().size();
+	}
+
+	/** Sets whether new calls are rejected. */
+	synchronized void setRejecting(boolean rejecting) {
+		this.rejecting = rejecting;
+	}
+
+	/**
+	 * Waits for the calls in progress, then rejects new ones, and waits for those that
+	 * have arrived meanwhile.
+	 */
+	synchronized CompletableFuture<?> drain() {
+		CompletableFuture<Boolean> grace = new CompletableFuture<Boolean>().completeOnTimeout(true,
+				this.bulkheads.isEmpty() ? 0 : GRACE_MILLIS, TimeUnit.MILLISECONDS);
+		return CompletableFuture.allOf(whenFinished(), grace).thenCompose((finished) -> {
+			setRejecting(true);
+			return whenFinished();
+		});
+	}
+
+	/** Returns a future that completes when the calls accepted so far have ended. */
+	synchronized CompletableFuture<?> whenFinished() {
+		return CompletableFuture.allOf(this.accepted.stream()
+			.map((call) -> call.done()
+				.copy()
+				.completeOnTimeout(false, call.query().remaining().plus(OVERTIME).toNanos(), TimeUnit.NANOSECONDS))
+			.toArray(CompletableFuture<?>[]::new));
+	}
+
+	/**
+	 * Rejects new calls and ends the idle threads. Running handlers are not interrupted.
+	 */
+	public synchronized void close() {
+		this.rejecting = true;
+		this.bulkheads.values().forEach((bulkhead) -> rejectAll(bulkhead.queue, "the member is shutting down"));
+		if (this.threads instanceof ExecutorService pool) {
+			pool.shutdown();
+		}
+	}
+
+	private synchronized void rejectAll(Queue<Call> queue, String reason) {
+		for (Call call = queue.poll(); call != null; call = queue.poll()) {
+			call.reject().accept(reason);
+			call.done().complete(false);
+		}
+	}
+
+	private record Call(IncomingQuery query, Supplier<CompletionStage<?>> work, Consumer<String> reject,
+			CompletableFuture<Boolean> done) {
+
+		void run() {
+			try {
+				if (!this.query.expire()) {
+					this.work.get().whenComplete((reply, failure) -> this.done.complete(true));
+				}
+			}
+			finally {
+				// the result of an asynchronous method may never complete
+				this.done.completeOnTimeout(false, this.query.remaining().toNanos(), TimeUnit.NANOSECONDS);
+			}
+		}
+
+	}
+
+	/** The calls of one handler. Guarded by the enclosing instance. */
+	private final class Bulkhead {
+
+		/** Replaced after it has drained, so that its timer finds it empty. */
+		private Queue<Call> queue = new ArrayDeque<>();
+
+		private int running;
+
+		void add(Call call) {
+			if (this.running < QueryThreads.this.limit) {
+				start(call);
+				return;
+			}
+			if (this.queue.isEmpty()) {
+				Queue<Call> next = new ArrayDeque<>();
+				this.queue = next;
+				CompletableFuture.delayedExecutor(MAX_QUEUE_SECONDS, TimeUnit.SECONDS, Runnable::run)
+					.execute(() -> rejectAll(next, "its handler is busy with " + QueryThreads.this.limit
+							+ " calls, the limit of membership.queries.max-concurrent-calls"));
+			}
+			this.queue.add(call);
+		}
+
+		private void start(Call call) {
+			QueryThreads.this.threads.execute(() -> {
+				try {
+					call.run();
+				}
+				finally {
+					next();
+				}
+			});
+			this.running++;
+		}
+
+		private void next() {
+			synchronized (QueryThreads.this) {
+				this.running--;
+				if (!this.queue.isEmpty()) {
+					start(this.queue.remove());
+				}
+			}
+		}
+
+	}
+
+}

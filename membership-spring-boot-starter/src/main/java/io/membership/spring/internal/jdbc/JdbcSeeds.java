@@ -1,0 +1,225 @@
+package io.membership.spring.internal.jdbc;
+
+import java.net.InetSocketAddress;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+import javax.sql.DataSource;
+
+import io.membership.Addresses;
+import io.membership.ConfigException;
+import io.membership.internal.runtime.Futures;
+import io.membership.seeds.internal.AnnouncingSeedProvider;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+
+/**
+ * Finds seeds in a table in which each member keeps its address, as JGroups' JDBC_PING
+ * does. One daemon thread does all database work, in order. It takes at most one
+ * connection, is outside the application's transactions, and is the only thread that a
+ * slow database can block.
+ */
+public final class JdbcSeeds implements AnnouncingSeedProvider {
+
+	private static final Logger logger = LoggerFactory.getLogger(JdbcSeeds.class);
+
+	/** Shorter than the member's timeout for a provider. */
+	private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
+
+	/** Lets the row be deleted before the application closes its pool. */
+	private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
+
+	/** How long startup waits to learn whether the table is usable. */
+	private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
+
+	private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+
+	private final SeedTable table;
+
+	private final String description;
+
+	private final Duration expiry;
+
+	private final ScheduledThreadPoolExecutor worker;
+
+	private final AtomicLong failures = new AtomicLong();
+
+	private volatile boolean failing;
+
+	private @Nullable Announcement announcement;
+
+	/** A read that has timed out is not repeated; the next call takes its result. */
+	private volatile @Nullable Future<List<String>> reading;
+
+	/**
+	 * Creates the provider, without accessing the database.
+	 * @param dataSource supplies the database
+	 * @param schema the table
+	 * @param cluster separates the rows of this cluster from those of others
+	 * @param expiry how long a row is valid; it is refreshed after a third of this time
+	 */
+	public JdbcSeeds(Supplier<DataSource> dataSource, SeedSchema schema, String cluster, Duration expiry) {
+		this.table = new SeedTable(dataSource, schema, cluster);
+		this.description = "table " + schema.table();
+		this.expiry = expiry;
+		CustomizableThreadFactory threads = new CustomizableThreadFactory("membership-jdbc-");
+		threads.setDaemon(true);
+		this.worker = new ScheduledThreadPoolExecutor(1, threads);
+		// never shut down, because the member can be started again
+		this.worker.setKeepAliveTime(1, TimeUnit.SECONDS);
+		this.worker.allowCoreThreadTimeOut(true);
+		this.worker.setRemoveOnCancelPolicy(true);
+	}
+
+	@Override
+	public List<String> seeds() throws Exception {
+		Future<List<String>> pending = this.reading;
+		Future<List<String>> read = (pending != null) ? pending : this.worker.submit(this.table::read);
+		this.reading = null;
+		try {
+			return read.get(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+		}
+		catch (TimeoutException ex) {
+			this.reading = read;
+			throw new SQLTimeoutException("The database did not answer within " + READ_TIMEOUT.toSeconds() + " s", ex);
+		}
+		catch (ExecutionException ex) {
+			throw (ex.getCause() instanceof Exception cause) ? cause : ex;
+		}
+	}
+
+	@Override
+	public String description() {
+		return this.description;
+	}
+
+	@Override
+	public long backgroundFailures() {
+		return this.failures.get();
+	}
+
+	/**
+	 * Writes the row of the member. An unavailable database is retried in the background.
+	 * @throws ConfigException if the database responds and the table is unusable
+	 */
+	@Override
+	public void announce(String name, InetSocketAddress advertised) {
+		Announcement own = new Announcement(name, Addresses.formatWithoutScope(advertised));
+		synchronized (this) {
+			withdraw();
+			this.announcement = own;
+		}
+		Exception failure = Futures
+			.within(CompletableFuture.supplyAsync(() -> refresh(own), this.worker), START_TIMEOUT)
+			.exceptionally((timeout) -> null)
+			.join();
+		if (failure instanceof SQLException ex && SeedTable.UNUSABLE.equals(ex.getSQLState())) {
+			withdraw();
+			throw new ConfigException("seeds.jdbc.enabled",
+					"it is true, but the " + this.description + " is unusable, so members cannot find each other.",
+					String.valueOf(ex.getMessage()));
+		}
+	}
+
+	private synchronized void schedule(Announcement own, Duration delay) {
+		if (this.announcement == own) {
+			own.next = this.worker.schedule(() -> refresh(own), delay.toMillis(), TimeUnit.MILLISECONDS);
+		}
+	}
+
+	/** Writes the row and schedules the next write. Returns the failure, if any. */
+	private @Nullable Exception refresh(Announcement own) {
+		Duration interval = this.expiry.dividedBy(3);
+		try {
+			this.table.refresh(own.name, own.address, this.expiry);
+			if (this.failing) {
+				logger.info("The address of this member is in the {} again", this.description);
+			}
+			this.failing = false;
+			return null;
+		}
+		catch (SQLException | RuntimeException ex) {
+			failed("write", "New members may not find it until a retry succeeds", ex);
+			return ex;
+		}
+		finally {
+			schedule(own, (this.failing && RETRY_DELAY.compareTo(interval) < 0) ? RETRY_DELAY : interval);
+		}
+	}
+
+	private void failed(String action, String consequence, Exception ex) {
+		if (!this.failing) {
+			logger.warn("Cannot {} the row of this member in the {}. {}: {}", action, this.description, consequence,
+					ex.toString().replaceAll("\\p{Cntrl}+", " "));
+		}
+		logger.debug("Cannot {} the row of this member", action, ex);
+		this.failing = true;
+		this.failures.incrementAndGet();
+	}
+
+	@Override
+	public void close() {
+		Future<?> deleted = withdraw();
+		if (deleted == null || this.failing) {
+			return;
+		}
+		try {
+			deleted.get(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		catch (ExecutionException | TimeoutException ex) {
+			failed("delete", "It will expire", ex);
+		}
+	}
+
+	private synchronized @Nullable Future<?> withdraw() {
+		Announcement own = this.announcement;
+		if (own == null) {
+			return null;
+		}
+		this.announcement = null;
+		if (own.next != null) {
+			own.next.cancel(false);
+		}
+		return this.worker.submit(() -> {
+			try {
+				this.table.delete(own.name, own.address);
+			}
+			catch (SQLException | RuntimeException ex) {
+				failed("delete", "It will expire", ex);
+			}
+		});
+	}
+
+	/** The row of one run of the member. */
+	private static final class Announcement {
+
+		private final String name;
+
+		private final String address;
+
+		private @Nullable Future<?> next;
+
+		private Announcement(String name, String address) {
+			this.name = name;
+			this.address = address;
+		}
+
+	}
+
+}

@@ -1,0 +1,62 @@
+package io.membership.spring.internal.jdbc;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.io.ByteArrayResource;
+import org.springframework.core.io.ResourceLoader;
+import org.springframework.core.io.support.EncodedResource;
+import org.springframework.jdbc.datasource.init.ScriptUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * Creates the table of seeds from a script.
+ *
+ * @param table name of the table, which replaces the default name in the script
+ * @param location location of the script, in which {@code @@platform@@} is replaced
+ * @param platform the platform; {@code null} to detect it
+ * @param initializes whether to run the script on the database with a given URL
+ * @param resources loads the script
+ */
+public record SeedSchema(String table, String location, @Nullable String platform, Predicate<String> initializes,
+		ResourceLoader resources) {
+
+	private static final Pattern EMBEDDED = Pattern.compile("jdbc:(h2:mem:|hsqldb:mem:|derby:memory:)");
+
+	/**
+	 * Returns whether a database is in memory.
+	 * @param url its JDBC URL
+	 * @return whether it is embedded
+	 */
+	public static boolean isEmbedded(String url) {
+		return EMBEDDED.matcher(url).lookingAt();
+	}
+
+	static String platformOf(Connection connection) throws SQLException {
+		String product = connection.getMetaData().getDatabaseProductName().toLowerCase(Locale.ROOT);
+		return product.contains("sql server") ? "sqlserver" : product.replaceAll("\\W.*", "");
+	}
+
+	/** Creates the table, or throws an exception that explains why it does not. */
+	void create(Connection connection) throws SQLException, IOException {
+		String script = this.location.replace("@@platform@@",
+				StringUtils.hasText(this.platform) ? this.platform : platformOf(connection));
+		if (!this.initializes.test(String.valueOf(connection.getMetaData().getURL()))) {
+			throw new SQLException(
+					"If the table is missing, set membership.seeds.jdbc.initialize-schema=always, or run " + script);
+		}
+		String sql = this.resources.getResource(script)
+			.getContentAsString(StandardCharsets.UTF_8)
+			.replaceAll("\\bMEMBERSHIP_SEEDS\\b", this.table);
+		ScriptUtils.executeSqlScript(connection, new EncodedResource(
+				new ByteArrayResource(sql.getBytes(StandardCharsets.UTF_8), script), StandardCharsets.UTF_8));
+	}
+
+}

@@ -1,0 +1,234 @@
+package io.membership.spring.internal.jdbc;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Calendar;
+import java.util.List;
+import java.util.Locale;
+import java.util.TimeZone;
+import java.util.function.Supplier;
+
+import javax.sql.DataSource;
+
+import org.springframework.core.NestedExceptionUtils;
+
+/**
+ * Reads and writes the rows of one cluster. Every statement commits by itself, so a
+ * member that stalls holds no lock. All times come from the database, so the clocks and
+ * time zones of the members do not matter.
+ */
+final class SeedTable {
+
+	/** The SQLSTATE of a failure that lasts until someone fixes the table. */
+	static final String UNUSABLE = "MS001";
+
+	/** How long an expired row is kept. */
+	private static final Duration RETENTION = Duration.ofHours(1);
+
+	private static final int MAX_ROWS = 1000;
+
+	private static final int MAX_NAME_LENGTH = 255;
+
+	private static final int QUERY_TIMEOUT_SECONDS = 10;
+
+	private final Supplier<DataSource> dataSource;
+
+	private final SeedSchema schema;
+
+	private final String cluster;
+
+	SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String cluster) {
+		this.dataSource = dataSource;
+		this.schema = schema;
+		this.cluster = cluster;
+	}
+
+	/**
+	 * Returns the addresses, the most recent first. Includes expired ones, because live
+	 * members cannot refresh their rows while the database is read-only.
+	 */
+	List<String> read() throws SQLException {
+		return execute((connection) -> {
+			List<String> addresses = new ArrayList<>();
+			try (PreparedStatement select = prepare(connection,
+					"SELECT ADDRESS FROM %T WHERE CLUSTER_NAME = ? ORDER BY EXPIRY_TIME DESC", this.cluster)) {
+				select.setMaxRows(MAX_ROWS);
+				try (ResultSet rows = select.executeQuery()) {
+					while (rows.next()) {
+						addresses.add(rows.getString(1));
+					}
+				}
+			}
+			return addresses;
+		});
+	}
+
+	/** Writes the row of a member, and deletes the long-expired rows of all clusters. */
+	void refresh(String name, String address, Duration expiry) throws SQLException {
+		execute((connection) -> {
+			long now = now(connection);
+			Object[] row = { truncate(name), now + expiry.toMillis(), this.cluster, address };
+			if (update(connection,
+					"UPDATE %T SET MEMBER_NAME = ?, EXPIRY_TIME = ? WHERE CLUSTER_NAME = ? AND ADDRESS = ?",
+					row) == 0) {
+				update(connection,
+						"INSERT INTO %T (MEMBER_NAME, EXPIRY_TIME, CLUSTER_NAME, ADDRESS) VALUES (?, ?, ?, ?)", row);
+			}
+			long cutoff = now - RETENTION.toMillis();
+			// counts first, because InnoDB locks every row that a DELETE scans
+			return (number(connection, "SELECT COUNT(*) FROM %T WHERE EXPIRY_TIME <= ?", cutoff) > 0)
+					? update(connection, "DELETE FROM %T WHERE EXPIRY_TIME <= ?", cutoff) : 0;
+		});
+	}
+
+	/** Deletes the row of a member, unless another member has taken over the address. */
+	void delete(String name, String address) throws SQLException {
+		execute((connection) -> update(connection,
+				"DELETE FROM %T WHERE CLUSTER_NAME = ? AND ADDRESS = ? AND MEMBER_NAME = ?", this.cluster, address,
+				truncate(name)));
+	}
+
+	private static String truncate(String name) {
+		return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH));
+	}
+
+	@SuppressWarnings("try")
+	private <T> T execute(Work<T> work) throws SQLException {
+		try (Connection connection = this.dataSource.get().getConnection();
+				Reset timeout = limitNetworkWait(connection);
+				Reset autoCommit = enableAutoCommit(connection)) {
+			try {
+				return work.run(connection);
+			}
+			catch (SQLException ex) {
+				return retry(connection, work, ex);
+			}
+		}
+	}
+
+	/**
+	 * Retries once if the table was missing or another member got in the way. A script
+	 * that fails is no error if the table exists afterward: members race to create it.
+	 */
+	private <T> T retry(Connection connection, Work<T> work, SQLException failure) throws SQLException {
+		if (isTransient(failure)) {
+			return work.run(connection);
+		}
+		if (!isUnusable(failure)) {
+			throw failure;
+		}
+		String advice = "Check the columns of the table and the privileges of the database user";
+		try {
+			this.schema.create(connection);
+		}
+		catch (SQLException | IOException | RuntimeException ex) {
+			Throwable cause = NestedExceptionUtils.getMostSpecificCause(ex);
+			if (cause instanceof SQLException notCreated && isTransient(notCreated)) {
+				return work.run(connection);
+			}
+			advice = String.valueOf(cause.getMessage());
+		}
+		try {
+			return work.run(connection);
+		}
+		catch (SQLException ex) {
+			// the advice comes first, because the diagnosis truncates the message
+			throw isUnusable(ex) ? new SQLException(advice + ". " + ex.getMessage(), UNUSABLE, ex) : ex;
+		}
+	}
+
+	/**
+	 * A duplicate key, a deadlock, a prepared statement that PgBouncer has mixed up, or
+	 * one of MySQL's resource limits.
+	 */
+	private static boolean isTransient(SQLException ex) {
+		return (ex.getSQLState() + ":" + ex.getErrorCode()).matches("(23|40|26|42P05).*|42000:(1203|1226|1461)");
+	}
+
+	/** A missing table, column or privilege. */
+	private static boolean isUnusable(SQLException ex) {
+		return String.valueOf(ex.getSQLState()).matches("(42|S0).*") && !isTransient(ex);
+	}
+
+	/** A query timeout alone does not end the wait for a server that has vanished. */
+	private static Reset limitNetworkWait(Connection connection) throws SQLException {
+		try {
+			int before = connection.getNetworkTimeout();
+			connection.setNetworkTimeout(Runnable::run, (QUERY_TIMEOUT_SECONDS + 5) * 1000);
+			return () -> connection.setNetworkTimeout(Runnable::run, before);
+		}
+		catch (SQLFeatureNotSupportedException ex) {
+			return () -> {
+			};
+		}
+	}
+
+	private static Reset enableAutoCommit(Connection connection) throws SQLException {
+		boolean before = connection.getAutoCommit();
+		connection.setAutoCommit(true);
+		return () -> connection.setAutoCommit(before);
+	}
+
+	/** Returns the time of the database, in milliseconds since the epoch. */
+	private long now(Connection connection) throws SQLException {
+		if (List.of("mysql", "mariadb").contains(SeedSchema.platformOf(connection))) {
+			// their CURRENT_TIMESTAMP is in the time zone of the session
+			return number(connection, "SELECT UNIX_TIMESTAMP() * 1000");
+		}
+		// the aggregate yields one row in every dialect
+		try (PreparedStatement select = prepare(connection, "SELECT CURRENT_TIMESTAMP, COUNT(*) FROM %T WHERE 1 = 0");
+				ResultSet row = select.executeQuery()) {
+			row.next();
+			return row.getTimestamp(1, Calendar.getInstance(TimeZone.getTimeZone(ZoneOffset.UTC), Locale.ROOT))
+				.toInstant()
+				.toEpochMilli();
+		}
+	}
+
+	private long number(Connection connection, String sql, Object... values) throws SQLException {
+		try (PreparedStatement select = prepare(connection, sql, values); ResultSet row = select.executeQuery()) {
+			row.next();
+			return row.getLong(1);
+		}
+	}
+
+	private int update(Connection connection, String sql, Object... values) throws SQLException {
+		try (PreparedStatement update = prepare(connection, sql, values)) {
+			return update.executeUpdate();
+		}
+	}
+
+	private PreparedStatement prepare(Connection connection, String sql, Object... values) throws SQLException {
+		PreparedStatement statement = connection.prepareStatement(sql.replace("%T", this.schema.table()));
+		// H2 would keep the timeout for the application's next use of the connection
+		if (!SeedSchema.platformOf(connection).equals("h2")) {
+			statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
+		}
+		for (int i = 0; i < values.length; i++) {
+			statement.setObject(i + 1, values[i]);
+		}
+		return statement;
+	}
+
+	private interface Work<T> {
+
+		T run(Connection connection) throws SQLException;
+
+	}
+
+	/** Restores a setting before the connection returns to the application's pool. */
+	private interface Reset extends AutoCloseable {
+
+		@Override
+		void close() throws SQLException;
+
+	}
+
+}

@@ -1,0 +1,42 @@
+package io.membership.spring.internal.lifecycle;
+
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Completes the leave that {@link MembershipLeaveLifecycle} has announced, after the web
+ * servers have stopped and {@link PendingWorkLifecycle} has waited for tasks and queries.
+ * Until then the member receives all updates, which requests in progress need to call
+ * other services.
+ */
+public final class LeaveCompletionLifecycle extends MembershipLifecycle {
+
+	/** Below the phases of Spring's executors, and above those of the modules. */
+	public static final int PHASE = MembershipTransportLifecycle.PHASE + 16;
+
+	private final MemberLeave leave;
+
+	/**
+	 * Creates the lifecycle.
+	 * @param leave the leave of the local member
+	 */
+	public LeaveCompletionLifecycle(MemberLeave leave) {
+		super(PHASE);
+		this.leave = leave;
+	}
+
+	/** Does nothing: the member was started in an earlier phase. */
+	@Override
+	public void start() {
+	}
+
+	@Override
+	protected CompletableFuture<?> end() {
+		return this.leave.complete();
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.leave.isMemberRunning();
+	}
+
+}

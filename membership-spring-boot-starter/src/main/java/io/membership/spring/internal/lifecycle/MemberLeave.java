@@ -1,0 +1,112 @@
+package io.membership.spring.internal.lifecycle;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+import io.membership.internal.runtime.Futures;
+import io.membership.spring.internal.LocalNode;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+
+/**
+ * The two steps in which a member leaves. Their lifecycles share this bean instead of
+ * depending on each other, because Spring would then stop both in the same phase.
+ */
+public final class MemberLeave implements AopInfrastructureBean {
+
+	/** Extra margin, in case the core does not honor the timeout. */
+	private static final Duration GRACE = Duration.ofMillis(500);
+
+	private static final Logger logger = LoggerFactory.getLogger(MemberLeave.class);
+
+	private final LocalNode node;
+
+	private final Duration timeout;
+
+	/** The leave, once it has begun. */
+	private final AtomicReference<@Nullable CompletableFuture<@Nullable Object>> leave = new AtomicReference<>();
+
+	private volatile BooleanSupplier postponed = () -> false;
+
+	/**
+	 * Creates the leave.
+	 * @param node the local member
+	 * @param timeout longest time until the leave has been gossiped
+	 */
+	public MemberLeave(LocalNode node, Duration timeout) {
+		this.node = node;
+		this.timeout = timeout;
+	}
+
+	/**
+	 * Keeps a member that uses memberlist's protocol in the cluster until the
+	 * application's work has ended.
+	 * @param condition is evaluated when the shutdown begins
+	 */
+	public void postponeIf(BooleanSupplier condition) {
+		this.postponed = condition;
+	}
+
+	/** Prepares for the next run of the member. */
+	void reset() {
+		this.leave.set(null);
+	}
+
+	/**
+	 * Announces the leave. Memberlist's protocol has no such step, so the member leaves
+	 * immediately, unless a module has postponed that.
+	 */
+	CompletableFuture<?> announce() {
+		if (this.node.cluster().isPresent()) {
+			return limited(() -> this.node.cluster().orElseThrow().announceLeave());
+		}
+		return this.postponed.getAsBoolean() ? CompletableFuture.completedFuture(null) : complete();
+	}
+
+	/** Leaves, once in each run. */
+	CompletableFuture<?> complete() {
+		CompletableFuture<@Nullable Object> own = new CompletableFuture<>();
+		CompletableFuture<@Nullable Object> begun = this.leave.compareAndExchange(null, own);
+		if (begun != null) {
+			return begun;
+		}
+		return limited(() -> this.node.leave(this.timeout)).thenRun(() -> own.complete(null));
+	}
+
+	boolean isMemberRunning() {
+		return this.node.memberlist().isRunning();
+	}
+
+	/** Runs a step; the result completes normally, and in time. */
+	private CompletableFuture<?> limited(Supplier<CompletableFuture<? extends @Nullable Object>> step) {
+		try {
+			return Futures.within(step.get(), this.node.leaveLimit(this.timeout).plus(GRACE))
+				.exceptionally((failure) -> {
+					failed(failure);
+					return null;
+				});
+		}
+		catch (RuntimeException ex) {
+			failed(ex);
+			return CompletableFuture.completedFuture(null);
+		}
+	}
+
+	private void failed(Throwable failure) {
+		if (!isMemberRunning()) {
+			// it never was a member, or has stopped in the meantime
+			logger.debug("The member is not running, so it did not leave", failure);
+			return;
+		}
+		logger.warn(
+				"Could not notify all members that this one leaves; some may consider it failed. timeout={} cause={}",
+				this.timeout, failure.toString());
+	}
+
+}

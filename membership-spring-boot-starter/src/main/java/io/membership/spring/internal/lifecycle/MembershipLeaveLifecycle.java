@@ -1,0 +1,94 @@
+package io.membership.spring.internal.lifecycle;
+
+import java.util.concurrent.CompletableFuture;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+
+/**
+ * Announces on shutdown that this member leaves, before anything else stops: other
+ * members stop sending new work while the web server completes its requests.
+ * {@link LeaveCompletionLifecycle} completes the leave after that, and the member answers
+ * probes until {@link MembershipTransportLifecycle} stops it.
+ * <p>
+ * If the JVM shuts down during startup, the member leaves immediately. Spring stops an
+ * application only after startup has completed; if that takes too long, the process is
+ * killed, and the others would see a failure.
+ */
+public final class MembershipLeaveLifecycle extends MembershipLifecycle
+		implements SmartInitializingSingleton, DisposableBean {
+
+	/** The highest phase stops first. */
+	public static final int PHASE = DEFAULT_PHASE;
+
+	private static final Logger logger = LoggerFactory.getLogger(MembershipLeaveLifecycle.class);
+
+	private final MemberLeave leave;
+
+	private final Thread earlyLeave = new Thread(this::leaveEarly, "membership-leave");
+
+	private volatile boolean started;
+
+	/**
+	 * Creates the lifecycle.
+	 * @param leave the leave of the local member
+	 */
+	public MembershipLeaveLifecycle(MemberLeave leave) {
+		super(PHASE);
+		this.leave = leave;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		try {
+			Runtime.getRuntime().addShutdownHook(this.earlyLeave);
+		}
+		catch (IllegalStateException ex) {
+			logger.debug("The JVM is already shutting down");
+		}
+	}
+
+	/** Called last of all; the member was started in an earlier phase. */
+	@Override
+	public void start() {
+		this.leave.reset();
+		this.started = true;
+		removeHook();
+	}
+
+	@Override
+	public void destroy() {
+		removeHook();
+	}
+
+	private void removeHook() {
+		try {
+			Runtime.getRuntime().removeShutdownHook(this.earlyLeave);
+		}
+		catch (IllegalStateException ex) {
+			logger.debug("The JVM is already shutting down");
+		}
+	}
+
+	private void leaveEarly() {
+		if (this.leave.isMemberRunning()) {
+			this.leave.complete().join();
+		}
+	}
+
+	@Override
+	protected CompletableFuture<?> end() {
+		this.started = false;
+		return this.leave.announce();
+	}
+
+	/** False until the start, because Spring does not start a lifecycle that runs. */
+	@Override
+	public boolean isRunning() {
+		return this.started && this.leave.isMemberRunning();
+	}
+
+}

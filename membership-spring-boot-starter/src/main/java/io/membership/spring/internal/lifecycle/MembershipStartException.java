@@ -1,0 +1,57 @@
+package io.membership.spring.internal.lifecycle;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+
+import io.membership.Addresses;
+import io.membership.gossip.MemberlistConfig;
+
+/** Thrown if the member cannot be started because its address or port cannot be bound. */
+public final class MembershipStartException extends RuntimeException {
+
+	private final String address;
+
+	private final int port;
+
+	private final boolean usedByThisJvm;
+
+	/**
+	 * Creates the exception.
+	 * @param config the member's settings
+	 * @param usedByThisJvm whether another member of this JVM has the port
+	 * @param cause the error of the operating system
+	 */
+	public MembershipStartException(MemberlistConfig config, boolean usedByThisJvm, IOException cause) {
+		super("The cluster member cannot bind UDP and TCP to "
+				+ Addresses.format(new InetSocketAddress(config.network().bindAddress(), config.network().bindPort()))
+				+ ": " + cause.getMessage(), cause);
+		this.address = config.network().bindAddress().getHostAddress();
+		this.port = config.network().bindPort();
+		this.usedByThisJvm = usedByThisJvm;
+	}
+
+	/**
+	 * Returns the address to bind.
+	 * @return a literal address
+	 */
+	public String address() {
+		return this.address;
+	}
+
+	/**
+	 * Returns the port to bind.
+	 * @return the port; 0 for any free one
+	 */
+	public int port() {
+		return this.port;
+	}
+
+	/**
+	 * Returns whether the member of another application context in this JVM has the port.
+	 * @return {@code true} if it does
+	 */
+	public boolean isUsedByThisJvm() {
+		return this.usedByThisJvm;
+	}
+
+}

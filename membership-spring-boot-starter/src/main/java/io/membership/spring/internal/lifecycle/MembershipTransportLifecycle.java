@@ -1,0 +1,170 @@
+package io.membership.spring.internal.lifecycle;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+
+import io.membership.ConfigException;
+import io.membership.gossip.Diagnosis;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.runtime.Futures;
+import io.membership.spring.internal.LocalNode;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts the member before the web server and Spring's executors, and shuts it down after
+ * they have stopped, so that requests and tasks in progress can use the cluster.
+ */
+public final class MembershipTransportLifecycle extends MembershipLifecycle {
+
+	/**
+	 * Lower phases start earlier and stop later. This one is below that of Spring's
+	 * executors, {@code DEFAULT_PHASE / 2}, and above that of the connection pools that a
+	 * seed provider may need, 0.
+	 */
+	public static final int PHASE = DEFAULT_PHASE / 4;
+
+	/** Reached only if the seeds, or their provider, do not respond. */
+	private static final Duration FIRST_ATTEMPT_LIMIT = Duration.ofSeconds(5);
+
+	/** Limits the wait, because the phase must end in any case. */
+	private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(10);
+
+	private static final Logger logger = LoggerFactory.getLogger(MembershipTransportLifecycle.class);
+
+	/** The configured ports of the running members of this JVM. */
+	private static final Set<Integer> portsInUse = ConcurrentHashMap.newKeySet();
+
+	private final LocalNode node;
+
+	private final @Nullable Duration waitForJoin;
+
+	private final boolean failFast;
+
+	private final int minMembers;
+
+	private final Runnable beforeStart;
+
+	/**
+	 * Creates the lifecycle.
+	 * @param node the local member
+	 * @param waitForJoin longest time that {@link #start()} waits for other members; zero
+	 * to not wait, or {@code null} to wait only for the first attempt to join
+	 * @param minMembers number of members to wait for, the local one included
+	 * @param failFast whether the start fails if that time passes
+	 * @param beforeStart prepares the member for each start
+	 */
+	public MembershipTransportLifecycle(LocalNode node, @Nullable Duration waitForJoin, int minMembers,
+			boolean failFast, Runnable beforeStart) {
+		super(PHASE);
+		this.node = node;
+		this.waitForJoin = waitForJoin;
+		this.failFast = failFast;
+		this.minMembers = minMembers;
+		this.beforeStart = beforeStart;
+	}
+
+	/**
+	 * Binds the sockets, announces the member through the seed providers that need it,
+	 * and starts to join.
+	 * @throws MembershipStartException if the address or port cannot be bound
+	 * @throws ConfigException if a file that the member needs cannot be read, or a
+	 * library is missing
+	 * @throws MembershipJoinException if no other member was reached in time and
+	 * fail-fast is enabled, or if the wait was interrupted
+	 */
+	@Override
+	public void start() {
+
+		this.beforeStart.run();
+		MemberlistConfig config = this.node.memberlist().config();
+		try {
+			this.node.start();
+			portsInUse.add(port());
+		}
+		catch (IOException ex) {
+			throw new MembershipStartException(config, port() != 0 && portsInUse.contains(port()), ex);
+		}
+		catch (ConfigException ex) {
+			throw withPropertyName(ex);
+		}
+		// before the wait: the others may wait for this member
+		if (config.seeds().provider() instanceof JoinDiscovery discovery) {
+			discovery.announce(config.name(), this.node.memberlist().localMember().address());
+		}
+		awaitJoin();
+	}
+
+	private int port() {
+		return this.node.memberlist().config().network().bindPort();
+	}
+
+	private static ConfigException withPropertyName(ConfigException ex) {
+		return ex.setting().equals("transport.tls") ? new ConfigException("ssl.bundle", ex.problem(), ex.action()) : ex;
+
+	}
+
+	/** Completes when the ports are free again, or after a limit. */
+	@Override
+	protected CompletableFuture<?> end() {
+		portsInUse.remove(port());
+		if (this.node.memberlist().config().seeds().provider() instanceof JoinDiscovery discovery) {
+			discovery.close();
+		}
+		return Futures.within(this.node.membership().shutdown(), SHUTDOWN_LIMIT);
+	}
+
+	@Override
+	protected void endFailed(Throwable failure) {
+		logger.warn("The cluster member did not shut down cleanly", failure);
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.node.memberlist().isRunning();
+	}
+
+	/** Waits for the diagnosis as {@link JoinWait} does for a member. */
+	private List<Diagnosis.Finding> findings() throws InterruptedException {
+		try {
+			return this.node.memberlist().diagnose().get().findings();
+		}
+		catch (ExecutionException ex) {
+			// the member was stopped meanwhile
+			return List.of();
+		}
+	}
+
+	private void awaitJoin() {
+		try {
+			if (this.waitForJoin == null) {
+				JoinWait.await(() -> !this.node.memberlist().isJoining(), FIRST_ATTEMPT_LIMIT);
+				return;
+			}
+			boolean expectsOthers = this.failFast || this.minMembers > 2
+					|| !this.node.memberlist().config().seeds().isEmpty();
+			if (this.waitForJoin.isZero() || !expectsOthers
+					|| JoinWait.await(() -> this.node.counts().present() >= this.minMembers, this.waitForJoin)) {
+				return;
+			}
+			int present = this.node.counts().present();
+			if (this.failFast) {
+				throw MembershipJoinException.tooFew(present, this.minMembers, this.waitForJoin, findings());
+			}
+			logger.warn("{} within membership.wait-for-join={}, continuing {}",
+					MembershipJoinException.describe(present, this.minMembers), this.waitForJoin,
+					(present <= 1) ? "alone" : "with them");
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw MembershipJoinException.interrupted();
+		}
+	}
+
+}

@@ -1,0 +1,294 @@
+package io.membership.spring.internal.metrics;
+
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToIntFunction;
+
+import io.membership.MemberChange;
+import io.membership.TlsEngines;
+import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.MemberlistMetrics.Direction;
+import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
+import io.membership.internal.runtime.DropReason;
+import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.lifecycle.JoinDiscovery;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.MultiGauge.Row;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+
+/**
+ * Defines and binds the meters of a member. They read the member's counters when a
+ * registry asks, so they add no work to the event loop.
+ */
+public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
+
+	private static final MeterDefinition INFO = MeterDefinition.gauge("membership.info", null,
+			"Always 1. The tag holds this member's name, so that dashboards can show it.",
+			MeterTag.of("membership.member"));
+
+	private static final MeterDefinition MEMBERS = MeterDefinition.gauge("membership.members", null,
+			"Known members, including this one, by status. Failed and left members count until they are reaped.",
+			MeterTag.of("status", "alive", "suspect", "leaving", "left", "failed"));
+
+	private static final MeterDefinition MEMBER_EVENTS = MeterDefinition.counter("membership.member.events", null,
+			"Changes of other members that this member has observed. Each member counts the same change once.",
+			MeterTag.of("event", MemberChange.class));
+
+	private static final MeterDefinition QUEUE_DEPTH = MeterDefinition.gauge("membership.broadcast.queue.depth", null,
+			"Messages that were accepted for broadcast and are not sent out yet.");
+
+	private static final MeterDefinition QUEUE_BYTES = MeterDefinition.gauge("membership.broadcast.queue.bytes",
+			"bytes", "Size of the messages in the broadcast queue.");
+
+	private static final MeterDefinition MESSAGES_DROPPED = MeterDefinition.counter("membership.messages.dropped", null,
+			"Application messages that were dropped because the broadcast queue or a listener's queue was full,"
+					+ " user events that did not arrive before they were too old, and queries that were not run in time.",
+			MeterTag.of("reason", "broadcast_queue_full", "application_queue_full", "too_old", "query_skipped"));
+
+	private static final MeterDefinition EVENT_QUEUE_DEPTH = MeterDefinition.gauge("membership.event.queue.depth", null,
+			"Events that wait for the application's listeners. An event that waits for two listeners counts "
+					+ "twice.");
+
+	private static final MeterDefinition LISTENER_ERRORS = MeterDefinition.counter("membership.listener.errors", null,
+			"Exceptions thrown by the application's listeners, handler methods and delegates.");
+
+	private static final MeterDefinition HEALTH_SCORE = MeterDefinition.gauge("membership.health.score", null,
+			"Lifeguard's local health score: 0 is healthy, and a higher value means that this member may be "
+					+ "slow.");
+
+	private static final MeterDefinition PROBES = MeterDefinition.counter("membership.probes", null,
+			"Probes by outcome: answered directly, answered late or through another member, answered over TCP "
+					+ "only (UDP is blocked), or not answered.",
+			MeterTag.of("outcome", "direct", "indirect", "tcp", "failed"));
+
+	private static final MeterDefinition REFUTATIONS = MeterDefinition.counter("membership.refutations", null,
+			"Suspicions about this member that it refuted.");
+
+	private static final MeterDefinition STALLS = MeterDefinition.counter("membership.stalls", null,
+			"Pauses of the event loop, typically caused by garbage collection or CPU throttling.");
+
+	private static final MeterDefinition HEARTBEAT_AGE = MeterDefinition.gauge("membership.heartbeat.age", "seconds",
+			"Time since the event loop last ran its heartbeat.");
+
+	private static final MeterDefinition TRAFFIC = MeterDefinition.counter("membership.traffic", "bytes",
+			"Bytes received and sent over UDP and TCP, without network headers.",
+			MeterTag.of("direction", Direction.class));
+
+	private static final MeterDefinition DROPS = MeterDefinition.counter("membership.drops", null,
+			"Inbound packets, messages and streams that were rejected. Each reason, such as decryption_failed "
+					+ "or label_mismatch, appears when it first occurs.",
+			MeterTag.of("reason"));
+
+	private static final MeterDefinition PUSH_PULL_AGE = MeterDefinition.gauge("membership.push.pull.age", "seconds",
+			"Time since the last successful state exchange over TCP, or since startup if there was none.");
+
+	private static final MeterDefinition SEED_FAILURES = MeterDefinition.counter("membership.seeds.failures", null,
+			"Failed attempts of seed providers to look up seeds or to announce this member.");
+
+	private static final MeterDefinition NAME_CONFLICTS = MeterDefinition.counter("membership.name.conflicts", null,
+			"Claims of a known member's name by another address.");
+
+	private static final MeterDefinition MEMORY_USAGE = MeterDefinition.gauge("membership.memory.usage", "ratio",
+			"Share of membership.limits.memory that is in use. The member rejects data that exceeds the limit.");
+
+	private static final MeterDefinition KEY_USAGE = MeterDefinition.gauge("membership.encryption.key.usage", "ratio",
+			"Estimated share of the primary key's usage limit that the cluster has consumed since this member "
+					+ "started. Rotate the key well before 1.");
+
+	private static final MeterDefinition CERTIFICATE_EXPIRY = MeterDefinition.gauge("membership.certificate.expiry",
+			"seconds", "Time until this member's certificate chain expires. Only with TLS.");
+
+	private static final MeterDefinition SNAPSHOT_ERRORS = MeterDefinition.counter("membership.snapshot.errors", null,
+			"Failed attempts to write the snapshot. Only with Serf's protocol.");
+
+	/** The meters of the starter. */
+	public static final List<MeterDefinition> DEFINITIONS = List.of(INFO, MEMBERS, MEMBER_EVENTS, QUEUE_DEPTH,
+			QUEUE_BYTES, MESSAGES_DROPPED, EVENT_QUEUE_DEPTH, LISTENER_ERRORS, HEALTH_SCORE, PROBES,
+			RoundTripTimer.ROUND_TRIP, REFUTATIONS, STALLS, HEARTBEAT_AGE, TRAFFIC, DROPS, PUSH_PULL_AGE, SEED_FAILURES,
+			NAME_CONFLICTS, MEMORY_USAGE, KEY_USAGE, CERTIFICATE_EXPIRY, SNAPSHOT_ERRORS);
+
+	/** Encryptions that random nonces allow for one key (NIST SP 800-38D). */
+	private static final double MAX_ENCRYPTIONS = 0x1p32;
+
+	private static final double NANOS_PER_SECOND = 1e9;
+
+	private final LocalNode node;
+
+	private final Memberlist memberlist;
+
+	private final Tags commonTags;
+
+	/**
+	 * Creates the binder.
+	 * @param node the local member
+	 * @param commonTags tags of every meter
+	 */
+	public ClusterMeters(LocalNode node, Tags commonTags) {
+		this.node = node;
+		this.memberlist = node.memberlist();
+		this.commonTags = commonTags;
+	}
+
+	@Override
+	public void bindTo(MeterRegistry registry) {
+		MeterRegistrar meters = new MeterRegistrar(registry, this.commonTags);
+		bindMembers(meters);
+		bindMemberEvents(meters);
+		bindMessages(meters);
+		bindFailureDetection(meters);
+		bindNetwork(meters);
+		bindDrops(meters);
+		bindResources(meters);
+	}
+
+	private void bindMembers(MeterRegistrar meters) {
+		members(meters, "alive", LocalNode.Counts::unsuspected);
+		members(meters, "suspect", LocalNode.Counts::suspect);
+		members(meters, "leaving", LocalNode.Counts::leaving);
+		members(meters, "left", LocalNode.Counts::left);
+		members(meters, "failed", LocalNode.Counts::failed);
+		counter(meters, NAME_CONFLICTS, Tags.empty(), (metrics) -> metrics.count(Counter.NAME_CONFLICTS));
+		meters.counter(SEED_FAILURES, Tags.empty(), this.memberlist,
+				(member) -> (member.config().seeds().provider() instanceof JoinDiscovery seeds) ? seeds.failures() : 0);
+	}
+
+	private void members(MeterRegistrar meters, String status, ToIntFunction<LocalNode.Counts> count) {
+		meters.gauge(MEMBERS, Tags.of("status", status), this.node, (local) -> count.applyAsInt(local.counts()));
+	}
+
+	private void bindMemberEvents(MeterRegistrar meters) {
+		AtomicLongArray events = new AtomicLongArray(MemberChange.values().length);
+		for (MemberChange change : MemberChange.values()) {
+			meters.counter(MEMBER_EVENTS, Tags.of("event", MeterTag.valueOf(change)), events,
+					(counts) -> counts.get(change.ordinal()));
+		}
+		MultiGauge info = MultiGauge.builder(INFO.name())
+			.description(INFO.description())
+			.tags(this.commonTags)
+			.register(meters.registry());
+		showName(info);
+		this.node.membership().subscribeToMembers((change, member) -> {
+			if (member.name().equals(this.memberlist.name())) {
+				// the name can change at each start, such as after a checkpoint is
+				// restored
+				showName(info);
+			}
+			else {
+				events.incrementAndGet(change.ordinal());
+			}
+		});
+	}
+
+	private void showName(MultiGauge info) {
+		info.register(List.of(Row.of(Tags.of("membership.member", this.memberlist.name()), 1)));
+	}
+
+	private void bindMessages(MeterRegistrar meters) {
+		gauge(meters, QUEUE_DEPTH, (member) -> member.metrics().broadcastQueueDepth());
+		gauge(meters, QUEUE_BYTES, (member) -> member.metrics().broadcastQueueBytes());
+		gauge(meters, EVENT_QUEUE_DEPTH, (member) -> member.metrics().listeners().depth());
+		counter(meters, LISTENER_ERRORS, Tags.empty(), (metrics) -> metrics.listeners().errors());
+		counter(meters, MESSAGES_DROPPED, Tags.of("reason", "broadcast_queue_full"),
+				(metrics) -> metrics.count(Counter.BROADCASTS_DROPPED) + count(ClusterMetrics.Counter.EVENTS_NOT_SENT));
+		counter(meters, MESSAGES_DROPPED, Tags.of("reason", "application_queue_full"),
+				(metrics) -> metrics.drops(GossipDrop.APPLICATION_QUEUE_FULL));
+		counter(meters, MESSAGES_DROPPED, Tags.of("reason", "too_old"),
+				(metrics) -> count(ClusterMetrics.Counter.EVENTS_TOO_OLD));
+		counter(meters, MESSAGES_DROPPED, Tags.of("reason", "query_skipped"),
+				(metrics) -> count(ClusterMetrics.Counter.QUERIES_SKIPPED));
+	}
+
+	private void bindFailureDetection(MeterRegistrar meters) {
+		gauge(meters, HEALTH_SCORE, Memberlist::healthScore);
+		for (ProbeOutcome outcome : EnumSet.complementOf(EnumSet.of(ProbeOutcome.VOID))) {
+			counter(meters, PROBES, Tags.of("outcome", MeterTag.valueOf(outcome)),
+					(metrics) -> metrics.probes(outcome));
+		}
+		counter(meters, REFUTATIONS, Tags.empty(), (metrics) -> metrics.count(Counter.REFUTATIONS));
+		counter(meters, STALLS, Tags.empty(), (metrics) -> metrics.count(Counter.STALLS));
+		gauge(meters, HEARTBEAT_AGE, (member) -> secondsSince(member.metrics().heartbeatNanoTime()));
+	}
+
+	private void bindNetwork(MeterRegistrar meters) {
+		for (Direction direction : Direction.values()) {
+			counter(meters, TRAFFIC, Tags.of("direction", MeterTag.valueOf(direction)),
+					(metrics) -> metrics.packetBytes(direction) + metrics.streamBytes(direction));
+		}
+		gauge(meters, PUSH_PULL_AGE, (member) -> secondsSince(member.metrics().lastPushPullNanoTime()));
+	}
+
+	/** Registers each reason on first use, because most of them never occur. */
+	private void bindDrops(MeterRegistrar meters) {
+		Set<DropReason> unused = ConcurrentHashMap.newKeySet();
+		unused.addAll(MemberlistMetrics.dropReasons());
+		// counted as a dropped application message
+		unused.remove(GossipDrop.APPLICATION_QUEUE_FULL);
+		Runnable register = () -> unused.forEach((reason) -> {
+			if (this.memberlist.metrics().drops(reason) > 0 && unused.remove(reason)) {
+				counter(meters, DROPS, Tags.of("reason", reason.name().toLowerCase(Locale.ROOT)),
+						(metrics) -> metrics.drops(reason));
+			}
+		});
+		// registering runs the application's meter filters, so it must leave the event
+		// loop
+		this.memberlist.metrics().onNewDropReason(() -> ForkJoinPool.commonPool().execute(register));
+		register.run();
+	}
+
+	private void bindResources(MeterRegistrar meters) {
+		gauge(meters, MEMORY_USAGE,
+				(member) -> member.metrics().memoryUsed() / (double) Math.max(1, member.metrics().memoryLimit()));
+		// all members use the same key, and send about as much as this one
+		gauge(meters, KEY_USAGE, (member) -> member.keyring().encryptions() / MAX_ENCRYPTIONS
+				* Math.max(1, this.node.counts().present()));
+		if (this.memberlist.config().transport().tls() != null) {
+			gauge(meters, CERTIFICATE_EXPIRY, ClusterMeters::certificateExpiry);
+		}
+		if (this.node.cluster().isPresent()) {
+			counter(meters, SNAPSHOT_ERRORS, Tags.empty(), (metrics) -> count(ClusterMetrics.Counter.SNAPSHOT_ERRORS));
+		}
+	}
+
+	private void gauge(MeterRegistrar meters, MeterDefinition meter, ToDoubleFunction<Memberlist> value) {
+		meters.gauge(meter, Tags.empty(), this.memberlist, value);
+	}
+
+	private void counter(MeterRegistrar meters, MeterDefinition meter, Tags tags,
+			ToDoubleFunction<MemberlistMetrics> value) {
+		meters.counter(meter, tags, this.memberlist, (member) -> value.applyAsDouble(member.metrics()));
+	}
+
+	/** Returns a counter of Serf's layer, or 0 with memberlist's protocol. */
+	private long count(ClusterMetrics.Counter counter) {
+		return this.node.cluster().map((cluster) -> cluster.metrics().count(counter)).orElse(0L);
+	}
+
+	/** Returns the age, or no value while the member is not running. */
+	private double secondsSince(long nanoTime) {
+		return this.memberlist.isRunning()
+				? Math.max(0, this.memberlist.runtime().nanoTime() - nanoTime) / NANOS_PER_SECOND : Double.NaN;
+	}
+
+	private static double certificateExpiry(Memberlist memberlist) {
+		TlsEngines tls = memberlist.config().transport().tls();
+		return (tls != null) ? tls.expiry()
+			.map((expiry) -> (double) Duration.between(tls.clock().instant(), expiry).toSeconds())
+			.orElse(Double.NaN) : Double.NaN;
+	}
+
+}

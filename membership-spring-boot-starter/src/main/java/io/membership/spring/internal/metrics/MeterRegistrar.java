@@ -1,0 +1,50 @@
+package io.membership.spring.internal.metrics;
+
+import java.util.function.ToDoubleFunction;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+
+/**
+ * Registers meters with the name, unit and description of their {@link MeterDefinition}.
+ *
+ * @param registry where to register them
+ * @param commonTags tags of every meter
+ */
+public record MeterRegistrar(MeterRegistry registry, Tags commonTags) {
+
+	/**
+	 * Registers a gauge.
+	 * @param <T> the type of the source
+	 * @param meter the definition
+	 * @param tags the tag values
+	 * @param source the object to measure
+	 * @param value reads the current value
+	 */
+	public <T> void gauge(MeterDefinition meter, Tags tags, T source, ToDoubleFunction<T> value) {
+		Gauge.builder(meter.name(), source, value)
+			.description(meter.description())
+			.baseUnit(meter.unit())
+			.tags(this.commonTags.and(tags))
+			.register(this.registry);
+	}
+
+	/**
+	 * Registers a counter.
+	 * @param <T> the type of the source
+	 * @param meter the definition
+	 * @param tags the tag values
+	 * @param source the object to measure
+	 * @param value reads the current value
+	 */
+	public <T> void counter(MeterDefinition meter, Tags tags, T source, ToDoubleFunction<T> value) {
+		FunctionCounter.builder(meter.name(), source, value)
+			.description(meter.description())
+			.baseUnit(meter.unit())
+			.tags(this.commonTags.and(tags))
+			.register(this.registry);
+	}
+
+}

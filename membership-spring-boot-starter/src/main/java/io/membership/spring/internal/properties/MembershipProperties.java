@@ -1,0 +1,145 @@
+package io.membership.spring.internal.properties;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.NestedConfigurationProperty;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The {@code membership.*} properties. A property that is {@code null} here has the value
+ * of the profile.
+ *
+ * @param enabled Whether this application becomes a member of a cluster. Set it to false
+ * where the application runs alone; beans must then not require the cluster.
+ * @param protocol Protocol to speak, the same in the whole cluster. Serf adds tags, user
+ * events, queries and key management, and interoperates with serf agents. Choose
+ * memberlist for a cluster with Go programs that use memberlist without Serf, or to use
+ * custom delegates.
+ * @param profile Preset for all properties that you do not set. Choose wan if members are
+ * far from each other: it sends less and tolerates delays, but takes longer to detect
+ * failures. Choose local if all members are on one machine.
+ * @param nodeName Name of this member, unique in the cluster and the same after a
+ * restart. Defaults to a name derived from the application name, host name and port. Set
+ * it where host names change but the identity should not.
+ * @param clusterName Name of the cluster; members reject traffic with another name. Set
+ * it wherever several clusters could reach each other, so that reused addresses never
+ * merge two of them. It is not a secret.
+ * @param bindAddress Address or host name to bind UDP and TCP to. Defaults to all IPv4
+ * and IPv6 addresses. Set it to keep the port away from other networks.
+ * @param bindInterface Network interface to bind UDP and TCP to, such as eth0: its first
+ * IPv4 address, or else its first IPv6 address. Set it where the interface is known but
+ * its address is not. If bind-address is set too, and is not a wildcard, it must be an
+ * address of the interface.
+ * @param bindPort Port to bind UDP and TCP to. 0 picks a free port, for tests and for
+ * several members on one machine; such a member cannot be a fixed seed.
+ * @param advertiseAddress Address or host name that other members use to reach this one.
+ * Defaults to the bind address or, if that is a wildcard, to the POD_IP environment
+ * variable, the address of the interface that routes to a seed, or that of the default
+ * route. Set it behind NAT.
+ * @param advertisePort Port that other members use to reach this one. 0 means the bound
+ * port. Set it where NAT or a container maps the port.
+ * @param join Comma-separated list of addresses to join, as host, host:port, [v6]:port or
+ * name/host:port. The port defaults to bind-port, or to 7946 if that is 0. Two or three
+ * members that are usually up are enough. The member resolves host names to all their
+ * addresses on every attempt.
+ * @param waitForJoin Maximum time that startup waits for another member, and then again
+ * for the service catalog. Set it if the application must not serve without knowing the
+ * others; the first member of a cluster then starts that much later. If not set, startup
+ * waits up to 5 seconds for the first attempt to join, and up to 10 seconds for the
+ * catalog. Zero waits for neither.
+ * @param failFast Whether startup fails if no other member was reached within
+ * wait-for-join, instead of continuing alone. Set it to true where the platform restarts
+ * a failed application, and not on the first member of a cluster.
+ * @param start Conditions for application startup.
+ * @param tags Map of tags that other members see, such as a zone or a version, up to 512
+ * bytes when encoded. Requires Serf's protocol.
+ * @param metadata Text that other members see, up to 512 bytes in UTF-8. Requires
+ * memberlist's protocol; Serf's has tags.
+ * @param coordinates Whether the member keeps network coordinates, from which it
+ * estimates the round-trip time between any two members. They add a few bytes to each
+ * ack. Requires Serf's protocol.
+ * @param seeds Ways to find members to join, besides the list of addresses.
+ * @param encryption Encryption of everything that the member sends.
+ * @param ssl TLS between members.
+ * @param gossip Dissemination of changes and broadcasts.
+ * @param probe Failure detection.
+ * @param suspicion Time that a suspected member has to refute before it counts as failed.
+ * @param pushPull Exchange of the full state with a random member, which repairs what
+ * gossip missed.
+ * @param transport Packets and streams: timeouts, accepted addresses and limits.
+ * @param members Retention of members that failed or left.
+ * @param limits Limits for data from other nodes.
+ * @param events User events, and how events reach the listeners.
+ * @param queries Limits and timeouts of queries.
+ * @param leave Leaving the cluster.
+ * @param versions Protocol versions that the member speaks. Change them only for a
+ * cluster with old members.
+ * @param snapshot Snapshot file for rejoining after a restart.
+ */
+@ConfigurationProperties("membership")
+public record MembershipProperties(@DefaultValue("true") boolean enabled, @DefaultValue("serf") Protocol protocol,
+		@DefaultValue("lan") Profile profile, @Nullable String nodeName, @Nullable String clusterName,
+		@Nullable String bindAddress, @Nullable String bindInterface, @DefaultValue("7946") int bindPort,
+		@Nullable String advertiseAddress, @DefaultValue("0") int advertisePort, @DefaultValue List<String> join,
+		@Nullable Duration waitForJoin, @DefaultValue("false") boolean failFast,
+		@NestedConfigurationProperty StartProperties start, @DefaultValue Map<String, String> tags,
+		@Nullable String metadata, @DefaultValue("true") boolean coordinates,
+		@NestedConfigurationProperty SeedsProperties seeds,
+		@NestedConfigurationProperty EncryptionProperties encryption, @NestedConfigurationProperty SslProperties ssl,
+		@NestedConfigurationProperty GossipProperties gossip, @NestedConfigurationProperty ProbeProperties probe,
+		@NestedConfigurationProperty SuspicionProperties suspicion,
+		@NestedConfigurationProperty PushPullProperties pushPull,
+		@NestedConfigurationProperty TransportProperties transport,
+		@NestedConfigurationProperty MembersProperties members, @NestedConfigurationProperty LimitsProperties limits,
+		@NestedConfigurationProperty EventsProperties events, @NestedConfigurationProperty QueriesProperties queries,
+		@NestedConfigurationProperty LeaveProperties leave, @NestedConfigurationProperty VersionsProperties versions,
+		@NestedConfigurationProperty SnapshotProperties snapshot) {
+
+	/** Gives the groups of which no property is set their defaults. */
+	public MembershipProperties {
+		start = PropertyGroups.orDefaults(start, StartProperties.class);
+		seeds = PropertyGroups.orDefaults(seeds, SeedsProperties.class);
+		encryption = PropertyGroups.orDefaults(encryption, EncryptionProperties.class);
+		ssl = PropertyGroups.orDefaults(ssl, SslProperties.class);
+		gossip = PropertyGroups.orDefaults(gossip, GossipProperties.class);
+		probe = PropertyGroups.orDefaults(probe, ProbeProperties.class);
+		suspicion = PropertyGroups.orDefaults(suspicion, SuspicionProperties.class);
+		pushPull = PropertyGroups.orDefaults(pushPull, PushPullProperties.class);
+		transport = PropertyGroups.orDefaults(transport, TransportProperties.class);
+		members = PropertyGroups.orDefaults(members, MembersProperties.class);
+		limits = PropertyGroups.orDefaults(limits, LimitsProperties.class);
+		events = PropertyGroups.orDefaults(events, EventsProperties.class);
+		queries = PropertyGroups.orDefaults(queries, QueriesProperties.class);
+		leave = PropertyGroups.orDefaults(leave, LeaveProperties.class);
+		versions = PropertyGroups.orDefaults(versions, VersionsProperties.class);
+		snapshot = PropertyGroups.orDefaults(snapshot, SnapshotProperties.class);
+	}
+
+	/** A protocol. */
+	public enum Protocol {
+
+		/** Serf's, on top of memberlist's. */
+		SERF,
+		/** HashiCorp memberlist's. */
+		MEMBERLIST
+
+	}
+
+	/** A preset of settings. */
+	public enum Profile {
+
+		/** For a local network. */
+		LAN,
+		/** For the internet: less traffic and longer timeouts. */
+		WAN,
+		/** For members on one machine: faster failure detection. */
+		LOCAL
+
+	}
+
+}

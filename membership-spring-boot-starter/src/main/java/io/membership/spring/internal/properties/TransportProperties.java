@@ -1,0 +1,43 @@
+package io.membership.spring.internal.properties;
+
+import java.time.Duration;
+import java.util.List;
+
+import io.membership.PacketProtocol;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Packets and streams: timeouts, accepted addresses and limits.
+ *
+ * @param tcpTimeout Timeout for connecting to a member and exchanging a message or the
+ * full state over TCP. Raise it for slow links or very large clusters. Until it expires,
+ * an unreachable seed delays a join.
+ * @param compression Whether the member compresses what it sends, except application
+ * messages above 1 KB over TCP; it always understands both forms. Set it to false to save
+ * CPU time where bandwidth does not matter.
+ * @param cidrsAllowed Comma-separated list of networks in CIDR notation. The member
+ * refuses members with other addresses. Empty allows all. This limits mistakes but does
+ * not authenticate: without encryption, an address is only a claim.
+ * @param skipInboundLabelCheck Whether the member accepts traffic without a label as if
+ * it carried the name of this cluster, and refuses traffic that has one. Set it to true
+ * only behind a proxy that removes labels.
+ * @param maxInboundStreams Number of TCP connections that other members may have open to
+ * this one at the same time. Additional connections are refused. Raise it for very large
+ * clusters in which many members join concurrently; each connection takes a socket and
+ * buffers.
+ * @param maxInboundStreamsPerAddress Same limit for the connections from one address.
+ * Raise it if many members share an address, as behind NAT.
+ * @param packets Protocol that carries packets, the same in the whole cluster. Defaults
+ * to udp, or to tcp with an SSL bundle, which cannot protect UDP. Choose tcp where the
+ * network or a service mesh blocks UDP. Packets then travel on TCP connections that stay
+ * open, and no UDP port is bound. The value tcp requires the dependency
+ * io.netty:netty-handler.
+ */
+public record TransportProperties(@Nullable Duration tcpTimeout, @DefaultValue("true") boolean compression,
+		@DefaultValue List<String> cidrsAllowed, @DefaultValue("false") boolean skipInboundLabelCheck,
+		@DefaultValue("512") int maxInboundStreams, @DefaultValue("64") int maxInboundStreamsPerAddress,
+		@Nullable PacketProtocol packets) {
+
+}

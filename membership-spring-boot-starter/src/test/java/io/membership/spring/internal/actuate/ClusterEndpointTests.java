@@ -1,0 +1,171 @@
+package io.membership.spring.internal.actuate;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.gossip.Member;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistFixture;
+import io.membership.spring.event.MemberFailedEvent;
+import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.actuate.ClusterEndpoint.Removal;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
+
+class ClusterEndpointTests {
+
+	private final Memberlist memberlist = MemberlistFixture.memberlist(
+			MemberlistFixture.member("self", MemberStatus.ALIVE), MemberlistFixture.member("c", MemberStatus.LEFT),
+			MemberlistFixture.member("b", MemberStatus.FAILED), MemberlistFixture.member("a", MemberStatus.SUSPECT),
+			MemberlistFixture.member("d", MemberStatus.FAILED));
+
+	private final ClusterEndpoint endpoint = endpoint(this.memberlist);
+
+	@Test
+	void itShowsTheLocalMemberAllMembersByNameAndTheQueue() {
+		MemberlistFixture.healthScore(this.memberlist, 2);
+		MemberlistFixture.queues(this.memberlist, 5, 700);
+		MemberlistFixture.countEverything(this.memberlist);
+		ClusterDescriptor cluster = this.endpoint.cluster(null, null, null);
+		assertThat(cluster.self()).isEqualTo(new ClusterDescriptor.Self("self", "10.0.0.1:7946", "alive", 2));
+		assertThat(cluster.members()).extracting(MemberDescriptor::name).containsExactly("a", "b", "c", "d", "self");
+		assertThat(cluster.counts()).isEqualTo(new ClusterDescriptor.Counts(1, 1, 0, 2, 1));
+		assertThat(cluster.broadcastQueue()).isEqualTo(new ClusterDescriptor.BroadcastQueue(5, 700, 1));
+	}
+
+	@Test
+	void theCountsMatchTheListedMembers() {
+		ClusterDescriptor cluster = this.endpoint.cluster(List.of("failed", " LEFT "), null, null);
+		assertThat(cluster.members()).extracting(MemberDescriptor::name).containsExactly("b", "c", "d");
+		assertThat(cluster.counts()).isEqualTo(new ClusterDescriptor.Counts(0, 0, 0, 2, 1));
+	}
+
+	@Test
+	void aSuspectedMemberHasTheStatusSuspect() {
+		assertThat(this.endpoint.cluster(List.of("suspect"), null, null).members()).extracting(MemberDescriptor::name)
+			.containsExactly("a");
+		assertThat(this.endpoint.cluster(List.of("alive"), null, null).members()).extracting(MemberDescriptor::name)
+			.containsExactly("self");
+		assertThat(this.endpoint.member("a").status()).isEqualTo("suspect");
+	}
+
+	@Test
+	void aMemberThatIsNotRunningShowsItselfAsStopped() {
+		given(this.memberlist.isRunning()).willReturn(false);
+		assertThat(this.endpoint.cluster(null, null, null).self().status()).isEqualTo("stopped");
+	}
+
+	@Test
+	void anEmptyFilterListsAll() {
+		assertThat(this.endpoint.cluster(List.of(), null, null).members()).hasSize(5);
+		assertThat(this.endpoint.cluster(List.of(""), null, null).members()).hasSize(5);
+	}
+
+	@Test
+	void anUnknownStatusIsAnErrorThatListsTheKnownOnes() {
+		assertThatExceptionOfType(InvalidEndpointRequestException.class)
+			.isThrownBy(() -> this.endpoint.cluster(List.of("alive", "dead"), null, null))
+			.satisfies((ex) -> assertThat(ex.getReason())
+				.isEqualTo("Unknown status 'dead'. Use one of alive, suspect, leaving, left, failed."));
+	}
+
+	@Test
+	void aMemberIsShownWithAllItsDetails() {
+		assertThat(this.endpoint.member("b"))
+			.isEqualTo(new MemberDescriptor("b", "10.0.0.1:7946", "failed", MemberlistFixture.SINCE, null, "", "text",
+					false, null, null, null, new MemberDescriptor.Protocol(2, null, 7L, null, null)));
+	}
+
+	@Test
+	void aConfirmedFailureIsShownAsSuchAndOnlyFailuresHaveTheAttribute() {
+		Member silent = MemberlistFixture.member("b", MemberStatus.FAILED);
+		Member exited = new Member(silent.state().withExit(1), silent.versions(), silent.since());
+		ClusterEndpoint endpoint = endpoint(
+				MemberlistFixture.memberlist(MemberlistFixture.member("self", MemberStatus.ALIVE), exited));
+		assertThat(endpoint.member("b").failureConfirmed()).isTrue();
+		assertThat(endpoint.member("self").failureConfirmed()).isNull();
+		assertThat(new MemberFailedEvent(ClusterMember.of(exited)).isConfirmed()).isTrue();
+	}
+
+	@Test
+	void anUnknownMemberIsNull() {
+		assertThat(this.endpoint.member("nobody")).isNull();
+	}
+
+	@Test
+	void textualMetadataIsShownAsText() {
+		byte[] text = "größe=1".getBytes(StandardCharsets.UTF_8);
+		MemberDescriptor member = shown(MemberlistFixture.member("a", MemberStatus.ALIVE, text));
+		assertThat(member.metadata()).isEqualTo("größe=1");
+		assertThat(member.metadataEncoding()).isEqualTo("text");
+	}
+
+	@Test
+	void otherMetadataIsShownInBase64() {
+		byte[] binary = { (byte) 0x82, (byte) 0xff, 0 };
+		MemberDescriptor member = shown(MemberlistFixture.member("a", MemberStatus.ALIVE, binary));
+		assertThat(Base64.getDecoder().decode(member.metadata())).isEqualTo(binary);
+		assertThat(member.metadataEncoding()).isEqualTo("base64");
+	}
+
+	@Test
+	void anIpv6AddressIsShownInBrackets() {
+		Member member = MemberlistFixture.memberAt("a", "fd00::5", 7946);
+		assertThat(shown(member).address()).isEqualTo("[fd00:0:0:0:0:0:0:5]:7946");
+	}
+
+	@Test
+	void aFailedMemberIsForgotten() {
+		assertThat(this.endpoint.remove(null, "b")).isEqualTo(Removal.REMOVED);
+		verify(this.memberlist).forget("b");
+	}
+
+	@Test
+	void anUnknownMemberCannotBeForgotten() {
+		assertThat(this.endpoint.remove(null, "nobody")).isEqualTo(Removal.UNKNOWN);
+		verify(this.memberlist, never()).forget(anyString());
+	}
+
+	@Test
+	void aPresentMemberIsNotForgotten() {
+		assertThat(this.endpoint.remove(null, "a")).isEqualTo(Removal.REFUSED);
+		verify(this.memberlist, never()).forget(anyString());
+	}
+
+	@Test
+	void forgettingAMemberThatTheCoreKeepsIsRefused() {
+		given(this.memberlist.forget("b")).willReturn(CompletableFuture.completedFuture(false));
+		assertThat(this.endpoint.remove(null, "b")).isEqualTo(Removal.REFUSED);
+	}
+
+	@Test
+	void aFailureToForgetIsAnError() {
+		given(this.memberlist.forget("b")).willReturn(CompletableFuture.failedFuture(new IOException("broken")));
+		assertThatIllegalStateException().isThrownBy(() -> this.endpoint.remove(null, "b"))
+			.withRootCauseInstanceOf(IOException.class);
+	}
+
+	private static MemberDescriptor shown(Member member) {
+		return Objects.requireNonNull(endpoint(MemberlistFixture.memberlist(member)).member(member.name()));
+	}
+
+	private static ClusterEndpoint endpoint(Memberlist memberlist) {
+		return new ClusterEndpoint(new LocalNode(memberlist), new TagSanitizer(List.of()), List.of());
+	}
+
+}

@@ -1,0 +1,250 @@
+package io.membership.spring.internal.event;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
+import io.membership.Subscription;
+import io.membership.cluster.Cluster;
+import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.ClusterListener;
+import io.membership.gossip.Member;
+import io.membership.gossip.MemberEvent;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistFixture;
+import io.membership.gossip.MemberlistListener;
+import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.runtime.Subscribers;
+import io.membership.spring.event.MemberFailedEvent;
+import io.membership.spring.event.MemberJoinedEvent;
+import io.membership.spring.event.MemberLeftEvent;
+import io.membership.spring.event.MemberReapedEvent;
+import io.membership.spring.event.MemberRecoveredEvent;
+import io.membership.spring.event.MemberSuspectedEvent;
+import io.membership.spring.event.MemberUpdatedEvent;
+import io.membership.spring.event.MembershipEvent;
+import io.membership.spring.event.UserMessageEvent;
+import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.handler.QueryThreads;
+import io.membership.testing.Eventually;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.support.GenericApplicationContext;
+
+import static io.membership.testing.Eventually.await;
+import static io.membership.testing.Eventually.open;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
+
+class MembershipEventPublisherTests {
+
+	private final Member member = MemberlistFixture.member("a\n2026 forged", MemberStatus.ALIVE);
+
+	private final Memberlist memberlist = MemberlistFixture.memberlist(this.member);
+
+	private final List<ApplicationEvent> received = Collections.synchronizedList(new ArrayList<>());
+
+	private final GenericApplicationContext context = new GenericApplicationContext();
+
+	private final MembershipEventPublisher publisher = new MembershipEventPublisher(this.context,
+			() -> new LocalNode(this.memberlist), new QueryThreads(this.context.getEnvironment(), 1));
+
+	private final ExecutorService threads = Executors.newCachedThreadPool();
+
+	private final Subscribers<Consumer<MemberlistListener>> subscribers = new Subscribers<>(Mailbox.Limits.of(100),
+			Mailbox.Rule.independent(), this.memberlist.metrics().listeners(), this.threads, System::nanoTime);
+
+	MembershipEventPublisherTests() {
+		given(this.memberlist.subscribePaused(any())).willAnswer((call) -> {
+			MemberlistListener listener = call.getArgument(0);
+			return this.subscribers.add("listener", (event) -> event.accept(listener), true);
+		});
+		this.publisher.afterSingletonsInstantiated();
+		this.context.addApplicationListener(this.publisher);
+		this.context.addApplicationListener((ApplicationListener<ApplicationEvent>) (event) -> {
+			if (!(event instanceof ApplicationContextEvent)) {
+				this.received.add(event);
+			}
+		});
+	}
+
+	@AfterEach
+	void stop() {
+		this.context.close();
+		this.threads.shutdownNow();
+	}
+
+	@Test
+	void everyKindOfEventHasItsOwnClass() {
+		this.context.refresh();
+		for (MemberChange type : MemberChange.values()) {
+			happens(type);
+		}
+		delivered(MemberChange.values().length);
+		assertThat(this.received).hasExactlyElementsOfTypes(MemberJoinedEvent.class, MemberUpdatedEvent.class,
+				MemberSuspectedEvent.class, MemberRecoveredEvent.class, MemberLeftEvent.class, MemberFailedEvent.class,
+				MemberReapedEvent.class);
+		assertThat(this.received).allSatisfy((event) -> {
+			assertThat(event).isInstanceOf(MembershipEvent.class);
+			assertThat(((MembershipEvent) event).getMember()).isEqualTo(ClusterMember.of(this.member));
+		});
+	}
+
+	@Test
+	void anEventIsSafeToLog() {
+		assertThat(new MemberJoinedEvent(ClusterMember.of("a\nforged", Map.of("role", "worker"))).toString())
+			.startsWith("MemberJoinedEvent[")
+			.doesNotContain("\n");
+		assertThat(new UserMessageEvent("\nforged".getBytes(StandardCharsets.UTF_8)))
+			.hasToString("UserMessageEvent[7 bytes]");
+	}
+
+	@Test
+	void aUserMessageArrivesWithItsBytes() {
+		this.context.refresh();
+		byte[] bytes = "grüße".getBytes(StandardCharsets.UTF_8);
+		arrives(bytes);
+		delivered(1);
+		UserMessageEvent event = (UserMessageEvent) this.received.get(0);
+		bytes[0] = 0;
+		event.getMessage()[0] = 0;
+		assertThat(event.getText()).isEqualTo("grüße");
+	}
+
+	@Test
+	void eventsFromBeforeTheContextIsReadyArriveLaterInOrder() {
+		happens(MemberChange.JOINED);
+		arrives(new byte[1]);
+		happens(MemberChange.FAILED);
+		assertThat(this.received).isEmpty();
+		this.context.refresh();
+		await("the events").until(() -> this.received.size() == 3);
+		assertThat(this.received).hasExactlyElementsOfTypes(MemberJoinedEvent.class, UserMessageEvent.class,
+				MemberFailedEvent.class);
+	}
+
+	@Test
+	void aListenerThatBlocksDoesNotDelayStartup() {
+		CountDownLatch unblock = new CountDownLatch(1);
+		CountDownLatch blocked = new CountDownLatch(1);
+		this.context.addApplicationListener((ApplicationListener<MembershipEvent>) (event) -> {
+			blocked.countDown();
+			awaitUninterruptibly(unblock);
+		});
+		happens(MemberChange.JOINED);
+		this.context.refresh();
+		open(blocked, "the listener to be called");
+		unblock.countDown();
+	}
+
+	@Test
+	void nothingArrivesAfterTheContextHasBegunToClose() {
+		this.context.refresh();
+		this.context.close();
+		happens(MemberChange.LEFT);
+		arrives(new byte[1]);
+		assertThat(this.memberlist.metrics().listeners().depth()).isZero();
+		assertThat(this.received).isEmpty();
+	}
+
+	@Test
+	void nothingArrivesWhenTheContextNeverBecomesReady() {
+		happens(MemberChange.JOINED);
+		this.publisher.destroy();
+		happens(MemberChange.FAILED);
+		assertThat(this.received).isEmpty();
+	}
+
+	@Test
+	void theRefreshAndCloseOfAChildContextChangeNothing() {
+		this.context.refresh();
+		GenericApplicationContext child = new GenericApplicationContext(this.context);
+		child.refresh();
+		child.close();
+		happens(MemberChange.JOINED);
+		delivered(1);
+		assertThat(this.received).hasSize(1);
+	}
+
+	@Test
+	void aListenerThatThrowsIsCountedAndTheOthersStillReceiveTheEvent() {
+		List<MemberChange> order = List.of(MemberChange.SUSPECTED, MemberChange.RECOVERED);
+		this.context.addApplicationListener((ApplicationListener<MemberSuspectedEvent>) (event) -> {
+			throw new IllegalStateException("of the application");
+		});
+		this.context.refresh();
+		order.forEach(this::happens);
+		delivered(2);
+		assertThat(this.received).hasExactlyElementsOfTypes(MemberSuspectedEvent.class, MemberRecoveredEvent.class);
+		assertThat(this.memberlist.metrics().listeners().errors()).isOne();
+		assertThat(this.memberlist.metrics().listeners().lastFailure()).hasMessage("of the application");
+	}
+
+	@Test
+	void eachMemberOfACoalescedChangeGetsAnEventEvenIfAListenerThrows() {
+		Cluster cluster = mock();
+		given(cluster.memberlist()).willReturn(this.memberlist);
+		AtomicReference<ClusterListener> listener = new AtomicReference<>();
+		given(cluster.subscribePaused(any(), any())).willAnswer((call) -> {
+			Set<?> kinds = call.getArgument(1);
+			if (kinds.contains(ClusterEvent.MembersChanged.class)) {
+				listener.set(call.getArgument(0));
+			}
+			return mock(Subscription.class);
+		});
+		new MembershipEventPublisher(this.context, () -> new LocalNode(cluster),
+				new QueryThreads(this.context.getEnvironment(), 1))
+			.afterSingletonsInstantiated();
+		this.context.addApplicationListener((ApplicationListener<MembershipEvent>) (event) -> {
+			throw new IllegalStateException("of the application");
+		});
+		this.context.refresh();
+		ClusterMember first = ClusterMember.of(MemberlistFixture.member("first", MemberStatus.ALIVE));
+		ClusterMember second = ClusterMember.of(MemberlistFixture.member("second", MemberStatus.ALIVE));
+		listener.get().clusterEvent(new ClusterEvent.MembersChanged(MemberChange.JOINED, List.of(first, second)));
+		assertThat(this.received).extracting((event) -> ((MembershipEvent) event).getMember())
+			.containsExactly(first, second);
+		assertThat(this.memberlist.metrics().listeners().errors()).isEqualTo(2);
+	}
+
+	private void happens(MemberChange type) {
+		this.subscribers.publish((listener) -> listener.memberEvent(new MemberEvent(type, this.member)));
+	}
+
+	private void arrives(byte[] message) {
+		byte[] copy = message.clone();
+		this.subscribers.publish((listener) -> listener.message(copy));
+	}
+
+	private void delivered(int count) {
+		await("the deliveries").until(() -> this.memberlist.metrics().listeners().delivered() == count);
+	}
+
+	private static void awaitUninterruptibly(CountDownLatch latch) {
+		try {
+			latch.await(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+}

@@ -1,0 +1,85 @@
+package io.membership.spring.internal.handler;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.util.List;
+
+import io.membership.spring.OnUserEvent;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class AnnotatedTypesTests {
+
+	private final AnnotatedTypes types = new AnnotatedTypes(List.of(OnUserEvent.class));
+
+	@ParameterizedTest
+	@ValueSource(classes = { Declaring.class, Overriding.class, Implementing.class, Composing.class })
+	void anAnnotationIsFoundAnywhereInTheHierarchy(Class<?> type) {
+		assertThat(this.types.includes(type)).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Plain.class, String.class, int[].class })
+	void otherTypesAreLeftOut(Class<?> type) {
+		assertThat(this.types.includes(type)).isFalse();
+	}
+
+	@OnUserEvent("deploy")
+	@Retention(RetentionPolicy.RUNTIME)
+	@interface OnDeploy {
+
+	}
+
+	interface Handler {
+
+		@OnUserEvent("deploy")
+		void handle();
+
+	}
+
+	interface SpecialHandler extends Handler {
+
+	}
+
+	static class Plain {
+
+		void handle() {
+		}
+
+	}
+
+	static class Declaring {
+
+		@OnUserEvent("deploy")
+		void handle() {
+		}
+
+	}
+
+	static class Overriding extends Declaring {
+
+		@Override
+		void handle() {
+		}
+
+	}
+
+	static class Implementing implements SpecialHandler {
+
+		@Override
+		public void handle() {
+		}
+
+	}
+
+	static class Composing {
+
+		@OnDeploy
+		void handle() {
+		}
+
+	}
+
+}

@@ -1,0 +1,202 @@
+package io.membership.spring.internal.lifecycle;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.membership.MemberStatus;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistFixture;
+import io.membership.seeds.internal.AnnouncingSeedProvider;
+import io.membership.spring.internal.LocalNode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.test.util.ReflectionTestUtils;
+
+import static io.membership.testing.Eventually.open;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.willAnswer;
+import static org.mockito.BDDMockito.willThrow;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.verify;
+
+@ExtendWith(OutputCaptureExtension.class)
+class MembershipLifecycleTests {
+
+	private static final Runnable NOTHING = () -> {
+	};
+
+	private final Memberlist memberlist = memberlist(MemberlistConfig.lan("self"));
+
+	@Test
+	void theTransportStartsBeforeAndStopsAfterTheWebServer() {
+		assertThat(MembershipTransportLifecycle.PHASE)
+			.isLessThan(WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE)
+			.isEqualTo(
+					new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false, NOTHING)
+						.getPhase());
+	}
+
+	@Test
+	void theLeaveIsAnnouncedBeforeAnythingStops() {
+		assertThat(MembershipLeaveLifecycle.PHASE).isGreaterThan(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE)
+			.isEqualTo(SmartLifecycle.DEFAULT_PHASE)
+			.isEqualTo(leave(Duration.ZERO).getPhase());
+	}
+
+	@Test
+	void aPausedTestContextStaysInTheCluster() {
+		assertThat(new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false, NOTHING)
+			.isPauseable()).isFalse();
+		assertThat(leave(Duration.ZERO).isPauseable()).isFalse();
+	}
+
+	@Test
+	void afterStartupOnlyStoppingTheContextMakesTheMemberLeaveInEachRun() {
+		given(this.memberlist.isRunning()).willReturn(true);
+		given(this.memberlist.leave(any())).willReturn(CompletableFuture.completedFuture(null));
+		MembershipLeaveLifecycle lifecycle = leave(Duration.ofSeconds(5));
+		try (GenericApplicationContext context = new GenericApplicationContext()) {
+			context.registerBean(MembershipLeaveLifecycle.class, () -> lifecycle);
+			context.refresh();
+			Thread hook = (Thread) ReflectionTestUtils.getField(lifecycle, "earlyLeave");
+			assertThat(Runtime.getRuntime().removeShutdownHook(hook)).as("would leave on SIGTERM").isFalse();
+			context.stop();
+			context.start();
+		}
+		verify(this.memberlist, times(2)).leave(any());
+	}
+
+	@Test
+	void theLeaveCallsBackWhenTheOthersHaveBeenNotified() {
+		CompletableFuture<Void> left = new CompletableFuture<>();
+		given(this.memberlist.leave(Duration.ofSeconds(5))).willReturn(left);
+		CountDownLatch called = new CountDownLatch(1);
+		leave(Duration.ofSeconds(5)).stop(called::countDown);
+		assertThat(called.getCount()).isOne();
+		left.complete(null);
+		open(called, "the callback");
+	}
+
+	@Test
+	void theLeaveCallsBackOnceEvenWhenItNeverEnds(CapturedOutput output) {
+		given(this.memberlist.leave(any())).willReturn(new CompletableFuture<>());
+		AtomicInteger calls = new AtomicInteger();
+		CountDownLatch called = new CountDownLatch(1);
+		leave(Duration.ofMillis(10)).stop(() -> {
+			calls.incrementAndGet();
+			called.countDown();
+		});
+		open(called, "the callback");
+		assertThat(calls).hasValue(1);
+		assertThat(output).contains("Could not notify all members");
+	}
+
+	@Test
+	void theLeaveCallsBackWhenItFails() {
+		given(this.memberlist.leave(any())).willReturn(CompletableFuture.failedFuture(new TimeoutException()));
+		leave(Duration.ofSeconds(5)).stop();
+		given(this.memberlist.leave(any())).willThrow(new IllegalStateException("not started"));
+		leave(Duration.ofSeconds(5)).stop();
+	}
+
+	@Test
+	void theTransportCallsBackWhenTheShutdownFails(CapturedOutput output) {
+		given(this.memberlist.shutdown()).willReturn(CompletableFuture.failedFuture(new IOException("broken")));
+		new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false, NOTHING).stop();
+		given(this.memberlist.shutdown()).willThrow(new IllegalStateException("broken"));
+		new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false, NOTHING).stop();
+		assertThat(output).contains("did not shut down cleanly");
+	}
+
+	@Test
+	void aPortThatIsInUseIsAnErrorThatNamesIt() throws IOException {
+		willThrow(new BindException("Address already in use")).given(this.memberlist).start();
+		assertThatExceptionOfType(MembershipStartException.class)
+			.isThrownBy(new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false,
+					NOTHING)::start)
+			.withMessageContaining(":7946: ")
+			.withMessageContaining("Address already in use")
+			.satisfies((ex) -> {
+				assertThat(ex.port()).isEqualTo(7946);
+				assertThat(ex.address()).matches("0.0.0.0|0:0:0:0:0:0:0:0");
+			});
+	}
+
+	@Test
+	void startupWaitsForAnotherMemberIfConfigured() throws IOException {
+		Memberlist joining = memberlist(
+				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withAddresses(List.of("seed"))));
+		given(joining.count(MemberStatus.ALIVE)).willReturn(1, 1, 2);
+		new MembershipTransportLifecycle(new LocalNode(joining), Duration.ofMinutes(2), 2, false, NOTHING).start();
+		verify(joining).start();
+		assertThat(joining.count(MemberStatus.ALIVE)).isEqualTo(2);
+	}
+
+	@Test
+	void startupContinuesAloneIfNoMemberIsReachedInTime(CapturedOutput output) {
+		Memberlist joining = memberlist(
+				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withAddresses(List.of("seed\nforged"))));
+		new MembershipTransportLifecycle(new LocalNode(joining), Duration.ofMillis(30), 2, false, NOTHING).start();
+		assertThat(output).contains("continuing alone").doesNotContain("\nforged");
+	}
+
+	@Test
+	void aMemberWithOnlyASeedProviderAlsoWaits(CapturedOutput output) {
+		Memberlist joining = memberlist(
+				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withProvider(() -> List.of("seed"))));
+		new MembershipTransportLifecycle(new LocalNode(joining), Duration.ofMillis(30), 2, false, NOTHING).start();
+		assertThat(output).contains("continuing alone");
+	}
+
+	@Test
+	void aWaitingMemberIsAnnouncedToOtherWaitingMembers() {
+		AnnouncingSeedProvider provider = mock(AnnouncingSeedProvider.class);
+		AtomicBoolean announced = new AtomicBoolean();
+		willAnswer((call) -> announced.getAndSet(true)).given(provider).announce(eq("self"), any());
+		JoinDiscovery discovery = new JoinDiscovery(List.of(), List.of(provider));
+		Memberlist joining = memberlist(
+				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withProvider(discovery)));
+		given(joining.count(MemberStatus.ALIVE)).willAnswer((call) -> announced.get() ? 2 : 1);
+		given(joining.shutdown()).willReturn(CompletableFuture.completedFuture(null));
+		MembershipTransportLifecycle lifecycle = new MembershipTransportLifecycle(new LocalNode(joining),
+				Duration.ofDays(1), 2, true, NOTHING);
+		lifecycle.start();
+		assertThat(joining.count(MemberStatus.ALIVE)).isEqualTo(2);
+		lifecycle.stop();
+		verify(provider).close();
+	}
+
+	@Test
+	void aMemberWithoutSeedsDoesNotWait(CapturedOutput output) {
+		new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ofDays(1), 2, false, NOTHING).start();
+		assertThat(output).doesNotContain("continuing alone");
+	}
+
+	private MembershipLeaveLifecycle leave(Duration timeout) {
+		return new MembershipLeaveLifecycle(new MemberLeave(new LocalNode(this.memberlist), timeout));
+	}
+
+	private static Memberlist memberlist(MemberlistConfig config) {
+		return MemberlistFixture.memberlist(config, MemberlistFixture.member("self", MemberStatus.ALIVE));
+	}
+
+}

@@ -1,0 +1,79 @@
+package io.membership.agent.internal;
+
+import java.net.SocketAddress;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+
+import io.netty.channel.Channel;
+
+/**
+ * Limits connections, in total and per address. Authenticated clients are never evicted.
+ * At the limit, a new connection evicts the oldest client that has presented a wrong key,
+ * or else the oldest that has presented none. A client whose first key is waiting to be
+ * checked is not evicted either; otherwise unknown peers could reconnect repeatedly to
+ * push out a client with the correct key. Confined to the event loop.
+ */
+final class RpcPlaces {
+
+	private final RpcServerConfig.Limits limits;
+
+	private final ClientProblems problems;
+
+	/** In the order of their arrival. */
+	private final Map<Channel, RpcSession> open = new LinkedHashMap<>();
+
+	RpcPlaces(RpcServerConfig.Limits limits, ClientProblems problems) {
+		this.limits = limits;
+		this.problems = problems;
+	}
+
+	/**
+	 * Admits a new connection.
+	 * @param channel the connection
+	 * @param session its session
+	 * @return {@code false} if the limit is reached
+	 */
+	boolean take(Channel channel, RpcSession session) {
+		SocketAddress client = channel.remoteAddress();
+		if (client == null || !hasRoom(client)) {
+			if (client != null) {
+				this.problems.log(client, "was refused, because all places for clients are taken");
+			}
+			return false;
+		}
+		this.open.put(channel, session);
+		channel.closeFuture().addListener((closed) -> this.open.remove(channel));
+		return true;
+	}
+
+	private boolean hasRoom(SocketAddress client) {
+		Object network = ClientNetwork.of(client);
+		Predicate<Channel> neighbours = (channel) -> ClientNetwork.of(channel.remoteAddress()).equals(network);
+		long near = this.open.keySet().stream().filter(neighbours).count();
+		if (near >= this.limits.connectionsPerAddress()) {
+			return displace(neighbours);
+		}
+		return this.open.size() < this.limits.connections() || displace((channel) -> true);
+	}
+
+	private boolean displace(Predicate<Channel> candidates) {
+		return displace(candidates, RpcSession::isGuessing) || displace(candidates, RpcSession::isIdleUnauthenticated);
+	}
+
+	/** Closes the oldest connection of such a client, if there is one. */
+	private boolean displace(Predicate<Channel> candidates, Predicate<RpcSession> strangers) {
+		for (Map.Entry<Channel, RpcSession> entry : this.open.entrySet()) {
+			Channel channel = entry.getKey();
+			if (strangers.test(entry.getValue()) && candidates.test(channel)) {
+				this.problems.log(channel.remoteAddress(),
+						"has not authenticated and is disconnected, because a new client needs its place");
+				this.open.remove(channel);
+				channel.close();
+				return true;
+			}
+		}
+		return false;
+	}
+
+}

@@ -1,0 +1,53 @@
+package io.membership.agent.internal.handler;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Selects the environment variables of this process that programs get. The environment of
+ * an application often holds secrets, such as its encryption keys, so a program gets only
+ * a few variables that every program needs and those that the configuration names.
+ */
+final class ProgramEnvironment {
+
+	private static final Set<String> ALWAYS = Set.of("PATH", "HOME", "LANG");
+
+	private final Map<String, String> variables = new TreeMap<>();
+
+	/**
+	 * Selects from the variables of a process.
+	 * @param process all variables of the process
+	 * @param names names of further variables to pass on
+	 */
+	ProgramEnvironment(Map<String, String> process, Iterable<String> names) {
+		process.forEach((name, value) -> {
+			if (ALWAYS.contains(name) || (name.startsWith("SERF_") && !isOfAnEvent(name))) {
+				this.variables.put(name, value);
+			}
+		});
+		for (String name : names) {
+			String value = process.get(name);
+			if (value != null) {
+				this.variables.put(name, value);
+			}
+		}
+	}
+
+	/** Returns the variables for an event: those of the process and its own. */
+	Map<String, String> with(Map<String, String> ofEvent) {
+		Map<String, String> all = new TreeMap<>(this.variables);
+		all.putAll(ofEvent);
+		return all;
+	}
+
+	/**
+	 * Whether a variable describes an event, as if this process was a handler itself.
+	 * Others are for the serf tool: {@code SERF_RPC_ADDR} and {@code SERF_RPC_AUTH}.
+	 */
+	private static boolean isOfAnEvent(String name) {
+		return name.equals("SERF_EVENT") || name.startsWith("SERF_SELF_") || name.startsWith("SERF_TAG_")
+				|| name.startsWith("SERF_USER_") || name.startsWith("SERF_QUERY_");
+	}
+
+}

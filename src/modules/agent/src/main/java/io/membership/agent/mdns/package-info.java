@@ -1,7 +1,0 @@
-/**
- * Discovery of members by multicast DNS, compatible with the Serf agent.
- */
-@NullMarked
-package io.membership.agent.mdns;
-
-import org.jspecify.annotations.NullMarked;

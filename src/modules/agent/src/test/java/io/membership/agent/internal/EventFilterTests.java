@@ -1,0 +1,101 @@
+package io.membership.agent.internal;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+import io.membership.ClusterMember;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
+import io.membership.cluster.ClusterEvent;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+class EventFilterTests {
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "*", "member-join,*", "*,user:deploy" })
+	void anEmptyFilterAndAnAsteriskMatchEverything(String text) {
+		EventFilter filter = EventFilter.parse(text);
+		assertThat(MemberChange.values()).allMatch((type) -> filter.matches(type) != type.isSuspicion());
+		assertThat(filter.matchesUser("any")).isTrue();
+		assertThat(filter.matchesUser("")).isTrue();
+		assertThat(filter.matchesQuery("any")).isTrue();
+	}
+
+	@ParameterizedTest
+	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = { "SUSPECTED", "RECOVERED" })
+	void aKindOfMemberEventMatchesOnlyItself(MemberChange type) {
+		EventFilter filter = EventFilter.parse(type.serfName());
+		assertThat(Arrays.stream(MemberChange.values()).filter(filter::matches)).containsExactly(type);
+		assertThat(filter.matchesUser(type.serfName())).isFalse();
+		assertThat(filter.matchesQuery(type.serfName())).isFalse();
+	}
+
+	@Test
+	void aListMatchesIfAnyOfItsTermsMatches() {
+		EventFilter filter = EventFilter.parse("member-join,user:deploy,query:load,user:ping");
+		assertThat(filter.matches(MemberChange.JOINED)).isTrue();
+		assertThat(filter.matches(MemberChange.LEFT)).isFalse();
+		assertThat(List.of("deploy", "ping")).allMatch(filter::matchesUser);
+		assertThat(List.of("load", "Deploy", "deploy ", "")).noneMatch(filter::matchesUser);
+		assertThat(filter.matchesQuery("load")).isTrue();
+		assertThat(List.of("deploy", "loads", "")).noneMatch(filter::matchesQuery);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "user", "user:" })
+	void userWithoutANameMatchesEveryUserEvent(String text) {
+		EventFilter filter = EventFilter.parse(text);
+		assertThat(List.of("deploy", "", "a:b")).allMatch(filter::matchesUser);
+		assertThat(filter.matchesQuery("deploy")).isFalse();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "query", "query:" })
+	void queryWithoutANameMatchesEveryQuery(String text) {
+		EventFilter filter = EventFilter.parse(text);
+		assertThat(List.of("load", "", "a:b")).allMatch(filter::matchesQuery);
+		assertThat(filter.matchesUser("load")).isFalse();
+	}
+
+	@Test
+	void aNameMayContainColons() {
+		assertThat(EventFilter.parse("user:a:b").matchesUser("a:b")).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "member-joined", "User", " user", "user ", "member-join, user", "member-join,", ",",
+			"member-join:web", "*:x", "Member-Join" })
+	void anUnknownEventTypeIsRejected(String text) {
+		assertThatIllegalArgumentException().isThrownBy(() -> EventFilter.parse(text))
+			.withMessageContaining("is not a kind of event");
+	}
+
+	@Test
+	void theErrorQuotesTheInvalidTermInEscapedForm() {
+		assertThatIllegalArgumentException().isThrownBy(() -> EventFilter.parse("user,b\u001b[31m\nad,query"))
+			.withMessageStartingWith("'b\\u001b[31m\\nad' is not a kind of event");
+	}
+
+	@Test
+	void theTermsAreFormattedAsInSerfsStatistics() {
+		assertThat(EventFilter.parse("user:deploy,member-join,query,user:deploy").terms())
+			.containsExactly("user:deploy", "member-join:", "query:");
+		assertThat(EventFilter.ALL.terms()).containsExactly("*:");
+	}
+
+	@Test
+	void anAnnouncedLeaveRunsNoHandlerBecauseSerfHasNoSuchEvent() {
+		List<ClusterMember> leaving = List.of(ClusterMember.of("a", Map.of()).withStatus(MemberStatus.LEAVING));
+		assertThat(EventFilter.ALL.matches(new ClusterEvent.MembersChanged(MemberChange.UPDATED, leaving, true)))
+			.isFalse();
+		assertThat(EventFilter.ALL.matches(new ClusterEvent.MembersChanged(MemberChange.UPDATED, leaving))).isTrue();
+	}
+
+}

@@ -1,0 +1,58 @@
+package io.membership.bus.internal;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ClassUtils;
+
+/**
+ * Decides when remote events and cache evictions are sent: after the current transaction
+ * has committed, never after a rollback, and immediately if there is no transaction or it
+ * has already ended. Otherwise other members could act on data that is not visible yet,
+ * or never will be.
+ */
+final class AfterCommit {
+
+	private static final boolean TRANSACTIONS = isPresent("org.springframework.transaction.TransactionManager");
+
+	private static final boolean REACTIVE = TRANSACTIONS && isPresent("reactor.core.publisher.Mono");
+
+	private AfterCommit() {
+	}
+
+	/**
+	 * Sends a message now, or when its transaction has committed.
+	 * @param message the message
+	 * @param source the source of the application event, which identifies a reactive
+	 * transaction; {@code null} for none
+	 */
+	static void send(Message message, @Nullable Object source) {
+		boolean deferred = (REACTIVE && ReactiveSynchronization.defer(message, source))
+				|| (TRANSACTIONS && ThreadSynchronization.defer(message));
+		if (!deferred) {
+			message.send();
+		}
+	}
+
+	private static boolean isPresent(String name) {
+		return ClassUtils.isPresent(name, AfterCommit.class.getClassLoader());
+	}
+
+	/** An encoded event. */
+	interface Message {
+
+		/** Sends the event, and throws an exception if that fails. */
+		void send();
+
+		/**
+		 * Sends the event, and logs a failure, which must not look like a failed commit.
+		 */
+		void committed();
+
+		/**
+		 * Called instead of sending the event if the transaction's outcome is unknown.
+		 */
+		void inDoubt();
+
+	}
+
+}

@@ -1,0 +1,76 @@
+package io.membership.bus.internal;
+
+import java.util.Set;
+
+import io.membership.bus.ClusterRefreshEvent;
+import io.membership.cluster.internal.TraceParent;
+import io.membership.internal.wire.ByteReader;
+import io.membership.internal.wire.ByteWriter;
+import io.membership.internal.wire.WireException;
+import io.membership.spring.JacksonPayloadCodec;
+import io.membership.spring.internal.Payloads;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The wire format of remote events: the name of the type, the trace context, and the
+ * payload. Thread-safe.
+ */
+final class EventFormat {
+
+	private static final int MAX_HEADER_BYTES = 2048;
+
+	private static final int MAX_EVENT_BYTES = 1024 * 1024;
+
+	/** This module's events, which an application's codec need not support. */
+	private static final Set<String> BUILT_IN = Set.of(ClusterRefreshEvent.class.getName(),
+			"io.membership.bus.cache.CacheEviction", "io.membership.bus.cache.EvictionsMissed");
+
+	private final Payloads json = new Payloads(new JacksonPayloadCodec());
+
+	private final Payloads payloads;
+
+	EventFormat(Payloads payloads) {
+		this.payloads = payloads;
+	}
+
+	/** Encodes an event, or throws an {@link IllegalArgumentException}. */
+	byte[] encode(Object event, @Nullable String traceParent) {
+		byte[] body = payloads(event.getClass()).encode(event);
+		if (body.length > MAX_EVENT_BYTES) {
+			throw new IllegalArgumentException(
+					"A remote event of " + body.length + " bytes is over the limit of " + MAX_EVENT_BYTES + " bytes");
+		}
+		String type = event.getClass().getName();
+		return new ByteWriter().text((TraceParent.orNull(traceParent) != null) ? type + " " + traceParent : type)
+			.raw(body)
+			.toByteArray();
+	}
+
+	/**
+	 * Decodes an untrusted message.
+	 * @throws WireException if the header is malformed
+	 * @throws IllegalArgumentException if the body does not match the type
+	 */
+	Decoded decode(byte[] message, RemoteEventTypes types) throws WireException {
+		ByteReader in = new ByteReader(message, 0);
+		String[] header = in.text(MAX_HEADER_BYTES).split(" ", 3);
+		Class<?> type = types.find(header[0]);
+		return new Decoded(header[0], (type != null) ? payloads(type).decodeRequired(in.rest(), type) : null,
+				(header.length > 1) ? TraceParent.orNull(header[1]) : null);
+	}
+
+	private Payloads payloads(Class<?> type) {
+		return BUILT_IN.contains(type.getName()) ? this.json : this.payloads;
+	}
+
+	/**
+	 * A received event.
+	 *
+	 * @param type the class name (untrusted)
+	 * @param event the event, or {@code null} if this member does not accept the type
+	 * @param traceParent the sender's span, or {@code null} for none
+	 */
+	record Decoded(String type, @Nullable Object event, @Nullable String traceParent) {
+	}
+
+}

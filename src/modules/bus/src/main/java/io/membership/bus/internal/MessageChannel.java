@@ -1,0 +1,238 @@
+package io.membership.bus.internal;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+
+import io.membership.channel.Channels;
+import io.membership.channel.internal.topic.Topic;
+import io.membership.cluster.Cluster;
+import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.runtime.NodeRuntime;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Connects application threads to a {@link Topic}, with back pressure from the receiver's
+ * mailbox to the sending thread. The messages of one member arrive once and in order at
+ * the members that have the channel open, or their loss is reported. Thread-safe.
+ */
+public final class MessageChannel {
+
+	/** Maximum number of messages pending for the receiver. */
+	static final int WAITING_MESSAGES = 10_000;
+
+	/** Longer than a stuck receiver can delay its senders. */
+	private static final Duration SEND_TIMEOUT = Duration.ofSeconds(10);
+
+	private static final Logger logger = LoggerFactory.getLogger(MessageChannel.class);
+
+	private final NodeRuntime runtime;
+
+	private final Losses losses = new Losses();
+
+	private final Mailbox<Delivery> mailbox;
+
+	private final Outbox outbox;
+
+	private MessageChannel(Cluster cluster, Receiver receiver) {
+		this.runtime = cluster.runtime();
+		// a mailbox that is not backlogged, so at most half full, must hold any message
+		long bytes = Math.max(Mailbox.Limits.of(WAITING_MESSAGES, cluster.memory()).bytes(),
+				2L * Topic.MAX_MESSAGE_BYTES);
+		this.mailbox = new Mailbox<>(receiver.getClass().getName(),
+				(delivery) -> this.losses.deliver(delivery, receiver), (work) -> this.runtime.blocking().execute(work),
+				new Mailbox.Limits(WAITING_MESSAGES, bytes), this.losses, cluster.metrics().listeners(),
+				this.runtime::nanoTime);
+		this.mailbox.pause();
+		this.outbox = new Outbox(cluster);
+	}
+
+	/**
+	 * Opens a channel. The receiver is not called until {@link #resume()}.
+	 * @param name name of the channel, the same on every member
+	 * @param cluster the running member
+	 * @param receiver receives the messages of others
+	 * @return the channel
+	 */
+	public static MessageChannel open(String name, Cluster cluster, Receiver receiver) {
+		MessageChannel channel = new MessageChannel(cluster, receiver);
+		Topic.Listener listener = channel.new Listener();
+		channel.runtime
+			.execute(() -> channel.outbox.open(Channels.of(cluster).topics().open(name, Topic.Kind.EVENTS, listener)));
+		cluster.whenShutDown(channel.outbox::abandon);
+		return channel;
+	}
+
+	/**
+	 * Sends a message to all other members, and blocks while too many are waiting. Never
+	 * blocks the event loop.
+	 * @param content the message; must not be empty or change
+	 * @throws IllegalArgumentException if it exceeds {@link Topic#MAX_MESSAGE_BYTES}
+	 * @throws IllegalStateException if there is no room within ten seconds, the thread is
+	 * interrupted while it waits, or the channel is closed
+	 */
+	public void send(byte[] content) {
+		send(content, this.runtime.inEventLoop() ? Duration.ZERO : SEND_TIMEOUT);
+	}
+
+	void send(byte[] content, Duration timeout) {
+		if (!this.outbox.offer(content, timeout)) {
+			throw new IllegalStateException("The message was not sent: the send queue was still full after " + timeout
+					+ ". The other members, or their listeners, do not keep up with this one");
+		}
+	}
+
+	/**
+	 * Sends a message to all other members if there is room for it now.
+	 * @param content the message; must not be empty or change
+	 * @return {@code false} if too many messages are waiting
+	 * @throws IllegalArgumentException if it exceeds {@link Topic#MAX_MESSAGE_BYTES}
+	 * @throws IllegalStateException if the channel is closed
+	 */
+	public boolean offer(byte[] content) {
+		return this.outbox.offer(content, Duration.ZERO);
+	}
+
+	/**
+	 * Makes the other members report the loss of one message, which this member could not
+	 * send. Never blocks. On the wire, this is an empty message.
+	 */
+	void skip() {
+		this.outbox.addEmpty();
+	}
+
+	/**
+	 * Waits a few seconds for the first join if messages are held for it.
+	 * @return completes on the event loop when no message is held any longer
+	 */
+	CompletableFuture<?> released() {
+		return this.outbox.released();
+	}
+
+	/**
+	 * Starts calling the receiver, beginning with the messages buffered since the channel
+	 * was opened.
+	 */
+	public void resume() {
+		this.mailbox.resume();
+	}
+
+	/**
+	 * Stops receiving and accepts no more messages; those already accepted are still
+	 * sent. Idempotent.
+	 * @return completes off the event loop when all members have acknowledged them, or
+	 * this member has shut down
+	 */
+	public CompletableFuture<?> close() {
+		CompletableFuture<?> sent = this.outbox.close();
+		int discarded = this.mailbox.depth();
+		this.mailbox.close();
+		if (discarded > 0) {
+			logger.warn("Discarded {} received remote events that were still waiting for listeners at shutdown",
+					discarded);
+		}
+		return sent;
+	}
+
+	private final class Listener implements Topic.Listener {
+
+		@Override
+		public void message(Topic.Delivery message) {
+			if (message.payload().length == 0) {
+				lost(message.sender(), 1);
+			}
+			else {
+				MessageChannel.this.mailbox.put(new Delivery(message.sender(), message.payload()));
+			}
+		}
+
+		@Override
+		public void lost(String sender, long count) {
+			MessageChannel.this.mailbox.put(MessageChannel.this.losses.of(sender, count));
+		}
+
+		@Override
+		public boolean isReady() {
+			return !MessageChannel.this.mailbox.isBacklogged();
+		}
+
+	}
+
+	/** Receives messages. Called off the event loop, one call at a time. */
+	public interface Receiver {
+
+		/**
+		 * Called with each message of another member.
+		 * @param member the name of the sender, untrusted text
+		 * @param content the message, untrusted bytes
+		 */
+		void received(String member, byte[] content);
+
+		/**
+		 * Called when messages can no longer be delivered to this member.
+		 * @param member the name of the sender, untrusted text
+		 * @param count the number of lost messages
+		 */
+		void lost(String member, long count);
+
+	}
+
+	/**
+	 * A message for the receiver, or a report of lost ones.
+	 *
+	 * @param member the name of the sender
+	 * @param content a message; {@code null} if some were lost
+	 */
+	private record Delivery(String member, byte @Nullable [] content) {
+	}
+
+	/**
+	 * Counts lost messages (never received, or dropped for lack of space) until the
+	 * receiver is notified, with one call per sender.
+	 */
+	private static final class Losses implements Mailbox.Rule<Delivery> {
+
+		private final ConcurrentMap<String, Long> counts = new ConcurrentHashMap<>();
+
+		private Delivery of(String member, long count) {
+			this.counts.merge(member, count, Long::sum);
+			return new Delivery(member, null);
+		}
+
+		private void deliver(Delivery delivery, Receiver receiver) {
+			if (delivery.content() != null) {
+				receiver.received(delivery.member(), delivery.content());
+				return;
+			}
+			Long count = this.counts.remove(delivery.member());
+			if (count != null) {
+				receiver.lost(delivery.member(), count);
+			}
+		}
+
+		@Override
+		public @Nullable Object key(Delivery delivery) {
+			return (delivery.content() == null) ? delivery.member() : null;
+		}
+
+		@Override
+		public long bytes(Delivery delivery) {
+			return (delivery.content() != null) ? delivery.content().length : 0;
+		}
+
+		@Override
+		public Delivery dropped(Delivery delivery) {
+			return of(delivery.member(), 1);
+		}
+
+		@Override
+		public Delivery merge(Delivery first, Delivery last) {
+			return last;
+		}
+
+	}
+
+}

@@ -1,0 +1,47 @@
+package io.membership.bus.internal;
+
+import io.membership.bus.internal.AfterCommit.Message;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+import org.springframework.transaction.reactive.TransactionContext;
+import org.springframework.transaction.reactive.TransactionSynchronization;
+import org.springframework.transaction.reactive.TransactionSynchronizationManager;
+
+/**
+ * Holds a message until its reactive transaction has committed. Spring's
+ * {@code TransactionalEventPublisher} passes the transaction as the source of the event.
+ * Loaded only if spring-tx and Reactor are on the class path.
+ */
+final class ReactiveSynchronization implements TransactionSynchronization {
+
+	private final Message message;
+
+	private ReactiveSynchronization(Message message) {
+		this.message = message;
+	}
+
+	/** Returns {@code false} if there is no commit to wait for. */
+	static boolean defer(Message message, @Nullable Object source) {
+		if (source instanceof TransactionContext context) {
+			TransactionSynchronizationManager transaction = new TransactionSynchronizationManager(context);
+			if (transaction.isSynchronizationActive() && transaction.isActualTransactionActive()) {
+				transaction.registerSynchronization(new ReactiveSynchronization(message));
+				return true;
+			}
+		}
+		return false;
+	}
+
+	@Override
+	public Mono<Void> afterCompletion(int status) {
+		if (status == STATUS_ROLLED_BACK) {
+			return Mono.empty();
+		}
+		// back pressure must not block the database driver's event loop
+		return Mono.<Void>fromRunnable((status == STATUS_COMMITTED) ? this.message::committed : this.message::inDoubt)
+			.subscribeOn(Schedulers.boundedElastic());
+	}
+
+}

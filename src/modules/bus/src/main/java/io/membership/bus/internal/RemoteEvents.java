@@ -1,0 +1,304 @@
+package io.membership.bus.internal;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.membership.bus.ReceivedRemoteEvent;
+import io.membership.bus.RemoteEvent;
+import io.membership.bus.RemoteEventsLostEvent;
+import io.membership.cluster.Cluster;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.Futures;
+import io.membership.internal.wire.WireException;
+import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.lifecycle.MembershipLifecycle;
+import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
+import io.membership.spring.internal.observation.MessageObserver;
+import io.membership.spring.internal.observation.MessageObserver.HandledMessage;
+import io.membership.spring.observation.ObservedMessageType;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
+
+/**
+ * Sends {@link RemoteEvent remote events} to the other members and publishes the events
+ * received from them. Received events are held back until the context has been refreshed,
+ * and are never forwarded. Starts and stops with the member. Thread-safe.
+ */
+public final class RemoteEvents extends MembershipLifecycle implements ApplicationListener<ApplicationEvent> {
+
+	private static final Logger logger = LoggerFactory.getLogger(RemoteEvents.class);
+
+	static final String CHANNEL = "remote-events";
+
+	private static final int MAX_EARLY_BYTES = 4 * 1024 * 1024;
+
+	private static final int MAX_IGNORED = 100;
+
+	private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(5);
+
+	/** Ignored types, so that each is logged only once. */
+	private final Set<String> ignored = ConcurrentHashMap.newKeySet();
+
+	/** Events from the initialization of beans. Also guards the next three fields. */
+	private final List<Outgoing> early = new ArrayList<>();
+
+	private long earlyBytes;
+
+	private int earlyLost;
+
+	private volatile boolean started;
+
+	private final ApplicationContext context;
+
+	private final Cluster cluster;
+
+	private final EventFormat format;
+
+	private final MessageObserver observer;
+
+	private final RemoteEventTypes types;
+
+	private volatile @Nullable MessageChannel channel;
+
+	private volatile boolean refreshed;
+
+	/**
+	 * Creates the bridge between an application context and its cluster.
+	 * @param context the context to publish in
+	 * @param cluster the member
+	 * @param observer observes events and propagates their trace context
+	 * @param types the types that other members may send
+	 * @param payloads converts the events
+	 */
+	public RemoteEvents(ApplicationContext context, Cluster cluster, MessageObserver observer, RemoteEventTypes types,
+			Payloads payloads) {
+		super(MembershipTransportLifecycle.PHASE + 1);
+		this.context = context;
+		this.cluster = cluster;
+		this.observer = observer;
+		this.types = types;
+		this.format = new EventFormat(payloads);
+	}
+
+	@Override
+	public void start() {
+		MessageChannel opened = MessageChannel.open(CHANNEL, this.cluster, new Receiver());
+		synchronized (this.early) {
+			this.channel = opened;
+			this.early.forEach(Outgoing::committed);
+			this.early.clear();
+			for (; this.earlyLost > 0; this.earlyLost--) {
+				opened.skip();
+			}
+			this.started = true;
+		}
+		if (this.refreshed) {
+			opened.resume();
+		}
+	}
+
+	@Override
+	protected CompletableFuture<?> end() {
+		MessageChannel open = this.channel;
+		this.channel = null;
+		return (open != null) ? Futures.within(open.close(), FLUSH_TIMEOUT) : CompletableFuture.completedFuture(null);
+	}
+
+	@Override
+	protected void endFailed(Throwable failure) {
+		logger.warn("Not all members have acknowledged the last remote events within {}; some may miss them",
+				FLUSH_TIMEOUT);
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.channel != null;
+	}
+
+	/** The transaction and the trace context belong to the publisher's thread. */
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
+	}
+
+	/**
+	 * Sends a locally published event if it is a remote event.
+	 * @param event any application event
+	 * @throws IllegalArgumentException if it is a remote event that cannot be sent
+	 */
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
+		if (RemoteEventTypes.isRemote(event.getClass())) {
+			throw new IllegalArgumentException(event.getClass().getName()
+					+ " is annotated with @RemoteEvent and extends ApplicationEvent, whose source cannot be serialized. "
+					+ "Use a record or a plain class instead");
+		}
+		if (event instanceof PayloadApplicationEvent<?> published && !(event instanceof ReceivedRemoteEvent)
+				&& RemoteEventTypes.isRemote(published.getPayload().getClass())) {
+			send(published.getPayload(), published.getSource());
+		}
+		else if (event instanceof ContextRefreshedEvent refresh && refresh.getApplicationContext() == this.context) {
+			this.refreshed = true;
+			MessageChannel open = this.channel;
+			if (open != null) {
+				open.resume();
+			}
+		}
+		else if (event instanceof ContextClosedEvent close && close.getApplicationContext() == this.context) {
+			awaitJoin();
+		}
+	}
+
+	/** Runs before the lifecycles stop, because a member that has left cannot join. */
+	private void awaitJoin() {
+		MessageChannel open = this.channel;
+		if (open != null) {
+			Futures.within(open.released(), FirstContact.WAIT).exceptionally((timeout) -> null).join();
+		}
+	}
+
+	/** Keeps an event until the first start; returns {@code false} after that. */
+	private boolean keep(Outgoing event) {
+		synchronized (this.early) {
+			if (this.started || this.channel != null) {
+				return false;
+			}
+			this.earlyBytes += event.message.length;
+			if (this.earlyBytes <= MAX_EARLY_BYTES) {
+				this.early.add(event);
+			}
+			else if (this.earlyLost++ == 0) {
+				logger.warn("More than {} bytes of remote events were published before this member started. "
+						+ "The other members report the remaining ones as lost", MAX_EARLY_BYTES);
+			}
+			return true;
+		}
+	}
+
+	/**
+	 * Sends an event to all other members, after the commit if a transaction is in
+	 * progress. Blocks while they do not keep up.
+	 * @param event the event
+	 * @throws IllegalArgumentException if it cannot be encoded or exceeds 1 MiB
+	 * @throws IllegalStateException if the send queue stays full for ten seconds
+	 */
+	public void send(Object event) {
+		send(event, null);
+	}
+
+	private void send(Object event, @Nullable Object source) {
+		String type = event.getClass().getName();
+		this.observer.publish(type, (traceParent) -> {
+			AfterCommit.send(new Outgoing(type, this.format.encode(event, traceParent)), source);
+			return CompletableFuture.completedFuture(null);
+		}).join();
+	}
+
+	private void publish(String member, EventFormat.Decoded decoded) {
+		String name = decoded.type();
+		Object event = decoded.event();
+		if (event != null) {
+			this.observer.process(new HandledMessage(ObservedMessageType.EVENT, name,
+					"ApplicationEventPublisher.publishEvent", decoded.traceParent()), () -> {
+						this.context.publishEvent(new ReceivedRemoteEvent<>(this, member, event));
+						return CompletableFuture.completedFuture(null);
+					});
+		}
+		else if (this.ignored.size() < MAX_IGNORED && this.ignored.add(name)) {
+			logger.info(
+					"Ignoring remote events of type {} from {}: the type is not in "
+							+ "membership.remote-events.packages or is not annotated with @RemoteEvent",
+					SafeText.of(name), SafeText.of(member));
+		}
+	}
+
+	private final class Outgoing implements AfterCommit.Message {
+
+		private final String type;
+
+		private final byte[] message;
+
+		private Outgoing(String type, byte[] message) {
+			this.type = type;
+			this.message = message;
+		}
+
+		@Override
+		public void send() {
+			if (!RemoteEvents.this.started && keep(this)) {
+				return;
+			}
+			MessageChannel open = RemoteEvents.this.channel;
+			if (open == null) {
+				logger.warn("Remote event of type {} was not sent because this member is not running", this.type);
+				return;
+			}
+			try {
+				open.send(this.message);
+			}
+			catch (IllegalStateException ex) {
+				open.skip();
+				throw ex;
+			}
+		}
+
+		@Override
+		public void committed() {
+			try {
+				send();
+			}
+			catch (IllegalStateException ex) {
+				logger.warn("Remote event of type {} could not be sent", this.type, ex);
+			}
+		}
+
+		@Override
+		public void inDoubt() {
+			logger.warn("Remote event of type {} was not sent because the outcome of its transaction is unknown. "
+					+ "The other members report it as lost", this.type);
+			MessageChannel open = RemoteEvents.this.channel;
+			if (open != null) {
+				open.skip();
+			}
+		}
+
+	}
+
+	private final class Receiver implements MessageChannel.Receiver {
+
+		@Override
+		public void received(String member, byte[] content) {
+			EventFormat.Decoded decoded;
+			try {
+				decoded = RemoteEvents.this.format.decode(content, RemoteEvents.this.types);
+			}
+			catch (WireException | RuntimeException | LinkageError ex) {
+				lost(member, 1);
+				// the mailbox logs and counts it
+				throw new IllegalArgumentException("Cannot decode a remote event from '" + SafeText.of(member) + "'",
+						ex);
+			}
+			publish(member, decoded);
+		}
+
+		@Override
+		public void lost(String member, long count) {
+			logger.warn("Lost {} remote events from '{}'", count, SafeText.of(member));
+			RemoteEvents.this.context.publishEvent(new RemoteEventsLostEvent(RemoteEvents.this, member, count));
+		}
+
+	}
+
+}

@@ -1,0 +1,104 @@
+package io.membership.bus.internal;
+
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+
+import io.membership.bus.internal.AfterCommit.Message;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.PriorityOrdered;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Holds the messages of a thread-bound transaction until it commits. Runs before all
+ * other synchronizations, so that their messages follow those of the transaction. Loaded
+ * only if spring-tx is on the class path.
+ */
+final class ThreadSynchronization implements TransactionSynchronization, PriorityOrdered {
+
+	private static final ThreadLocal<@Nullable ThreadSynchronization> current = new ThreadLocal<>();
+
+	private final List<Message> messages = new ArrayList<>();
+
+	/** The number of messages at each savepoint; no entry stands for zero. */
+	private final IdentityHashMap<Object, Integer> savepoints = new IdentityHashMap<>(1);
+
+	private boolean committed;
+
+	/** JTA may complete a transaction on another thread. */
+	private volatile boolean completed;
+
+	/** Returns {@code false} if there is no commit to wait for. */
+	static boolean defer(Message message) {
+		ThreadSynchronization transaction = register();
+		return transaction != null && !transaction.committed && transaction.messages.add(message);
+	}
+
+	/** Returns the synchronization of the current transaction, if there is one. */
+	static @Nullable ThreadSynchronization register() {
+		if (!TransactionSynchronizationManager.isSynchronizationActive()
+				|| !TransactionSynchronizationManager.isActualTransactionActive()) {
+			return null;
+		}
+		ThreadSynchronization transaction = current.get();
+		if (transaction == null || transaction.completed) {
+			transaction = new ThreadSynchronization();
+			TransactionSynchronizationManager.registerSynchronization(transaction);
+			current.set(transaction);
+		}
+		return transaction;
+	}
+
+	@Override
+	public int getOrder() {
+		return HIGHEST_PRECEDENCE;
+	}
+
+	@Override
+	public void suspend() {
+		current.remove();
+	}
+
+	@Override
+	public void resume() {
+		current.set(this);
+	}
+
+	@Override
+	public void savepoint(Object savepoint) {
+		if (!this.messages.isEmpty()) {
+			this.savepoints.put(savepoint, this.messages.size());
+		}
+	}
+
+	@Override
+	public void savepointRollback(Object savepoint) {
+		int size = this.messages.size();
+		this.messages.subList(Math.min(size, this.savepoints.getOrDefault(savepoint, 0)), size).clear();
+	}
+
+	@Override
+	public void afterCommit() {
+		this.committed = true;
+		this.messages.forEach(Message::committed);
+		this.messages.clear();
+	}
+
+	@Override
+	public void afterCompletion(int status) {
+		this.completed = true;
+		if (current.get() == this) {
+			current.remove();
+		}
+		if (status == STATUS_COMMITTED) {
+			// Spring skips afterCommit if this was registered during that phase
+			afterCommit();
+		}
+		else if (status == STATUS_UNKNOWN) {
+			this.messages.forEach(Message::inDoubt);
+		}
+	}
+
+}

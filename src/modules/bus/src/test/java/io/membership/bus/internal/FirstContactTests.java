@@ -1,0 +1,176 @@
+package io.membership.bus.internal;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import io.membership.bus.internal.TransactionTests.Changed;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.spring.internal.observation.MessageObserver;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationEventPublisher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Messages of a member that has not joined yet, in virtual time. */
+@ExtendWith(OutputCaptureExtension.class)
+class FirstContactTests implements MessageChannel.Receiver {
+
+	private static final String WARNING = "published while no other member was reachable";
+
+	private final SimulatedCluster world = SimulatedCluster.of(3).start();
+
+	private final List<byte[]> received = new ArrayList<>();
+
+	private long lost;
+
+	private SimulatedMember job;
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 5, 100, 2000 })
+	void aJobThatEndsImmediatelyDeliversItsMessages(int millisUntilReachable, CapturedOutput output) {
+		MessageChannel channel = startJob();
+		channel.send(new byte[1]);
+		CompletableFuture<?> released = channel.released();
+		this.world.advance(Duration.ofMillis(millisUntilReachable));
+		this.world.heal();
+		this.world.await(released);
+		shutDown(channel);
+		assertThat(this.received).hasSize(3);
+		assertThat(output).doesNotContain(WARNING);
+	}
+
+	@Test
+	void messagesAreHeldForALateJoin() {
+		startJob().send(new byte[1]);
+		this.world.advance(Duration.ofSeconds(15));
+		this.world.heal();
+		this.world.advance(Duration.ofSeconds(20));
+		assertThat(this.received).hasSize(3);
+		assertThat(this.lost).isZero();
+	}
+
+	@Test
+	void theBroadcastQueueCountsHeldMessages() {
+		MessageChannel channel = startJob();
+		MemberlistMetrics metrics = this.job.memberlist().metrics();
+		this.world.advance(Duration.ofSeconds(1));
+		int depth = metrics.broadcastQueueDepth();
+		long bytes = metrics.broadcastQueueBytes();
+		channel.send(new byte[1000]);
+		this.world.advance(Duration.ofSeconds(1));
+		assertThat(metrics.broadcastQueueDepth()).isEqualTo(depth + 1);
+		assertThat(metrics.broadcastQueueBytes()).isGreaterThanOrEqualTo(bytes + 1000);
+		this.world.heal();
+		this.world.advance(Duration.ofSeconds(20));
+		assertThat(metrics.broadcastQueueDepth()).isZero();
+		assertThat(metrics.broadcastQueueBytes()).isZero();
+	}
+
+	@Test
+	void messagesAreReportedAsLostAfterAMuchLaterJoin() {
+		startJob().send(new byte[1]);
+		this.world.advance(Duration.ofSeconds(60));
+		this.world.heal();
+		this.world.await(() -> this.lost == 3, Duration.ofMinutes(3));
+		assertThat(this.received).isEmpty();
+	}
+
+	@Test
+	void aJobThatNeverJoinsWaitsFiveSecondsAndWarns(CapturedOutput output) {
+		MessageChannel channel = startJob();
+		channel.send(new byte[1]);
+		channel.send(new byte[1]);
+		Duration start = this.world.now();
+		this.world.await(channel.released());
+		shutDown(channel);
+		assertThat(this.world.now().minus(start)).isBetween(Duration.ofSeconds(5), Duration.ofSeconds(7));
+		assertThat(output).containsOnlyOnce(WARNING).contains("Shutting down with 2 remote events");
+	}
+
+	@Test
+	void aJobWithoutMessagesNeitherWaitsNorWarns(CapturedOutput output) {
+		MessageChannel channel = startJob();
+		assertThat(channel.released()).isDone();
+		shutDown(channel);
+		assertThat(output).doesNotContain(WARNING);
+	}
+
+	@Test
+	void aMemberThatStaysAloneDoesNotBlockItsPublishersForLong() {
+		MessageChannel channel = startJob();
+		channel.send(new byte[1024 * 1024]);
+		assertThat(channel.offer(new byte[1])).isFalse();
+		this.world.advance(Duration.ofSeconds(6));
+		assertThat(channel.offer(new byte[1])).isTrue();
+	}
+
+	@Test
+	void aMemberThatShutsDownDuringAPartitionWarns(CapturedOutput output) {
+		MessageChannel channel = startJob();
+		this.world.heal();
+		this.world.advance(Duration.ofSeconds(20));
+		this.world.partition(this.job);
+		this.world.advance(Duration.ofSeconds(200));
+		channel.send(new byte[1]);
+		shutDown(channel);
+		assertThat(output).containsOnlyOnce(WARNING);
+	}
+
+	@Test
+	void eventsFromTheInitializationOfBeansAreSentWhenTheMemberStarts() {
+		try (SimulatedApplications applications = new SimulatedApplications()) {
+			applications.start(1, MessageObserver.NONE);
+			applications.start(0, MessageObserver.NONE, Migration.class);
+			assertThat(applications.received()).containsExactly(new Changed("0"), new Changed("1"));
+		}
+	}
+
+	private MessageChannel startJob() {
+		this.world.members().forEach((member) -> MessageChannel.open("messages", member.cluster(), this).resume());
+		String seed = this.world.members().get(0).joinAddress();
+		this.world.advance(Duration.ofSeconds(1));
+		this.job = this.world.start("job", (config) -> config
+			.withMemberlist((gossip) -> gossip.withSeeds((seeds) -> seeds.withAddresses(List.of(seed)))));
+		this.world.simulation().network().partition(Set.of(this.job.address()));
+		return MessageChannel.open("messages", this.job.cluster(), this);
+	}
+
+	private void shutDown(MessageChannel channel) {
+		this.world.await(this.job.cluster().leave());
+		this.world.await(channel.close());
+		this.job.crash();
+	}
+
+	@Override
+	public void received(String member, byte[] content) {
+		this.received.add(content);
+	}
+
+	@Override
+	public void lost(String member, long count) {
+		this.lost += count;
+	}
+
+	record Migration(ApplicationEventPublisher events) implements InitializingBean {
+
+		@Override
+		public void afterPropertiesSet() {
+			IntStream.range(0, 2).forEach((i) -> this.events.publishEvent(new Changed(String.valueOf(i))));
+		}
+
+	}
+
+}

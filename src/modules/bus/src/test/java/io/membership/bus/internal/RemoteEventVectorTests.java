@@ -1,0 +1,61 @@
+package io.membership.bus.internal;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.membership.bus.ReceivedRemoteEvent;
+import io.membership.bus.internal.RemoteEventsTests.PriceChanged;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.spring.JacksonPayloadCodec;
+import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.observation.MessageObserver;
+import io.membership.testing.GoldenVectors;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.context.support.GenericApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class RemoteEventVectorTests implements MessageChannel.Receiver {
+
+	private final List<byte[]> messages = new ArrayList<>();
+
+	@Test
+	void aRemoteEventMatchesItsGoldenVector() {
+		byte[] vector = GoldenVectors.bytes("remote-events", "price-changed");
+		SimulatedCluster cluster = SimulatedApplications.withChannels(SimulatedCluster.of(2).start());
+		List<Object> received = new ArrayList<>();
+		try (GenericApplicationContext context = new GenericApplicationContext()) {
+			RemoteEvents events = new RemoteEvents(context, cluster.members().get(0).cluster(), MessageObserver.NONE,
+					new RemoteEventTypes(getClass().getClassLoader(), List.of(getClass().getPackageName())),
+					new Payloads(new JacksonPayloadCodec()));
+			context.addApplicationListener(events);
+			context.addApplicationListener((event) -> {
+				if (event instanceof ReceivedRemoteEvent<?> remote) {
+					received.add(remote.getPayload());
+				}
+			});
+			context.refresh();
+			events.start();
+			MessageChannel peer = MessageChannel.open("remote-events", cluster.members().get(1).cluster(), this);
+			peer.resume();
+			peer.send(vector);
+			context.publishEvent(new PriceChanged("tea", 3));
+			cluster.advance(Duration.ofSeconds(1));
+		}
+		assertThat(received).containsExactly(new PriceChanged("tea", 3));
+		assertThat(this.messages).containsExactly(vector);
+	}
+
+	@Override
+	public void received(String member, byte[] content) {
+		this.messages.add(content);
+	}
+
+	@Override
+	public void lost(String member, long count) {
+		throw new AssertionError(count + " messages were lost");
+	}
+
+}

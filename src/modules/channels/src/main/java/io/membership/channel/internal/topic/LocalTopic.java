@@ -1,0 +1,245 @@
+package io.membership.channel.internal.topic;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import io.membership.MemberStatus;
+import io.membership.channel.internal.topic.TopicPacket.Position;
+import io.membership.channel.internal.topic.TopicPacket.StreamId;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.RateLimit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The sending side of a topic. Messages move from a bounded queue into a bounded buffer
+ * as fast as the fastest receiver takes them, and stay there until the slowest one has
+ * acknowledged them. A full buffer therefore applies back pressure, unless only stalled
+ * or failed receivers need its oldest segment: that segment is evicted, and those
+ * receivers report the loss. Confined to the event loop.
+ */
+final class LocalTopic implements Topic {
+
+	private static final Logger logger = LoggerFactory.getLogger(LocalTopic.class);
+
+	private static final long MIN_BUFFER_BYTES = 128 * 1024;
+
+	private static final long MAX_BUFFER_BYTES = 8 * 1024 * 1024;
+
+	private static final long MAX_QUEUE_BYTES = 32 * 1024 * 1024;
+
+	/** How long messages are retained for a failed member. */
+	private static final long RETENTION_NANOS = Duration.ofMinutes(5).toNanos();
+
+	/** How far back a new receiver of state starts: the time that a join may take. */
+	private static final long REPLAY_NANOS = Duration.ofSeconds(2).toNanos();
+
+	final String name;
+
+	final Kind kind;
+
+	/** {@code null} while the topic is closed. */
+	@Nullable Listener listener;
+
+	private final Peers peers;
+
+	private final SendQueue queue;
+
+	private final SegmentBuffer buffer;
+
+	private final long bufferLimit;
+
+	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(1));
+
+	private final RateLimit lossWarnings = new RateLimit(Duration.ofSeconds(10));
+
+	/** The failed receivers for which messages are retained, and since when. */
+	private final Map<Peer, Long> failed = new LinkedHashMap<>();
+
+	/** Created with the first message. */
+	private @Nullable SendStream stream;
+
+	/** Since when messages have been waiting for a receiver. */
+	private @Nullable Long blockedSince;
+
+	LocalTopic(Peers peers, String name, Kind kind) {
+		MemoryBudget.Share memory = peers.memory.share(MemoryBudget.Use.TOPIC_SEND);
+		this.peers = peers;
+		this.name = name;
+		this.kind = kind;
+
+		this.queue = new SendQueue(Math.min(MAX_QUEUE_BYTES, peers.memory.limit() / 4), peers.network.backlog());
+		this.buffer = new SegmentBuffer(memory);
+		this.bufferLimit = Math.max(MIN_BUFFER_BYTES, Math.min(MAX_BUFFER_BYTES, memory.limit() / 2));
+	}
+
+	@Override
+	public boolean send(byte[] message, @Nullable Runnable sent) {
+		if (message.length > MAX_MESSAGE_BYTES) {
+			throw new IllegalArgumentException(
+					"A message of " + message.length + " bytes exceeds the limit of " + MAX_MESSAGE_BYTES + " bytes");
+		}
+		if (this.queue.offer(message, sent, this.peers.now())) {
+			stream().schedule();
+			return true;
+		}
+		this.peers.metrics.add(TopicMetrics.Counter.REFUSED, 1);
+		if (this.warnings.tryAcquire(this.peers.now())) {
+			logger.warn(
+					"Refusing messages on topic {}: {} bytes are waiting for slower members. Wait for earlier messages to complete before sending more",
+					this.name, this.queue.limit());
+		}
+		return false;
+	}
+
+	@Override
+	public void flush(Runnable acknowledged) {
+		SendStream sending = this.stream;
+		if (sending == null) {
+			acknowledged.run();
+		}
+		else if (this.queue.isEmpty()) {
+			sending.whenStable(acknowledged);
+		}
+		else {
+			this.queue.afterLast(() -> sending.whenStable(acknowledged));
+		}
+	}
+
+	@Override
+	public boolean isAcknowledged() {
+		return this.stream == null || (this.queue.isEmpty() && this.stream.stable() == this.buffer.end().segment());
+	}
+
+	@Override
+	public void close() {
+		this.listener = null;
+	}
+
+	/**
+	 * Reports messages that this member has missed. Anti-entropy repairs lost changes of
+	 * state.
+	 */
+	void lost(String sender, long count) {
+		if (this.listener == null) {
+			return;
+		}
+		if (this.kind != Kind.STATE) {
+			this.peers.metrics.add(TopicMetrics.Counter.LOST, count);
+			if (this.lossWarnings.tryAcquire(this.peers.now())) {
+				logger.warn(
+						"Lost {} messages from member '{}' on topic {}: this member was unreachable or too slow, or the sender crashed",
+						count, SafeText.of(sender), this.name);
+			}
+		}
+		this.listener.lost(sender, count);
+	}
+
+	void stop() {
+		if (this.stream == null || this.kind == Kind.STATE) {
+			return;
+		}
+		long stable = Math.max(this.stream.stable(), this.buffer.first().segment());
+		long count = this.queue.size() + this.buffer.end().messages() - this.buffer.positionOf(stable).messages();
+		if (count > 0) {
+			this.peers.metrics.add(TopicMetrics.Counter.ABANDONED, count);
+			logger.warn(
+					"Stopping before all members have acknowledged {} messages on topic {}. Leave the cluster before shutting down",
+					count, this.name);
+		}
+	}
+
+	/** Adds, suspends or removes a receiver. */
+	void update(Peer peer) {
+		if (this.stream == null) {
+			return;
+		}
+		if (peer.status == MemberStatus.FAILED && this.kind != Kind.STATE) {
+			this.failed.putIfAbsent(peer, this.peers.now());
+		}
+		else {
+			this.failed.remove(peer);
+		}
+		if (peer.status == MemberStatus.LEFT) {
+			this.stream.remove(peer);
+			return;
+		}
+		Position first = (this.kind == Kind.STATE) ? this.buffer.since(this.peers.now() - REPLAY_NANOS)
+				: this.buffer.end();
+		if (this.kind == Kind.EVENTS && peer.older) {
+			first = new Position(0, 0);
+		}
+		this.stream.update(peer, first.messages(), first);
+	}
+
+	@Nullable SendStream streamOf(StreamId id) {
+		return (this.stream != null && this.stream.id.equals(id)) ? this.stream : null;
+	}
+
+	private SendStream stream() {
+		if (this.stream == null) {
+			StreamId id = new StreamId(this.peers.self, this.name, this.peers.runtime.random().nextLong());
+			this.stream = new SendStream(this.peers, id, this.buffer, this::refill);
+			this.peers.all().forEach(this::update);
+		}
+		return Objects.requireNonNull(this.stream);
+	}
+
+	private void refill() {
+		SendStream sending = stream();
+		long now = this.peers.now();
+		trim(sending, now);
+		List<Runnable> callbacks = new ArrayList<>();
+		long end = this.buffer.end().segment();
+		long demand = this.queue.isEmpty() ? end : sending.demand();
+		int room = this.peers.network.maxMessageBytes() - TopicPacket.HEADER_BYTES - this.name.length();
+		while (!this.queue.isEmpty() && this.buffer.end().segment() < demand && makeRoom(sending, end)) {
+			this.queue.moveSegment(this.buffer, room, this.buffer.bytes() >= this.bufferLimit, callbacks);
+		}
+		if (this.buffer.end().segment() > end) {
+			sending.appended();
+			// without responsive receivers, no acknowledgment triggers the next round
+			sending.schedule();
+		}
+		if (this.blockedSince != null) {
+			this.peers.metrics.add(TopicMetrics.Counter.BACK_PRESSURE_NANOS, now - this.blockedSince);
+		}
+		this.blockedSince = this.queue.isEmpty() ? null : now;
+		callbacks.forEach(Runnable::run);
+	}
+
+	/** Evicts segments that no responsive receiver needs, if the buffer is full. */
+	private boolean makeRoom(SendStream sending, long unsent) {
+		long needed = (this.buffer.bytes() >= this.bufferLimit) ? Math.min(unsent, sending.needed()) : 0;
+		while (this.buffer.bytes() >= this.bufferLimit && this.buffer.first().segment() < needed) {
+			this.buffer.removeBefore(this.buffer.first().segment() + 1);
+		}
+		// A begun message is always completed. Receivers reserve memory for it, so
+		// senders
+		// that stop halfway could wait for each other's receivers in a cycle.
+		return this.buffer.bytes() < this.bufferLimit || this.queue.isInMessage();
+	}
+
+	/** Removes the segments that no present, failed or future receiver needs. */
+	private void trim(SendStream sending, long now) {
+		long keep = sending.stable();
+		this.failed.values().removeIf((since) -> now - since >= RETENTION_NANOS);
+		for (Peer peer : this.failed.keySet()) {
+			keep = Math.min(keep, sending.acknowledgedBy(peer));
+		}
+		if (this.kind == Kind.STATE) {
+			keep = Math.min(keep, this.buffer.since(now - REPLAY_NANOS).segment());
+		}
+		this.buffer.removeBefore(keep);
+		if (!this.buffer.isEmpty()) {
+			sending.alarm.at(now + 2 * REPLAY_NANOS);
+		}
+	}
+
+}

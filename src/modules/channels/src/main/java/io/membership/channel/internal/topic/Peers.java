@@ -1,0 +1,161 @@
+package io.membership.channel.internal.topic;
+
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.membership.MemberStatus;
+import io.membership.channel.internal.topic.TopicPacket.Route;
+import io.membership.channel.internal.topic.TopicPacket.StreamId;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.NodeRuntime;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the runs of other members and sends packets to them. Failed members are
+ * remembered for longer than in the member table, so that both sides can count the
+ * messages that a partition has cost. Confined to the event loop.
+ */
+final class Peers {
+
+	/**
+	 * Number of absent runs that are remembered, in addition to one for each present run.
+	 */
+	private static final int MIN_ABSENT = 256;
+
+	/** Average number of receivers that watch a stream for a crash of its sender. */
+	private static final int WATCHERS = 12;
+
+	/** The id of the local run. */
+	final long self;
+
+	final NodeRuntime runtime;
+
+	final TopicNetwork network;
+
+	final MemoryBudget memory;
+
+	final TopicMetrics metrics;
+
+	private final long started;
+
+	private final Map<Long, Peer> byId = new LinkedHashMap<>();
+
+	/** The latest run of each name. */
+	private final Map<String, Peer> byName = new HashMap<>();
+
+	private final List<Peer> present = new ArrayList<>();
+
+	/** Failed and ended runs, the longest absent first. */
+	private final Set<Peer> absent = new LinkedHashSet<>();
+
+	private long stamp;
+
+	Peers(long self, NodeRuntime runtime, TopicNetwork network, MemoryBudget memory, TopicMetrics metrics) {
+		this.self = self;
+		this.runtime = runtime;
+		this.network = network;
+		this.memory = memory;
+		this.metrics = metrics;
+		this.started = runtime.nanoTime();
+	}
+
+	long now() {
+		return this.runtime.nanoTime();
+	}
+
+	/** Returns the local clock in microseconds, strictly increasing. */
+	long nextStamp() {
+		this.stamp = Math.max(this.stamp + 1, (now() - this.started) / 1000);
+		return this.stamp;
+	}
+
+	/** Returns the monotonic time of a stamp. */
+	long timeOf(long micros) {
+		return this.started + micros * 1000;
+	}
+
+	@Nullable Peer get(long id) {
+		return this.byId.get(id);
+	}
+
+	@Nullable Peer latest(String name) {
+		return this.byName.get(name);
+	}
+
+	Collection<Peer> all() {
+		return this.byId.values();
+	}
+
+	/** Returns a run, which becomes the latest of its name. */
+	Peer add(String name, long id, InetSocketAddress address) {
+		Peer peer = this.byId.computeIfAbsent(id, (key) -> new Peer(id, name, address, now()));
+		this.byName.put(name, peer);
+		return peer;
+	}
+
+	void setStatus(Peer peer, MemberStatus status) {
+		if (status.isPresent() && !peer.status.isPresent()) {
+			this.present.add(peer);
+			this.absent.remove(peer);
+		}
+		else if (!status.isPresent() && this.absent.add(peer)) {
+			this.present.remove(peer);
+		}
+		peer.status = status;
+		peer.changed = now();
+	}
+
+	/** Removes the longest absent run if there are too many, and returns it. */
+	@Nullable Peer evict() {
+		if (this.absent.size() <= MIN_ABSENT + this.present.size()) {
+			return null;
+		}
+		Peer oldest = this.absent.iterator().next();
+		this.absent.remove(oldest);
+		this.byId.remove(oldest.id);
+		this.byName.remove(oldest.name, oldest);
+		return oldest;
+	}
+
+	/**
+	 * Returns whether a member watches a stream. Members that disagree exchange a few
+	 * more packets.
+	 */
+	boolean watches(long member, StreamId stream) {
+		long hash = ((member ^ stream.nonce()) * 0x9e3779b97f4a7c15L) >>> 32;
+		return hash % Math.max(1, this.present.size()) < WATCHERS;
+	}
+
+	/** Returns a random member to forward a packet, or 0 if there is none. */
+	long randomForwarder(Peer target) {
+		if (this.present.size() < 2) {
+			return 0;
+		}
+		int index = this.runtime.random().nextInt(this.present.size());
+		Peer chosen = this.present.get(index);
+		return ((chosen != target) ? chosen : this.present.get((index + 1) % this.present.size())).id;
+	}
+
+	/** Returns the route to a member, which is direct if the forwarder is not present. */
+	Route route(Peer to, long via) {
+		Peer forwarder = (via != 0) ? get(via) : null;
+		return new Route(this.self, to.id, (forwarder != null && forwarder.status.isPresent()) ? via : 0);
+	}
+
+	/** Sends a packet to the advertised address of its next hop. */
+	void send(TopicPacket message) {
+		Route route = message.route();
+		Peer next = get((route.via() != 0 && route.via() != this.self) ? route.via() : route.to());
+		if (next != null) {
+			this.network.send(next.address, message.encode());
+		}
+	}
+
+}

@@ -1,0 +1,114 @@
+package io.membership.channel.internal.topic;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.wire.ByteReader;
+import io.membership.internal.wire.WireException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Extracts the messages from consecutive segments; the counterpart of {@link SendQueue}.
+ * Confined to the event loop.
+ */
+final class Reassembler {
+
+	/**
+	 * Lower bound of the memory for messages in progress. A sender that stops in the
+	 * middle of a message must not block the fragmented messages of all others.
+	 */
+	private static final long MIN_BYTES = 4L * Topic.MAX_MESSAGE_BYTES;
+
+	private final MemoryBudget.Share memory;
+
+	/** The fragmented message in progress. */
+	private @Nullable ByteBuffer partial;
+
+	Reassembler(MemoryBudget.Share memory) {
+		this.memory = memory;
+	}
+
+	/** Parses the payload of a segment. */
+	static Content parse(byte[] payload) throws WireException {
+		ByteReader in = new ByteReader(payload, 0);
+		byte[] continuation = in.bytes(payload.length);
+		List<byte[]> messages = new ArrayList<>();
+		while (!in.isAtEnd()) {
+			int length = in.count(Topic.MAX_MESSAGE_BYTES);
+			if (length > in.remaining()) {
+				return new Content(continuation, messages, in.rest(), length);
+			}
+			messages.add(in.raw(length));
+		}
+		return new Content(continuation, messages, null, 0);
+	}
+
+	/** Returns whether there is memory for a segment. */
+	boolean accepts(Content content) {
+		long used = this.memory.used() - ((this.partial != null) ? this.partial.capacity() : 0);
+		return content.head() == null || used + content.length() <= Math.max(MIN_BYTES, this.memory.limit());
+	}
+
+	/**
+	 * Adds the next segment. A continuation without a beginning is ignored: the message
+	 * was not meant for this member, or has been counted as lost.
+	 * @param complete receives the messages that end in the segment
+	 * @return the number of messages that were discarded because their fragments do not
+	 * fit together
+	 */
+	@SuppressWarnings("ByteBufferBackingArray") // the buffer wraps a whole array
+	int add(Content content, Consumer<byte[]> complete) {
+		int discarded = 0;
+		ByteBuffer message = this.partial;
+		if (message != null) {
+			boolean fits = content.continuation().length <= message.remaining();
+			if (fits && !message.put(content.continuation()).hasRemaining()) {
+				discard();
+				complete.accept(message.array());
+			}
+			else if (!fits || content.begun() > 0) {
+				discarded = discard();
+			}
+		}
+		content.messages().forEach(complete);
+		if (content.head() != null) {
+			this.partial = ByteBuffer.wrap(new byte[content.length()]).put(content.head());
+			this.memory.add(content.length());
+		}
+		return discarded;
+	}
+
+	/** Discards the message in progress, and returns how many messages that were. */
+	int discard() {
+		if (this.partial == null) {
+			return 0;
+		}
+		this.memory.add(-this.partial.capacity());
+		this.partial = null;
+		return 1;
+	}
+
+	boolean isIdle() {
+		return this.partial == null;
+	}
+
+	/**
+	 * The parts of a segment.
+	 *
+	 * @param continuation the next fragment of an earlier message; may be empty
+	 * @param messages the messages that are entirely in the segment
+	 * @param head the first fragment of a message, if there is one
+	 * @param length the total length of that message
+	 */
+	record Content(byte[] continuation, List<byte[]> messages, byte @Nullable [] head, int length) {
+
+		int begun() {
+			return this.messages.size() + ((this.head != null) ? 1 : 0);
+		}
+
+	}
+
+}

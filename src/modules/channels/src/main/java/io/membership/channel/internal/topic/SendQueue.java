@@ -1,0 +1,128 @@
+package io.membership.channel.internal.topic;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+
+import io.membership.internal.runtime.Backlog;
+import io.membership.internal.wire.ByteWriter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the messages that wait for room in the send buffer, and cuts them into segments.
+ * Small messages share a segment, and only a message that is larger than a segment is
+ * fragmented. Such a message begins in the space that earlier ones have left. Confined to
+ * the event loop.
+ * <p>
+ * A segment starts with the continuation of a fragmented message, which may be empty,
+ * preceded by its length. Each message that begins in the segment follows, preceded by
+ * its total length.
+ */
+final class SendQueue {
+
+	/** Maximum size of a length prefix. */
+	private static final int LENGTH_BYTES = 3;
+
+	/** Estimated memory of a waiting message without its bytes. */
+	private static final int ENTRY_BYTES = 64;
+
+	private final Deque<Entry> entries = new ArrayDeque<>();
+
+	private final long limit;
+
+	private final Backlog backlog;
+
+	private long bytes;
+
+	/** The number of bytes of the first message that are in earlier segments. */
+	private int offset;
+
+	SendQueue(long limit, Backlog backlog) {
+		this.limit = limit;
+		this.backlog = backlog;
+	}
+
+	/** Adds a message unless the queue is full. */
+	boolean offer(byte[] message, @Nullable Runnable sent, long now) {
+		if (!isEmpty() && this.bytes + ENTRY_BYTES + message.length > this.limit) {
+			return false;
+		}
+		Entry entry = new Entry(message, now, new ArrayList<>(1));
+		this.entries.add(entry);
+		this.backlog.add(message.length);
+		this.bytes += ENTRY_BYTES + message.length;
+		if (sent != null) {
+			entry.callbacks().add(sent);
+		}
+		return true;
+	}
+
+	/** Adds a callback to the last message. */
+	void afterLast(Runnable callback) {
+		this.entries.getLast().callbacks().add(callback);
+	}
+
+	/**
+	 * Moves one segment to a buffer.
+	 * @param room the maximum size of the segment
+	 * @param full whether the buffer only takes the rest of a begun message
+	 * @param callbacks collects the callbacks of the messages that have left the queue
+	 */
+	void moveSegment(SegmentBuffer buffer, int room, boolean full, List<Runnable> callbacks) {
+		ByteWriter out = new ByteWriter();
+		Entry first = this.entries.getFirst();
+		int continued = (this.offset > 0) ? Math.min(first.message().length - this.offset, room - LENGTH_BYTES) : 0;
+		out.number(continued);
+		if (continued > 0) {
+			write(out, continued, callbacks);
+		}
+		int begun = 0;
+		while (!full && !isEmpty() && this.offset == 0) {
+			int length = this.entries.getFirst().message().length;
+			int free = room - out.size() - LENGTH_BYTES;
+			boolean fitsNextSegment = length < room - LENGTH_BYTES;
+			if (length > free && (fitsNextSegment || free <= 0)) {
+				break;
+			}
+			write(out.number(length), Math.min(length, free), callbacks);
+			begun++;
+		}
+		buffer.add(out.toByteArray(), first.queued(), begun);
+	}
+
+	private void write(ByteWriter out, int length, List<Runnable> callbacks) {
+		Entry entry = this.entries.getFirst();
+		out.raw(Arrays.copyOfRange(entry.message(), this.offset, this.offset + length));
+		this.offset += length;
+		if (this.offset == entry.message().length) {
+			this.offset = 0;
+			this.entries.remove();
+			this.backlog.remove(entry.message().length);
+			this.bytes -= ENTRY_BYTES + entry.message().length;
+			callbacks.addAll(entry.callbacks());
+		}
+	}
+
+	/** Returns whether the first message is partly in the buffer. */
+	boolean isInMessage() {
+		return this.offset > 0;
+	}
+
+	boolean isEmpty() {
+		return this.entries.isEmpty();
+	}
+
+	int size() {
+		return this.entries.size();
+	}
+
+	long limit() {
+		return this.limit;
+	}
+
+	private record Entry(byte[] message, long queued, List<Runnable> callbacks) {
+	}
+
+}

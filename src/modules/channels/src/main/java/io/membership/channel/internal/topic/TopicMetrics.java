@@ -1,0 +1,42 @@
+package io.membership.channel.internal.topic;
+
+import java.util.concurrent.atomic.AtomicLongArray;
+
+/** The counters of all topics of a member. They survive a restart. Thread-safe. */
+public final class TopicMetrics {
+
+	/** What is counted. */
+	public enum Counter {
+
+		/** Messages of other members that this member has missed permanently. */
+		LOST,
+
+		/** Segments that this member has sent, without retransmissions. */
+		SEGMENTS,
+
+		/** Packets that this member has retransmitted. */
+		RETRANSMITS,
+
+		/** Messages that were refused because the send queue was full. */
+		REFUSED,
+
+		/** Messages that a member had not acknowledged when this one stopped. */
+		ABANDONED,
+
+		/** Nanoseconds during which messages waited for receivers. */
+		BACK_PRESSURE_NANOS
+
+	}
+
+	private final AtomicLongArray counts = new AtomicLongArray(Counter.values().length);
+
+	/** Returns the total of a counter. */
+	public long count(Counter counter) {
+		return this.counts.get(counter.ordinal());
+	}
+
+	void add(Counter counter, long amount) {
+		this.counts.addAndGet(counter.ordinal(), amount);
+	}
+
+}

@@ -1,0 +1,35 @@
+package io.membership.channel.internal.topic;
+
+import java.net.InetSocketAddress;
+
+import io.membership.internal.runtime.Backlog;
+import io.membership.internal.wire.Message;
+
+/**
+ * The view of the gossip layer that topics need. Confined to the event loop.
+ */
+public interface TopicNetwork {
+
+	/**
+	 * Returns the size of the largest message that fits into a packet.
+	 * @return the number of bytes
+	 */
+	int maxMessageBytes();
+
+	/**
+	 * Sends one packet.
+	 * @param to the address of a member
+	 * @param message the message
+	 */
+	void send(InetSocketAddress to, Message.Extension message);
+
+	/**
+	 * Sends the alive message of the local member to a peer that may not know its run.
+	 * @param name the name of the peer
+	 */
+	void introduce(String name);
+
+	/** Returns the tally of the messages that wait to be sent. Any thread. */
+	Backlog backlog();
+
+}

@@ -1,0 +1,184 @@
+package io.membership.channel.internal.topic;
+
+import io.membership.internal.wire.ByteReader;
+import io.membership.internal.wire.ByteWriter;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.WireDrop;
+import io.membership.internal.wire.WireException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A packet of a topic. {@code protocol.md} lists the bytes.
+ * <p>
+ * A stream holds the messages that one run of a member sends on one topic. It is cut into
+ * segments that each fit into a packet. Segments and messages are numbered from 0.
+ */
+sealed interface TopicPacket {
+
+	/** How long an acknowledgment may wait for more segments. */
+	long ACK_DELAY_NANOS = 5_000_000;
+
+	/** Maximum length of a topic's name in bytes. */
+	int MAX_TOPIC = 80;
+
+	/** Upper bound for a segment without its topic and payload, in bytes. */
+	int HEADER_BYTES = 128;
+
+	/** Upper bound of all counts and times, which prevents overflow. */
+	long MAX_NUMBER = 1L << 53;
+
+	Route route();
+
+	StreamId stream();
+
+	Message.Extension encode();
+
+	static TopicPacket decode(Message.Extension message) throws WireException {
+		ByteReader in = new ByteReader(message.body(), 0);
+		Route route = new Route(in.number(), in.number(), in.number());
+		StreamId stream = new StreamId(in.number(), in.text(MAX_TOPIC), in.number());
+		boolean reply = (in.u8() & 1) != 0;
+		if (message.kind() == Message.Extension.Kind.STATUS) {
+			return new Status(route, stream, reply, number(in), number(in), in.number(), number(in));
+		}
+		long stamp = number(in);
+		Range range = new Range(number(in), position(in), number(in), position(in));
+		Segment segment = in.isAtEnd() ? null : new Segment(number(in), number(in), in.rest());
+		return new Data(route, stream, reply, stamp, range, segment);
+	}
+
+	private static ByteWriter header(Route route, StreamId stream, boolean reply) {
+		return new ByteWriter().number(route.from())
+			.number(route.to())
+			.number(route.via())
+			.number(stream.sender())
+			.text(stream.topic())
+			.number(stream.nonce())
+			.u8(reply ? 1 : 0);
+	}
+
+	private static Position position(ByteReader in) throws WireException {
+		return new Position(number(in), number(in));
+	}
+
+	private static long number(ByteReader in) throws WireException {
+		long number = in.number();
+		if (number < 0 || number > MAX_NUMBER) {
+			throw new WireException(WireDrop.TOO_LARGE, "number " + Long.toUnsignedString(number) + " is out of range");
+		}
+		return number;
+	}
+
+	/**
+	 * The ends of a packet, as {@linkplain Peer#id ids} of runs. Source addresses
+	 * identify no member, because NAT changes them.
+	 *
+	 * @param from the member that created the packet
+	 * @param to the member that handles it
+	 * @param via the member that forwards it; 0 for none
+	 */
+	record Route(long from, long to, long via) {
+	}
+
+	/**
+	 * Identifies a stream.
+	 *
+	 * @param sender the id of the run that created the messages
+	 * @param topic the name of the topic
+	 * @param nonce a random number, so that a host that does not receive the stream
+	 * cannot interfere with it
+	 */
+	record StreamId(long sender, String topic, long nonce) {
+	}
+
+	/**
+	 * The boundary before a segment.
+	 *
+	 * @param segment the number of the segment
+	 * @param messages the number of messages that begin before it
+	 */
+	record Position(long segment, long messages) {
+
+		static final Position START = new Position(0, 0);
+
+	}
+
+	/**
+	 * The part of a stream that concerns one receiver.
+	 *
+	 * @param start the number of the first message that is meant for the receiver
+	 * @param first the first segment that is meant for it and still available
+	 * @param stable all present members have acknowledged the segments before this one
+	 * @param end the position after the last segment
+	 */
+	record Range(long start, Position first, long stable, Position end) {
+	}
+
+	/**
+	 * A segment on the wire.
+	 *
+	 * @param number its number in the stream
+	 * @param ageMillis the time since its oldest message was queued
+	 * @param payload messages and fragments, as {@link SendQueue} writes them
+	 */
+	record Segment(long number, long ageMillis, byte[] payload) {
+	}
+
+	/**
+	 * A segment, or a heartbeat.
+	 *
+	 * @param route its ends
+	 * @param stream the stream
+	 * @param reply whether the receiver should send its status immediately
+	 * @param stamp the sender's clock in microseconds, which the status echoes
+	 * @param range the state of the stream
+	 * @param segment {@code null} in a heartbeat
+	 */
+	record Data(Route route, StreamId stream, boolean reply, long stamp, Range range,
+			@Nullable Segment segment) implements TopicPacket {
+
+		@Override
+		public Message.Extension encode() {
+			ByteWriter out = header(this.route, this.stream, this.reply).number(this.stamp)
+				.number(this.range.start())
+				.number(this.range.first().segment())
+				.number(this.range.first().messages())
+				.number(this.range.stable())
+				.number(this.range.end().segment())
+				.number(this.range.end().messages());
+			if (this.segment != null) {
+				out.number(this.segment.number()).number(this.segment.ageMillis()).raw(this.segment.payload());
+			}
+			return new Message.Extension(Message.Extension.Kind.SEGMENT, out.toByteArray());
+		}
+
+	}
+
+	/**
+	 * The acknowledgment of a receiver.
+	 *
+	 * @param route its ends
+	 * @param stream the stream
+	 * @param reply whether the receiver asks for a heartbeat
+	 * @param echo the stamp of the latest packet that arrived
+	 * @param next all segments before this one have been delivered or reported as lost
+	 * @param received bit {@code i} is set if segment {@code next + i} has arrived
+	 * @param messages the same progress in messages, which a slow listener advances
+	 * sooner
+	 */
+	record Status(Route route, StreamId stream, boolean reply, long echo, long next, long received,
+			long messages) implements TopicPacket {
+
+		@Override
+		public Message.Extension encode() {
+			return new Message.Extension(Message.Extension.Kind.STATUS,
+					header(this.route, this.stream, this.reply).number(this.echo)
+						.number(this.next)
+						.number(this.received)
+						.number(this.messages)
+						.toByteArray());
+		}
+
+	}
+
+}

@@ -1,0 +1,227 @@
+package io.membership.channel.internal.topic;
+
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+import io.membership.MemberStatus;
+import io.membership.channel.internal.topic.TopicPacket.Data;
+import io.membership.channel.internal.topic.TopicPacket.Route;
+import io.membership.channel.internal.topic.TopicPacket.Status;
+import io.membership.channel.internal.topic.TopicPacket.StreamId;
+import io.membership.internal.runtime.Backlog;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.WireException;
+
+/**
+ * Reliable, ordered, flow-controlled broadcast over unicast packets, between the members
+ * that have channels. Follows the member table, and dispatches packets to the streams of
+ * the {@linkplain Topic topics}. Confined to the event loop.
+ *
+ * @see LocalTopic
+ * @see ReceiveStream
+ * @see StreamRelay
+ */
+public final class Topics {
+
+	/**
+	 * Maximum number of streams of one run. Each topic has one, unless packets are
+	 * forged.
+	 */
+	private static final int MAX_STREAMS = 128;
+
+	private final long run;
+
+	private final Peers peers;
+
+	private final Map<String, LocalTopic> topics = new LinkedHashMap<>();
+
+	/** The incoming streams of each run, least recently used first. */
+	private final Map<Long, Map<StreamId, ReceiveStream>> incoming = new LinkedHashMap<>();
+
+	/** Creates the topics of one run of a member. */
+	public Topics(String name, long run, NodeRuntime runtime, TopicNetwork network, MemoryBudget memory,
+			TopicMetrics metrics) {
+		this.run = run;
+		this.peers = new Peers(Peer.idOf(name, run), runtime, network, memory, metrics);
+	}
+
+	/**
+	 * Opens a topic.
+	 * @param name the name, the same on every member: at most 80 ASCII characters
+	 * @param kind what the topic carries
+	 * @param listener receives the messages of other members
+	 * @return the topic
+	 * @throws IllegalStateException if the topic is open
+	 */
+	public Topic open(String name, Topic.Kind kind, Topic.Listener listener) {
+		if (name.length() > TopicPacket.MAX_TOPIC || !StandardCharsets.US_ASCII.newEncoder().canEncode(name)) {
+			throw new IllegalArgumentException(
+					"Topic '" + name + "' must have at most " + TopicPacket.MAX_TOPIC + " ASCII characters");
+		}
+		LocalTopic topic = this.topics.computeIfAbsent(name, (key) -> new LocalTopic(this.peers, name, kind));
+		if (topic.listener != null) {
+			throw new IllegalStateException("Topic '" + name + "' is already open");
+		}
+		topic.listener = listener;
+		return topic;
+	}
+
+	/**
+	 * Runs a callback when all present members have acknowledged the messages queued on
+	 * all topics.
+	 */
+	public void flush(Runnable acknowledged) {
+		flush(List.copyOf(this.topics.values()).iterator(), acknowledged);
+	}
+
+	private void flush(Iterator<LocalTopic> remaining, Runnable acknowledged) {
+		if (remaining.hasNext()) {
+			remaining.next().flush(() -> flush(remaining, acknowledged));
+		}
+		else {
+			acknowledged.run();
+		}
+	}
+
+	/**
+	 * Logs and counts the messages that a present member has not acknowledged when this
+	 * one stops.
+	 */
+	public void stop() {
+		this.topics.values().forEach(LocalTopic::stop);
+	}
+
+	/**
+	 * Follows a change of another member.
+	 * @param state its state; without a run, it is treated as unreachable
+	 */
+	public void update(Message.NodeState state, InetSocketAddress address, MemberStatus status) {
+		Peer known = this.peers.latest(state.name());
+		if (state.run() == 0 || (state.extensions() & Message.Alive.CHANNELS) == 0) {
+			if (known != null && known.status.isPresent()) {
+				change(known, MemberStatus.FAILED);
+			}
+			return;
+		}
+		long id = Peer.idOf(state.name(), state.run());
+		if (known != null && known.id != id) {
+			change(known, MemberStatus.LEFT);
+		}
+		if (status.isPresent() || (known != null && known.id == id)) {
+			Peer peer = this.peers.add(state.name(), id, address);
+			peer.address = address;
+			peer.older = state.run() < this.run;
+			change(peer, status);
+		}
+	}
+
+	private void change(Peer peer, MemberStatus status) {
+		if (peer.status == status) {
+			return;
+		}
+		if (peer.status == MemberStatus.FAILED && status.isPresent()) {
+			long failed = peer.changed;
+			this.peers.runtime.schedule(StreamRelay.SETTLE_NANOS,
+					() -> forEachRelay((relay) -> relay.reportEnd(peer, failed)));
+		}
+		this.peers.setStatus(peer, status);
+		this.topics.values().forEach((topic) -> topic.update(peer));
+		if (status != MemberStatus.ALIVE) {
+			// listeners must not run while the member table changes
+			this.peers.runtime.execute(() -> lostContact(peer));
+		}
+	}
+
+	private void lostContact(Peer peer) {
+		forEachRelay((relay) -> relay.changed(peer));
+		streamsOf(peer.id).values().forEach(ReceiveStream::advance);
+		Peer evicted = this.peers.evict();
+		if (evicted != null) {
+			evicted.status = MemberStatus.LEFT;
+			this.topics.values().forEach((topic) -> topic.update(evicted));
+			streamsOf(evicted.id).values().forEach(ReceiveStream::close);
+			this.incoming.remove(evicted.id);
+		}
+	}
+
+	/**
+	 * Handles a packet. One from or to an unknown run is ignored: its sender retransmits
+	 * until the member tables agree.
+	 * @throws WireException if it is malformed
+	 */
+	public void receive(Message.Extension packet) throws WireException {
+		TopicPacket message = TopicPacket.decode(packet);
+		Route route = message.route();
+		Peer from = this.peers.get(route.from());
+		if (from != null && route.to() == this.peers.self) {
+			from.knowsUs = true;
+			if (message instanceof Data data) {
+				receive(from, data);
+			}
+			else if (message instanceof Status status) {
+				receive(from, status);
+			}
+		}
+		else if (from != null && route.via() == this.peers.self) {
+			this.peers.send(message);
+		}
+	}
+
+	private void receive(Peer from, Data data) throws WireException {
+		Peer sender = this.peers.get(data.stream().sender());
+		if (sender == null) {
+			return;
+		}
+		Map<StreamId, ReceiveStream> streams = this.incoming.computeIfAbsent(sender.id,
+				(id) -> new LinkedHashMap<>(2, 0.75f, true));
+		ReceiveStream stream = streams.get(data.stream());
+		if (stream == null) {
+			if (streams.size() >= MAX_STREAMS) {
+				ReceiveStream oldest = streams.values()
+					.stream()
+					.filter((each) -> !each.isEstablished())
+					.findFirst()
+					.orElse(streams.values().iterator().next());
+				streams.remove(oldest.id);
+				oldest.close();
+			}
+			boolean firstOfTopic = streams.keySet()
+				.stream()
+				.noneMatch((id) -> id.topic().equals(data.stream().topic()));
+			stream = new ReceiveStream(this.peers, this.topics::get, sender, data, firstOfTopic);
+			streams.put(data.stream(), stream);
+		}
+		stream.receive(from, data);
+	}
+
+	private void receive(Peer from, Status status) {
+		LocalTopic topic = this.topics.get(status.stream().topic());
+		ReceiveStream relayed = streamsOf(status.stream().sender()).get(status.stream());
+		SendStream stream = (topic != null) ? topic.streamOf(status.stream()) : null;
+		stream = (relayed != null) ? relayed.relay.sending() : stream;
+		if (stream != null) {
+			stream.receive(from, status);
+		}
+	}
+
+	private Map<StreamId, ReceiveStream> streamsOf(long sender) {
+		return this.incoming.getOrDefault(sender, Map.of());
+	}
+
+	private void forEachRelay(Consumer<StreamRelay> action) {
+		this.incoming.values().forEach((streams) -> streams.values().forEach((stream) -> action.accept(stream.relay)));
+	}
+
+	/** Returns the tally for messages that wait before they enter a topic. Any thread. */
+	public Backlog backlog() {
+		return this.peers.network.backlog();
+	}
+
+}

@@ -1,0 +1,450 @@
+package io.membership.channel.internal.topic;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import ch.qos.logback.classic.Level;
+import io.membership.channel.Channels;
+import io.membership.channel.Intruder;
+import io.membership.channel.internal.topic.TopicMetrics.Counter;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.internal.runtime.Transport;
+import io.membership.simulation.LinkConditions;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The properties of the broadcast layer, observed through a topic in virtual time. */
+class TopicTests {
+
+	private SimulatedCluster cluster;
+
+	private final List<Endpoint> endpoints = new ArrayList<>();
+
+	@ParameterizedTest
+	@ValueSource(doubles = { 0, 0.02, 0.3 })
+	void messagesOfAnySizeFromSeveralSendersArriveOnceAndInOrder(double loss) {
+		start(4, 1, 0);
+		this.cluster.simulation()
+			.network()
+			.conditions(LinkConditions.GOOD.withLoss(loss)
+				.withDuplication(loss)
+				.withLatency(Duration.ofMillis(1), Duration.ofMillis(4)));
+		for (int size : new int[] { 0, 1, 1200, 1230, 1260, 1300, 2500, 100_000, 1, 1 << 20, 7 }) {
+			this.endpoints.subList(0, 3).forEach((sender) -> sender.send(1, size));
+		}
+		awaitFlush(Duration.ofSeconds(30));
+		assertEverythingArrived();
+	}
+
+	@Test
+	void aSlowListenerSlowsDownTheSenderAndLosesNothing() {
+		start(3, 1, 16 << 20);
+		get(2).pace = Duration.ofMillis(5);
+		get(0).send(3000, 1000);
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(get(0).completed).isBetween(500, 2000);
+		awaitFlush(Duration.ofSeconds(30));
+		assertEverythingArrived();
+		assertThat(get(0).count(Counter.BACK_PRESSURE_NANOS)).isGreaterThan(Duration.ofSeconds(5).toNanos());
+	}
+
+	@Test
+	void messagesThatAreSlightlyLargerThanASegmentShareSegments() {
+		start(2, 1, 0);
+		get(0).send(1000, 1100);
+		awaitFlush(Duration.ofSeconds(5));
+		assertEverythingArrived();
+		assertThat(get(0).count(Counter.SEGMENTS)).isBetween(1000L, 1100L);
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3 })
+	void reorderedPacketsAreRarelyRetransmitted(long seed) {
+		start(3, seed, 0);
+		get(0).send(3000, 1000);
+		awaitFlush(Duration.ofSeconds(5));
+		assertThat(get(0).count(Counter.RETRANSMITS)).isLessThan(get(0).count(Counter.SEGMENTS) / 100);
+	}
+
+	@Test
+	void aSlowListenerSlowsDownTheSenderOfFragmentedMessages() {
+		start(3, 1, 16 << 20);
+		get(2).pace = Duration.ofMillis(100);
+		get(0).send(150, 20_000);
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(get(0).completed).isBetween(25, 100);
+		assertThat(get(0).member.memberlist().metrics().memoryUsed()).isLessThan(1 << 20);
+		awaitFlush(Duration.ofSeconds(30));
+		assertEverythingArrived();
+	}
+
+	@Test
+	void theBroadcastQueueCountsMessagesThatWaitForASlowReceiver() {
+		start(2, 1, 16 << 20);
+		MemberlistMetrics metrics = get(0).member.memberlist().metrics();
+		get(1).pace = Duration.ofMillis(5);
+		get(0).send(3000, 1000);
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(metrics.broadcastQueueDepth()).isPositive().isEqualTo(3000 - get(0).completed);
+		assertThat(metrics.broadcastQueueBytes()).isEqualTo(1000L * metrics.broadcastQueueDepth());
+		awaitFlush(Duration.ofSeconds(30));
+		assertThat(metrics.broadcastQueueDepth()).isZero();
+		assertThat(metrics.broadcastQueueBytes()).isZero();
+	}
+
+	@Test
+	void aStuckReceiverDelaysTheOthersBrieflyAndLearnsHowManyMessagesItLost() {
+		start(3, 1, 16 << 20);
+		get(2).pace = Duration.ofSeconds(10);
+		get(0).send(3000, 1000);
+		this.cluster.await(() -> get(1).from(0).size() == 3000, Duration.ofSeconds(7));
+		get(2).pace = Duration.ZERO;
+		awaitFlush(Duration.ofSeconds(5));
+		assertThat(get(2).lost).isPositive()
+			.isEqualTo(3000 - get(2).from(0).size())
+			.isEqualTo(get(2).count(Counter.LOST));
+		assertThat(get(2).from(0)).isSorted().doesNotHaveDuplicates();
+	}
+
+	@Test
+	void aSenderThatPausesInTheMiddleOfALargeMessageDoesNotBlockThoseOfOthers() {
+		start(3, 1, 16 << 20);
+		get(0).send(1, 1 << 20);
+		this.cluster.advance(Duration.ofMillis(3));
+		get(0).member.pause(Duration.ofSeconds(3));
+		get(1).send(3, 1 << 20);
+		this.cluster.await(() -> get(2).from(1).size() == 3, Duration.ofMillis(2900));
+		assertThat(get(2).from(0)).isEmpty();
+		assertThat(get(2).lost).isZero();
+	}
+
+	@Test
+	void aFullQueueRefusesAndCountsMessages() {
+		start(2, 1, 16 << 20);
+		get(0).send(400, 100_000);
+		awaitFlush(Duration.ofSeconds(5));
+		assertThat(get(0).count(Counter.REFUSED)).isPositive().isEqualTo(400 - get(0).sent.size());
+		assertEverythingArrived();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 20, 600 })
+	void afterAPartitionEachMessageIsDeliveredOrReportedAsLost(int seconds) {
+		start(3, 1, 0);
+		this.cluster.partition(get(2).member);
+		for (int second = 0; second < seconds; second += 10) {
+			get(0).send(10, 100);
+			this.cluster.advance(Duration.ofSeconds(10));
+		}
+		this.cluster.heal();
+		this.cluster.awaitAgreement(Duration.ofMinutes(2));
+		awaitFlush(Duration.ofSeconds(5));
+		assertThat(get(2).lost + get(2).from(0).size()).isEqualTo(seconds);
+		assertThat(get(2).lost == 0).isEqualTo(seconds < 300);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 3, 10, 30 })
+	void theReceiversCompleteTheLastMessagesOfASenderThatGoesSilent(int members) {
+		for (long seed = 1; seed <= 5; seed++) {
+			start(members, seed, 0);
+			Endpoint sender = get(0);
+			for (int i = 1; i < members; i += 2) {
+				this.cluster.simulation().network().cut(sender.member.address(), get(i).member.address());
+			}
+			sender.send(3, 2000);
+			this.cluster.advance(Duration.ofMillis(1));
+			this.cluster.partition(sender.member);
+			this.cluster.advance(Duration.ofMillis(1500));
+			assertEverythingArrived();
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, 0", "true, 2", "false, 2" })
+	void aMemberThatWasCutOffWhileTheSenderWentAwayLearnsHowManyMessagesItLost(boolean crash, int before) {
+		start(4, 1, 0);
+		get(0).send(before, 10);
+		this.cluster.advance(Duration.ofSeconds(1));
+		this.cluster.partition(get(3).member);
+		this.cluster.advance(Duration.ofSeconds(60));
+		get(0).send(5, 10);
+		this.cluster.advance(Duration.ofSeconds(1));
+		if (crash) {
+			get(0).member.crash();
+		}
+		else {
+			get(0).member.stop();
+		}
+		this.cluster.advance(Duration.ofSeconds(60));
+		this.cluster.heal();
+		this.cluster.advance(Duration.ofSeconds(30));
+		assertThat(get(3).from(0)).hasSize(before);
+		assertThat(this.endpoints).extracting((each) -> each.lost).containsExactly(0L, 0L, 0L, 5L);
+	}
+
+	@Test
+	void aCutLinkIsBypassedThroughAThirdMember() {
+		start(5, 2, 0);
+		this.cluster.simulation().network().cut(get(0).member.address(), get(1).member.address());
+		this.cluster.simulation().network().cut(get(2).member.address(), get(0).member.address());
+		for (int i = 0; i < 20; i++) {
+			get(0).send(5, 3000);
+			awaitFlush(Duration.ofMillis(300));
+			this.cluster.advance(Duration.ofMillis(300));
+		}
+		assertEverythingArrived();
+	}
+
+	@Test
+	void aLostPacketDelaysAMessageByMilliseconds() {
+		start(50, 1, 0);
+		this.cluster.loss(0.01);
+		List<Duration> delays = new ArrayList<>();
+		for (int i = 1; i <= 200; i++) {
+			int count = i;
+			Duration sent = this.cluster.now();
+			get(0).send(1, 64);
+			this.cluster.await(() -> this.endpoints.stream().skip(1).allMatch((each) -> each.from(0).size() == count),
+					Duration.ofSeconds(1));
+			delays.add(this.cluster.now().minus(sent));
+			this.cluster.advance(Duration.ofMillis(50));
+		}
+		assertThat(delays.stream().sorted().toList().get(197)).isLessThan(Duration.ofMillis(50));
+	}
+
+	@Test
+	void aRestartedMemberGetsNoMessageThatWasMeantForItsPreviousRun() {
+		start(3, 1, 0);
+		get(0).send(1, 10);
+		awaitFlush(Duration.ofSeconds(1));
+		SimulatedMember member = get(2).member;
+		member.crash();
+		get(0).send(5, 10);
+		this.cluster.advance(Duration.ofMillis(10));
+		member.restart();
+		this.endpoints.set(2, new Endpoint(member));
+		this.cluster.advance(Duration.ofSeconds(2));
+		get(0).send(1, 10);
+		awaitFlush(Duration.ofSeconds(1));
+		assertThat(get(2).from(0)).containsExactly(6);
+		assertThat(get(2).lost).isZero();
+	}
+
+	@Test
+	void membersBehindNatRepairTheirLosses() {
+		start(6, 1, 0);
+		for (int i = 0; i < 6; i++) {
+			this.cluster.simulation()
+				.network()
+				.middleboxes()
+				.translate(get(i).member.address(), new InetSocketAddress("192.0.2." + (i + 1), 40_000));
+		}
+		this.cluster.loss(0.1);
+		this.endpoints.forEach((sender) -> sender.send(40, 700));
+		awaitFlush(Duration.ofSeconds(2));
+		assertEverythingArrived();
+	}
+
+	@Test
+	void replayedPacketsCauseNoDeliveryAndAtMostOnePacketEach() {
+		start(3, 1, 0);
+		Map<byte[], InetSocketAddress> recorded = new LinkedHashMap<>();
+		this.cluster.simulation().network().observe((from, to, packet, outcome) -> recorded.put(packet, to));
+		this.cluster.loss(0.2);
+		get(0).send(2, 20_000);
+		awaitFlush(Duration.ofSeconds(5));
+		this.cluster.loss(0);
+		this.cluster.simulation().network().observe(null);
+		// unacknowledged segments, which an old status could request again
+		get(2).pace = Duration.ofHours(1);
+		get(0).send(200, 1000);
+		this.cluster.advance(Duration.ofSeconds(1));
+		long retransmits = get(0).count(Counter.RETRANSMITS);
+		long before = this.cluster.simulation().network().traffic().packetsSent();
+		Transport attacker = Intruder.bind(this.cluster);
+		for (int i = 0; i < 20; i++) {
+			recorded.forEach((packet, to) -> attacker.runtime().execute(() -> attacker.sendPacket(to, packet, null)));
+			this.cluster.advance(Duration.ofMillis(20));
+		}
+		assertThat(this.cluster.simulation().network().traffic().packetsSent() - before)
+			.isLessThan(2L * 20 * recorded.size());
+		assertThat(get(0).count(Counter.RETRANSMITS)).isEqualTo(retransmits);
+		get(2).pace = Duration.ZERO;
+		awaitFlush(Duration.ofSeconds(5));
+		assertEverythingArrived();
+	}
+
+	@Test
+	void anIdleTopicSendsNothingAndReleasesItsMemory() {
+		start(20, 1, 0);
+		long memory = get(1).member.memberlist().metrics().memoryUsed();
+		get(0).send(10, 10_000);
+		this.cluster.advance(Duration.ofSeconds(40));
+		long before = this.cluster.simulation().network().traffic().packetsSent();
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(this.cluster.simulation().network().traffic().packetsSent() - before).isLessThanOrEqualTo(20 * 21);
+		assertThat(this.endpoints).allSatisfy(
+				(each) -> assertThat(each.member.memberlist().metrics().memoryUsed()).isLessThanOrEqualTo(memory));
+	}
+
+	@Test
+	void noPacketExceedsTheSmallestMtuOfIpv6() {
+		start(3, 1, 0);
+		List<Integer> sizes = new ArrayList<>();
+		this.cluster.simulation().network().observe((from, to, packet, outcome) -> sizes.add(packet.length));
+		get(0).send(1, 3000);
+		get(0).send(100, 40);
+		awaitFlush(Duration.ofSeconds(1));
+		assertEverythingArrived();
+		int ipAndUdpHeaders = 48;
+		assertThat(Collections.max(sizes)).isBetween(1000, 1280 - ipAndUdpHeaders);
+	}
+
+	@Test
+	void aLiveReceiverThatMakesNoProgressCausesOneWarning() {
+		start(2, 1, 0);
+		this.cluster.simulation().network().conditions(LinkConditions.GOOD.withPacketsBlocked());
+		try (RecordedLog log = new RecordedLog(SendWindow.class.getName())) {
+			get(0).send(1, 3000);
+			this.cluster.advance(Duration.ofSeconds(25));
+			assertThat(log.at(Level.WARN)).isEmpty();
+			this.cluster.advance(Duration.ofMinutes(2));
+			assertThat(log.at(Level.WARN)).singleElement()
+				.asString()
+				.contains("member-2 is alive", "topic test", "udp-buffer-size");
+		}
+	}
+
+	private void start(int members, long seed, long memory) {
+		this.cluster = SimulatedCluster.of(members)
+			.seed(seed)
+			.memberlist()
+			.settings((config) -> config
+				.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(memory))))
+			.start();
+		this.endpoints.clear();
+		this.cluster.members().forEach((member) -> this.endpoints.add(new Endpoint(member)));
+		this.cluster.advance(Duration.ofSeconds(3));
+	}
+
+	private Endpoint get(int index) {
+		return this.endpoints.get(index);
+	}
+
+	private void awaitFlush(Duration limit) {
+		this.cluster.advance(Duration.ZERO);
+		List<CompletableFuture<Void>> flushes = this.endpoints.stream().map(Endpoint::flush).toList();
+		this.cluster.await("all acknowledgments", () -> flushes.stream().allMatch(CompletableFuture::isDone), limit);
+	}
+
+	private void assertEverythingArrived() {
+		for (Endpoint receiver : this.endpoints) {
+			assertThat(receiver.lost).isZero();
+			for (int sender = 0; sender < this.endpoints.size(); sender++) {
+				assertThat(receiver.from(sender)).as("from %d at %s", sender, receiver.member.name())
+					.isEqualTo((get(sender) == receiver) ? List.of()
+							: IntStream.range(0, get(sender).sent.size()).boxed().toList());
+			}
+		}
+	}
+
+	/**
+	 * One member's side of the topic. It records each message as its index at the sender.
+	 */
+	private final class Endpoint implements Topic.Listener {
+
+		private final SimulatedMember member;
+
+		private final List<byte[]> sent = new ArrayList<>();
+
+		private final Map<String, List<Integer>> received = new HashMap<>();
+
+		private Topic topic;
+
+		private int completed;
+
+		private long lost;
+
+		/** The time that the listener needs for each message. */
+		private Duration pace = Duration.ZERO;
+
+		private Duration latest = Duration.ZERO;
+
+		Endpoint(SimulatedMember member) {
+			this.member = member;
+			member.memberlist()
+				.runtime()
+				.execute(() -> this.topic = Channels.of(member.memberlist())
+					.topics()
+					.open("test", Topic.Kind.MESSAGES, this));
+		}
+
+		void send(int count, int size) {
+			this.member.memberlist().runtime().execute(() -> {
+				for (int i = 0; i < count; i++) {
+					byte[] message = new byte[size];
+					new Random(this.sent.size()).nextBytes(message);
+					if (this.topic.send(message, () -> this.completed++)) {
+						this.sent.add(message);
+					}
+				}
+			});
+		}
+
+		CompletableFuture<Void> flush() {
+			CompletableFuture<Void> flushed = new CompletableFuture<>();
+			this.member.memberlist().runtime().execute(() -> this.topic.flush(() -> flushed.complete(null)));
+			return flushed;
+		}
+
+		List<Integer> from(int sender) {
+			return this.received.computeIfAbsent(get(sender).member.name(), (name) -> new ArrayList<>());
+		}
+
+		long count(Counter counter) {
+			return Channels.of(this.member.memberlist()).metrics().count(counter);
+		}
+
+		@Override
+		public void message(Topic.Delivery message) {
+			int sender = TopicTests.this.cluster.members().indexOf(TopicTests.this.cluster.member(message.sender()));
+			List<byte[]> candidates = get(sender).sent;
+			int expected = (int) (from(sender).size() + this.lost);
+			from(sender).add(IntStream.range(expected, candidates.size())
+				.filter((index) -> Arrays.equals(candidates.get(index), message.payload()))
+				.findFirst()
+				.orElse(-1));
+			this.latest = TopicTests.this.cluster.now();
+		}
+
+		@Override
+		public void lost(String sender, long count) {
+			this.lost += count;
+		}
+
+		@Override
+		public boolean isReady() {
+			return TopicTests.this.cluster.now().minus(this.latest).compareTo(this.pace) >= 0;
+		}
+
+	}
+
+}

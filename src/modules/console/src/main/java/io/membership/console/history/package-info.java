@@ -1,5 +1,0 @@
-/** Recent events of the cluster, for the console. */
-@NullMarked
-package io.membership.console.history;
-
-import org.jspecify.annotations.NullMarked;

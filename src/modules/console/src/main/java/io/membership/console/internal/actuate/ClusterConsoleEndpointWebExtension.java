@@ -1,0 +1,75 @@
+package io.membership.console.internal.actuate;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+import io.membership.console.internal.history.ClusterHistory;
+import io.membership.console.internal.history.HistoryEntry;
+import io.membership.console.internal.overview.Overviews;
+import io.membership.console.internal.overview.Overviews.Overview;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
+import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
+
+/**
+ * Adds the data of the overview and the event history to the
+ * {@link ClusterConsoleEndpoint}. They contain member names, so they are available only
+ * if the {@code cluster} endpoint is too.
+ */
+@EndpointWebExtension(endpoint = ClusterConsoleEndpoint.class)
+public final class ClusterConsoleEndpointWebExtension implements AopInfrastructureBean {
+
+	private final Overviews overviews;
+
+	private final @Nullable ClusterHistory history;
+
+	private final Supplier<PathMappedEndpoints> endpoints;
+
+	/**
+	 * Creates the extension.
+	 * @param overviews provides the overview
+	 * @param history the recent events; {@code null} if they are not recorded
+	 * @param endpoints supplies the exposed endpoints
+	 */
+	public ClusterConsoleEndpointWebExtension(Overviews overviews, @Nullable ClusterHistory history,
+			Supplier<PathMappedEndpoints> endpoints) {
+		this.overviews = overviews;
+		this.history = history;
+		this.endpoints = endpoints;
+	}
+
+	/**
+	 * Returns the overview, or up to 1,000 recent events of each kind. A request for the
+	 * events that accepts {@code text/event-stream} receives them as a stream instead.
+	 * @param part {@code overview} or {@code events}
+	 * @param after the ID of the event after which to start, or {@code null} for all
+	 * @return the part, or {@code null} if it is not available
+	 */
+	@ReadOperation
+	@RegisterReflectionForBinding({ Overview.class, EventsDescriptor.class })
+	public @Nullable OperationResponseBody part(@Selector String part, @Nullable Long after) {
+		if (this.endpoints.get().getPath(EndpointId.of("cluster")) == null) {
+			return null;
+		}
+		if (part.equals("events") && this.history != null) {
+			return new EventsDescriptor(this.history.after((after != null) ? after : 0));
+		}
+		return part.equals("overview") ? this.overviews.get() : null;
+	}
+
+	/**
+	 * Recent events.
+	 *
+	 * @param events the events, oldest first
+	 */
+	public record EventsDescriptor(List<HistoryEntry> events) implements OperationResponseBody {
+	}
+
+}

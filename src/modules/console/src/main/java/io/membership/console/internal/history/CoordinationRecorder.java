@@ -1,0 +1,58 @@
+package io.membership.console.internal.history;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+import io.membership.ClusterMember;
+import io.membership.jobs.QuorumStatus;
+import io.membership.jobs.event.ClusterMergedEvent;
+import io.membership.jobs.event.ClusterSplitEvent;
+import io.membership.jobs.event.CoordinationApplicationEvent;
+import io.membership.jobs.event.QuorumLostEvent;
+import io.membership.jobs.event.QuorumRestoredEvent;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.context.ApplicationListener;
+
+/** Records changes of the quorum and partitions. Requires {@code membership-jobs}. */
+public final class CoordinationRecorder
+		implements ApplicationListener<CoordinationApplicationEvent>, AopInfrastructureBean {
+
+	private static final int NAMES_SHOWN = 10;
+
+	private final ClusterHistory history;
+
+	/**
+	 * Creates the recorder.
+	 * @param history receives the entries
+	 */
+	public CoordinationRecorder(ClusterHistory history) {
+		this.history = history;
+	}
+
+	@Override
+	public void onApplicationEvent(CoordinationApplicationEvent event) {
+		if (event instanceof QuorumRestoredEvent restored) {
+			this.history.add("quorum", null, null, describe(restored.getStatus()));
+		}
+		else if (event instanceof QuorumLostEvent lost) {
+			this.history.add("quorum-lost", null, null, describe(lost.getStatus()));
+		}
+		else if (event instanceof ClusterSplitEvent split) {
+			this.history.add("split", null, null, "Lost at the same time: " + names(split.getMembers()));
+		}
+		else if (event instanceof ClusterMergedEvent merged) {
+			this.history.add("merged", null, null, "Returned: " + names(merged.getMembers()));
+		}
+	}
+
+	private static String describe(QuorumStatus status) {
+		return status.answering() + " reachable, " + status.required() + " required";
+	}
+
+	private static String names(List<ClusterMember> members) {
+		String names = members.stream().limit(NAMES_SHOWN).map(ClusterMember::name).collect(Collectors.joining(", "));
+		return (members.size() > NAMES_SHOWN) ? names + " and " + (members.size() - NAMES_SHOWN) + " more" : names;
+	}
+
+}

@@ -1,0 +1,34 @@
+package io.membership.console.internal.history;
+
+import java.time.Instant;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An event as observed by the local member. Names and texts are untrusted.
+ *
+ * @param id the ID of the entry; IDs increase, even across restarts of the application
+ * @param time when the event was observed, according to the local clock
+ * @param kind the kind of event, such as {@code joined} or {@code query}
+ * @param member name of the member that the event is about, or that sent it; {@code null}
+ * if it is unknown or the event is about the cluster
+ * @param name name of the user event or query; {@code null} for others
+ * @param text details, at most 500 characters; {@code null} for none
+ */
+public record HistoryEntry(long id, Instant time, String kind, @Nullable String member, @Nullable String name,
+		@Nullable String text) {
+
+	private static final int LONGEST = 500;
+
+	/** Truncates the texts, so that the size of a history is bounded. */
+	public HistoryEntry {
+		member = shortened(member);
+		name = shortened(name);
+		text = shortened(text);
+	}
+
+	private static @Nullable String shortened(@Nullable String text) {
+		return (text == null || text.length() <= LONGEST) ? text : text.substring(0, LONGEST - 1) + "\u2026";
+	}
+
+}

@@ -1,0 +1,85 @@
+package io.membership.console.internal.history;
+
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+import io.membership.spring.internal.LocalNode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextClosedEvent;
+
+/**
+ * Records the history of the cluster until the application context starts to close. A
+ * single thread polls for changes and sends keep-alives to all clients.
+ */
+public final class HistoryLifecycle
+		implements ApplicationListener<ContextClosedEvent>, DisposableBean, AopInfrastructureBean {
+
+	private static final Logger logger = LoggerFactory.getLogger(HistoryLifecycle.class);
+
+	/** Well below the one-minute idle timeout of common reverse proxies. */
+	private static final int KEEP_ALIVE_SECONDS = 15;
+
+	private final ApplicationContext context;
+
+	private final ClusterHistory history = new ClusterHistory();
+
+	private final HistoryRecorder recorder;
+
+	private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor((task) -> {
+		Thread thread = new Thread(task, "cluster-history");
+		thread.setDaemon(true);
+		return thread;
+	});
+
+	/**
+	 * Creates the history and starts recording.
+	 * @param context the context; closing it closes all streams
+	 * @param node the local member
+	 */
+	public HistoryLifecycle(ApplicationContext context, LocalNode node) {
+		this.context = context;
+		this.recorder = new HistoryRecorder(this.history, node, node.cluster().orElseThrow());
+		this.clock.scheduleWithFixedDelay(this::check, 1, 1, TimeUnit.SECONDS);
+		this.clock.scheduleWithFixedDelay(this.history::keepAlive, KEEP_ALIVE_SECONDS, KEEP_ALIVE_SECONDS,
+				TimeUnit.SECONDS);
+	}
+
+	/**
+	 * Returns the history.
+	 * @return the recorded events
+	 */
+	public ClusterHistory history() {
+		return this.history;
+	}
+
+	@Override
+	public void onApplicationEvent(ContextClosedEvent event) {
+		if (event.getApplicationContext() == this.context) {
+			destroy();
+		}
+	}
+
+	@Override
+	public void destroy() {
+		this.clock.shutdownNow();
+		this.recorder.close();
+		this.history.close();
+	}
+
+	private void check() {
+		try {
+			this.recorder.check();
+		}
+		catch (RuntimeException ex) {
+			logger.debug("Failed to record pauses and key changes in the event history", ex);
+		}
+	}
+
+}

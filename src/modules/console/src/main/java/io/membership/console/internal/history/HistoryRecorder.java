@@ -1,0 +1,103 @@
+package io.membership.console.internal.history;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+import io.membership.Addresses;
+import io.membership.ClusterMember;
+import io.membership.Keyring;
+import io.membership.MemberStatus;
+import io.membership.Subscription;
+import io.membership.cluster.Cluster;
+import io.membership.cluster.ClusterEvent;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.spring.internal.LocalNode;
+import org.jspecify.annotations.Nullable;
+
+/** Records the events of one cluster in its history. */
+final class HistoryRecorder {
+
+	private final ClusterHistory history;
+
+	private final LocalNode node;
+
+	private final Subscription subscription;
+
+	private long stalls;
+
+	private @Nullable String key;
+
+	HistoryRecorder(ClusterHistory history, LocalNode node, Cluster cluster) {
+		this.history = history;
+		this.node = node;
+		this.key = primaryKey();
+		this.subscription = cluster.subscribePaused(this::record);
+		this.subscription.resume();
+	}
+
+	/** Polls for changes that raise no event: local pauses and a new primary key. */
+	void check() {
+		MemberlistMetrics metrics = this.node.memberlist().metrics();
+		long count = metrics.count(Counter.STALLS);
+		if (count > this.stalls) {
+			this.history.add("stalled", this.node.memberlist().config().name(), null,
+					"This member was stalled for " + Duration.ofNanos(metrics.lastStallNanos()).toMillis() + " ms");
+		}
+		this.stalls = count;
+		String now = primaryKey();
+		if (now != null && !now.equals(this.key)) {
+			this.history.add("key", this.node.memberlist().config().name(), null,
+					"This member encrypts with the key " + now);
+		}
+		this.key = now;
+	}
+
+	void close() {
+		this.subscription.close();
+	}
+
+	private @Nullable String primaryKey() {
+		byte[] primary = this.node.memberlist().keyring().primary();
+		return (primary != null) ? Keyring.fingerprint(primary) : null;
+	}
+
+	private void record(ClusterEvent event) {
+		if (event instanceof ClusterEvent.MembersChanged change) {
+			change.members().forEach((member) -> add(kind(change, member), member));
+		}
+		else if (event instanceof ClusterEvent.User user) {
+			this.history.add("event", null, user.name(), text(user.payload()));
+		}
+		else if (event instanceof ClusterEvent.Query query) {
+			// the argument of a query is business data
+			this.history.add("query", query.query().source(), query.query().name(), null);
+			query.query().ignore();
+		}
+		else if (event instanceof ClusterEvent.NameConflict conflict) {
+			this.history.add("conflict", conflict.name(), null, Addresses.format(conflict.other())
+					+ " uses this member's name, which " + (conflict.lost() ? "lost" : "won") + " the vote");
+		}
+	}
+
+	private void add(String kind, ClusterMember member) {
+		this.history.add(kind, member.name(), null, Addresses.format(member.address()));
+	}
+
+	private static String kind(ClusterEvent.MembersChanged change, ClusterMember member) {
+		return switch (change.type()) {
+			case JOINED -> "joined";
+			case UPDATED -> (change.statusOnly() && member.status() == MemberStatus.LEAVING) ? "leaving" : "updated";
+			case SUSPECTED -> "suspected";
+			case RECOVERED -> "recovered";
+			case LEFT -> "left";
+			case FAILED -> "failed";
+			case REAPED -> "forgotten";
+		};
+	}
+
+	private static @Nullable String text(byte[] payload) {
+		return (payload.length > 0) ? new String(payload, StandardCharsets.UTF_8) : null;
+	}
+
+}

@@ -1,0 +1,84 @@
+package io.membership.console.internal.web;
+
+import java.io.IOException;
+
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.security.web.csrf.CsrfToken;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Servlet filter that serves the console's page and resources, because an actuator
+ * endpoint cannot set the headers that they require. Runs after Spring Security's
+ * filters.
+ */
+public final class ConsoleFilter implements Filter, AopInfrastructureBean {
+
+	private static final boolean SECURITY = ClassUtils.isPresent("org.springframework.security.web.csrf.CsrfToken",
+			ConsoleFilter.class.getClassLoader());
+
+	private final ConsoleFiles files = new ConsoleFiles();
+
+	private final EndpointPath path;
+
+	/**
+	 * Creates the filter.
+	 * @param path path of the console
+	 */
+	public ConsoleFilter(EndpointPath path) {
+		this.path = path;
+	}
+
+	@Override
+	public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+			throws IOException, ServletException {
+		String rest = ServletRequests.rest(request, this.path);
+		if (rest == null || !answer((HttpServletRequest) request, (HttpServletResponse) response, rest)) {
+			chain.doFilter(request, response);
+		}
+	}
+
+	private boolean answer(HttpServletRequest request, HttpServletResponse response, String rest) throws IOException {
+		if (rest.isEmpty()) {
+			if (!ServletRequests.accepts(request, "text/html")) {
+				return false;
+			}
+			response.setStatus(HttpServletResponse.SC_FOUND);
+			response.setHeader("Location", ConsoleFiles.withSlash(request.getRequestURI()));
+			response.setHeader("Cache-Control", "no-store");
+			return true;
+		}
+		ConsoleFile file = rest.equals("/") ? this.files.page(SECURITY ? Csrf.header(request) : null)
+				: this.files.find(rest.substring(1));
+		if (file == null) {
+			return false;
+		}
+		file.headers().forEach(response::setHeader);
+		if (file.isKnown(request.getHeader("If-None-Match"))) {
+			response.setStatus(HttpServletResponse.SC_NOT_MODIFIED);
+			return true;
+		}
+		response.setContentLength(file.body().length);
+		response.getOutputStream().write(file.body());
+		return true;
+	}
+
+	/** Loaded only if Spring Security is on the class path. */
+	private static final class Csrf {
+
+		private static @Nullable CsrfHeader header(HttpServletRequest request) {
+			return (request.getAttribute(CsrfToken.class.getName()) instanceof CsrfToken token)
+					? new CsrfHeader(token.getHeaderName(), token.getToken()) : null;
+		}
+
+	}
+
+}

@@ -1,0 +1,83 @@
+package io.membership.console.internal.web;
+
+import java.net.URI;
+
+import reactor.core.publisher.Mono;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.security.web.server.csrf.CsrfToken;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebFilterChain;
+
+/** WebFlux counterpart of {@link ConsoleFilter}. */
+public final class ConsoleWebFilter implements WebFilter, AopInfrastructureBean {
+
+	private static final boolean SECURITY = ClassUtils
+		.isPresent("org.springframework.security.web.server.csrf.CsrfToken", ConsoleWebFilter.class.getClassLoader());
+
+	private final ConsoleFiles files = new ConsoleFiles();
+
+	private final EndpointPath path;
+
+	/**
+	 * Creates the filter.
+	 * @param path path of the console
+	 */
+	public ConsoleWebFilter(EndpointPath path) {
+		this.path = path;
+	}
+
+	@Override
+	public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+		ServerHttpRequest request = exchange.getRequest();
+		String rest = ExchangeRequests.rest(request, this.path);
+		if (rest == null) {
+			return chain.filter(exchange);
+		}
+		if (rest.isEmpty()) {
+			if (!ExchangeRequests.accepts(request, "text/html")) {
+				return chain.filter(exchange);
+			}
+			ServerHttpResponse response = exchange.getResponse();
+			response.setStatusCode(HttpStatus.FOUND);
+			response.getHeaders().setLocation(URI.create(ConsoleFiles.withSlash(request.getURI().getRawPath())));
+			response.getHeaders().set("Cache-Control", "no-store");
+			return response.setComplete();
+		}
+		if (rest.equals("/")) {
+			return (SECURITY ? Csrf.header(exchange) : Mono.<CsrfHeader>empty()).map(this.files::page)
+				.switchIfEmpty(Mono.fromSupplier(() -> this.files.page(null)))
+				.flatMap((page) -> write(exchange, page));
+		}
+		ConsoleFile file = this.files.find(rest.substring(1));
+		return (file != null) ? write(exchange, file) : chain.filter(exchange);
+	}
+
+	private static Mono<Void> write(ServerWebExchange exchange, ConsoleFile file) {
+		ServerHttpResponse response = exchange.getResponse();
+		file.headers().forEach(response.getHeaders()::set);
+		if (file.isKnown(exchange.getRequest().getHeaders().getFirst("If-None-Match"))) {
+			response.setStatusCode(HttpStatus.NOT_MODIFIED);
+			return response.setComplete();
+		}
+		response.getHeaders().setContentLength(file.body().length);
+		return response.writeWith(Mono.fromSupplier(() -> response.bufferFactory().wrap(file.body())));
+	}
+
+	/** Loaded only if Spring Security is on the class path. */
+	private static final class Csrf {
+
+		private static Mono<CsrfHeader> header(ServerWebExchange exchange) {
+			Mono<CsrfToken> token = exchange.getAttribute(CsrfToken.class.getName());
+			return (token != null) ? token.map((it) -> new CsrfHeader(it.getHeaderName(), it.getToken()))
+					: Mono.empty();
+		}
+
+	}
+
+}

@@ -1,0 +1,56 @@
+package io.membership.console.internal.web;
+
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
+
+/**
+ * The configured path of an endpoint within the web application. It is resolved on the
+ * first request, after all endpoints have been created.
+ */
+public final class EndpointPath {
+
+	private final EndpointId endpoint;
+
+	private final Supplier<PathMappedEndpoints> endpoints;
+
+	private final String prefix;
+
+	private volatile @Nullable String path;
+
+	/**
+	 * Creates the path.
+	 * @param prefix path of the dispatcher servlet; empty for none
+	 * @param endpoint id of the endpoint
+	 * @param endpoints supplies the paths of all endpoints
+	 */
+	public EndpointPath(String prefix, String endpoint, Supplier<PathMappedEndpoints> endpoints) {
+		this.prefix = prefix;
+		this.endpoint = EndpointId.of(endpoint);
+		this.endpoints = endpoints;
+	}
+
+	/**
+	 * Returns the part of a request path that follows the endpoint's path.
+	 * @param request path of a request within the web application
+	 * @return the remainder, which is empty or starts with a slash, or {@code null} if
+	 * the request is not for this endpoint or the endpoint is not exposed
+	 */
+	@Nullable String rest(String request) {
+		String known = this.path;
+		if (known == null) {
+			known = this.endpoints.get().getPath(this.endpoint);
+			known = (known != null) ? this.prefix + known : "";
+			this.path = known;
+		}
+		if (known.isEmpty() || !request.startsWith(known)) {
+			return null;
+		}
+		String rest = request.substring(known.length());
+		return (rest.isEmpty() || rest.startsWith("/")) ? rest : null;
+	}
+
+}

@@ -1,0 +1,86 @@
+package io.membership.console.internal.web;
+
+import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
+
+import io.membership.console.internal.history.ClusterHistory;
+import io.membership.console.internal.history.HistoryStream;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.FluxSink;
+import reactor.core.publisher.Mono;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebFilterChain;
+
+/** WebFlux counterpart of {@link EventStreamFilter}. */
+public final class EventStreamWebFilter implements WebFilter, AopInfrastructureBean {
+
+	private final EndpointPath path;
+
+	private final Supplier<ClusterHistory> history;
+
+	/**
+	 * Creates the filter.
+	 * @param path path of the console
+	 * @param history supplies the history
+	 */
+	public EventStreamWebFilter(EndpointPath path, Supplier<ClusterHistory> history) {
+		this.path = path;
+		this.history = history;
+	}
+
+	@Override
+	public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+		ServerHttpRequest request = exchange.getRequest();
+		String rest = ExchangeRequests.rest(request, this.path);
+		if (!EventStreams.PATH.equals(rest) || !ExchangeRequests.accepts(request, EventStreams.TYPE)) {
+			return chain.filter(exchange);
+		}
+
+		ClusterHistory history = this.history.get();
+		ServerHttpResponse response = exchange.getResponse();
+
+		EventStreams.HEADERS.forEach(response.getHeaders()::set);
+		long position = EventStreams.position(request.getHeaders().getFirst("Last-Event-ID"));
+		return response.writeAndFlushWith(events(history, position)
+			.map((text) -> Mono.just(response.bufferFactory().wrap(text.getBytes(StandardCharsets.UTF_8)))));
+	}
+
+	/** Completes immediately if no stream is available; the browser then retries. */
+	private static Flux<String> events(ClusterHistory history, long position) {
+		return Flux.create((sink) -> {
+			HistoryStream stream = history.open(position, new Reader(sink));
+			if (stream == null) {
+				sink.complete();
+				return;
+			}
+			sink.onDispose(stream::close);
+			sink.onRequest((count) -> stream.proceed());
+		}, FluxSink.OverflowStrategy.BUFFER);
+	}
+
+	/** Respects the back pressure of the connection. */
+	private record Reader(FluxSink<String> sink) implements HistoryStream.Output {
+
+		@Override
+		public boolean isReady() {
+			return !this.sink.isCancelled() && this.sink.requestedFromDownstream() > 0;
+		}
+
+		@Override
+		public void write(String text) {
+			this.sink.next(text);
+		}
+
+		@Override
+		public void close() {
+			this.sink.complete();
+		}
+
+	}
+
+}

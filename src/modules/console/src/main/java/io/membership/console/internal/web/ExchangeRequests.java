@@ -1,0 +1,34 @@
+package io.membership.console.internal.web;
+
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.http.HttpMethod;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+
+/** Request matching for the WebFlux filters. */
+final class ExchangeRequests {
+
+	private static final Set<HttpMethod> READS = Set.of(HttpMethod.GET, HttpMethod.HEAD);
+
+	private ExchangeRequests() {
+	}
+
+	/**
+	 * Returns the part of the request path that follows an endpoint's path.
+	 * @param request any request
+	 * @param path path of the endpoint
+	 * @return the remainder, or {@code null} unless this is a GET or HEAD request for the
+	 * endpoint
+	 */
+	static @Nullable String rest(ServerHttpRequest request, EndpointPath path) {
+		return READS.contains(request.getMethod()) ? path.rest(request.getPath().pathWithinApplication().value())
+				: null;
+	}
+
+	static boolean accepts(ServerHttpRequest request, String type) {
+		return request.getHeaders().getOrEmpty("Accept").stream().anyMatch((accepted) -> accepted.contains(type));
+	}
+
+}

@@ -1,0 +1,5 @@
+/** Servlet and WebFlux filters that serve the console and its event stream. */
+@NullMarked
+package io.membership.console.internal.web;
+
+import org.jspecify.annotations.NullMarked;

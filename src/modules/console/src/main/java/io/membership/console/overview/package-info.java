@@ -1,7 +1,0 @@
-/**
- * The parts of the console's overview that no other endpoint provides.
- */
-@NullMarked
-package io.membership.console.overview;
-
-import org.jspecify.annotations.NullMarked;

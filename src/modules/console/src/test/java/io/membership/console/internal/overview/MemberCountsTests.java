@@ -1,0 +1,24 @@
+package io.membership.console.internal.overview;
+
+import java.time.Instant;
+
+import io.membership.console.internal.overview.MemberCounts.Sample;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class MemberCountsTests {
+
+	private final MemberCounts counts = new MemberCounts();
+
+	@Test
+	void onlyTheChangesOfTheLastHourAreKept() {
+		for (int i = 0; i < 72_000; i++) {
+			this.counts.record(Instant.ofEpochMilli(500L * i), i, 0);
+		}
+		assertThat(this.counts.samples()).hasSize(3601);
+		this.counts.record(Instant.ofEpochSecond(100_000), 71_999, 0);
+		assertThat(this.counts.samples()).containsExactly(new Sample(35_999, 71_999, 0));
+	}
+
+}

@@ -1,0 +1,331 @@
+package io.membership.console.internal.web;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import io.membership.console.internal.actuate.ClusterConsoleEndpoint.EndpointDescriptor;
+import io.membership.spring.internal.actuate.MemberDescriptor;
+import io.membership.testing.Browser;
+import io.membership.testing.BrowserTab;
+import io.membership.testing.RequiresProgram;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static io.membership.testing.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The console in a browser, in windows of a telephone and of a desk, with few and with
+ * many members. Pictures of it are in {@code target/console}.
+ */
+@RequiresProgram("chromium")
+class ConsolePageTests {
+
+	private static final String AXE = "/META-INF/resources/webjars/axe-core/4.6.3/axe.min.js";
+
+	private static final List<String> VIEWS = List.of("overview", "members", "members/shop-3", "map", "timeline",
+			"services", "messages", "leaders", "keys", "diagnosis");
+
+	private static Browser browser;
+
+	private ConsoleStub stub;
+
+	@BeforeAll
+	static void startTheBrowser(@TempDir Path folder) {
+		browser = new Browser(folder);
+		browser.start();
+	}
+
+	@AfterAll
+	static void closeTheBrowser() {
+		browser.close();
+	}
+
+	@BeforeEach
+	void startTheServer() {
+		this.stub = new ConsoleStub();
+	}
+
+	@AfterEach
+	void stopTheServer() {
+		this.stub.close();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "420, 5, light", "420, 200, dark", "1280, 5, dark", "1280, 200, light" })
+	void everythingFitsIntoTheWindow(int width, int members, String colorScheme) throws IOException {
+		this.stub.showMembers(members);
+		this.stub.deviations.putAll(Map.of("shop-2", "differs", "shop-4", "silent"));
+		try (BrowserTab page = browser.open(this.stub.address() + "#members", width, 900, colorScheme)) {
+			page.await("document.querySelectorAll('.members tbody tr').length === " + members);
+			for (String view : VIEWS) {
+				open(page, view);
+				page.screenshot(Files.createDirectories(Path.of("target", "console"))
+					.resolve("%s-%s-%s-%s.png".formatted(view.replace('/', '-'), width, members, colorScheme)));
+				assertThat(page.evaluate("document.scrollingElement.scrollWidth").asInt()).as(view)
+					.isLessThanOrEqualTo(width);
+				assertThat(page.evaluate("""
+						[...document.querySelectorAll('main *')]
+							.filter((it) => it.getClientRects().length && it.scrollWidth > it.clientWidth + 1
+								&& !it.closest('svg, .hidden') && getComputedStyle(it).display !== 'inline')
+							.map((it) => it.tagName + ' ' + it.className + ' ' + it.textContent.slice(0, 60))
+						""").valueStream()).as("elements of %s that are cut or need a scroll bar", view).isEmpty();
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "light", "dark" })
+	void noViewViolatesAnAccessibilityRule(String colorScheme) throws IOException {
+		this.stub.showMembers(12);
+		this.stub.deviations.put("shop-2", "differs");
+		String axe;
+		try (InputStream script = ConsolePageTests.class.getResourceAsStream(AXE)) {
+			axe = new String(script.readAllBytes(), StandardCharsets.UTF_8);
+		}
+		try (BrowserTab page = browser.open(this.stub.address() + "#members", 1280, 900, colorScheme)) {
+			page.await("document.querySelectorAll('.members tbody tr').length === 12");
+			page.evaluate(axe + "; true");
+			for (String view : VIEWS) {
+				open(page, view);
+				assertThat(page
+					.evaluate(
+							"""
+									axe.run(document, {resultTypes: ['violations']}).then(({violations}) => violations.flatMap((it) =>
+										it.nodes.map((node) => `${it.id}: ${node.html.slice(0, 150)} ${node.failureSummary}`)))
+									""")
+					.valueStream()).as(view).isEmpty();
+			}
+		}
+	}
+
+	@Test
+	void dataFromOtherMembersIsRenderedOnlyAsText() {
+		String hostile = "<img src=x onerror=document.title='taken'>";
+		this.stub.show(List.of(ConsoleStub.member(ConsoleStub.SELF, "alive", false, 1),
+				ConsoleStub.member(hostile, "alive", false, 2)));
+		this.stub.history.add("event", null, hostile, "<script>document.title='taken'</script>");
+		try (BrowserTab page = browser.open(this.stub.address() + "#members", 1280, 900, "light")) {
+			page.await("document.querySelectorAll('.members tbody tr').length === 2");
+			page.evaluate("document.querySelectorAll('.members tbody a')[0].click()");
+			page.await("document.querySelector('.detail h2')?.textContent.startsWith('<img')");
+			for (String view : List.of("overview", "map", "timeline", "services", "messages", "leaders", "keys")) {
+				open(page, view);
+				page.await("document.querySelector('main').textContent.includes('<img')");
+				assertThat(page.evaluate("document.querySelectorAll('main img, main script').length").asInt()).as(view)
+					.isZero();
+			}
+			assertThat(page.evaluate("document.title").asString()).startsWith(ConsoleStub.SELF);
+		}
+	}
+
+	@Test
+	void theKeyboardAloneOpensAMemberAndRemovesIt() {
+		this.stub.showMembers(3);
+		try (BrowserTab page = browser.open(this.stub.address() + "#members", 1280, 900, "light")) {
+			page.await("document.querySelectorAll('.members tbody tr').length === 3");
+			tabTo(page, "shop-3");
+			page.press("Enter");
+			page.await("document.activeElement.matches('.detail')");
+			tabTo(page, "Remove from the cluster");
+			page.press("Enter");
+			page.await("document.querySelector('#dialog').open");
+			page.press("Escape");
+			page.await("!document.querySelector('#dialog').open");
+			assertThat(this.stub.changes).isEmpty();
+			tabTo(page, "Remove from the cluster");
+			page.press("Enter");
+			page.await("document.querySelector('#dialog').open");
+			tabTo(page, "Remove");
+			page.press("Enter");
+			eventually(() -> assertThat(this.stub.changes).singleElement()
+				.asString()
+				.startsWith("DELETE cluster name=shop-3"));
+		}
+	}
+
+	@Test
+	void theAnswersToAQueryAreShown() {
+		this.stub.showMembers(2);
+		try (BrowserTab page = browser.open(this.stub.address() + "#messages", 1280, 900, "light")) {
+			page.await("document.querySelector('[placeholder=load]') !== null");
+			page.evaluate("const name = document.querySelector('[placeholder=load]'); name.focus();"
+					+ " name.value = 'load'; name.dispatchEvent(new Event('input'))");
+			page.press("Enter");
+			page.await("document.querySelector('#dialog').open");
+			page.press("Enter");
+			page.await("document.querySelector('main').textContent.includes('1 answered, 2 received it')");
+			assertThat(page.evaluate("document.querySelector('.answers').textContent").asString())
+				.isEqualTo("shop-10.4shop-2received it and did not answer");
+		}
+	}
+
+	@Test
+	void theEnterKeyConfirmsAnOperationUnlessItIsDangerous() {
+		this.stub.showMembers(3);
+		try (BrowserTab page = browser.open(this.stub.address() + "#messages", 1280, 900, "light")) {
+			page.await("document.querySelector('[placeholder=deploy]') !== null");
+			page.evaluate("const name = document.querySelector('[placeholder=deploy]'); name.focus();"
+					+ " name.value = 'deploy'; name.dispatchEvent(new Event('input'))");
+			page.press("Enter");
+			page.await("document.querySelector('#dialog').open");
+			page.press("Enter");
+			eventually(
+					() -> assertThat(this.stub.changes).singleElement().asString().startsWith("POST cluster/events"));
+			open(page, "members/shop-3");
+			tabTo(page, "Remove from the cluster");
+			page.press("Enter");
+			page.await("document.querySelector('#dialog').open");
+			page.press("Enter");
+			page.await("!document.querySelector('#dialog').open");
+			assertThat(this.stub.changes).hasSize(1);
+		}
+	}
+
+	@Test
+	void onlyAMaintenanceCanBeEnded() {
+		this.stub.showMembers(3);
+		this.stub.reason = "maintenance: a new disk";
+		try (BrowserTab page = browser.open(this.stub.address() + "#services", 1280, 900, "light")) {
+			page.await("document.querySelector('.actions button')?.textContent === 'End maintenance'");
+			assertThat(page.evaluate("document.querySelector('main .badge').textContent").asString())
+				.isEqualTo("maintenance");
+			assertThat(page.evaluate("document.querySelector('.note').textContent").asString()).isEqualTo("a new disk");
+		}
+		this.stub.reason = "overloaded member";
+		try (BrowserTab page = browser.open(this.stub.address() + "#services", 1280, 900, "light")) {
+			page.await("document.querySelector('.note')?.textContent === 'overloaded member'");
+			page.await("document.querySelector('.actions button')?.textContent === 'Maintenance\u2026'");
+		}
+	}
+
+	@Test
+	void theServicesOfAnOpenMemberFollowItsFailure() {
+		this.stub.showMembers(2);
+		try (BrowserTab page = browser.open(this.stub.address() + "#members/shop-2", 1280, 900, "light")) {
+			page.await("document.querySelector('.detail .plain')?.textContent.includes('passing')");
+			this.stub.show(List.of(ConsoleStub.member(ConsoleStub.SELF, "alive", false, 1),
+					ConsoleStub.member("shop-2", "failed", false, 2)));
+			page.await("document.querySelector('.detail .plain').textContent.includes('critical')");
+		}
+	}
+
+	@Test
+	void aClusterWithoutAKeyHasNoneToRotate() {
+		this.stub.showMembers(3);
+		this.stub.encrypted = false;
+		try (BrowserTab page = browser.open(this.stub.address() + "#keys", 1280, 900, "light")) {
+			page.await("document.querySelector('main')?.innerText.includes('The cluster is not encrypted.')");
+			assertThat(page.evaluate("document.querySelector('main').innerText").asString()).doesNotContain("Rotate")
+				.doesNotContain("failure");
+		}
+	}
+
+	@Test
+	void anOperatorRemovesAVoterThatHasFailedAndMovesTheLeadershipToAnother() {
+		this.stub.showMembers(3);
+		try (BrowserTab page = browser.open(this.stub.address() + "#leaders", 1280, 900, "light")) {
+			page.await("document.querySelectorAll('td.actions button').length === 3");
+			String confirm = "document.querySelector('#dialog-yes').click();";
+			page.evaluate(clickOn("Let it lead"));
+			// the browser has not reported yet that the dialog was closed
+			page.evaluate(confirm + clickOn("Remove"));
+			page.evaluate(confirm + clickOn("Give up"));
+			page.evaluate(confirm);
+			eventually(() -> assertThat(this.stub.changes).hasSize(3)
+				.anyMatch((change) -> change.matches("POST clusterleadership/transfer .*\"name\":\"shop-2/.*"))
+				.anyMatch((change) -> change.matches("POST clusterleadership/remove .*\"name\":\"shop-3/.*"))
+				.anyMatch((change) -> change.matches("POST clusterleadership/yield .*\"name\":\"reports\".*")));
+		}
+	}
+
+	private static String clickOn(String operation) {
+		return "[...document.querySelectorAll('td.actions button')].find((it) => it.textContent.startsWith('"
+				+ operation + "')).click();";
+	}
+
+	@Test
+	void theLeadersViewAppearsOnlyWithItsEndpoint() {
+		this.stub.showMembers(3);
+		this.stub.endpoints.put("clusterleadership", new EndpointDescriptor("clusterleadership", List.of("GET")));
+		try (BrowserTab page = browser.open(this.stub.address() + "#leaders", 1280, 900, "light")) {
+			page.await("document.querySelectorAll('.rows tbody tr').length === 6");
+			assertThat(page.evaluate("document.querySelectorAll('td.actions button').length").asInt()).isZero();
+		}
+		this.stub.endpoints.remove("clusterleadership");
+		try (BrowserTab page = browser.open(this.stub.address() + "#members", 1280, 900, "light")) {
+			page.await("document.querySelectorAll('#views li').length > 5");
+			assertThat(page.evaluate("document.querySelector('#views').textContent").asString())
+				.doesNotContain("Leaders");
+		}
+	}
+
+	@Test
+	void withoutServiceDiscoveryTheConsoleShowsNoServices() {
+		this.stub.showMembers(3);
+		this.stub.endpoints.remove("clusterservices");
+		try (BrowserTab page = browser.open(this.stub.address() + "#members/shop-2", 1280, 900, "light")) {
+			page.await("document.querySelector('.detail h2')?.textContent.startsWith('shop-2')");
+			assertThat(page.evaluate("document.body.innerText").asString()).contains("Overview", "Diagnosis")
+				.doesNotContain("Services");
+		}
+	}
+
+	@Test
+	void aPartitionIsSeenAsItHappens() throws IOException {
+		this.stub.showMembers(9);
+		try (BrowserTab page = browser.open(this.stub.address() + "#map", 1280, 900, "light")) {
+			page.await("document.querySelectorAll('.dot.alive').length === 6");
+			List<MemberDescriptor> split = new ArrayList<>();
+			for (int number = 1; number <= 9; number++) {
+				split.add(ConsoleStub.member("shop-" + number, "alive", number > 4, number));
+			}
+			this.stub.show(split);
+			page.await("document.querySelectorAll('.dot.suspect').length === 5");
+			page.screenshot(Files.createDirectories(Path.of("target", "console")).resolve("partition.png"));
+			open(page, "timeline");
+			page.await("document.querySelectorAll('.mark.suspect').length >= 5");
+		}
+	}
+
+	@Test
+	void aViewWithoutItsEndpointNamesTheProperties() {
+		this.stub.showMembers(2);
+		this.stub.endpoints.remove("clusterkeys");
+		try (BrowserTab page = browser.open(this.stub.address() + "#keys", 1280, 900, "light")) {
+			page.await("document.querySelector('pre')?.textContent"
+					+ ".includes('management.endpoint.clusterkeys.access=read-only')");
+		}
+	}
+
+	private static void open(BrowserTab page, String view) {
+		page.evaluate("location.hash = '" + view + "'");
+		page.await("document.querySelector('nav [aria-current]').hash === '#" + view.split("/")[0] + "'"
+				+ " && ![...document.querySelectorAll('main [role=status]')].some((it) => it.textContent.includes('\u2026'))"
+				+ " && document.querySelector('.card, .stack > *') !== null");
+	}
+
+	private static void tabTo(BrowserTab page, String text) {
+		for (int presses = 0; presses < 60; presses++) {
+			page.press("Tab");
+			if (page.evaluate("document.activeElement.textContent").asString().equals(text)) {
+				return;
+			}
+		}
+		throw new AssertionError("The keyboard does not reach " + text);
+	}
+
+}

@@ -1,0 +1,297 @@
+package io.membership.console.internal.web;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.membership.console.internal.actuate.ClusterConsoleEndpoint.ConsoleDescriptor;
+import io.membership.console.internal.actuate.ClusterConsoleEndpoint.EndpointDescriptor;
+import io.membership.console.internal.history.ClusterHistory;
+import io.membership.console.internal.history.HistoryStream;
+import io.membership.console.internal.overview.Agreement;
+import io.membership.console.internal.overview.MemberCounts.Sample;
+import io.membership.console.internal.overview.Overviews.Overview;
+import io.membership.jobs.internal.actuate.JobsEndpointContributor.JobDescriptor;
+import io.membership.jobs.internal.actuate.JobsEndpointContributor.QuorumDescriptor;
+import io.membership.spring.internal.actuate.ClusterDescriptor;
+import io.membership.spring.internal.actuate.ClusterDescriptor.BroadcastQueue;
+import io.membership.spring.internal.actuate.ClusterDescriptor.Counts;
+import io.membership.spring.internal.actuate.ClusterDescriptor.Self;
+import io.membership.spring.internal.actuate.ClusterEndpointWebExtension.Answer;
+import io.membership.spring.internal.actuate.ClusterEndpointWebExtension.Answered;
+import io.membership.spring.internal.actuate.ClusterKeysEndpoint.Key;
+import io.membership.spring.internal.actuate.ClusterKeysEndpoint.Keys;
+import io.membership.spring.internal.actuate.MemberDescriptor;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Serves the console with answers of any cluster that a test thinks up, in the form of
+ * the real endpoints.
+ */
+final class ConsoleStub implements AutoCloseable {
+
+	static final String SELF = "shop-1";
+
+	private static final String BASE = "/actuator/";
+
+	private final ConsoleFiles files = new ConsoleFiles();
+
+	private final ExecutorService threads = Executors.newCachedThreadPool();
+
+	private final HttpServer server;
+
+	final ClusterHistory history = new ClusterHistory();
+
+	/** Requests that would have changed the cluster. */
+	final List<String> changes = new CopyOnWriteArrayList<>();
+
+	final Map<String, EndpointDescriptor> endpoints = new TreeMap<>();
+
+	/** Why the first instance of each service is out of rotation, if it is. */
+	volatile String reason = "";
+
+	volatile boolean encrypted = true;
+
+	volatile boolean findings = true;
+
+	volatile boolean jobsModule = true;
+
+	volatile BroadcastQueue queue = new BroadcastQueue(0, 0, 0);
+
+	/** The results of comparing the member lists, for the members that do not agree. */
+	final Map<String, String> deviations = new ConcurrentHashMap<>();
+
+	/** The URL that every member reports for its console. */
+	volatile String console = "http://10.20.0.3:8080/actuator/clusterconsole/";
+
+	private volatile List<MemberDescriptor> members = List.of();
+
+	ConsoleStub() {
+		try {
+			this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		for (String name : List.of("cluster", "clusterdiagnosis", "clusterkeys", "clusterleadership",
+				"clusterservices")) {
+			this.endpoints.put(name, new EndpointDescriptor(name, List.of("DELETE", "GET", "POST")));
+		}
+		this.server.setExecutor(this.threads);
+		this.server.createContext("/", this::handle);
+		this.server.start();
+	}
+
+	/** Shows members of which each seventh has failed. */
+	void showMembers(int count) {
+		List<MemberDescriptor> all = new ArrayList<>();
+		for (int number = 1; number <= count; number++) {
+			all.add(member("shop-" + number, (number % 7 == 3) ? "failed" : "alive", number % 11 == 5, number));
+		}
+		show(all);
+	}
+
+	void show(List<MemberDescriptor> all) {
+		List<MemberDescriptor> before = this.members;
+		this.members = List.copyOf(all);
+		for (MemberDescriptor member : all) {
+			if (!before.contains(member)) {
+				this.history.add(
+						member.status().equals("suspect") ? "suspected"
+								: member.status().equals("failed") ? "failed" : "joined",
+						member.name(), null, member.address());
+			}
+		}
+	}
+
+	static MemberDescriptor member(String name, String status, boolean suspect, int number) {
+		boolean failed = status.equals("failed");
+		String address = (number % 5 == 2) ? "[2001:db8:1234:5678:9abc:def0:1234:5678]:7946"
+				: "10.20." + number / 250 + "." + (number % 250 + 1) + ":7946";
+		double angle = number * 2.4;
+		double distance = 0.0004 + (number % 9) * 0.0011;
+		return new MemberDescriptor(name, address, (suspect && !failed) ? "suspect" : status,
+				Instant.now().minusSeconds(47L * number * number),
+				new TreeMap<>(Map.of("role", (number % 3 == 0) ? "stock" : "shop", "zone",
+						"eu-central-1" + "abc".charAt(number % 3), "version", "2026.11." + number % 4)),
+				null, null, failed ? false : null, failed ? Instant.now().plus(Duration.ofHours(23)) : null,
+				(name.equals(SELF) || failed) ? null : distance * 1000,
+				List.of(distance * Math.cos(angle), distance * Math.sin(angle), 0.0), null);
+	}
+
+	String address() {
+		return "http://127.0.0.1:" + this.server.getAddress().getPort() + BASE + "clusterconsole/";
+	}
+
+	@Override
+	public void close() {
+		this.server.stop(0);
+		this.threads.shutdownNow();
+	}
+
+	private void handle(HttpExchange exchange) throws IOException {
+		String path = exchange.getRequestURI().getPath().substring(BASE.length());
+		if (!exchange.getRequestMethod().equals("GET")) {
+			this.changes.add(exchange.getRequestMethod() + " " + path + " " + exchange.getRequestURI().getQuery() + " "
+					+ new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+			send(exchange, ConsoleFile.of("application/json", "no-store",
+					JsonMapper.shared().writeValueAsBytes(answer(path))));
+		}
+		else if (path.equals("clusterconsole/")) {
+			send(exchange, this.files.page(null));
+		}
+		else if (path.startsWith("clusterconsole/") && path.contains(".")) {
+			send(exchange, this.files.find(path.substring("clusterconsole/".length())));
+		}
+		else if (path.equals("clusterconsole/events")) {
+			stream(exchange);
+		}
+		else {
+			send(exchange, ConsoleFile.of("application/json", "no-store",
+					JsonMapper.shared().writeValueAsBytes(answer(path))));
+		}
+	}
+
+	private Object answer(String path) {
+		List<MemberDescriptor> all = this.members;
+		return switch (path) {
+			case "clusterconsole" -> new ConsoleDescriptor("clusterconsole", true, this.endpoints);
+			case "cluster" -> new ClusterDescriptor("shop-production", new Self(SELF, "10.20.0.2:7946", "alive", 0),
+					new Counts(all.size(), 0, 0, 0, 0), this.queue, all,
+					this.jobsModule ? Map.of("quorum", quorum(all), "jobs", jobs(all)) : Map.of());
+			case "clusterconsole/overview" -> overview(all);
+			case "clusterkeys" -> this.encrypted
+					? new Keys(all.size(), all.size() - 1, 0, null,
+							List.of(new Key("5f3a9c01", all.size() - 1, all.size() - 1), new Key("b81e77d2", 2, 0)), Map
+								.of(),
+							List.of(all.get(all.size() - 1).name()))
+					: new Keys(all.size(), all.size(), all.size(),
+							all.size() + "/" + all.size() + " nodes reported failure", List.of(),
+							all.stream()
+								.collect(Collectors.toMap(MemberDescriptor::name,
+										(member) -> "Keyring is empty (encryption not enabled)")),
+							List.of());
+			case "clusterservices/catalog" -> Map.of("index", 1, "stale", false, "services",
+					List.of(service("shop", all), service("stock", all.subList(0, all.size() / 2))));
+			case "clusterdiagnosis" -> !this.findings ? Map.of("findings", List.of()) : JsonMapper.shared().readTree("""
+					{"findings": [{"problem": "The seed 10.20.0.9:7946 does not answer by UDP.",
+						"action": "Open UDP port 7946 in both directions.", "at": "2026-12-01T10:00:00Z"}],
+					"self": {"name": "shop-1", "bound": "0.0.0.0:7946", "advertised": "10.20.0.2:7946",
+						"reason": "the address of the interface eth0", "members": 3},
+					"seeds": [{"seed": "shop.example.org", "targets": [
+						{"address": "10.20.0.3:7946", "isSelf": false, "udp": {"roundTrip": "PT0.0012S"},
+							"tcp": {"roundTrip": "PT0.0031S"}},
+						{"address": "10.20.0.9:7946", "isSelf": false, "udp": {"error": "no answer within 2 s"},
+							"tcp": {"roundTrip": "PT0.0044S"}}]}],
+					"providers": [], "refusals": [{"reason": "DECRYPT", "count": 7, "peers": ["10.20.9.9"]}],
+					"condition": {"clock": "2026-12-01T10:00:00Z", "healthScore": 0, "stalls": 0},
+					"fingerprints": {"keys": ["5f3a9c01"], "clusterName": null}}
+					""");
+			case "cluster/queries" ->
+				new Answered(List.of(SELF, "shop-2"), List.of(new Answer(SELF, "0.4", "text")), Map.of());
+			case "clusterleadership" -> leadership(all);
+			default -> Map.of();
+		};
+	}
+
+	private static QuorumDescriptor quorum(List<MemberDescriptor> all) {
+		int answering = (int) all.stream().filter((it) -> it.status().equals("alive")).count();
+		int required = all.size() / 2 + 1;
+		return new QuorumDescriptor((answering >= required) ? "present" : "lost", answering, required);
+	}
+
+	private static List<JobDescriptor> jobs(List<MemberDescriptor> all) {
+		return List.of(new JobDescriptor("InvoiceJobs.sendReminders",
+				quorum(all).state().equals("present") ? all.get(1).name() : null));
+	}
+
+	private Overview overview(List<MemberDescriptor> all) {
+		List<Agreement.View> views = all.stream().filter((it) -> !it.status().equals("failed")).map((member) -> {
+			String state = this.deviations.getOrDefault(member.name(), "agrees");
+			return List.of("silent", "unsupported").contains(state)
+					? new Agreement.View(member.name(), state, null, null, null)
+					: new Agreement.View(member.name(), state, "5f3a9c01b81e77d2", all.size() - 1, this.console);
+		}).toList();
+		long now = Instant.now().getEpochSecond();
+		return new Overview(now,
+				List.of(new Sample(now - 1700, all.size() / 2, 0), new Sample(now - 1400, all.size(), 0),
+						new Sample(now - 300, views.size(), all.size() - views.size())),
+				new Agreement(Instant.now(), views.size(), views));
+	}
+
+	/** The endpoint is part of another artifact, which tests the page with a real one. */
+	private static Map<String, Object> leadership(List<MemberDescriptor> members) {
+		List<String> voters = members.stream().limit(3).map((member) -> member.name() + "/1f0c3b9a52d7e684").toList();
+		return Map.of(
+				"voter", Map.of("id", voters.get(0), "problem", "", "leading", true, "leadingVoter", voters.get(0),
+						"term", 7, "applied", 1204, "voters", voters),
+				"sessions", List.of(SELF, members.get(1).name()), "roles",
+				List.of(Map.of("name", "reports", "member", SELF, "token", 1797935775074L),
+						Map.of("name", "invoices", "member", members.get(1).name(), "token", 1797935814390L),
+						Map.of("name", "nightly-clean-up", "token", 1797935820863L)));
+	}
+
+	private Map<String, Object> service(String name, List<MemberDescriptor> members) {
+		return Map.of("name", name, "index", 1, "stale", false, "instances", members.stream()
+			.limit(12)
+			.map((member) -> Map.of("member", member.name(), "id", name, "address", "10.20.0.7", "port", 8080, "tags",
+					List.of("v2"), "metadata",
+					(member.name().equals(SELF) && !this.reason.isEmpty()) ? Map.of("_reason", this.reason) : Map.of(),
+					"status", member.status().equals("failed") ? "critical" : "passing", "stale", false))
+			.toList());
+	}
+
+	private static void send(HttpExchange exchange, ConsoleFile file) throws IOException {
+		try (exchange) {
+			if (file == null) {
+				exchange.sendResponseHeaders(404, -1);
+				return;
+			}
+			file.headers().forEach(exchange.getResponseHeaders()::set);
+			exchange.sendResponseHeaders(200, file.body().length);
+			exchange.getResponseBody().write(file.body());
+		}
+	}
+
+	private void stream(HttpExchange exchange) throws IOException {
+		EventStreams.HEADERS.forEach(exchange.getResponseHeaders()::set);
+		exchange.sendResponseHeaders(200, 0);
+		OutputStream body = exchange.getResponseBody();
+		this.history.open(0, new HistoryStream.Output() {
+
+			@Override
+			public boolean isReady() {
+				return true;
+			}
+
+			@Override
+			public void write(String text) throws IOException {
+				body.write(text.getBytes(StandardCharsets.UTF_8));
+				body.flush();
+			}
+
+			@Override
+			public void close() {
+				exchange.close();
+			}
+
+		}).proceed();
+	}
+
+}

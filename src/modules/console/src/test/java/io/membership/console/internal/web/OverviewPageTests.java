@@ -1,0 +1,173 @@
+package io.membership.console.internal.web;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+import io.membership.console.internal.history.ClusterHistory;
+import io.membership.spring.internal.actuate.ClusterDescriptor.BroadcastQueue;
+import io.membership.testing.Browser;
+import io.membership.testing.BrowserTab;
+import io.membership.testing.RequiresProgram;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The overview in a browser. Screenshots are in {@code target/console}. */
+@RequiresProgram("chromium")
+class OverviewPageTests {
+
+	private static Browser browser;
+
+	private final ConsoleStub stub = new ConsoleStub();
+
+	@BeforeAll
+	static void startTheBrowser(@TempDir Path folder) {
+		browser = new Browser(folder);
+		browser.start();
+	}
+
+	@AfterAll
+	static void closeTheBrowser() {
+		browser.close();
+	}
+
+	@AfterEach
+	void stopTheServer() {
+		this.stub.close();
+	}
+
+	@Test
+	void aLostQuorumIsRedOnEveryPage() throws IOException {
+		show(5, 5);
+		this.stub.deviations.putAll(Map.of("shop-4", "pending", "shop-5", "unsupported"));
+		try (BrowserTab page = open("")) {
+			page.await("document.querySelector('.verdict.passing') !== null");
+			awaitText(page, "main", "shop-production", "5 of 5 alive", "5 reachable, 3 required", "3 of 4 agree",
+					"1 catching up, 1 Serf agent not compared", "0 queued", "Nothing waits", "sendRemindersjobshop-2",
+					"reportsleadershop-1", "30 min ago");
+			page.await("document.querySelector('.plot svg') !== null");
+			screenshot(page, "healthy.png");
+			show(5, 2);
+			awaitText(page, ".verdict.critical", "Quorum lost", "reaches 2 members and needs 3");
+			assertThat(page.evaluate("document.querySelectorAll('.passing').length").asInt()).isZero();
+			screenshot(page, "split.png");
+			page.evaluate("location.hash = 'map'");
+			awaitText(page, "#health.critical", "Quorum lost");
+		}
+	}
+
+	@Test
+	void emptyCardsAreHidden() {
+		show(5, 5);
+		this.stub.jobsModule = false;
+		this.stub.endpoints.remove("clusterleadership");
+		this.stub.findings = false;
+		try (BrowserTab page = open("")) {
+			awaitText(page, ".verdict.passing", "No member has failed.");
+			awaitText(page, "main", "5 of 5 alive");
+			assertThat(page.evaluate("/quorum|jobs|findings/i.test(document.querySelector('main').textContent)")
+				.asBoolean()).isFalse();
+		}
+	}
+
+	@Test
+	void disagreeingMembersAndFindingsAreShown() {
+		show(5, 5);
+		this.stub.findings = true;
+		this.stub.deviations.putAll(Map.of("shop-2", "differs", "shop-4", "silent"));
+		try (BrowserTab page = open("")) {
+			awaitText(page, ".verdict.warning", "shop-2 has a different member list", "shop-4 does not answer");
+			awaitText(page, ".found", "The seed 10.20.0.9:7946 does not answer", "Last observed");
+			page.await("document.querySelector('.wide a.console')?.href === '" + this.stub.console + "'");
+			page.evaluate("document.querySelector('[aria-label^=\"Members that\"] td').click()");
+			awaitText(page, ".detail h2", "shop-2");
+		}
+	}
+
+	@Test
+	void theMembersAreListedWithFailedOnesFirst() {
+		show(3, 2);
+		try (BrowserTab page = open("")) {
+			awaitText(page, "[aria-label=Members] tbody tr", "shop-3", "failed", "10.20.0.4:7946", "role=stock");
+			awaitText(page, "[aria-label=Members]", "shop-1this member", "shop-2");
+		}
+	}
+
+	@Test
+	void aFullBroadcastQueueIsShownAndDegradesTheState() {
+		show(3, 3);
+		try (BrowserTab page = open("")) {
+			page.await("document.querySelector('.verdict.passing') !== null");
+			this.stub.queue = new BroadcastQueue(11_133, 450_000, 20);
+			this.stub.history.add("event", null, "flood", null);
+			awaitText(page, ".tile.warning", "11,133 queued", "450 kB, 20 dropped");
+			awaitText(page, ".verdict.warning", "Messages were lost");
+		}
+	}
+
+	@Test
+	void onlyWebAddressesBecomeLinks() {
+		show(3, 3);
+		this.stub.console = "javascript:alert(1)//http://";
+		try (BrowserTab page = open("")) {
+			awaitText(page, ".tiles", "3 of 3 agree");
+			page.evaluate("location.hash = 'members'");
+			awaitText(page, ".members", "shop-3");
+			assertThat(page.evaluate("document.querySelectorAll('a.console').length").asInt()).isZero();
+		}
+	}
+
+	@Test
+	void aMemberThatStopsAnsweringIsNoLongerShownAsHealthy() {
+		show(3, 3);
+		try (BrowserTab page = open("")) {
+			page.await("document.querySelector('.verdict.passing') !== null");
+			page.evaluate("window.fetch = () => Promise.reject(new Error()); true");
+			this.stub.history.add("event", null, "deploy", null);
+			awaitText(page, ".verdict.critical", "No connection");
+		}
+	}
+
+	@Test
+	void userEventsAndQueriesDoNotHideAFailure() {
+		show(3, 2);
+		try (BrowserTab page = open("#members/shop-3")) {
+			awaitText(page, ".detail .events", "Failed");
+			for (int i = 0; i < ClusterHistory.KEPT + 50; i++) {
+				this.stub.history.add("query", "shop-3", "load", null);
+			}
+			this.stub.history.add("forgotten", "shop-3", null, null);
+			awaitText(page, ".detail .events", "Was forgotten", "Failed");
+		}
+	}
+
+	private void show(int members, int alive) {
+		this.stub.findings = false;
+		this.stub.show(IntStream.rangeClosed(1, members)
+			.mapToObj((number) -> ConsoleStub.member("shop-" + number, (number <= alive) ? "alive" : "failed", false,
+					number))
+			.toList());
+	}
+
+	private BrowserTab open(String fragment) {
+		return browser.open(this.stub.address() + fragment, 1280, 900, "light");
+	}
+
+	private static void awaitText(BrowserTab page, String selector, String... texts) {
+		for (String text : texts) {
+			page.await("document.querySelector('" + selector + "')?.textContent.includes('" + text + "')");
+		}
+	}
+
+	private static void screenshot(BrowserTab page, String name) throws IOException {
+		page.screenshot(Files.createDirectories(Path.of("target", "console")).resolve(name));
+	}
+
+}

@@ -1,7 +1,0 @@
-/**
- * The endpoint and the meters of service discovery.
- */
-@NullMarked
-package io.membership.discovery.actuate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,214 @@
+package io.membership.discovery.internal.actuate;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import io.membership.catalog.LocalServices;
+import io.membership.catalog.Maintenance;
+import io.membership.catalog.ServiceCatalog;
+import io.membership.catalog.ServiceDefinition;
+import io.membership.catalog.ServiceDiscovery;
+import io.membership.catalog.ServiceRegistration;
+import io.membership.discovery.internal.actuate.ClusterServicesDescriptor.LocalServiceDescriptor;
+import io.membership.discovery.internal.actuate.ClusterServicesDescriptor.ServiceDescriptor;
+import io.membership.discovery.internal.registration.UriHost;
+import io.membership.internal.SafeText;
+import io.membership.spring.internal.actuate.BadRequestException;
+import io.membership.spring.internal.actuate.Waiting;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.util.StringUtils;
+
+/**
+ * Endpoint that exposes the services of this member ({@code local}) and of all members
+ * ({@code catalog}). It also registers and deregisters local services, and puts them into
+ * maintenance mode. Read-only unless {@code management.endpoint.clusterservices.access}
+ * says otherwise; not exposed over HTTP unless {@code
+ * management.endpoints.web.exposure.include} includes it.
+ */
+@Endpoint(id = "clusterservices", defaultAccess = Access.READ_ONLY)
+public final class ClusterServicesEndpoint implements AopInfrastructureBean {
+
+	/** The view of this member's own services. */
+	static final String LOCAL = "local";
+
+	/** The view of all members' services. */
+	static final String CATALOG = "catalog";
+
+	/** The view for Prometheus' HTTP service discovery. */
+	private static final String PROMETHEUS = "prometheus";
+
+	private static final Duration LIMIT = Duration.ofSeconds(5);
+
+	private static final String PROBLEM = "The service could not be changed";
+
+	private final ServiceDiscovery services;
+
+	/**
+	 * Creates the endpoint.
+	 * @param services the service discovery of the local member
+	 */
+	public ClusterServicesEndpoint(ServiceDiscovery services) {
+		this.services = services;
+	}
+
+	/**
+	 * Returns both views.
+	 * @param passing whether to list only passing instances; {@code null} for all
+	 * @return the local services and the catalog
+	 */
+	@ReadOperation
+	public ClusterServicesDescriptor services(@Nullable Boolean passing) {
+		return ClusterServicesDescriptor.of(this.services, isTrue(passing));
+	}
+
+	/**
+	 * Returns one view.
+	 * @param view {@code local}, {@code catalog} or {@code prometheus}
+	 * @param passing whether to list only passing instances; {@code null} for all
+	 * @return the view, or {@code null} if there is no such view
+	 */
+	@ReadOperation
+	public @Nullable OperationResponseBody view(@Selector String view, @Nullable Boolean passing) {
+		return switch (view) {
+			case LOCAL -> ClusterServicesDescriptor.Local.of(this.services, isTrue(passing));
+			case CATALOG -> ClusterServicesDescriptor.Catalog.of(this.services.catalog(), isTrue(passing));
+			case PROMETHEUS ->
+				new PrometheusTargets(this.services.catalog(), this.services.catalog().services(), isTrue(passing));
+			default -> null;
+		};
+	}
+
+	/**
+	 * Returns one service in a view.
+	 * @param view {@code local}, {@code catalog} or {@code prometheus}
+	 * @param name name of a service in the catalog, or id of a local one
+	 * @param passing whether to list only passing instances; {@code null} for all
+	 * @return the service, or {@code null} if it is not known
+	 */
+	@ReadOperation
+	public @Nullable OperationResponseBody service(@Selector String view, @Selector String name,
+			@Nullable Boolean passing) {
+		return switch (view) {
+			case LOCAL -> this.services.local().service(name).map(LocalServiceDescriptor::of).orElse(null);
+			case CATALOG -> {
+				ServiceCatalog catalog = this.services.catalog();
+				yield catalog.instances(name).isEmpty() ? null : ServiceDescriptor.of(catalog, name, isTrue(passing));
+			}
+			case PROMETHEUS -> new PrometheusTargets(this.services.catalog(), List.of(name), isTrue(passing));
+			default -> null;
+		};
+	}
+
+	/**
+	 * Enables or disables maintenance mode for local services.
+	 * @param maintenance {@code true} to begin the maintenance, {@code false} to end it
+	 * @param id id of the service; {@code null} for all services of this member
+	 * @param reason the reason shown to other members and operators; required when
+	 * enabling
+	 * @param timeToLive time after which the maintenance ends by itself; {@code null} for
+	 * none
+	 * @param persistent whether it survives a restart
+	 * @return whether there is such a service
+	 * @throws InvalidEndpointRequestException if an argument is invalid
+	 */
+	@WriteOperation
+	public boolean maintain(boolean maintenance, @Nullable String id, @Nullable String reason,
+			@Nullable Duration timeToLive, @Nullable Boolean persistent) {
+		LocalServices local = this.services.local();
+		if (id != null && local.service(id).isEmpty() && local.maintenance(id).isEmpty()) {
+			return false;
+		}
+		try {
+			if (maintenance) {
+				Maintenance begun = new Maintenance((reason != null) ? reason : "", timeToLive, isTrue(persistent));
+				Waiting.of((id != null) ? local.startMaintenance(id, begun) : local.startMaintenance(begun), LIMIT,
+						PROBLEM);
+			}
+			else {
+				Waiting.of((id != null) ? local.endMaintenance(id) : local.endMaintenance(), LIMIT, PROBLEM);
+			}
+			return true;
+		}
+		catch (IllegalArgumentException ex) {
+			throw new BadRequestException(SafeText.of(String.valueOf(ex.getMessage())), List.of());
+		}
+	}
+
+	/**
+	 * Registers a service of this member, replacing one of the same id.
+	 * @param view {@code local}
+	 * @param id id of the service
+	 * @param name name of the service; the id if {@code null}
+	 * @param address host name or IP address; that of the member if {@code null}
+	 * @param port its port
+	 * @param tags labels of the instance; {@code null} for none
+	 * @param metadata entries of the form {@code key=value}; {@code null} for none
+	 * @return whether it was registered; {@code false} if there is no such view
+	 * @throws InvalidEndpointRequestException if an argument is invalid
+	 */
+	@WriteOperation
+	public boolean register(@Selector String view, @Selector String id, @Nullable String name, @Nullable String address,
+			int port, @Nullable List<String> tags, @Nullable List<String> metadata) {
+		if (!view.equals(LOCAL)) {
+			return false;
+		}
+		try {
+			ServiceDefinition service = new ServiceDefinition(id, (name != null) ? name : id,
+					StringUtils.hasText(address) ? UriHost.check(address.strip()) : "", port,
+					(tags != null) ? tags : List.of(), map(metadata));
+			Waiting.of(this.services.local().register(ServiceRegistration.of(service)), LIMIT, PROBLEM);
+			return true;
+		}
+		catch (IllegalArgumentException ex) {
+			throw new BadRequestException(SafeText.of(String.valueOf(ex.getMessage())), List.of());
+		}
+	}
+
+	/**
+	 * Deregisters a service of this member.
+	 * @param view {@code local}
+	 * @param id id of the service
+	 * @return whether there was such a service
+	 */
+	@DeleteOperation
+	public boolean deregister(@Selector String view, @Selector String id) {
+		if (!view.equals(LOCAL) || this.services.local().service(id).isEmpty()) {
+			return false;
+		}
+		Waiting.of(this.services.local().deregister(id), LIMIT, PROBLEM);
+		return true;
+	}
+
+	ServiceCatalog catalog() {
+		return this.services.catalog();
+	}
+
+	private static boolean isTrue(@Nullable Boolean value) {
+		return Boolean.TRUE.equals(value);
+	}
+
+	private static Map<String, String> map(@Nullable List<String> metadata) {
+		Map<String, String> map = new TreeMap<>();
+		for (String entry : (metadata != null) ? metadata : List.<String>of()) {
+			int equals = entry.indexOf('=');
+			if (equals < 1) {
+				throw new IllegalArgumentException("'" + SafeText.of(entry) + "' is not of the form key=value");
+			}
+			map.put(entry.substring(0, equals).strip(), entry.substring(equals + 1).strip());
+		}
+		return map;
+	}
+
+}

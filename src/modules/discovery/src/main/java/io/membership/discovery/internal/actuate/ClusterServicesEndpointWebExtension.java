@@ -1,0 +1,215 @@
+package io.membership.discovery.internal.actuate;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+import io.membership.catalog.ServiceCatalog;
+import io.membership.discovery.internal.actuate.ClusterServicesDescriptor.ServiceDescriptor;
+import io.membership.spring.internal.actuate.Answers;
+import io.membership.spring.internal.actuate.ErrorDescriptor;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextClosedEvent;
+
+/** Maps the outcomes of {@link ClusterServicesEndpoint} to HTTP statuses. */
+@EndpointWebExtension(endpoint = ClusterServicesEndpoint.class)
+@RegisterReflectionForBinding({ ClusterServicesDescriptor.class, ErrorDescriptor.class })
+public final class ClusterServicesEndpointWebExtension
+		implements ApplicationListener<ContextClosedEvent>, ApplicationContextAware, AopInfrastructureBean {
+
+	private final ClusterServicesEndpoint endpoint;
+
+	private final BlockingReads reads = new BlockingReads();
+
+	private @Nullable ApplicationContext context;
+
+	/**
+	 * Creates the extension.
+	 * @param endpoint the endpoint
+	 */
+	public ClusterServicesEndpointWebExtension(ClusterServicesEndpoint endpoint) {
+		this.endpoint = endpoint;
+	}
+
+	/**
+	 * Returns both views.
+	 * @param passing whether to list only passing instances; {@code null} for all
+	 * @return 200 with the local services and the catalog
+	 */
+	@ReadOperation
+	public WebEndpointResponse<OperationResponseBody> services(@Nullable Boolean passing) {
+		return Answers.orNotFound(() -> this.endpoint.services(passing));
+	}
+
+	/**
+	 * Returns one view, or one service in it.
+	 * @param view {@code local}, {@code catalog} or {@code prometheus}
+	 * @param name name of the only service of the catalog to return, or id of the only
+	 * local one, as an alternative to the path variable for names with special
+	 * characters, such as slashes; {@code null} for all
+	 * @param passing whether to list only passing instances; {@code null} for all
+	 * @param index index of the catalog, or of the service, that the client knows: the
+	 * answer waits for the next change; {@code null} to respond immediately
+	 * @param wait how long to wait for a change, up to a minute; {@code null} for 30
+	 * seconds
+	 * @return 200 with the view or the service, 404 if there is none and the request has
+	 * no index, or 429 if too many requests wait
+	 */
+	@ReadOperation
+	public WebEndpointResponse<OperationResponseBody> view(@Selector String view, @Nullable String name,
+			@Nullable Boolean passing, @Nullable Long index, @Nullable Duration wait) {
+		if (index != null && view.equals(ClusterServicesEndpoint.CATALOG)) {
+			return whenChanged(name, index, wait,
+					(catalog) -> (name != null) ? ServiceDescriptor.of(catalog, name, Boolean.TRUE.equals(passing))
+							: ClusterServicesDescriptor.Catalog.of(catalog, Boolean.TRUE.equals(passing)));
+		}
+		return Answers.orNotFound(
+				() -> (name != null) ? this.endpoint.service(view, name, passing) : this.endpoint.view(view, passing));
+	}
+
+	/**
+	 * Returns one service in a view.
+	 * @param view {@code local}, {@code catalog} or {@code prometheus}
+	 * @param name name of a service in the catalog, or id of a local one
+	 * @param passing whether to list only passing instances; {@code null} for all
+	 * @param index index of the service that the client knows: the answer waits for the
+	 * next change; {@code null} to respond immediately
+	 * @param wait how long to wait for a change, up to a minute; {@code null} for 30
+	 * seconds
+	 * @return 200 with the service, 404 if it is not known and the request has no index,
+	 * or 429 if too many requests wait
+	 */
+	@ReadOperation
+	public WebEndpointResponse<OperationResponseBody> service(@Selector String view, @Selector String name,
+			@Nullable Boolean passing, @Nullable Long index, @Nullable Duration wait) {
+		return view(view, name, passing, index, wait);
+	}
+
+	/**
+	 * Waits for a change. The index is returned even for a service without instances, so
+	 * that a client can wait for the first one.
+	 */
+	private WebEndpointResponse<OperationResponseBody> whenChanged(@Nullable String name, long index,
+			@Nullable Duration wait, Function<ServiceCatalog, OperationResponseBody> read) {
+		return Answers.respond(() -> {
+			ServiceCatalog catalog = this.endpoint.catalog();
+			LongSupplier current = (name != null) ? () -> catalog.index(name) : catalog::index;
+			return this.reads
+				.await(catalog, current, index, wait)
+						? new WebEndpointResponse<>(read.apply(catalog))
+						: new WebEndpointResponse<>(new ErrorDescriptor(
+								"Too many requests wait for a change of the catalog. Try again later.", List.of()),
+								WebEndpointResponse.STATUS_TOO_MANY_REQUESTS);
+		});
+	}
+
+	/** Answers all requests that wait, before the web server stops. */
+	@Override
+	public void onApplicationEvent(ContextClosedEvent event) {
+		if (event.getApplicationContext() == this.context) {
+			this.reads.close();
+		}
+	}
+
+	@Override
+	public void setApplicationContext(ApplicationContext applicationContext) {
+		this.context = applicationContext;
+	}
+
+	/**
+	 * Enables or disables maintenance mode for local services.
+	 * @param maintenance {@code true} to begin the maintenance, {@code false} to end it
+	 * @param id id of the service; {@code null} for all services of this member
+	 * @param reason the reason shown to other members and operators; required when
+	 * enabling
+	 * @param timeToLive time after which the maintenance ends by itself; {@code null} for
+	 * none
+	 * @param persistent whether it survives a restart
+	 * @return 204 if it has begun or ended, 400 with the reason if it cannot begin, 404
+	 * if there is no such service
+	 */
+	@WriteOperation
+	public WebEndpointResponse<OperationResponseBody> maintain(boolean maintenance, @Nullable String id,
+			@Nullable String reason, @Nullable Duration timeToLive, @Nullable Boolean persistent) {
+		return Answers.respond(() -> found(this.endpoint.maintain(maintenance, id, reason, timeToLive, persistent)));
+	}
+
+	/**
+	 * Registers a service of this member whose ID may contain any characters.
+	 * @param view {@code local}
+	 * @param id id of the service
+	 * @param name name of the service; the id if {@code null}
+	 * @param address host name or IP address; that of the member if {@code null}
+	 * @param port its port
+	 * @param tags labels of the instance; {@code null} for none
+	 * @param metadata entries of the form {@code key=value}; {@code null} for none
+	 * @return the same as for an id in the path
+	 */
+	@WriteOperation
+	public WebEndpointResponse<OperationResponseBody> registerWithId(@Selector String view, String id,
+			@Nullable String name, @Nullable String address, int port, @Nullable List<String> tags,
+			@Nullable List<String> metadata) {
+		return register(view, id, name, address, port, tags, metadata);
+	}
+
+	/**
+	 * Deregisters a service of this member whose ID may contain any characters.
+	 * @param view {@code local}
+	 * @param id id of the service
+	 * @return the same as for an id in the path
+	 */
+	@DeleteOperation
+	public WebEndpointResponse<OperationResponseBody> deregisterWithId(@Selector String view, String id) {
+		return deregister(view, id);
+	}
+
+	/**
+	 * Registers a service of this member.
+	 * @param view {@code local}
+	 * @param id id of the service
+	 * @param name name of the service; the id if {@code null}
+	 * @param address host name or IP address; that of the member if {@code null}
+	 * @param port its port
+	 * @param tags labels of the instance; {@code null} for none
+	 * @param metadata entries of the form {@code key=value}; {@code null} for none
+	 * @return 204 if it was registered, 400 with the reason if it cannot be, 404 if there
+	 * is no such view
+	 */
+	@WriteOperation
+	public WebEndpointResponse<OperationResponseBody> register(@Selector String view, @Selector String id,
+			@Nullable String name, @Nullable String address, int port, @Nullable List<String> tags,
+			@Nullable List<String> metadata) {
+		return Answers.respond(() -> found(this.endpoint.register(view, id, name, address, port, tags, metadata)));
+	}
+
+	/**
+	 * Deregisters a service of this member.
+	 * @param view {@code local}
+	 * @param id id of the service
+	 * @return 204 if it was deregistered, 404 if there is no such service
+	 */
+	@DeleteOperation
+	public WebEndpointResponse<OperationResponseBody> deregister(@Selector String view, @Selector String id) {
+		return Answers.respond(() -> found(this.endpoint.deregister(view, id)));
+	}
+
+	private static WebEndpointResponse<OperationResponseBody> found(boolean found) {
+		return new WebEndpointResponse<>(
+				found ? WebEndpointResponse.STATUS_NO_CONTENT : WebEndpointResponse.STATUS_NOT_FOUND);
+	}
+
+}

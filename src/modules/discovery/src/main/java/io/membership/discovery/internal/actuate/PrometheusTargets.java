@@ -1,0 +1,97 @@
+package io.membership.discovery.internal.actuate;
+
+import java.util.AbstractList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+import io.membership.catalog.CatalogInstance;
+import io.membership.catalog.HealthStatus;
+import io.membership.catalog.ServiceCatalog;
+import io.membership.catalog.ServiceDefinition;
+import io.membership.discovery.internal.registration.ApplicationService;
+import io.membership.discovery.internal.registration.UriHost;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+/**
+ * The instances that publish a path for Prometheus, as the target groups of its HTTP
+ * service discovery. Includes instances that are out of rotation, because their metrics
+ * explain why. Leaves the label {@code job} to the scrape configuration.
+ */
+final class PrometheusTargets extends AbstractList<Map<String, Object>> implements OperationResponseBody {
+
+	private static final String META = "__meta_membership_";
+
+	private static final Pattern PATH = Pattern.compile("/[\\w./~-]*");
+
+	private static final Pattern PORT = Pattern.compile("[1-9]\\d{0,4}");
+
+	private static final Pattern NOT_IN_A_LABEL_NAME = Pattern.compile("\\W");
+
+	private final List<Map<String, Object>> groups;
+
+	PrometheusTargets(ServiceCatalog catalog, Collection<String> services, boolean passing) {
+		Map<String, CatalogInstance> byUrl = new TreeMap<>();
+		for (String service : services) {
+			for (CatalogInstance instance : passing ? catalog.passing(service) : catalog.instances(service)) {
+				String target = target(instance.service());
+				String path = instance.service().metadata().getOrDefault(ApplicationService.PROMETHEUS_PATH, "");
+				if (!target.isEmpty() && PATH.matcher(path).matches() && !hasFailed(instance)) {
+					// scraping one process twice would count its metrics twice
+					byUrl.merge(target + path, instance,
+							(first, second) -> (second.isPassing() && !first.isPassing()) ? second : first);
+				}
+			}
+		}
+		this.groups = byUrl.values()
+			.stream()
+			.map((instance) -> Map.of("targets", List.of(target(instance.service())), "labels", labels(instance)))
+			.toList();
+	}
+
+	/** Keeps stale instances, because this member may be the one that is cut off. */
+	private static boolean hasFailed(CatalogInstance instance) {
+		return !instance.stale() && instance.health() == HealthStatus.CRITICAL
+				&& instance.published() != HealthStatus.CRITICAL;
+	}
+
+	/** Returns host and port of the actuator; empty if either is invalid. */
+	private static String target(ServiceDefinition service) {
+		String host = UriHost.of(service.address());
+		String port = service.metadata()
+			.getOrDefault(ApplicationService.MANAGEMENT_PORT, Integer.toString(service.port()));
+		return (!host.isEmpty() && PORT.matcher(port).matches()) ? host + ":" + port : "";
+	}
+
+	private static Map<String, String> labels(CatalogInstance instance) {
+		ServiceDefinition service = instance.service();
+		Map<String, String> metadata = service.metadata();
+		boolean secure = metadata.containsKey(ApplicationService.MANAGEMENT_SCHEME)
+				? "https".equals(metadata.get(ApplicationService.MANAGEMENT_SCHEME))
+				: Boolean.parseBoolean(metadata.get(ApplicationService.SECURE));
+		Map<String, String> labels = new TreeMap<>();
+		labels.put("__scheme__", secure ? "https" : "http");
+		labels.put("__metrics_path__", metadata.getOrDefault(ApplicationService.PROMETHEUS_PATH, ""));
+		labels.put("service", service.name());
+		labels.put("member", instance.member());
+		labels.put(META + "health", instance.health().text());
+		labels.put(META + "tags", "," + String.join(",", service.tags()) + ",");
+		metadata.forEach((key, value) -> labels
+			.put(META + "metadata_" + NOT_IN_A_LABEL_NAME.matcher(key).replaceAll("_"), value));
+		return labels;
+	}
+
+	@Override
+	public Map<String, Object> get(int index) {
+		return this.groups.get(index);
+	}
+
+	@Override
+	public int size() {
+		return this.groups.size();
+	}
+
+}

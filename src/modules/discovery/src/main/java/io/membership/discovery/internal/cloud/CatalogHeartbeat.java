@@ -1,0 +1,109 @@
+package io.membership.discovery.internal.cloud;
+
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+import io.membership.discovery.ServiceEvent;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationListener;
+
+/**
+ * Publishes Spring Cloud's {@link HeartbeatEvent} once for each batch of changes of the
+ * catalog, and at most once per second, because Gateway rebuilds all its routes for each
+ * event. Every change is followed by an event.
+ */
+public final class CatalogHeartbeat
+		implements ApplicationListener<ServiceEvent>, DisposableBean, AopInfrastructureBean {
+
+	/** Time in which further changes join the batch. */
+	private static final long BATCH_MILLIS = 100;
+
+	/** Pause after the listeners of an event have returned. */
+	private static final long PAUSE_MILLIS = 1000;
+
+	private static final Logger logger = LoggerFactory.getLogger(CatalogHeartbeat.class);
+
+	private final ApplicationEventPublisher events;
+
+	private final ScheduledExecutorService timer;
+
+	private long changes;
+
+	private long published;
+
+	/** Whether a batch is being collected or published, or the pause is not over. */
+	private boolean busy;
+
+	/**
+	 * Creates the heartbeat.
+	 * @param events where to publish
+	 */
+	public CatalogHeartbeat(ApplicationEventPublisher events) {
+		this(events, new ScheduledThreadPoolExecutor(1, (task) -> {
+			Thread thread = new Thread(task, "membership-heartbeat");
+			thread.setDaemon(true);
+			return thread;
+		}));
+	}
+
+	CatalogHeartbeat(ApplicationEventPublisher events, ScheduledExecutorService timer) {
+		this.events = events;
+		this.timer = timer;
+	}
+
+	@Override
+	public synchronized void onApplicationEvent(ServiceEvent event) {
+		this.changes++;
+		if (!this.busy) {
+			this.busy = true;
+			schedule(BATCH_MILLIS);
+		}
+	}
+
+	@Override
+	public void destroy() {
+		this.timer.shutdownNow();
+	}
+
+	private void publish() {
+		long value;
+		synchronized (this) {
+			this.busy = this.changes != this.published;
+			if (!this.busy) {
+				return;
+			}
+			value = this.changes;
+			this.published = value;
+		}
+		try {
+			this.events.publishEvent(new HeartbeatEvent(this, value));
+		}
+		catch (RuntimeException ex) {
+			if (!this.timer.isShutdown()) {
+				logger.warn("A listener of HeartbeatEvent has failed", ex);
+			}
+		}
+		finally {
+			schedule(PAUSE_MILLIS);
+		}
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void schedule(long millis) {
+		try {
+			this.timer.schedule(this::publish, millis, TimeUnit.MILLISECONDS);
+		}
+		catch (RejectedExecutionException ex) {
+			logger.debug("No HeartbeatEvent is published, because the context is closed");
+		}
+	}
+
+}

@@ -1,0 +1,62 @@
+package io.membership.discovery.internal.cloud;
+
+import java.util.Arrays;
+
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.RuntimeBeanReference;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+
+/**
+ * Puts a {@link MembershipInstanceListSupplier} in front of whichever supplier the load
+ * balancer of a service would use. Runs in the context that Spring Cloud LoadBalancer
+ * creates for each called service.
+ */
+public final class InstanceListSupplierPostProcessor implements BeanFactoryPostProcessor {
+
+	@Override
+	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+		String[] names = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, ServiceInstanceListSupplier.class,
+				true, false);
+		Arrays.stream(names)
+			.filter((name) -> beans.containsBeanDefinition(name) && beans.getBeanDefinition(name).isPrimary())
+			.findFirst()
+			.ifPresentOrElse((primary) -> wrap(primary, beans), () -> {
+				if (names.length > 0 && (names.length == 1 || isOnlyLocal(names, beans))) {
+					addPrimary(names[0], (BeanDefinitionRegistry) beans);
+				}
+			});
+	}
+
+	/** Local names come first, and a local bean takes precedence over a parent's. */
+	private static boolean isOnlyLocal(String[] names, ConfigurableListableBeanFactory beans) {
+		return beans.containsLocalBean(names[0]) && !beans.containsLocalBean(names[1]);
+	}
+
+	/** Leaves the supplier itself injectable by its class. */
+	private static void addPrimary(String delegate, BeanDefinitionRegistry registry) {
+		RootBeanDefinition definition = new RootBeanDefinition(MembershipInstanceListSupplier.class);
+		definition.getConstructorArgumentValues().addIndexedArgumentValue(0, new RuntimeBeanReference(delegate));
+		definition.setAutowireMode(AbstractBeanDefinition.AUTOWIRE_CONSTRUCTOR);
+		definition.setPrimary(true);
+		registry.registerBeanDefinition("membershipInstanceListSupplier", definition);
+	}
+
+	/** There cannot be a second primary bean, and Spring Cloud's for retries is one. */
+	private static void wrap(String primary, ConfigurableListableBeanFactory beans) {
+		beans.addBeanPostProcessor(new BeanPostProcessor() {
+			@Override
+			public Object postProcessAfterInitialization(Object bean, String name) {
+				return (name.equals(primary) && bean instanceof ServiceInstanceListSupplier supplier
+						&& !(bean instanceof MembershipInstanceListSupplier))
+								? new MembershipInstanceListSupplier(supplier, beans) : bean;
+			}
+		});
+	}
+
+}

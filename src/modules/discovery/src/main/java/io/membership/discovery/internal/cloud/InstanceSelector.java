@@ -1,0 +1,51 @@
+package io.membership.discovery.internal.cloud;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.util.StringUtils;
+
+/**
+ * Matches instances against comma-separated terms, all of which must hold. A term is
+ * {@code key=value} for metadata, or a word for a tag or Spring Cloud's metadata
+ * {@code hint}. {@code !word} and {@code key!=value} negate a term. Any text is valid,
+ * because it may come from a request header.
+ */
+final class InstanceSelector implements Predicate<ServiceInstance> {
+
+	private final List<Predicate<Map<String, String>>> terms = new ArrayList<>();
+
+	InstanceSelector(String text) {
+		for (String term : StringUtils.tokenizeToStringArray(text, ",")) {
+			this.terms.add(term.startsWith("!") ? parse(term.substring(1).strip()).negate() : parse(term));
+		}
+	}
+
+	private static Predicate<Map<String, String>> parse(String term) {
+		int equals = term.indexOf('=');
+		if (equals < 0) {
+			String tag = "," + term + ",";
+			return (metadata) -> term.equals(metadata.get("hint"))
+					|| ("," + metadata.getOrDefault(MembershipServiceInstance.TAGS, "") + ",").contains(tag);
+		}
+		boolean negated = term.startsWith("!=", equals - 1);
+		String key = term.substring(0, negated ? equals - 1 : equals).strip();
+		String value = term.substring(equals + 1).strip();
+		return (metadata) -> value.equals(metadata.get(key)) != negated;
+	}
+
+	@Override
+	public boolean test(ServiceInstance instance) {
+		Map<String, String> metadata = instance.getMetadata();
+		for (Predicate<Map<String, String>> term : this.terms) {
+			if (!term.test((metadata != null) ? metadata : Map.of())) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+}

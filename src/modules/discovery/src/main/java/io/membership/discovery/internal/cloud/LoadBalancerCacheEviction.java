@@ -1,0 +1,44 @@
+package io.membership.discovery.internal.cloud;
+
+import java.util.Objects;
+
+import io.membership.discovery.ServiceEvent;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.cache.Cache;
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
+import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+
+/**
+ * Evicts the load balancer's cache when the catalog has changed, for applications that
+ * have enabled the cache.
+ */
+public final class LoadBalancerCacheEviction implements ApplicationListener<ApplicationEvent>, AopInfrastructureBean {
+
+	private final ObjectProvider<LoadBalancerCacheManager> managers;
+
+	/**
+	 * Creates the listener.
+	 * @param managers the caches of the load balancer, if there are any
+	 */
+	public LoadBalancerCacheEviction(ObjectProvider<LoadBalancerCacheManager> managers) {
+		this.managers = managers;
+	}
+
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
+		// heartbeats alone would be too late for an instance that shuts down
+		if (!(event instanceof ServiceEvent || event instanceof HeartbeatEvent)) {
+			return;
+		}
+		this.managers.stream(ObjectProvider.UNFILTERED, true)
+			.map((manager) -> manager.getCache(CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME))
+			.filter(Objects::nonNull)
+			.forEach(Cache::clear);
+	}
+
+}

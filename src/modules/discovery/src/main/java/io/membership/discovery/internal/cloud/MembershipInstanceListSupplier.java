@@ -1,0 +1,197 @@
+package io.membership.discovery.internal.cloud;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.HintRequestContext;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.RequestDataContext;
+import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
+import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.HealthCheckServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.RequestBasedStickySessionServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.RetryAwareServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.SameInstancePreferenceServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.SubsetServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.WeightedServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import org.springframework.util.StringUtils;
+
+/**
+ * Applies hints, round trips and weights, in that order, to the instances of any other
+ * supplier. It decorates instead of replacing that supplier, so these features combine
+ * with Spring Cloud's configurations and with the application's.
+ */
+public final class MembershipInstanceListSupplier extends DelegatingServiceInstanceListSupplier
+		implements AopInfrastructureBean {
+
+	/** The hint that Spring Cloud sends if none is configured, and its property key. */
+	private static final String DEFAULT = "default";
+
+	/**
+	 * Suppliers that only prefer some instances. They are bypassed if none of those
+	 * matches a hint. Any other supplier may have excluded instances for a reason.
+	 */
+	private static final Set<Class<?>> PREFERENCES = Set.of(ZonePreferenceServiceInstanceListSupplier.class,
+			SubsetServiceInstanceListSupplier.class, SameInstancePreferenceServiceInstanceListSupplier.class,
+			RequestBasedStickySessionServiceInstanceListSupplier.class, RetryAwareServiceInstanceListSupplier.class,
+			WeightedServiceInstanceListSupplier.class);
+
+	private final LoadBalancerClientFactory clients;
+
+	private final @Nullable RoundTrips roundTrips;
+
+	/** Present if health checks keep a list that may be older than the catalog. */
+	private final @Nullable MembershipDiscoveryClient catalog;
+
+	private final boolean avoidsPrevious;
+
+	/**
+	 * Creates the supplier.
+	 * @param delegate the supplier that the load balancer would otherwise use
+	 * @param beans the beans of the load balancer's context
+	 */
+	public MembershipInstanceListSupplier(ServiceInstanceListSupplier delegate, BeanFactory beans) {
+		super(delegate);
+		this.clients = beans.getBean(LoadBalancerClientFactory.class);
+		this.roundTrips = beans.getBeanProvider(RoundTrips.class).getIfAvailable();
+		this.catalog = contains(delegate, HealthCheckServiceInstanceListSupplier.class) ? catalog(beans) : null;
+		this.avoidsPrevious = contains(delegate, RetryAwareServiceInstanceListSupplier.class);
+	}
+
+	private static boolean contains(ServiceInstanceListSupplier chain, Class<?> type) {
+		return type.isInstance(chain)
+				|| (chain instanceof DelegatingServiceInstanceListSupplier link && contains(link.getDelegate(), type));
+	}
+
+	private static @Nullable MembershipDiscoveryClient catalog(BeanFactory beans) {
+		MembershipReactiveDiscoveryClient reactive = beans.getBeanProvider(MembershipReactiveDiscoveryClient.class)
+			.getIfUnique();
+		return (reactive != null) ? reactive.blocking()
+				: beans.getBeanProvider(MembershipDiscoveryClient.class).getIfUnique();
+	}
+
+	@Override
+	public Flux<List<ServiceInstance>> get() {
+		return select(ServiceInstanceListSupplier::get, null);
+	}
+
+	@Override
+	@SuppressWarnings("rawtypes") // Spring Cloud's
+	public Flux<List<ServiceInstance>> get(@Nullable Request request) {
+		return (request != null) ? select((supplier) -> supplier.get(request), request.getContext()) : get();
+	}
+
+	private Flux<List<ServiceInstance>> select(Source source, @Nullable Object context) {
+		return hinted(source, hints(context)).map((instances) -> {
+			List<ServiceInstance> others = withoutPrevious(instances, context);
+			return WeightedInstances.of((this.roundTrips != null) ? this.roundTrips.nearest(others) : others);
+		});
+	}
+
+	/** Returns the hint of the header, that of the request and the configured one. */
+	private List<String> hints(@Nullable Object context) {
+		LoadBalancerProperties properties = this.clients.getProperties(getServiceId());
+		if (properties == null) {
+			return List.of();
+		}
+		RequestData request = (context instanceof RequestDataContext data) ? data.getClientRequest() : null;
+		Map<String, String> configured = properties.getHint();
+		return Stream
+			.of((request != null && request.getHeaders() != null)
+					? request.getHeaders().getFirst(properties.getHintHeaderName()) : null,
+					(context instanceof HintRequestContext hinted) ? hinted.getHint() : null,
+					configured.getOrDefault(getServiceId(), configured.get(DEFAULT)))
+			.filter((hint) -> StringUtils.hasText(hint) && !DEFAULT.equals(hint))
+			.distinct()
+			.toList();
+	}
+
+	/** Returns the instances of the first hint that matches any, or else all. */
+	private Flux<List<ServiceInstance>> hinted(Source source, List<String> hints) {
+		if (hints.isEmpty()) {
+			return matching(source, getDelegate(), null);
+		}
+		return matching(source, getDelegate(), new InstanceSelector(hints.get(0)))
+			.switchMap((found) -> found.isEmpty() ? hinted(source, hints.subList(1, hints.size())) : Flux.just(found));
+	}
+
+	private Flux<List<ServiceInstance>> matching(Source source, ServiceInstanceListSupplier supplier,
+			@Nullable Predicate<ServiceInstance> hint) {
+		if (hint == null && this.catalog == null) {
+			return source.apply(supplier);
+		}
+		return source.apply(supplier).switchMap((supplied) -> {
+			List<ServiceInstance> current = current(supplied);
+			List<ServiceInstance> found = (hint != null) ? current.stream().filter(hint).toList() : current;
+			// all checked instances may have been replaced since the last check
+			boolean bypass = PREFERENCES.contains(supplier.getClass())
+					|| (supplier instanceof HealthCheckServiceInstanceListSupplier && current.isEmpty());
+			return (found.isEmpty() && !supplied.isEmpty() && bypass)
+					? matching(source, ((DelegatingServiceInstanceListSupplier) supplier).getDelegate(), hint)
+					: Flux.just(found);
+		});
+	}
+
+	/** Updates health-checked instances, and drops those that are out of rotation. */
+	private List<ServiceInstance> current(List<ServiceInstance> instances) {
+		if (this.catalog == null) {
+			return instances;
+		}
+		Map<String, ServiceInstance> latest = this.catalog.getInstances(getServiceId())
+			.stream()
+			.collect(Collectors.toMap(ServiceInstance::getInstanceId, Function.identity(), (first, second) -> first));
+		return instances.stream()
+			.map((instance) -> (instance instanceof MembershipServiceInstance own
+					&& own.serviceId().equals(getServiceId())) ? latest.get(own.instanceId()) : instance)
+			.filter(Objects::nonNull)
+			.toList();
+	}
+
+	/**
+	 * Completes Spring Cloud's retry, which removes only one repetition of the failed
+	 * instance, and none if its metadata has changed.
+	 */
+	private List<ServiceInstance> withoutPrevious(List<ServiceInstance> instances, @Nullable Object context) {
+		if (this.avoidsPrevious && context instanceof RetryableRequestContext retry
+				&& retry.getPreviousServiceInstance() instanceof MembershipServiceInstance previous) {
+			List<ServiceInstance> others = new ArrayList<>(instances);
+			others.removeIf((instance) -> previous.instanceId().equals(instance.getInstanceId()));
+			return others.isEmpty() ? instances : others;
+		}
+		return instances;
+	}
+
+	/** Does nothing: the delegate is a bean with its own lifecycle. */
+	@Override
+	public void afterPropertiesSet() {
+	}
+
+	/** Does nothing: the delegate is a bean with its own lifecycle. */
+	@Override
+	public void destroy() {
+	}
+
+	/** Queries a supplier, with or without a request. */
+	private interface Source extends Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> {
+
+	}
+
+}

@@ -1,0 +1,108 @@
+package io.membership.discovery.internal.cloud;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
+import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
+import org.springframework.cloud.client.serviceregistry.Registration;
+import org.springframework.context.ApplicationContext;
+import org.springframework.util.ClassUtils;
+
+/** The discovery clients and registrations of the application, except the catalog's. */
+public final class OtherRegistries {
+
+	private static final Logger logger = LoggerFactory.getLogger(OtherRegistries.class);
+
+	private static final String EUREKA = "com.netflix.appinfo.ApplicationInfoManager";
+
+	private final ApplicationContext context;
+
+	private final Map<String, String> sentToEureka = new ConcurrentHashMap<>();
+
+	private final AtomicLong failures = new AtomicLong();
+
+	private volatile boolean started;
+
+	/**
+	 * Creates the instance, without looking up beans.
+	 * @param context the application
+	 */
+	public OtherRegistries(ApplicationContext context) {
+		this.context = context;
+	}
+
+	/** Notes that the web server, if there is one, has its port. */
+	public void started() {
+		this.started = true;
+	}
+
+	/** Eureka's client registers when it is first used, with the port known by then. */
+	boolean isUsable() {
+		return this.started || !"0".equals(this.context.getEnvironment().getProperty("server.port"));
+	}
+
+	/**
+	 * Returns whether there is a client to ask.
+	 * @return {@code false} if the catalog is the only registry
+	 */
+	public boolean hasClient() {
+		return !clients().isEmpty();
+	}
+
+	List<DiscoveryClient> clients() {
+		return this.context.getBeanProvider(DiscoveryClient.class)
+			.orderedStream()
+			.filter((client) -> !(client instanceof MembershipDiscoveryClient
+					|| client instanceof CompositeDiscoveryClient))
+			// Spring Cloud always defines this one
+			.filter((client) -> !(client instanceof SimpleDiscoveryClient && client.getServices().isEmpty()))
+			.toList();
+	}
+
+	/** Adds an entry to the metadata of the registrations, without network access. */
+	void publish(String key, String value) {
+		try {
+			for (Registration registration : this.context.getBeanProvider(Registration.class)) {
+				Map<String, String> metadata = (registration instanceof MembershipRegistration) ? null
+						: registration.getMetadata();
+				if (metadata != null && !value.equals(metadata.get(key))) {
+					metadata.put(key, value);
+					this.sentToEureka.remove(key);
+				}
+			}
+			if (isUsable() && !Objects.equals(this.sentToEureka.put(key, value), value)) {
+				updateEureka(key, value);
+			}
+		}
+		catch (ReflectiveOperationException | RuntimeException ex) {
+			if (this.failures.getAndIncrement() == 0) {
+				logger.warn("Cannot add {} to the metadata of this instance in another registry. "
+						+ "Other members will assume that its gossip port is the same as theirs", key, ex);
+			}
+		}
+	}
+
+	/** Eureka copies the metadata before the member starts. */
+	private void updateEureka(String key, String value) throws ReflectiveOperationException {
+		if (ClassUtils.isPresent(EUREKA, this.context.getClassLoader())) {
+			Class<?> type = ClassUtils.forName(EUREKA, this.context.getClassLoader());
+			Object manager = this.context.getBeanProvider(type).getIfAvailable();
+			if (manager != null) {
+				type.getMethod("registerAppMetadata", Map.class).invoke(manager, Map.of(key, value));
+			}
+		}
+	}
+
+	long failures() {
+		return this.failures.get();
+	}
+
+}

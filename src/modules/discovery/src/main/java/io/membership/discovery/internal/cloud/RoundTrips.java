@@ -1,0 +1,68 @@
+package io.membership.discovery.internal.cloud;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import io.membership.cluster.Cluster;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * Estimates the round trips from this member to others, from the network coordinates of
+ * the cluster.
+ */
+public final class RoundTrips implements AopInfrastructureBean {
+
+	/** Differences below this are noise on a local network. */
+	private static final Duration NEGLIGIBLE = Duration.ofMillis(2);
+
+	private final Cluster cluster;
+
+	/**
+	 * Creates the estimates of a member.
+	 * @param cluster the local member
+	 */
+	public RoundTrips(Cluster cluster) {
+		this.cluster = cluster;
+	}
+
+	/**
+	 * Estimates a round trip.
+	 * @param member name of the other member
+	 * @return the estimate; empty as long as one of the coordinates is unknown
+	 */
+	public Optional<Duration> to(String member) {
+		return this.cluster.coordinate(this.cluster.config().memberlist().name())
+			.flatMap((own) -> this.cluster.coordinate(member).map(own::distanceTo));
+	}
+
+	/**
+	 * Keeps the instances with the shortest round trip and those that are nearly as
+	 * close, because estimates are imprecise and calls should not all go to one instance.
+	 * Instances without an estimate are dropped if any other has one.
+	 */
+	List<ServiceInstance> nearest(List<ServiceInstance> all) {
+		List<Optional<Duration>> distances = all.stream().map(this::distance).toList();
+		Optional<Duration> shortest = distances.stream().flatMap(Optional::stream).min(Duration::compareTo);
+		if (shortest.isEmpty()) {
+			return all;
+		}
+		Duration half = shortest.get().dividedBy(2);
+		Duration limit = shortest.get().plus((half.compareTo(NEGLIGIBLE) > 0) ? half : NEGLIGIBLE);
+		List<ServiceInstance> near = new ArrayList<>();
+		for (int i = 0; i < all.size(); i++) {
+			if (distances.get(i).filter((distance) -> distance.compareTo(limit) <= 0).isPresent()) {
+				near.add(all.get(i));
+			}
+		}
+		return near;
+	}
+
+	private Optional<Duration> distance(ServiceInstance instance) {
+		return (instance instanceof MembershipServiceInstance own) ? to(own.member()) : Optional.empty();
+	}
+
+}

@@ -1,0 +1,102 @@
+package io.membership.discovery.internal.event;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import io.membership.catalog.CatalogService;
+import io.membership.cluster.Cluster;
+import io.membership.discovery.OnServiceChange;
+import io.membership.discovery.ServiceEvent;
+import io.membership.internal.SafeText;
+import io.membership.spring.internal.handler.HandlerMethod;
+import io.membership.spring.internal.handler.HandlerMethods;
+import io.membership.spring.internal.handler.HandlerScope;
+import io.membership.spring.internal.observation.MessageObserver;
+import io.membership.spring.observation.ObservedMessageType;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.ResolvableType;
+
+/**
+ * Calls the methods annotated with {@link OnServiceChange} for each {@link ServiceEvent}.
+ */
+public final class ServiceChangeListener
+		implements ApplicationListener<ServiceEvent>, SmartInitializingSingleton, AopInfrastructureBean {
+
+	private static final Logger logger = LoggerFactory.getLogger(ServiceChangeListener.class);
+
+	private final ConfigurableApplicationContext context;
+
+	private final Supplier<Cluster> cluster;
+
+	private final MessageObserver observer;
+
+	private volatile List<HandlerMethod> methods = List.of();
+
+	/**
+	 * Creates the listener.
+	 * @param context the context whose beans to inspect
+	 * @param cluster supplies the local member; called only when an event arrives
+	 * @param observer observes the calls of the methods
+	 */
+	public ServiceChangeListener(ConfigurableApplicationContext context, Supplier<Cluster> cluster,
+			MessageObserver observer) {
+		this.context = context;
+		this.cluster = cluster;
+		this.observer = observer;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		List<HandlerMethod> found = new HandlerMethods(this.context.getBeanFactory(), List.of(OnServiceChange.class))
+			.find();
+		found.forEach(ServiceChangeListener::checkParameters);
+		this.methods = found;
+		if (!found.isEmpty() && this.context.getBeanProvider(ServiceEventPublisher.class).getIfAvailable() == null) {
+			logger.warn("Never called, because this application has no service catalog: {}. "
+					+ "Set membership.services.enabled=true and membership.protocol=serf.", found);
+		}
+	}
+
+	private static void checkParameters(HandlerMethod method) {
+		for (ResolvableType type : method.parameters()) {
+			if (!isService(type) && !type.toClass().isAssignableFrom(ServiceEvent.class)) {
+				throw method.invalid(
+						"takes a " + type.toClass().getName() + ", which is not a ServiceEvent or CatalogService.",
+						"Declare a ServiceEvent, a CatalogService, or both.");
+			}
+		}
+	}
+
+	private static boolean isService(ResolvableType type) {
+		return type.toClass() == CatalogService.class;
+	}
+
+	@Override
+	public void onApplicationEvent(ServiceEvent event) {
+		for (HandlerMethod method : this.methods) {
+			if (method.takes(event.getServiceName())) {
+				new HandlerScope(this.cluster.get()).run(() -> call(method, event));
+			}
+		}
+	}
+
+	private void call(HandlerMethod method, ServiceEvent event) {
+		String name = event.getServiceName();
+		try {
+			this.observer.process(method.message(ObservedMessageType.SERVICE_CHANGE, name, null),
+					() -> CompletableFuture.completedFuture(
+							method.call((type) -> isService(type) ? event.getCatalog().service(name) : event)));
+		}
+		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
+			logger.warn("{} has failed for a change of '{}'", method, SafeText.of(name), ex);
+		}
+	}
+
+}

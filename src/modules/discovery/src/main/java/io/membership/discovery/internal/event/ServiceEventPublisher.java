@@ -1,0 +1,73 @@
+package io.membership.discovery.internal.event;
+
+import io.membership.Subscription;
+import io.membership.catalog.CatalogEvent;
+import io.membership.catalog.ServiceCatalog;
+import io.membership.discovery.ServiceDeregisteredEvent;
+import io.membership.discovery.ServiceEvent;
+import io.membership.discovery.ServiceHealthChangedEvent;
+import io.membership.discovery.ServiceRegisteredEvent;
+import io.membership.discovery.ServiceUpdatedEvent;
+import io.membership.spring.internal.event.ContextSubscriber;
+
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEventPublisher;
+
+/**
+ * Publishes changes of the catalog as {@link ServiceEvent}s. Events that arrive before
+ * the context is refreshed are published afterward.
+ */
+public final class ServiceEventPublisher extends ContextSubscriber {
+
+	private final ApplicationEventPublisher target;
+
+	private volatile boolean closing;
+
+	/**
+	 * Creates the publisher.
+	 * @param context the context to publish in, whose refresh and close the publisher
+	 * follows
+	 */
+	public ServiceEventPublisher(ApplicationContext context) {
+		super(context);
+		this.target = context;
+	}
+
+	/**
+	 * Starts publishing the changes of a catalog.
+	 * @param catalog the catalog of a running member
+	 * @return ends the publication
+	 */
+	public Subscription subscribe(ServiceCatalog catalog) {
+		return add(catalog.subscribePaused((event) -> this.target.publishEvent(convert(catalog, event))));
+	}
+
+	/** Continues, because requests in progress may depend on the events. */
+	@Override
+	protected void closing() {
+		this.closing = true;
+	}
+
+	/**
+	 * Ends the publication if service discovery has stopped because the context closes.
+	 */
+	public void stopped() {
+		if (this.closing) {
+			destroy();
+		}
+	}
+
+	private static ServiceEvent convert(ServiceCatalog source, CatalogEvent event) {
+		if (event instanceof CatalogEvent.ServiceRegistered) {
+			return new ServiceRegisteredEvent(source, event.instance());
+		}
+		if (event instanceof CatalogEvent.ServiceDeregistered) {
+			return new ServiceDeregisteredEvent(source, event.instance());
+		}
+		if (event instanceof CatalogEvent.HealthChanged health) {
+			return new ServiceHealthChangedEvent(source, event.instance(), health.before());
+		}
+		return new ServiceUpdatedEvent(source, event.instance());
+	}
+
+}

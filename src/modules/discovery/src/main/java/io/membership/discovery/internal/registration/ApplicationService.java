@@ -1,0 +1,311 @@
+package io.membership.discovery.internal.registration;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.membership.catalog.HealthStatus;
+import io.membership.catalog.ServiceDefinition;
+import io.membership.catalog.ServiceRegistration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+
+/**
+ * This application as a service: the configured settings, and the ports and readiness
+ * that are known only at runtime. Thread-safe.
+ */
+public final class ApplicationService
+		implements ApplicationListener<AvailabilityChangeEvent<?>>, AopInfrastructureBean {
+
+	/** Metadata key: port of the actuator, if it differs from the service's. */
+	public static final String MANAGEMENT_PORT = "management.port";
+
+	/** Metadata key: path of the actuator, if it is not {@code /actuator}. */
+	public static final String MANAGEMENT_PATH = "management.context-path";
+
+	/** Metadata key: {@code true} if callers must use HTTPS. */
+	public static final String SECURE = "secure";
+
+	/** Metadata key: percentage of its weight that an instance has during slow start. */
+	public static final String SLOW_START = "slow-start";
+
+	/** Metadata key: scheme of the actuator, if it has its own TLS settings. */
+	public static final String MANAGEMENT_SCHEME = "management.scheme";
+
+	/** Metadata key: path at which Prometheus scrapes the instance. */
+	public static final String PROMETHEUS_PATH = "prometheus-path";
+
+	private static final Logger logger = LoggerFactory.getLogger(ApplicationService.class);
+
+	private static final String UNCHECKED = "";
+
+	private final RegistrationSettings settings;
+
+	private final Supplier<RegistrationSettings> source;
+
+	private final MetadataOverrides overrides = new MetadataOverrides();
+
+	private final SlowStart slowStart;
+
+	/** The settings as of the last refresh; only their node, tags and metadata apply. */
+	private volatile RegistrationSettings refreshed;
+
+	private volatile int serverPort;
+
+	private volatile int managementPort;
+
+	private volatile boolean ready;
+
+	private volatile boolean wasReady;
+
+	private volatile boolean broken;
+
+	/** Whether a health group is followed. */
+	private volatile boolean monitored;
+
+	/** The result of the health group: {@code null} if it is up. */
+	private volatile @Nullable String groupProblem = UNCHECKED;
+
+	/** The context of the web server, if there is one. */
+	private volatile @Nullable ApplicationContext serving;
+
+	private volatile @Nullable Listener listener;
+
+	/**
+	 * Creates the service.
+	 * @param settings the configured settings
+	 */
+	public ApplicationService(RegistrationSettings settings) {
+		this(settings, () -> settings);
+	}
+
+	/**
+	 * Creates a service that can be refreshed.
+	 * @param settings the configured settings
+	 * @param source reads the settings again
+	 */
+	public ApplicationService(RegistrationSettings settings, Supplier<RegistrationSettings> source) {
+		this.settings = settings;
+		this.refreshed = settings;
+		this.source = source;
+		this.slowStart = new SlowStart(settings.slowStart(), this.overrides);
+	}
+
+	/** Reads the tags and the metadata again, and publishes them. */
+	public synchronized void refresh() {
+		try {
+			RegistrationSettings before = this.refreshed;
+			this.refreshed = this.source.get();
+			this.overrides.reconfigured(before.metadata(), this.refreshed.metadata());
+		}
+		catch (RuntimeException ex) {
+			logger.warn("Could not refresh the tags and metadata of the application. cause={}", ex.toString());
+		}
+	}
+
+	/**
+	 * Returns the changes of the metadata at run time.
+	 * @return the overrides, which {@link #registration()} includes
+	 */
+	public MetadataOverrides overrides() {
+		return this.overrides;
+	}
+
+	/** Begins the slow start, if the registered application is passing. */
+	void warmUp() {
+		if (health() == HealthStatus.PASSING) {
+			this.slowStart.begin();
+		}
+	}
+
+	/**
+	 * Returns whether there is a port to call.
+	 * @return whether the port is known
+	 */
+	public boolean hasPort() {
+		return port() > 0;
+	}
+
+	/**
+	 * Returns the port for callers: the configured one, or that of the web server.
+	 * @return the port, or 0 as long as it is not known
+	 */
+	public int port() {
+		return (this.settings.port() > 0) ? this.settings.port() : this.serverPort;
+	}
+
+	/**
+	 * Returns the id, which is unique among all instances.
+	 * @return the configured one, or {@code <name>-<port>-<node>}
+	 */
+	public String id() {
+		String configured = this.settings.id();
+		return (configured != null) ? configured : this.settings.name() + "-" + port() + "-" + node();
+	}
+
+	String node() {
+		return this.refreshed.node();
+	}
+
+	/**
+	 * Returns the health of the application.
+	 * @return passing if it accepts traffic, is live and its health group is up, or if
+	 * readiness is ignored
+	 */
+	public HealthStatus health() {
+		boolean healthy = isAvailable() && (!this.monitored || this.groupProblem == null);
+		return (healthy || !this.settings.followReadiness()) ? HealthStatus.PASSING : HealthStatus.CRITICAL;
+	}
+
+	/** Returns whether readiness and liveness allow calls. */
+	boolean isAvailable() {
+		return this.ready && !this.broken;
+	}
+
+	/** Returns whether only the first check of the health group is missing. */
+	boolean awaitsGroup() {
+		return isAvailable() && UNCHECKED.equals(this.groupProblem);
+	}
+
+	/**
+	 * Returns why the service is critical, or {@code null} if it is not, or is broken or
+	 * still starting.
+	 */
+	@Nullable String reason() {
+		if (this.wasReady && !this.ready && !this.broken && this.settings.followReadiness()) {
+			return "refusing traffic";
+		}
+		String problem = this.groupProblem;
+		return (isAvailable() && !UNCHECKED.equals(problem)) ? problem : null;
+	}
+
+	/** Sets whether the service needs results of a health group to be passing. */
+	synchronized void monitored(boolean value) {
+		this.monitored = value;
+		this.groupProblem = UNCHECKED;
+	}
+
+	/** Sets the result of the health group, and returns whether it has changed. */
+	boolean groupChecked(@Nullable String problem) {
+		synchronized (this) {
+			if (!isAvailable() || Objects.equals(problem, this.groupProblem)) {
+				return false;
+			}
+			this.groupProblem = problem;
+		}
+		notify(Listener::healthChanged);
+		return true;
+	}
+
+	@Nullable ApplicationContext serving() {
+		return this.serving;
+	}
+
+	void serving(@Nullable ApplicationContext context) {
+		this.serving = context;
+	}
+
+	/**
+	 * Returns the registration of the service.
+	 * @return the current registration
+	 */
+	public ServiceRegistration registration() {
+		ServiceDefinition service = new ServiceDefinition(id(), this.settings.name(), this.settings.address(), port(),
+				this.refreshed.tags(), metadata());
+		return ServiceRegistration.of(service).withHealth(health());
+	}
+
+	/**
+	 * Returns the configured settings.
+	 * @return the settings
+	 */
+	public RegistrationSettings settings() {
+		return this.settings;
+	}
+
+	/** Tracks the readiness and liveness of the application. */
+	@Override
+	public void onApplicationEvent(AvailabilityChangeEvent<?> event) {
+		if (event.getState() instanceof ReadinessState state) {
+			change(() -> this.ready = state == ReadinessState.ACCEPTING_TRAFFIC);
+		}
+		else if (event.getState() instanceof LivenessState state && this.broken != (state == LivenessState.BROKEN)) {
+			change(() -> this.broken = state == LivenessState.BROKEN);
+		}
+	}
+
+	private void change(Runnable availability) {
+		synchronized (this) {
+			availability.run();
+			this.wasReady = this.wasReady || this.ready;
+			if (!isAvailable()) {
+				this.groupProblem = UNCHECKED;
+			}
+		}
+		notify(Listener::healthChanged);
+	}
+
+	/** Sets the port of a web server that has started. */
+	void serverStarted(int port) {
+		this.serverPort = port;
+		notify(Listener::portKnown);
+	}
+
+	/**
+	 * Forgets the port of the web server, which is about to stop. The listener still sees
+	 * the port, unlike later callers.
+	 */
+	void serverStopping() {
+		notify(Listener::portLost);
+		this.serverPort = 0;
+	}
+
+	void managementPort(int port) {
+		this.managementPort = port;
+	}
+
+	void listener(Listener listener) {
+		this.listener = listener;
+	}
+
+	private void notify(Consumer<Listener> call) {
+		Listener current = this.listener;
+		if (current != null) {
+			call.accept(current);
+		}
+	}
+
+	private Map<String, String> metadata() {
+		Map<String, String> metadata = new TreeMap<>();
+		if (this.managementPort > 0) {
+			metadata.put(MANAGEMENT_PORT, Integer.toString(this.managementPort));
+		}
+		if (this.settings.secure()) {
+			metadata.put(SECURE, "true");
+		}
+		metadata.putAll(this.refreshed.metadata());
+		return this.overrides.applyTo(metadata);
+	}
+
+	/** Reacts to changes; called by the threads that publish application events. */
+	interface Listener {
+
+		void portKnown();
+
+		void portLost();
+
+		void healthChanged();
+
+	}
+
+}

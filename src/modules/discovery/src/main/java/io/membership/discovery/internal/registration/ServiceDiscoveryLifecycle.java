@@ -1,0 +1,110 @@
+package io.membership.discovery.internal.registration;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+import io.membership.catalog.ServiceDiscovery;
+import io.membership.discovery.internal.event.ServiceEventPublisher;
+import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.lifecycle.MembershipJoinException;
+import io.membership.spring.internal.lifecycle.MembershipLifecycle;
+import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts service discovery right after the member and waits for the catalog, so that the
+ * first request and the application's runners find other services. Closes it right before
+ * the member, after the web server has stopped.
+ */
+public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
+
+	/** Directly above the phase of the member. */
+	public static final int PHASE = MembershipTransportLifecycle.PHASE + 1;
+
+	private static final Duration DEFAULT_WAIT = Duration.ofSeconds(10);
+
+	private static final Logger logger = LoggerFactory.getLogger(ServiceDiscoveryLifecycle.class);
+
+	private final ServiceDiscovery services;
+
+	private final ServiceEventPublisher events;
+
+	private final LocalNode node;
+
+	private final @Nullable Duration waitForJoin;
+
+	/** The subscription survives a restart. */
+	private boolean subscribed;
+
+	private volatile boolean running;
+
+	/**
+	 * Creates the lifecycle.
+	 * @param services the services of the member
+	 * @param events publishes the changes of the catalog
+	 * @param node the local member
+	 * @param waitForJoin longest time to wait for the catalog; {@code null} for the
+	 * default
+	 */
+	public ServiceDiscoveryLifecycle(ServiceDiscovery services, ServiceEventPublisher events, LocalNode node,
+			@Nullable Duration waitForJoin) {
+		super(PHASE);
+		this.services = services;
+		this.events = events;
+		this.node = node;
+		this.waitForJoin = waitForJoin;
+	}
+
+	@Override
+	public void start() {
+		this.services.start();
+		this.running = true;
+		if (!this.subscribed) {
+			this.subscribed = true;
+			this.events.subscribe(this.services.catalog());
+		}
+		Duration limit = (this.waitForJoin != null) ? this.waitForJoin : DEFAULT_WAIT;
+		if (!limit.isZero()) {
+			awaitCatalog(limit);
+		}
+	}
+
+	/** Waits without a timeout, because only then can Spring's shutdown interrupt it. */
+	private void awaitCatalog(Duration limit) {
+		try {
+			// the member has already waited for its seeds
+			boolean alone = this.node.counts().present() <= 1;
+			if ((alone || !this.services.catchUp(limit).get()) && !this.node.memberlist().config().seeds().isEmpty()) {
+				logger.info("Starting without the services of other members, because {}",
+						alone ? "the seeds have led to no other member" : "none of them has a catalog yet");
+			}
+		}
+		catch (ExecutionException ex) {
+			logger.warn(
+					"Starting without the services of other members, because their catalog has not arrived. "
+							+ "Raise membership.wait-for-join to wait longer. limit={} cause={}",
+					limit, String.valueOf(ex.getCause()));
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw MembershipJoinException.interrupted();
+		}
+	}
+
+	@Override
+	protected CompletableFuture<?> end() {
+		this.running = false;
+		this.services.close();
+		this.events.stopped();
+		return CompletableFuture.completedFuture(null);
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+}

@@ -1,0 +1,248 @@
+package io.membership.discovery.internal.registration;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.catalog.HealthStatus;
+import io.membership.catalog.LocalServices;
+import io.membership.gossip.Memberlist;
+import io.membership.internal.runtime.Futures;
+import io.membership.spring.internal.lifecycle.MembershipLeaveLifecycle;
+import io.membership.spring.internal.lifecycle.MembershipLifecycle;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.Ordered;
+
+/**
+ * Registers the application as soon as its web server runs, whenever its port becomes
+ * known: a child context may start the web server later, and an asynchronous multicaster
+ * may report it later.
+ * <p>
+ * Deregisters the application first when its context closes. Once the other members know,
+ * the web server accepts connections for the deregister delay: a caller may have chosen
+ * this instance just before. The graceful shutdown that follows completes requests in
+ * progress.
+ */
+public final class ServiceRegistrationLifecycle extends MembershipLifecycle implements
+		ApplicationListener<ContextClosedEvent>, ApplicationContextAware, Ordered, ApplicationService.Listener {
+
+	/** Stops right after the announcement of the leave. */
+	public static final int PHASE = MembershipLeaveLifecycle.PHASE - 1;
+
+	/**
+	 * Limits the wait, because an unreachable catalog must not delay the shutdown
+	 * indefinitely.
+	 */
+	private static final Duration NOTIFY_TIMEOUT = Duration.ofSeconds(3);
+
+	private static final Logger logger = LoggerFactory.getLogger(ServiceRegistrationLifecycle.class);
+
+	private final ApplicationService service;
+
+	private final ServiceRegistrar registrar;
+
+	private final LocalServices services;
+
+	private final Memberlist memberlist;
+
+	/** Whether the application has been registered since the last withdrawal. */
+	private volatile boolean published;
+
+	private volatile boolean running;
+
+	private volatile boolean registered;
+
+	private @Nullable ApplicationContext context;
+
+	private @Nullable HealthGroupMonitor monitor;
+
+	/**
+	 * Creates the lifecycle.
+	 * @param service the service to register
+	 * @param registrar registers and deregisters it
+	 * @param services notified when the health of the application changes
+	 * @param memberlist indicates whether there are other members
+	 */
+	public ServiceRegistrationLifecycle(ApplicationService service, ServiceRegistrar registrar, LocalServices services,
+			Memberlist memberlist) {
+		super(PHASE);
+		this.service = service;
+		this.registrar = registrar;
+		this.services = services;
+		this.memberlist = memberlist;
+		service.listener(this);
+	}
+
+	@Override
+	public void setApplicationContext(ApplicationContext applicationContext) {
+		this.context = applicationContext;
+	}
+
+	/** Registers the application if its port is known; otherwise waits for the port. */
+	@Override
+	public void start() {
+		// the member may have started under a new name
+		this.service.refresh();
+		this.running = true;
+		if (this.service.hasPort()) {
+			register();
+		}
+		else {
+			logger.debug("Not registered as a service yet: no web server runs and "
+					+ "membership.services.registration.port is not set.");
+		}
+	}
+
+	/** Registers the application if this lifecycle runs; otherwise the start does. */
+	@Override
+	public void portKnown() {
+		if (this.running) {
+			register();
+		}
+	}
+
+	/**
+	 * Deregisters the application, because the child context of its web server closes.
+	 * Blocks, because that context stops the server next.
+	 */
+	@Override
+	public void portLost() {
+		withdraw().join();
+	}
+
+	/** Deregisters the application, first of all when its own context closes. */
+	@Override
+	public void onApplicationEvent(ContextClosedEvent event) {
+		if (event.getApplicationContext() == this.context) {
+			deregister();
+		}
+	}
+
+	@Override
+	protected CompletableFuture<?> end() {
+		this.running = false;
+		return withdraw();
+	}
+
+	/** Deregisters, and completes when callers have had time for their last calls. */
+	private CompletableFuture<?> withdraw() {
+		deregister();
+		if (!this.published) {
+			return CompletableFuture.completedFuture(null);
+		}
+		this.published = false;
+		Duration delay = this.service.settings().deregisterDelay();
+		return (delay.isZero() || isAlone()) ? told() : told().thenCompose((nothing) -> after(delay));
+	}
+
+	private boolean isAlone() {
+		String self = this.service.node();
+		return this.memberlist.members().stream().allMatch((member) -> member.name().equals(self));
+	}
+
+	private static CompletableFuture<?> after(Duration delay) {
+		return Futures.within(new CompletableFuture<@Nullable Void>(), delay).exceptionally((timeout) -> null);
+	}
+
+	/** Completes when all members and catalogs have been notified, or after a limit. */
+	private CompletableFuture<?> told() {
+		try {
+			return Futures.within(acknowledged(), NOTIFY_TIMEOUT).exceptionally((failure) -> {
+				logger.warn(
+						"Could not notify all members and catalogs in time that this application is out of service. limit={}",
+						NOTIFY_TIMEOUT);
+				return null;
+			});
+		}
+		catch (IllegalStateException ex) {
+			// the member is no longer running; others detect that themselves
+			return CompletableFuture.completedFuture(null);
+		}
+	}
+
+	private CompletableFuture<?> acknowledged() {
+		// in this order, because only a published deregistration can be acknowledged
+		return this.services.whenInSync().thenCompose((nothing) -> this.services.whenSpread());
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+	@Override
+	public int getOrder() {
+		return HIGHEST_PRECEDENCE;
+	}
+
+	private synchronized void register() {
+		if (this.registered || !this.running) {
+			return;
+		}
+		ApplicationContext serving = (this.service.serving() != null) ? this.service.serving() : this.context;
+		HealthGroupMonitor created = (serving != null) ? HealthGroupMonitor.of(this.service, serving) : null;
+		this.service.monitored(created != null);
+		this.registrar.register(this.service);
+		this.service.overrides().publishTo(this.services, this.service::registration);
+		this.registered = true;
+		this.monitor = created;
+		if (created != null) {
+			created.start();
+		}
+		this.published = true;
+		// the application may have become ready in between
+		healthChanged();
+		if (!UriHost.isName(this.service.settings().name())) {
+			logger.warn("Spring Cloud cannot call this application, because its name '{}' cannot be the host of a URL. "
+					+ "Set spring.application.name or membership.services.registration.name to a name of letters, "
+					+ "digits and hyphens.", this.service.settings().name());
+		}
+		logger.info("Registered as a service. name={} id={} port={}", this.service.settings().name(), this.service.id(),
+				this.service.port());
+	}
+
+	private synchronized void deregister() {
+		if (!this.registered) {
+			return;
+		}
+		this.registered = false;
+		if (this.monitor != null) {
+			this.monitor.close();
+		}
+		try {
+			this.registrar.deregister(this.service);
+			logger.info("Deregistered. name={} id={}", this.service.settings().name(), this.service.id());
+		}
+		catch (RuntimeException ex) {
+			logger.warn("Could not deregister: callers may use this application until its member has left. "
+					+ "name={} cause={}", this.service.settings().name(), ex.toString());
+		}
+	}
+
+	@Override
+	public synchronized void healthChanged() {
+		if (!this.registered) {
+			return;
+		}
+		this.service.warmUp();
+		if (this.monitor != null) {
+			this.monitor.availabilityChanged();
+		}
+		String reason = this.service.reason();
+		CompletableFuture<?> set = (reason != null)
+				? this.services.setHealth(this.service.id(), HealthStatus.CRITICAL, reason)
+				: this.services.setHealth(this.service.id(), this.service.health());
+		set.whenComplete((nothing, failure) -> {
+			if (failure != null) {
+				logger.warn("Could not publish the changed readiness of the application. cause={}", failure.toString());
+			}
+		});
+	}
+
+}

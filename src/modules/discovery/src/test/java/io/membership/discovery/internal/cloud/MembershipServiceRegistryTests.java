@@ -1,0 +1,129 @@
+package io.membership.discovery.internal.cloud;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import io.membership.catalog.CatalogInstance;
+import io.membership.catalog.HealthStatus;
+import io.membership.catalog.LocalService;
+import io.membership.catalog.LocalServices;
+import io.membership.catalog.Maintenance;
+import io.membership.catalog.ServiceDefinition;
+import io.membership.catalog.ServiceRegistration;
+import io.membership.discovery.Members;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.spring.internal.LocalNode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.verifyNoMoreInteractions;
+
+class MembershipServiceRegistryTests {
+
+	private final LocalServices services = mock(LocalServices.class);
+
+	private final MembershipServiceRegistry registry = new MembershipServiceRegistry(this.services);
+
+	private final Memberlist memberlist = runningMember();
+
+	private final ServiceRegistration service = ServiceRegistration
+		.of(ServiceDefinition.of("stock", 8080).withId("stock-1"));
+
+	private final MembershipRegistration registration = new MembershipRegistration(() -> this.service,
+			new LocalNode(this.memberlist));
+
+	@Test
+	void aRegistrationBecomesAServiceOfThisMember() {
+		this.registry.register(this.registration);
+		verify(this.services).register(this.service);
+		this.registry.deregister(this.registration);
+		verify(this.services).deregister("stock-1");
+		this.registry.close();
+	}
+
+	@Test
+	void anAddressThatNoCallerCanUseIsRefused() {
+		ServiceDefinition unusable = new ServiceDefinition("stock-1", "stock", "stock_1", 8080, List.of(), Map.of());
+		MembershipRegistration own = new MembershipRegistration(() -> ServiceRegistration.of(unusable),
+				new LocalNode(this.memberlist));
+		assertThatIllegalArgumentException().isThrownBy(() -> this.registry.register(own))
+			.withMessageContaining("'stock_1' cannot be the host of a URL");
+		verifyNoMoreInteractions(this.services);
+	}
+
+	@Test
+	void aRegistrationWithoutAnAddressUsesTheMembersAddress() {
+		assertThat(this.registration.getHost()).isEqualTo("[fe80:0:0:0:0:0:0:1]");
+		assertThat(this.registration.getUri()).hasToString("http://[fe80:0:0:0:0:0:0:1]:8080");
+		assertThat(this.registration.getServiceId()).isEqualTo("stock");
+		assertThat(this.registration.isSecure()).isFalse();
+		assertThat(this.registration.getScheme()).isEqualTo("http");
+	}
+
+	@Test
+	void aRegistrationIsTheInstanceThatTheOtherMembersFind() {
+		ServiceDefinition tagged = new ServiceDefinition("stock-1", "stock", "10.0.0.1", 8080, List.of("blue"),
+				Map.of());
+		MembershipRegistration own = new MembershipRegistration(() -> ServiceRegistration.of(tagged),
+				new LocalNode(this.memberlist));
+		MembershipServiceInstance found = MembershipServiceInstance
+			.of(new CatalogInstance("self", tagged, HealthStatus.PASSING, false));
+		assertThat(own.getInstanceId()).isEqualTo(found.getInstanceId()).isEqualTo("self:stock-1");
+		assertThat(own.getMetadata()).isEqualTo(found.getMetadata()).containsEntry("tags", "blue");
+		assertThat(own.getUri()).isEqualTo(found.getUri());
+	}
+
+	@Test
+	void beforeStartupARegistrationHasNoHost() {
+		given(this.memberlist.isRunning()).willReturn(false);
+		assertThat(this.registration.getHost()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "UP, PASSING", "passing, PASSING", "warning, WARNING", "DOWN, CRITICAL", "critical, CRITICAL" })
+	void aStatusMapsToAHealthStatus(String status, HealthStatus health) {
+		this.registry.setStatus(this.registration, status);
+		verify(this.services).endMaintenance("stock-1");
+		verify(this.services).setHealth("stock-1", health);
+	}
+
+	@Test
+	void outOfServiceStartsMaintenanceThatAReadinessChangeDoesNotEnd() {
+		this.registry.setStatus(this.registration, "OUT_OF_SERVICE");
+		verify(this.services).startMaintenance("stock-1", Maintenance.of("status OUT_OF_SERVICE"));
+		verifyNoMoreInteractions(this.services);
+	}
+
+	@Test
+	void anUnknownStatusIsRefusedWithTheKnownOnes() {
+		assertThatIllegalArgumentException().isThrownBy(() -> this.registry.setStatus(this.registration, "SIDEWAYS"))
+			.withMessageContaining("SIDEWAYS")
+			.withMessageContaining("out_of_service");
+	}
+
+	@Test
+	void theStatusComesFromTheLocalService() {
+		LocalService local = new LocalService(this.service.service(), HealthStatus.WARNING, List.of(), true);
+		given(this.services.service("stock-1")).willReturn(Optional.empty()).willReturn(Optional.of(local));
+		assertThat(this.registry.<String>getStatus(this.registration)).isEqualTo("UNKNOWN");
+		assertThat(this.registry.<String>getStatus(this.registration)).isEqualTo("warning");
+	}
+
+	private static Memberlist runningMember() {
+		Memberlist memberlist = mock(Memberlist.class);
+		given(memberlist.memberlist()).willReturn(memberlist);
+		given(memberlist.isRunning()).willReturn(true);
+		given(memberlist.config()).willReturn(MemberlistConfig.lan("self"));
+		given(memberlist.localMember()).willReturn(Members.alive("self", "fe80::1"));
+		return memberlist;
+	}
+
+}

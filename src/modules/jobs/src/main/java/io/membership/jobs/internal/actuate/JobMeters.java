@@ -1,0 +1,74 @@
+package io.membership.jobs.internal.actuate;
+
+import java.util.List;
+
+import io.membership.jobs.Quorum;
+import io.membership.jobs.internal.guard.GuardPostProcessor;
+import io.membership.jobs.internal.guard.GuardedJob;
+import io.membership.spring.internal.metrics.MeterDefinition;
+import io.membership.spring.internal.metrics.MeterRegistrar;
+import io.membership.spring.internal.metrics.MeterTag;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+
+/** Binds the meters of the quorum, and of each job and role that has guarded methods. */
+public final class JobMeters implements MeterBinder, AopInfrastructureBean {
+
+	/**
+	 * Has a prefix because Prometheus reserves {@code job}, and setups add {@code name}.
+	 */
+	private static final String JOB = "membership.job";
+
+	private static final MeterDefinition QUORUM = MeterDefinition.gauge("membership.quorum", null,
+			"1 if this member has a quorum, 0 if it has lost it or has had none since its start.");
+
+	private static final MeterDefinition OWNER = MeterDefinition.gauge("membership.job.owner", null,
+			"1 if this member owns the job or holds the role, otherwise 0.", MeterTag.of(JOB));
+
+	private static final MeterDefinition RUNS = MeterDefinition.counter("membership.job.runs", null,
+			"Runs of the job's methods: started on time, started late, skipped by all members, or interrupted.",
+			MeterTag.of(JOB), MeterTag.of("outcome", GuardedJob.Outcome.class));
+
+	/** The reference documentation is generated from this list. */
+	public static final List<MeterDefinition> DEFINITIONS = List.of(QUORUM, OWNER, RUNS);
+
+	private final Quorum quorum;
+
+	private final List<GuardPostProcessor> guards;
+
+	private final Tags commonTags;
+
+	/**
+	 * Creates the binder.
+	 * @param quorum the quorum of the local member
+	 * @param guards have the jobs
+	 * @param commonTags tags of every meter
+	 */
+	public JobMeters(Quorum quorum, List<GuardPostProcessor> guards, Tags commonTags) {
+		this.quorum = quorum;
+		this.guards = guards;
+		this.commonTags = commonTags;
+	}
+
+	@Override
+	public void bindTo(MeterRegistry registry) {
+		new MeterRegistrar(registry, this.commonTags).gauge(QUORUM, Tags.empty(), this.quorum,
+				(source) -> source.isPresent() ? 1 : 0);
+		this.guards.forEach((guard) -> guard.observe((job) -> {
+
+			bind(new MeterRegistrar(registry, this.commonTags.and(JOB, job.lease().name())), job);
+		}));
+	}
+
+	private static void bind(MeterRegistrar registry, GuardedJob job) {
+		registry.gauge(OWNER, Tags.empty(), job, (source) -> source.lease().isHeld() ? 1 : 0);
+		for (GuardedJob.Outcome outcome : GuardedJob.Outcome.values()) {
+			registry.counter(RUNS, Tags.of("outcome", MeterTag.valueOf(outcome)), job,
+					(source) -> source.count(outcome));
+		}
+	}
+
+}

@@ -1,0 +1,45 @@
+package io.membership.jobs.internal.event;
+
+import io.membership.jobs.Coordination;
+import io.membership.jobs.CoordinationEvent;
+import io.membership.jobs.QuorumState;
+import io.membership.jobs.event.ClusterMergedEvent;
+import io.membership.jobs.event.ClusterSplitEvent;
+import io.membership.jobs.event.CoordinationApplicationEvent;
+import io.membership.jobs.event.OwnersChangedEvent;
+import io.membership.jobs.event.QuorumLostEvent;
+import io.membership.jobs.event.QuorumRestoredEvent;
+import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.event.ContextSubscriber;
+
+import org.springframework.context.ApplicationContext;
+
+/** Publishes each {@link CoordinationApplicationEvent} once the context is refreshed. */
+public final class CoordinationEventPublisher extends ContextSubscriber {
+
+	/**
+	 * Creates the publisher, which buffers events from now on.
+	 * @param context the context to publish in
+	 * @param node the local member
+	 * @param coordination its coordination
+	 */
+	public CoordinationEventPublisher(ApplicationContext context, LocalNode node, Coordination coordination) {
+		super(context);
+		add(coordination.subscribePaused((event) -> publish(node, convert(event))));
+	}
+
+	private static CoordinationApplicationEvent convert(CoordinationEvent event) {
+		if (event instanceof CoordinationEvent.QuorumChanged changed) {
+			return (changed.status().state() == QuorumState.PRESENT) ? new QuorumRestoredEvent(changed.status())
+					: new QuorumLostEvent(changed.status());
+		}
+		if (event instanceof CoordinationEvent.Split split) {
+			return new ClusterSplitEvent(split.members());
+		}
+		if (event instanceof CoordinationEvent.CandidatesChanged changed) {
+			return new OwnersChangedEvent(changed.candidates());
+		}
+		return new ClusterMergedEvent(((CoordinationEvent.Merged) event).members());
+	}
+
+}

@@ -1,0 +1,299 @@
+package io.membership.jobs.internal.guard;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import io.membership.jobs.OnOwner;
+import io.membership.spring.internal.handler.AnnotatedTypes;
+import io.membership.spring.internal.handler.InvalidHandlerMethodException;
+import io.membership.spring.internal.handler.SuspendingFunctions;
+
+import org.springframework.aop.Advisor;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.StaticMethodMatcherPointcut;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.config.Task;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Proxies beans so that their annotated methods run only under a {@link Lease}, and
+ * rejects methods that a proxy cannot guard. The guard runs inside {@code @Async} and
+ * outside {@code @Transactional}, so the lease covers the actual work and its commit. On
+ * shutdown, it waits for running calls before the member leaves.
+ */
+public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
+		implements SmartInitializingSingleton, SchedulingConfigurer, SmartLifecycle, DisposableBean {
+
+	private static final int UNGUARDED = Modifier.FINAL | Modifier.PRIVATE | Modifier.STATIC;
+
+	private static final String OPEN = "Declare the class and the function open, and not private.";
+
+	private final Class<? extends Annotation> annotation;
+
+	private final ApplicationContext context;
+
+	private final AnnotatedTypes annotated;
+
+	private final Set<Method> found = ConcurrentHashMap.newKeySet();
+
+	/** What remains to be done for each singleton when scheduling starts. */
+	private final Set<Runnable> beforeScheduling = ConcurrentHashMap.newKeySet();
+
+	private final Guard guard;
+
+	private final Advisor guardAdvisor;
+
+	private volatile boolean complete;
+
+	private volatile boolean running;
+
+	/**
+	 * Creates the post-processor.
+	 * @param annotation marks the methods; has the attribute {@code skipIfMissed}
+	 * @param context the context of the beans
+	 * @param leases returns the lease of a method, given the resolved attributes of its
+	 * annotation by name; called when all singletons exist
+	 */
+	public GuardPostProcessor(Class<? extends Annotation> annotation, ApplicationContext context,
+			BiFunction<Method, UnaryOperator<String>, Lease> leases) {
+		this.annotation = annotation;
+		this.context = context;
+		this.annotated = new AnnotatedTypes(List.of(annotation));
+		this.guard = new Guard(annotation, (method) -> leases.apply(method, (name) -> context.getEnvironment()
+			.resolveRequiredPlaceholders(
+					MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).get(annotation).getString(name))));
+		this.guardAdvisor = new DefaultPointcutAdvisor(new GuardedMethods(false), this.guard);
+		this.advisor = this.guardAdvisor;
+		setBeforeExistingAdvisors(true);
+		// before the post-processors that add @Async or register listener methods
+		setOrder(LOWEST_PRECEDENCE - 1);
+		setProxyTargetClass(context.getEnvironment().getProperty("spring.aop.proxy-target-class", Boolean.class, true));
+	}
+
+	/**
+	 * Passes all current and future jobs to an observer.
+	 * @param observer is called once for each job
+	 */
+	public void observe(Consumer<GuardedJob> observer) {
+		this.guard.observe(observer);
+	}
+
+	@Override
+	protected boolean isEligible(Class<?> targetClass) {
+		return this.annotated.includes(targetClass) && !methods(targetClass).isEmpty();
+	}
+
+	private Set<Method> methods(Class<?> type) {
+		return MethodIntrospector.selectMethods(type, (ReflectionUtils.MethodFilter) this::isGuarded);
+	}
+
+	/** On a factory method, an annotation other than {@link OnOwner} is for the bean. */
+	private boolean isGuarded(Method method) {
+		return AnnotatedElementUtils.hasAnnotation(method, this.annotation)
+				&& (this.annotation == OnOwner.class || !AnnotatedElementUtils.hasAnnotation(method, Bean.class));
+	}
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String beanName) {
+		Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
+		if (!isEligible(type)) {
+			return bean;
+		}
+		Set<Method> methods = methods(type);
+		methods.forEach((method) -> check(method, type, bean));
+		Object proxy = super.postProcessAfterInitialization(bean, beanName);
+		if (!(proxy instanceof Advised advised) || advised.indexOf(this.guardAdvisor) < 0) {
+			// a scoped proxy, whose target is guarded
+			return proxy;
+		}
+		methods.forEach((method) -> checkExposed(method, proxy));
+		moveInsideAsync(advised);
+		List<Method> scheduled = methods.stream().filter(GuardPostProcessor::isScheduled).toList();
+		if (!scheduled.isEmpty()) {
+			addTriggers(advised, scheduled, this.guard.triggers(beanName, type, this::tasks));
+		}
+		this.found.addAll(methods);
+		if (this.complete) {
+			methods.forEach(this.guard::job);
+		}
+		return proxy;
+	}
+
+	private void addTriggers(Advised proxy, List<Method> methods, TriggerInterceptor interceptor) {
+		Advisor triggers = new DefaultPointcutAdvisor(new GuardedMethods(true), interceptor);
+		proxy.addAdvisor(0, triggers);
+		if (!this.running) {
+			this.beforeScheduling.add(() -> {
+				proxy.removeAdvisor(triggers);
+				proxy.addAdvisor(0, triggers);
+				// a run that another member has missed can be due before the first
+				// trigger
+				methods.forEach(
+						(method) -> interceptor.track(proxy, AopUtils.selectInvocableMethod(method, proxy.getClass())));
+			});
+		}
+	}
+
+	private void check(Method method, Class<?> type, Object bean) {
+		SuspendingFunctions.requireLibraries(method, this.annotation);
+		if (!SuspendingFunctions.returnsNothing(method)) {
+			throw invalid(method, "returns a value, which only one member would have.", "Let it return void.");
+		}
+		int modifiers = method.getModifiers();
+		if ((modifiers & UNGUARDED) != 0) {
+			throw invalid(method, "is final, private or static, so that no proxy can guard it.",
+					KotlinDetector.isKotlinType(type) ? OPEN : "Remove these modifiers from the method.");
+		}
+		if (!Modifier.isPublic(modifiers) && !Modifier.isProtected(modifiers)
+				&& !method.getDeclaringClass().getPackageName().equals(type.getPackageName())) {
+			throw invalid(method, "is not visible to " + type.getName() + ", so that no proxy can guard it.",
+					"Make the method protected or public.");
+		}
+		if (Modifier.isFinal(type.getModifiers()) && !AopUtils.isAopProxy(bean)
+				&& (isProxyTargetClass() || !isDeclaredByInterface(method, type))) {
+			throw invalid(method, "belongs to a final class, so that no proxy can guard it.",
+					KotlinDetector.isKotlinType(type) ? OPEN
+							: "Remove the modifier final from " + type.getName() + ".");
+		}
+		if (this.annotation != OnOwner.class && AnnotatedElementUtils.hasAnnotation(method, OnOwner.class)) {
+			throw invalid(method, "with @OnOwner, which can select different members.", "Remove one of them.");
+		}
+	}
+
+	private void checkExposed(Method method, Object proxy) {
+		if (AopUtils.isJdkDynamicProxy(proxy) && !isDeclaredByInterface(method, proxy.getClass())) {
+			throw invalid(method, "is hidden by an interface-based proxy.",
+					"Declare the method in an interface of the bean, or set spring.aop.proxy-target-class=true.");
+		}
+	}
+
+	private static boolean isDeclaredByInterface(Method method, Class<?> type) {
+		return Stream.of(ClassUtils.getAllInterfacesForClass(type))
+			.flatMap((each) -> Stream.of(each.getMethods()))
+			.anyMatch((declared) -> declared.getName().equals(method.getName())
+					&& declared.getParameterCount() == method.getParameterCount());
+	}
+
+	private InvalidHandlerMethodException invalid(Method method, String problem, String action) {
+		return new InvalidHandlerMethodException(method, this.annotation, problem, action);
+	}
+
+	/** Required if the application has given {@code @EnableAsync} a higher precedence. */
+	private void moveInsideAsync(Advised advised) {
+		Advisor[] advisors = advised.getAdvisors();
+		for (int i = advised.indexOf(this.guardAdvisor) + 1; i < advisors.length; i++) {
+			if (advisors[i] instanceof AsyncAnnotationAdvisor) {
+				advised.removeAdvisor(this.guardAdvisor);
+				advised.addAdvisor(i, this.guardAdvisor);
+			}
+		}
+	}
+
+	private static boolean isScheduled(Method method) {
+		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(Scheduled.class);
+	}
+
+	private List<Task> tasks() {
+		return this.context.getBeansOfType(ScheduledTaskHolder.class, false, false)
+			.values()
+			.stream()
+			.flatMap((holder) -> holder.getScheduledTasks().stream())
+			.map(ScheduledTask::getTask)
+			.toList();
+	}
+
+	/** Registers the local members as candidates before they start. */
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.complete = true;
+		this.found.forEach(this.guard::job);
+	}
+
+	/** Called before the first trigger, when all other advice has been added. */
+	@Override
+	public void configureTasks(ScheduledTaskRegistrar registrar) {
+		this.guard.scheduleWith(registrar);
+		this.beforeScheduling.forEach(Runnable::run);
+		this.beforeScheduling.clear();
+	}
+
+	@Override
+	public void start() {
+		this.guard.open();
+		this.running = true;
+	}
+
+	@Override
+	public void stop() {
+		this.running = false;
+		this.guard.drain().join();
+	}
+
+	@Override
+	@SuppressWarnings("FutureReturnValueIgnored") // never fails
+	public void stop(Runnable callback) {
+		this.running = false;
+		this.guard.drain().thenRun(callback);
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+	@Override
+	public boolean isPauseable() {
+		return false;
+	}
+
+	@Override
+	public void destroy() {
+		this.guard.close();
+	}
+
+	/** Matches all guarded methods, or only the scheduled ones. */
+	private final class GuardedMethods extends StaticMethodMatcherPointcut {
+
+		private final boolean scheduledOnly;
+
+		GuardedMethods(boolean scheduledOnly) {
+			this.scheduledOnly = scheduledOnly;
+		}
+
+		@Override
+		public boolean matches(Method method, Class<?> targetClass) {
+			Method specific = AopUtils.getMostSpecificMethod(method, targetClass);
+			return isGuarded(specific) && (!this.scheduledOnly || isScheduled(specific));
+		}
+
+	}
+
+}

@@ -1,0 +1,331 @@
+package io.membership.jobs.internal.guard;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+
+import io.membership.jobs.OnOwner;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.SimpleTransactionStatus;
+
+import static io.membership.testing.Eventually.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.willAnswer;
+import static org.mockito.Mockito.mock;
+
+/** The guard in a plain application context, with a lease that the test controls. */
+@ExtendWith(OutputCaptureExtension.class)
+class GuardTests {
+
+	private final TestLease lease = new TestLease("billing", new ConcurrentHashMap<>());
+
+	private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+
+	private final Probe probe = new Probe();
+
+	@AfterEach
+	void close() {
+		this.probe.finish.countDown();
+		this.context.close();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aMissedTriggerRunsLateOnTheSchedulerOfTheMethod(boolean threadPerTask, CapturedOutput output) {
+		this.context.registerBean("taskScheduler", TaskScheduler.class, ThreadPoolTaskScheduler::new);
+		this.context.registerBean("reports", TaskScheduler.class, () -> {
+			SimpleAsyncTaskScheduler simple = new SimpleAsyncTaskScheduler();
+			simple.setThreadNamePrefix("reports-");
+			return threadPerTask ? simple : new ThreadPoolTaskScheduler();
+		});
+		start(Scheduling.class, Hourly.class);
+		await("the missed trigger").until(() -> output.toString().contains("has no owner"));
+		this.context.getBean(Hourly.class).run();
+		assertThat(this.probe.events).isEmpty();
+		this.lease.held = true;
+		await("the late run").until(() -> !this.probe.events.isEmpty());
+		assertThat(this.probe.events).singleElement().asString().startsWith("reports-");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "true", "false" })
+	void aCronRunThatAnotherMemberMissedRunsBeforeTheFirstTrigger(String proxyTargetClass) {
+		this.context.getEnvironment()
+			.getPropertySources()
+			.addFirst(new MapPropertySource("test", Map.of("spring.aop.proxy-target-class", proxyTargetClass)));
+		Instant due = Instant.parse("2024-02-29T00:00:00Z");
+		this.lease.recordRun("billing/work.run/overdue", due);
+		this.lease.held = true;
+		this.context.registerBean("work", LeapDay.class);
+		start(Scheduling.class);
+		await("the late run").until(() -> !this.probe.events.isEmpty());
+		assertThat(this.lease.lastRun("billing/work.run")).hasValue(due);
+	}
+
+	@Test
+	void aDirectCallOfAScheduledMethodIsNeitherDeferredNorCovered(CapturedOutput output) {
+		start(Scheduling.class, Yearly.class);
+		this.context.getBean(Yearly.class).run();
+		assertThat(output).doesNotContain("has no owner");
+		this.lease.held = true;
+		this.probe.finish.countDown();
+		this.context.getBean(Yearly.class).run();
+		this.context.getBean(Yearly.class).run();
+		assertThat(this.probe.events).filteredOn("returned"::equals).hasSize(2);
+	}
+
+	@Test
+	void aDirectCallDuringAScheduledRunIsNotMistakenForATrigger() {
+		this.context.registerBean("reports", TaskScheduler.class, ThreadPoolTaskScheduler::new);
+		this.lease.held = true;
+		this.context.registerBean("work", Hourly.class);
+		start(Scheduling.class);
+		await("the scheduled run").until(() -> this.probe.events.size() == 1);
+		Optional<Instant> recorded = this.lease.lastRun("billing/work.run");
+		new SimpleAsyncTaskExecutor("caller-").execute(this.context.getBean(Hourly.class)::run);
+		await("the direct call").until(() -> this.probe.events.contains("caller-1"));
+		assertThat(this.lease.lastRun("billing/work.run")).isPresent().isEqualTo(recorded);
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Asynchronous.class, AsynchronousFirst.class })
+	void theLeaseCoversAnAsyncMethodAndItsCommit(Class<?> configuration, CapturedOutput output) {
+		PlatformTransactionManager transactions = mock();
+		given(transactions.getTransaction(any())).willReturn(new SimpleTransactionStatus());
+		willAnswer((call) -> this.probe.events.add("commit with " + this.lease.permits)).given(transactions)
+			.commit(any());
+		this.context.registerBean(PlatformTransactionManager.class, () -> transactions);
+		this.context.registerBean("taskExecutor", Executor.class, () -> new SimpleAsyncTaskExecutor("async-"));
+		start(Scheduling.class, configuration, InBackground.class);
+		await("the missed trigger").until(() -> output.toString().contains("has no owner"));
+		this.lease.held = true;
+		await("the late run").until(() -> !this.probe.events.isEmpty());
+		this.probe.finish.countDown();
+		await("its end").until(() -> this.lease.permits.get() == 0);
+		assertThat(this.probe.events).containsExactly("async-2", "returned", "commit with 1");
+	}
+
+	@Test
+	void aCallIsInterruptedWhenTheLeaseIsLost() {
+		CompletableFuture<Boolean> call = callInBackground();
+		this.lease.held = false;
+		assertThat(call).as("the interrupt status of the caller")
+			.succeedsWithin(Duration.ofMinutes(1))
+			.isEqualTo(false);
+		assertThat(this.probe.events).endsWith("interrupted");
+		assertThat(this.lease.permits).hasValue(0);
+	}
+
+	@Test
+	void aShutdownWaitsForARunningCallAndStartsNoOther(CapturedOutput output) {
+		CompletableFuture<Boolean> call = callInBackground();
+		Yearly work = this.context.getBean(Yearly.class);
+		CompletableFuture<?> closed = CompletableFuture.runAsync(this.context::close, new SimpleAsyncTaskExecutor());
+		await("the shutdown").until(() -> output.toString().contains("The shutdown waits for Yearly.run"));
+		work.run();
+		assertThat(closed).isNotDone();
+		assertThat(call).isNotDone();
+		this.probe.finish.countDown();
+		assertThat(closed).succeedsWithin(Duration.ofMinutes(1));
+		assertThat(this.probe.events).containsExactly("caller-1", "returned");
+	}
+
+	@Test
+	void aCallThatOutlastsTheShutdownTimeoutIsInterrupted() {
+		CompletableFuture<Boolean> call = callInBackground();
+		this.context.getBean(DefaultLifecycleProcessor.class).setTimeoutPerShutdownPhase(1);
+		this.context.close();
+		assertThat(call).succeedsWithin(Duration.ofMinutes(1));
+		assertThat(this.probe.events).endsWith("interrupted");
+	}
+
+	@Test
+	void aFinalClassIsRejected() {
+		assertThatThrownBy(() -> start(Sealed.class)).rootCause().hasMessageContaining("belongs to a final class");
+	}
+
+	@Test
+	void aMethodThatAnInterfaceProxyHidesIsRejected() {
+		this.context.getEnvironment()
+			.getPropertySources()
+			.addFirst(new MapPropertySource("test", Map.of("spring.aop.proxy-target-class", "false")));
+		assertThatThrownBy(() -> start(Hidden.class)).rootCause().hasMessageContaining("interface-based proxy");
+	}
+
+	private CompletableFuture<Boolean> callInBackground() {
+		this.lease.held = true;
+		start(Yearly.class);
+		Yearly work = this.context.getBean(Yearly.class);
+		CompletableFuture<Boolean> call = CompletableFuture.supplyAsync(() -> {
+			work.run();
+			return Thread.currentThread().isInterrupted();
+		}, new SimpleAsyncTaskExecutor("caller-"));
+		await("the call").until(() -> !this.probe.events.isEmpty());
+		return call;
+	}
+
+	private void start(Class<?>... beans) {
+		this.context.registerBean(GuardPostProcessor.class,
+				() -> new GuardPostProcessor(OnOwner.class, this.context, (method, attributes) -> this.lease));
+		this.context.registerBean(Probe.class, () -> this.probe);
+		this.context.register(beans);
+		this.context.refresh();
+	}
+
+	static final class Probe {
+
+		private final List<String> events = new CopyOnWriteArrayList<>();
+
+		private final CountDownLatch finish = new CountDownLatch(1);
+
+		void run() {
+			this.events.add(Thread.currentThread().getName());
+			try {
+				this.finish.await();
+				this.events.add("returned");
+			}
+			catch (InterruptedException ex) {
+				this.events.add("interrupted");
+				Thread.currentThread().interrupt();
+			}
+		}
+
+	}
+
+	@EnableScheduling
+	static class Scheduling {
+
+	}
+
+	@EnableAsync
+	@EnableTransactionManagement
+	static class Asynchronous {
+
+	}
+
+	@EnableAsync(order = Ordered.HIGHEST_PRECEDENCE + 1)
+	@EnableTransactionManagement
+	static class AsynchronousFirst {
+
+	}
+
+	static class Hourly {
+
+		private final Probe probe;
+
+		Hourly(Probe probe) {
+			this.probe = probe;
+		}
+
+		@OnOwner("billing")
+		@Scheduled(fixedRateString = "1h", scheduler = "reports")
+		void run() {
+			this.probe.run();
+		}
+
+	}
+
+	static class Yearly {
+
+		private final Probe probe;
+
+		Yearly(Probe probe) {
+			this.probe = probe;
+		}
+
+		@OnOwner("billing")
+		@Scheduled(initialDelayString = "365d", fixedRateString = "365d")
+		void run() {
+			this.probe.run();
+		}
+
+	}
+
+	static class LeapDay implements Runnable {
+
+		private final Probe probe;
+
+		LeapDay(Probe probe) {
+			this.probe = probe;
+		}
+
+		@Override
+		@OnOwner("billing")
+		@Scheduled(cron = "0 0 0 29 2 *")
+		public void run() {
+			this.probe.run();
+		}
+
+	}
+
+	static class InBackground {
+
+		private final Probe probe;
+
+		InBackground(Probe probe) {
+			this.probe = probe;
+		}
+
+		@Async
+		@Transactional
+		@OnOwner("billing")
+		@Scheduled(fixedRateString = "1h")
+		public void run() {
+			this.probe.run();
+		}
+
+	}
+
+	static final class Sealed {
+
+		@OnOwner("billing")
+		void run() {
+		}
+
+	}
+
+	static class Hidden implements Runnable {
+
+		@Override
+		public void run() {
+		}
+
+		@OnOwner("billing")
+		public void bill() {
+		}
+
+	}
+
+}

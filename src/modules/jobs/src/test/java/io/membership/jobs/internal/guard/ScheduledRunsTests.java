@@ -1,0 +1,245 @@
+package io.membership.jobs.internal.guard;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.membership.jobs.internal.guard.GuardedJob.Outcome;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.scheduling.config.CronTask;
+import org.springframework.scheduling.config.FixedRateTask;
+import org.springframework.scheduling.config.Task;
+import org.springframework.scheduling.support.CronTrigger;
+
+import static io.membership.testing.Eventually.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Members with separate clocks that share the history of one method. */
+@ExtendWith(OutputCaptureExtension.class)
+class ScheduledRunsTests {
+
+	private static final Runnable NOTHING = () -> {
+	};
+
+	private static final Task HOURLY = new FixedRateTask(NOTHING, Duration.ofHours(1), Duration.ZERO);
+
+	private static final Task ON_THE_HOUR = new CronTask(NOTHING, "0 0 * * * *");
+
+	private final Map<String, Instant> history = new ConcurrentHashMap<>();
+
+	@Test
+	void theFirstRunAfterStartupRunsLateAndOnce(CapturedOutput output) {
+		Member member = new Member(HOURLY, false);
+		assertThat(member.trigger("10:00:00")).isFalse();
+		assertThat(member.catchUp("10:00:01")).isFalse();
+		member.lease.held = true;
+		assertThat(member.catchUp("10:00:02")).isTrue();
+		assertThat(member.catchUp("10:00:03")).isFalse();
+		assertThat(member.trigger("11:00:00")).isTrue();
+		assertThat(member.job.count(Outcome.LATE)).isOne();
+		assertThat(member.job.count(Outcome.SKIPPED)).isZero();
+		assertThat(member.lease.permits).hasValue(0);
+		assertThat(output).contains("job 'billing' has no owner").contains("work.run of job 'billing' runs late");
+	}
+
+	@Test
+	void aCronRunThatFallsIntoAFailoverRunsOnTheNextOwnerOnly() {
+		Member second = new Member(ON_THE_HOUR, false);
+		Member third = new Member(ON_THE_HOUR, false);
+		assertThat(second.trigger("10:00:00")).isFalse();
+		assertThat(third.trigger("10:00:07")).isFalse();
+		second.lease.held = true;
+		assertThat(second.catchUp("10:00:05")).isTrue();
+		third.lease.held = true;
+		assertThat(third.catchUp("10:00:20")).isFalse();
+		assertThat(third.trigger("11:00:00")).isTrue();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, 1, 0", "true, 0, 1" })
+	void aReplacementThatStartsAfterAMissedCronTriggerHandlesItOnce(boolean skip, long late, long skipped) {
+		Member survivor = new Member(ON_THE_HOUR, skip);
+		assertThat(survivor.trigger("10:00:00")).isFalse();
+		assertThat(survivor.catchUp("10:00:02")).isFalse();
+		Member replacement = new Member(ON_THE_HOUR, skip, time("10:05:00"));
+		replacement.lease.held = true;
+		assertThat(replacement.catchUp("10:05:02")).isEqualTo(!skip);
+		assertThat(replacement.catchUp("10:05:03")).isFalse();
+		assertThat(replacement.job.count(Outcome.LATE)).isEqualTo(late);
+		assertThat(replacement.job.count(Outcome.SKIPPED)).isEqualTo(skipped);
+		assertThat(replacement.trigger("11:00:00")).isTrue();
+	}
+
+	@Test
+	void aSharedTriggerDoesNotRunOnAMemberThatWillFireItOrKnowsOfItsRun() {
+		Member slow = new Member(ON_THE_HOUR, false, time("09:30:00"));
+		slow.lease.held = true;
+		Member fast = new Member(ON_THE_HOUR, false);
+		assertThat(fast.trigger("10:00:00")).isFalse();
+		assertThat(fast.catchUp("10:00:02")).isFalse();
+		assertThat(slow.catchUp("09:59:50")).isFalse();
+		assertThat(slow.trigger("10:00:00")).isTrue();
+		Member replacement = new Member(ON_THE_HOUR, false, time("10:05:00"));
+		replacement.lease.held = true;
+		assertThat(replacement.catchUp("10:05:02")).isFalse();
+		assertThat(replacement.job.count(Outcome.SKIPPED)).isZero();
+	}
+
+	@Test
+	void aNewOwnerWithASlowClockDoesNotRepeatARunEvenIfItRanThePreviousOne() {
+		Member slow = new Member(ON_THE_HOUR, false);
+		Member fast = new Member(ON_THE_HOUR, false);
+		slow.lease.held = true;
+		fast.lease.held = true;
+		assertThat(slow.trigger("09:00:00")).isTrue();
+		assertThat(fast.trigger("10:00:00")).isTrue();
+		assertThat(slow.trigger("10:00:00")).isFalse();
+		assertThat(slow.trigger("11:00:00")).isTrue();
+		assertThat(slow.lease.permits).hasValue(0);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "10:29:00, false", "10:31:00, true" })
+	void aRunCoversAFixedRateForHalfTheInterval(String start, boolean runs) {
+		Member old = new Member(HOURLY, false);
+		old.lease.held = true;
+		assertThat(old.trigger("10:00:00")).isTrue();
+		Member replacement = new Member(HOURLY, false);
+		assertThat(replacement.trigger(start)).isFalse();
+		replacement.lease.held = true;
+		assertThat(replacement.catchUp("10:45:00")).isEqualTo(runs);
+	}
+
+	@Test
+	void aSteadyOwnerRunsEveryTriggerEvenIfItsPredecessorsClockWasAhead() {
+		Member ahead = new Member(HOURLY, false);
+		ahead.lease.held = true;
+		assertThat(ahead.trigger("23:00:00")).isTrue();
+		Member member = new Member(HOURLY, false);
+		member.lease.held = true;
+		assertThat(member.trigger("10:00:00")).isFalse();
+		assertThat(member.trigger("11:00:00")).isTrue();
+		assertThat(member.trigger("11:00:01")).isTrue();
+	}
+
+	@Test
+	void manyMissedTriggersRunOnceAndTheOthersCountAsSkipped(CapturedOutput output) {
+		Member member = new Member(ON_THE_HOUR, false);
+		for (int hour = 10; hour < 20; hour++) {
+			member.trigger(hour + ":00:00");
+		}
+		member.lease.held = true;
+		assertThat(member.catchUp("19:59:59")).isTrue();
+		assertThat(member.catchUp("19:59:59")).isFalse();
+		assertThat(member.trigger("20:00:00")).isTrue();
+		assertThat(member.job.count(Outcome.SKIPPED)).isEqualTo(9);
+		assertThat(output).contains("Skipped 9 scheduled run(s) of work.run");
+	}
+
+	@Test
+	void aMissedRunIsSkippedAndCountedIfTheAnnotationRequestsIt() {
+		Member member = new Member(ON_THE_HOUR, true);
+		member.trigger("10:00:00");
+		member.lease.held = true;
+		assertThat(member.catchUp("10:00:05")).isFalse();
+		assertThat(member.job.count(Outcome.SKIPPED)).isOne();
+		assertThat(member.trigger("11:00:00")).isTrue();
+	}
+
+	@Test
+	void aTriggerWaitsForALateRun() {
+		Member member = new Member(ON_THE_HOUR, false);
+		member.trigger("10:00:00");
+		member.lease.held = true;
+		Runnable end = Objects.requireNonNull(member.runs.beginLate());
+		AtomicBoolean ran = new AtomicBoolean();
+		Thread scheduler = new Thread(() -> ran.set(member.trigger("11:00:00")));
+		scheduler.start();
+		await("the waiting trigger").until(() -> scheduler.getState() == Thread.State.WAITING);
+		assertThat(ran).isFalse();
+		end.run();
+		await("the run").untilTrue(ran);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0 0 2 * * *, 00:59:59.700, 01:00:00", "0 0 2 * * *, 13:00:00, 01:00:00",
+			"* * * * * *, 10:00:00.800, 10:00:00", "* * * * * *, 10:00:00.999, 10:00:01",
+			"* * 2 * * *, 10:00:00, 01:59:59" })
+	void theNominalTimeToleratesAnEarlyOrLateScheduler(String cron, String now, String nominal) {
+		Task task = new CronTask(NOTHING, new CronTrigger(cron, ZoneOffset.ofHours(1)));
+		assertThat(Occurrence.of(List.of(task), Clock.fixed(time(now), ZoneOffset.UTC)).time())
+			.isEqualTo(time(nominal));
+	}
+
+	private static Instant time(String time) {
+		return Instant.parse("2030-01-01T" + time + "Z");
+	}
+
+	private final class Member extends Clock {
+
+		private final TestLease lease = new TestLease("billing", ScheduledRunsTests.this.history);
+
+		private final GuardedJob job = new GuardedJob(this.lease);
+
+		private final ScheduledRuns runs;
+
+		private volatile Instant now;
+
+		Member(Task schedule, boolean skip) {
+			this(schedule, skip, Instant.EPOCH);
+		}
+
+		Member(Task schedule, boolean skip, Instant start) {
+			this.now = start;
+			this.runs = new ScheduledRuns(this.job, "work.run", skip, List.of(schedule), this);
+		}
+
+		boolean trigger(String time) {
+			this.now = time(time);
+			return finish(this.runs.begin());
+		}
+
+		boolean catchUp(String time) {
+			this.now = time(time);
+			return this.runs.poll() && finish(this.runs.beginLate());
+		}
+
+		private boolean finish(@Nullable Runnable end) {
+			if (end != null) {
+				end.run();
+			}
+			return end != null;
+		}
+
+		@Override
+		public Instant instant() {
+			return this.now;
+		}
+
+		@Override
+		public ZoneId getZone() {
+			return ZoneOffset.UTC;
+		}
+
+		@Override
+		public Clock withZone(ZoneId zone) {
+			return this;
+		}
+
+	}
+
+}

@@ -1,0 +1,38 @@
+package io.membership.leadership.internal.actuate;
+
+import java.util.List;
+
+import io.membership.spring.internal.metrics.MeterDefinition;
+import io.micrometer.core.instrument.Meter.Type;
+
+/** The definitions of the meters that {@link LeadershipMeters} binds. */
+final class LeadershipMeterDefinitions {
+
+	static final MeterDefinition ROLES = define("roles", Type.GAUGE, "Roles that this member leads.");
+
+	static final MeterDefinition LOST = define("lost", Type.COUNTER,
+			"Roles that this member has lost because the voters did not renew its lease.");
+
+	static final MeterDefinition RUNNING = define("voter.running", Type.GAUGE,
+			"1 while the voter of this member is in the group, otherwise 0.");
+
+	static final MeterDefinition LEADING = define("voter.leading", Type.GAUGE,
+			"1 while the voter of this member leads the voters, otherwise 0.");
+
+	static final MeterDefinition TERM = define("voter.term", Type.GAUGE,
+			"Number of the latest election, which rises with each one. Frequent elections indicate a fault.");
+
+	static final MeterDefinition EXPECTED = define("voter.expected", Type.GAUGE,
+			"Number of voters that the group should have, as the threshold for alerts. Like all voter meters, it exists only on voters.");
+
+	/** The reference documentation is generated from this list. */
+	static final List<MeterDefinition> ALL = List.of(ROLES, LOST, RUNNING, LEADING, TERM, EXPECTED);
+
+	private LeadershipMeterDefinitions() {
+	}
+
+	private static MeterDefinition define(String name, Type type, String description) {
+		return new MeterDefinition(LeadershipMeters.PREFIX + name, type, null, description, List.of());
+	}
+
+}

@@ -1,0 +1,62 @@
+package io.membership.leadership.internal.actuate;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.ToDoubleFunction;
+
+import io.membership.leadership.internal.consensus.ConsensusVoter;
+import io.membership.leadership.internal.session.Candidacies;
+import io.membership.leadership.internal.voter.VoterRunner;
+import io.membership.spring.internal.metrics.MeterDefinition;
+import io.membership.spring.internal.metrics.MeterRegistrar;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+
+/** Binds the meters of roles and of the voter. */
+public final class LeadershipMeters implements MeterBinder, AopInfrastructureBean {
+
+	/** Prefix of the names of all meters. */
+	public static final String PREFIX = "membership.leadership.";
+
+	private final Candidacies candidacies;
+
+	private final Optional<VoterRunner> voter;
+
+	private final Tags tags;
+
+	/**
+	 * Creates the binder.
+	 * @param candidacies the roles of this member
+	 * @param voter the voter of this member, if it has one
+	 * @param tags tags of all meters
+	 */
+	public LeadershipMeters(Candidacies candidacies, Optional<VoterRunner> voter, Tags tags) {
+		this.candidacies = candidacies;
+		this.voter = voter;
+		this.tags = tags;
+	}
+
+	@Override
+	public void bindTo(MeterRegistry registry) {
+		MeterRegistrar meters = new MeterRegistrar(registry, this.tags);
+		meters.gauge(LeadershipMeterDefinitions.ROLES, Tags.empty(), this.candidacies,
+				(now) -> (double) now.roles().values().stream().filter(OptionalLong::isPresent).count());
+		meters.counter(LeadershipMeterDefinitions.LOST, Tags.empty(), this.candidacies, Candidacies::lost);
+		this.voter.ifPresent((runner) -> {
+			gauge(meters, runner, LeadershipMeterDefinitions.RUNNING, (status) -> runner.isSeated() ? 1 : 0);
+			gauge(meters, runner, LeadershipMeterDefinitions.LEADING, (status) -> status.leading() ? 1 : 0);
+			gauge(meters, runner, LeadershipMeterDefinitions.TERM, ConsensusVoter.Status::term);
+			meters.gauge(LeadershipMeterDefinitions.EXPECTED, Tags.empty(), runner, VoterRunner::expected);
+		});
+	}
+
+	private static void gauge(MeterRegistrar meters, VoterRunner runner, MeterDefinition meter,
+			ToDoubleFunction<ConsensusVoter.Status> value) {
+		meters.gauge(meter, Tags.empty(), runner,
+				(now) -> now.voter().map(ConsensusVoter::status).map(value::applyAsDouble).orElse(0.0));
+	}
+
+}

@@ -1,0 +1,75 @@
+package io.membership.leadership.internal.consensus;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A voter that runs in this process. Thread-safe.
+ */
+public interface ConsensusVoter extends AutoCloseable {
+
+	/**
+	 * Returns the voter's status without blocking.
+	 * @return the status
+	 */
+	Status status();
+
+	/**
+	 * Replaces the voters of the group. Waits until a majority has confirmed it.
+	 * @param voters ids of all voters from now on
+	 * @throws IOException if this voter does not lead, or the change fails
+	 */
+	void change(List<String> voters) throws IOException;
+
+	/**
+	 * Asks another voter to lead.
+	 * @param id id of the voter
+	 * @param timeout longest time to wait
+	 * @throws IOException if it does not lead after that time
+	 */
+	void transfer(String id, Duration timeout) throws IOException;
+
+	/**
+	 * Reconnects to the other voters, which the engine's backoff can otherwise delay for
+	 * minutes. Can take a few seconds.
+	 */
+	void reconnect();
+
+	/**
+	 * Returns whether the voter has stopped because the group no longer includes it. Can
+	 * take a few seconds.
+	 * @return whether it was removed; the removal may not be committed yet
+	 */
+	default boolean wasRemoved() {
+		return false;
+	}
+
+	/** Stops the voter and keeps its log. */
+	@Override
+	void close();
+
+	/**
+	 * Status of a voter.
+	 * 
+	 * @param running whether it is running; {@code false} after a fault, such as a full
+	 * disk
+	 * @param leading whether it leads and accepts commands
+	 * @param leader id of the leader, or {@code null} if it knows none
+	 * @param term the election term
+	 * @param applied index of the latest entry that it has applied
+	 * @param voters ids of the voters of the group
+	 */
+	record Status(boolean running, boolean leading, @Nullable String leader, long term, long applied,
+			List<String> voters) {
+
+		/** Copies the voters. */
+		public Status {
+			voters = List.copyOf(voters);
+		}
+
+	}
+
+}

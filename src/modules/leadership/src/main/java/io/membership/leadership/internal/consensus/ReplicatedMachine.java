@@ -1,0 +1,58 @@
+package io.membership.leadership.internal.consensus;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+
+/**
+ * The replicated state machine, with one copy on each voter. The engine calls
+ * {@link #apply}, {@link #save} and {@link #load} sequentially, and the other methods
+ * from any thread.
+ */
+public interface ReplicatedMachine {
+
+	/** Called when this voter has become the leader and knows the whole log. */
+	void leading();
+
+	/** Called when this voter is no longer the leader. */
+	void following();
+
+	/**
+	 * Converts a command to a log entry. Called on the leader only.
+	 * @param command the command, which may come from any peer
+	 * @return the entry
+	 * @throws IOException if the command is invalid, or this voter is not
+	 * {@link #leading}
+	 */
+	byte[] prepare(byte[] command) throws IOException;
+
+	/**
+	 * Applies an entry. The result depends on the state and the entry alone.
+	 * @param term the term of the entry
+	 * @param entry the entry
+	 * @return the answer to the command
+	 */
+	byte[] apply(long term, byte[] entry);
+
+	/**
+	 * Answers a read-only query.
+	 * @param question the question, which may come from any peer
+	 * @return the answer
+	 */
+	byte[] read(byte[] question);
+
+	/**
+	 * Writes the state.
+	 * @param out receives it
+	 * @throws IOException if that fails
+	 */
+	void save(DataOutputStream out) throws IOException;
+
+	/**
+	 * Replaces the state.
+	 * @param in a saved state
+	 * @throws IOException if it is damaged
+	 */
+	void load(DataInputStream in) throws IOException;
+
+}

@@ -1,0 +1,134 @@
+package io.membership.leadership.internal.ratis;
+
+import java.net.Socket;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedKeyManager;
+import javax.net.ssl.X509TrustManager;
+
+import io.membership.ConfigException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslStoreBundle;
+
+/**
+ * The current keys and authorities of an SSL bundle. Each handshake looks them up, so a
+ * renewed certificate takes effect without a restart of the voter. Thread-safe.
+ */
+final class Certificates extends X509ExtendedKeyManager {
+
+	private static final Logger logger = LoggerFactory.getLogger(Certificates.class);
+
+	private volatile Managers managers;
+
+	private final AnyNameTrustManager trustManager;
+
+	private final ScheduledExecutorService rechecks = Executors.newSingleThreadScheduledExecutor((task) -> {
+		Thread thread = new Thread(task, "membership-voter-certificates");
+		thread.setDaemon(true);
+		return thread;
+	});
+
+	private final Future<?> recheck;
+
+	Certificates(SslBundle bundle, Clock clock, Duration recheckInterval) {
+		this.managers = Managers.of(bundle);
+		this.trustManager = new AnyNameTrustManager(() -> this.managers.trust(), clock);
+		this.recheck = this.rechecks.scheduleWithFixedDelay(this.trustManager::recheck, recheckInterval.toNanos(),
+				recheckInterval.toNanos(), TimeUnit.NANOSECONDS);
+	}
+
+	void close() {
+		this.recheck.cancel(false);
+		this.rechecks.shutdown();
+	}
+
+	void reload(SslBundle bundle) {
+		try {
+			this.managers = Managers.of(bundle);
+			logger.info("Reloaded the certificates for connections to and from voters");
+		}
+		catch (RuntimeException ex) {
+			logger.error("Could not reload the certificates for voters; the previous ones remain in use", ex);
+		}
+	}
+
+	X509TrustManager trustManager() {
+		return this.trustManager;
+	}
+
+	@Override
+	public String[] getClientAliases(String keyType, Principal[] issuers) {
+		return this.managers.keys().getClientAliases(keyType, issuers);
+	}
+
+	@Override
+	public String[] getServerAliases(String keyType, Principal[] issuers) {
+		return this.managers.keys().getServerAliases(keyType, issuers);
+	}
+
+	@Override
+	public String chooseClientAlias(String[] keyTypes, Principal[] issuers, Socket socket) {
+		return this.managers.keys().chooseClientAlias(keyTypes, issuers, socket);
+	}
+
+	@Override
+	public String chooseServerAlias(String keyType, Principal[] issuers, Socket socket) {
+		return this.managers.keys().chooseServerAlias(keyType, issuers, socket);
+	}
+
+	@Override
+	public String chooseEngineClientAlias(String[] keyTypes, Principal[] issuers, SSLEngine engine) {
+		return this.managers.keys().chooseEngineClientAlias(keyTypes, issuers, engine);
+	}
+
+	@Override
+	public String chooseEngineServerAlias(String keyType, Principal[] issuers, SSLEngine engine) {
+		return this.managers.keys().chooseEngineServerAlias(keyType, issuers, engine);
+	}
+
+	@Override
+	public X509Certificate[] getCertificateChain(String alias) {
+		return this.managers.keys().getCertificateChain(alias);
+	}
+
+	@Override
+	public PrivateKey getPrivateKey(String alias) {
+		return this.managers.keys().getPrivateKey(alias);
+	}
+
+	private record Managers(X509ExtendedKeyManager keys, X509TrustManager trust) {
+
+		static Managers of(SslBundle bundle) {
+			if (bundle.getStores() != SslStoreBundle.NONE && bundle.getStores().getTrustStore() == null) {
+				throw new ConfigException("leadership.ssl.bundle",
+						"the bundle has no truststore, so any certificate of a public authority would be accepted.",
+						"Add a truststore with the authority of this cluster.");
+			}
+			return new Managers(first(bundle.getManagers().getKeyManagers(), X509ExtendedKeyManager.class),
+					first(bundle.getManagers().getTrustManagers(), X509TrustManager.class));
+		}
+
+		private static <T> T first(Object[] managers, Class<T> type) {
+			return Arrays.stream(managers)
+				.filter(type::isInstance)
+				.map(type::cast)
+				.findFirst()
+				.orElseThrow(() -> new IllegalStateException("The SSL bundle has no " + type.getSimpleName()));
+		}
+
+	}
+
+}

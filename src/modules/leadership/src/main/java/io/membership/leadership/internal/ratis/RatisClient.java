@@ -1,0 +1,98 @@
+package io.membership.leadership.internal.ratis;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.membership.leadership.Consistency;
+import io.membership.leadership.internal.consensus.ConsensusClient;
+import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.retry.RetryPolicies;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.TimeDuration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Follows the leader: Ratis' client asks the next voter when one does not lead. */
+final class RatisClient implements ConsensusClient {
+
+	private static final int ATTEMPTS = 5;
+
+	private static final TimeDuration PAUSE = TimeDuration.valueOf(200, TimeUnit.MILLISECONDS);
+
+	private static final Logger logger = LoggerFactory.getLogger(RatisClient.class);
+
+	private final RaftClient client;
+
+	private final List<RaftPeerId> voters;
+
+	/** The voter that has answered the latest stale read. */
+	private final AtomicInteger preferred = new AtomicInteger();
+
+	RatisClient(RaftGroup group, RaftProperties properties, Parameters parameters) {
+		this.client = RaftClient.newBuilder()
+			.setRaftGroup(group)
+			.setProperties(properties)
+			.setParameters(parameters)
+			.setRetryPolicy(RetryPolicies.retryUpToMaximumCountWithFixedSleep(ATTEMPTS, PAUSE))
+			.build();
+		this.voters = group.getPeers().stream().map((peer) -> peer.getId()).toList();
+	}
+
+	@Override
+	public byte[] submit(byte[] command) throws IOException {
+		return content(this.client.io().send(Message.valueOf(ByteString.copyFrom(command))));
+	}
+
+	@Override
+	public byte[] read(byte[] question, Consistency consistency) throws IOException {
+		Message message = Message.valueOf(ByteString.copyFrom(question));
+		return switch (consistency) {
+			case CONSISTENT -> content(this.client.io().sendReadOnly(message));
+			case LEASED -> content(this.client.io().sendReadOnlyNonLinearizable(message));
+			case STALE -> readStale(message);
+		};
+	}
+
+	private byte[] readStale(Message message) throws IOException {
+		IOException failure = new IOException("There is no voter");
+		int first = this.preferred.get();
+		for (int i = 0; i < this.voters.size(); i++) {
+			int next = (first + i) % this.voters.size();
+			try {
+				byte[] state = content(this.client.io().sendStaleRead(message, 0, this.voters.get(next)));
+				this.preferred.set(next);
+				return state;
+			}
+			catch (IOException ex) {
+				failure = ex;
+			}
+		}
+		throw failure;
+	}
+
+	private static byte[] content(RaftClientReply reply) throws IOException {
+		if (!reply.isSuccess()) {
+			throw new IOException("The voters refused the request: " + reply.getException(), reply.getException());
+		}
+		return reply.getMessage().getContent().toByteArray();
+	}
+
+	@Override
+	public void close() {
+		try {
+			this.client.close();
+		}
+		catch (IOException ex) {
+			logger.debug("Could not close the connection to the voters", ex);
+		}
+	}
+
+}

@@ -1,0 +1,87 @@
+package io.membership.leadership.internal.ratis;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import org.apache.ratis.client.RaftClientConfigKeys;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.util.SizeInBytes;
+import org.apache.ratis.util.TimeDuration;
+
+/** Ratis settings tuned for a small log and a stable leader. */
+final class RatisProperties {
+
+	/** Entries between two snapshots. Each has about a hundred bytes. */
+	private static final long SNAPSHOT_ENTRIES = 10_000;
+
+	private static final SizeInBytes SEGMENT = SizeInBytes.valueOf("4MB");
+
+	private static final SizeInBytes BUFFER = SizeInBytes.valueOf("1MB");
+
+	private static final SizeInBytes PREALLOCATED = SizeInBytes.valueOf("64KB");
+
+	/**
+	 * Ratis would shut down a voter that was paused for a minute, although it can simply
+	 * continue.
+	 */
+	private static final TimeDuration NEVER = TimeDuration.valueOf(36500, TimeUnit.DAYS);
+
+	private RatisProperties() {
+	}
+
+	static RaftProperties forClient(RatisSettings settings) {
+		RaftProperties properties = new RaftProperties();
+		RaftClientConfigKeys.Rpc.setRequestTimeout(properties, time(settings.requestTimeout()));
+		settings.customizer().accept(properties);
+		return properties;
+	}
+
+	static RaftProperties forVoter(RatisSettings settings, String bindHost, int port, Path storage) {
+		RaftProperties properties = new RaftProperties();
+		RaftServerConfigKeys.setStorageDir(properties, List.of(storage.toFile()));
+		RaftServerConfigKeys.setRemovedGroupsDir(properties, storage.resolve("removed").toFile());
+		RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
+		GrpcConfigKeys.Server.setHost(properties, bindHost);
+		GrpcConfigKeys.Server.setPort(properties, port);
+		elections(properties, settings.electionTimeout());
+		log(properties);
+		settings.customizer().accept(properties);
+		return properties;
+	}
+
+	/**
+	 * With pre-vote, a voter polls the others before starting an election, and they
+	 * refuse while they hear from the leader. A starved voter therefore cannot unseat a
+	 * healthy leader.
+	 */
+	private static void elections(RaftProperties properties, Duration timeout) {
+		RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
+		RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, time(timeout.multipliedBy(2)));
+		RaftServerConfigKeys.Rpc.setTimeoutMin(properties, time(timeout));
+		RaftServerConfigKeys.Rpc.setTimeoutMax(properties, time(timeout.multipliedBy(2)));
+		RaftServerConfigKeys.Rpc.setRequestTimeout(properties, time(timeout));
+		RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
+		RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, true);
+		RaftServerConfigKeys.Read.setTimeout(properties, time(timeout));
+	}
+
+	private static void log(RaftProperties properties) {
+		RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SEGMENT);
+		RaftServerConfigKeys.Log.setPreallocatedSize(properties, PREALLOCATED);
+		RaftServerConfigKeys.Log.setWriteBufferSize(properties, SEGMENT);
+		RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, BUFFER);
+		RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
+		RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
+		RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, SNAPSHOT_ENTRIES);
+		RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, 2);
+	}
+
+	static TimeDuration time(Duration duration) {
+		return TimeDuration.valueOf(duration.toMillis(), TimeUnit.MILLISECONDS);
+	}
+
+}

@@ -1,0 +1,164 @@
+package io.membership.leadership.internal.ratis;
+
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.File;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.leadership.internal.consensus.ReplicatedMachine;
+import org.apache.ratis.io.MD5Hash;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.MD5FileUtil;
+import org.jspecify.annotations.Nullable;
+
+/** Passes the log of Ratis to a {@link ReplicatedMachine}, and keeps its snapshots. */
+final class RatisStateMachine extends BaseStateMachine {
+
+	private final ReplicatedMachine machine;
+
+	private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
+
+	private final Runnable removed;
+
+	RatisStateMachine(ReplicatedMachine machine, Runnable removed) {
+		this.removed = removed;
+		this.machine = machine;
+	}
+
+	@Override
+	public void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage) throws IOException {
+		super.initialize(server, group, raftStorage);
+		this.storage.init(raftStorage);
+		load(this.storage.getLatestSnapshot());
+	}
+
+	/** Called after the leader has sent a snapshot. */
+	@Override
+	public void reinitialize() throws IOException {
+		load(this.storage.loadLatestSnapshot());
+		if (getLifeCycleState() == LifeCycle.State.PAUSED) {
+			getLifeCycle().transition(LifeCycle.State.STARTING);
+			getLifeCycle().transition(LifeCycle.State.RUNNING);
+		}
+	}
+
+	@Override
+	public void pause() {
+		if (getLifeCycleState() == LifeCycle.State.RUNNING) {
+			getLifeCycle().transition(LifeCycle.State.PAUSING);
+			getLifeCycle().transition(LifeCycle.State.PAUSED);
+		}
+	}
+
+	private void load(@Nullable SingleFileSnapshotInfo snapshot) throws IOException {
+		if (snapshot == null) {
+			return;
+		}
+		File file = snapshot.getFile().getPath().toFile();
+		MD5Hash expected = snapshot.getFile().getFileDigest();
+		if (expected != null) {
+			MD5FileUtil.verifySavedMD5(file, expected);
+		}
+		try (DataInputStream in = new DataInputStream(Files.newInputStream(file.toPath()))) {
+			this.machine.load(in);
+		}
+		setLastAppliedTermIndex(snapshot.getTermIndex());
+	}
+
+	@Override
+	public long takeSnapshot() throws IOException {
+		TermIndex last = getLastAppliedTermIndex();
+		File file = this.storage.getSnapshotFile(last.getTerm(), last.getIndex());
+		Path unfinished = file.toPath().resolveSibling(file.getName() + ".tmp");
+		try (FileOutputStream bytes = new FileOutputStream(unfinished.toFile());
+				DataOutputStream out = new DataOutputStream(new BufferedOutputStream(bytes))) {
+			this.machine.save(out);
+			out.flush();
+			// Ratis deletes the log up to here
+			bytes.getFD().sync();
+		}
+		Files.move(unfinished, file.toPath(), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+		MD5Hash digest = MD5FileUtil.computeAndSaveMd5ForFile(file);
+		this.storage.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(file.toPath(), digest), last));
+		return last.getIndex();
+	}
+
+	@Override
+	public StateMachineStorage getStateMachineStorage() {
+		return this.storage;
+	}
+
+	@Override
+	public void notifyLeaderReady() {
+		this.machine.leading();
+	}
+
+	@Override
+	public void notifyNotLeader(Collection<TransactionContext> pending) {
+		this.machine.following();
+	}
+
+	/** Ratis stops a single group of a server when the voter is no longer part of it. */
+	@Override
+	public void notifyServerShutdown(RoleInfoProto role, boolean allGroups) {
+		if (!allGroups) {
+			this.removed.run();
+		}
+	}
+
+	@Override
+	public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
+		TransactionContext.Builder builder = TransactionContext.newBuilder()
+			.setStateMachine(this)
+			.setClientRequest(request);
+		try {
+			byte[] entry = this.machine.prepare(request.getMessage().getContent().toByteArray());
+			return builder.setLogData(ByteString.copyFrom(entry)).build();
+		}
+		catch (IOException ex) {
+			TransactionContext refused = builder.build();
+			refused.setException(ex);
+			return refused;
+		}
+	}
+
+	@Override
+	public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+		LogEntryProto entry = transaction.getLogEntry();
+		byte[] answer = this.machine.apply(entry.getTerm(), entry.getStateMachineLogEntry().getLogData().toByteArray());
+		updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+		return CompletableFuture.completedFuture(message(answer));
+	}
+
+	@Override
+	public CompletableFuture<Message> query(Message request) {
+		return CompletableFuture.completedFuture(message(this.machine.read(request.getContent().toByteArray())));
+	}
+
+	private static Message message(byte[] bytes) {
+		return Message.valueOf(ByteString.copyFrom(bytes));
+	}
+
+}

@@ -1,0 +1,121 @@
+package io.membership.leadership.internal.ratis;
+
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import io.membership.leadership.internal.consensus.AddressBook;
+import org.apache.ratis.thirdparty.io.grpc.EquivalentAddressGroup;
+import org.apache.ratis.thirdparty.io.grpc.NameResolver;
+import org.apache.ratis.thirdparty.io.grpc.NameResolverProvider;
+import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.StatusOr;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets gRPC find voters by id. The log contains no addresses, so a voter may come back at
+ * another one, as a pod does after each restart.
+ */
+final class VoterResolvers extends NameResolverProvider {
+
+	private static final String SCHEME = "voter";
+
+	private static final int PRIORITY = 5;
+
+	/** The address books of all engines in this process. IDs are unique. */
+	private static final List<AddressBook> books = new CopyOnWriteArrayList<>();
+
+	static {
+		NameResolverRegistry.getDefaultRegistry().register(new VoterResolvers());
+	}
+
+	private VoterResolvers() {
+	}
+
+	static void add(AddressBook book) {
+		books.add(book);
+	}
+
+	static void remove(AddressBook book) {
+		books.remove(book);
+	}
+
+	static String target(String voter) {
+		return SCHEME + ":///" + URLEncoder.encode(voter, StandardCharsets.UTF_8).replace("+", "%20");
+	}
+
+	private static @Nullable InetSocketAddress find(String voter) {
+		return books.stream().map((book) -> book.find(voter)).filter(Objects::nonNull).findFirst().orElse(null);
+	}
+
+	@Override
+	protected boolean isAvailable() {
+		return true;
+	}
+
+	@Override
+	protected int priority() {
+		return PRIORITY;
+	}
+
+	@Override
+	public String getDefaultScheme() {
+		return SCHEME;
+	}
+
+	@Override
+	public @Nullable NameResolver newNameResolver(URI target, NameResolver.Args args) {
+		return SCHEME.equals(target.getScheme()) ? new Resolver(target.getPath().substring(1)) : null;
+	}
+
+	/** Resolves one voter, again whenever a connection to it has failed. */
+	private static final class Resolver extends NameResolver {
+
+		private final String voter;
+
+		private @Nullable Listener2 listener;
+
+		private Resolver(String voter) {
+			this.voter = voter;
+		}
+
+		/** The name for TLS, which no certificate needs to contain. */
+		@Override
+		public String getServiceAuthority() {
+			return SCHEME;
+		}
+
+		@Override
+		public void start(Listener2 value) {
+			this.listener = value;
+			refresh();
+		}
+
+		@Override
+		public void refresh() {
+			if (this.listener == null) {
+				return;
+			}
+			InetSocketAddress address = find(this.voter);
+			if (address == null) {
+				this.listener.onError(Status.UNAVAILABLE.withDescription("No member is the voter " + this.voter));
+				return;
+			}
+			this.listener.onResult(ResolutionResult.newBuilder()
+				.setAddressesOrError(StatusOr.fromValue(List.of(new EquivalentAddressGroup(address))))
+				.build());
+		}
+
+		@Override
+		public void shutdown() {
+			this.listener = null;
+		}
+
+	}
+
+}

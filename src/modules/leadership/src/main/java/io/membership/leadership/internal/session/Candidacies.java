@@ -1,0 +1,159 @@
+package io.membership.leadership.internal.session;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+
+import io.membership.jobs.internal.guard.Lease;
+import io.membership.leadership.Consistency;
+import io.membership.leadership.Leadership;
+import io.membership.leadership.VotersUnavailableException;
+import io.membership.leadership.internal.table.CommandCodec;
+import io.membership.leadership.internal.table.Session;
+import org.jspecify.annotations.Nullable;
+
+/** The roles for which this member is a candidate. Each role is a lock. */
+public final class Candidacies implements Leadership {
+
+	private final SessionKeeper sessions;
+
+	private final VoterConnection voters;
+
+	private final RoleListener listener;
+
+	private final Duration lease;
+
+	private final Map<String, Candidate> roles = new TreeMap<>();
+
+	private Duration drainTimeout = Duration.ofSeconds(30);
+
+	private boolean running;
+
+	/**
+	 * Creates the roles.
+	 * @param sessions takes the locks
+	 * @param voters answers questions
+	 * @param listener is called when this member gets or loses a role
+	 * @param lease time for which this member stays out of the election after yielding
+	 */
+	public Candidacies(SessionKeeper sessions, VoterConnection voters, RoleListener listener, Duration lease) {
+		this.sessions = sessions;
+		this.voters = voters;
+		this.listener = listener;
+		this.lease = lease;
+	}
+
+	@Override
+	public synchronized void stand(String role) {
+		if (role.isBlank() || role.length() > CommandCodec.MAX_NAME) {
+			throw new IllegalArgumentException("The name of a role has 1 to " + CommandCodec.MAX_NAME
+					+ " characters, but '" + role + "' has " + role.length());
+		}
+		Candidate candidate = this.roles.computeIfAbsent(role,
+				(name) -> new Candidate(name, this.sessions, this.listener, this.lease));
+		if (this.running) {
+			start(candidate);
+		}
+	}
+
+	/** Starts competing for the roles. */
+	public synchronized void start() {
+		this.running = true;
+		this.roles.values().forEach(this::start);
+	}
+
+	private synchronized void start(Candidate candidate) {
+		candidate.setDrainTimeout(this.drainTimeout);
+		candidate.start();
+	}
+
+	/**
+	 * Limits the wait for running calls when a role is relinquished. Call it before the
+	 * start.
+	 * @param timeout the time after which the calls are interrupted
+	 */
+	public synchronized void setDrainTimeout(Duration timeout) {
+		this.drainTimeout = timeout;
+	}
+
+	/**
+	 * Permits a guarded call, during which the role is not relinquished. Never blocks.
+	 * @param role name of the role
+	 * @return the permit; empty unless this member leads and intends to continue
+	 */
+	public Optional<Lease.Permit> tryEnter(String role) {
+		Candidate candidate = candidate(role);
+		return (candidate != null) ? candidate.tryEnter() : Optional.empty();
+	}
+
+	/** Relinquishes all roles and waits until they are released. */
+	public void stop() {
+		List<Runnable> ends;
+		synchronized (this) {
+			this.running = false;
+			ends = this.roles.values().stream().map(Candidate::stop).toList();
+		}
+		ends.forEach(Runnable::run);
+	}
+
+	/**
+	 * Counts the roles that this member has lost because its lease expired.
+	 * @return the number since the start of the process
+	 */
+	public synchronized long lost() {
+		return this.roles.values().stream().mapToLong(Candidate::lost).sum();
+	}
+
+	/**
+	 * Returns the roles for which this member is a candidate.
+	 * @return for each role the token of this member, or empty if it does not lead
+	 */
+	public synchronized Map<String, OptionalLong> roles() {
+		Map<String, OptionalLong> tokens = new TreeMap<>();
+		this.roles.forEach((role, candidate) -> tokens.put(role, token(candidate)));
+		return tokens;
+	}
+
+	@Override
+	public boolean isLeader(String role) {
+		return token(role).isPresent();
+	}
+
+	@Override
+	public OptionalLong token(String role) {
+		return token(candidate(role));
+	}
+
+	private synchronized @Nullable Candidate candidate(String role) {
+		return this.roles.get(role);
+	}
+
+	private static OptionalLong token(@Nullable Candidate candidate) {
+		HeldLock held = (candidate != null) ? candidate.held() : null;
+		return (held != null) ? OptionalLong.of(held.token()) : OptionalLong.empty();
+	}
+
+	@Override
+	public void yield(String role) {
+		Candidate candidate = candidate(role);
+		if (candidate != null) {
+			candidate.giveUp();
+		}
+	}
+
+	@Override
+	public Optional<String> leader(String role, Consistency consistency) {
+		try {
+			return this.voters.read(role, consistency).sessions().stream().map(Session::member).findFirst();
+		}
+		catch (IOException ex) {
+			throw new VotersUnavailableException("No voter can tell which member leads '" + role + "' with consistency "
+					+ consistency + ": " + ex.getMessage(), ex);
+		}
+	}
+
+}

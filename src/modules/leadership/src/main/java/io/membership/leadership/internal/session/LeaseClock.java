@@ -1,0 +1,60 @@
+package io.membership.leadership.internal.session;
+
+import java.util.function.LongSupplier;
+
+/**
+ * The clock that a member uses to time its lease. It never runs slower than real time,
+ * and pauses count twice, because a member that was paused needs longer to stop its work.
+ * The monotonic clock stops while a virtual machine is suspended, which is detected
+ * through the wall clock. Thread-safe.
+ */
+public final class LeaseClock {
+
+	/** Smaller wall clock adjustments are ignored. */
+	static final long SUSPENSION_NANOS = 1_000_000_000L;
+
+	private static final long NANOS = 1_000_000L;
+
+	private final LongSupplier nanoTime;
+
+	private final LongSupplier wallMillis;
+
+	private final LongSupplier stalledNanos;
+
+	private long lastNanos;
+
+	private long lastWall;
+
+	private long suspendedNanos;
+
+	/**
+	 * Creates the clock.
+	 * @param nanoTime the monotonic clock of this process
+	 * @param wallMillis the wall clock
+	 * @param stalledNanos total time for which this member was stalled
+	 */
+	public LeaseClock(LongSupplier nanoTime, LongSupplier wallMillis, LongSupplier stalledNanos) {
+		this.nanoTime = nanoTime;
+		this.wallMillis = wallMillis;
+		this.stalledNanos = stalledNanos;
+		this.lastNanos = nanoTime.getAsLong();
+		this.lastWall = wallMillis.getAsLong();
+	}
+
+	/**
+	 * Returns the time.
+	 * @return nanoseconds since any moment
+	 */
+	public synchronized long nanos() {
+		long now = this.nanoTime.getAsLong();
+		long wall = this.wallMillis.getAsLong();
+		long ahead = (wall - this.lastWall) * NANOS - (now - this.lastNanos);
+		if (ahead > SUSPENSION_NANOS) {
+			this.suspendedNanos += ahead;
+		}
+		this.lastNanos = now;
+		this.lastWall = wall;
+		return now + this.suspendedNanos + this.stalledNanos.getAsLong();
+	}
+
+}

@@ -1,0 +1,40 @@
+package io.membership.leadership.internal.session;
+
+/**
+ * Reacts to the terms of this member. Each role has one thread that starts and stops its
+ * work and another for notifications, so that a slow notification never delays the stop.
+ * When the lease is lost, {@link #start} and {@link #granted} are interrupted.
+ */
+public interface RoleListener {
+
+	/**
+	 * Starts the work of a role.
+	 * @param role the role
+	 */
+	default void start(String role) {
+	}
+
+	/**
+	 * Stops the work of a role, even if it has started only partly.
+	 * @param role the role
+	 */
+	default void stop(String role) {
+	}
+
+	/**
+	 * Called when this member has become the leader and has started the work.
+	 * @param role the role
+	 * @param token fencing token
+	 */
+	void granted(String role, long token);
+
+	/**
+	 * Called when this member is no longer the leader and has stopped the work. If the
+	 * member relinquished the role itself, no other member leads before this method has
+	 * returned or timed out.
+	 * @param role the role
+	 * @param token fencing token
+	 */
+	void revoked(String role, long token);
+
+}

@@ -1,0 +1,112 @@
+package io.membership.leadership.internal.session;
+
+import java.time.Duration;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A thread that repeats one task. Can be restarted after it has stopped. */
+public final class Worker {
+
+	private static final Duration AFTER_ERROR = Duration.ofSeconds(1);
+
+	private static final long JOIN_MILLIS = 10_000;
+
+	private static final Logger logger = LoggerFactory.getLogger(Worker.class);
+
+	private final String name;
+
+	private final Supplier<Duration> step;
+
+	private @Nullable Thread thread;
+
+	/**
+	 * Creates the worker.
+	 * @param name name of the thread
+	 * @param step does the work once, and returns the pause until the next time
+	 */
+	public Worker(String name, Supplier<Duration> step) {
+		this.name = name;
+		this.step = step;
+	}
+
+	/** Starts the thread, unless it runs. */
+	public synchronized void start() {
+		if (this.thread == null) {
+			Thread started = new Thread(this::run, this.name);
+			started.setDaemon(true);
+			this.thread = started;
+			started.start();
+		}
+	}
+
+	/** Whether the thread should keep running. */
+	public synchronized boolean isRunning() {
+		return this.thread != null;
+	}
+
+	/**
+	 * Stops the thread after the current step.
+	 * @return waits for the end, ten seconds at most
+	 */
+	public synchronized Runnable end() {
+		Thread stopped = this.thread;
+		this.thread = null;
+		notifyAll();
+		return () -> join(stopped);
+	}
+
+	/** Stops the thread after the current step, and waits at most ten seconds. */
+	public void stop() {
+		end().run();
+	}
+
+	private static void join(@Nullable Thread stopped) {
+		if (stopped != null && stopped != Thread.currentThread()) {
+			try {
+				stopped.join(JOIN_MILLIS);
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+			}
+		}
+	}
+
+	/**
+	 * Waits until a time has passed, or {@link #stop()} is called.
+	 * @param pause the time
+	 */
+	public synchronized void pause(Duration pause) {
+		long end = System.nanoTime() + pause.toNanos();
+		try {
+			long left = pause.toMillis();
+			while (this.thread != null && left > 0) {
+				wait(left);
+				left = (end - System.nanoTime()) / 1_000_000;
+			}
+		}
+		catch (InterruptedException ex) {
+			logger.debug("Nothing interrupts this thread on purpose", ex);
+		}
+	}
+
+	private void run() {
+		while (isCurrent()) {
+			Duration pause = AFTER_ERROR;
+			try {
+				pause = this.step.get();
+			}
+			catch (RuntimeException | Error ex) {
+				logger.warn("{} failed and continues", this.name, ex);
+			}
+			pause(pause);
+		}
+	}
+
+	private synchronized boolean isCurrent() {
+		return this.thread == Thread.currentThread();
+	}
+
+}

@@ -1,0 +1,54 @@
+package io.membership.leadership.internal.spring;
+
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.leadership.internal.session.Candidacies;
+import io.membership.spring.internal.lifecycle.MembershipLifecycle;
+
+/**
+ * Starts competing for this member's roles once the application has started, and
+ * relinquishes them before anything else stops, but after guarded calls have returned.
+ */
+public final class CandidacyLifecycle extends MembershipLifecycle {
+
+	private final Candidacies candidacies;
+
+	private final ElectedBeans beans;
+
+	private volatile boolean running;
+
+	/**
+	 * Creates the lifecycle.
+	 * @param candidacies the roles
+	 * @param beans the roles of annotated beans
+	 */
+	public CandidacyLifecycle(Candidacies candidacies, ElectedBeans beans) {
+		super(DEFAULT_PHASE);
+		this.candidacies = candidacies;
+		this.beans = beans;
+	}
+
+	@Override
+	public void start() {
+		this.beans.roles().forEach(this.candidacies::stand);
+		this.candidacies.start();
+		this.running = true;
+	}
+
+	@Override
+	protected CompletableFuture<?> end() {
+		this.running = false;
+		// asynchronously, so that Spring's shutdown timeout applies
+		return CompletableFuture.runAsync(this.candidacies::stop, (task) -> {
+			Thread thread = new Thread(task, "membership-leader-stop");
+			thread.setDaemon(true);
+			thread.start();
+		});
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+}

@@ -1,0 +1,21 @@
+package io.membership.leadership.internal.spring;
+
+/** Thrown when a class or method cannot be annotated with {@code @LeaderElected}. */
+public final class InvalidLeaderElectedException extends RuntimeException {
+
+	private final String action;
+
+	InvalidLeaderElectedException(String problem, String action) {
+		super(problem);
+		this.action = action;
+	}
+
+	/**
+	 * Returns how to fix the problem.
+	 * @return a sentence
+	 */
+	public String action() {
+		return this.action;
+	}
+
+}

@@ -1,0 +1,87 @@
+package io.membership.leadership.internal.spring;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Supplier;
+
+import io.membership.leadership.Leadership;
+import io.membership.leadership.LeadershipGrantedEvent;
+import io.membership.leadership.LeadershipRevokedEvent;
+import io.membership.leadership.internal.session.RoleListener;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.Lifecycle;
+
+/** Starts and stops the beans of a role, and publishes events. */
+public final class LeaderNotifier implements RoleListener {
+
+	private static final Logger logger = LoggerFactory.getLogger(LeaderNotifier.class);
+
+	private final ApplicationContext context;
+
+	private final ElectedBeans beans;
+
+	private final Supplier<Leadership> leadership;
+
+	/**
+	 * Creates the notifier.
+	 * @param context has the beans, and publishes the events
+	 * @param beans the beans of each role
+	 * @param leadership the source of the events
+	 */
+	public LeaderNotifier(ApplicationContext context, ElectedBeans beans, Supplier<Leadership> leadership) {
+		this.context = context;
+		this.beans = beans;
+		this.leadership = leadership;
+	}
+
+	@Override
+	public void start(String role) {
+		for (Lifecycle bean : beans(role)) {
+			if (!Thread.currentThread().isInterrupted()) {
+				bean.start();
+			}
+		}
+	}
+
+	/** Stops all beans, even if some of them fail. */
+	@Override
+	public void stop(String role) {
+		List<Lifecycle> stopping = new ArrayList<>(beans(role));
+		Collections.reverse(stopping);
+		for (Lifecycle bean : stopping) {
+			attempt(role, () -> {
+				if (bean.isRunning()) {
+					bean.stop();
+				}
+			});
+		}
+	}
+
+	@Override
+	public void granted(String role, long token) {
+		this.context.publishEvent(new LeadershipGrantedEvent(this.leadership.get(), role, token));
+	}
+
+	@Override
+	public void revoked(String role, long token) {
+		attempt(role, () -> this.context.publishEvent(new LeadershipRevokedEvent(this.leadership.get(), role, token)));
+	}
+
+	private List<Lifecycle> beans(String role) {
+		return this.beans.of(role, (name) -> this.context.getBean(name, Lifecycle.class));
+	}
+
+	private static void attempt(String role, Runnable action) {
+		try {
+			action.run();
+		}
+		catch (RuntimeException | Error ex) {
+			logger.error("An error occurred while handling the end of the leadership of '{}'", role, ex);
+		}
+	}
+
+}

@@ -1,0 +1,90 @@
+package io.membership.leadership.internal.spring;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.MemberChange;
+import io.membership.Subscription;
+import io.membership.cluster.Cluster;
+import io.membership.leadership.internal.session.SessionKeeper;
+import io.membership.leadership.internal.session.VoterConnection;
+import io.membership.leadership.internal.voter.LeaderMonitor;
+import io.membership.leadership.internal.voter.VoterRunner;
+import io.membership.spring.internal.lifecycle.MembershipLifecycle;
+import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts the voter and the session of this member after the member itself, and stops them
+ * before it.
+ */
+public final class SessionLifecycle extends MembershipLifecycle {
+
+	private final Optional<Cluster> cluster;
+
+	private final LeaderMonitor monitor;
+
+	private final Optional<VoterRunner> voter;
+
+	private final SessionKeeper sessions;
+
+	private final VoterConnection connection;
+
+	private @Nullable Subscription subscription;
+
+	private volatile boolean running;
+
+	/**
+	 * Creates the lifecycle.
+	 * @param cluster the member, unless membership is disabled
+	 * @param monitor checks the connection
+	 * @param voter the voter, if this member votes
+	 * @param sessions the session of the member
+	 * @param connection the connection of the session
+	 */
+	public SessionLifecycle(Optional<Cluster> cluster, LeaderMonitor monitor, Optional<VoterRunner> voter,
+			SessionKeeper sessions, VoterConnection connection) {
+		super(MembershipTransportLifecycle.PHASE + 3);
+		this.cluster = cluster;
+		this.monitor = monitor;
+		this.voter = voter;
+		this.sessions = sessions;
+		this.connection = connection;
+	}
+
+	@Override
+	public void start() {
+		this.cluster.ifPresent((member) -> this.voter.ifPresent((runner) -> runner.checkMember(member.name())));
+		this.voter.ifPresent((runner) -> {
+			this.subscription = this.cluster.orElseThrow().subscribeToMembers((change, member) -> {
+				if (change == MemberChange.REAPED) {
+					runner.forgotten(member.name());
+				}
+			});
+			runner.start();
+		});
+		this.sessions.start();
+		this.monitor.start();
+		this.running = true;
+	}
+
+	@Override
+	protected CompletableFuture<?> end() {
+		this.running = false;
+		Subscription ended = this.subscription;
+		if (ended != null) {
+			ended.close();
+		}
+		this.monitor.stop();
+		this.sessions.close();
+		this.voter.ifPresent(VoterRunner::close);
+		this.connection.close();
+		return CompletableFuture.completedFuture(null);
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+}

@@ -1,0 +1,42 @@
+package io.membership.leadership.internal.table;
+
+/**
+ * The result of a {@link Command}.
+ *
+ * @param status whether it was done
+ * @param value the id of a session or a fencing token, where the command yields one
+ */
+public record Answer(Status status, long value) {
+
+	static final Answer DONE = new Answer(Status.DONE, 0);
+
+	static Answer of(Status status) {
+		return new Answer(status, 0);
+	}
+
+	/**
+	 * Returns whether the command was done.
+	 * @return {@code true} if it was
+	 */
+	public boolean done() {
+		return this.status == Status.DONE;
+	}
+
+	/** Outcome of a command. */
+	public enum Status {
+
+		/** The command was done. */
+		DONE,
+
+		/** The session has ended, or never existed. */
+		NO_SESSION,
+
+		/** Another session has the lock or may have it, or its delay is not over. */
+		TAKEN,
+
+		/** There are too many sessions or locks. */
+		FULL
+
+	}
+
+}

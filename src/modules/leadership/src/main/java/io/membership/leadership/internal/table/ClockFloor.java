@@ -1,0 +1,63 @@
+package io.membership.leadership.internal.table;
+
+import java.util.function.LongSupplier;
+
+/**
+ * A lower bound for the latest leader's clock, as known to another voter. A voter applies
+ * each entry after the leader has timestamped it, sometimes much later: a crashed
+ * leader's last entries are applied after the next election. The entry that arrived with
+ * the shortest delay therefore determines the bound. Not thread-safe.
+ */
+public final class ClockFloor {
+
+	private static final long NANOS = 1_000_000L;
+
+	/** One millisecond in this many is discounted to allow for clock drift. */
+	private static final long DRIFT = 1000;
+
+	private final LongSupplier nanoTime;
+
+	private long term = -1;
+
+	private long seenMillis;
+
+	private long seenNanos;
+
+	/**
+	 * Creates the clock.
+	 * @param nanoTime the monotonic clock of this process
+	 * @param millis the least that the leader's clock shows now
+	 */
+	public ClockFloor(LongSupplier nanoTime, long millis) {
+		this.nanoTime = nanoTime;
+		set(millis);
+	}
+
+	/**
+	 * Records the time of an entry. The clock of a new leader can be behind the previous
+	 * leader's, so its first entry replaces all that is known.
+	 * @param leaderTerm the leader's term
+	 * @param millis time that the leader's clock had shown before now
+	 */
+	public void see(long leaderTerm, long millis) {
+		if (leaderTerm != this.term || millis > millis()) {
+			this.term = leaderTerm;
+			set(millis);
+		}
+	}
+
+	private void set(long millis) {
+		this.seenMillis = millis;
+		this.seenNanos = this.nanoTime.getAsLong();
+	}
+
+	/**
+	 * Returns the time.
+	 * @return milliseconds
+	 */
+	public long millis() {
+		long since = (this.nanoTime.getAsLong() - this.seenNanos) / NANOS;
+		return this.seenMillis + since - since / DRIFT;
+	}
+
+}

@@ -1,0 +1,198 @@
+package io.membership.leadership.internal.table;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Commands and answers as bytes, as they are sent to the leader and kept in the log. The
+ * leader decodes each command before it goes into the log, so a peer cannot make the
+ * voters store one that is malformed or too large.
+ */
+public final class CommandCodec {
+
+	/** Largest number of characters of a name. */
+	public static final int MAX_NAME = 512;
+
+	/** Longest duration in a command: ten years. */
+	private static final long MAX_MILLIS = 10L * 365 * 24 * 3600 * 1000;
+
+	private static final int OPEN = 1;
+
+	private static final int RENEW = 2;
+
+	private static final int CLOSE = 3;
+
+	private static final int END = 4;
+
+	private static final int ACQUIRE = 5;
+
+	private static final int RELEASE = 6;
+
+	private static final int TICK = 7;
+
+	private static final int FLOOR = 8;
+
+	private CommandCodec() {
+	}
+
+	/**
+	 * Encodes a command.
+	 * @param command the command
+	 * @return its bytes
+	 */
+	public static byte[] encode(Command command) {
+		return bytes((out) -> write(command, out));
+	}
+
+	/**
+	 * Decodes a command.
+	 * @param bytes the bytes, which may come from any peer
+	 * @return the command
+	 * @throws IOException if they are no valid command
+	 */
+	public static Command decode(byte[] bytes) throws IOException {
+		DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
+		Command command = read(in);
+		if (in.read() != -1) {
+			throw new IOException("There are bytes after the command");
+		}
+		return command;
+	}
+
+	/**
+	 * Encodes an answer.
+	 * @param answer the answer
+	 * @return its bytes
+	 */
+	public static byte[] encode(Answer answer) {
+		return bytes((out) -> {
+			out.writeByte(answer.status().ordinal());
+			out.writeLong(answer.value());
+		});
+	}
+
+	/**
+	 * Decodes an answer.
+	 * @param bytes the bytes
+	 * @return the answer
+	 * @throws IOException if they are no valid answer
+	 */
+	public static Answer decodeAnswer(byte[] bytes) throws IOException {
+		DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
+		int status = in.readUnsignedByte();
+		if (status >= Answer.Status.values().length) {
+			throw new IOException("Unknown status " + status);
+		}
+		return new Answer(Answer.Status.values()[status], in.readLong());
+	}
+
+	private static void write(Command command, DataOutputStream out) throws IOException {
+		if (command instanceof Command.Open open) {
+			out.writeByte(OPEN);
+			out.writeUTF(open.member());
+			out.writeLong(open.lease());
+			out.writeLong(open.lockDelay());
+		}
+		else if (command instanceof Command.Renew renew) {
+			out.writeByte(RENEW);
+			out.writeLong(renew.session());
+		}
+		else if (command instanceof Command.Close close) {
+			out.writeByte(CLOSE);
+			out.writeLong(close.session());
+		}
+		else if (command instanceof Command.End end) {
+			out.writeByte(END);
+			out.writeInt(end.sessions().size());
+			for (long session : end.sessions()) {
+				out.writeLong(session);
+			}
+		}
+		else if (command instanceof Command.Acquire acquire) {
+			out.writeByte(ACQUIRE);
+			out.writeLong(acquire.session());
+			out.writeUTF(acquire.lock());
+		}
+		else if (command instanceof Command.Release release) {
+			out.writeByte(RELEASE);
+			out.writeLong(release.session());
+			out.writeUTF(release.lock());
+			out.writeLong(release.token());
+		}
+		else if (command instanceof Command.Floor floor) {
+			out.writeByte(FLOOR);
+			out.writeLong(floor.token());
+		}
+		else {
+			out.writeByte(TICK);
+		}
+	}
+
+	private static Command read(DataInputStream in) throws IOException {
+		int type = in.readUnsignedByte();
+		return switch (type) {
+			case OPEN -> new Command.Open(name(in), millis(in, 1), millis(in, 0));
+			case RENEW -> new Command.Renew(in.readLong());
+			case CLOSE -> new Command.Close(in.readLong());
+			case END -> new Command.End(sessions(in));
+			case ACQUIRE -> new Command.Acquire(in.readLong(), name(in));
+			case RELEASE -> new Command.Release(in.readLong(), name(in), in.readLong());
+			case FLOOR -> new Command.Floor(in.readLong());
+			case TICK -> new Command.Tick();
+			default -> throw new IOException("Unknown command " + type);
+		};
+	}
+
+	private static String name(DataInputStream in) throws IOException {
+		String name = in.readUTF();
+		if (name.isEmpty() || name.length() > MAX_NAME) {
+			throw new IOException("A name has " + name.length() + " characters");
+		}
+		return name;
+	}
+
+	private static long millis(DataInputStream in, long min) throws IOException {
+		long millis = in.readLong();
+		if (millis < min || millis > MAX_MILLIS) {
+			throw new IOException("A duration of " + millis + " ms is out of range");
+		}
+		return millis;
+	}
+
+	private static List<Long> sessions(DataInputStream in) throws IOException {
+		int count = in.readInt();
+		if (count < 0 || count > LockTable.MAX_SESSIONS) {
+			throw new IOException("A command ends " + count + " sessions");
+		}
+		List<Long> sessions = new ArrayList<>();
+		for (int i = 0; i < count; i++) {
+			sessions.add(in.readLong());
+		}
+		return sessions;
+	}
+
+	private static byte[] bytes(Writer writer) {
+		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+		try {
+			writer.write(new DataOutputStream(bytes));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		return bytes.toByteArray();
+	}
+
+	@FunctionalInterface
+	private interface Writer {
+
+		void write(DataOutputStream out) throws IOException;
+
+	}
+
+}

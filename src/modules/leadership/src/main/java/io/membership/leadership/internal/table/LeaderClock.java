@@ -1,0 +1,38 @@
+package io.membership.leadership.internal.table;
+
+import java.util.function.LongSupplier;
+
+/**
+ * The clock with which one leader timestamps commands during its term: its starting time
+ * plus the elapsed monotonic time. Independent of the wall clock. Thread-safe.
+ */
+public final class LeaderClock {
+
+	private static final long NANOS = 1_000_000L;
+
+	private final LongSupplier nanoTime;
+
+	private final long beginMillis;
+
+	private final long beginNanos;
+
+	/**
+	 * Creates the clock.
+	 * @param nanoTime the monotonic clock of this process
+	 * @param millis the time at the beginning
+	 */
+	public LeaderClock(LongSupplier nanoTime, long millis) {
+		this.nanoTime = nanoTime;
+		this.beginMillis = millis;
+		this.beginNanos = nanoTime.getAsLong();
+	}
+
+	/**
+	 * Returns the time.
+	 * @return milliseconds
+	 */
+	public long millis() {
+		return this.beginMillis + (this.nanoTime.getAsLong() - this.beginNanos) / NANOS;
+	}
+
+}

@@ -1,0 +1,161 @@
+package io.membership.leadership.internal.voter;
+
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+import io.membership.leadership.internal.consensus.ReplicatedMachine;
+import io.membership.leadership.internal.table.Answer;
+import io.membership.leadership.internal.table.ClockFloor;
+import io.membership.leadership.internal.table.Command;
+import io.membership.leadership.internal.table.CommandCodec;
+import io.membership.leadership.internal.table.LeaderClock;
+import io.membership.leadership.internal.table.LockTable;
+import io.membership.leadership.internal.table.Session;
+import io.membership.leadership.internal.table.TableCodec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The copy of the {@link LockTable} that a voter keeps. An entry of the log is the
+ * leader's time in eight bytes, and a command. Thread-safe.
+ */
+public final class ReplicatedTable implements ReplicatedMachine {
+
+	private final LongSupplier nanoTime;
+
+	private final LongSupplier wallMillis;
+
+	/** Only while this voter leads. */
+	private volatile @Nullable LeaderClock clock;
+
+	/** The lower bound of the previous leader's clock. */
+	private ClockFloor floor;
+
+	private LockTable table = new LockTable();
+
+	/**
+	 * Creates an empty table.
+	 * @param nanoTime the monotonic clock of this process
+	 * @param wallMillis the wall clock, at which the time of a new table begins
+	 */
+	public ReplicatedTable(LongSupplier nanoTime, LongSupplier wallMillis) {
+		this.nanoTime = nanoTime;
+		this.wallMillis = wallMillis;
+		this.floor = new ClockFloor(nanoTime, 0);
+	}
+
+	/**
+	 * Starts at a time that is never ahead of the previous leader's, so that no session
+	 * expires early.
+	 */
+	@Override
+	public synchronized void leading() {
+		this.clock = new LeaderClock(this.nanoTime,
+				(this.table.clock() == 0) ? this.wallMillis.getAsLong() : this.floor.millis());
+	}
+
+	/** Leads a table that had no predecessor, and so need not wait for earlier leases. */
+	synchronized void leadAlone() {
+		leading();
+		this.table.apply(1, new Command.Tick());
+	}
+
+	@Override
+	public void following() {
+		this.clock = null;
+	}
+
+	@Override
+	public byte[] prepare(byte[] command) throws IOException {
+		CommandCodec.decode(command);
+		LeaderClock current = this.clock;
+		if (current == null) {
+			throw new IOException("This voter does not lead");
+		}
+		return ByteBuffer.allocate(Long.BYTES + command.length).putLong(current.millis()).put(command).array();
+	}
+
+	@Override
+	public synchronized byte[] apply(long term, byte[] entry) {
+		long time = ByteBuffer.wrap(entry).getLong();
+		byte[] command = Arrays.copyOfRange(entry, Long.BYTES, entry.length);
+		try {
+			Answer answer = this.table.apply(time, CommandCodec.decode(command));
+			this.floor.see(term, this.table.clock());
+			return CommandCodec.encode(answer);
+		}
+		catch (IOException ex) {
+			// the leader has decoded it before
+			throw new UncheckedIOException("The log is damaged, or from a later version", ex);
+		}
+	}
+
+	/**
+	 * Returns the table.
+	 * @param question the name of a lock, for a table with only this one and its holder;
+	 * empty for the whole table
+	 */
+	@Override
+	public synchronized byte[] read(byte[] question) {
+		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+		try {
+			LockTable asked = (question.length == 0) ? this.table
+					: this.table.only(new String(question, StandardCharsets.UTF_8));
+			TableCodec.write(asked, new DataOutputStream(bytes));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		return bytes.toByteArray();
+	}
+
+	@Override
+	public synchronized void save(DataOutputStream out) throws IOException {
+		TableCodec.write(this.table, out);
+	}
+
+	@Override
+	public synchronized void load(DataInputStream in) throws IOException {
+		this.table = TableCodec.read(in);
+		this.floor = new ClockFloor(this.nanoTime, this.table.clock());
+	}
+
+	/**
+	 * Returns whether time has ended sessions or delays since the latest command.
+	 * @return whether the leader should submit a tick
+	 */
+	public synchronized boolean isDue() {
+		LeaderClock current = this.clock;
+		return current != null && this.table.isDue(current.millis());
+	}
+
+	/**
+	 * Returns the sessions that live.
+	 * @return a copy
+	 */
+	public synchronized List<Session> sessions() {
+		return this.table.sessions();
+	}
+
+	/**
+	 * Returns the sessions that were not renewed for half of their lease. A member renews
+	 * twice in that time.
+	 * @return a copy
+	 */
+	synchronized List<Session> silentSessions() {
+		LeaderClock current = this.clock;
+		long now = (current != null) ? current.millis() : this.table.clock();
+		return this.table.sessions()
+			.stream()
+			.filter((session) -> session.deadline() - now < session.lease() / 2)
+			.toList();
+	}
+
+}

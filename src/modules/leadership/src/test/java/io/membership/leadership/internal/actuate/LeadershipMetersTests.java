@@ -1,0 +1,98 @@
+package io.membership.leadership.internal.actuate;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+import io.membership.gossip.Memberlist;
+import io.membership.leadership.Leadership;
+import io.membership.spring.internal.metrics.MeterDefinition;
+import io.membership.testing.WatchedSeries;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.core.instrument.Tags;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+
+import static io.membership.testing.Eventually.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Causes the condition behind each meter with real voters. */
+class LeadershipMetersTests {
+
+	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();
+
+	@TempDir
+	private Path folder;
+
+	@AfterEach
+	void close() {
+		this.applications.forEach(ConfigurableApplicationContext::close);
+	}
+
+	@Test
+	@org.junit.jupiter.api.Tag("slow")
+	void eachSeriesFollowsItsCondition() {
+		WatchedSeries series = watch();
+		series.assertRise(() -> start("one", true), "leadership.voter.expected");
+		assertThat(series.value("leadership.voter.expected")).isEqualTo(3);
+		series.assertRise(() -> List.of("two", "three").forEach((name) -> start(name, true)),
+				"leadership.voter.running", "leadership.voter.term", "leadership.voter.leading");
+		start("worker", false);
+		series.assertRise(() -> this.applications.get(3).getBean(Leadership.class).stand("reports"),
+				"leadership.roles");
+
+		Runnable stopVoters = () -> this.applications.subList(0, 3).forEach(ConfigurableApplicationContext::close);
+		series.assertRise(() -> series.assertFall(stopVoters, "leadership.roles"), "leadership.lost");
+
+		series.assertAllMoved();
+	}
+
+	private void start(String name, boolean voter) {
+		String seeds = this.applications.stream()
+			.map((other) -> "127.0.0.1:" + other.getBean(Memberlist.class).localMember().address().getPort())
+			.collect(Collectors.joining(","));
+		this.applications.add(new SpringApplicationBuilder(Voter.class).web(WebApplicationType.NONE)
+			.properties("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.bind-port=0",
+					"membership.profile=local", "membership.join=" + seeds, "membership.leadership.voter=" + voter,
+					"membership.leadership.port=0", "membership.leadership.lease=2s",
+					"membership.leadership.storage=" + this.folder.resolve(name), "spring.main.banner-mode=off")
+			.run());
+	}
+
+	/** Watches the highest value that a running application reports. */
+	private WatchedSeries watch() {
+		WatchedSeries series = new WatchedSeries((what, condition) -> await(what).until(condition::getAsBoolean));
+		for (MeterDefinition meter : LeadershipMeterDefinitions.ALL) {
+			for (Tags tags : meter.series()) {
+				series.add(meter.name(), tags.stream().map(Tag::getValue),
+						() -> this.applications.stream()
+							.filter(ConfigurableApplicationContext::isActive)
+							.flatMap((application) -> application.getBean(MeterRegistry.class)
+								.find(meter.name())
+								.tags(tags)
+								.meters()
+								.stream())
+							.mapToDouble((bound) -> bound.measure().iterator().next().getValue())
+							.max()
+							.orElse(0));
+			}
+		}
+		return series;
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Voter {
+
+	}
+
+}

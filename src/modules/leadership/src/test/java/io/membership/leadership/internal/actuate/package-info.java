@@ -1,0 +1,4 @@
+@NullMarked
+package io.membership.leadership.internal.actuate;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,200 @@
+package io.membership.leadership.internal.ratis;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.membership.leadership.Consistency;
+import io.membership.leadership.internal.consensus.ConsensusClient;
+import io.membership.leadership.internal.consensus.VoterGroup;
+import io.membership.leadership.internal.table.Answer;
+import io.membership.leadership.internal.table.Command;
+import io.membership.leadership.internal.table.CommandCodec;
+import io.membership.leadership.internal.table.Lock;
+import io.membership.leadership.internal.table.LockTable;
+import io.membership.leadership.internal.table.TableCodec;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static io.membership.testing.Eventually.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+/**
+ * Voters in one JVM. Ratis waits three seconds whenever it closes a channel between two.
+ */
+class RatisEngineTests {
+
+	@TempDir
+	Path directory;
+
+	@Test
+	@Tag("slow")
+	void locksSurviveTheLossOfTheLeaderAndARestartOfAll() throws IOException {
+		try (Voters voters = new Voters(this.directory, 3)) {
+			voters.startAll();
+			long token;
+			try (ConsensusClient client = voters.connect()) {
+				token = takeForLong(voters, client);
+				String first = voters.leader();
+				voters.stop(first);
+				voters.leader();
+				assertThat(send(client, new Command.Acquire(open(client, "two"), "reports")).status())
+					.isEqualTo(Answer.Status.TAKEN);
+				assertThat(read(client, Consistency.CONSISTENT).locks()).extracting(Lock::token).containsExactly(token);
+				voters.restart(first);
+			}
+			for (String voter : voters.group().voters()) {
+				voters.stop(voter);
+			}
+			for (String voter : voters.group().voters()) {
+				voters.restart(voter);
+			}
+			try (ConsensusClient client = voters.connect()) {
+				await("the state").until(() -> read(client, Consistency.STALE).locks().size() == 1);
+				voters.leader();
+				assertThat(read(client, Consistency.LEASED).locks()).extracting(Lock::token).containsExactly(token);
+			}
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void withoutAMajorityOnlyStaleReadsAreAnswered() throws IOException {
+		try (Voters voters = new Voters(this.directory, 3)) {
+			voters.startAll();
+			try (ConsensusClient client = voters.connect()) {
+				long session = open(client, "one");
+				String leader = voters.leader();
+				voters.group().voters().stream().filter((voter) -> !voter.equals(leader)).forEach(voters::stop);
+				assertThat(read(client, Consistency.STALE).sessions()).hasSize(1);
+				// until its lease ends, the leader may answer without asking the others
+				await("the end of the lease").untilAsserted(
+						() -> assertThatIOException().isThrownBy(() -> read(client, Consistency.CONSISTENT)));
+				assertThatIOException().isThrownBy(() -> send(client, new Command.Renew(session)));
+			}
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void anotherVoterCanLeadAndReplaceOne() throws IOException {
+		try (Voters voters = new Voters(this.directory, 3)) {
+			voters.startAll();
+			String first = voters.leader();
+			List<String> members = new ArrayList<>(voters.group().voters());
+			members.remove(first);
+			String second = members.get(0);
+			try (ConsensusClient client = voters.connect()) {
+				open(client, "one");
+				voters.get(first).transfer(second, Duration.ofSeconds(20));
+				await("the new leader").until(() -> voters.get(second).status().leading());
+				voters.stop(first);
+				String added = "new";
+				voters.start(added, new VoterGroup(voters.group().id(), List.of()), true);
+				voters.stop(added);
+				voters.start(added, new VoterGroup(voters.group().id(), List.of()), true);
+				members.add(added);
+				voters.get(second).change(members);
+				await("the state of the new voter").until(() -> voters.get(added).status().voters().contains(added));
+				assertThat(read(client, Consistency.CONSISTENT).sessions()).hasSize(1);
+			}
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void votersReconnectAndStillAgree() throws IOException {
+		try (Voters voters = new Voters(this.directory, 3)) {
+			voters.startAll();
+			try (ConsensusClient client = voters.connect()) {
+				for (String voter : voters.group().voters()) {
+					voters.get(voter).reconnect();
+					assertThat(open(client, voter)).isPositive();
+				}
+			}
+		}
+	}
+
+	@Test
+	void aVoterWhoseFilesAreGoneDoesNotStartEmpty() throws IOException {
+		try (Voters voters = new Voters(this.directory, 1)) {
+			voters.startAll();
+			String voter = voters.leader();
+			voters.stop(voter);
+			Path log = voters.storage(voter).resolve(voters.group().id().toString());
+			Files.move(log, this.directory.resolve("elsewhere"));
+			assertThatIOException().isThrownBy(() -> voters.restart(voter))
+				.withMessageContaining("Empty the directory of this one voter");
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void aSnapshotReplacesTheLog() throws IOException {
+		try (Voters voters = new Voters(this.directory, 1, null,
+				(properties) -> RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, 10))) {
+			voters.startAll();
+			String voter = voters.leader();
+			Path snapshots = voters.storage(voter).resolve(voters.group().id().toString()).resolve("sm");
+			try (ConsensusClient client = voters.connect()) {
+				for (int i = 0; i < 30; i++) {
+					open(client, "one");
+				}
+				await("a snapshot").until(() -> {
+					try (Stream<Path> files = Files.list(snapshots)) {
+						return files.anyMatch((file) -> file.toString().endsWith(".md5"));
+					}
+				});
+				voters.stop(voter);
+				voters.restart(voter);
+				voters.leader();
+				assertThat(read(client, Consistency.CONSISTENT).sessions()).hasSize(30);
+			}
+		}
+	}
+
+	@Test
+	void anInvalidCommandIsRefusedAndHarmsNoVoter() throws IOException {
+		try (Voters voters = new Voters(this.directory, 1)) {
+			voters.startAll();
+			try (ConsensusClient client = voters.connect()) {
+				assertThatIOException().isThrownBy(() -> client.submit(new byte[] { 99 }));
+				await("a session within the request timeout").ignoreExceptionsInstanceOf(IOException.class)
+					.until(() -> open(client, "one") > 0);
+			}
+		}
+	}
+
+	/** A new table grants the first lock after a lease. */
+	private static long takeForLong(Voters voters, ConsensusClient client) throws IOException {
+		Duration lease = Duration.ofMinutes(10);
+		send(client, new Command.Tick());
+		voters.skip(lease);
+		long session = send(client, new Command.Open("one", lease.toMillis(), 0)).value();
+		Answer answer = send(client, new Command.Acquire(session, "reports"));
+		assertThat(answer.done()).isTrue();
+		return answer.value();
+	}
+
+	private static long open(ConsensusClient client, String member) throws IOException {
+		return send(client, new Command.Open(member, 60_000, 0)).value();
+	}
+
+	private static Answer send(ConsensusClient client, Command command) throws IOException {
+		return CommandCodec.decodeAnswer(client.submit(CommandCodec.encode(command)));
+	}
+
+	private static LockTable read(ConsensusClient client, Consistency consistency) throws IOException {
+		return TableCodec.read(new DataInputStream(new ByteArrayInputStream(client.read(new byte[0], consistency))));
+	}
+
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.membership.leadership.internal.ratis;
+
+import org.jspecify.annotations.NullMarked;

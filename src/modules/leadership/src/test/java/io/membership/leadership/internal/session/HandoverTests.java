@@ -1,0 +1,117 @@
+package io.membership.leadership.internal.session;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+
+import io.membership.jobs.internal.guard.Lease;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import static io.membership.testing.Eventually.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The end of a term while calls or listeners are running. */
+class HandoverTests implements RoleListener {
+
+	private final LocalVoter voter = new LocalVoter();
+
+	private final SessionKeeper sessions = this.voter.member("one");
+
+	private final SessionKeeper rival = this.voter.member("two");
+
+	private final Candidate candidate = new Candidate("reports", this.sessions, this, Duration.ofHours(1));
+
+	private final List<String> events = new CopyOnWriteArrayList<>();
+
+	private final Semaphore listener = new Semaphore(0);
+
+	@AfterEach
+	void close() {
+		this.listener.release(100);
+		this.candidate.stop().run();
+		this.sessions.close();
+		this.rival.close();
+	}
+
+	@Test
+	void aYieldFromInsideACallKeepsTheRoleUntilTheCallReturns() throws IOException {
+		this.listener.release();
+		Lease.Permit call = lead();
+		this.candidate.giveUp();
+		assertHandoverAfter(call);
+	}
+
+	@Test
+	void aShutdownKeepsTheRoleUntilTheCallReturns() throws IOException {
+		this.listener.release();
+		Lease.Permit call = lead();
+		CompletableFuture<?> stopped = CompletableFuture.runAsync(this.candidate.stop());
+		assertHandoverAfter(call);
+		assertThat(stopped).succeedsWithin(Duration.ofMinutes(1));
+	}
+
+	@Test
+	void aCallThatOutlastsTheTimeoutLosesItsPermitBeforeTheRoleMoves() throws IOException {
+		this.candidate.setDrainTimeout(Duration.ofMillis(1));
+		this.listener.release();
+		Lease.Permit call = lead();
+		this.candidate.giveUp();
+		await("the timeout").until(() -> !call.isValid());
+		assertThat(this.rival.tryLock("reports")).isEmpty();
+		call.close();
+		await("the handover").until(() -> this.rival.tryLock("reports").isPresent());
+	}
+
+	@Test
+	void aBlockedListenerDoesNotDelayTheStopAfterTheLeaseIsLost() throws IOException {
+		Lease.Permit call = lead();
+		this.voter.reachable = false;
+		this.voter.advance(LocalVoter.LEASE);
+		assertThat(call.isValid()).isFalse();
+		await("the stop").until(() -> this.events.contains("stop"));
+		assertThat(this.events).containsExactly("start", "granted", "stop");
+		this.listener.release();
+		await("the event").until(() -> this.events.contains("revoked"));
+	}
+
+	private Lease.Permit lead() {
+		this.candidate.start();
+		await("the role").until(() -> this.events.contains("granted"));
+		return this.candidate.tryEnter().orElseThrow();
+	}
+
+	private void assertHandoverAfter(Lease.Permit call) throws IOException {
+		assertThat(this.candidate.tryEnter()).isEmpty();
+		await("no handover").during(Duration.ofMillis(250)).until(call::isValid);
+		assertThat(this.rival.tryLock("reports")).isEmpty();
+		call.close();
+		await("the handover").until(() -> this.rival.tryLock("reports").isPresent());
+		assertThat(this.events).containsExactly("start", "granted", "stop", "revoked");
+	}
+
+	@Override
+	public void start(String role) {
+		this.events.add("start");
+	}
+
+	@Override
+	public void stop(String role) {
+		this.events.add("stop");
+	}
+
+	@Override
+	public void granted(String role, long token) {
+		this.events.add("granted");
+		this.listener.acquireUninterruptibly();
+	}
+
+	@Override
+	public void revoked(String role, long token) {
+		this.events.add("revoked");
+	}
+
+}

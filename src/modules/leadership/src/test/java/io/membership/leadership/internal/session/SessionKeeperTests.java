@@ -1,0 +1,191 @@
+package io.membership.leadership.internal.session;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+
+import io.membership.leadership.internal.table.Command;
+import io.membership.leadership.internal.table.Session;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import static io.membership.testing.Eventually.await;
+import static io.membership.testing.Eventually.open;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+class SessionKeeperTests {
+
+	private final LocalVoter voter = new LocalVoter();
+
+	private final SessionKeeper one = this.voter.member("one");
+
+	private final SessionKeeper two = this.voter.member("two");
+
+	private final CompletableFuture<Void> answer = new CompletableFuture<>();
+
+	@AfterEach
+	void stop() {
+		this.answer.complete(null);
+		this.voter.mute = false;
+		this.voter.reachable = true;
+		this.one.close();
+		this.two.close();
+	}
+
+	@Test
+	void aLockIsHandedOverWhenItIsClosed() throws IOException {
+		HeldLock lock = this.one.tryLock("a").orElseThrow();
+		assertThat(this.two.tryLock("a")).isEmpty();
+		assertThat(this.one.tryLock("a")).isEmpty();
+		lock.close();
+		assertThat(this.two.tryLock("a").orElseThrow().token()).isGreaterThan(lock.token());
+	}
+
+	@Test
+	void renewalsKeepALock() throws IOException {
+		this.one.start();
+		HeldLock lock = this.one.tryLock("a").orElseThrow();
+		for (int i = 0; i < 8; i++) {
+			long before = deadline();
+			this.voter.advance(LocalVoter.LEASE.dividedBy(4));
+			await("a renewal").until(() -> deadline() > before);
+		}
+		assertThat(lock.isValid()).isTrue();
+		assertThat(this.two.tryLock("a")).isEmpty();
+	}
+
+	@Test
+	void aMemberThatReachesNoVoterLosesItsLockBeforeAnotherGetsIt() throws IOException {
+		HeldLock lock = this.one.tryLock("a").orElseThrow();
+		this.voter.advance(LocalVoter.LEASE);
+		assertThat(lock.isValid()).isFalse();
+		assertThat(this.two.tryLock("a")).isEmpty();
+		this.voter.advance(Duration.ofMillis(200));
+		assertThat(this.two.tryLock("a")).isPresent();
+		assertThat(lock.isValid()).isFalse();
+	}
+
+	@Test
+	void aLockWhoseAnswerWasLostIsReleased() throws IOException {
+		this.one.tryLock("b").orElseThrow();
+		this.voter.mute = true;
+		assertThatIOException().isThrownBy(() -> this.one.tryLock("a"));
+		assertThat(this.two.tryLock("a")).isEmpty();
+		this.voter.mute = false;
+		this.one.start();
+		await("the lock").until(() -> this.two.tryLock("a").isPresent());
+	}
+
+	@Test
+	void aReleaseIsRepeatedUntilAVoterConfirmsIt() throws IOException {
+		HeldLock lock = this.one.tryLock("a").orElseThrow();
+		this.voter.reachable = false;
+		lock.close();
+		this.voter.reachable = true;
+		assertThat(this.one.tryLock("a")).isEmpty();
+		this.one.start();
+		await("the lock").until(() -> this.two.tryLock("a").isPresent());
+	}
+
+	@Test
+	void aSessionWithoutLocksEnds() throws IOException {
+		this.one.start();
+		this.one.tryLock("a").orElseThrow().close();
+		await("its end").until(() -> this.voter.table.sessions().isEmpty());
+		assertThat(this.one.tryLock("a")).isPresent();
+	}
+
+	@Test
+	void closingEndsTheSession() throws IOException {
+		this.one.tryLock("a").orElseThrow().close();
+		this.one.close();
+		assertThat(this.voter.table.sessions()).extracting(Session::member).doesNotContain("one");
+	}
+
+	@Test
+	void aLockThatIsInUseAtShutdownIsHandedOverAfterTheLease() throws IOException {
+		HeldLock lock = this.one.tryLock("a").orElseThrow();
+		this.one.close();
+		assertThat(lock.isValid()).isFalse();
+		assertThat(this.two.tryLock("a")).isEmpty();
+		this.voter.advance(LocalVoter.LEASE.plusMillis(200));
+		assertThat(this.two.tryLock("a")).isPresent();
+	}
+
+	@Test
+	void aLockWhoseAnswerArrivesAfterTheLeaseIsReleased() throws IOException {
+		this.one.tryLock("b").orElseThrow();
+		this.voter.answerTime = LocalVoter.LEASE.minusMillis(5);
+		assertThat(this.one.tryLock("a")).isEmpty();
+		this.voter.answerTime = Duration.ZERO;
+		assertThat(this.two.tryLock("a")).isPresent();
+	}
+
+	@Test
+	void aReleaseThatHangsDoesNotDelayRenewals() throws IOException {
+		HeldLock role = this.one.tryLock("role").orElseThrow();
+		HeldLock lock = this.one.tryLock("a").orElseThrow();
+		this.voter.reachable = false;
+		lock.close();
+		this.voter.reachable = true;
+		CountDownLatch hanging = hang(Command.Release.class);
+		this.one.start();
+		open(hanging, "the release");
+		for (int i = 0; i < 3; i++) {
+			long before = deadline();
+			this.voter.advance(Duration.ofMillis(100));
+			await("a renewal").until(() -> deadline() > before);
+		}
+		assertThat(role.isValid()).isTrue();
+	}
+
+	@Test
+	void invalidationEndsALockImmediately() throws IOException {
+		HeldLock lock = this.one.tryLock("a").orElseThrow();
+		assertThat(lock.isValid()).isTrue();
+		this.one.invalidate();
+		assertThat(lock.isValid()).isFalse();
+	}
+
+	@Test
+	void aLockIsAvailableAfterAnUncheckedFailureOfTheClient() throws IOException {
+		this.voter.beforeCommand = (command) -> {
+			if (command instanceof Command.Acquire) {
+				throw new IllegalStateException("The channel is closed");
+			}
+		};
+		assertThatIOException().isThrownBy(() -> this.one.tryLock("a"));
+		this.voter.beforeCommand = (command) -> {
+		};
+		this.one.start();
+		await("the lock").until(() -> this.one.tryLock("a").isPresent());
+	}
+
+	@Test
+	void renewalsHaveASeparateConnectionWhoseFailureIsNoticed() throws IOException {
+		VoterConnection connection = this.voter.connection();
+		VoterConnection separate = connection.separate();
+		connection.check();
+		this.voter.reachable = false;
+		assertThatIOException().isThrownBy(() -> separate.send(new Command.Renew(1)));
+		assertThatIOException().isThrownBy(connection::check);
+	}
+
+	private CountDownLatch hang(Class<? extends Command> type) {
+		CountDownLatch hanging = new CountDownLatch(1);
+		this.voter.beforeCommand = (command) -> {
+			if (type.isInstance(command)) {
+				hanging.countDown();
+				this.answer.join();
+			}
+		};
+		return hanging;
+	}
+
+	private long deadline() {
+		return this.voter.table.sessions().get(0).deadline();
+	}
+
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.membership.leadership.internal.session;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.membership.leadership.internal.table;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,44 @@
+package io.membership.leadership.internal.voter;
+
+import java.net.InetAddress;
+import java.util.UUID;
+
+import io.membership.MemberStatus;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class VoterTagTests {
+
+	private static final String ID = "one/0123456789abcdef";
+
+	private final GossipView gossip = new GossipView();
+
+	@Test
+	void theMembersAddressIsUsedUnlessTheTagHasAnother() throws Exception {
+		this.gossip.put("one", MemberStatus.ALIVE, new VoterTag("", 7, "0123456789abcdef", null, false).text());
+		assertThat(this.gossip.voters().find(ID).getAddress()).isEqualTo(InetAddress.getLoopbackAddress());
+		assertThat(this.gossip.voters().find(ID).getPort()).isEqualTo(7);
+		this.gossip.put("one", MemberStatus.ALIVE,
+				new VoterTag("::1", 7, "0123456789abcdef", new UUID(1, 2), true).text());
+		assertThat(this.gossip.voters().find(ID).getAddress()).isEqualTo(InetAddress.getByName("::1"));
+		assertThat(this.gossip.voters().group().orElseThrow().id()).isEqualTo(new UUID(1, 2));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "x", ":99999/0123456789abcdef/", "evil.example:1/0123456789abcdef/",
+			":1/0123456789ABCDEF/", ":1/0123456789abcdef/no-uuid", ":1/../../etc/", ":1/0123456789abcdef/+" })
+	void aMemberWithAnInvalidTagIsNotAVoter(String tag) {
+		this.gossip.put("one", MemberStatus.ALIVE, tag);
+		assertThat(this.gossip.voters().all()).isEmpty();
+	}
+
+	@Test
+	void anInvalidAddressFallsBackToTheMembersAddress() {
+		this.gossip.put("one", MemberStatus.ALIVE, ":::::::::::1:7/0123456789abcdef/");
+		assertThat(this.gossip.voters().find(ID).getAddress()).isEqualTo(InetAddress.getLoopbackAddress());
+	}
+
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.membership.leadership.internal.voter;
+
+import org.jspecify.annotations.NullMarked;

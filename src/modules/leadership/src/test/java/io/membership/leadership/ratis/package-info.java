@@ -1,4 +1,0 @@
-@NullMarked
-package io.membership.leadership.ratis;
-
-import org.jspecify.annotations.NullMarked;

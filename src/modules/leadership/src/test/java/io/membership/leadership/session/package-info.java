@@ -1,4 +1,0 @@
-@NullMarked
-package io.membership.leadership.session;
-
-import org.jspecify.annotations.NullMarked;

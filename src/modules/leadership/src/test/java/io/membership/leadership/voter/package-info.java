@@ -1,4 +1,0 @@
-@NullMarked
-package io.membership.leadership.voter;
-
-import org.jspecify.annotations.NullMarked;
