@@ -18,7 +18,7 @@ const groups = {
   'Getting started': ['getting-started'],
   Guides: pages('guides', 'member-events', 'messaging', 'testing', 'security', 'monitoring', 'kubernetes',
     'docker-and-clouds', 'serf-and-memberlist', 'service-discovery', 'migrating-from-eureka', 'scheduled-jobs', 'caching',
-    'leader-election'),
+    'leader-election', 'migrating-from-hazelcast-and-jgroups'),
   Reference: pages('reference', 'guarantees', 'limits', 'compatibility', 'properties', 'endpoints', 'meters', 'troubleshooting'),
   Internals: pages('internals', 'architecture', 'algorithms', 'security-tests', 'benchmarks')
 }

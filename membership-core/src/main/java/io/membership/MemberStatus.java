@@ -28,7 +28,8 @@ public enum MemberStatus {
 	}
 
 	/**
-	 * Returns whether a member with this status belongs to the cluster.
+	 * Returns whether a member with this status belongs to the cluster, even if it is
+	 * shutting down.
 	 * @return {@code true} unless it has failed or left
 	 */
 	public boolean isPresent() {
@@ -36,11 +37,11 @@ public enum MemberStatus {
 	}
 
 	/**
-	 * Returns whether a member with this status belongs to the cluster and is not
-	 * leaving.
+	 * Returns whether a member with this status may be given new work, and is therefore
+	 * listed by {@code members()}. This does not imply that its application is ready.
 	 * @return {@code true} for {@link #ALIVE} and {@link #SUSPECT}
 	 */
-	public boolean isAliveOrSuspect() {
+	public boolean isEligibleForWork() {
 		return this == ALIVE || this == SUSPECT;
 	}
 

@@ -20,9 +20,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 class UntrustedTextTests {
 
 	/** Types whose texts other members have chosen. */
-	private static final Pattern CARRIERS = Pattern.compile("io\\.membership\\.(?:internal\\.wire\\.(?:Serf)?Message\\..*"
-			+ "|gossip\\.(?:Member|NodeRecord)|cluster\\.(?:ClusterMember|MemberEntry|ReceivedQuery|IncomingQuery"
-			+ "|QueryAnswer|ClusterEvent\\..*)|catalog\\.(?:CatalogService|CatalogInstance|OwnerUpdate))");
+	private static final Pattern CARRIERS = Pattern
+		.compile("io\\.membership\\.(?:internal\\.wire\\.(?:Serf)?Message\\..*"
+				+ "|gossip\\.(?:Member|NodeRecord)|cluster\\.(?:ClusterMember|MemberEntry|ReceivedQuery|IncomingQuery"
+				+ "|QueryAnswer|SerfEvent\\..*)|catalog\\.(?:CatalogService|CatalogInstance|OwnerUpdate))");
 
 	@Test
 	void textFromOtherMembersIsEscapedBeforeItIsLoggedOrThrown() {

@@ -3,7 +3,6 @@ package io.membership.cluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -86,13 +85,6 @@ public interface Cluster extends Membership {
 	 * {@link IllegalStateException} once this member has begun to leave
 	 */
 	CompletableFuture<JoinResult> join(Collection<String> addresses, boolean ignoreOld);
-
-	/**
-	 * Returns all known members, including left and failed ones that are still
-	 * remembered.
-	 * @return a snapshot, sorted by name; the same as {@link #allMembers()}
-	 */
-	List<ClusterMember> members();
 
 	/**
 	 * Looks up a member.
@@ -221,14 +213,14 @@ public interface Cluster extends Membership {
 	 * @return ends the subscription
 	 * @see ClusterMetrics#listeners()
 	 */
-	Subscription subscribe(ClusterListener listener);
+	Subscription subscribe(SerfListener listener);
 
 	/**
 	 * Adds a listener whose events are buffered until {@link Subscription#resume()}.
 	 * @param listener receives the events, as for {@link #subscribe}
 	 * @return resumes and ends the subscription
 	 */
-	Subscription subscribePaused(ClusterListener listener);
+	Subscription subscribePaused(SerfListener listener);
 
 	/**
 	 * Adds a listener for some kinds of events, which are buffered until
@@ -238,7 +230,7 @@ public interface Cluster extends Membership {
 	 * @param kinds the kinds of events that it receives
 	 * @return resumes and ends the subscription
 	 */
-	Subscription subscribePaused(ClusterListener listener, Set<Class<? extends ClusterEvent>> kinds);
+	Subscription subscribePaused(SerfListener listener, Set<Class<? extends SerfEvent>> kinds);
 
 	/**
 	 * Returns the manager of the encryption keys of the whole cluster.

@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public record ClusterConfig(MemberlistConfig memberlist, Map<String, String> tags, int protocolVersion,
-		MembersConfig members, EventsConfig events, QueryLimits queries, BroadcastLimits broadcasts, LeaveConfig leave,
-		SnapshotConfig snapshot, @Nullable Path keyringFile, boolean coordinates) {
+		RetentionConfig members, EventsConfig events, QueryLimits queries, BroadcastLimits broadcasts,
+		LeaveConfig leave, SnapshotConfig snapshot, @Nullable Path keyringFile, boolean coordinates) {
 
 	/** Lowest Serf protocol version understood. */
 	@Internal
@@ -62,7 +62,7 @@ public record ClusterConfig(MemberlistConfig memberlist, Map<String, String> tag
 	 * @return the settings
 	 */
 	public static ClusterConfig of(MemberlistConfig memberlist) {
-		return new ClusterConfig(memberlist, Map.of(), PROTOCOL_MAX, MembersConfig.DEFAULT, EventsConfig.DEFAULT,
+		return new ClusterConfig(memberlist, Map.of(), PROTOCOL_MAX, RetentionConfig.DEFAULT, EventsConfig.DEFAULT,
 				QueryLimits.DEFAULT, BroadcastLimits.DEFAULT, LeaveConfig.DEFAULT, SnapshotConfig.DEFAULT, null, true);
 	}
 
@@ -98,7 +98,7 @@ public record ClusterConfig(MemberlistConfig memberlist, Map<String, String> tag
 	}
 
 	/** Returns a copy with the {@link #members()} changed. */
-	public ClusterConfig withMembers(UnaryOperator<MembersConfig> change) {
+	public ClusterConfig withMembers(UnaryOperator<RetentionConfig> change) {
 		return new ClusterConfig(this.memberlist, this.tags, this.protocolVersion, change.apply(this.members),
 				this.events, this.queries, this.broadcasts, this.leave, this.snapshot, this.keyringFile,
 				this.coordinates);

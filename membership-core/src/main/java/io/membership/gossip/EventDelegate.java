@@ -16,7 +16,7 @@ public interface EventDelegate {
 	 * Called when a member, which may be the local one, has changed.
 	 * @param event the change
 	 */
-	void memberEvent(MemberEvent event);
+	void memberEvent(MemberlistEvent event);
 
 	/**
 	 * Returns a delegate that adds events to a queue, for an application that consumes
@@ -26,7 +26,7 @@ public interface EventDelegate {
 	 * @param queue receives the events
 	 * @return the delegate
 	 */
-	static EventDelegate toQueue(BlockingQueue<? super MemberEvent> queue) {
+	static EventDelegate toQueue(BlockingQueue<? super MemberlistEvent> queue) {
 		return (event) -> {
 			try {
 				queue.put(event);

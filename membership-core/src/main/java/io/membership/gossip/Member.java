@@ -6,12 +6,15 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
 
 import io.membership.Addresses;
+import io.membership.ClusterMember;
 import io.membership.Internal;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
+import io.membership.internal.MemberDetails;
 import io.membership.internal.SafeText;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.StatusCodes;
@@ -154,6 +157,15 @@ public final class Member {
 	@Internal
 	public Message.NodeState state() {
 		return this.state;
+	}
+
+	/**
+	 * Returns this member in the form that both protocols share.
+	 * @return the member, without metadata or tags
+	 */
+	public ClusterMember toClusterMember() {
+		return new MemberDetails(name(), address(), Map.of(), status(), false, this.since, 0, this.versions, null, true,
+				0, failureConfirmed());
 	}
 
 	@Override

@@ -80,11 +80,12 @@ public interface Memberlist extends Membership {
 	CompletableFuture<JoinResult> join(Collection<String> addresses);
 
 	/**
-	 * Returns the present members (alive or suspected), including the local one.
-	 * Lock-free; the list is rebuilt at most once per change.
+	 * Returns the members that the gossip layer considers alive or suspect, including the
+	 * local one, with their metadata. Lock-free; the list is rebuilt at most once per
+	 * change.
 	 * @return an immutable list in no particular order
 	 */
-	List<Member> members();
+	List<Member> gossipMembers();
 
 	/**
 	 * Counts the known members by status. Takes constant time.

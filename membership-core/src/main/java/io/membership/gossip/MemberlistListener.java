@@ -13,7 +13,7 @@ public interface MemberlistListener {
 	 * Called when a member, which may be the local one, has changed.
 	 * @param event the change
 	 */
-	default void memberEvent(MemberEvent event) {
+	default void memberEvent(MemberlistEvent event) {
 	}
 
 	/**

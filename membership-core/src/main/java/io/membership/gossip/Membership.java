@@ -55,13 +55,21 @@ public interface Membership extends AutoCloseable {
 
 	/**
 	 * Returns the id of the current run, which is assigned at each start. A later run has
-	 * a larger id, unless the clock was set back. Other members see it as
-	 * {@link ClusterMember#runId()}.
+	 * a larger id, unless the clock was set back.
 	 * @return the time of the start in epoch milliseconds, at least 1
 	 * @throws IllegalStateException if this member was not started
 	 */
 	default long runId() {
 		return memberlist().runId();
+	}
+
+	/**
+	 * Returns the members that are alive or suspect and are not leaving, including the
+	 * local one.
+	 * @return an immutable snapshot, sorted by name
+	 */
+	default List<ClusterMember> members() {
+		return allMembers().stream().filter((member) -> member.status().isEligibleForWork()).toList();
 	}
 
 	/**

@@ -49,7 +49,7 @@ public final class TransmitLimitedQueue {
 	/**
 	 * Creates an empty queue.
 	 * @param members returns the size of the cluster, usually {@code () ->
-	 * memberlist.members().size()}
+	 * memberlist.gossipMembers().size()}
 	 * @param retransmitMultiplier a broadcast goes into multiplier * ceil(log10(n + 1))
 	 * packets of this member in a cluster of n; 4 is memberlist's value for a local
 	 * network

@@ -38,7 +38,7 @@ final class JndiDns implements DnsLookup {
 
 	private final List<String> servers;
 
-	private final AtomicBoolean told = new AtomicBoolean();
+	private final AtomicBoolean logged = new AtomicBoolean();
 
 	JndiDns(List<String> servers) {
 		this.servers = List.copyOf(servers);
@@ -67,14 +67,14 @@ final class JndiDns implements DnsLookup {
 			if (addresses.isEmpty()) {
 				throw failure;
 			}
-			tell(host, addresses, failure);
+			log(host, addresses, failure);
 		}
 		return addresses;
 	}
 
 	/** Logs once that one address family is missing from the response. */
-	private void tell(String host, List<String> addresses, IOException failure) {
-		logger.atLevel(this.told.getAndSet(true) ? Level.DEBUG : Level.INFO)
+	private void log(String host, List<String> addresses, IOException failure) {
+		logger.atLevel(this.logged.getAndSet(true) ? Level.DEBUG : Level.INFO)
 			.log("The name server has {} addresses of {}, but does not answer in full: {}", addresses.size(),
 					SafeText.of(host), SafeText.of(failure.getMessage()));
 	}

@@ -48,10 +48,10 @@ class ClusterConfigTests {
 						(events) -> events.withCoalescing((coalescing) -> coalescing.withUserPeriod(NEGATIVE))),
 				leave("LeaveConfig.broadcastTimeout", (leave) -> leave.withBroadcastTimeout(Duration.ZERO)),
 				leave("LeaveConfig.propagateDelay", (leave) -> leave.withPropagateDelay(NEGATIVE)),
-				members("MembersConfig.reapInterval", (members) -> members.withReapInterval(Duration.ZERO)),
+				members("RetentionConfig.reapInterval", (members) -> members.withReapInterval(Duration.ZERO)),
 				members("members.reconnect-timeout", (members) -> members.withReconnectTimeout(NEGATIVE)),
 				members("members.tombstone-timeout", (members) -> members.withTombstoneTimeout(NEGATIVE)),
-				members("MembersConfig.recentIntentTimeout",
+				members("RetentionConfig.recentIntentTimeout",
 						(members) -> members.withRecentIntentTimeout(Duration.ZERO)),
 				queries("queries.size-limit", (queries) -> queries.withSizeLimit(0)),
 				queries("queries.stream-response-size-limit",
@@ -75,7 +75,7 @@ class ClusterConfigTests {
 		return row(setting, (config) -> config.withLeave(change));
 	}
 
-	private static Arguments members(String setting, UnaryOperator<MembersConfig> change) {
+	private static Arguments members(String setting, UnaryOperator<RetentionConfig> change) {
 		return row(setting, (config) -> config.withMembers(change));
 	}
 

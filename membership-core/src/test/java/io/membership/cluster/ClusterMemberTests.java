@@ -4,17 +4,22 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.gossip.Member;
+import io.membership.internal.MemberDetails;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -32,7 +37,7 @@ class ClusterMemberTests {
 	@Test
 	void tagsAreAnImmutableSortedCopy() {
 		Map<String, String> source = new HashMap<>(Map.of("zone", "a", "role", "web", "", "b"));
-		ClusterMember member = new ClusterMember("a", ADDRESS, source, MemberStatus.ALIVE, false, LATER, 0, VERSIONS,
+		ClusterMember member = new MemberDetails("a", ADDRESS, source, MemberStatus.ALIVE, false, LATER, 0, VERSIONS,
 				null, false, 0, false);
 		source.clear();
 		assertThat(member.tags()).hasToString("{=b, role=web, zone=a}")
@@ -51,8 +56,9 @@ class ClusterMemberTests {
 	@ParameterizedTest
 	@CsvSource({ "ALIVE, ALIVE, false", "SUSPECT, ALIVE, true", "FAILED, FAILED, false", "LEFT, LEFT, false" })
 	void aPlainMemberlistMemberIsDescribedWithoutTags(MemberStatus status, MemberStatus state, boolean suspect) {
-		assertThat(ClusterMember.of(gossip(status))).isEqualTo(
-				new ClusterMember("a", ADDRESS, Map.of(), state, suspect, LATER, 0, VERSIONS, null, true, 0, false));
+		assertThat(gossip(status).toClusterMember()).usingRecursiveComparison()
+			.isEqualTo(new MemberDetails("a", ADDRESS, Map.of(), state, suspect, LATER, 0, VERSIONS, null, true, 0,
+					false));
 	}
 
 	@ParameterizedTest
@@ -60,8 +66,8 @@ class ClusterMemberTests {
 			"LEAVING, SUSPECT, true, LEAVING" })
 	void aPresentMemberIsSuspectedIfTheGossipLayerSuspectsIt(MemberStatus state, MemberStatus status, boolean suspect,
 			MemberStatus expected) {
-		ClusterMember member = member(state).seenAs(gossip(status));
-		assertThat(member.suspect()).isEqualTo(suspect);
+		ClusterMember member = MemberDetails.of(member(state)).seenAs(status, LATER);
+		assertThat(MemberDetails.of(member).suspect()).isEqualTo(suspect);
 		assertThat(member.status()).isEqualTo(expected);
 		assertThat(member.tags()).containsEntry("role", "web");
 		assertThat(member.since()).isEqualTo(LATER);
@@ -70,7 +76,30 @@ class ClusterMemberTests {
 	@ParameterizedTest
 	@CsvSource({ "FAILED, SUSPECT", "LEFT, ALIVE", "ALIVE, FAILED" })
 	void serfWinsWhenItBrieflyDisagreesWithTheGossipLayer(MemberStatus state, MemberStatus status) {
-		assertThat(member(state).seenAs(gossip(status))).isEqualTo(member(state));
+		assertThat(MemberDetails.of(member(state)).seenAs(status, LATER)).usingRecursiveComparison()
+			.isEqualTo(member(state));
+	}
+
+	@Test
+	void aSetRecognizesAMemberWhoseStatusAndTagsHaveChanged() {
+		Set<ClusterMember> members = new HashSet<>(Set.of(member(MemberStatus.ALIVE), ClusterMember.of("b", Map.of())));
+		members.remove(ClusterMember.of("a", Map.of()).withStatus(MemberStatus.FAILED));
+		assertThat(members).extracting(ClusterMember::name).containsExactly("b");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "10.0.0.1:7946", "[fd00:0:0:0:0:0:0:1]:1" })
+	void theJsonFormCanBeReadBackUnlessItsAddressNeedsALookup(String address) {
+		String json = """
+				{"name":"a","address":"%s","tags":{"role":"web"},"status":"FAILED",\
+				"since":"1970-01-01T00:01:00Z","failureConfirmed":true}""";
+		JsonMapper mapper = JsonMapper.shared();
+		ClusterMember member = mapper.readValue(json.formatted(address), ClusterMember.class);
+		assertThat(mapper.writeValueAsString(member)).isEqualTo(json.formatted(address));
+		assertThat(mapper.writeValueAsString(Map.of(member, 1))).isEqualTo("{\"a\":1}");
+		assertThatExceptionOfType(JacksonException.class)
+			.isThrownBy(() -> mapper.readValue(json.formatted("localhost:1"), ClusterMember.class))
+			.withMessageContaining("must be an IP address");
 	}
 
 	private static Member gossip(MemberStatus status) {
@@ -78,7 +107,8 @@ class ClusterMemberTests {
 	}
 
 	private static ClusterMember member(MemberStatus state) {
-		return new ClusterMember("a", ADDRESS, Map.of("role", "web"), state, false, EARLIER, 7, VERSIONS, null);
+		return new MemberDetails("a", ADDRESS, Map.of("role", "web"), state, false, EARLIER, 7, VERSIONS, null, false,
+				0, false);
 	}
 
 }

@@ -5,6 +5,7 @@ import java.util.Map;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
+import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -102,10 +103,11 @@ class ClusterRestartTests extends ClusterScenario {
 		stop(node(1));
 		expect(() -> node(0).statusOf("n1") == MemberStatus.LEFT, 1);
 		stop(node(0));
-		long time = node(0).view("n0").orElseThrow().statusTime();
+		long time = MemberDetails.of(node(0).view("n0").orElseThrow()).statusTime();
 		node(0).cluster().start();
 		run(1);
-		assertThat(node(0).view("n0").orElseThrow().statusTime()).isPositive().isGreaterThanOrEqualTo(time);
+		assertThat(MemberDetails.of(node(0).view("n0").orElseThrow()).statusTime()).isPositive()
+			.isGreaterThanOrEqualTo(time);
 		MemoryBudget.Share memory = node(0).cluster().memory().share(MemoryBudget.Use.FORMER_MEMBERS);
 		assertThat(memory.used()).isPositive();
 		assertThat(finish(node(0).cluster().forget("n1"))).isTrue();

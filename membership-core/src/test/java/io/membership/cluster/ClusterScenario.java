@@ -125,8 +125,8 @@ public abstract class ClusterScenario {
 	static List<String> queries(SimulatedMember member) {
 		return member.events()
 			.stream()
-			.filter(ClusterEvent.Query.class::isInstance)
-			.map((event) -> ((ClusterEvent.Query) event).query().name())
+			.filter(SerfEvent.Query.class::isInstance)
+			.map((event) -> ((SerfEvent.Query) event).query().name())
 			.toList();
 	}
 

@@ -7,6 +7,7 @@ import java.util.Set;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
+import io.membership.internal.MemberDetails;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +42,7 @@ class ClusterTests extends ClusterScenario {
 	@Test
 	void aMemberSeesItselfAsSoonAsItHasStarted() {
 		SimulatedMember node = start("n0", (config) -> config.withTags(Map.of("role", "web")));
-		assertThat(node.cluster().members()).singleElement()
+		assertThat(node.cluster().allMembers()).singleElement()
 			.satisfies((self) -> assertThat(self.tags()).containsEntry("role", "web"));
 	}
 
@@ -54,7 +55,7 @@ class ClusterTests extends ClusterScenario {
 		run(30);
 		for (SimulatedMember node : List.of(this.nodes.get(0), this.nodes.get(1), this.nodes.get(3))) {
 			assertThat(node.view("n2").orElseThrow().status()).isEqualTo(MemberStatus.LEFT);
-			assertThat(node.view("n2").orElseThrow().reapAt()).isNotNull();
+			assertThat(MemberDetails.of(node.view("n2").orElseThrow()).reapAt()).isNotNull();
 			assertThat(node.changesOf("n2")).filteredOn((change) -> change != MemberChange.UPDATED)
 				.containsExactly(MemberChange.JOINED, MemberChange.LEFT);
 		}
@@ -95,9 +96,9 @@ class ClusterTests extends ClusterScenario {
 				&& this.nodes.get(1).statusOf("n2") == MemberStatus.FAILED, 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
 		expect(() -> this.nodes.get(1).statusOf("n2") == MemberStatus.LEFT, 5);
-		long first = this.nodes.get(1).view("n2").orElseThrow().statusTime();
+		long first = MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusTime();
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
-		expect(() -> this.nodes.get(1).view("n2").orElseThrow().statusTime() > first + 1, 5);
+		expect(() -> MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusTime() > first + 1, 5);
 	}
 
 	@Test
@@ -169,12 +170,12 @@ class ClusterTests extends ClusterScenario {
 		SimulatedMember leaver = this.nodes.get(2);
 		finish(leaver.cluster().leave());
 		finish(leaver.cluster().shutdown());
-		long left = this.nodes.get(1).view("n2").orElseThrow().statusTime();
+		long left = MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusTime();
 		List<String> seeds = List.of(this.nodes.get(0).joinAddress());
 		SimulatedMember again = start("n2", (config) -> config,
 				(config) -> config.withSeeds((join) -> join.withAddresses(seeds)));
 		expect(() -> this.nodes.get(1).statusOf("n2") == MemberStatus.ALIVE
-				&& this.nodes.get(1).view("n2").orElseThrow().statusTime() > left, 20);
+				&& MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusTime() > left, 20);
 		run(120);
 		assertThat(this.nodes.get(0).statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(again.statusOf("n2")).isEqualTo(MemberStatus.ALIVE);

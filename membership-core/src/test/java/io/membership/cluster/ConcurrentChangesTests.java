@@ -57,7 +57,7 @@ class ConcurrentChangesTests extends ClusterScenario {
 			this.simulation.runFor(Duration.ofMillis(100));
 			for (SimulatedMember node : this.nodes) {
 				List<String> names = new ArrayList<>();
-				node.cluster().members().forEach((member) -> names.add(member.name()));
+				node.cluster().allMembers().forEach((member) -> names.add(member.name()));
 				assertThat(names).doesNotHaveDuplicates().isSorted().hasSizeLessThanOrEqualTo(MEMBERS + 6);
 				String own = node.cluster().config().memberlist().name();
 				assertThat(names).contains(own);
@@ -68,7 +68,7 @@ class ConcurrentChangesTests extends ClusterScenario {
 	}
 
 	private List<Integer> counts(SimulatedMember node) {
-		List<ClusterMember> members = node.cluster().members();
+		List<ClusterMember> members = node.cluster().allMembers();
 		return List.of(count(members, MemberStatus.ALIVE), count(members, MemberStatus.LEFT),
 				count(members, MemberStatus.FAILED));
 	}

@@ -8,6 +8,7 @@ import java.util.function.UnaryOperator;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.ProbeConfig;
+import io.membership.internal.MemberDetails;
 import io.membership.simulation.Traffic;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -89,11 +90,12 @@ class CostTests extends ClusterScenario {
 		run(15);
 		SimulatedMember late = start("late", (config) -> config);
 		late.join(node(0));
-		expect(() -> late.cluster().members().size() == 21, 1);
+		expect(() -> late.cluster().allMembers().size() == 21, 1);
 		node(0).crash();
 		this.simulation.runFor(Duration.ofMillis(2100));
 		assertThat(this.nodes.subList(1, 20))
-			.allSatisfy((node) -> assertThat(node.cluster().member("late").orElseThrow().statusTime()).isPositive());
+			.allSatisfy((node) -> assertThat(MemberDetails.of(node.cluster().member("late").orElseThrow()).statusTime())
+				.isPositive());
 	}
 
 	/** Returns the mean time until all of ten members know. */

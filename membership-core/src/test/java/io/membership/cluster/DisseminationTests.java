@@ -206,9 +206,8 @@ class DisseminationTests extends ClusterScenario {
 			this.world.advance(Duration.ofMillis(apartMillis));
 		}
 		run(60);
-		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.events())
-			.noneMatch((event) -> event instanceof ClusterEvent.MembersChanged change
-					&& change.type() == MemberChange.FAILED));
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.events()).noneMatch(
+				(event) -> event instanceof SerfEvent.MembersChanged change && change.type() == MemberChange.FAILED));
 		assertThat(node(105).alive()).hasSize(100);
 	}
 

@@ -96,8 +96,8 @@ class MemberEventsTests extends ClusterScenario {
 	private static MemberStatus reported(SimulatedMember observer, String name) {
 		return observer.events()
 			.stream()
-			.filter(ClusterEvent.MembersChanged.class::isInstance)
-			.flatMap((event) -> ((ClusterEvent.MembersChanged) event).members().stream())
+			.filter(SerfEvent.MembersChanged.class::isInstance)
+			.flatMap((event) -> ((SerfEvent.MembersChanged) event).members().stream())
 			.filter((member) -> member.name().equals(name))
 			.reduce((earlier, later) -> later)
 			.orElseThrow()

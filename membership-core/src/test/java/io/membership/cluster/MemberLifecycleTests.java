@@ -10,6 +10,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.internal.MemberDetails;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ class MemberLifecycleTests extends ClusterScenario {
 		finish(late.cluster().memberlist().join(List.of(node(0).joinAddress())));
 		expect(() -> node(0).cluster().member("late").isPresent(), 5);
 		assertThat(node(0).statusOf("late")).isEqualTo(MemberStatus.LEAVING);
-		assertThat(node(0).view("late").orElseThrow().statusTime()).isEqualTo(50);
+		assertThat(MemberDetails.of(node(0).view("late").orElseThrow()).statusTime()).isEqualTo(50);
 		assertThat(node(1).cluster().metrics().count(ClusterMetrics.Counter.INTENTS)).isPositive();
 	}
 
@@ -43,7 +44,7 @@ class MemberLifecycleTests extends ClusterScenario {
 		finish(late.cluster().memberlist().join(List.of(node(0).joinAddress())));
 		expect(() -> node(0).cluster().member("late").isPresent(), 5);
 		assertThat(node(0).statusOf("late")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(node(0).view("late").orElseThrow().statusTime()).isEqualTo(50);
+		assertThat(MemberDetails.of(node(0).view("late").orElseThrow()).statusTime()).isEqualTo(50);
 	}
 
 	@Test
@@ -57,7 +58,7 @@ class MemberLifecycleTests extends ClusterScenario {
 			SimulatedMember late = start(name, (config) -> config);
 			finish(late.cluster().memberlist().join(List.of(node(0).joinAddress())));
 		}
-		expect(() -> node(0).cluster().members().size() == 4, 5);
+		expect(() -> node(0).cluster().allMembers().size() == 4, 5);
 		assertThat(node(0).statusOf("a")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(node(0).statusOf("b")).isEqualTo(MemberStatus.LEAVING);
 	}
@@ -65,28 +66,28 @@ class MemberLifecycleTests extends ClusterScenario {
 	@Test
 	void aStaleIntentIsIgnoredAndNotRebroadcast() {
 		form(3);
-		long known = node(0).view("n1").orElseThrow().statusTime();
+		long known = MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime();
 		long intents = node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS);
 		inject(node(0), new SerfMessage.Leave(known, "n1", false));
 		inject(node(0), new SerfMessage.Join(known, "n1"));
 		run(5);
 		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(node(0).view("n1").orElseThrow().statusTime()).isEqualTo(known);
+		assertThat(MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime()).isEqualTo(known);
 		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS)).isEqualTo(intents);
 	}
 
 	@Test
 	void aSuspectedMemberIsShownAsSuchUntilItHasFailed() {
 		form(3);
-		assertThat(node(0).cluster().members()).noneMatch(ClusterMember::suspect);
+		assertThat(node(0).cluster().allMembers()).noneMatch((ClusterMember each) -> MemberDetails.of(each).suspect());
 		this.simulation.network().silent(node(2).address(), true);
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).view("n2").orElseThrow().suspect(), 30);
+		expect(() -> MemberDetails.of(node(0).view("n2").orElseThrow()).suspect(), 30);
 		assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.SUSPECT);
 		assertThat(node(0).view("n2").orElseThrow()).hasToString("n2@" + node(2).address().getAddress().getHostAddress()
 				+ ":" + node(2).address().getPort() + "[alive, suspect]");
 		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);
-		assertThat(node(0).view("n2").orElseThrow().suspect()).isFalse();
+		assertThat(MemberDetails.of(node(0).view("n2").orElseThrow()).suspect()).isFalse();
 	}
 
 	@Test
@@ -124,7 +125,8 @@ class MemberLifecycleTests extends ClusterScenario {
 		form(3);
 		InetSocketAddress n1 = node(1).address();
 		// n1 does not hear of it and cannot refute
-		inject(node(0), new SerfMessage.Leave(node(0).view("n1").orElseThrow().statusTime() + 1, "n1", false));
+		inject(node(0), new SerfMessage.Leave(MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime() + 1, "n1",
+				false));
 		this.simulation.network().partition(List.of(List.of(n1), List.of(node(0).address(), node(2).address())));
 		run(1);
 		this.simulation.network().heal();
@@ -251,12 +253,12 @@ class MemberLifecycleTests extends ClusterScenario {
 		leave(node(2));
 		SimulatedMember back = startAt("n2", address, (config) -> config.withTags(Map.of("role", "bar")));
 		finish(back.join(node(0)));
-		expect(() -> node(1).statusOf("n2") == MemberStatus.ALIVE && back.cluster().members().size() == 3, 30);
+		expect(() -> node(1).statusOf("n2") == MemberStatus.ALIVE && back.cluster().allMembers().size() == 3, 30);
 		run(5);
 		assertThat(node(1).view("n2").orElseThrow().tags()).containsExactly(Map.entry("role", "bar"));
 		assertThat(node(1).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.LEFT,
 				MemberChange.JOINED);
-		assertThat(node(1).view("n2").orElseThrow().reapAt()).isNull();
+		assertThat(MemberDetails.of(node(1).view("n2").orElseThrow()).reapAt()).isNull();
 	}
 
 	@Test
@@ -298,7 +300,8 @@ class MemberLifecycleTests extends ClusterScenario {
 		this.simulation.node(node(2).address()).crash();
 		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);
 		ClusterMember failed = node(0).view("n2").orElseThrow();
-		assertThat(Duration.between(failed.since(), failed.reapAt())).isEqualTo(Duration.ofMinutes(5));
+		assertThat(Duration.between(failed.since(), MemberDetails.of(failed).reapAt()))
+			.isEqualTo(Duration.ofMinutes(5));
 		run(4 * 60);
 		assertThat(node(0).cluster().member("n2")).isPresent();
 		run(2 * 60);

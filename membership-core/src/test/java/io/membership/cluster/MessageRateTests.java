@@ -31,7 +31,7 @@ class MessageRateTests extends ClusterScenario {
 			.withTransport((transport) -> transport.withCompression(false)));
 		List<Duration> delays = new ArrayList<>();
 		this.nodes.forEach((node) -> node.onEvent((event) -> {
-			if (event instanceof ClusterEvent.User user) {
+			if (event instanceof SerfEvent.User user) {
 				delays.add(this.world.now().minusNanos(ByteBuffer.wrap(user.payload()).getLong()));
 			}
 		}));

@@ -244,7 +244,7 @@ class QueryTests extends ClusterScenario {
 			SimulatedMember node = start("n" + i, (config) -> config);
 			finish(node.join(node(0)));
 		}
-		expect(() -> node(0).cluster().members().size() == 10, 30);
+		expect(() -> node(0).cluster().allMembers().size() == 10, 30);
 		assertThat(node(0).cluster().defaultQueryTimeout()).isEqualTo(Duration.ofMillis(6400));
 	}
 

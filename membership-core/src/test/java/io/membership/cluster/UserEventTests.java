@@ -203,7 +203,7 @@ class UserEventTests extends ClusterScenario {
 	@Test
 	void everyListenerReceivesEventsUntilItUnsubscribes() {
 		form(2);
-		List<ClusterEvent> heard = new ArrayList<>();
+		List<SerfEvent> heard = new ArrayList<>();
 		Subscription subscription = node(0).cluster().subscribe(heard::add);
 		node(0).cluster().subscribe((event) -> {
 			throw new IllegalStateException("provoked");

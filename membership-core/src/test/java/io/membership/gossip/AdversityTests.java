@@ -98,7 +98,7 @@ class AdversityTests {
 		this.network.cut(members.get(1).address(), members.get(2).address());
 		this.cluster.advance(Duration.ofMinutes(5));
 		assertThat(this.cluster.agreed()).isTrue();
-		assertThat(members).allSatisfy((member) -> assertThat(member.memberEvents()).extracting(MemberEvent::type)
+		assertThat(members).allSatisfy((member) -> assertThat(member.memberEvents()).extracting(MemberlistEvent::type)
 			.doesNotContain(MemberChange.FAILED));
 	}
 
@@ -126,7 +126,7 @@ class AdversityTests {
 			this.cluster.advance(Duration.ofSeconds(2));
 		}
 		this.cluster.await("all agree", this.cluster::agreed, Duration.ofSeconds(60));
-		assertThat(members).allSatisfy((member) -> assertThat(member.memberEvents()).extracting(MemberEvent::type)
+		assertThat(members).allSatisfy((member) -> assertThat(member.memberEvents()).extracting(MemberlistEvent::type)
 			.doesNotContain(MemberChange.FAILED));
 	}
 
@@ -142,7 +142,7 @@ class AdversityTests {
 		this.cluster.advance(Duration.ofSeconds(40));
 		assertThat(this.cluster.agreed()).isTrue();
 		for (SimulatedMember member : members) {
-			assertThat(member.memberEvents()).extracting(MemberEvent::type).doesNotContain(MemberChange.FAILED);
+			assertThat(member.memberEvents()).extracting(MemberlistEvent::type).doesNotContain(MemberChange.FAILED);
 			for (SimulatedMember other : members) {
 				assertThat(member.memberlist().member(other.name()).orElseThrow().metadata())
 					.isEqualTo(other.memberlist().localMember().metadata());
@@ -180,8 +180,8 @@ class AdversityTests {
 		}
 		assertThat(stepping.simulation().traceHash()).isEqualTo(still.simulation().traceHash());
 		for (int i = 0; i < 8; i++) {
-			assertThat(with.get(i).memberEvents()).extracting(MemberEvent::type)
-				.isEqualTo(without.get(i).memberEvents().stream().map(MemberEvent::type).toList());
+			assertThat(with.get(i).memberEvents()).extracting(MemberlistEvent::type)
+				.isEqualTo(without.get(i).memberEvents().stream().map(MemberlistEvent::type).toList());
 		}
 	}
 
@@ -198,15 +198,15 @@ class AdversityTests {
 		assertThat(first.nodes()).hasSize(1);
 		// only alive members are added; a member does not store members that others
 		// report as dead
-		assertThat(a.memberlist().members()).hasSize(1 + 1125);
+		assertThat(a.memberlist().gossipMembers()).hasSize(1 + 1125);
 		assertThat(peer.exchange(a, false).nodes()).hasSize(1 + 1125);
 		nodes.replaceAll((node) -> new Message.NodeState(node.name(), node.addr(), node.port(), node.meta(),
 				node.incarnation(), 0, node.vsn()));
 		peer.request(a, new Message.PushPull(false, nodes, new byte[0]));
-		assertThat(a.memberlist().members()).hasSize(1 + 4500);
+		assertThat(a.memberlist().gossipMembers()).hasSize(1 + 4500);
 		SimulatedMember b = this.cluster.startMemberlist("b", Memberlists::quiet);
 		assertThat(this.cluster.await(b.join(a)).reached()).isEqualTo(1);
-		assertThat(b.memberlist().members()).hasSize(2 + 4500);
+		assertThat(b.memberlist().gossipMembers()).hasSize(2 + 4500);
 	}
 
 	@ParameterizedTest

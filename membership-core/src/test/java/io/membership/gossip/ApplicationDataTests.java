@@ -168,7 +168,7 @@ class ApplicationDataTests {
 
 	@Test
 	void aFullEventQueueLosesNoChange() throws Exception {
-		BlockingQueue<MemberEvent> events = new ArrayBlockingQueue<>(1);
+		BlockingQueue<MemberlistEvent> events = new ArrayBlockingQueue<>(1);
 		try (NettyTransportFactory transports = new NettyTransportFactory();
 				Memberlist a = loopback("a", Delegates.none().withEvents(EventDelegate.toQueue(events)), transports)) {
 			for (String name : List.of("b", "c", "d")) {
@@ -183,7 +183,7 @@ class ApplicationDataTests {
 			}
 			List<String> seen = new ArrayList<>();
 			while (seen.size() < 7) {
-				MemberEvent event = events.poll(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
+				MemberlistEvent event = events.poll(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
 				assertThat(event).as("after " + seen).isNotNull();
 				seen.add(event.type() + " " + event.member().name());
 			}

@@ -58,7 +58,7 @@ class EncryptionTransitionTests {
 		for (SimulatedMember member : members) {
 			if (member != before) {
 				assertThat(Memberlists.unsuspected(member)).as("who has not been restarted stays").hasSize(4);
-				assertThat(member.memberEvents()).extracting(MemberEvent::type).doesNotContain(MemberChange.FAILED);
+				assertThat(member.memberEvents()).extracting(MemberlistEvent::type).doesNotContain(MemberChange.FAILED);
 			}
 		}
 		SimulatedMember other = members.get((index + 1) % 5);
@@ -99,7 +99,7 @@ class EncryptionTransitionTests {
 		cluster.await("all agree", cluster::agreed, Duration.ofSeconds(60));
 		for (SimulatedMember member : members) {
 			assertThat(member.memberlist().keyring().keys()).containsExactly(NEW);
-			assertThat(member.memberEvents()).extracting(MemberEvent::type)
+			assertThat(member.memberEvents()).extracting(MemberlistEvent::type)
 				.doesNotContain(MemberChange.FAILED, MemberChange.LEFT, MemberChange.JOINED);
 		}
 	}

@@ -24,7 +24,7 @@ class FailedCallTests {
 		this.cluster.advance(Duration.ofSeconds(10));
 		allFail(IllegalStateException.class, gone.join(members.get(1)), gone.memberlist().updateMetadata(new byte[1]),
 				gone.memberlist().updateMetadata());
-		assertThat(members.get(1).memberlist().members()).hasSize(1);
+		assertThat(members.get(1).memberlist().gossipMembers()).hasSize(1);
 	}
 
 	@Test

@@ -54,7 +54,7 @@ class HostileTrafficTests {
 		evil.tell(a, new Message.Ping(4, "a", target, 7946, "x"));
 		evil.tell(a, new Message.Alive(1, "many", target, 7946, null, ScriptedPeer.VSN));
 		this.cluster.advance(Duration.ofSeconds(20));
-		assertThat(a.memberlist().members()).hasSize(1);
+		assertThat(a.memberlist().gossipMembers()).hasSize(1);
 	}
 
 	@Test

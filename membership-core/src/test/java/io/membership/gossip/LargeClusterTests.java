@@ -25,7 +25,7 @@ class LargeClusterTests {
 		List<SimulatedMember> members = Memberlists.startAll(cluster, size);
 		members.subList(1, size).forEach((member) -> member.join(members.get(0)));
 		cluster.awaitAgreement(Duration.ofMinutes(3));
-		assertThat(members).allSatisfy((member) -> assertThat(member.memberlist().members()).hasSize(size));
+		assertThat(members).allSatisfy((member) -> assertThat(member.memberlist().gossipMembers()).hasSize(size));
 	}
 
 	@ParameterizedTest

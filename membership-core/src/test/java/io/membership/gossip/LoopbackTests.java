@@ -82,7 +82,7 @@ class LoopbackTests {
 
 	private void join(Memberlist joiner, String address) {
 		assertThat(joiner.join(List.of(address)).join().reached()).isEqualTo(1);
-		eventually(() -> assertThat(this.started).allSatisfy((list) -> assertThat(list.members()).hasSize(2)));
+		eventually(() -> assertThat(this.started).allSatisfy((list) -> assertThat(list.gossipMembers()).hasSize(2)));
 	}
 
 	private Memberlist start(String name, UnaryOperator<MemberlistConfig> more) throws IOException {

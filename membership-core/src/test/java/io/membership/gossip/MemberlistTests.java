@@ -44,14 +44,14 @@ class MemberlistTests {
 	@Test
 	void aMemberThatStartsIsAliveAndAlone() {
 		SimulatedMember a = this.cluster.start("a");
-		assertThat(a.memberlist().members()).singleElement().isEqualTo(a.memberlist().localMember());
+		assertThat(a.memberlist().gossipMembers()).singleElement().isEqualTo(a.memberlist().localMember());
 		assertThat(a.memberlist().localMember().status()).isEqualTo(MemberStatus.ALIVE);
 		assertThat(a.memberlist().localMember().incarnation()).isEqualTo(1);
 		assertThat(a.memberlist().localMember().address()).isEqualTo(a.address());
 		assertThat(a.memberlist().isRunning()).isTrue();
 		this.cluster.advance(Duration.ofMinutes(10));
-		assertThat(a.memberlist().members()).hasSize(1);
-		assertThat(a.memberEvents()).extracting(MemberEvent::type).containsExactly(MemberChange.JOINED);
+		assertThat(a.memberlist().gossipMembers()).hasSize(1);
+		assertThat(a.memberEvents()).extracting(MemberlistEvent::type).containsExactly(MemberChange.JOINED);
 	}
 
 	@Test
@@ -59,9 +59,9 @@ class MemberlistTests {
 		List<SimulatedMember> members = this.cluster.form(4);
 		members.get(2).crash();
 		members.get(3).stop();
-		this.cluster.await("two are left", () -> members.get(0).memberlist().members().size() == 2,
+		this.cluster.await("two are left", () -> members.get(0).memberlist().gossipMembers().size() == 2,
 				Duration.ofSeconds(60));
-		assertThat(members.get(0).memberlist().members()).extracting(Member::name)
+		assertThat(members.get(0).memberlist().gossipMembers()).extracting(Member::name)
 			.containsExactlyInAnyOrder("m0", "m1");
 		assertThat(members.get(0).memberlist().allMembers()).extracting(ClusterMember::name)
 			.containsExactlyInAnyOrder("m0", "m1", "m2", "m3");

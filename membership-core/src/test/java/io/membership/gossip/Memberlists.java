@@ -63,7 +63,7 @@ public final class Memberlists {
 	/** Returns the members that an observer considers alive and does not suspect. */
 	public static Set<String> unsuspected(SimulatedMember observer) {
 		return observer.memberlist()
-			.members()
+			.gossipMembers()
 			.stream()
 			.filter((member) -> member.status() == MemberStatus.ALIVE)
 			.map(Member::name)

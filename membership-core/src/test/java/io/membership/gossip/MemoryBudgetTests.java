@@ -64,7 +64,7 @@ class MemoryBudgetTests {
 		long heapBefore = usedHeap();
 		long before = member.memberlist().metrics().memoryUsed();
 		join(member, peer, members, 2 * members, nameBytes, tags);
-		assertThat(member.members()).hasSize(2 * members + 1);
+		assertThat(member.allMembers()).hasSize(2 * members + 1);
 		long estimated = (member.memberlist().metrics().memoryUsed() - before) / members;
 		long real = (usedHeap() - heapBefore) / members;
 		assertThat(real).as("bytes for a member").isLessThan(estimated * 11 / 10);
@@ -169,7 +169,7 @@ class MemoryBudgetTests {
 		comeAndGo(member, churn, members / 2, members);
 		long end = usedHeap();
 		assertThat((double) end / halfway).as("%d bytes halfway, %d at the end", halfway, end).isLessThan(1.05);
-		assertThat(member.members()).hasSizeLessThan(20_000);
+		assertThat(member.allMembers()).hasSizeLessThan(20_000);
 	}
 
 	/** {@code -Dmembership.soak.hours=168} plays a virtual week. */

@@ -173,8 +173,8 @@ class MistakeTests {
 		SimulatedMember a = this.cluster.start("a");
 		assertThat(first(b)).contains("has not joined it yet");
 		this.cluster.advance(Duration.ofMinutes(1));
-		assertThat(a.memberlist().members()).hasSize(1);
-		assertThat(b.memberlist().members()).hasSize(1);
+		assertThat(a.memberlist().gossipMembers()).hasSize(1);
+		assertThat(b.memberlist().gossipMembers()).hasSize(1);
 	}
 
 	@ParameterizedTest

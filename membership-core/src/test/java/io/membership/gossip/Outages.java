@@ -80,7 +80,7 @@ final class Outages {
 		List<SimulatedMember> running = this.world.running();
 		Set<String> names = running.stream().map(SimulatedMember::name).collect(Collectors.toSet());
 		while (!running.stream()
-			.map((member) -> member.memberlist().members())
+			.map((member) -> member.memberlist().gossipMembers())
 			.allMatch((view) -> view.size() == names.size()
 					&& view.stream().map(Member::name).allMatch(names::contains))) {
 			assertThat(this.world.now().minus(start)).as("time until all members agree")

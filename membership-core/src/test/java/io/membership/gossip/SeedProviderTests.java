@@ -77,11 +77,11 @@ class SeedProviderTests {
 		assertThat(this.calls.get()).isBetween(15, 40);
 		this.cluster.advance(Duration.ofHours(1));
 		assertThat(this.calls.get()).isBetween(40, 200);
-		assertThat(member.memberlist().members()).hasSize(1);
+		assertThat(member.memberlist().gossipMembers()).hasSize(1);
 		SimulatedMember found = this.cluster.start("found");
 		known.add("10.0.0.2");
 		this.cluster.await("it is asked again and the member joins", this.cluster::agreed, A_ROUND);
-		assertThat(found.memberlist().members()).hasSize(2);
+		assertThat(found.memberlist().gossipMembers()).hasSize(2);
 	}
 
 	@Test
@@ -207,7 +207,7 @@ class SeedProviderTests {
 			};
 			int port = seed.localMember().address().getPort();
 			try (Memberlist member = real("member", transports, List.of("127.0.0.1:" + port), stuck)) {
-				eventually(() -> assertThat(member.members()).hasSize(2));
+				eventually(() -> assertThat(member.gossipMembers()).hasSize(2));
 				assertThat(asker.get()).isNotNull();
 				await("an attempt to rejoin").until(() -> member.metrics().count(Counter.REJOIN_ATTEMPTS) >= 1);
 				assertThat(this.calls.get()).isEqualTo(1);

@@ -71,7 +71,7 @@ class SlowApplicationTests {
 					.untilAsserted(() -> assertThat(result(b.ping(address), "the ping")).isPositive());
 			}
 			release.countDown();
-			eventually(() -> assertThat(a.members()).hasSize(3));
+			eventually(() -> assertThat(a.gossipMembers()).hasSize(3));
 		}
 		finally {
 			release.countDown();
@@ -170,7 +170,7 @@ class SlowApplicationTests {
 
 	@Test
 	void membersThatComeAndGoWhileTheApplicationIsStuckDoNotFillTheMemory() {
-		List<MemberEvent> told = new ArrayList<>();
+		List<MemberlistEvent> told = new ArrayList<>();
 		SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextAddress(),
 				(config) -> Memberlists.quiet(config).withEventQueueCapacity(100),
 				Delegates.none().withEvents(told::add));
@@ -195,7 +195,7 @@ class SlowApplicationTests {
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(told).filteredOn((event) -> event.member().name().equals("flap"))
 			.last()
-			.extracting(MemberEvent::type)
+			.extracting(MemberlistEvent::type)
 			.isEqualTo(MemberChange.JOINED);
 		assertThat(told.size()).isLessThan(300);
 		assertThat(a.memberlist().metrics().listeners().depth()).isZero();

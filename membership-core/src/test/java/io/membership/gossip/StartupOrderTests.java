@@ -26,7 +26,7 @@ class StartupOrderTests {
 				(options) -> preempting(this.cluster.simulation().transportFactory().bind(options)));
 		member.start();
 		this.cluster.advance(Duration.ofMillis(100));
-		assertThat(member.members()).extracting(Member::name).containsExactlyInAnyOrder("seed", "member");
+		assertThat(member.gossipMembers()).extracting(Member::name).containsExactlyInAnyOrder("seed", "member");
 	}
 
 	private Transport preempting(Transport transport) {

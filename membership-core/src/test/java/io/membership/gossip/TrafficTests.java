@@ -232,7 +232,7 @@ public class TrafficTests {
 		JoinResult result = this.cluster.await(other.join(one));
 		assertThat(result.reached()).isZero();
 		assertThat(result.failures()).hasSize(1);
-		assertThat(one.memberlist().members()).hasSize(1);
+		assertThat(one.memberlist().gossipMembers()).hasSize(1);
 		assertThat(one.memberlist().metrics().drops(WireDrop.DECRYPTION_FAILED)).isPositive();
 	}
 

@@ -17,9 +17,9 @@ import io.membership.gossip.ConflictDelegate;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.EventDelegate;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.PingDelegate;
 import io.membership.gossip.UserDelegate;
 import io.membership.internal.runtime.TransportFactory;
@@ -32,7 +32,7 @@ final class JavaPeer implements Peer, EventDelegate, UserDelegate, ConflictDeleg
 
 	private final Memberlist memberlist;
 
-	private final List<MemberEvent> events = new CopyOnWriteArrayList<>();
+	private final List<MemberlistEvent> events = new CopyOnWriteArrayList<>();
 
 	private final List<String> messages = new CopyOnWriteArrayList<>();
 
@@ -216,7 +216,7 @@ final class JavaPeer implements Peer, EventDelegate, UserDelegate, ConflictDeleg
 	}
 
 	@Override
-	public void memberEvent(MemberEvent event) {
+	public void memberEvent(MemberlistEvent event) {
 		this.events.add(event);
 	}
 

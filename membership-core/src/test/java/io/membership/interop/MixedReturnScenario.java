@@ -17,7 +17,7 @@ import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.testing.SeenMember;
@@ -153,8 +153,8 @@ final class MixedReturnScenario implements AutoCloseable {
 		awaitGuest(java, one, two, "failed", guest.address());
 	}
 
-	private void received(ClusterEvent event) {
-		if (event instanceof ClusterEvent.MembersChanged change && !change.statusOnly()) {
+	private void received(SerfEvent event) {
+		if (event instanceof SerfEvent.MembersChanged change && !change.statusOnly()) {
 			change.members()
 				.stream()
 				.filter((member) -> member.name().equals(GUEST))

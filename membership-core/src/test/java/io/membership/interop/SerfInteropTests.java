@@ -16,10 +16,10 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
+import io.membership.cluster.SerfEvent;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.wire.SerfCodec;
@@ -43,7 +43,7 @@ class SerfInteropTests {
 
 	private final List<SerfAgent> agents = new ArrayList<>();
 
-	private final List<ClusterEvent> events = new CopyOnWriteArrayList<>();
+	private final List<SerfEvent> events = new CopyOnWriteArrayList<>();
 
 	private NettyTransportFactory transports;
 
@@ -80,7 +80,7 @@ class SerfInteropTests {
 		result(this.cluster.join(List.of(one.address()), false), "the join");
 		assertThat(two.serf().run("join", java())).contains("Successfully joined");
 		eventually(() -> {
-			assertThat(this.cluster.members()).extracting(ClusterMember::name).containsExactly("java", "one", "two");
+			assertThat(this.cluster.allMembers()).extracting(ClusterMember::name).containsExactly("java", "one", "two");
 			assertThat(one.serf().run("members")).contains("java", "role=app", "two");
 			assertThat(two.serf().run("members")).contains("java", "role=app", "one");
 		});
@@ -183,9 +183,9 @@ class SerfInteropTests {
 		result(this.cluster.memberlist().sendReliable(agent, SerfCodec.encode(event)), "the message to the agent only");
 		eventually(() -> {
 			assertThat(one.receivedEvents()).contains("deploy v7");
-			assertThat(this.events).filteredOn(ClusterEvent.User.class::isInstance)
+			assertThat(this.events).filteredOn(SerfEvent.User.class::isInstance)
 				.singleElement()
-				.extracting((received) -> ((ClusterEvent.User) received).traceParent())
+				.extracting((received) -> ((SerfEvent.User) received).traceParent())
 				.isEqualTo(span);
 		});
 		QueryRequest load = QueryRequest.of("load", new byte[] { 'x' }).withTraceParent(span);
@@ -198,7 +198,7 @@ class SerfInteropTests {
 	@Test
 	void anAgentGetsNoAnswerIfTheAnswerIsTooLarge() throws Exception {
 		this.cluster.subscribe((event) -> {
-			if (event instanceof ClusterEvent.Query asked) {
+			if (event instanceof SerfEvent.Query asked) {
 				asked.query().respond(new byte[asked.query().name().equals("large") ? 2000 : 1]);
 			}
 		});
@@ -214,7 +214,7 @@ class SerfInteropTests {
 		SerfAgent one = agent("one", "web");
 		try (Cluster other = create("other")) {
 			other.subscribe((event) -> {
-				if (event instanceof ClusterEvent.Query asked) {
+				if (event instanceof SerfEvent.Query asked) {
 					asked.query().respond(large);
 				}
 			});
@@ -222,7 +222,7 @@ class SerfInteropTests {
 			result(other.join(List.of(one.address()), false), "the join");
 			result(this.cluster.join(List.of(one.address()), false), "the join");
 			eventually(() -> assertThat(one.serf().run("members")).contains("java", "other"));
-			eventually(() -> assertThat(this.cluster.members()).hasSize(3));
+			eventually(() -> assertThat(this.cluster.allMembers()).hasSize(3));
 			QueryResult answers = result(
 					this.cluster.query(QueryRequest.of("report", new byte[0]), new QueryListener() {
 					}).result(), "the answers");
@@ -242,8 +242,8 @@ class SerfInteropTests {
 
 	private List<String> userEvents() {
 		return this.events.stream()
-			.filter(ClusterEvent.User.class::isInstance)
-			.map(ClusterEvent.User.class::cast)
+			.filter(SerfEvent.User.class::isInstance)
+			.map(SerfEvent.User.class::cast)
 			.map((event) -> event.name() + "=" + new String(event.payload(), StandardCharsets.UTF_8))
 			.toList();
 	}

@@ -9,7 +9,7 @@ import io.membership.Addresses;
 import io.membership.MemberChange;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.internal.netty.NettyTransportFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,7 @@ class GarbageCollectionTests {
 		Cluster started = Cluster.create(ClusterConfig.of(SmallMember.config(name, "")),
 				NettyTransportFactory.shared());
 		started.subscribe((event) -> {
-			if (event instanceof ClusterEvent.MembersChanged change && change.type() == MemberChange.FAILED) {
+			if (event instanceof SerfEvent.MembersChanged change && change.type() == MemberChange.FAILED) {
 				change.members().forEach((member) -> this.failures.add(member.name()));
 			}
 		});

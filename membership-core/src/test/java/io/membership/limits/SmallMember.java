@@ -68,9 +68,9 @@ public final class SmallMember {
 
 	/** Returns the real members. Without a key, forged ones are admitted, too. */
 	static String alive(Cluster cluster) {
-		return cluster.members()
+		return cluster.allMembers()
 			.stream()
-			.filter((member) -> member.status().isAliveOrSuspect())
+			.filter((member) -> member.status().isEligibleForWork())
 			.map(ClusterMember::name)
 			.filter((name) -> !name.startsWith("forged-"))
 			.sorted()
@@ -79,7 +79,7 @@ public final class SmallMember {
 
 	/** Returns the members whose coordinates have arrived in the answer to a probe. */
 	private static String probed(Cluster cluster) {
-		return cluster.members()
+		return cluster.allMembers()
 			.stream()
 			.map(ClusterMember::name)
 			.filter((name) -> cluster.coordinate(name).isPresent())

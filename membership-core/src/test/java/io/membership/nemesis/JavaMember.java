@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.membership.MemberChange;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 
@@ -45,11 +45,11 @@ public final class JavaMember {
 				1, TimeUnit.SECONDS);
 	}
 
-	private static void print(ClusterEvent event) {
-		if (event instanceof ClusterEvent.User user) {
+	private static void print(SerfEvent event) {
+		if (event instanceof SerfEvent.User user) {
 			System.out.println("Received event: user-event: " + user.name());
 		}
-		else if (event instanceof ClusterEvent.MembersChanged change) {
+		else if (event instanceof SerfEvent.MembersChanged change) {
 			change.members().forEach((member) -> System.out.println(word(change.type()) + " " + member.name()));
 		}
 	}

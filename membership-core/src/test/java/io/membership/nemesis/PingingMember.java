@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 import io.membership.PacketProtocol;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MemberlistListener;
 import io.membership.internal.netty.NettyTransportFactory;
 
@@ -43,7 +43,7 @@ public final class PingingMember {
 		member.subscribe(new MemberlistListener() {
 
 			@Override
-			public void memberEvent(MemberEvent event) {
+			public void memberEvent(MemberlistEvent event) {
 				print(event.type() + " " + event.member().name()
 						+ (event.member().failureConfirmed() ? " confirmed" : ""));
 			}
@@ -51,7 +51,7 @@ public final class PingingMember {
 		});
 		member.start();
 		Executors.newSingleThreadScheduledExecutor().scheduleWithFixedDelay(() -> {
-			for (Member other : member.members()) {
+			for (Member other : member.gossipMembers()) {
 				member.ping(other).thenRun(() -> print("PONG " + other.name()));
 			}
 		}, 0, 250, TimeUnit.MILLISECONDS);

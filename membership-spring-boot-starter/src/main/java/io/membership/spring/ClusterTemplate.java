@@ -1,39 +1,22 @@
 package io.membership.spring;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.cluster.Cluster;
-import io.membership.cluster.PendingQuery;
-import io.membership.cluster.QueryAnswer;
-import io.membership.cluster.QueryListener;
-import io.membership.cluster.QueryRequest;
-import io.membership.cluster.QueryResult;
 import io.membership.gossip.Membership;
-import io.membership.internal.SafeText;
-import io.membership.spring.event.MembershipEvent;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.event.MemberEvent;
+import io.membership.spring.internal.DefaultClusterTemplate;
 import io.membership.spring.internal.Payloads;
 import io.membership.spring.internal.observation.MessageObserver;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.aop.framework.AopInfrastructureBean;
-import org.springframework.core.NestedExceptionUtils;
-import org.springframework.util.Assert;
+import org.springframework.core.ParameterizedTypeReference;
 
 /**
  * The application's view of its cluster: finds the other instances, called
@@ -42,6 +25,9 @@ import org.springframework.util.Assert;
  * <pre class="code">
  * List&lt;ClusterMember&gt; workers = cluster.members(Map.of("tier", "worker"));
  * Room room = cluster.ask(workers.get(0), "room", "lobby", Room.class);
+ * List&lt;Room&gt; rooms = cluster.ask(workers.get(0), "rooms")
+ *     .timeout(Duration.ofSeconds(2))
+ *     .answer(new ParameterizedTypeReference&lt;List&lt;Room&gt;&gt;() {});
  * </pre>
  * <p>
  * There are three ways to send a message:
@@ -57,31 +43,23 @@ import org.springframework.util.Assert;
  * <p>
  * The member list is read from memory, so it is cheap to call on every request. It is
  * eventually consistent: members can briefly disagree after a change. To react to
- * changes, listen for {@link MembershipEvent}.
+ * changes, listen for {@link MemberEvent}.
  * <p>
- * This class is thread-safe. Its futures complete on a few shared threads, so do not
+ * The template is thread-safe. Its futures complete on a few shared threads, so do not
  * block in their callbacks.
  *
  * @since 0.1.0
  */
-public final class ClusterTemplate implements AopInfrastructureBean {
-
-	private final LocalNode node;
-
-	private final Payloads payloads;
-
-	private final MessageObserver observer;
+public interface ClusterTemplate {
 
 	/**
-	 * Creates a template, for example for a member of a second cluster.
+	 * Creates a template for a member of a second cluster. Its messages are not observed.
 	 * @param membership the local member
-	 * @param payloads converts payloads and answers
-	 * @param observer observes the messages; {@link MessageObserver#NONE} for none
+	 * @param codec converts payloads and answers
+	 * @return the template
 	 */
-	public ClusterTemplate(Membership membership, Payloads payloads, MessageObserver observer) {
-		this.node = new LocalNode(membership);
-		this.payloads = payloads;
-		this.observer = observer;
+	static ClusterTemplate create(Membership membership, PayloadCodec codec) {
+		return new DefaultClusterTemplate(membership, new Payloads(codec), MessageObserver.NONE);
 	}
 
 	/**
@@ -89,10 +67,7 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 * @return the local member
 	 * @throws IllegalStateException if the application context has not started it yet
 	 */
-	public ClusterMember self() {
-		String name = this.node.membership().name();
-		return member(name).orElseThrow(() -> new IllegalStateException("Member '" + name + "' is not started yet"));
-	}
+	ClusterMember self();
 
 	/**
 	 * Returns the members that have joined, including this one and those whose
@@ -101,9 +76,7 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 * recovers.
 	 * @return an immutable snapshot, sorted by name
 	 */
-	public List<ClusterMember> members() {
-		return members(Map.of());
-	}
+	List<ClusterMember> members();
 
 	/**
 	 * Returns the {@linkplain #members() members} that have all of the given tags.
@@ -111,11 +84,8 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 * {@code Map.of("tier", "worker")}
 	 * @return an immutable snapshot, sorted by name
 	 */
-	public List<ClusterMember> members(Map<String, String> tags) {
-		return allMembers().stream()
-			.filter((member) -> member.status().isAliveOrSuspect())
-			.filter((member) -> member.tags().entrySet().containsAll(tags.entrySet()))
-			.toList();
+	default List<ClusterMember> members(Map<String, String> tags) {
+		return members().stream().filter((member) -> member.tags().entrySet().containsAll(tags.entrySet())).toList();
 	}
 
 	/**
@@ -123,18 +93,14 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 * have recently left or failed.
 	 * @return an immutable snapshot, sorted by name
 	 */
-	public List<ClusterMember> allMembers() {
-		return this.node.membership().allMembers();
-	}
+	List<ClusterMember> allMembers();
 
 	/**
 	 * Looks up a member of any status.
 	 * @param name its name
 	 * @return the member, or empty if it is unknown
 	 */
-	public Optional<ClusterMember> member(String name) {
-		return this.node.member(name);
-	}
+	Optional<ClusterMember> member(String name);
 
 	/**
 	 * Adds or changes tags of this member, and keeps its other tags. The other members
@@ -142,17 +108,13 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 * @param tags the tags to set
 	 * @throws IllegalArgumentException if all tags together exceed 512 bytes
 	 */
-	public void updateTags(Map<String, String> tags) {
-		await(cluster().updateTags(tags));
-	}
+	void updateTags(Map<String, String> tags);
 
 	/**
 	 * Removes tags of this member.
 	 * @param names the names of the tags
 	 */
-	public void removeTags(String... names) {
-		await(cluster().updateTags(Map.of(), List.of(names)));
-	}
+	void removeTags(String... names);
 
 	/**
 	 * Sends an event to all members, including this one, where
@@ -163,21 +125,7 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 * @return completes when the event leaves the queue, which throttles bursts; fails if
 	 * the queue is full, which is also logged
 	 */
-	public CompletableFuture<@Nullable Void> publish(String name, @Nullable Object payload) {
-		byte[] encoded = this.payloads.encode(payload);
-		Cluster cluster = cluster();
-		CompletableFuture<@Nullable Void> sent = this.observer.publish(name,
-				(span) -> cluster.publish(name, encoded, false, span));
-		// whether a full queue is known by now depends on timing, so that error stays in
-		// the future
-		if (sent
-			.handle((nothing, failure) -> failure != null
-					&& NestedExceptionUtils.getMostSpecificCause(failure) instanceof IllegalArgumentException)
-			.getNow(false)) {
-			await(sent);
-		}
-		return sent;
-	}
+	CompletableFuture<@Nullable Void> publish(String name, @Nullable Object payload);
 
 	/**
 	 * Collects an answer from each member, including this one. Waits a few seconds at
@@ -187,74 +135,18 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 * @param payload the method's argument; {@code null} for none
 	 * @param type the type of the answer
 	 * @return the answers by member name
-	 * @see #queryAsync
+	 * @see QuerySpec
 	 */
-	public <T> Map<String, T> query(String name, @Nullable Object payload, Class<T> type) {
-		return query(Map.of(), name, payload, type, cluster().defaultQueryTimeout());
+	default <T> Map<String, T> query(String name, @Nullable Object payload, Class<T> type) {
+		return query(name).payload(payload).answers(type);
 	}
 
 	/**
-	 * Collects an answer from each member that has the given tags.
-	 * @param <T> the type of the answer
-	 * @param tags the required value of each tag; empty for all members
+	 * Prepares a query with tags, a timeout, a generic answer type, or without blocking.
 	 * @param name selects the {@link OnQuery @OnQuery} method
-	 * @param payload the method's argument; {@code null} for none
-	 * @param type the type of the answer
-	 * @param timeout how long to wait for a member that does not answer
-	 * @return the answers by member name
-	 * @see #queryAsync
+	 * @return the query, which is not sent yet
 	 */
-	public <T> Map<String, T> query(Map<String, String> tags, String name, @Nullable Object payload, Class<T> type,
-			Duration timeout) {
-		return await(queryAsync(tags, name, payload, type, timeout));
-	}
-
-	/**
-	 * Collects an answer from each member that has the given tags, without blocking.
-	 * Delivery is best effort, so check which members are missing. A member whose handler
-	 * fails, or whose answer cannot be converted, is logged and omitted.
-	 * @param <T> the type of the answer
-	 * @param tags the required value of each tag; empty for all members
-	 * @param name selects the {@link OnQuery @OnQuery} method
-	 * @param payload the method's argument; {@code null} for none
-	 * @param type the type of the answer
-	 * @param timeout how long to wait for a member that does not answer
-	 * @return completes with the answers, sorted by member name, as soon as all members
-	 * have replied, or at the timeout. A query has up to 1 KB, and an answer up to 1 MiB
-	 */
-	public <T> CompletableFuture<Map<String, T>> queryAsync(Map<String, String> tags, String name,
-			@Nullable Object payload, Class<T> type, Duration timeout) {
-		Payloads.checkAnswerType(type);
-		Map<String, T> answers = new TreeMap<>();
-		return collect(tags, name, payload, timeout,
-				(answer) -> read(answer, type).ifPresent((value) -> answers.put(answer.from(), value)))
-			.result()
-			.thenApply((result) -> Collections.unmodifiableMap(answers));
-	}
-
-	/**
-	 * Sends a {@linkplain #queryAsync query}, and returns the answers as they arrive.
-	 * @param <T> the type of the answer
-	 * @param tags the required value of each tag; empty for all members
-	 * @param name selects the {@link OnQuery @OnQuery} method
-	 * @param payload the method's argument; {@code null} for none
-	 * @param type the type of the answer
-	 * @param timeout how long to wait for a member that does not answer
-	 * @return member names with their answers. The stream blocks until the next answer;
-	 * close it to stop early
-	 */
-	public <T> Stream<Map.Entry<String, T>> stream(Map<String, String> tags, String name, @Nullable Object payload,
-			Class<T> type, Duration timeout) {
-		Payloads.checkAnswerType(type);
-		BlockingQueue<Optional<Map.Entry<String, T>>> answers = new LinkedBlockingQueue<>();
-		PendingQuery pending = collect(tags, name, payload, timeout, (answer) -> read(answer, type)
-			.ifPresent((value) -> answers.add(Optional.of(Map.entry(answer.from(), value)))));
-		pending.result().whenComplete((result, failure) -> answers.add(Optional.empty()));
-		return Stream.generate(() -> interruptibly(answers::take))
-			.takeWhile(Optional::isPresent)
-			.map(Optional::orElseThrow)
-			.onClose(pending::cancel);
-	}
+	QuerySpec query(String name);
 
 	/**
 	 * Calls one member and waits a few seconds at most for its answer.
@@ -263,148 +155,190 @@ public final class ClusterTemplate implements AopInfrastructureBean {
 	 * @param name selects the {@link OnQuery @OnQuery} method
 	 * @param payload the method's argument; {@code null} for none
 	 * @param type the type of the answer
-	 * @return the answer, as for {@link #askAsync}
-	 * @throws QueryException as for {@link #askAsync}
+	 * @return the answer, as described for {@link AskSpec}
+	 * @throws QueryException as described for {@link AskSpec}
 	 */
-	public <T> @Nullable T ask(ClusterMember member, String name, @Nullable Object payload, Class<T> type) {
-		return ask(member.name(), name, payload, type, cluster().defaultQueryTimeout());
+	default <T> @Nullable T ask(ClusterMember member, String name, @Nullable Object payload, Class<T> type) {
+		return ask(member, name).payload(payload).answer(type);
 	}
 
 	/**
-	 * Calls one member and waits for its answer.
-	 * @param <T> the type of the answer
-	 * @param member the name of the member to ask
+	 * Prepares a call with a timeout, a generic answer type, or without blocking.
+	 * @param member the member to ask
 	 * @param name selects the {@link OnQuery @OnQuery} method
-	 * @param payload the method's argument; {@code null} for none
-	 * @param type the type of the answer
-	 * @param timeout how long to wait
-	 * @return the answer, as for {@link #askAsync}
-	 * @throws QueryException as for {@link #askAsync}
+	 * @return the call, which is not sent yet
 	 */
-	public <T> @Nullable T ask(String member, String name, @Nullable Object payload, Class<T> type, Duration timeout) {
-		return await(askAsync(member, name, payload, type, timeout));
+	default AskSpec ask(ClusterMember member, String name) {
+		return ask(member.name(), name);
 	}
 
 	/**
-	 * Calls one member, which may be this one, without blocking. The call takes one round
-	 * trip and involves no other member. The caller gets the answer to its own request or
-	 * an exception. Lost packets are retransmitted, but the handler runs at most once.
-	 * The payload and the answer can each have up to 1 MiB.
-	 * @param <T> the type of the answer
+	 * Prepares a call to the member with the given name.
 	 * @param member the name of the member to ask
 	 * @param name selects the {@link OnQuery @OnQuery} method
-	 * @param payload the method's argument; {@code null} for none
-	 * @param type the type of the answer
-	 * @param timeout how long to wait
-	 * @return completes with the answer. If the handler returns nothing, that is an empty
-	 * string or byte array, and {@code null} for any other type. Fails with an
+	 * @return the call, which is not sent yet
+	 */
+	AskSpec ask(String member, String name);
+
+	/**
+	 * A call to one member, which may be this one. Immutable, so it can be kept and sent
+	 * repeatedly.
+	 * <p>
+	 * The call takes one round trip and involves no other member. Lost packets are
+	 * retransmitted, but the handler runs at most once. The payload and the answer can
+	 * each have up to 1 MiB; for more, use a state channel of
+	 * {@code membership-channels}.
+	 * <p>
+	 * The caller gets the answer to its own request, or an
 	 * {@link UnknownMemberException}, a {@link QueryHandlerException} or a
-	 * {@link QueryTimeoutException}
+	 * {@link QueryTimeoutException}. If the handler returns nothing, the answer is an
+	 * empty string, byte array or {@link Optional}, and {@code null} for any other type.
 	 */
-	public <T> CompletableFuture<@Nullable T> askAsync(String member, String name, @Nullable Object payload,
-			Class<T> type, Duration timeout) {
-		Payloads.checkAnswerType(type);
-		QueryRequest request = request(name, payload, timeout).toNodes(List.of(member));
-		return send(request, (traced) -> {
-			PendingQuery call = cluster().query(traced, new QueryListener() {
-			});
-			return new Call(call, call.sent(), call.result().handle((result, failure) -> {
-				if (result == null || result.answers().isEmpty()) {
-					throw noAnswer(member, request, result, failure);
-				}
-				return result;
-			}));
-		}).result().<@Nullable T>thenApply((result) -> {
-			QueryAnswer answer = result.answers().get(0);
-			return (answer.payload().length > 0 || type == String.class || type == byte[].class)
-					? read(answer, type).orElse(null) : null;
-		});
-	}
+	interface AskSpec {
 
-	private QueryException noAnswer(String member, QueryRequest request, @Nullable QueryResult result,
-			@Nullable Throwable failure) {
-		String subject = "Member '" + SafeText.of(member) + "' did not answer '" + request.name() + "'";
-		if (result != null && !result.refusals().isEmpty()) {
-			return new QueryHandlerException(subject + ": " + String.join(", ", result.refusals().values()));
+		/**
+		 * Sets the argument of the handler method.
+		 * @param payload the argument; {@code null}, the default, for none
+		 * @return a copy with that payload
+		 */
+		AskSpec payload(@Nullable Object payload);
+
+		/**
+		 * Sets how long to wait for a member that does not answer.
+		 * @param timeout the timeout; by default a few seconds, depending on the size of
+		 * the cluster
+		 * @return a copy with that timeout
+		 */
+		AskSpec timeout(Duration timeout);
+
+		/**
+		 * Sends the call and waits for the answer.
+		 * @param <T> the type of the answer
+		 * @param type the type of the answer
+		 * @return the answer
+		 * @throws QueryException if there is no answer
+		 */
+		default <T> @Nullable T answer(Class<T> type) {
+			return answer(ParameterizedTypeReference.<T>forType(type));
 		}
-		ClusterMember known = member(member).orElse(null);
-		if (known == null || !known.isPresent()) {
-			return new UnknownMemberException(
-					subject + ": it " + ((known != null) ? "has " + known.status().serfName() : "is unknown"));
+
+		/**
+		 * Sends the call and waits for the answer.
+		 * @param <T> the type of the answer
+		 * @param type a generic type, such as {@code List<Room>}
+		 * @return the answer
+		 * @throws QueryException if there is no answer
+		 */
+		<T> @Nullable T answer(ParameterizedTypeReference<T> type);
+
+		/**
+		 * Sends the call without blocking.
+		 * @param <T> the type of the answer
+		 * @param type the type of the answer
+		 * @return completes with the answer, or fails with a {@link QueryException}
+		 */
+		default <T> CompletableFuture<@Nullable T> answerAsync(Class<T> type) {
+			return answerAsync(ParameterizedTypeReference.<T>forType(type));
 		}
-		return (failure != null) ? new QueryException(subject + ": the request could not be sent", failure)
-				: new QueryTimeoutException(subject + " within " + request.timeout()
-						+ ". Its @OnQuery method is slow, or the network is congested");
+
+		/**
+		 * Sends the call without blocking.
+		 * @param <T> the type of the answer
+		 * @param type a generic type, such as {@code List<Room>}
+		 * @return completes with the answer, or fails with a {@link QueryException}
+		 */
+		<T> CompletableFuture<@Nullable T> answerAsync(ParameterizedTypeReference<T> type);
+
 	}
 
-	private PendingQuery collect(Map<String, String> tags, String name, @Nullable Object payload, Duration timeout,
-			Consumer<QueryAnswer> answers) {
-		Map<String, String> expressions = new TreeMap<>(tags);
-		expressions.replaceAll((tag, value) -> "^" + value.replaceAll("\\p{Punct}", "\\\\$0") + "$");
-		AnswerCollector collector = new AnswerCollector(name, members(tags), answers);
-		PendingQuery pending = send(request(name, payload, timeout).toTags(expressions),
-				(traced) -> cluster().query(traced, collector));
-		collector.end(pending);
-		return pending;
-	}
+	/**
+	 * A query to all members, including this one. Immutable, so it can be kept and sent
+	 * repeatedly.
+	 * <p>
+	 * The query ends as soon as all members have replied, or at the timeout. Delivery is
+	 * best effort, so check which members are missing. A member whose handler fails, or
+	 * whose answer cannot be converted, is logged and omitted. A query has up to 1 KB,
+	 * and an answer up to 1 MiB.
+	 */
+	interface QuerySpec {
 
-	private QueryRequest request(String name, @Nullable Object payload, Duration timeout) {
-		return QueryRequest.of(name, this.payloads.encode(payload)).withTimeout(timeout);
-	}
+		/**
+		 * Restricts the query to the members that have all of the given tags.
+		 * @param tags the required value of each tag; empty, the default, for all members
+		 * @return a copy with those tags
+		 */
+		QuerySpec tags(Map<String, String> tags);
 
-	private PendingQuery send(QueryRequest request, Function<QueryRequest, PendingQuery> sender) {
-		PendingQuery pending = this.observer.query(request.name(),
-				(span) -> sender.apply(request.withTraceParent(span)));
-		// callers often ignore a future, so an error that is known now must not be left
-		// in it
-		if (pending.sent().isCompletedExceptionally()) {
-			await(pending.sent());
+		/**
+		 * Sets the argument of the handler method.
+		 * @param payload the argument; {@code null}, the default, for none
+		 * @return a copy with that payload
+		 */
+		QuerySpec payload(@Nullable Object payload);
+
+		/**
+		 * Sets how long to wait for a member that does not answer.
+		 * @param timeout the timeout; by default a few seconds, depending on the size of
+		 * the cluster
+		 * @return a copy with that timeout
+		 */
+		QuerySpec timeout(Duration timeout);
+
+		/**
+		 * Sends the query and waits until it ends.
+		 * @param <T> the type of the answer
+		 * @param type the type of the answer
+		 * @return the answers, sorted by member name
+		 */
+		default <T> Map<String, T> answers(Class<T> type) {
+			return answers(ParameterizedTypeReference.<T>forType(type));
 		}
-		return pending;
-	}
 
-	@SuppressWarnings("unchecked") // Class.cast rejects the wrapper of a primitive type
-	private <T> Optional<T> read(QueryAnswer answer, Class<T> type) {
-		return Optional.ofNullable((T) this.payloads.decode(answer.payload(), type));
-	}
+		/**
+		 * Sends the query and waits until it ends.
+		 * @param <T> the type of the answer
+		 * @param type a generic type, such as {@code List<Room>}
+		 * @return the answers, sorted by member name
+		 */
+		<T> Map<String, T> answers(ParameterizedTypeReference<T> type);
 
-	private Cluster cluster() {
-		Assert.state(this.node.memberlist().isRunning(),
-				"The member is not running. Send messages after the application context has started and before its beans are destroyed");
-		return this.node.cluster()
-			.orElseThrow(() -> new IllegalStateException(
-					"Tags and messages require Serf's protocol. Remove membership.protocol=memberlist, or use the Memberlist bean"));
-	}
-
-	private static <T extends @Nullable Object> T await(CompletableFuture<T> future) {
-		return interruptibly(future::get);
-	}
-
-	private static <T extends @Nullable Object> T interruptibly(Callable<T> wait) {
-		try {
-			return wait.call();
+		/**
+		 * Sends the query without blocking.
+		 * @param <T> the type of the answer
+		 * @param type the type of the answer
+		 * @return completes with the answers, sorted by member name
+		 */
+		default <T> CompletableFuture<Map<String, T>> answersAsync(Class<T> type) {
+			return answersAsync(ParameterizedTypeReference.<T>forType(type));
 		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw new CancellationException("Interrupted while waiting for the cluster");
-		}
-		catch (Exception ex) {
-			if (ex.getCause() instanceof RuntimeException cause) {
-				// shows the caller rather than the thread that completed the future
-				throw (RuntimeException) cause.fillInStackTrace();
-			}
-			throw new IllegalStateException(ex);
-		}
-	}
 
-	/** A query whose result fails without an answer, so that observers see the error. */
-	private record Call(PendingQuery query, CompletableFuture<@Nullable Void> sent,
-			CompletableFuture<QueryResult> result) implements PendingQuery {
+		/**
+		 * Sends the query without blocking.
+		 * @param <T> the type of the answer
+		 * @param type a generic type, such as {@code List<Room>}
+		 * @return completes with the answers, sorted by member name
+		 */
+		<T> CompletableFuture<Map<String, T>> answersAsync(ParameterizedTypeReference<T> type);
 
-		@Override
-		public void cancel() {
-			this.query.cancel();
+		/**
+		 * Sends the query and returns the answers as they arrive.
+		 * @param <T> the type of the answer
+		 * @param type the type of the answer
+		 * @return member names with their answers. The stream blocks until the next
+		 * answer; close it to stop early
+		 */
+		default <T> Stream<Map.Entry<String, T>> stream(Class<T> type) {
+			return stream(ParameterizedTypeReference.<T>forType(type));
 		}
+
+		/**
+		 * Sends the query and returns the answers as they arrive.
+		 * @param <T> the type of the answer
+		 * @param type a generic type, such as {@code List<Room>}
+		 * @return member names with their answers. The stream blocks until the next
+		 * answer; close it to stop early
+		 */
+		<T> Stream<Map.Entry<String, T>> stream(ParameterizedTypeReference<T> type);
 
 	}
 

@@ -73,9 +73,10 @@ public final class MemberlistFixture {
 		given(memberlist.isEncrypted()).willReturn(config.isEncrypted());
 		given(memberlist.metrics()).willReturn(metrics);
 		given(memberlist.memberlist()).willReturn(memberlist);
-		given(memberlist.allMembers())
-			.willReturn(all.stream().map(ClusterMember::of).sorted(Comparator.comparing(ClusterMember::name)).toList());
-		given(memberlist.members()).willReturn(all.stream().filter((member) -> member.status().isPresent()).toList());
+		given(memberlist.allMembers()).willReturn(
+				all.stream().map(Member::toClusterMember).sorted(Comparator.comparing(ClusterMember::name)).toList());
+		given(memberlist.gossipMembers())
+			.willReturn(all.stream().filter((member) -> member.status().isPresent()).toList());
 		given(memberlist.localMember()).willReturn(members[0]);
 		Map<String, Member> byName = all.stream().collect(Collectors.toMap(Member::name, Function.identity()));
 		given(memberlist.member(anyString()))

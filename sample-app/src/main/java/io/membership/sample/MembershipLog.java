@@ -5,8 +5,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import io.membership.ClusterMember;
+import io.membership.MemberStatus;
 import io.membership.internal.SafeText;
 import io.membership.spring.ClusterTemplate;
+import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberJoinedEvent;
 import io.membership.spring.event.MemberLeftEvent;
@@ -14,9 +16,8 @@ import io.membership.spring.event.MemberReapedEvent;
 import io.membership.spring.event.MemberRecoveredEvent;
 import io.membership.spring.event.MemberSuspectedEvent;
 import io.membership.spring.event.MemberUpdatedEvent;
-import io.membership.spring.event.MembershipEvent;
+import io.membership.spring.event.MemberlistMessageEvent;
 import io.membership.spring.event.UserEvent;
-import io.membership.spring.event.UserMessageEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,8 +26,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Logs membership changes, with one listener for each event type, and messages. An
- * application that treats all changes alike can listen to {@link MembershipEvent}
- * instead.
+ * application that treats all changes alike can listen to {@link MemberEvent} instead.
  */
 @Component
 class MembershipLog {
@@ -86,11 +86,11 @@ class MembershipLog {
 
 	/** Hears messages of memberlist's protocol, which has no user events. */
 	@EventListener
-	void received(UserMessageEvent event) {
+	void received(MemberlistMessageEvent event) {
 		logger.info("Message: {}", SafeText.of(event.getText()));
 	}
 
-	private void report(String kind, MembershipEvent event) {
+	private void report(String kind, MemberEvent event) {
 		logger.info("{} {} | {}", SafeText.of(event.getMember().name()), kind, overview());
 	}
 
@@ -107,7 +107,7 @@ class MembershipLog {
 	}
 
 	private static String status(ClusterMember member) {
-		return member.suspect() ? "suspect" : member.status().serfName();
+		return (member.status() == MemberStatus.SUSPECT) ? "suspect" : member.status().serfName();
 	}
 
 	private static String shortened(List<String> names) {

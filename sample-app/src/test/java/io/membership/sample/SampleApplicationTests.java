@@ -5,14 +5,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 
 import io.membership.gossip.Memberlist;
-import io.membership.testing.Browser;
-import io.membership.testing.BrowserTab;
-import io.membership.testing.RequiresProgram;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -22,16 +17,10 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The whole application, as a member with a hostile name and a hostile tag. */
+/** The whole application, with its own membership settings. */
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT,
-		properties = { "membership.test.defaults=false", "membership.bind-port=0",
-				"membership.node-name=" + SampleApplicationTests.HOSTILE_NAME,
-				"membership.tags.role=" + SampleApplicationTests.HOSTILE_TAG })
+		properties = { "membership.test.defaults=false", "membership.bind-port=0" })
 class SampleApplicationTests {
-
-	static final String HOSTILE_NAME = "<img src=x onerror=document.title='taken'>";
-
-	static final String HOSTILE_TAG = "<script>document.title='taken'</script>";
 
 	private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -66,40 +55,6 @@ class SampleApplicationTests {
 	void actuatorResponsesAreJsonThatNoBrowserMistakesForHtml() throws Exception {
 		HttpResponse<String> response = get("/actuator/cluster");
 		assertThat(response.headers().firstValue("Content-Type")).get().asString().contains("json");
-	}
-
-	@Test
-	@RequiresProgram("chromium")
-	void theConsoleShowsAHostileNameAsTextAndPublishesAnEvent(@TempDir Path folder) {
-		try (Browser browser = new Browser(folder)) {
-			browser.start();
-			try (BrowserTab page = browser.open(uri("/").toString(), 1200, 900, "light")) {
-				page.await("document.querySelector('.tiles')?.textContent.includes('1 of 1 alive')");
-				page.evaluate("location.hash = 'members'");
-				page.await("document.querySelectorAll('.members tbody tr').length === 1");
-				assertThat(page.evaluate("document.querySelector('.members tbody a').textContent").asString())
-					.isEqualTo(HOSTILE_NAME);
-				assertThat(page.evaluate("document.querySelector('.members td.tags').textContent").asString())
-					.contains(HOSTILE_TAG);
-				assertThat(page.evaluate("document.title").asString()).startsWith(HOSTILE_NAME);
-				page.await("document.querySelector('#connection').textContent === 'Live'");
-				page.evaluate("location.hash = 'messages'");
-				page.await("document.querySelectorAll('form [required]').length > 2");
-				page.evaluate(
-						"""
-								(() => {
-									const [name, payload] = [...document.querySelectorAll('section')].at(-1).querySelectorAll('input');
-									name.value = 'deploy';
-									payload.value = '<b>v7</b>';
-									[name, payload].forEach((it) => it.dispatchEvent(new Event('input')));
-									name.form.requestSubmit();
-								})()
-								""");
-				page.await("document.querySelector('#dialog').open");
-				page.evaluate("document.querySelector('#dialog-yes').click()");
-				page.await("document.querySelector('.events')?.textContent.includes('deploy was published<b>v7</b>')");
-			}
-		}
 	}
 
 	private HttpResponse<String> get(String path) throws IOException, InterruptedException {

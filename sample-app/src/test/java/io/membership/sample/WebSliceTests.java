@@ -1,12 +1,14 @@
 package io.membership.sample;
 
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
+import io.membership.ClusterMember;
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEvent;
-import io.membership.cluster.Cluster;
+import io.membership.spring.ClusterTemplate;
 import io.membership.test.AutoConfigureMembership;
 import io.membership.test.TestCluster;
 import io.membership.test.TestMember;
@@ -17,7 +19,11 @@ import org.springframework.boot.webmvc.test.autoconfigure.WebMvcTest;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
 import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -26,13 +32,14 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 @WebMvcTest(properties = "membership.remote-events.enabled=true")
 @AutoConfigureMembership(members = 1)
 @DirtiesContext
+@Import(WebSliceTests.SelfController.class)
 class WebSliceTests {
 
 	@Autowired
 	private TestCluster cluster;
 
 	@Test
-	void theApplicationIsAMember(@Autowired Cluster application) {
+	void theApplicationIsAMember(@Autowired ClusterTemplate application) {
 		assertThat(application.members()).hasSize(2);
 	}
 
@@ -54,6 +61,31 @@ class WebSliceTests {
 		member.sendRemoteEvent(new PriceChanged("coffee"));
 		assertThat(received.poll(1, TimeUnit.MINUTES)).isEqualTo("member-1 coffee");
 		assertThatIllegalArgumentException().isThrownBy(() -> member.sendRemoteEvent("tea"));
+	}
+
+	@Test
+	void aControllerReturnsAMemberAsJson(@Autowired MockMvcTester mvc, @Autowired ClusterTemplate application) {
+		application.updateTags(Map.of("tier", "web"));
+		ClusterMember self = application.self();
+		var json = assertThat(mvc.get().uri("/self")).bodyJson();
+		json.extractingPath("$")
+			.asMap()
+			.containsOnlyKeys("name", "address", "tags", "status", "since", "failureConfirmed")
+			.containsEntry("name", self.name())
+			.containsEntry("address", "127.0.0.1:" + self.address().getPort())
+			.containsEntry("tags", self.tags())
+			.containsEntry("status", "ALIVE")
+			.containsEntry("since", self.since().toString());
+	}
+
+	@RestController
+	record SelfController(ClusterTemplate cluster) {
+
+		@GetMapping("/self")
+		ClusterMember self() {
+			return this.cluster.self();
+		}
+
 	}
 
 	@RemoteEvent

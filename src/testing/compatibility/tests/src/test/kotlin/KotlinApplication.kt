@@ -43,7 +43,7 @@ class KotlinApplication(val template: ClusterTemplate, val manual: Steps) {
 
 	@GetMapping("/query/{name}")
 	fun query(@PathVariable("name") name: String) =
-		template.query(mapOf(), name, "pear", String::class.java, Duration.ofSeconds(5)).values.toList()
+		template.query(name).payload("pear").timeout(Duration.ofSeconds(5)).answers(String::class.java).values.toList()
 
 	@GetMapping("/publish")
 	fun publish() = listOf("300", "fail", "0").onEach { template.publish("pause", it).join() }

@@ -5,6 +5,7 @@ import java.util.Map;
 
 import io.membership.gossip.Member;
 import io.membership.gossip.internal.node.ChannelSupport;
+import io.membership.internal.SortedTags;
 import io.membership.internal.wire.Tags;
 import io.membership.internal.wire.WireException;
 import org.slf4j.Logger;
@@ -34,18 +35,18 @@ public record AnnouncedTags(Map<String, String> own, boolean channels, long runI
 	public static AnnouncedTags of(Map<String, String> all) {
 		String tag = all.get(ChannelSupport.TAG);
 		if (tag == null) {
-			return all.isEmpty() ? NONE : new AnnouncedTags(sorted(all), false, 0);
+			return all.isEmpty() ? NONE : new AnnouncedTags(SortedTags.sorted(all), false, 0);
 		}
 		Map<String, String> own = new HashMap<>(all);
 		own.remove(ChannelSupport.TAG);
 		long run = run(tag);
-		return new AnnouncedTags(sorted(own), run >= 0, Math.abs(run));
+		return new AnnouncedTags(SortedTags.sorted(own), run >= 0, Math.abs(run));
 	}
 
 	/** Returns all tags of a member, sorted by name; none if they are malformed. */
 	public static Map<String, String> decode(Member member) {
 		try {
-			return sorted(Tags.decode(member.metadata()));
+			return SortedTags.sorted(Tags.decode(member.metadata()));
 		}
 		catch (WireException ex) {
 			logger.debug("Tags of {} cannot be decoded", member);
@@ -59,14 +60,6 @@ public record AnnouncedTags(Map<String, String> own, boolean channels, long runI
 	 */
 	public static String channelsTag(long runId) {
 		return Long.toString(runId, RUN_ID_RADIX);
-	}
-
-	/** Returns an immutable copy, sorted by name. */
-	public static Map<String, String> sorted(Map<String, String> tags) {
-		if (tags instanceof SortedTags) {
-			return tags;
-		}
-		return tags.isEmpty() ? Map.of() : new SortedTags(tags);
 	}
 
 	private static long run(String tag) {

@@ -1,8 +1,8 @@
 /**
  * The protocol's environment: time, timers, randomness, an executor for work that may
  * block, and a transport that carries whole packets and whole stream frames. {@code
- * io.membership.internal.netty} implements it for real networks, {@code io.membership.simulation}
- * for simulated ones.
+ * io.membership.internal.netty} implements it for real networks,
+ * {@code io.membership.simulation} for simulated ones.
  */
 @NullMarked
 package io.membership.internal.runtime;

@@ -143,12 +143,12 @@ public final class CompositeSeedProvider implements SeedProvider {
 			}
 			this.last = new Diagnosis.Provider(SafeText.of(this.provider.description()), found,
 					new Diagnosis.Attempt(Instant.now(), (problem != null) ? SafeText.of(problem) : null));
-			tell(problem);
+			log(problem);
 			return problem;
 		}
 
 		/** Logs once when a problem starts and once when it ends. */
-		private void tell(@Nullable String problem) {
+		private void log(@Nullable String problem) {
 			String name = SafeText.of(this.provider.description());
 			if (problem == null) {
 				if (this.failing) {

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterScenario;
 import io.membership.cluster.QueryRequest;
+import io.membership.cluster.SerfEvent;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -65,11 +65,11 @@ class TraceParentTests extends ClusterScenario {
 
 	/** The user events and queries that a member has received, each with its span. */
 	private static List<String> spans(SimulatedMember node) {
-		return node.events().stream().mapMulti((ClusterEvent event, Consumer<String> spans) -> {
-			if (event instanceof ClusterEvent.User user) {
+		return node.events().stream().mapMulti((SerfEvent event, Consumer<String> spans) -> {
+			if (event instanceof SerfEvent.User user) {
 				spans.accept(user.name() + " " + user.traceParent());
 			}
-			else if (event instanceof ClusterEvent.Query query) {
+			else if (event instanceof SerfEvent.Query query) {
 				spans.accept(query.query().name() + " " + query.query().traceParent().orElse(null));
 			}
 		}).toList();

@@ -13,7 +13,7 @@ import io.membership.MemberStatus;
 import io.membership.TlsEngines;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.testing.TestCertificates;
 import org.junit.jupiter.api.AfterEach;
@@ -72,10 +72,10 @@ class TlsClusterTests {
 			.withTransport((transport) -> transport.withTls(engines));
 		Cluster member = Cluster.create(ClusterConfig.of(config), this.transports);
 		member.subscribe((event) -> {
-			if (event instanceof ClusterEvent.User) {
+			if (event instanceof SerfEvent.User) {
 				this.receivers.add(config.name());
 			}
-			else if (event instanceof ClusterEvent.MembersChanged changed && changed.type() == MemberChange.FAILED) {
+			else if (event instanceof SerfEvent.MembersChanged changed && changed.type() == MemberChange.FAILED) {
 				changed.members().forEach((gone) -> this.failed.add(gone.name()));
 			}
 		});

@@ -2,8 +2,8 @@ package io.membership.spring.autoconfigure;
 
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.EventsConfig;
-import io.membership.cluster.MembersConfig;
 import io.membership.cluster.QueryLimits;
+import io.membership.cluster.RetentionConfig;
 import io.membership.cluster.SnapshotConfig;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.spring.internal.properties.EventsProperties;
@@ -29,7 +29,7 @@ final class ClusterConfigMapper {
 				from.coordinates());
 	}
 
-	private MembersConfig members(MembersConfig defaults) {
+	private RetentionConfig members(RetentionConfig defaults) {
 		MembersProperties from = this.properties.members();
 		return defaults.withReconnectTimeout(from.reconnectTimeout())
 			.withTombstoneTimeout(from.tombstoneTimeout())

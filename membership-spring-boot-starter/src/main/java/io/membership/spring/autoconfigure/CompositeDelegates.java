@@ -53,7 +53,7 @@ final class CompositeDelegates {
 
 	static @Nullable EventDelegate events(Stream<EventDelegate> beans) {
 		List<EventDelegate> all = beans.toList();
-		return all.isEmpty() ? null : (event) -> tell(all, (delegate) -> delegate.memberEvent(event));
+		return all.isEmpty() ? null : (event) -> notifyEach(all, (delegate) -> delegate.memberEvent(event));
 	}
 
 	static @Nullable UserDelegate user(Stream<UserDelegate> beans) {
@@ -76,7 +76,7 @@ final class CompositeDelegates {
 		return all.isEmpty() ? null : (overhead, limit) -> {
 			List<byte[]> messages = new ArrayList<>();
 			try {
-				tell(all, (delegate) -> messages.addAll(delegate.broadcasts(overhead,
+				notifyEach(all, (delegate) -> messages.addAll(delegate.broadcasts(overhead,
 						limit - messages.stream().mapToInt((message) -> message.length + overhead).sum())));
 			}
 			catch (RuntimeException ex) {
@@ -92,7 +92,8 @@ final class CompositeDelegates {
 
 	static @Nullable ConflictDelegate conflict(Stream<ConflictDelegate> beans) {
 		List<ConflictDelegate> all = beans.toList();
-		return all.isEmpty() ? null : (existing, other) -> tell(all, (delegate) -> delegate.conflict(existing, other));
+		return all.isEmpty() ? null
+				: (existing, other) -> notifyEach(all, (delegate) -> delegate.conflict(existing, other));
 	}
 
 	static @Nullable MergeDelegate merge(Stream<MergeDelegate> beans) {
@@ -117,7 +118,7 @@ final class CompositeDelegates {
 
 	static @Nullable PingDelegate ping(Stream<PingDelegate> beans) {
 		List<PingDelegate> all = beans.toList();
-		return all.isEmpty() ? null : (member, roundTrip, payload) -> tell(all,
+		return all.isEmpty() ? null : (member, roundTrip, payload) -> notifyEach(all,
 				(delegate) -> delegate.pingCompleted(member, roundTrip, payload.clone()));
 	}
 
@@ -126,7 +127,7 @@ final class CompositeDelegates {
 		return all.isEmpty() ? null : new CompositeObserver(all);
 	}
 
-	static <T> void tell(List<T> all, Consumer<T> message) {
+	static <T> void notifyEach(List<T> all, Consumer<T> message) {
 		List<RuntimeException> failures = new ArrayList<>(0);
 		for (T one : all) {
 			try {
@@ -147,7 +148,7 @@ final class CompositeDelegates {
 
 		@Override
 		public void probeRoundTrip(Duration duration) {
-			tell(this.all, (observer) -> observer.probeRoundTrip(duration));
+			notifyEach(this.all, (observer) -> observer.probeRoundTrip(duration));
 		}
 
 	}

@@ -33,7 +33,7 @@ final class CompositeUserDelegate implements UserDelegate {
 
 	@Override
 	public void message(byte[] message) {
-		CompositeDelegates.tell(this.all, (delegate) -> delegate.message(message.clone()));
+		CompositeDelegates.notifyEach(this.all, (delegate) -> delegate.message(message.clone()));
 	}
 
 	@Override
@@ -43,7 +43,7 @@ final class CompositeUserDelegate implements UserDelegate {
 
 	@Override
 	public void mergeRemoteState(byte[] state, boolean join) {
-		CompositeDelegates.tell(this.all, (delegate) -> delegate.mergeRemoteState(state.clone(), join));
+		CompositeDelegates.notifyEach(this.all, (delegate) -> delegate.mergeRemoteState(state.clone(), join));
 	}
 
 	/** Returns whether the class overrides the empty default. */

@@ -4,6 +4,7 @@ import io.membership.cluster.Cluster;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.PayloadCodec;
+import io.membership.spring.internal.DefaultClusterTemplate;
 import io.membership.spring.internal.Payloads;
 import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.spring.internal.handler.HandlerMethodDispatcher;
@@ -40,7 +41,7 @@ class MessagingConfiguration {
 	@ConditionalOnMissingBean
 	ClusterTemplate membershipClusterTemplate(ClusterRuntime runtime, Payloads payloads,
 			ObjectProvider<MessageObserver> observer) {
-		return new ClusterTemplate(runtime.node().membership(), payloads,
+		return new DefaultClusterTemplate(runtime.node().membership(), payloads,
 				observer.getIfAvailable(() -> MessageObserver.NONE));
 	}
 

@@ -9,7 +9,7 @@ import io.membership.ClusterMember;
  *
  * @since 0.1.0
  */
-public final class MemberFailedEvent extends MembershipEvent {
+public final class MemberFailedEvent extends MemberEvent {
 
 	/**
 	 * Creates the event.

@@ -7,7 +7,7 @@ import io.membership.ClusterMember;
  *
  * @since 0.1.0
  */
-public final class MemberJoinedEvent extends MembershipEvent {
+public final class MemberJoinedEvent extends MemberEvent {
 
 	/**
 	 * Creates the event.

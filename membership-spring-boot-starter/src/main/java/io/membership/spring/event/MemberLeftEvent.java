@@ -8,7 +8,7 @@ import io.membership.ClusterMember;
  *
  * @since 0.1.0
  */
-public final class MemberLeftEvent extends MembershipEvent {
+public final class MemberLeftEvent extends MemberEvent {
 
 	/**
 	 * Creates the event.

@@ -8,7 +8,7 @@ import io.membership.ClusterMember;
  *
  * @since 0.1.0
  */
-public final class MemberReapedEvent extends MembershipEvent {
+public final class MemberReapedEvent extends MemberEvent {
 
 	/**
 	 * Creates the event.

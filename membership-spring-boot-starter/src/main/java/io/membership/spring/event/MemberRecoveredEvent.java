@@ -7,7 +7,7 @@ import io.membership.ClusterMember;
  *
  * @since 0.1.0
  */
-public final class MemberRecoveredEvent extends MembershipEvent {
+public final class MemberRecoveredEvent extends MemberEvent {
 
 	/**
 	 * Creates the event.

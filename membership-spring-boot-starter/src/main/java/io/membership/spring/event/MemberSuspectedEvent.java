@@ -8,7 +8,7 @@ import io.membership.ClusterMember;
  *
  * @since 0.1.0
  */
-public final class MemberSuspectedEvent extends MembershipEvent {
+public final class MemberSuspectedEvent extends MemberEvent {
 
 	/**
 	 * Creates the event.

@@ -14,7 +14,7 @@ import io.membership.MemberStatus;
  *
  * @since 0.1.0
  */
-public final class MemberUpdatedEvent extends MembershipEvent {
+public final class MemberUpdatedEvent extends MemberEvent {
 
 	private final ClusterMember previousMember;
 

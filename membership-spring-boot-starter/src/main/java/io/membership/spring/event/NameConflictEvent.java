@@ -2,7 +2,7 @@ package io.membership.spring.event;
 
 import java.net.InetSocketAddress;
 
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 
 import org.springframework.context.ApplicationEvent;
 
@@ -14,13 +14,13 @@ import org.springframework.context.ApplicationEvent;
  */
 public final class NameConflictEvent extends ApplicationEvent {
 
-	private final ClusterEvent.NameConflict conflict;
+	private final SerfEvent.NameConflict conflict;
 
 	/**
 	 * Creates the event.
 	 * @param conflict the conflict
 	 */
-	public NameConflictEvent(ClusterEvent.NameConflict conflict) {
+	public NameConflictEvent(SerfEvent.NameConflict conflict) {
 		super(conflict);
 		this.conflict = conflict;
 	}

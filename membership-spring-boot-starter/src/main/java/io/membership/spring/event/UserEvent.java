@@ -3,7 +3,7 @@ package io.membership.spring.event;
 import java.nio.charset.StandardCharsets;
 
 import io.membership.Internal;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
 
@@ -17,13 +17,13 @@ import org.springframework.context.ApplicationEvent;
  */
 public final class UserEvent extends ApplicationEvent {
 
-	private final ClusterEvent.User event;
+	private final SerfEvent.User event;
 
 	/**
 	 * Creates the event.
 	 * @param event the user event
 	 */
-	public UserEvent(ClusterEvent.User event) {
+	public UserEvent(SerfEvent.User event) {
 		super(event);
 		this.event = event;
 	}

@@ -9,6 +9,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.internal.coordinate.Coordinate;
+import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.Membership;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ public record LocalNode(Membership membership) {
 	 */
 	public Optional<ClusterMember> member(String name) {
 		return (this.membership instanceof Cluster cluster) ? cluster.member(name)
-				: memberlist().member(name).map(ClusterMember::of);
+				: memberlist().member(name).map(Member::toClusterMember);
 	}
 
 	/**

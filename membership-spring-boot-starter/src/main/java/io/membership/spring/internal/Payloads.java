@@ -9,6 +9,8 @@ import io.membership.spring.PayloadCodec;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.core.ResolvableType;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
@@ -94,9 +96,17 @@ public final class Payloads implements AopInfrastructureBean {
 	}
 
 	/** Rejects a raw type such as {@code List}, whose elements would arrive as maps. */
-	public static void checkAnswerType(Class<?> type) {
-		Assert.isTrue(type.getTypeParameters().length == 0, () -> "The answer type " + type.getName()
-				+ " does not state its element type. Use an array such as Room[].class, or wrap the answer in a record");
+	static Type answerType(ParameterizedTypeReference<?> reference) {
+		Type type = reference.getType();
+		Assert.isTrue(!(type instanceof Class<?> raw) || raw.getTypeParameters().length == 0, () -> "The answer type "
+				+ type.getTypeName()
+				+ " does not state its element type. Pass a ParameterizedTypeReference to ask(member, name).answer or query(name).answers, or use an array such as Room[].class");
+		return type;
+	}
+
+	/** Returns whether an empty payload is a value of the type. */
+	static boolean hasEmptyValue(Type type) {
+		return isBytesOrText(type) || ResolvableType.forType(type).toClass() == Optional.class;
 	}
 
 	private static boolean isBytesOrText(Type type) {

@@ -11,7 +11,7 @@ import io.membership.gossip.BroadcastDelegate;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.GossipObserver;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MemberlistFixture;
 import io.membership.gossip.MetadataDelegate;
 import io.membership.gossip.UserDelegate;
@@ -83,7 +83,7 @@ class CompositeDelegatesTests {
 			throw new IllegalArgumentException("broken");
 		}, (event) -> this.told.add("3")));
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> delegate.memberEvent(new MemberEvent(MemberChange.JOINED, this.member)))
+			.isThrownBy(() -> delegate.memberEvent(new MemberlistEvent(MemberChange.JOINED, this.member)))
 			.withMessage("broken");
 		assertThat(this.told).containsExactly("1", "3");
 	}

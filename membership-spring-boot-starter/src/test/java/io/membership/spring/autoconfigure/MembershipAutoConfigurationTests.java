@@ -92,7 +92,7 @@ class MembershipAutoConfigurationTests {
 			Cluster cluster = context.getBean(Cluster.class);
 			assertThat(context.getBean(Memberlist.class)).isSameAs(cluster.memberlist());
 			assertThat(cluster.memberlist().isRunning()).isTrue();
-			await("the members").until(() -> !cluster.members().isEmpty());
+			await("the members").until(() -> !cluster.allMembers().isEmpty());
 		});
 	}
 

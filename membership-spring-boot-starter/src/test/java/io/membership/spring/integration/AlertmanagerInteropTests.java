@@ -51,7 +51,7 @@ class AlertmanagerInteropTests {
 		this.member = this.application.getBean(Memberlist.class);
 		this.alertmanager = new Alertmanager(this.folder, address());
 		this.alertmanager.start();
-		await("both to see each other").until(() -> this.member.members().size() == 2
+		await("both to see each other").until(() -> this.member.gossipMembers().size() == 2
 				&& this.alertmanager.peers().contains(address()) && this.alertmanager.peers().size() == 2);
 	}
 
@@ -63,7 +63,7 @@ class AlertmanagerInteropTests {
 
 	@Test
 	void packetsFlowInBothDirectionsAndACrashOfAlertmanagerIsNoticed() {
-		Member other = this.member.members()
+		Member other = this.member.gossipMembers()
 			.stream()
 			.filter((each) -> !each.name().equals("application"))
 			.findFirst()
@@ -71,7 +71,7 @@ class AlertmanagerInteropTests {
 		assertThat(other.address()).hasToString("/" + this.alertmanager.address());
 		await("an answer").ignoreExceptions().until(() -> this.member.ping(other).join().toNanos() > 0);
 		this.alertmanager.kill();
-		await("the failure").until(() -> this.member.members().size() == 1);
+		await("the failure").until(() -> this.member.gossipMembers().size() == 1);
 	}
 
 	@Test

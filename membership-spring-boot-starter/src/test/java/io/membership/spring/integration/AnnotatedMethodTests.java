@@ -92,11 +92,15 @@ class AnnotatedMethodTests {
 		with(QueryMethods.class, (template, methods) -> {
 			assertThat(answers(template, "text")).containsExactly("hello you");
 			assertThat(answers(template, "json")).containsExactly("{\"value\":0.5}");
-			assertThat(template.query(Map.of(), "json", "you", Load.class, DEADLINE)).containsValue(new Load(0.5));
+			assertThat(template.query("json").payload("you").timeout(DEADLINE).answers(Load.class))
+				.containsValue(new Load(0.5));
 			assertThat(answers(template, "later")).containsExactly("promised");
 			assertThat(answers(template, "by-event")).containsExactly("from self");
-			assertThat(template.query(Map.of(), "bytes", new byte[] { 7 }, byte[].class, DEADLINE).get("self"))
-				.containsExactly(7);
+			assertThat(template.query("bytes")
+				.payload(new byte[] { 7 })
+				.timeout(DEADLINE)
+				.answers(byte[].class)
+				.get("self")).containsExactly(7);
 		});
 	}
 
@@ -115,14 +119,14 @@ class AnnotatedMethodTests {
 	@Test
 	void anEmptyMonoDoesNotAnswerAndAFailedOneIsLogged(CapturedOutput output) {
 		with(ReactiveMethods.class, (template, methods) -> {
-			assertThat(template.query(Map.of(), "empty", null, String.class, Duration.ofMillis(300))).isEmpty();
+			assertThat(template.query("empty").timeout(Duration.ofMillis(300)).answers(String.class)).isEmpty();
 			// A loaded machine may skip a query whose deadline has passed.
 			eventually(() -> {
-				assertThat(template.query(Map.of(), "void", null, String.class, Duration.ofMillis(300))).isEmpty();
+				assertThat(template.query("void").timeout(Duration.ofMillis(300)).answers(String.class)).isEmpty();
 				assertThat(methods.subscribed).isTrue();
 			});
-			assertThat(template.query(Map.of(), "failed", null, String.class, DEADLINE)).isEmpty();
-			assertThat(template.query(Map.of(), "undeclared-flux", null, String.class, DEADLINE)).isEmpty();
+			assertThat(template.query("failed").timeout(DEADLINE).answers(String.class)).isEmpty();
+			assertThat(template.query("undeclared-flux").timeout(DEADLINE).answers(String.class)).isEmpty();
 			eventually(() -> assertThat(output).contains("ReactiveMethods.failed has failed for 'failed'")
 				.contains("ReactiveMethods.undeclaredFlux has failed for 'undeclared-flux'"));
 		});
@@ -138,8 +142,9 @@ class AnnotatedMethodTests {
 	@Test
 	void anUnansweredQueryEndsAtItsDeadline() {
 		with(QueryMethods.class, (template, methods) -> {
-			assertThat(template.query(Map.of(), "nothing", "you", String.class, Duration.ofMillis(300))).isEmpty();
-			assertThat(template.query(Map.of(), "nobody", null, String.class, Duration.ofMillis(300))).isEmpty();
+			assertThat(template.query("nothing").payload("you").timeout(Duration.ofMillis(300)).answers(String.class))
+				.isEmpty();
+			assertThat(template.query("nobody").timeout(Duration.ofMillis(300)).answers(String.class)).isEmpty();
 		});
 	}
 
@@ -147,11 +152,11 @@ class AnnotatedMethodTests {
 	void anAnswerThatIsTooLargeOrCannotBeProducedIsLogged(CapturedOutput output) {
 		with(QueryMethods.class, (template, methods) -> {
 			eventually(() -> {
-				assertThat(template.query(Map.of(), "large", null, String.class, Duration.ofMillis(300))).isEmpty();
+				assertThat(template.query("large").timeout(Duration.ofMillis(300)).answers(String.class)).isEmpty();
 				assertThat(output).contains("QueryMethods.large to the query 'large' was not sent");
 			});
-			assertThat(template.query(Map.of(), "broken", null, String.class, DEADLINE)).isEmpty();
-			assertThat(template.query(Map.of(), "broken-later", null, String.class, DEADLINE)).isEmpty();
+			assertThat(template.query("broken").timeout(DEADLINE).answers(String.class)).isEmpty();
+			assertThat(template.query("broken-later").timeout(DEADLINE).answers(String.class)).isEmpty();
 			eventually(() -> assertThat(output).contains("exceeds limit of 1048576 bytes")
 				.contains("QueryMethods.broken has failed for 'broken'")
 				.contains("QueryMethods.brokenLater has failed for 'broken-later'"));
@@ -162,7 +167,7 @@ class AnnotatedMethodTests {
 	@ValueSource(strings = { "broken", "broken-later" })
 	void theSenderOfAQueryLearnsThatAMethodHasFailedAndDoesNotWait(String name, CapturedOutput output) {
 		with(QueryMethods.class, (template, methods) -> {
-			assertThat(template.query(Map.of(), name, null, String.class, Duration.ofMinutes(10))).isEmpty();
+			assertThat(template.query(name).timeout(Duration.ofMinutes(10)).answers(String.class)).isEmpty();
 			assertThat(output).contains("has no answer to the query '" + name + "': its handler has failed");
 		});
 	}
@@ -184,7 +189,7 @@ class AnnotatedMethodTests {
 				.withPropertyValues("membership.node-name=other", "membership.join=" + address)
 				.run((other) -> {
 					eventually(() -> assertThat(List.of(one, other))
-						.allMatch((each) -> each.getBean(Cluster.class).memberlist().members().size() == 2));
+						.allMatch((each) -> each.getBean(Cluster.class).memberlist().gossipMembers().size() == 2));
 					one.getBean(ClusterTemplate.class).publish("ask", null).join();
 					for (AskingMethods methods : List.of(one.getBean(AskingMethods.class),
 							other.getBean(AskingMethods.class))) {
@@ -211,7 +216,8 @@ class AnnotatedMethodTests {
 			assertThatIllegalArgumentException().isThrownBy(() -> template.publish("deploy", "x".repeat(513)))
 				.withMessageContaining("512");
 			assertThatIllegalArgumentException()
-				.isThrownBy(() -> template.query(Map.of(), "text", "x".repeat(2000), String.class, DEADLINE))
+				.isThrownBy(
+						() -> template.query("text").payload("x".repeat(2000)).timeout(DEADLINE).answers(String.class))
 				.withMessageContaining("1024");
 		});
 	}
@@ -262,7 +268,7 @@ class AnnotatedMethodTests {
 	}
 
 	private static List<String> answers(ClusterTemplate template, String name) {
-		return List.copyOf(template.query(Map.of(), name, "you", String.class, DEADLINE).values());
+		return List.copyOf(template.query(name).payload("you").timeout(DEADLINE).answers(String.class).values());
 	}
 
 	private static <T> T poll(BlockingQueue<T> queue) {

@@ -16,12 +16,12 @@ import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberJoinedEvent;
 import io.membership.spring.event.MemberLeftEvent;
 import io.membership.spring.event.MemberUpdatedEvent;
-import io.membership.spring.event.MembershipEvent;
-import io.membership.spring.event.UserMessageEvent;
+import io.membership.spring.event.MemberlistMessageEvent;
 import io.membership.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -61,7 +61,7 @@ class ClusterIntegrationTests {
 		ConfigurableApplicationContext second = start("second", joining(first));
 		Memberlist one = first.getBean(Memberlist.class);
 		Memberlist two = second.getBean(Memberlist.class);
-		await("the members").until(() -> one.members().size() == 2 && two.members().size() == 2);
+		await("the members").until(() -> one.gossipMembers().size() == 2 && two.gossipMembers().size() == 2);
 		assertThat(two.member("first")).get().extracting(Member::metadataAsText).isEqualTo("role=web");
 		eventually(
 				() -> assertThat(names(first, MemberJoinedEvent.class)).containsExactlyInAnyOrder("first", "second"));
@@ -93,8 +93,8 @@ class ClusterIntegrationTests {
 		ConfigurableApplicationContext stranger = start("stranger", joining(first));
 		properties.put("membership.encryption.keys", key);
 		ConfigurableApplicationContext second = start("second", properties);
-		assertThat(second.getBean(Memberlist.class).members()).hasSize(2);
-		assertThat(stranger.getBean(Memberlist.class).members()).hasSize(1);
+		assertThat(second.getBean(Memberlist.class).gossipMembers()).hasSize(2);
+		assertThat(stranger.getBean(Memberlist.class).gossipMembers()).hasSize(1);
 	}
 
 	@Test
@@ -103,7 +103,7 @@ class ClusterIntegrationTests {
 		Map<String, Object> properties = new HashMap<>(joining(first));
 		properties.put("membership.wait-for-join", "2m");
 		ConfigurableApplicationContext second = start("second", properties);
-		assertThat(second.getBean(Memberlist.class).members()).hasSize(2);
+		assertThat(second.getBean(Memberlist.class).gossipMembers()).hasSize(2);
 	}
 
 	@Test
@@ -122,7 +122,7 @@ class ClusterIntegrationTests {
 		CountDownLatch blocked = new CountDownLatch(1);
 		SpringApplication application = application();
 		application.addInitializers((context) -> context.addApplicationListener((event) -> {
-			if (event instanceof MembershipEvent) {
+			if (event instanceof MemberEvent) {
 				blocked.countDown();
 				awaitUninterruptibly(unblock);
 			}
@@ -130,7 +130,7 @@ class ClusterIntegrationTests {
 		ConfigurableApplicationContext second = start(application, "second", joining(first));
 		open(blocked, "the listener to be called");
 		Memberlist one = first.getBean(Memberlist.class);
-		await("the members").until(() -> one.members().size() == 2);
+		await("the members").until(() -> one.gossipMembers().size() == 2);
 		awaitProbes(one, second.getBean(Memberlist.class));
 		assertThat(names(first, MemberFailedEvent.class)).isEmpty();
 		assertThat(one.count(MemberStatus.ALIVE)).isEqualTo(2);
@@ -143,8 +143,8 @@ class ClusterIntegrationTests {
 	void aQuietClusterLogsAFewLinesAndThenNothing(CapturedOutput output) {
 		ConfigurableApplicationContext first = start("first", Map.of());
 		ConfigurableApplicationContext second = start("second", joining(first));
-		await("the members").until(() -> second.getBean(Memberlist.class).members().size() == 2
-				&& first.getBean(Memberlist.class).members().size() == 2);
+		await("the members").until(() -> second.getBean(Memberlist.class).gossipMembers().size() == 2
+				&& first.getBean(Memberlist.class).gossipMembers().size() == 2);
 		long before = lines(output);
 		assertThat(before).isLessThan(20);
 		awaitProbes(first.getBean(Memberlist.class), second.getBean(Memberlist.class));
@@ -192,7 +192,7 @@ class ClusterIntegrationTests {
 				"127.0.0.1:" + seed.getBean(Memberlist.class).localMember().address().getPort());
 	}
 
-	private static List<String> names(ConfigurableApplicationContext context, Class<? extends MembershipEvent> type) {
+	private static List<String> names(ConfigurableApplicationContext context, Class<? extends MemberEvent> type) {
 		Application application = context.getBean(Application.class);
 		synchronized (application.events) {
 			return application.events.stream()
@@ -219,17 +219,17 @@ class ClusterIntegrationTests {
 	@ImportAutoConfiguration(MembershipAutoConfiguration.class)
 	static class Application {
 
-		final List<MembershipEvent> events = Collections.synchronizedList(new ArrayList<>());
+		final List<MemberEvent> events = Collections.synchronizedList(new ArrayList<>());
 
 		final List<String> messages = Collections.synchronizedList(new ArrayList<>());
 
 		@EventListener
-		void on(MembershipEvent event) {
+		void on(MemberEvent event) {
 			this.events.add(event);
 		}
 
 		@EventListener
-		void on(UserMessageEvent event) {
+		void on(MemberlistMessageEvent event) {
 			this.messages.add(event.getText());
 		}
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,6 +18,7 @@ import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.spring.ClusterTemplate;
+import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.OnQuery;
 import io.membership.spring.QueryHandlerException;
 import io.membership.spring.QueryTimeoutException;
@@ -29,6 +31,7 @@ import io.membership.testing.SerfAgent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mockito.Answers;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -37,6 +40,7 @@ import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.ParameterizedTypeReference;
 
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,6 +48,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.entry;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /** The one bean that applications use, on real members. */
 class ClusterTemplateTests {
@@ -51,6 +58,9 @@ class ClusterTemplateTests {
 	private static final Duration LIMIT = Eventually.LIMIT;
 
 	private static final Duration FOREVER = Duration.ofHours(1);
+
+	private static final ParameterizedTypeReference<List<Room>> ROOMS = new ParameterizedTypeReference<>() {
+	};
 
 	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
 
@@ -75,6 +85,7 @@ class ClusterTemplateTests {
 		eventually(() -> assertThat(a.member("b").orElseThrow().tags()).isEqualTo(Map.of("version", "2")));
 		this.contexts.get(2).getBean(Cluster.class).announceLeave();
 		eventually(() -> assertThat(a.members()).extracting(ClusterMember::name).containsExactly("a", "b"));
+		assertThat(this.contexts.get(0).getBean(Cluster.class).members()).isEqualTo(a.members());
 		assertThat(a.allMembers()).hasSize(3);
 	}
 
@@ -82,11 +93,13 @@ class ClusterTemplateTests {
 	void aQueryReturnsTheAnswersOfTheMatchingMembersByName() {
 		ClusterTemplate a = start("a", "membership.tags.version=1x0");
 		start("b", "membership.tags.version=1.0");
-		assertThat(a.query(Map.of(), "name", null, String.class, LIMIT)).containsExactly(entry("a", "a"),
+		assertThat(a.query("name").timeout(LIMIT).answers(String.class)).containsExactly(entry("a", "a"),
 				entry("b", "b"));
-		assertThat(a.query(Map.of("version", "1.0"), "name", null, String.class, LIMIT)).containsOnlyKeys("b");
-		assertThat(a.query(Map.of("version", "3"), "name", null, String.class, Duration.ofHours(1))).isEmpty();
-		try (Stream<Map.Entry<String, String>> answers = a.stream(Map.of(), "name", null, String.class, LIMIT)) {
+		assertThat(a.query("name").tags(Map.of("version", "1.0")).timeout(LIMIT).answers(String.class))
+			.containsOnlyKeys("b");
+		assertThat(a.query("name").tags(Map.of("version", "3")).timeout(Duration.ofHours(1)).answers(String.class))
+			.isEmpty();
+		try (Stream<Map.Entry<String, String>> answers = a.query("name").timeout(LIMIT).stream(String.class)) {
 			assertThat(answers).containsExactlyInAnyOrder(entry("a", "a"), entry("b", "b"));
 		}
 	}
@@ -95,19 +108,49 @@ class ClusterTemplateTests {
 	void anAnswerThatCannotBeConvertedDoesNotHarmTheOthers() {
 		ClusterTemplate a = start("a");
 		start("7");
-		assertThat(a.query(Map.of(), "name", null, Integer.class, LIMIT)).containsExactly(entry("7", 7));
+		assertThat(a.query("name").timeout(LIMIT).answers(Integer.class)).containsExactly(entry("7", 7));
 	}
 
 	@Test
 	void askingOneMemberCarriesObjectsAndAMebibyteEachWay() {
 		ClusterTemplate a = start("a");
 		start("b");
-		assertThat(a.ask("b", "room", "lobby", Room.class, LIMIT)).isEqualTo(new Room("lobby", "b"));
+		assertThat(a.ask("b", "room").payload("lobby").timeout(LIMIT).answer(Room.class))
+			.isEqualTo(new Room("lobby", "b"));
 		assertThat(a.ask(a.self(), "room", "lobby", Room.class)).isEqualTo(new Room("lobby", "a"));
-		assertThat(a.ask("b", "nothing", null, Void.class, LIMIT)).isNull();
+		assertThat(a.ask("b", "nothing").timeout(LIMIT).answer(Void.class)).isNull();
 		byte[] large = new byte[1024 * 1024];
 		new Random(1).nextBytes(large);
-		assertThat(a.ask("b", "echo", large, byte[].class, LIMIT)).isEqualTo(large);
+		assertThat(a.ask("b", "echo").payload(large).timeout(LIMIT).answer(byte[].class)).isEqualTo(large);
+	}
+
+	@Test
+	void everyKindOfCallReadsAGenericAnswer() {
+		ClusterTemplate a = start("a");
+		ClusterMember b = start("b", "membership.tags.tier=chat").self();
+		List<Room> rooms = List.of(new Room("lobby", "b"));
+		ClusterTemplate.AskSpec call = a.ask(b, "echo").timeout(LIMIT);
+		assertThat(call.payload(rooms).answer(ROOMS)).isEqualTo(rooms);
+		assertThat(call.payload(rooms).answerAsync(ROOMS)).succeedsWithin(LIMIT).isEqualTo(rooms);
+		assertThat(call.payload(b).answer(ClusterMember.class).address()).isEqualTo(b.address());
+		assertThat(call.answer(ROOMS)).isNull();
+		assertThat(call.answer(new ParameterizedTypeReference<Optional<Room>>() {
+		})).isEmpty();
+		ClusterTemplate.QuerySpec query = a.query("echo").tags(b.tags()).payload(rooms).timeout(LIMIT);
+		assertThat(query.answers(ROOMS)).containsExactly(entry("b", rooms));
+		assertThat(query.stream(ROOMS)).containsExactly(entry("b", rooms));
+		ClusterTemplate created = ClusterTemplate.create(this.contexts.get(0).getBean(Cluster.class),
+				new JacksonPayloadCodec());
+		assertThat(created.ask(b, "echo").payload(rooms).timeout(LIMIT).answer(ROOMS)).isEqualTo(rooms);
+	}
+
+	@Test
+	void aFluentCallCanBeStubbedInOneLine() {
+		ClusterTemplate cluster = mock(ClusterTemplate.class, Answers.RETURNS_DEEP_STUBS);
+		ClusterMember member = ClusterMember.of("b", Map.of());
+		List<Room> rooms = List.of(new Room("lobby", "b"));
+		given(cluster.ask(member, "rooms").timeout(any()).answer(ROOMS)).willReturn(rooms);
+		assertThat(cluster.ask(member, "rooms").timeout(LIMIT).answer(ROOMS)).isEqualTo(rooms);
 	}
 
 	@Test
@@ -115,13 +158,13 @@ class ClusterTemplateTests {
 		ClusterTemplate a = start("a");
 		start("b");
 		assertThatExceptionOfType(QueryHandlerException.class)
-			.isThrownBy(() -> a.ask("b", "broken", null, String.class, LIMIT))
+			.isThrownBy(() -> a.ask("b", "broken").timeout(LIMIT).answer(String.class))
 			.withMessage("Member 'b' did not answer 'broken': its handler has failed");
 		assertThatExceptionOfType(UnknownMemberException.class)
-			.isThrownBy(() -> a.ask("c", "name", null, String.class, Duration.ofHours(1)))
+			.isThrownBy(() -> a.ask("c", "name").timeout(Duration.ofHours(1)).answer(String.class))
 			.withMessage("Member 'c' did not answer 'name': it is unknown");
 		assertThatExceptionOfType(QueryTimeoutException.class)
-			.isThrownBy(() -> a.ask("b", "slow", null, String.class, Duration.ofMillis(100)))
+			.isThrownBy(() -> a.ask("b", "slow").timeout(Duration.ofMillis(100)).answer(String.class))
 			.withMessageContaining("@OnQuery");
 	}
 
@@ -129,23 +172,23 @@ class ClusterTemplateTests {
 	void aCallerDoesNotWaitForAMemberThatHasNothingToSay() {
 		ClusterTemplate a = start("a");
 		start("b");
-		assertThat(a.queryAsync(Map.of(), "nothing", null, String.class, FOREVER)).succeedsWithin(LIMIT)
+		assertThat(a.query("nothing").timeout(FOREVER).answersAsync(String.class)).succeedsWithin(LIMIT)
 			.isEqualTo(Map.of());
-		assertThat(a.queryAsync(Map.of(), "missing", null, String.class, FOREVER)).succeedsWithin(LIMIT)
+		assertThat(a.query("missing").timeout(FOREVER).answersAsync(String.class)).succeedsWithin(LIMIT)
 			.isEqualTo(Map.of());
-		assertThat(a.queryAsync(Map.of(), "session", "b", String.class, FOREVER)).succeedsWithin(LIMIT)
+		assertThat(a.query("session").payload("b").timeout(FOREVER).answersAsync(String.class)).succeedsWithin(LIMIT)
 			.isEqualTo(Map.of("b", "for a"));
 		assertThatExceptionOfType(QueryHandlerException.class)
-			.isThrownBy(() -> a.ask("b", "missing", null, String.class, LIMIT))
+			.isThrownBy(() -> a.ask("b", "missing").timeout(LIMIT).answer(String.class))
 			.withMessageContaining("no handler");
 	}
 
 	@Test
 	void aListenerOfQueryEventsCanAnswerAfterItHasReturned() {
 		ClusterTemplate a = start("a", "spring.main.sources=" + Listener.class.getName());
-		CompletableFuture<String> call = a.askAsync("a", "later", null, String.class, LIMIT);
+		CompletableFuture<String> call = a.ask("a", "later").timeout(LIMIT).answerAsync(String.class);
 		QueryEvent event = this.contexts.get(0).getBean(Listener.class).first.join();
-		assertThat(a.ask("a", "name", null, String.class, LIMIT)).isEqualTo("a");
+		assertThat(a.ask("a", "name").timeout(LIMIT).answer(String.class)).isEqualTo("a");
 		event.respond("now");
 		assertThat(call).succeedsWithin(LIMIT).isEqualTo("now");
 	}
@@ -157,9 +200,9 @@ class ClusterTemplateTests {
 		Handlers handlers = this.contexts.get(1).getBean(Handlers.class);
 		List<CompletableFuture<String>> calls = askMany(a, "b", "blocking", 20);
 		eventually(() -> assertThat(handlers.blocked).hasValue(20));
-		assertThat(a.ask("b", "name", null, String.class, LIMIT)).isEqualTo("b");
+		assertThat(a.ask("b", "name").timeout(LIMIT).answer(String.class)).isEqualTo("b");
 		assertThatExceptionOfType(QueryHandlerException.class)
-			.isThrownBy(() -> a.ask("b", "blocking", null, String.class, LIMIT))
+			.isThrownBy(() -> a.ask("b", "blocking").timeout(LIMIT).answer(String.class))
 			.withMessageContaining("membership.queries.max-concurrent-calls");
 		handlers.answer.complete("done");
 		calls.forEach((call) -> assertThat(call).succeedsWithin(LIMIT).isEqualTo("done"));
@@ -176,7 +219,7 @@ class ClusterTemplateTests {
 		eventually(() -> assertThat(handlers).allMatch((each) -> each.blocked.get() == 16));
 		handlers.forEach((each) -> each.answer.complete("go"));
 		eventually(() -> assertThat(calls).allMatch(CompletableFuture::isDone));
-		assertThat(a.ask("b", "forward", "a", String.class, LIMIT)).isEqualTo("a");
+		assertThat(a.ask("b", "forward").payload("a").timeout(LIMIT).answer(String.class)).isEqualTo("a");
 	}
 
 	@Test
@@ -185,11 +228,11 @@ class ClusterTemplateTests {
 		Handlers handlers = this.contexts.get(0).getBean(Handlers.class);
 		for (int calls = 1; calls <= 4; calls++) {
 			int expected = calls;
-			a.askAsync("a", "blocking", new byte[1 << 20], String.class, LIMIT);
+			a.ask("a", "blocking").payload(new byte[1 << 20]).timeout(LIMIT).answerAsync(String.class);
 			eventually(() -> assertThat(handlers.blocked).hasValue(expected));
 		}
 		assertThatExceptionOfType(QueryHandlerException.class)
-			.isThrownBy(() -> a.ask("a", "blocking", new byte[1 << 20], String.class, LIMIT))
+			.isThrownBy(() -> a.ask("a", "blocking").payload(new byte[1 << 20]).timeout(LIMIT).answer(String.class))
 			.withMessageContaining("membership.limits.memory");
 	}
 
@@ -218,12 +261,12 @@ class ClusterTemplateTests {
 		ClusterTemplate a = start("a");
 		start("b");
 		Handlers handlers = this.contexts.get(1).getBean(Handlers.class);
-		CompletableFuture<String> slow = a.askAsync("b", "slow", null, String.class, LIMIT);
+		CompletableFuture<String> slow = a.ask("b", "slow").timeout(LIMIT).answerAsync(String.class);
 		eventually(() -> assertThat(handlers.called).isTrue());
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(this.contexts.get(1)::close,
 				(task) -> new Thread(task).start());
 		eventually(() -> assertThat(a.member("b").orElseThrow().status()).isEqualTo(MemberStatus.LEAVING));
-		assertThat(a.ask("b", "name", null, String.class, LIMIT)).isEqualTo("b");
+		assertThat(a.ask("b", "name").timeout(LIMIT).answer(String.class)).isEqualTo("b");
 		assertThat(closed).isNotDone();
 		handlers.answer.complete("done");
 		assertThat(slow).succeedsWithin(LIMIT).isEqualTo("done");
@@ -234,10 +277,10 @@ class ClusterTemplateTests {
 	void argumentsThatAreTooLargeThrowInTheCallingThreadWithAdvice() {
 		ClusterTemplate a = start("a");
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> a.stream(Map.of(), "report", new byte[1200], String.class, LIMIT))
+			.isThrownBy(() -> a.query("report").payload(new byte[1200]).timeout(LIMIT).stream(String.class))
 			.withMessageContainingAll("'report'", "1024", "membership.queries.size-limit");
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> a.askAsync("a", "report", new byte[2 << 20], String.class, LIMIT))
+			.isThrownBy(() -> a.ask("a", "report").payload(new byte[2 << 20]).timeout(LIMIT).answerAsync(String.class))
 			.withMessageContainingAll("'report'", "1048576", "membership.queries.stream-response-size-limit");
 		assertThatIllegalArgumentException().isThrownBy(() -> a.updateTags(Map.of("big", "x".repeat(600))))
 			.withMessageContaining("512");
@@ -264,7 +307,7 @@ class ClusterTemplateTests {
 			ClusterTemplate a = start("a", "membership.join=" + agent.address());
 			eventually(() -> assertThat(a.members()).hasSize(2));
 			for (String word : List.of("one", "two", "three")) {
-				assertThat(a.ask("agent", "upper", word, String.class, LIMIT))
+				assertThat(a.ask("agent", "upper").payload(word).timeout(LIMIT).answer(String.class))
 					.isEqualToIgnoringNewLines(word.toUpperCase(Locale.ROOT));
 			}
 			assertThat(agent.log()).doesNotContain("[ERR]", "[WARN]");
@@ -273,7 +316,8 @@ class ClusterTemplateTests {
 
 	private static List<CompletableFuture<String>> askMany(ClusterTemplate caller, String member, String name,
 			int count) {
-		return Stream.generate(() -> caller.askAsync(member, name, caller.self().name(), String.class, FOREVER))
+		return Stream.generate(
+				() -> caller.ask(member, name).payload(caller.self().name()).timeout(FOREVER).answerAsync(String.class))
 			.limit(count)
 			.toList();
 	}
@@ -360,7 +404,8 @@ class ClusterTemplateTests {
 		@OnQuery("forward")
 		String forward(String owner) {
 			blocking();
-			return owner.equals(name()) ? owner : this.cluster.ask(owner, "forward", owner, String.class, FOREVER);
+			return owner.equals(name()) ? owner
+					: this.cluster.ask(owner, "forward").payload(owner).timeout(FOREVER).answer(String.class);
 		}
 
 		@OnQuery("broken")

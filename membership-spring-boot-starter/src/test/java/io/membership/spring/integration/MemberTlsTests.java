@@ -65,9 +65,9 @@ class MemberTlsTests {
 		for (Cluster outsider : List.of(start("named", TestCertificates.RENEWED, key), start("plain", null, key))) {
 			assertThat(reaches(outsider, strict)).isFalse();
 			assertThat(reaches(strict, outsider)).isFalse();
-			assertThat(outsider.members()).hasSize(1);
+			assertThat(outsider.allMembers()).hasSize(1);
 		}
-		assertThat(strict.members()).hasSize(1);
+		assertThat(strict.allMembers()).hasSize(1);
 	}
 
 	@Test
@@ -136,7 +136,7 @@ class MemberTlsTests {
 		String remedy = "Set membership.transport.packets of all members to the same value.";
 		await("the finding").until(() -> findings(tcp).stream().anyMatch((finding) -> finding.endsWith(remedy)));
 		assertThat(findings(udp)).isNotEmpty();
-		assertThat(tcp.members()).hasSize(1);
+		assertThat(tcp.allMembers()).hasSize(1);
 	}
 
 	@Test
@@ -159,7 +159,7 @@ class MemberTlsTests {
 				"membership.seeds.retry.max-delay=1s", "spring.ssl.bundle.pem.members.reload-on-update=true",
 				"spring.ssl.bundle.watch.file.quiet-period=100ms");
 		await("the refusal").until(() -> output.getOut().contains("do not accept each other's certificates"));
-		assertThat(two.members()).hasSize(1);
+		assertThat(two.allMembers()).hasSize(1);
 		TestCertificates.MEMBER.writeTo(this.folder.resolve("two"));
 		awaitEachOther(one, two);
 		assertThat(output).contains("New connections to members use the reloaded SSL bundle members");
@@ -215,7 +215,7 @@ class MemberTlsTests {
 	}
 
 	private static void awaitEachOther(Cluster one, Cluster two) {
-		await("both members").until(() -> one.members().size() == 2 && two.members().size() == 2);
+		await("both members").until(() -> one.allMembers().size() == 2 && two.allMembers().size() == 2);
 	}
 
 	private static List<String> findings(Cluster cluster) {

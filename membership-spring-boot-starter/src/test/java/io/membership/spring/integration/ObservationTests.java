@@ -60,7 +60,7 @@ class ObservationTests {
 	@Test
 	void aQueryAndItsHandlerAreObserved() {
 		observed((template) -> {
-			assertThat(template.query(Map.of(), "load", null, String.class, DEADLINE)).hasSize(1);
+			assertThat(template.query("load").timeout(DEADLINE).answers(String.class)).hasSize(1);
 			eventually(() -> assertThat(this.recorder.stopped).contains(
 					new Stopped("membership.message.send", Map.of("name", "load", "type", "query", "answers", "1"),
 							null),
@@ -88,7 +88,7 @@ class ObservationTests {
 		String span = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 		this.recorder.headers = Map.of("traceparent", span, "tracestate", "other=1");
 		observed((template) -> {
-			template.query(Map.of(), "load", null, String.class, DEADLINE);
+			template.query("load").timeout(DEADLINE).answers(String.class);
 			template.publish("deploy", "shop").join();
 			eventually(() -> assertThat(this.recorder.spans).containsOnly(span).hasSize(3));
 		});
@@ -98,7 +98,7 @@ class ObservationTests {
 	void aHandlerStartsANewSpanWithoutAW3cTraceContext() {
 		this.recorder.headers = Map.of("b3", "4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-1");
 		observed((template) -> {
-			template.query(Map.of(), "load", null, String.class, DEADLINE);
+			template.query("load").timeout(DEADLINE).answers(String.class);
 			eventually(() -> assertThat(this.recorder.spans).containsExactly("none"));
 		});
 	}
@@ -106,8 +106,8 @@ class ObservationTests {
 	@Test
 	void anObservationEndsWithTheFailureOfAHandler() {
 		observed((template) -> {
-			assertThat(template.query(Map.of(), "broken", null, String.class, DEADLINE)).isEmpty();
-			assertThat(template.query(Map.of(), "broken-later", null, String.class, DEADLINE)).isEmpty();
+			assertThat(template.query("broken").timeout(DEADLINE).answers(String.class)).isEmpty();
+			assertThat(template.query("broken-later").timeout(DEADLINE).answers(String.class)).isEmpty();
 			eventually(() -> assertThat(this.recorder.stopped).extracting(Stopped::error)
 				.contains("broken", "broken later"));
 		});
@@ -116,10 +116,10 @@ class ObservationTests {
 	@Test
 	void theTimerOfACallHasItsExceptionAsATag() {
 		withMeters((template, meters) -> {
-			template.askAsync("self", "load", null, String.class, DEADLINE);
-			template.askAsync("self", "broken", null, String.class, DEADLINE);
-			template.askAsync("other", "load", null, String.class, DEADLINE);
-			template.askAsync("self", "silent", null, String.class, Duration.ofMillis(50));
+			template.ask("self", "load").timeout(DEADLINE).answerAsync(String.class);
+			template.ask("self", "broken").timeout(DEADLINE).answerAsync(String.class);
+			template.ask("other", "load").timeout(DEADLINE).answerAsync(String.class);
+			template.ask("self", "silent").timeout(Duration.ofMillis(50)).answerAsync(String.class);
 			eventually(() -> assertThat(meters.find("membership.message.send").timers())
 				.extracting((timer) -> timer.getId().getTag("error"))
 				.containsExactlyInAnyOrder("none", "QueryHandlerException", "UnknownMemberException",
@@ -151,8 +151,10 @@ class ObservationTests {
 	void anObservationEndsWithTheReasonWhyAMessageWasNotSent() {
 		observed((template) -> {
 			assertThatIllegalArgumentException().isThrownBy(() -> template.publish("large", new byte[100_000]));
-			assertThatIllegalArgumentException().isThrownBy(
-					() -> template.query(Map.of(), "large", new byte[100_000], String.class, Duration.ofMillis(300)));
+			assertThatIllegalArgumentException().isThrownBy(() -> template.query("large")
+				.payload(new byte[100_000])
+				.timeout(Duration.ofMillis(300))
+				.answers(String.class));
 			eventually(() -> assertThat(this.recorder.stopped).filteredOn((each) -> each.keys.containsValue("large"))
 				.hasSize(2)
 				.extracting(Stopped::error)
@@ -165,7 +167,7 @@ class ObservationTests {
 		this.runner.withBean(ObservationRegistry.class, this.recorder::registry)
 			.withBean(MessageProcessObservationConvention.class, OwnConvention::new)
 			.run((context) -> {
-				context.getBean(ClusterTemplate.class).query(Map.of(), "load", null, String.class, DEADLINE);
+				context.getBean(ClusterTemplate.class).query("load").timeout(DEADLINE).answers(String.class);
 				eventually(() -> assertThat(this.recorder.stopped).extracting(Stopped::name).contains("own.name"));
 			});
 	}
@@ -175,7 +177,7 @@ class ObservationTests {
 		this.runner.withBean(ObservationRegistry.class, this.recorder::registry)
 			.withPropertyValues("membership.cluster-name=eu")
 			.run((context) -> {
-				context.getBean(ClusterTemplate.class).query(Map.of(), "load", null, String.class, DEADLINE);
+				context.getBean(ClusterTemplate.class).query("load").timeout(DEADLINE).answers(String.class);
 				eventually(() -> assertThat(this.recorder.stopped).hasSize(2)
 					.allSatisfy((each) -> assertThat(each.keys).containsEntry("membership.cluster", "eu")));
 			});
@@ -186,7 +188,7 @@ class ObservationTests {
 		this.runner.run((context) -> assertThat(context).doesNotHaveBean(MessageObserver.class));
 		this.runner.withClassLoader(new FilteredClassLoader("io.micrometer")).run((context) -> {
 			assertThat(context).doesNotHaveBean(MessageObserver.class);
-			assertThat(context.getBean(ClusterTemplate.class).query(Map.of(), "load", null, String.class, DEADLINE))
+			assertThat(context.getBean(ClusterTemplate.class).query("load").timeout(DEADLINE).answers(String.class))
 				.hasSize(1);
 		});
 	}
@@ -195,7 +197,7 @@ class ObservationTests {
 	void theLogLinesOfHandlersNameTheMember() {
 		this.runner.run((context) -> {
 			ClusterTemplate template = context.getBean(ClusterTemplate.class);
-			assertThat(template.query(Map.of(), "scope", null, String.class, DEADLINE)).containsValue("self");
+			assertThat(template.query("scope").timeout(DEADLINE).answers(String.class)).containsValue("self");
 			template.publish("scope", null).join();
 			eventually(() -> assertThat(context.getBean(Methods.class).scopes).containsOnly("event self"));
 		});

@@ -63,8 +63,8 @@ class PayloadFormatTests {
 			assertThat(ask(context, "text", "null", Room.class)).isNull();
 			assertThat(ask(context, "echo", "null", Room.class)).isNull();
 			ClusterTemplate template = context.getBean(ClusterTemplate.class);
-			assertThat(template.query(Map.of(), "text", "null", Room.class, Eventually.LIMIT)).isEmpty();
-			assertThat(template.stream(Map.of(), "text", "null", Room.class, Eventually.LIMIT)).isEmpty();
+			assertThat(template.query("text").payload("null").timeout(Eventually.LIMIT).answers(Room.class)).isEmpty();
+			assertThat(template.query("text").payload("null").timeout(Eventually.LIMIT).stream(Room.class)).isEmpty();
 			assertThatIllegalArgumentException().isThrownBy(() -> decode(context, "null", int.class));
 			assertThatIllegalArgumentException().isThrownBy(() -> decode(context, "1.5", int.class));
 		});
@@ -103,7 +103,11 @@ class PayloadFormatTests {
 	}
 
 	private static <T> T ask(ApplicationContext context, String name, Object payload, Class<T> type) {
-		return context.getBean(ClusterTemplate.class).ask("self", name, payload, type, Eventually.LIMIT);
+		return context.getBean(ClusterTemplate.class)
+			.ask("self", name)
+			.payload(payload)
+			.timeout(Eventually.LIMIT)
+			.answer(type);
 	}
 
 	private static Object decode(ApplicationContext context, String json, Class<?> type) {

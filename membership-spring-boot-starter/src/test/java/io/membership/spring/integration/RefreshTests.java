@@ -68,7 +68,7 @@ class RefreshTests {
 			throws IOException {
 		Cluster one = start("one", "membership.encryption.keys=" + OLD);
 		Cluster two = start("two", "membership.encryption.keys=" + OLD, "membership.join=" + address(one));
-		await("both members").until(() -> one.members().size() == 2 && two.members().size() == 2);
+		await("both members").until(() -> one.allMembers().size() == 2 && two.allMembers().size() == 2);
 
 		refresh("one", "membership.encryption.keys=" + NEW);
 		await("the decision about the old key").until(() -> output.getOut().contains("stays until a restart"));

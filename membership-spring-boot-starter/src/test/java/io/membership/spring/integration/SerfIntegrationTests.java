@@ -12,9 +12,11 @@ import java.util.stream.Stream;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
+import io.membership.internal.MemberDetails;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberJoinedEvent;
 import io.membership.spring.event.MemberLeftEvent;
@@ -22,7 +24,6 @@ import io.membership.spring.event.MemberReapedEvent;
 import io.membership.spring.event.MemberRecoveredEvent;
 import io.membership.spring.event.MemberSuspectedEvent;
 import io.membership.spring.event.MemberUpdatedEvent;
-import io.membership.spring.event.MembershipEvent;
 import io.membership.spring.event.QueryEvent;
 import io.membership.spring.event.UserEvent;
 import io.membership.testing.Eventually;
@@ -59,7 +60,8 @@ class SerfIntegrationTests {
 	void twoApplicationsSeeTagsPublishEventsAndLeaveCleanly() {
 		ConfigurableApplicationContext first = start("first", Map.of("membership.tags.role", "web"));
 		ConfigurableApplicationContext second = start("second", joining(first));
-		await("the members").until(() -> cluster(first).members().size() == 2 && cluster(second).members().size() == 2);
+		await("the members")
+			.until(() -> cluster(first).allMembers().size() == 2 && cluster(second).allMembers().size() == 2);
 		assertThat(cluster(second).member("first")).get()
 			.extracting(ClusterMember::tags)
 			.isEqualTo(Map.of("role", "web"));
@@ -107,14 +109,13 @@ class SerfIntegrationTests {
 		ConfigurableApplicationContext first = start("first", Map.of());
 		ConfigurableApplicationContext second = start("second",
 				with(joining(first), "membership.leave.on-shutdown", "false"));
-		await("the members").until(() -> cluster(first).members().size() == 2);
+		await("the members").until(() -> cluster(first).allMembers().size() == 2);
 		second.close();
-		eventually(
-				() -> assertThat(events(first, MemberSuspectedEvent.class)).filteredOn(named("second"))
-					.hasSize(1)
-					.allSatisfy((event) -> assertThat(event.getMember())
-						.extracting(ClusterMember::status, ClusterMember::suspect)
-						.containsExactly(MemberStatus.SUSPECT, true)));
+		eventually(() -> assertThat(events(first, MemberSuspectedEvent.class)).filteredOn(named("second"))
+			.hasSize(1)
+			.allSatisfy((event) -> assertThat(event.getMember())
+				.extracting(ClusterMember::status, (ClusterMember each) -> MemberDetails.of(each).suspect())
+				.containsExactly(MemberStatus.SUSPECT, true)));
 		eventually(() -> assertThat(events(first, MemberFailedEvent.class)).filteredOn(named("second")).hasSize(1));
 		assertThat(events(first, MemberRecoveredEvent.class)).isEmpty();
 		assertThat(events(first, MemberLeftEvent.class)).isEmpty();
@@ -124,9 +125,10 @@ class SerfIntegrationTests {
 	void aQueryIsAnsweredByAllMembers() {
 		ConfigurableApplicationContext first = start("first", Map.of());
 		ConfigurableApplicationContext second = start("second", joining(first));
-		await("the members").until(() -> cluster(first).members().size() == 2 && cluster(second).members().size() == 2);
+		await("the members")
+			.until(() -> cluster(first).allMembers().size() == 2 && cluster(second).allMembers().size() == 2);
 		ClusterTemplate template = first.getBean(ClusterTemplate.class);
-		assertThat(template.query(Map.of(), "name", null, String.class, Eventually.LIMIT))
+		assertThat(template.query("name").timeout(Eventually.LIMIT).answers(String.class))
 			.isEqualTo(Map.of("first", "I am first", "second", "I am second"));
 		eventually(() -> assertThat(events(second, QueryEvent.class)).singleElement()
 			.satisfies((event) -> assertThat(event.getSourceMember()).isEqualTo("first")));
@@ -136,13 +138,16 @@ class SerfIntegrationTests {
 	void answersThatAreTooLargeForAPacketArrive() {
 		ConfigurableApplicationContext first = start("first", Map.of());
 		ConfigurableApplicationContext second = start("second", joining(first));
-		await("the members").until(() -> cluster(first).members().size() == 2 && cluster(second).members().size() == 2);
+		await("the members")
+			.until(() -> cluster(first).allMembers().size() == 2 && cluster(second).allMembers().size() == 2);
 		assertThat(first.getBean(ClusterTemplate.class)
-			.query(Map.of(), "report", null, byte[].class, Eventually.LIMIT)
+			.query("report")
+			.timeout(Eventually.LIMIT)
+			.answers(byte[].class)
 			.values()).extracting((answer) -> answer.length).containsExactly(100_000, 100_000);
 	}
 
-	private static Predicate<MembershipEvent> named(String name) {
+	private static Predicate<MemberEvent> named(String name) {
 		return (event) -> event.getMember().name().equals(name);
 	}
 

@@ -18,7 +18,7 @@ import io.membership.spring.OnUserEvent;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipHealthContributorAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipMetricsAutoConfiguration;
-import io.membership.spring.event.MembershipEvent;
+import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.UserEvent;
 import io.membership.spring.internal.actuate.ClusterHealthIndicator;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -86,7 +86,8 @@ class SlowListenerTests {
 		ConfigurableApplicationContext other = start("other", "membership.protocol=" + protocol,
 				"membership.join=" + address(slow));
 		await("a listener that blocks").until(() -> application.entered.getCount() == 0);
-		await("the other member to know this one").until(() -> other.getBean(Memberlist.class).members().size() == 2);
+		await("the other member to know this one")
+			.until(() -> other.getBean(Memberlist.class).gossipMembers().size() == 2);
 		for (int i = 0; i < 20; i++) {
 			fill(slow, other, Integer.toString(i));
 		}
@@ -142,7 +143,7 @@ class SlowListenerTests {
 	/** Returns when the burst waits behind the one event whose listener blocks. */
 	private static void publishWhileBlocked(ConfigurableApplicationContext slow) {
 		Application application = slow.getBean(Application.class);
-		await("the member to know itself").until(() -> !slow.getBean(Cluster.class).members().isEmpty());
+		await("the member to know itself").until(() -> !slow.getBean(Cluster.class).allMembers().isEmpty());
 		application.block = true;
 		// events that wait for other listeners count, too, so the depth alone does not
 		// tell that all have arrived
@@ -206,7 +207,7 @@ class SlowListenerTests {
 
 		final List<UserEvent> userEvents = Collections.synchronizedList(new ArrayList<>());
 
-		final List<MembershipEvent> changes = Collections.synchronizedList(new ArrayList<>());
+		final List<MemberEvent> changes = Collections.synchronizedList(new ArrayList<>());
 
 		final CountDownLatch entered = new CountDownLatch(1);
 
@@ -228,7 +229,7 @@ class SlowListenerTests {
 		}
 
 		@EventListener
-		void on(MembershipEvent event) {
+		void on(MemberEvent event) {
 			work();
 			this.changes.add(event);
 		}
@@ -238,7 +239,7 @@ class SlowListenerTests {
 			throw new IllegalStateException("of the application");
 		}
 
-		List<MembershipEvent> about(String name) {
+		List<MemberEvent> about(String name) {
 			synchronized (this.changes) {
 				return this.changes.stream().filter((event) -> event.getMember().name().equals(name)).toList();
 			}

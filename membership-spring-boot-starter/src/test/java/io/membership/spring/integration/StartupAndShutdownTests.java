@@ -111,7 +111,7 @@ class StartupAndShutdownTests {
 				.until(() -> properties.isEmpty() ? !self.getBean(executor, Lifecycle.class).isRunning()
 						: isIn(closing, "awaitTermination") || isIn(closing, "destroyBeans"));
 			List<String> names = Stream.of("peer", "self")
-				.map((member) -> template.ask(member, "name", null, String.class, Duration.ofMinutes(1)))
+				.map((member) -> template.ask(member, "name").timeout(Duration.ofMinutes(1)).answer(String.class))
 				.toList();
 			await("the announcement").until(() -> this.peer.member("self").orElseThrow().status() == status);
 			return names;
@@ -143,14 +143,15 @@ class StartupAndShutdownTests {
 		ConfigurableApplicationContext self = join("membership.leave.on-shutdown=false");
 		Lifecycle pending = self.getBean(PendingWorkLifecycle.class);
 		Application application = self.getBean(Application.class);
-		CompletableFuture<String> accepted = this.peer.askAsync("self", "slow", null, String.class,
-				Duration.ofMinutes(2));
+		CompletableFuture<String> accepted = this.peer.ask("self", "slow")
+			.timeout(Duration.ofMinutes(2))
+			.answerAsync(String.class);
 		result(application.entered, "the handler");
 		PendingWorkLifecycle work = self.getBean(PendingWorkLifecycle.class);
 		Thread closing = new Thread(self::close);
 		closing.start();
 		await("the wait for the call").until(() -> !pending.isRunning());
-		assertThat(this.peer.ask("self", "name", null, String.class, Duration.ofMinutes(1))).isEqualTo("self");
+		assertThat(this.peer.ask("self", "name").timeout(Duration.ofMinutes(1)).answer(String.class)).isEqualTo("self");
 		application.answer.complete("done");
 		assertThat(result(accepted, "the answer")).isEqualTo("done");
 		closing.join();
@@ -162,8 +163,8 @@ class StartupAndShutdownTests {
 		CompletableFuture<Throwable> failure = new CompletableFuture<>();
 		self.addApplicationListener((ContextClosedEvent event) -> {
 			self.getBean(PendingWorkLifecycle.class).stop();
-			failure.complete(
-					catchThrowable(() -> this.peer.ask("self", "name", null, String.class, Duration.ofMinutes(1))));
+			failure.complete(catchThrowable(
+					() -> this.peer.ask("self", "name").timeout(Duration.ofMinutes(1)).answer(String.class)));
 		});
 		self.close();
 		assertThat(failure.getNow(null)).hasMessageContaining("shutting down");
@@ -174,11 +175,10 @@ class StartupAndShutdownTests {
 		ConfigurableApplicationContext self = join(AWAIT);
 		self.stop();
 		self.start();
-		assertThat(result(CompletableFuture.supplyAsync(
-				() -> self.getBean(ClusterTemplate.class)
-					.ask("self", "name", null, String.class, Duration.ofMinutes(1)),
-				self.getBean("taskScheduler", Executor.class)), "the task"))
-			.isEqualTo("self");
+		assertThat(result(CompletableFuture.supplyAsync(() -> self.getBean(ClusterTemplate.class)
+			.ask("self", "name")
+			.timeout(Duration.ofMinutes(1))
+			.answer(String.class), self.getBean("taskScheduler", Executor.class)), "the task")).isEqualTo("self");
 	}
 
 	private static boolean isIn(Thread thread, String method) {

@@ -13,7 +13,7 @@ import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.ApplicationProcess;
@@ -50,7 +50,7 @@ class TerminationTests {
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
 		this.observer = Cluster.create(ClusterConfig.of(gossip), NettyTransportFactory.shared());
 		this.observer.subscribe((event) -> {
-			if (event instanceof ClusterEvent.MembersChanged change && !change.type().isSuspicion()
+			if (event instanceof SerfEvent.MembersChanged change && !change.type().isSuspicion()
 					&& change.members().stream().anyMatch((member) -> member.name().equals(APPLICATION))) {
 				this.seen.add(change.type());
 			}

@@ -89,7 +89,7 @@ class TlsInProcessesTests {
 		startPeer();
 		assertThat(this.peer.actuator().get("clusterdiagnosis").toString()).contains("certificates");
 		await("the automatic diagnosis").until(() -> this.peer.log().contains("has reached no other member"));
-		await("no admission").during(Duration.ofSeconds(5)).until(() -> this.member.members().size() == 1);
+		await("no admission").during(Duration.ofSeconds(5)).until(() -> this.member.allMembers().size() == 1);
 		assertThat(gauge("membership.certificate.expiry")).isBetween(3000.0, 3600.0);
 	}
 

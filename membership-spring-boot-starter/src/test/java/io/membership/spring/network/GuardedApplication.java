@@ -29,7 +29,7 @@ class GuardedApplication {
 	HealthIndicator allMembers(ObjectProvider<Cluster> cluster) {
 		int expected = Integer.getInteger(EXPECTED);
 		return () -> {
-			long present = cluster.getObject().members().stream().filter((member) -> member.isPresent()).count();
+			long present = cluster.getObject().allMembers().stream().filter((member) -> member.isPresent()).count();
 			return ((present < expected) ? Health.down() : Health.up()).withDetail("present", present).build();
 		};
 	}

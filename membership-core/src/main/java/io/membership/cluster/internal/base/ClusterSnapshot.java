@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.MemberChange;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.snapshot.Snapshot;
 import io.membership.cluster.internal.snapshot.SnapshotFile;
 import io.membership.cluster.internal.snapshot.SnapshotWriter;
@@ -115,15 +115,15 @@ public final class ClusterSnapshot {
 	 * Records an event.
 	 * @param event the event
 	 */
-	void event(ClusterEvent event) {
+	void event(SerfEvent event) {
 		SnapshotWriter to = this.writer;
 		if (to == null) {
 			return;
 		}
-		if (event instanceof ClusterEvent.User user) {
+		if (event instanceof SerfEvent.User user) {
 			to.userEvent(user.time());
 		}
-		else if (event instanceof ClusterEvent.MembersChanged change && !change.statusOnly()) {
+		else if (event instanceof SerfEvent.MembersChanged change && !change.statusOnly()) {
 			for (ClusterMember member : change.members()) {
 				if (member.status().isPresent() && change.type() != MemberChange.REAPED) {
 					to.memberAlive(member.name(), member.address());

@@ -8,8 +8,9 @@ import java.util.function.LongUnaryOperator;
 
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.EventsConfig;
+import io.membership.cluster.SerfEvent;
+import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ public final class EventCoalescing {
 		public boolean equals(@Nullable Object other) {
 			return other instanceof Seen that && this.member.address().equals(that.member.address())
 					&& this.member.tags().equals(that.member.tags())
-					&& this.member.versions().equals(that.member.versions());
+					&& MemberDetails.of(this.member).versions().equals(MemberDetails.of(that.member).versions());
 		}
 
 		@Override
@@ -42,11 +43,11 @@ public final class EventCoalescing {
 
 	private final NodeRuntime runtime;
 
-	private final Consumer<ClusterEvent> next;
+	private final Consumer<SerfEvent> next;
 
 	private final @Nullable MemberEventCoalescer<Seen> members;
 
-	private final @Nullable UserEventCoalescer<ClusterEvent.User> users;
+	private final @Nullable UserEventCoalescer<SerfEvent.User> users;
 
 	private final Window memberWindow;
 
@@ -54,13 +55,13 @@ public final class EventCoalescing {
 
 	private boolean closed;
 
-	public EventCoalescing(NodeRuntime runtime, EventsConfig.Coalescing settings, Consumer<ClusterEvent> next) {
+	public EventCoalescing(NodeRuntime runtime, EventsConfig.Coalescing settings, Consumer<SerfEvent> next) {
 		this.runtime = runtime;
 		this.next = next;
 		MemberEventCoalescer<Seen> forMembers = settings.memberPeriod().isZero() ? null
 				: new MemberEventCoalescer<>(settings.memberPeriod().toNanos(),
 						settings.memberQuiescentPeriod().toNanos(), (seen) -> seen.member().status());
-		UserEventCoalescer<ClusterEvent.User> forUsers = settings.userPeriod().isZero() ? null
+		UserEventCoalescer<SerfEvent.User> forUsers = settings.userPeriod().isZero() ? null
 				: new UserEventCoalescer<>(settings.userPeriod().toNanos(), settings.userQuiescentPeriod().toNanos());
 		this.members = forMembers;
 		this.users = forUsers;
@@ -74,8 +75,8 @@ public final class EventCoalescing {
 	 * Accepts an event.
 	 * @param event the event
 	 */
-	void put(ClusterEvent event) {
-		if (!this.closed && this.members != null && event instanceof ClusterEvent.MembersChanged change) {
+	void put(SerfEvent event) {
+		if (!this.closed && this.members != null && event instanceof SerfEvent.MembersChanged change) {
 			if (change.statusOnly()) {
 				passImmediately(change, this.members);
 				return;
@@ -84,11 +85,11 @@ public final class EventCoalescing {
 			for (ClusterMember member : change.members()) {
 				this.members.add(change.type(), member.name(), new Seen(member), now);
 			}
-			this.memberWindow.look();
+			this.memberWindow.scheduleFlush();
 		}
-		else if (!this.closed && this.users != null && event instanceof ClusterEvent.User user && user.coalesce()) {
+		else if (!this.closed && this.users != null && event instanceof SerfEvent.User user && user.coalesce()) {
 			this.users.add(user.name(), user.time(), user, this.runtime.nanoTime());
-			this.userWindow.look();
+			this.userWindow.scheduleFlush();
 		}
 		else {
 			this.next.accept(event);
@@ -98,7 +99,7 @@ public final class EventCoalescing {
 	/**
 	 * Passes a change of status, which must not overtake earlier events of its member.
 	 */
-	private void passImmediately(ClusterEvent.MembersChanged change, MemberEventCoalescer<Seen> coalescer) {
+	private void passImmediately(SerfEvent.MembersChanged change, MemberEventCoalescer<Seen> coalescer) {
 		for (ClusterMember member : change.members()) {
 			if (coalescer.isWaiting(member.name())) {
 				this.memberWindow.end();
@@ -120,7 +121,7 @@ public final class EventCoalescing {
 		// the member may have been leaving rather than suspected
 		boolean statusOnly = group.type() == MemberChange.RECOVERED;
 		this.next.accept(
-				new ClusterEvent.MembersChanged(statusOnly ? MemberChange.UPDATED : group.type(), changed, statusOnly));
+				new SerfEvent.MembersChanged(statusOnly ? MemberChange.UPDATED : group.type(), changed, statusOnly));
 	}
 
 	/** Schedules the flush of a coalescer, with one timer at most. */
@@ -140,7 +141,7 @@ public final class EventCoalescing {
 			this.flush = flush;
 		}
 
-		private void look() {
+		private void scheduleFlush() {
 			if (!this.waiting.getAsBoolean()) {
 				return;
 			}
@@ -154,7 +155,7 @@ public final class EventCoalescing {
 				this.timed = true;
 				EventCoalescing.this.runtime.schedule(left, () -> {
 					this.timed = false;
-					look();
+					scheduleFlush();
 				});
 			}
 		}

@@ -1,6 +1,6 @@
 package io.membership.cluster.internal.base;
 
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 
 /** Delivers events to the snapshot and to the listeners. Confined to the event loop. */
 public final class EventDispatcher {
@@ -14,7 +14,7 @@ public final class EventDispatcher {
 		this.listeners = listeners;
 	}
 
-	public void dispatch(ClusterEvent event) {
+	public void dispatch(SerfEvent event) {
 		this.snapshot.event(event);
 		this.listeners.put(event);
 	}

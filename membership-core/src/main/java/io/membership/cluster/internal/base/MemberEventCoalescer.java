@@ -40,7 +40,7 @@ final class MemberEventCoalescer<M> {
 	record Group<M>(MemberChange type, List<M> members) {
 	}
 
-	private record Told<M>(MemberChange type, M member) {
+	private record Reported<M>(MemberChange type, M member) {
 	}
 
 	/** The changes of one member since the last flush. */
@@ -52,7 +52,7 @@ final class MemberEventCoalescer<M> {
 
 		private @Nullable M joined;
 
-		private @Nullable Told<M> departed;
+		private @Nullable Reported<M> departed;
 
 		private boolean updated;
 
@@ -70,7 +70,7 @@ final class MemberEventCoalescer<M> {
 					this.updated = true;
 					this.joined = (this.joined != null) ? member : null;
 				}
-				case LEFT, FAILED -> this.departed = new Told<>(type, member);
+				case LEFT, FAILED -> this.departed = new Reported<>(type, member);
 				case SUSPECTED, RECOVERED, REAPED -> {
 					// the last event is sufficient
 				}
@@ -86,7 +86,7 @@ final class MemberEventCoalescer<M> {
 	private final Map<String, Pending<M>> pending = new LinkedHashMap<>();
 
 	/** The state known to the application; only JOIN, LEAVE and FAILED occur. */
-	private final Map<String, Told<M>> told = new HashMap<>();
+	private final Map<String, Reported<M>> reported = new HashMap<>();
 
 	/**
 	 * Creates a coalescer.
@@ -123,7 +123,7 @@ final class MemberEventCoalescer<M> {
 
 	/** Records the state of a present member that was delivered without coalescing. */
 	void delivered(String name, M member) {
-		this.told.replace(name, new Told<>(MemberChange.JOINED, member));
+		this.reported.replace(name, new Reported<>(MemberChange.JOINED, member));
 	}
 
 	/**
@@ -149,7 +149,7 @@ final class MemberEventCoalescer<M> {
 	 */
 	List<Group<M>> flush() {
 		Map<MemberChange, List<M>> groups = new EnumMap<>(MemberChange.class);
-		this.pending.forEach((name, changes) -> tell(name, changes, groups));
+		this.pending.forEach((name, changes) -> report(name, changes, groups));
 		this.pending.clear();
 		this.window.close();
 		List<Group<M>> flushed = new ArrayList<>();
@@ -157,20 +157,20 @@ final class MemberEventCoalescer<M> {
 		return flushed;
 	}
 
-	private void tell(String name, Pending<M> changes, Map<MemberChange, List<M>> groups) {
-		Told<M> before = this.told.get(name);
+	private void report(String name, Pending<M> changes, Map<MemberChange, List<M>> groups) {
+		Reported<M> before = this.reported.get(name);
 		switch (changes.last) {
 			case JOINED, UPDATED, SUSPECTED, RECOVERED -> notifyPresent(name, changes, before, groups);
 			case LEFT, FAILED -> notifyDeparted(name, changes, before, groups);
 			case REAPED -> {
 				notifyDeparted(name, changes, before, groups);
 				add(groups, MemberChange.REAPED, changes.member);
-				this.told.remove(name);
+				this.reported.remove(name);
 			}
 		}
 	}
 
-	private void notifyPresent(String name, Pending<M> changes, @Nullable Told<M> before,
+	private void notifyPresent(String name, Pending<M> changes, @Nullable Reported<M> before,
 			Map<MemberChange, List<M>> groups) {
 		MemberChange net = (changes.joined == null || isPresent(before)) ? MemberChange.UPDATED : MemberChange.JOINED;
 		if (net == MemberChange.JOINED || changes.updated || before == null
@@ -180,12 +180,12 @@ final class MemberEventCoalescer<M> {
 		else if (!this.status.apply(before.member()).equals(this.status.apply(changes.member))) {
 			add(groups, MemberChange.RECOVERED, changes.member);
 		}
-		this.told.put(name, new Told<>(MemberChange.JOINED, changes.member));
+		this.reported.put(name, new Reported<>(MemberChange.JOINED, changes.member));
 	}
 
-	private void notifyDeparted(String name, Pending<M> changes, @Nullable Told<M> before,
+	private void notifyDeparted(String name, Pending<M> changes, @Nullable Reported<M> before,
 			Map<MemberChange, List<M>> groups) {
-		Told<M> departed = changes.departed;
+		Reported<M> departed = changes.departed;
 		if (before == null && changes.joined != null) {
 			add(groups, MemberChange.JOINED, changes.joined);
 		}
@@ -193,12 +193,12 @@ final class MemberEventCoalescer<M> {
 			if (before == null || before.type() != departed.type()) {
 				add(groups, departed.type(), departed.member());
 			}
-			this.told.put(name, departed);
+			this.reported.put(name, departed);
 		}
 	}
 
-	private static boolean isPresent(@Nullable Told<?> told) {
-		return told != null && told.type() == MemberChange.JOINED;
+	private static boolean isPresent(@Nullable Reported<?> reported) {
+		return reported != null && reported.type() == MemberChange.JOINED;
 	}
 
 	private static <M> void add(Map<MemberChange, List<M>> groups, MemberChange type, M member) {

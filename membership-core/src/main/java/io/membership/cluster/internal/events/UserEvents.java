@@ -10,8 +10,8 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.EventsConfig;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.MessageTooLargeException;
 import io.membership.cluster.internal.TraceParent;
@@ -202,7 +202,7 @@ public final class UserEvents {
 
 	private void deliver(SerfMessage.UserEvent event) {
 		this.context.metrics().increment(ClusterMetrics.Counter.USER_EVENTS);
-		this.dispatcher.dispatch(new ClusterEvent.User(event.ltime(), event.name(), WireBytes.orEmpty(event.payload()),
+		this.dispatcher.dispatch(new SerfEvent.User(event.ltime(), event.name(), WireBytes.orEmpty(event.payload()),
 				event.coalesce(), TraceParent.orNull(event.traceParent())));
 	}
 

@@ -46,7 +46,7 @@ public final class Coordinates {
 
 	/** Starts to send this member's coordinate in its acks. */
 	public void start() {
-		tell();
+		publish();
 	}
 
 	public @Nullable Coordinate of(String name) {
@@ -68,7 +68,7 @@ public final class Coordinates {
 			String rejected = this.own.update(member.name(), other, roundTrip);
 			if (rejected == null) {
 				this.others.put(member.name(), other);
-				tell();
+				publish();
 				return;
 			}
 			logger.debug("Coordinate of {} rejected: {}", SafeText.of(member.name()), rejected);
@@ -78,7 +78,7 @@ public final class Coordinates {
 		}
 	}
 
-	private void tell() {
+	private void publish() {
 		Coordinate now = this.own.coordinate();
 		long resets = this.own.resets();
 		this.metrics.observe(ClusterMetrics.Gauge.COORDINATE_RESETS, () -> resets);

@@ -5,7 +5,7 @@ import java.util.function.BiConsumer;
 
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.base.EventDispatcher;
 import org.jspecify.annotations.Nullable;
 
@@ -43,18 +43,18 @@ public final class MemberChanges {
 	/** Publishes the current state of a member and notifies the listeners. */
 	void changed(MemberEntry member, MemberChange type) {
 		show(member);
-		this.eventDispatcher.dispatch(new ClusterEvent.MembersChanged(type, List.of(member.toMember())));
+		this.eventDispatcher.dispatch(new SerfEvent.MembersChanged(type, List.of(member.toMember())));
 	}
 
 	/** Notifies the listeners that a member has announced or withdrawn its leave. */
 	void intentChanged(String name) {
 		ClusterMember member = this.reader.named(name).orElseThrow();
-		this.eventDispatcher.dispatch(new ClusterEvent.MembersChanged(MemberChange.UPDATED, List.of(member), true));
+		this.eventDispatcher.dispatch(new SerfEvent.MembersChanged(MemberChange.UPDATED, List.of(member), true));
 	}
 
 	/** Notifies the listeners that gossip suspects a member, or no longer does. */
 	void suspicion(MemberChange type, ClusterMember member) {
-		this.eventDispatcher.dispatch(new ClusterEvent.MembersChanged(type, List.of(member)));
+		this.eventDispatcher.dispatch(new SerfEvent.MembersChanged(type, List.of(member)));
 	}
 
 	/** Removes a member and notifies the listeners. */
@@ -64,7 +64,7 @@ public final class MemberChanges {
 			this.coordinates.forget(last.name());
 		}
 		this.extension.accept(last.toMember(), false);
-		this.eventDispatcher.dispatch(new ClusterEvent.MembersChanged(MemberChange.REAPED, List.of(last.toMember())));
+		this.eventDispatcher.dispatch(new SerfEvent.MembersChanged(MemberChange.REAPED, List.of(last.toMember())));
 	}
 
 }

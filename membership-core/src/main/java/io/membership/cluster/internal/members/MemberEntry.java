@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 
-import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.internal.AnnouncedTags;
 import io.membership.gossip.Member;
+import io.membership.internal.MemberDetails;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,9 +65,9 @@ public record MemberEntry(Member member, AnnouncedTags announced, Status status,
 	}
 
 	/** Returns the member as readers see it. */
-	public ClusterMember toMember() {
+	public MemberDetails toMember() {
 		Instant gone = this.status.gone();
-		return new ClusterMember(name(), address(), tags(), state(), false, (gone != null) ? gone : this.member.since(),
+		return new MemberDetails(name(), address(), tags(), state(), false, (gone != null) ? gone : this.member.since(),
 				this.statusTime, this.member.versions(), this.status.reapAt(), channels(), runId(),
 				this.member.failureConfirmed());
 	}

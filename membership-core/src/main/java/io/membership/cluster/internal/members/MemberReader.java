@@ -7,6 +7,7 @@ import java.util.Optional;
 import io.membership.ClusterMember;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
+import io.membership.internal.MemberDetails;
 
 /**
  * Builds the {@link ClusterMember members} that callers read, from the tables of both
@@ -16,7 +17,7 @@ public final class MemberReader {
 
 	/**
 	 * The members at one moment.
-	 * 
+	 *
 	 * @param version the version of the view
 	 * @param ofGossip the gossip layer's list, which is replaced on every change
 	 * @param members the result
@@ -44,7 +45,7 @@ public final class MemberReader {
 	public List<ClusterMember> all() {
 		// read first: a change while the list is built makes the next caller rebuild it
 		long version = this.view.version();
-		List<Member> ofGossip = this.memberlist.members();
+		List<Member> ofGossip = this.memberlist.gossipMembers();
 		Snapshot snapshot = this.latest.get();
 		if (snapshot == null || snapshot.version() != version || snapshot.ofGossip() != ofGossip) {
 			snapshot = new Snapshot(version, ofGossip, this.view.sorted().stream().map(this::seenByGossip).toList());
@@ -59,8 +60,10 @@ public final class MemberReader {
 
 	/** Adds whether gossip suspects the member; Serf has no status for that. */
 	private ClusterMember seenByGossip(MemberEntry entry) {
-		ClusterMember member = entry.toMember();
-		return this.memberlist.member(member.name()).map(member::seenAs).orElse(member);
+		MemberDetails member = entry.toMember();
+		return this.memberlist.member(member.name())
+			.map((seen) -> member.seenAs(seen.status(), seen.since()))
+			.orElse(member);
 	}
 
 }

@@ -14,6 +14,7 @@ import io.membership.MemberStatus;
 import io.membership.cluster.internal.AnnouncedTags;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.gossip.Member;
+import io.membership.internal.MemberDetails;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.RecentMap;
@@ -156,8 +157,8 @@ public final class Members {
 	/** Reports that gossip suspects a node, or no longer does. */
 	public void suspicion(MemberChange type, Member member) {
 		MemberEntry entry = this.entries.get(member.name());
-		ClusterMember known = (entry != null) ? entry.toMember() : ClusterMember.of(member);
-		this.changes.suspicion(type, known.seenAs(member));
+		ClusterMember known = (entry != null) ? entry.toMember() : member.toClusterMember();
+		this.changes.suspicion(type, MemberDetails.of(known).seenAs(member.status(), member.since()));
 	}
 
 	/**

@@ -6,9 +6,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.GossipHooks;
 import io.membership.cluster.LifecycleState;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.ClusterCounters;
 import io.membership.cluster.internal.base.ClusterSnapshot;
@@ -18,8 +18,8 @@ import io.membership.cluster.internal.members.ClusterView;
 import io.membership.cluster.internal.members.Coordinates;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.UserDelegate;
 import io.membership.gossip.internal.node.LayerContext;
@@ -76,7 +76,7 @@ final class ClusterCore implements ProtocolLayer {
 		this.hooks = hooks;
 		ClusterView view = new ClusterView();
 		this.metrics = new ClusterCounters(view::count);
-		Subscribers<ClusterEvent> subscribers = new Subscribers<>(
+		Subscribers<SerfEvent> subscribers = new Subscribers<>(
 				Mailbox.Limits.of(config.events().queueCapacity(), memory), new EventRule(), this.metrics.listeners(),
 				(work) -> running().listeners().execute(work), () -> running().context().now());
 		this.persistent = new PersistentParts(new Lifecycle(), new LocalTags(config.tags()), view, subscribers,
@@ -192,7 +192,7 @@ final class ClusterCore implements ProtocolLayer {
 		running().arrivals().joined(reached);
 	}
 
-	private void memberEvent(MemberEvent event) {
+	private void memberEvent(MemberlistEvent event) {
 		Member member = event.member();
 		switch (event.type()) {
 			case JOINED -> running().members().joined(member);

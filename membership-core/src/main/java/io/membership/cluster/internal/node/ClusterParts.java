@@ -6,8 +6,9 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
+import io.membership.ClusterMember;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.ClusterMetrics.Counter;
 import io.membership.cluster.internal.ViewReport;
 import io.membership.cluster.internal.base.Broadcasts;
@@ -120,7 +121,7 @@ final class ClusterParts {
 		LoopCalls calls = persistent.calls();
 		EventCoalescing coalescing = new EventCoalescing(context.runtime(), config.events().coalescing(), (event) -> {
 			int count = persistent.subscribers().publish(event);
-			if (event instanceof ClusterEvent.Query query && query.query() instanceof IncomingQuery incoming) {
+			if (event instanceof SerfEvent.Query query && query.query() instanceof IncomingQuery incoming) {
 				incoming.addListeners(count);
 			}
 		});
@@ -130,8 +131,10 @@ final class ClusterParts {
 		this.coordinates = config.coordinates() ? new Coordinates(context.name(), context.runtime().random(),
 				memberlist::setAckPayload, context.metrics()) : null;
 		MemberReader reader = new MemberReader(persistent.view(), memberlist);
-		MemberChanges changes = new MemberChanges(persistent.view(), reader, gossip
-			.exposeMembers(() -> persistent.view().all().stream().map(MemberEntry::toMember).toList(), this.tags),
+		MemberChanges changes = new MemberChanges(persistent.view(), reader,
+				gossip.exposeMembers(
+						() -> persistent.view().all().stream().<ClusterMember>map(MemberEntry::toMember).toList(),
+						this.tags),
 				this.coordinates, eventDispatcher);
 		IntentBuffer early = new IntentBuffer(context.memory().share(MemoryBudget.Use.INTENTS));
 		this.members = new Members(context, persistent.view(), new Retention(config), changes,

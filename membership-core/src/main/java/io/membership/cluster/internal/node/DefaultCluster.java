@@ -21,13 +21,13 @@ import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterListener;
 import io.membership.cluster.GossipHooks;
 import io.membership.cluster.LifecycleState;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.SerfListener;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.TraceParent;
 import io.membership.cluster.internal.base.ClusterContext;
@@ -128,13 +128,8 @@ public final class DefaultCluster implements Cluster {
 	}
 
 	@Override
-	public List<ClusterMember> members() {
-		return this.reader.all();
-	}
-
-	@Override
 	public List<ClusterMember> allMembers() {
-		return members();
+		return this.reader.all();
 	}
 
 	@Override
@@ -145,10 +140,10 @@ public final class DefaultCluster implements Cluster {
 	@Override
 	public Subscription subscribeToMembers(BiConsumer<MemberChange, ClusterMember> listener) {
 		Subscription subscription = subscribePaused((event) -> {
-			if (event instanceof ClusterEvent.MembersChanged change) {
+			if (event instanceof SerfEvent.MembersChanged change) {
 				change.members().forEach((member) -> listener.accept(change.type(), member));
 			}
-		}, Set.of(ClusterEvent.MembersChanged.class));
+		}, Set.of(SerfEvent.MembersChanged.class));
 		subscription.resume();
 		return subscription;
 	}
@@ -233,17 +228,17 @@ public final class DefaultCluster implements Cluster {
 	}
 
 	@Override
-	public Subscription subscribe(ClusterListener listener) {
+	public Subscription subscribe(SerfListener listener) {
 		return subscribe(listener, false);
 	}
 
 	@Override
-	public Subscription subscribePaused(ClusterListener listener) {
+	public Subscription subscribePaused(SerfListener listener) {
 		return subscribe(listener, true);
 	}
 
 	@Override
-	public Subscription subscribePaused(ClusterListener listener, Set<Class<? extends ClusterEvent>> kinds) {
+	public Subscription subscribePaused(SerfListener listener, Set<Class<? extends SerfEvent>> kinds) {
 		return this.core.persistent()
 			.subscribers()
 			.add(listener.getClass().getName(), (event) -> deliver(event, listener), true,
@@ -339,15 +334,15 @@ public final class DefaultCluster implements Cluster {
 				: CompletableFuture.failedFuture(calls().notRunning()));
 	}
 
-	private Subscription subscribe(ClusterListener listener, boolean paused) {
+	private Subscription subscribe(SerfListener listener, boolean paused) {
 		return this.core.persistent()
 			.subscribers()
 			.add(listener.getClass().getName(), (event) -> deliver(event, listener), paused);
 	}
 
 	/** A query can expire while it waits in the mailbox. */
-	private static void deliver(ClusterEvent event, ClusterListener listener) {
-		boolean expired = event instanceof ClusterEvent.Query query && query.query() instanceof IncomingQuery incoming
+	private static void deliver(SerfEvent event, SerfListener listener) {
+		boolean expired = event instanceof SerfEvent.Query query && query.query() instanceof IncomingQuery incoming
 				&& incoming.expire();
 		if (!expired) {
 			listener.clusterEvent(event);
@@ -375,7 +370,7 @@ public final class DefaultCluster implements Cluster {
 
 	private Set<String> presentNames() {
 		Set<String> names = new LinkedHashSet<>();
-		this.memberlist.members().forEach((member) -> names.add(member.name()));
+		this.memberlist.gossipMembers().forEach((member) -> names.add(member.name()));
 		return names;
 	}
 

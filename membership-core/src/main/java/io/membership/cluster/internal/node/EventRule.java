@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 
 import io.membership.MemberChange;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.query.IncomingQuery;
 import io.membership.internal.runtime.Mailbox;
 import org.jspecify.annotations.Nullable;
@@ -15,22 +15,22 @@ import org.jspecify.annotations.Nullable;
  * changes of one member into their {@linkplain MemberChange#netEffect net effect}, keeps
  * only the latest conflict about this member's name, and drops user events and queries.
  */
-final class EventRule implements Mailbox.Rule<ClusterEvent> {
+final class EventRule implements Mailbox.Rule<SerfEvent> {
 
 	@Override
-	public @Nullable Object key(ClusterEvent event) {
-		if (event instanceof ClusterEvent.MembersChanged change && change.members().size() == 1) {
+	public @Nullable Object key(SerfEvent event) {
+		if (event instanceof SerfEvent.MembersChanged change && change.members().size() == 1) {
 			return change.members().get(0).name();
 		}
-		return (event instanceof ClusterEvent.NameConflict) ? ClusterEvent.NameConflict.class : null;
+		return (event instanceof SerfEvent.NameConflict) ? SerfEvent.NameConflict.class : null;
 	}
 
 	@Override
-	public long bytes(ClusterEvent event) {
-		if (event instanceof ClusterEvent.User user) {
+	public long bytes(SerfEvent event) {
+		if (event instanceof SerfEvent.User user) {
 			return (long) user.payload().length + user.name().length();
 		}
-		if (event instanceof ClusterEvent.Query query && query.query() instanceof IncomingQuery incoming) {
+		if (event instanceof SerfEvent.Query query && query.query() instanceof IncomingQuery incoming) {
 			return incoming.size();
 		}
 		return 0;
@@ -38,21 +38,21 @@ final class EventRule implements Mailbox.Rule<ClusterEvent> {
 
 	/** Splits an event about several members into one for each member. */
 	@Override
-	public Collection<ClusterEvent> parts(ClusterEvent event) {
-		if (!(event instanceof ClusterEvent.MembersChanged change) || change.members().size() == 1) {
+	public Collection<SerfEvent> parts(SerfEvent event) {
+		if (!(event instanceof SerfEvent.MembersChanged change) || change.members().size() == 1) {
 			return List.of(event);
 		}
-		List<ClusterEvent> parts = new ArrayList<>();
+		List<SerfEvent> parts = new ArrayList<>();
 		change.members()
 			.forEach((member) -> parts
-				.add(new ClusterEvent.MembersChanged(change.type(), List.of(member), change.statusOnly())));
+				.add(new SerfEvent.MembersChanged(change.type(), List.of(member), change.statusOnly())));
 		return parts;
 	}
 
 	@Override
-	public ClusterEvent merge(ClusterEvent first, ClusterEvent last) {
-		if (first instanceof ClusterEvent.MembersChanged before && last instanceof ClusterEvent.MembersChanged after) {
-			return new ClusterEvent.MembersChanged(before.type().netEffect(after.type()), after.members());
+	public SerfEvent merge(SerfEvent first, SerfEvent last) {
+		if (first instanceof SerfEvent.MembersChanged before && last instanceof SerfEvent.MembersChanged after) {
+			return new SerfEvent.MembersChanged(before.type().netEffect(after.type()), after.members());
 		}
 		return last;
 	}
@@ -62,8 +62,8 @@ final class EventRule implements Mailbox.Rule<ClusterEvent> {
 	 * they cannot exhaust memory.
 	 */
 	@Override
-	public boolean isFinal(ClusterEvent merged) {
-		return merged instanceof ClusterEvent.MembersChanged change && change.type() == MemberChange.REAPED;
+	public boolean isFinal(SerfEvent merged) {
+		return merged instanceof SerfEvent.MembersChanged change && change.type() == MemberChange.REAPED;
 	}
 
 }

@@ -2,7 +2,7 @@ package io.membership.cluster.internal.node;
 
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.base.ClusterSnapshot;
 import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.base.LocalTags;
@@ -21,6 +21,6 @@ import io.membership.internal.runtime.Subscribers;
  * @param calls passes calls from other threads to the event loop
  * @param console the location of the member's console
  */
-record PersistentParts(Lifecycle lifecycle, LocalTags tags, ClusterView view, Subscribers<ClusterEvent> subscribers,
+record PersistentParts(Lifecycle lifecycle, LocalTags tags, ClusterView view, Subscribers<SerfEvent> subscribers,
 		ClusterSnapshot snapshot, LoopCalls calls, AtomicReference<String> console) {
 }

@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 
 import io.membership.Addresses;
 import io.membership.ProtocolVersions;
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.AnnouncedTags;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.ClusterContext;
@@ -158,7 +158,7 @@ public final class NameConflicts {
 					: "This member keeps its name, which the node at {} still uses, too ({} of {} votes for this member)",
 					Addresses.format(other), forThisMember, votes);
 		this.eventDispatcher
-			.dispatch(new ClusterEvent.NameConflict(this.context.name(), other, votes, forThisMember, lost));
+			.dispatch(new SerfEvent.NameConflict(this.context.name(), other, votes, forThisMember, lost));
 		if (lost) {
 			this.retreat.accept(other);
 		}

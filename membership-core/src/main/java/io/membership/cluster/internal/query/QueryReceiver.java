@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.QueryRequest;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.Broadcasts;
 import io.membership.cluster.internal.base.ClusterContext;
@@ -164,7 +164,7 @@ public final class QueryReceiver {
 			this.eventDispatcher.queried(query.ltime());
 		}
 		if (!query.name().startsWith(QueryRequest.INTERNAL_PREFIX)) {
-			this.eventDispatcher.dispatch(new ClusterEvent.Query(incoming));
+			this.eventDispatcher.dispatch(new SerfEvent.Query(incoming));
 			return;
 		}
 		Consumer<IncomingQuery> handler = this.internal

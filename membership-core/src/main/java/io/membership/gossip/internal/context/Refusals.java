@@ -64,7 +64,7 @@ public final class Refusals {
 	public void dropped(DropReason reason, @Nullable String peer) {
 		this.metrics.increment(reason);
 		if (peer != null) {
-			told(reason, peer, "");
+			report(reason, peer, "");
 		}
 	}
 
@@ -74,9 +74,9 @@ public final class Refusals {
 	 * @param peer the sender, safe to display
 	 * @param details more about the reason, safe to display
 	 */
-	public void told(DropReason reason, String peer, String details) {
+	public void report(DropReason reason, String peer, String details) {
 		Peers known = this.peers.computeIfAbsent(reason, (name) -> new Peers());
-		if (!known.isNews(peer, this.runtime.nanoTime())) {
+		if (!known.shouldLog(peer, this.runtime.nanoTime())) {
 			return;
 		}
 		Advice advice = RefusalAdvice.of(reason, peer, this.config);
@@ -135,7 +135,7 @@ public final class Refusals {
 
 		private final RateLimit lines = new RateLimit(LOG_INTERVAL);
 
-		private boolean isNews(String peer, long now) {
+		private boolean shouldLog(String peer, long now) {
 			this.seen.put(peer, now);
 			boolean repeated = this.logged.entrySet()
 				.stream()

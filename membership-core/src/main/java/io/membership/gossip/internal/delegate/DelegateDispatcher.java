@@ -11,7 +11,7 @@ import io.membership.MemberStatus;
 import io.membership.gossip.ConflictDelegate;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MergeDelegate;
 import io.membership.gossip.PingDelegate;
 import io.membership.gossip.UserDelegate;
@@ -81,7 +81,7 @@ public final class DelegateDispatcher {
 		if (!this.layered) {
 			this.onChanged.accept(member);
 		}
-		Notice change = new Notice.Change(new MemberEvent(type, member));
+		Notice change = new Notice.Change(new MemberlistEvent(type, member));
 		if (this.delegates.events() != null) {
 			this.outlet.accept(change);
 		}
@@ -94,7 +94,7 @@ public final class DelegateDispatcher {
 			this.onChanged.accept(member);
 		}
 		else {
-			this.outlet.accept(new Notice.Change(new MemberEvent(MemberChange.FAILED, member)));
+			this.outlet.accept(new Notice.Change(new MemberlistEvent(MemberChange.FAILED, member)));
 		}
 	}
 

@@ -2,7 +2,7 @@ package io.membership.gossip.internal.delegate;
 
 import io.membership.MemberChange;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.internal.runtime.Mailbox;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +14,7 @@ public sealed interface Notice {
 	 *
 	 * @param event the change
 	 */
-	record Change(MemberEvent event) implements Notice {
+	record Change(MemberlistEvent event) implements Notice {
 	}
 
 	/**
@@ -63,7 +63,7 @@ public sealed interface Notice {
 			// No event reports that gossip forgets a member, so members that came and
 			// went would pile up.
 			boolean cameAndWent = before.event().type() == MemberChange.JOINED && !member.status().isPresent();
-			return cameAndWent ? null : new Change(new MemberEvent(net, member));
+			return cameAndWent ? null : new Change(new MemberlistEvent(net, member));
 		}
 
 	}

@@ -24,9 +24,9 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.internal.MemberlistMetrics;
@@ -102,7 +102,7 @@ public final class DefaultMemberlist implements Memberlist {
 	}
 
 	@Override
-	public List<Member> members() {
+	public List<Member> gossipMembers() {
 		return this.core.view().present();
 	}
 
@@ -113,7 +113,10 @@ public final class DefaultMemberlist implements Memberlist {
 		Sorted current = this.sorted;
 		if (current.source() != all) {
 			current = new Sorted(all,
-					all.stream().map(ClusterMember::of).sorted(Comparator.comparing(ClusterMember::name)).toList());
+					all.stream()
+						.map(Member::toClusterMember)
+						.sorted(Comparator.comparing(ClusterMember::name))
+						.toList());
 			this.sorted = current;
 		}
 		return current.members();
@@ -134,8 +137,8 @@ public final class DefaultMemberlist implements Memberlist {
 		return subscribe(new MemberlistListener() {
 
 			@Override
-			public void memberEvent(MemberEvent event) {
-				listener.accept(event.type(), ClusterMember.of(event.member()));
+			public void memberEvent(MemberlistEvent event) {
+				listener.accept(event.type(), event.member().toClusterMember());
 			}
 
 		});

@@ -9,6 +9,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.gossip.BroadcastDelegate;
 import io.membership.gossip.Delegates;
+import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.context.GossipCounters;
@@ -190,12 +191,12 @@ public final class GossipParts {
 
 		// the application
 		Vetoes vetoes = new Vetoes(this.context, new LimitedExecutor(runtime.blocking(), VETO_THREADS));
-		this.members = () -> view.all().stream().map(ClusterMember::of).toList();
+		this.members = () -> view.all().stream().map(Member::toClusterMember).toList();
 		if (!layered) {
-			this.table.onForgotten((member) -> this.extension.memberChanged(ClusterMember.of(member), false));
+			this.table.onForgotten((member) -> this.extension.memberChanged(member.toClusterMember(), false));
 		}
 		this.delegateDispatcher = new DelegateDispatcher(this.context, delegates, subscribers, vetoes, layered,
-				(member) -> this.extension.memberChanged(ClusterMember.of(member), true));
+				(member) -> this.extension.memberChanged(member.toClusterMember(), true));
 
 		this.metadataQuestions = new LimitedExecutor(runtime.blocking(), 1);
 		BroadcastDelegate supplier = delegates.broadcasts();

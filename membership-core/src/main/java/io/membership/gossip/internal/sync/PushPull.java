@@ -280,7 +280,7 @@ public final class PushPull {
 
 	private void refused(String peer, IOException cause) {
 		if (cause instanceof FrameRefusedException refusal) {
-			this.context.refusals().told(refusal.reason(), peer, String.valueOf(cause.getMessage()));
+			this.context.refusals().report(refusal.reason(), peer, String.valueOf(cause.getMessage()));
 		}
 		else {
 			logger.warn("The state of {} was not merged: {}", peer, cause.getMessage());

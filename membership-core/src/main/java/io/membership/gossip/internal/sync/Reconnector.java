@@ -107,7 +107,7 @@ public final class Reconnector {
 
 	private boolean warned;
 
-	private boolean toldAlone;
+	private boolean loggedAlone;
 
 	private final long startedAt;
 
@@ -220,8 +220,8 @@ public final class Reconnector {
 			logger.info("{} through {} ({} of {} seeds reached)", this.joiner.describeJoin(through),
 					Addresses.format(through), result.reached(), result.reached() + result.failures().size());
 		}
-		else if (onlySelf && !this.toldAlone) {
-			this.toldAlone = true;
+		else if (onlySelf && !this.loggedAlone) {
+			this.loggedAlone = true;
 			logger.info(this.joined ? "The seeds lead only to this member, so it is the first of its cluster"
 					: "The seeds lead to no other member so far, trying again in the background");
 		}

@@ -12,8 +12,9 @@ import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.EventsConfig.Coalescing;
+import io.membership.cluster.SerfEvent;
+import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.ManualRuntime;
 import org.junit.jupiter.api.Test;
 
@@ -164,11 +165,11 @@ class EventCoalescingTests {
 
 	private EventCoalescing stage(Coalescing settings) {
 		return new EventCoalescing(this.runtime, settings, (event) -> {
-			if (event instanceof ClusterEvent.MembersChanged change) {
+			if (event instanceof SerfEvent.MembersChanged change) {
 				this.passed.add(change.type() + " "
 						+ String.join(",", change.members().stream().map(ClusterMember::name).toList()));
 			}
-			else if (event instanceof ClusterEvent.User user) {
+			else if (event instanceof SerfEvent.User user) {
 				this.passed.add(user.name() + "@" + user.time());
 			}
 		});
@@ -181,13 +182,14 @@ class EventCoalescingTests {
 			case FAILED -> MemberStatus.FAILED;
 			case LEFT, REAPED -> MemberStatus.LEFT;
 		};
-		this.stage.put(new ClusterEvent.MembersChanged(type,
-				List.of(new ClusterMember(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946), Map.of(),
-						state, false, Instant.EPOCH, time, new ProtocolVersions(1, 5, 2, 2, 5, 4), null))));
+		this.stage.put(new SerfEvent.MembersChanged(type,
+				List.of(new MemberDetails(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946), Map.of(),
+						state, false, Instant.EPOCH, time, new ProtocolVersions(1, 5, 2, 2, 5, 4), null, false, 0,
+						false))));
 	}
 
 	private void user(String name, long time, boolean coalesce) {
-		this.stage.put(new ClusterEvent.User(time, name, new byte[0], coalesce));
+		this.stage.put(new SerfEvent.User(time, name, new byte[0], coalesce));
 	}
 
 	private void run(int seconds) {

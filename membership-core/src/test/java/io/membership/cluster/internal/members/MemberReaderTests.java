@@ -9,6 +9,7 @@ import java.util.Set;
 import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterScenario;
+import io.membership.internal.MemberDetails;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ class MemberReaderTests extends ClusterScenario {
 	void repeatedReadsShareOneList() {
 		form(20);
 		Cluster cluster = node(0).cluster();
-		assertThat(cluster.members()).hasSize(20).isSameAs(cluster.members());
+		assertThat(cluster.allMembers()).hasSize(20).isSameAs(cluster.allMembers());
 	}
 
 	@Test
@@ -35,10 +36,10 @@ class MemberReaderTests extends ClusterScenario {
 		Cluster cluster = node(0).cluster();
 		Set<String> seen = new HashSet<>();
 		for (int step = 0; step < 1000; step++) {
-			List<ClusterMember> members = cluster.members();
+			List<ClusterMember> members = cluster.allMembers();
 			for (ClusterMember member : members) {
-				assertThat(cluster.member(member.name())).contains(member);
-				seen.add(member.suspect() ? "suspect" : member.status().serfName());
+				assertThat(cluster.member(member.name())).get().usingRecursiveComparison().isEqualTo(member);
+				seen.add(MemberDetails.of(member).suspect() ? "suspect" : member.status().serfName());
 				seen.addAll(member.tags().values());
 			}
 			this.simulation.runFor(Duration.ofMillis(50));

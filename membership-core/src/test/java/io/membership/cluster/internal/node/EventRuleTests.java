@@ -13,7 +13,8 @@ import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
+import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.MailboxMetrics;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,7 @@ class EventRuleTests {
 
 	private final List<String> heard = new ArrayList<>();
 
-	private final Mailbox<ClusterEvent> mailbox = new Mailbox<>("test", this::hear, this.work::add,
+	private final Mailbox<SerfEvent> mailbox = new Mailbox<>("test", this::hear, this.work::add,
 			new Mailbox.Limits(3, 100), new EventRule(), this.figures, () -> 0L);
 
 	@ParameterizedTest
@@ -43,8 +44,8 @@ class EventRuleTests {
 			"FAILED, LEFT, LEFT", "FAILED, FAILED, FAILED", "FAILED, REAPED, REAPED", "REAPED, JOINED, JOINED",
 			"REAPED, FAILED, FAILED" })
 	void severalEventsOfAMemberBecomeTheirNetEffect(MemberChange first, MemberChange last, MemberChange net) {
-		ClusterEvent merged = new EventRule().merge(change(first, "a"), change(last, "a"));
-		assertThat(merged).isInstanceOfSatisfying(ClusterEvent.MembersChanged.class,
+		SerfEvent merged = new EventRule().merge(change(first, "a"), change(last, "a"));
+		assertThat(merged).isInstanceOfSatisfying(SerfEvent.MembersChanged.class,
 				(event) -> assertThat(event.type()).isEqualTo(net));
 	}
 
@@ -67,8 +68,8 @@ class EventRuleTests {
 
 	@Test
 	void theRemainingEventShowsTheLatestStateOfTheMember() {
-		ClusterEvent last = new ClusterEvent.MembersChanged(MemberChange.UPDATED, List.of(member("a", "now")));
-		ClusterEvent merged = new EventRule().merge(change(MemberChange.UPDATED, "a"), last);
+		SerfEvent last = new SerfEvent.MembersChanged(MemberChange.UPDATED, List.of(member("a", "now")));
+		SerfEvent merged = new EventRule().merge(change(MemberChange.UPDATED, "a"), last);
 		assertThat(merged).isEqualTo(last);
 	}
 
@@ -87,8 +88,7 @@ class EventRuleTests {
 		put(MemberChange.JOINED, "a");
 		user("x");
 		user("y");
-		this.mailbox
-			.put(new ClusterEvent.MembersChanged(MemberChange.FAILED, List.of(member("a", ""), member("b", ""))));
+		this.mailbox.put(new SerfEvent.MembersChanged(MemberChange.FAILED, List.of(member("a", ""), member("b", ""))));
 		catchUp();
 		assertThat(this.heard).containsExactly("FAILED a", "x", "y", "FAILED b");
 	}
@@ -96,8 +96,8 @@ class EventRuleTests {
 	@Test
 	void onlyTheLatestNameConflictIsKept() {
 		Stream.of("x", "y", "z").forEach(this::user);
-		this.mailbox.put(new ClusterEvent.NameConflict("me", ADDRESS, 3, 2, false));
-		this.mailbox.put(new ClusterEvent.NameConflict("me", ADDRESS, 3, 1, true));
+		this.mailbox.put(new SerfEvent.NameConflict("me", ADDRESS, 3, 2, false));
+		this.mailbox.put(new SerfEvent.NameConflict("me", ADDRESS, 3, 1, true));
 		catchUp();
 		assertThat(this.heard).containsExactly("x", "y", "z", "lost true");
 	}
@@ -134,8 +134,8 @@ class EventRuleTests {
 
 	@Test
 	void userEventsAreDroppedBasedOnCountAndSize() {
-		this.mailbox.put(new ClusterEvent.User(1, "large", new byte[90], false));
-		this.mailbox.put(new ClusterEvent.User(1, "larger", new byte[10], false));
+		this.mailbox.put(new SerfEvent.User(1, "large", new byte[90], false));
+		this.mailbox.put(new SerfEvent.User(1, "larger", new byte[10], false));
 		user("x");
 		user("y");
 		user("z");
@@ -144,33 +144,33 @@ class EventRuleTests {
 		assertThat(this.heard).containsExactly("large", "x", "y");
 	}
 
-	private void hear(ClusterEvent event) {
-		if (event instanceof ClusterEvent.MembersChanged change) {
+	private void hear(SerfEvent event) {
+		if (event instanceof SerfEvent.MembersChanged change) {
 			this.heard.add(change.type() + " " + change.members().get(0).name());
 		}
-		else if (event instanceof ClusterEvent.User user) {
+		else if (event instanceof SerfEvent.User user) {
 			this.heard.add(user.name());
 		}
-		else if (event instanceof ClusterEvent.NameConflict conflict) {
+		else if (event instanceof SerfEvent.NameConflict conflict) {
 			this.heard.add("lost " + conflict.lost());
 		}
 	}
 
 	private void user(String name) {
-		this.mailbox.put(new ClusterEvent.User(1, name, new byte[0], false));
+		this.mailbox.put(new SerfEvent.User(1, name, new byte[0], false));
 	}
 
 	private void put(MemberChange type, String name) {
 		this.mailbox.put(change(type, name));
 	}
 
-	private static ClusterEvent change(MemberChange type, String name) {
-		return new ClusterEvent.MembersChanged(type, List.of(member(name, "")));
+	private static SerfEvent change(MemberChange type, String name) {
+		return new SerfEvent.MembersChanged(type, List.of(member(name, "")));
 	}
 
 	private static ClusterMember member(String name, String tag) {
-		return new ClusterMember(name, ADDRESS, Map.of("tag", tag), MemberStatus.ALIVE, false, Instant.EPOCH, 1,
-				new ProtocolVersions(1, 5, 2, 2, 5, 5), null);
+		return new MemberDetails(name, ADDRESS, Map.of("tag", tag), MemberStatus.ALIVE, false, Instant.EPOCH, 1,
+				new ProtocolVersions(1, 5, 2, 2, 5, 5), null, false, 0, false);
 	}
 
 	private void catchUp() {

@@ -15,6 +15,7 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.UserDelegate;
+import io.membership.internal.MemberDetails;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.internal.wire.WireException;
@@ -86,19 +87,19 @@ class StateExchangeTests extends ClusterScenario {
 	void aLeaveInAStateDoesNotRemoveAMemberThatIsPresent() {
 		ClusterMember before = node(0).view("n1").orElseThrow();
 		exchange(stateOf("n1", 3, true));
-		assertThat(node(0).view("n1").orElseThrow()).isEqualTo(before);
+		assertThat(node(0).view("n1").orElseThrow()).usingRecursiveComparison().isEqualTo(before);
 	}
 
 	@Test
 	void aLaterJoinClearsTheLeavingStatus() {
 		node(1).faults().pause(Duration.ofSeconds(2));
-		long time = node(0).view("n1").orElseThrow().statusTime();
+		long time = MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime();
 		finish(this.agent.sendReliable(node(0).address(),
 				SerfCodec.encode(new SerfMessage.Leave(time + 1, "n1", false))));
 		expect(() -> node(0).statusOf("n1") == MemberStatus.LEAVING, 1);
 		exchange(stateOf("n1", 1, false));
 		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(node(0).view("n1").orElseThrow().statusTime()).isEqualTo(time + 2);
+		assertThat(MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime()).isEqualTo(time + 2);
 	}
 
 	@ParameterizedTest
@@ -106,7 +107,8 @@ class StateExchangeTests extends ClusterScenario {
 	void aMemberSupersedesAStateThatIsWrongAboutIt(int later, boolean left, boolean outbids) {
 		SerfMessage.PushPull wrong = stateOf("n0", later, left);
 		exchange(wrong);
-		assertThat(node(1).view("n0").orElseThrow().statusTime() > wrong.statusLtimes().get("n0")).isEqualTo(outbids);
+		assertThat(MemberDetails.of(node(1).view("n0").orElseThrow()).statusTime() > wrong.statusLtimes().get("n0"))
+			.isEqualTo(outbids);
 	}
 
 	@Test
@@ -118,7 +120,8 @@ class StateExchangeTests extends ClusterScenario {
 	}
 
 	private SerfMessage.PushPull stateOf(String name, int later, boolean left) {
-		return new SerfMessage.PushPull(1, Map.of(name, node(0).view(name).orElseThrow().statusTime() + later),
+		return new SerfMessage.PushPull(1,
+				Map.of(name, MemberDetails.of(node(0).view(name).orElseThrow()).statusTime() + later),
 				left ? List.of(name) : List.of(), 1, List.of(), 1);
 	}
 

@@ -8,12 +8,12 @@ import java.util.function.UnaryOperator;
 import ch.qos.logback.classic.Level;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ClusterScenario;
 import io.membership.cluster.LifecycleState;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.wire.SerfCodec;
@@ -213,11 +213,11 @@ class NameConflictTests extends ClusterScenario {
 				.isEqualTo(new SerfMessage.ConflictResponse(null)));
 	}
 
-	private static List<ClusterEvent.NameConflict> conflicts(SimulatedMember node) {
+	private static List<SerfEvent.NameConflict> conflicts(SimulatedMember node) {
 		return node.events()
 			.stream()
-			.filter(ClusterEvent.NameConflict.class::isInstance)
-			.map(ClusterEvent.NameConflict.class::cast)
+			.filter(SerfEvent.NameConflict.class::isInstance)
+			.map(SerfEvent.NameConflict.class::cast)
 			.toList();
 	}
 

@@ -145,11 +145,11 @@ class PauseDetectorTests {
 		cluster.advance(Duration.ofSeconds(5));
 		members.get(0).crash();
 		members.get(2).crash();
-		for (int round = 0; round < 600 && sick.memberlist().members().size() > 1; round++) {
+		for (int round = 0; round < 600 && sick.memberlist().gossipMembers().size() > 1; round++) {
 			sick.pause(Duration.ofMillis(700));
 			cluster.advance(Duration.ofSeconds(1));
 		}
-		assertThat(sick.memberlist().members()).hasSize(1);
+		assertThat(sick.memberlist().gossipMembers()).hasSize(1);
 	}
 
 	@Test

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeoutException;
 import io.membership.MemberChange;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Delegates;
-import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
@@ -83,7 +83,7 @@ class CallsTests {
 		this.a.memberlist().subscribe(new MemberlistListener() {
 
 			@Override
-			public void memberEvent(MemberEvent event) {
+			public void memberEvent(MemberlistEvent event) {
 				received.add(event.type());
 			}
 

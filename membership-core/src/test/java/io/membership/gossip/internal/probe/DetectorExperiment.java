@@ -10,8 +10,8 @@ import java.util.function.UnaryOperator;
 import io.membership.MemberChange;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.HoldingTransports;
-import io.membership.gossip.MemberEvent;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -141,7 +141,7 @@ final class DetectorExperiment {
 		return new DetectorExperiment(setup, detector).run();
 	}
 
-	private void event(int observer, MemberEvent event) {
+	private void event(int observer, MemberlistEvent event) {
 		if (event.type() != MemberChange.FAILED || this.start.isZero()) {
 			return;
 		}

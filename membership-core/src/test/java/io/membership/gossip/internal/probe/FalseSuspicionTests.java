@@ -6,7 +6,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 import io.membership.MemberChange;
-import io.membership.gossip.MemberEvent;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
@@ -55,7 +55,7 @@ class FalseSuspicionTests {
 				assertThat(member.memberEvents())
 					.as("events of %s, seed %s", member.name(), cluster.simulation().seed())
 					.filteredOn((event) -> !event.member().name().equals(observer.name()))
-					.extracting(MemberEvent::type)
+					.extracting(MemberlistEvent::type)
 					.doesNotContain(MemberChange.SUSPECTED, MemberChange.FAILED);
 			}
 		}
@@ -90,7 +90,7 @@ class FalseSuspicionTests {
 			cluster.await("all agree at the end", cluster::agreed, Duration.ofSeconds(20));
 			for (SimulatedMember member : members) {
 				assertThat(member.memberEvents()).as("events of %s, seed %s", member.name(), seed)
-					.extracting(MemberEvent::type)
+					.extracting(MemberlistEvent::type)
 					.doesNotContain(MemberChange.FAILED);
 			}
 		}
@@ -110,7 +110,7 @@ class FalseSuspicionTests {
 				.filteredOn((event) -> members.subList(8, 16)
 					.stream()
 					.anyMatch((other) -> other.name().equals(event.member().name())))
-				.extracting(MemberEvent::type)
+				.extracting(MemberlistEvent::type)
 				.doesNotContain(MemberChange.FAILED);
 		}
 	}

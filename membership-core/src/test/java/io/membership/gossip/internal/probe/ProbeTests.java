@@ -437,7 +437,7 @@ class ProbeTests {
 	void aLoneMemberSendsNoProbesAndIsHealthy() {
 		this.cluster.advance(Duration.ofMinutes(5));
 		assertThat(this.a.memberlist().healthScore()).isZero();
-		assertThat(this.a.memberlist().members()).hasSize(1);
+		assertThat(this.a.memberlist().gossipMembers()).hasSize(1);
 	}
 
 }

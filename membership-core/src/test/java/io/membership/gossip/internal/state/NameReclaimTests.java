@@ -38,7 +38,7 @@ class NameReclaimTests {
 		returned.join(members.get(0));
 		this.cluster.await("the name has moved",
 				() -> this.cluster.agreed() && addressEverywhere("m4", returned.address()), Duration.ofSeconds(60));
-		assertThat(returned.memberlist().members()).hasSize(6);
+		assertThat(returned.memberlist().gossipMembers()).hasSize(6);
 	}
 
 	@Test

@@ -23,7 +23,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
@@ -166,7 +166,7 @@ class StateMachineVectorTests {
 	}
 
 	private boolean hasNoAudience() {
-		return this.a.memberlist().members().size() == 1;
+		return this.a.memberlist().gossipMembers().size() == 1;
 	}
 
 	private Map<String, String> nodes() {
@@ -193,7 +193,7 @@ class StateMachineVectorTests {
 
 	private Set<String> events(int from) {
 		Set<String> seen = new TreeSet<>(this.conflicts);
-		for (MemberEvent event : this.a.memberEvents().subList(from, this.a.memberEvents().size())) {
+		for (MemberlistEvent event : this.a.memberEvents().subList(from, this.a.memberEvents().size())) {
 			String what = switch (event.type()) {
 				case JOINED -> "join";
 				case UPDATED -> "update";

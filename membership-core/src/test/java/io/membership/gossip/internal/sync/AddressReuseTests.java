@@ -297,7 +297,7 @@ class AddressReuseTests {
 		for (SimulatedMember member : members) {
 			assertThat(member.memberlist().allMembers()).as("seed %d, %s", this.world.seed(), member)
 				.allMatch((known) -> known.name().startsWith(prefix));
-			assertThat(member.memberlist().members()).hasSameSizeAs(members);
+			assertThat(member.memberlist().gossipMembers()).hasSameSizeAs(members);
 		}
 	}
 

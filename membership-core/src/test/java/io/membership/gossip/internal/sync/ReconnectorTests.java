@@ -40,7 +40,7 @@ class ReconnectorTests {
 				Delegates.none());
 		assertThat(early.memberlist().isRunning()).isTrue();
 		this.cluster.advance(Duration.ofMinutes(30));
-		assertThat(early.memberlist().members()).hasSize(1);
+		assertThat(early.memberlist().gossipMembers()).hasSize(1);
 		assertThat(early.memberlist().metrics().count(Counter.REJOIN_ATTEMPTS)).isBetween(20L, 120L);
 		SimulatedMember seed = this.cluster.start("seed");
 		assertThat(seed.address().getAddress().getHostAddress()).isEqualTo("10.0.0.2");
@@ -85,7 +85,7 @@ class ReconnectorTests {
 		JoinResult result = this.cluster.await(member.memberlist().join(List.of(bad, "10.0.0.1:7946")));
 		assertThat(result.reached()).isEqualTo(1);
 		assertThat(result.failures()).hasSize(1);
-		assertThat(seed.memberlist().members()).hasSize(2);
+		assertThat(seed.memberlist().gossipMembers()).hasSize(2);
 	}
 
 	@Test
@@ -179,7 +179,7 @@ class ReconnectorTests {
 		List<SimulatedMember> members = this.cluster.form(20);
 		this.cluster.partition(List.of(members.subList(0, 1), members.subList(1, 20)));
 		this.cluster.advance(Duration.ofMinutes(40));
-		assertThat(members.get(0).memberlist().members()).hasSize(1);
+		assertThat(members.get(0).memberlist().gossipMembers()).hasSize(1);
 		this.cluster.heal();
 		this.cluster.await("it is back", this.cluster::agreed, Duration.ofMinutes(3));
 	}
@@ -203,7 +203,7 @@ class ReconnectorTests {
 		this.cluster.await(member.memberlist().leave(Duration.ofSeconds(10)));
 		this.cluster.advance(Duration.ofMinutes(9));
 		assertThat(seed.statusOf("member")).isEqualTo(MemberStatus.LEFT);
-		assertThat(seed.memberlist().members()).hasSize(1);
+		assertThat(seed.memberlist().gossipMembers()).hasSize(1);
 	}
 
 	@Test

@@ -10,6 +10,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.gossip.Member;
+import io.membership.internal.MemberDetails;
 import io.membership.spring.internal.LocalNode;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,8 @@ public record MemberDescriptor(String name, String address, String status, Insta
 		return new MemberDescriptor(member.name(), Addresses.format(member.address()), text(member.status()),
 				member.since(), serf ? sanitizer.sanitize(member.tags()) : null,
 				(metadata != null) ? metadata.text() : null, (metadata != null) ? metadata.encoding() : null,
-				(member.status() == MemberStatus.FAILED) ? member.failureConfirmed() : null, member.reapAt(),
+				(member.status() == MemberStatus.FAILED) ? member.failureConfirmed() : null,
+				MemberDetails.of(member).reapAt(),
 				node.roundTrip(member.name()).map((time) -> time.toNanos() / NANOS_PER_MILLI).orElse(null), coordinate,
 				protocol);
 	}
@@ -70,11 +72,11 @@ public record MemberDescriptor(String name, String address, String status, Insta
 			@Nullable Long statusTime, @Nullable Clocks clocks) {
 
 		static Protocol of(LocalNode node, ClusterMember member) {
-			int gossipVersion = member.versions().protocolCurrent();
+			int gossipVersion = MemberDetails.of(member).versions().protocolCurrent();
 			Long incarnation = node.memberlist().member(member.name()).map(Member::incarnation).orElse(null);
 			return node.cluster()
-				.map((cluster) -> new Protocol(gossipVersion, member.versions().delegateCurrent(), incarnation,
-						member.statusTime(),
+				.map((cluster) -> new Protocol(gossipVersion, MemberDetails.of(member).versions().delegateCurrent(),
+						incarnation, MemberDetails.of(member).statusTime(),
 						member.name().equals(cluster.name()) ? Clocks.of(cluster.metrics()) : null))
 				.orElseGet(() -> new Protocol(gossipVersion, null, incarnation, null, null));
 		}

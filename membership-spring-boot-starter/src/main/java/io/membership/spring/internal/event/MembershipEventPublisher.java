@@ -10,11 +10,12 @@ import java.util.function.Supplier;
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterListener;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.SerfListener;
 import io.membership.cluster.internal.query.IncomingQuery;
-import io.membership.gossip.MemberEvent;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MemberlistListener;
+import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberJoinedEvent;
 import io.membership.spring.event.MemberLeftEvent;
@@ -22,11 +23,10 @@ import io.membership.spring.event.MemberReapedEvent;
 import io.membership.spring.event.MemberRecoveredEvent;
 import io.membership.spring.event.MemberSuspectedEvent;
 import io.membership.spring.event.MemberUpdatedEvent;
-import io.membership.spring.event.MembershipEvent;
+import io.membership.spring.event.MemberlistMessageEvent;
 import io.membership.spring.event.NameConflictEvent;
 import io.membership.spring.event.QueryEvent;
 import io.membership.spring.event.UserEvent;
-import io.membership.spring.event.UserMessageEvent;
 import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.handler.QueryThreads;
 import org.jspecify.annotations.Nullable;
@@ -40,9 +40,9 @@ import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Publishes the events of the cluster as application events: {@link MembershipEvent},
+ * Publishes the events of the cluster as application events: {@link MemberEvent},
  * {@link UserEvent}, {@link QueryEvent} and {@link NameConflictEvent}; with memberlist's
- * protocol {@link MembershipEvent} and {@link UserMessageEvent}. Events that arrive
+ * protocol {@link MemberEvent} and {@link MemberlistMessageEvent}. Events that arrive
  * before the {@linkplain ContextRefreshedEvent context is refreshed} are published
  * afterward.
  * <p>
@@ -86,11 +86,10 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 	}
 
 	private void subscribe(LocalNode node, Cluster cluster) {
-		ClusterListener listener = (event) -> publish(node, event);
-		add(cluster.subscribePaused(listener,
-				Set.of(ClusterEvent.MembersChanged.class, ClusterEvent.NameConflict.class)));
-		add(cluster.subscribePaused(listener, Set.of(ClusterEvent.User.class)));
-		add(cluster.subscribePaused(listener, Set.of(ClusterEvent.Query.class)));
+		SerfListener listener = (event) -> publish(node, event);
+		add(cluster.subscribePaused(listener, Set.of(SerfEvent.MembersChanged.class, SerfEvent.NameConflict.class)));
+		add(cluster.subscribePaused(listener, Set.of(SerfEvent.User.class)));
+		add(cluster.subscribePaused(listener, Set.of(SerfEvent.Query.class)));
 	}
 
 	/**
@@ -121,24 +120,24 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 		this.threads.close();
 	}
 
-	private void publish(LocalNode node, ClusterEvent event) {
-		if (event instanceof ClusterEvent.MembersChanged change) {
+	private void publish(LocalNode node, SerfEvent event) {
+		if (event instanceof SerfEvent.MembersChanged change) {
 			for (ClusterMember member : change.members()) {
 				publish(node, eventOf(change.type(), member));
 			}
 		}
-		else if (event instanceof ClusterEvent.User user) {
+		else if (event instanceof SerfEvent.User user) {
 			publish(node, new UserEvent(user));
 		}
-		else if (event instanceof ClusterEvent.Query query) {
+		else if (event instanceof SerfEvent.Query query) {
 			publish(node, (IncomingQuery) query.query());
 		}
-		else if (event instanceof ClusterEvent.NameConflict conflict) {
+		else if (event instanceof SerfEvent.NameConflict conflict) {
 			publish(node, new NameConflictEvent(conflict));
 		}
 	}
 
-	private MembershipEvent eventOf(MemberChange type, ClusterMember member) {
+	private MemberEvent eventOf(MemberChange type, ClusterMember member) {
 		ClusterMember previous = member.isPresent() ? this.reported.put(member.name(), member)
 				: this.reported.remove(member.name());
 		return switch (type) {
@@ -164,13 +163,13 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 		}
 
 		@Override
-		public void memberEvent(MemberEvent event) {
-			publish(this.node, eventOf(event.type(), ClusterMember.of(event.member())));
+		public void memberEvent(MemberlistEvent event) {
+			publish(this.node, eventOf(event.type(), event.member().toClusterMember()));
 		}
 
 		@Override
 		public void message(byte[] message) {
-			publish(this.node, new UserMessageEvent(message));
+			publish(this.node, new MemberlistMessageEvent(message));
 		}
 
 	}

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.query.IncomingQuery;
 import io.membership.internal.SafeText;
 import io.membership.spring.OnQuery;
@@ -75,11 +75,11 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		HandlerScope scope = new HandlerScope(cluster);
 		if (!methods.onUserEvent().isEmpty()) {
 			this.userEvents = add(cluster.subscribePaused(
-					(event) -> scope.run(() -> userEvent(methods, cluster, event)), Set.of(ClusterEvent.User.class)));
+					(event) -> scope.run(() -> userEvent(methods, cluster, event)), Set.of(SerfEvent.User.class)));
 		}
 		if (!methods.onQuery().isEmpty()) {
 			add(cluster.subscribePaused((event) -> query(methods, scope, cluster, event),
-					Set.of(ClusterEvent.Query.class)));
+					Set.of(SerfEvent.Query.class)));
 		}
 	}
 
@@ -110,8 +110,8 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		});
 	}
 
-	private void userEvent(MessageHandlers methods, Cluster cluster, ClusterEvent event) {
-		ClusterEvent.User user = (ClusterEvent.User) event;
+	private void userEvent(MessageHandlers methods, Cluster cluster, SerfEvent event) {
+		SerfEvent.User user = (SerfEvent.User) event;
 		for (HandlerMethod method : methods.onUserEvent()) {
 			if (method.takes(user.name())) {
 				call(method, cluster, new UserEvent(user));
@@ -120,8 +120,8 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	}
 
 	/** A query name has at most one method. */
-	private void query(MessageHandlers methods, HandlerScope scope, Cluster cluster, ClusterEvent event) {
-		IncomingQuery query = (IncomingQuery) ((ClusterEvent.Query) event).query();
+	private void query(MessageHandlers methods, HandlerScope scope, Cluster cluster, SerfEvent event) {
+		IncomingQuery query = (IncomingQuery) ((SerfEvent.Query) event).query();
 		methods.onQuery()
 			.stream()
 			.filter((method) -> method.takes(query.name()))

@@ -36,7 +36,7 @@ public final class IgnoredHandlerMethods implements SmartInitializingSingleton, 
 		if (!ignored.isEmpty()) {
 			logger.warn(
 					"Never called, because membership.protocol=memberlist has no user events or queries: {}. "
-							+ "Set membership.protocol=serf, or listen to UserMessageEvent with @EventListener.",
+							+ "Set membership.protocol=serf, or listen to MemberlistMessageEvent with @EventListener.",
 					ignored.stream()
 						.map((method) -> method.getDeclaringClass().getName() + "." + method.getName())
 						.sorted()

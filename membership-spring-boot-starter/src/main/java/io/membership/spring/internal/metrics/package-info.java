@@ -1,6 +1,6 @@
 /**
- * Meters of a cluster member. {@link io.membership.spring.internal.metrics.ClusterMeters} defines
- * and binds them.
+ * Meters of a cluster member. {@link io.membership.spring.internal.metrics.ClusterMeters}
+ * defines and binds them.
  */
 @NullMarked
 package io.membership.spring.internal.metrics;

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
@@ -99,7 +98,7 @@ class ClusterEndpointTests {
 				MemberlistFixture.memberlist(MemberlistFixture.member("self", MemberStatus.ALIVE), exited));
 		assertThat(endpoint.member("b").failureConfirmed()).isTrue();
 		assertThat(endpoint.member("self").failureConfirmed()).isNull();
-		assertThat(new MemberFailedEvent(ClusterMember.of(exited)).isConfirmed()).isTrue();
+		assertThat(new MemberFailedEvent(exited.toClusterMember()).isConfirmed()).isTrue();
 	}
 
 	@Test

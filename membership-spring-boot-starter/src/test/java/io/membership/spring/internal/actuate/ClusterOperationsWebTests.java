@@ -67,7 +67,7 @@ class ClusterOperationsWebTests {
 
 	@BeforeEach
 	void theMemberKnowsItself() {
-		await("the members").until(() -> this.cluster.members().size() == 1);
+		await("the members").until(() -> this.cluster.allMembers().size() == 1);
 	}
 
 	@Test

@@ -82,7 +82,7 @@ class FailureAnalysisTests {
 	@Test
 	void aBadSettingWithoutAPropertyPointsToTheCustomizer(CapturedOutput output) {
 		assertThatThrownBy(() -> run("--spring.main.sources=" + WithBadCustomizer.class.getName()));
-		assertThat(output).contains("The setting MembersConfig.reapInterval is invalid: PT0S")
+		assertThat(output).contains("The setting RetentionConfig.reapInterval is invalid: PT0S")
 			.contains("Change the customizer bean that sets it.");
 	}
 

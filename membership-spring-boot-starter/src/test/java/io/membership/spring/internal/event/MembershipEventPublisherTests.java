@@ -18,15 +18,16 @@ import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterListener;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.SerfListener;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MemberlistFixture;
 import io.membership.gossip.MemberlistListener;
 import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.Subscribers;
+import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberJoinedEvent;
 import io.membership.spring.event.MemberLeftEvent;
@@ -34,8 +35,7 @@ import io.membership.spring.event.MemberReapedEvent;
 import io.membership.spring.event.MemberRecoveredEvent;
 import io.membership.spring.event.MemberSuspectedEvent;
 import io.membership.spring.event.MemberUpdatedEvent;
-import io.membership.spring.event.MembershipEvent;
-import io.membership.spring.event.UserMessageEvent;
+import io.membership.spring.event.MemberlistMessageEvent;
 import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.handler.QueryThreads;
 import io.membership.testing.Eventually;
@@ -103,8 +103,9 @@ class MembershipEventPublisherTests {
 				MemberSuspectedEvent.class, MemberRecoveredEvent.class, MemberLeftEvent.class, MemberFailedEvent.class,
 				MemberReapedEvent.class);
 		assertThat(this.received).allSatisfy((event) -> {
-			assertThat(event).isInstanceOf(MembershipEvent.class);
-			assertThat(((MembershipEvent) event).getMember()).isEqualTo(ClusterMember.of(this.member));
+			assertThat(event).isInstanceOf(MemberEvent.class);
+			assertThat(((MemberEvent) event).getMember()).usingRecursiveComparison()
+				.isEqualTo(this.member.toClusterMember());
 		});
 	}
 
@@ -113,8 +114,8 @@ class MembershipEventPublisherTests {
 		assertThat(new MemberJoinedEvent(ClusterMember.of("a\nforged", Map.of("role", "worker"))).toString())
 			.startsWith("MemberJoinedEvent[")
 			.doesNotContain("\n");
-		assertThat(new UserMessageEvent("\nforged".getBytes(StandardCharsets.UTF_8)))
-			.hasToString("UserMessageEvent[7 bytes]");
+		assertThat(new MemberlistMessageEvent("\nforged".getBytes(StandardCharsets.UTF_8)))
+			.hasToString("MemberlistMessageEvent[7 bytes]");
 	}
 
 	@Test
@@ -123,7 +124,7 @@ class MembershipEventPublisherTests {
 		byte[] bytes = "grüße".getBytes(StandardCharsets.UTF_8);
 		arrives(bytes);
 		delivered(1);
-		UserMessageEvent event = (UserMessageEvent) this.received.get(0);
+		MemberlistMessageEvent event = (MemberlistMessageEvent) this.received.get(0);
 		bytes[0] = 0;
 		event.getMessage()[0] = 0;
 		assertThat(event.getText()).isEqualTo("grüße");
@@ -137,7 +138,7 @@ class MembershipEventPublisherTests {
 		assertThat(this.received).isEmpty();
 		this.context.refresh();
 		await("the events").until(() -> this.received.size() == 3);
-		assertThat(this.received).hasExactlyElementsOfTypes(MemberJoinedEvent.class, UserMessageEvent.class,
+		assertThat(this.received).hasExactlyElementsOfTypes(MemberJoinedEvent.class, MemberlistMessageEvent.class,
 				MemberFailedEvent.class);
 	}
 
@@ -145,7 +146,7 @@ class MembershipEventPublisherTests {
 	void aListenerThatBlocksDoesNotDelayStartup() {
 		CountDownLatch unblock = new CountDownLatch(1);
 		CountDownLatch blocked = new CountDownLatch(1);
-		this.context.addApplicationListener((ApplicationListener<MembershipEvent>) (event) -> {
+		this.context.addApplicationListener((ApplicationListener<MemberEvent>) (event) -> {
 			blocked.countDown();
 			awaitUninterruptibly(unblock);
 		});
@@ -202,10 +203,10 @@ class MembershipEventPublisherTests {
 	void eachMemberOfACoalescedChangeGetsAnEventEvenIfAListenerThrows() {
 		Cluster cluster = mock();
 		given(cluster.memberlist()).willReturn(this.memberlist);
-		AtomicReference<ClusterListener> listener = new AtomicReference<>();
+		AtomicReference<SerfListener> listener = new AtomicReference<>();
 		given(cluster.subscribePaused(any(), any())).willAnswer((call) -> {
 			Set<?> kinds = call.getArgument(1);
-			if (kinds.contains(ClusterEvent.MembersChanged.class)) {
+			if (kinds.contains(SerfEvent.MembersChanged.class)) {
 				listener.set(call.getArgument(0));
 			}
 			return mock(Subscription.class);
@@ -213,20 +214,21 @@ class MembershipEventPublisherTests {
 		new MembershipEventPublisher(this.context, () -> new LocalNode(cluster),
 				new QueryThreads(this.context.getEnvironment(), 1))
 			.afterSingletonsInstantiated();
-		this.context.addApplicationListener((ApplicationListener<MembershipEvent>) (event) -> {
+		this.context.addApplicationListener((ApplicationListener<MemberEvent>) (event) -> {
 			throw new IllegalStateException("of the application");
 		});
 		this.context.refresh();
-		ClusterMember first = ClusterMember.of(MemberlistFixture.member("first", MemberStatus.ALIVE));
-		ClusterMember second = ClusterMember.of(MemberlistFixture.member("second", MemberStatus.ALIVE));
-		listener.get().clusterEvent(new ClusterEvent.MembersChanged(MemberChange.JOINED, List.of(first, second)));
-		assertThat(this.received).extracting((event) -> ((MembershipEvent) event).getMember())
+		ClusterMember first = MemberlistFixture.member("first", MemberStatus.ALIVE).toClusterMember();
+		ClusterMember second = MemberlistFixture.member("second", MemberStatus.ALIVE).toClusterMember();
+		listener.get().clusterEvent(new SerfEvent.MembersChanged(MemberChange.JOINED, List.of(first, second)));
+		assertThat(this.received).extracting((event) -> ((MemberEvent) event).getMember())
+			.usingRecursiveFieldByFieldElementComparator()
 			.containsExactly(first, second);
 		assertThat(this.memberlist.metrics().listeners().errors()).isEqualTo(2);
 	}
 
 	private void happens(MemberChange type) {
-		this.subscribers.publish((listener) -> listener.memberEvent(new MemberEvent(type, this.member)));
+		this.subscribers.publish((listener) -> listener.memberEvent(new MemberlistEvent(type, this.member)));
 	}
 
 	private void arrives(byte[] message) {

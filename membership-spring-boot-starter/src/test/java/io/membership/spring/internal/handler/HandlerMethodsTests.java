@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.event.UserEvent;
@@ -177,7 +177,7 @@ class HandlerMethodsTests {
 
 	private void call(HandlerMethod method, String payload) {
 		byte[] bytes = payload.getBytes(StandardCharsets.UTF_8);
-		MessageHandlers.call(method, new UserEvent(Mockito.mock(ClusterEvent.User.class)), () -> bytes, this.payloads);
+		MessageHandlers.call(method, new UserEvent(Mockito.mock(SerfEvent.User.class)), () -> bytes, this.payloads);
 	}
 
 	record Order(int id) {

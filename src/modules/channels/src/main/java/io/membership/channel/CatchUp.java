@@ -12,6 +12,7 @@ import java.util.function.ObjLongConsumer;
 
 import io.membership.ClusterMember;
 import io.membership.gossip.internal.node.ExtensionHost;
+import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.LoopCalls;
 import io.membership.internal.runtime.NodeRuntime;
 
@@ -24,7 +25,8 @@ import io.membership.internal.runtime.NodeRuntime;
 final class CatchUp {
 
 	/** Older members first: they are more likely to have the state. */
-	static final Comparator<ClusterMember> BY_AGE = Comparator.comparingLong(ClusterMember::runId)
+	static final Comparator<ClusterMember> BY_AGE = Comparator
+		.comparingLong((ClusterMember each) -> MemberDetails.of(each).runId())
 		.thenComparing(ClusterMember::name);
 
 	private static final long POLL_NANOS = 10_000_000L;

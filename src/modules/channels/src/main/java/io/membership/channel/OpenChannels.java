@@ -14,6 +14,7 @@ import io.membership.channel.internal.topic.Topics;
 import io.membership.gossip.internal.node.ChannelSupport;
 import io.membership.gossip.internal.node.ExtensionHandler;
 import io.membership.gossip.internal.node.ExtensionHost;
+import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.Backlog;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.wire.Message;
@@ -96,7 +97,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	}
 
 	private boolean isCapable(ClusterMember member) {
-		return member.isPresent() && member.channels() && !member.name().equals(this.self);
+		return member.isPresent() && MemberDetails.of(member).channels() && !member.name().equals(this.self);
 	}
 
 	private void close(Channel channel) {

@@ -11,6 +11,7 @@ import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.MemberDetails;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.SerfAgent;
@@ -36,7 +37,9 @@ class ChannelInteropTests {
 			open(other, received);
 			result(other.join(List.of(agent.address()), false), "the join");
 			result(one.join(List.of(agent.address()), false), "the join");
-			eventually(() -> assertThat(one.members()).filteredOn(ClusterMember::channels).hasSize(2));
+			eventually(() -> assertThat(one.allMembers())
+				.filteredOn((ClusterMember each) -> MemberDetails.of(each).channels())
+				.hasSize(2));
 			sender.broadcast(new byte[10]);
 			sender.broadcast(new byte[100_000]);
 			eventually(() -> assertThat(received).containsOnly(10, 100_000));

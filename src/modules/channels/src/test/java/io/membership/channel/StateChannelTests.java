@@ -18,6 +18,7 @@ import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.wire.Message;
@@ -158,7 +159,8 @@ class StateChannelTests {
 		form(2);
 		Node node = this.nodes.get(1);
 		long first = node.cluster.runId();
-		assertThat(this.nodes.get(0).member.view(node.member.name()).orElseThrow().runId()).isEqualTo(first);
+		assertThat(MemberDetails.of(this.nodes.get(0).member.view(node.member.name()).orElseThrow()).runId())
+			.isEqualTo(first);
 		node.member.crash();
 		node.member.restart();
 		assertThat(node.member.cluster().runId()).isGreaterThan(first);
@@ -238,9 +240,9 @@ class StateChannelTests {
 		SimulatedMember observer = this.nodes.get(1).member;
 		expect(() -> observer.changesOf("late").equals(List.of(MemberChange.JOINED)), 5);
 		late.open();
-		expect(() -> observer.cluster().member("late").orElseThrow().channels(), 5);
+		expect(() -> MemberDetails.of(observer.cluster().member("late").orElseThrow()).channels(), 5);
 		late.channel.close();
-		expect(() -> !observer.cluster().member("late").orElseThrow().channels(), 5);
+		expect(() -> !MemberDetails.of(observer.cluster().member("late").orElseThrow()).channels(), 5);
 		assertThat(observer.changesOf("late")).containsExactly(MemberChange.JOINED);
 		assertThat(late.member.changesOf("late")).containsExactly(MemberChange.JOINED);
 		late.cluster.replaceTags(Map.of("zone", "b"));
@@ -253,7 +255,7 @@ class StateChannelTests {
 		StateChannel closed = this.nodes.get(1).channel;
 		closed.close();
 		closed.close();
-		expect(() -> !this.nodes.get(0).cluster.member("n1").orElseThrow().channels(), 5);
+		expect(() -> !MemberDetails.of(this.nodes.get(0).cluster.member("n1").orElseThrow()).channels(), 5);
 		this.nodes.get(0).add("hello");
 		run(60);
 		assertThat(this.nodes.get(1).words).isEmpty();
@@ -292,7 +294,7 @@ class StateChannelTests {
 		form(3);
 		Node stranger = new Node("stranger", false);
 		stranger.join(this.nodes.get(0));
-		expect(() -> this.nodes.get(0).cluster.members().size() == 4, 20);
+		expect(() -> this.nodes.get(0).cluster.allMembers().size() == 4, 20);
 		SimulatedMember victim = this.nodes.get(0).member;
 		byte[] hash = new byte[ChannelMessage.HASH_BYTES];
 		for (ChannelMessage forged : List.of(new ChannelMessage.Summary("words", "stranger", 1, hash),
@@ -372,8 +374,8 @@ class StateChannelTests {
 			}
 		}
 		expect(() -> this.nodes.stream()
-			.allMatch((node) -> node.cluster.members().size() == count
-					&& node.cluster.members().stream().allMatch((member) -> member.channels())),
+			.allMatch((node) -> node.cluster.allMembers().size() == count
+					&& node.cluster.allMembers().stream().allMatch((member) -> MemberDetails.of(member).channels())),
 				30);
 		run(5);
 	}

@@ -73,7 +73,7 @@ class CatalogInteropTests {
 			assertThat(result(cluster.join(List.of(one, two), false), "the join").reached()).isEqualTo(2);
 		}
 		eventually(() -> assertThat(this.clusters)
-			.allSatisfy((cluster) -> assertThat(cluster.members()).extracting(ClusterMember::name)
+			.allSatisfy((cluster) -> assertThat(cluster.allMembers()).extracting(ClusterMember::name)
 				.containsExactly("java0", "java1", "java2", "one", "two")));
 		for (int i = 0; i < MEMBERS; i++) {
 			register(i, "web", 20);

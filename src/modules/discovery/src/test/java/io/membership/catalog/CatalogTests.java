@@ -11,6 +11,7 @@ import io.membership.Subscription;
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.channel.StateChannel;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.internal.MemberDetails;
 import io.membership.simulation.LinkConditions;
 import org.junit.jupiter.api.Test;
 
@@ -224,13 +225,13 @@ class CatalogTests {
 		this.cluster.form(4);
 		Node plain = this.cluster.startWithoutCatalog("plain");
 		plain.member.join(this.cluster.node(0).member);
-		this.cluster.expect(() -> plain.cluster.members().size() == 5, 30);
+		this.cluster.expect(() -> plain.cluster.allMembers().size() == 5, 30);
 		this.cluster.node(1).register("web", 8080);
 		this.cluster.world.advance(Duration.ofMinutes(5));
 		assertThat(this.cluster.node(0).passing("web")).containsExactly("n1");
 		assertThat(plain.cluster.tags()).doesNotContainKey(StateChannel.TAG);
 		assertThat(plain.cluster.member("n1")).get().satisfies((member) -> {
-			assertThat(member.channels()).isTrue();
+			assertThat(MemberDetails.of(member).channels()).isTrue();
 			assertThat(member.tags()).isEqualTo(Map.of("role", "app"));
 		});
 		assertThat(plain.cluster.metrics().count(ClusterMetrics.Counter.UNDECODABLE)).isZero();
@@ -242,7 +243,7 @@ class CatalogTests {
 		this.cluster.world.await(this.cluster.node(1).cluster.replaceTags(Map.of("zone", "b")));
 		this.cluster.expect(() -> {
 			ClusterMember seen = this.cluster.node(0).cluster.member("n1").orElseThrow();
-			return seen.channels() && seen.tags().equals(Map.of("zone", "b"));
+			return MemberDetails.of(seen).channels() && seen.tags().equals(Map.of("zone", "b"));
 		}, 5);
 		assertThat(this.cluster.node(1).cluster.tags()).isEqualTo(Map.of("zone", "b"));
 	}

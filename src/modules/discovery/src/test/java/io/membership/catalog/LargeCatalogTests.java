@@ -14,6 +14,7 @@ import io.membership.catalog.CatalogMetrics.Counter;
 import io.membership.catalog.internal.replica.CatalogReplica;
 import io.membership.channel.ChannelMetrics;
 import io.membership.channel.ReplicatedState;
+import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.MemoryBudget;
 import org.junit.jupiter.api.Test;
 
@@ -175,10 +176,9 @@ class LargeCatalogTests {
 	private void announce(int from, int to, MemberStatus status) {
 		ClusterMember real = this.seed.member.view("n0").orElseThrow();
 		for (Node node : this.cluster.nodes) {
-			onLoop(node,
-					(replica) -> IntStream.range(from, to)
-						.forEach((index) -> replica
-							.memberChanged(SyntheticMembers.member(index, status, real.versions()), true)));
+			onLoop(node, (replica) -> IntStream.range(from, to)
+				.forEach((index) -> replica
+					.memberChanged(SyntheticMembers.member(index, status, MemberDetails.of(real).versions()), true)));
 		}
 	}
 

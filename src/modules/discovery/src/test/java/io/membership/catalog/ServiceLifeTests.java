@@ -8,6 +8,7 @@ import io.membership.catalog.CatalogCluster.Node;
 import io.membership.channel.Channels;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannelConfig;
+import io.membership.internal.MemberDetails;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -68,7 +69,7 @@ class ServiceLifeTests {
 		closing.register("stock", 8082);
 		this.cluster.expect(() -> this.observer.passing("stock").equals(List.of("n2")), 5);
 		closing.services.close();
-		this.cluster.expect(() -> !this.observer.cluster.member("n2").orElseThrow().channels(), 5);
+		this.cluster.expect(() -> !MemberDetails.of(this.observer.cluster.member("n2").orElseThrow()).channels(), 5);
 		this.cluster.world.advance(Duration.ofMinutes(1));
 		assertThat(this.observer.passing("stock")).containsExactly("n2");
 		closing.member.crash();

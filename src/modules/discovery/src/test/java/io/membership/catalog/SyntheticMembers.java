@@ -11,6 +11,7 @@ import io.membership.ProtocolVersions;
 import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecord;
 import io.membership.catalog.internal.replica.OwnerUpdate;
+import io.membership.internal.MemberDetails;
 
 /** Members that exist only as data, to fill a catalog without running them. */
 final class SyntheticMembers {
@@ -25,7 +26,7 @@ final class SyntheticMembers {
 	}
 
 	static ClusterMember member(int index, MemberStatus status, ProtocolVersions versions) {
-		return new ClusterMember(name(index), new InetSocketAddress(address(index), 7946), Map.of(), status, false,
+		return new MemberDetails(name(index), new InetSocketAddress(address(index), 7946), Map.of(), status, false,
 				Instant.EPOCH, 1, versions, null, true, RUN, status == MemberStatus.FAILED);
 	}
 

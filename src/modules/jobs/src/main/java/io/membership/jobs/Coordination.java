@@ -47,9 +47,9 @@ public final class Coordination {
 	private Coordination(Membership membership, QuorumConfig config) {
 		this.membership = membership;
 		this.config = config;
-		this.owners = new Owners(membership, this.quorum, this.demand, this::withoutQuorum, Map.of());
 		this.subscribers = new Subscribers<>(Mailbox.Limits.of(WAITING_EVENTS), new LatestState(), new MailboxMetrics(),
 				(work) -> membership.runtime().blocking().execute(work), () -> membership.runtime().nanoTime());
+		this.owners = new Owners(membership, this.quorum, this.demand, this::withoutQuorum, this.subscribers, Map.of());
 	}
 
 	/**

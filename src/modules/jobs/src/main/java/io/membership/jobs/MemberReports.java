@@ -16,6 +16,7 @@ import io.membership.ClusterMember;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.gossip.Membership;
+import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.StableHash;
 import io.membership.internal.wire.ByteReader;
 import io.membership.internal.wire.ByteWriter;
@@ -86,8 +87,8 @@ final class MemberReports implements ReplicatedState {
 	@Nullable Report of(ClusterMember member) {
 		Report report = this.reports.get(member.name());
 		// memberlist's protocol does not announce run ids
-		boolean current = report != null && member.channels()
-				&& (member.runId() == 0 || member.runId() == report.runId());
+		boolean current = report != null && MemberDetails.of(member).channels()
+				&& (MemberDetails.of(member).runId() == 0 || MemberDetails.of(member).runId() == report.runId());
 		return current ? report : null;
 	}
 

@@ -1,14 +1,20 @@
 package io.membership.jobs;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
+import io.membership.Subscription;
 import io.membership.gossip.Membership;
+import io.membership.internal.MemberDetails;
+import io.membership.internal.runtime.Subscribers;
 
 /**
  * Assigns keys to members, for work that only one or a few of them should do. Members
@@ -16,7 +22,7 @@ import io.membership.gossip.Membership;
  * owns nothing. Ownership is advisory: after a membership change, two members can both
  * consider themselves the owner for a few seconds, and each side of a partition that has
  * a quorum assigns all keys. Use a lock where work must never run twice. Thread-safe and
- * non-blocking.
+ * non-blocking, except for {@link #awaitOldest}.
  *
  * @since 0.1.0
  */
@@ -34,16 +40,19 @@ public final class Owners {
 
 	private final Supplier<Set<String>> withoutQuorum;
 
+	private final Subscribers<CoordinationEvent> events;
+
 	private final Map<String, String> tags;
 
 	private volatile Rendezvous assignment = Rendezvous.among(List.of());
 
 	Owners(Membership membership, Quorum quorum, Demand demand, Supplier<Set<String>> withoutQuorum,
-			Map<String, String> tags) {
+			Subscribers<CoordinationEvent> events, Map<String, String> tags) {
 		this.membership = membership;
 		this.quorum = quorum;
 		this.demand = demand;
 		this.withoutQuorum = withoutQuorum;
+		this.events = events;
 		this.tags = tags;
 	}
 
@@ -53,7 +62,8 @@ public final class Owners {
 	 * @return a view limited to those members; keep it, because it caches the assignment
 	 */
 	public Owners withTags(Map<String, String> required) {
-		return new Owners(this.membership, this.quorum, this.demand, this.withoutQuorum, Map.copyOf(required));
+		return new Owners(this.membership, this.quorum, this.demand, this.withoutQuorum, this.events,
+				Map.copyOf(required));
 	}
 
 	/**
@@ -93,10 +103,38 @@ public final class Owners {
 	 * Returns the candidate that has been running longest, according to each member's own
 	 * clock. Only members with an open channel, such as those that use this class,
 	 * announce their start time. The others follow, sorted by name.
+	 * <p>
+	 * The quorum can form after the application has started. At startup, use
+	 * {@link #awaitOldest} or listen for {@code OwnersChangedEvent}.
 	 * @return the oldest member; empty if this member has no quorum, or none has the tags
 	 */
 	public Optional<ClusterMember> oldest() {
 		return hasQuorum() ? assignment().candidates().stream().min(BY_AGE) : Optional.empty();
+	}
+
+	/**
+	 * Waits until there is an {@linkplain #oldest() oldest member}, for example in an
+	 * {@code ApplicationRunner}. Do not call this while beans are being created, because
+	 * the member starts after that.
+	 * @param timeout how long to wait
+	 * @return the oldest member
+	 * @throws NoQuorumException if this member still has no quorum at the timeout
+	 * @throws IllegalStateException if there is still no candidate at the timeout
+	 * @throws InterruptedException if the thread is interrupted
+	 */
+	public ClusterMember awaitOldest(Duration timeout) throws InterruptedException {
+		long deadline = System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
+		Semaphore changes = new Semaphore(0);
+		Subscription subscription = this.events.add("awaitOldest", (event) -> changes.release(), false);
+		try (subscription) {
+			Optional<ClusterMember> oldest = oldest();
+			while (oldest.isEmpty() && changes.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+				oldest = oldest();
+			}
+			this.quorum.require();
+			return oldest.orElseThrow(() -> new IllegalStateException("No member with the tags " + this.tags
+					+ " was available within " + timeout + ". Check membership.tags, or wait longer"));
+		}
 	}
 
 	private boolean hasQuorum() {
@@ -121,7 +159,7 @@ public final class Owners {
 	}
 
 	private static long start(ClusterMember member) {
-		return (member.runId() > 0) ? member.runId() : Long.MAX_VALUE;
+		return (MemberDetails.of(member).runId() > 0) ? MemberDetails.of(member).runId() : Long.MAX_VALUE;
 	}
 
 }

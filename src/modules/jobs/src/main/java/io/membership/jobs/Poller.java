@@ -17,6 +17,7 @@ import io.membership.channel.StateChannelConfig;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.Membership;
+import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,7 +40,7 @@ final class Poller {
 	 * @param losses how often the quorum has been lost
 	 * @param withoutQuorum the members that report that they have no quorum
 	 */
-	private record Look(long at, QuorumStatus quorum, boolean alone, boolean ready, int losses,
+	private record Poll(long at, QuorumStatus quorum, boolean alone, boolean ready, int losses,
 			Set<String> withoutQuorum) {
 	}
 
@@ -76,7 +77,7 @@ final class Poller {
 
 	private final boolean expectsOthers;
 
-	private final long patienceNanos;
+	private final long maxPauseNanos;
 
 	private final QuorumTracker quorum;
 
@@ -102,7 +103,7 @@ final class Poller {
 
 	private boolean refused;
 
-	private volatile Look last;
+	private volatile Poll last;
 
 	Poller(Membership membership, QuorumConfig config, Demand demand, Consumer<CoordinationEvent> listener) {
 		MemberlistConfig gossip = membership.memberlist().config();
@@ -114,28 +115,28 @@ final class Poller {
 		this.reports = new MemberReports(membership, demand.lastRuns);
 		this.begin = this.runtime.nanoTime();
 		this.expectsOthers = Seeds.suggestOthers(gossip);
-		this.patienceNanos = patience(gossip);
-		this.quorum = new QuorumTracker(config, this.patienceNanos);
-		this.last = new Look(this.begin, QuorumStatus.UNKNOWN, true, false, 0, Set.of());
+		this.maxPauseNanos = maxPause(gossip);
+		this.quorum = new QuorumTracker(config, this.maxPauseNanos);
+		this.last = new Poll(this.begin, QuorumStatus.UNKNOWN, true, false, 0, Set.of());
 	}
 
 	/**
 	 * The time after which peers may have declared a silent member failed: the minimum
 	 * suspicion timeout.
 	 */
-	private static long patience(MemberlistConfig config) {
+	private static long maxPause(MemberlistConfig config) {
 		return Math.max(LATE * Coordination.INTERVAL.toNanos(),
 				config.probe().interval().toNanos() * config.suspicion().multiplier());
 	}
 
 	void start() {
-		this.runtime.execute(this::look);
+		this.runtime.execute(this::poll);
 	}
 
 	/** Returns the quorum. After a pause, the latest poll is not trusted. */
 	QuorumStatus status() {
-		Look seen = this.last;
-		boolean fresh = seen.alone() || this.runtime.nanoTime() - seen.at() <= this.patienceNanos;
+		Poll seen = this.last;
+		boolean fresh = seen.alone() || this.runtime.nanoTime() - seen.at() <= this.maxPauseNanos;
 		boolean trusted = seen.quorum().state() != QuorumState.PRESENT
 				|| (fresh && this.membership.memberlist().isActive());
 		return trusted ? seen.quorum() : seen.quorum().with(QuorumState.LOST);
@@ -171,7 +172,7 @@ final class Poller {
 			if (running && !isSelf(member)) {
 				return Optional.of(member).filter(ClusterMember::isPresent);
 			}
-			if (report.quorum() == QuorumState.PRESENT && (cutOff || member.status().isAliveOrSuspect())) {
+			if (report.quorum() == QuorumState.PRESENT && (cutOff || member.status().isEligibleForWork())) {
 				candidates.add(member);
 			}
 		}
@@ -198,22 +199,24 @@ final class Poller {
 		}
 	}
 
-	private void look() {
-		this.runtime.schedule(Coordination.INTERVAL.toNanos(), this::look);
+	private void poll() {
+		this.runtime.schedule(Coordination.INTERVAL.toNanos(), this::poll);
 		openChannel();
 		long now = this.runtime.nanoTime();
 		List<ClusterMember> members = this.membership.allMembers();
-		Look before = this.last;
+		Poll before = this.last;
 		boolean reported = this.quorum.strictState() == QuorumState.PRESENT;
-		int answering = (int) members.stream().filter((member) -> member.isPresent() && !member.suspect()).count();
-		QuorumTracker.Sight sight = sight(members, answering, now);
-		QuorumStatus status = new QuorumStatus(this.quorum.look(now, sight), answering, this.config.size());
+		int answering = (int) members.stream()
+			.filter((member) -> member.isPresent() && !MemberDetails.of(member).suspect())
+			.count();
+		QuorumTracker.Observation observation = observation(members, answering, now);
+		QuorumStatus status = new QuorumStatus(this.quorum.poll(now, observation), answering, this.config.size());
 		this.extraReports.set(0);
 		report(true);
 		Set<String> withoutQuorum = this.reports.withoutQuorum(members);
 		boolean changed = status.state() != before.quorum().state();
-		this.last = new Look(now, status, sight.alone(),
-				this.quorum.strictState() == QuorumState.PRESENT && (reported || sight.alone()),
+		this.last = new Poll(now, status, observation.alone(),
+				this.quorum.strictState() == QuorumState.PRESENT && (reported || observation.alone()),
 				before.losses() + ((changed && status.state() == QuorumState.LOST) ? 1 : 0),
 				withoutQuorum.equals(before.withoutQuorum()) ? before.withoutQuorum() : withoutQuorum);
 		if (changed) {
@@ -221,19 +224,20 @@ final class Poller {
 			this.listener.accept(new CoordinationEvent.QuorumChanged(status));
 		}
 		warnAboutStartup(status, now);
-		this.splits.look(members, now).forEach(this.listener);
+		this.splits.poll(members, now).forEach(this.listener);
 		publishCandidates((status.state() == QuorumState.PRESENT)
 				? new Rendezvous(members, Map.of(), withoutQuorum).candidates() : List.of());
 	}
 
-	private QuorumTracker.Sight sight(List<ClusterMember> members, int answering, long now) {
+	private QuorumTracker.Observation observation(List<ClusterMember> members, int answering, long now) {
 		boolean alone = members.stream().allMatch((member) -> isSelf(member) || !member.isPresent());
-		boolean undisturbed = members.stream().noneMatch((member) -> member.suspect() || isCutOff(member));
+		boolean undisturbed = members.stream()
+			.noneMatch((member) -> MemberDetails.of(member).suspect() || isCutOff(member));
 		this.met |= answering > 1;
 		boolean formed = this.met ? catchUp()
 				: !this.expectsOthers || now - this.begin >= this.config.grace().toNanos();
 		int reachable = isLocallyUnhealthy() ? 1 : answering;
-		return new QuorumTracker.Sight(reachable >= this.config.size(), undisturbed, alone, formed,
+		return new QuorumTracker.Observation(reachable >= this.config.size(), undisturbed, alone, formed,
 				this.membership.memberlist().isActive());
 	}
 
@@ -246,7 +250,7 @@ final class Poller {
 
 	private void publishCandidates(List<ClusterMember> members) {
 		List<Candidate> current = members.stream()
-			.map((member) -> new Candidate(member.name(), member.runId(), member.tags()))
+			.map((member) -> new Candidate(member.name(), MemberDetails.of(member).runId(), member.tags()))
 			.toList();
 		if (!current.equals(this.candidates)) {
 			this.candidates = current;

@@ -21,18 +21,18 @@ final class QuorumTracker {
 	 * it
 	 * @param active whether the member is running and has not left
 	 */
-	record Sight(boolean enough, boolean undisturbed, boolean alone, boolean formed, boolean active) {
+	record Observation(boolean enough, boolean undisturbed, boolean alone, boolean formed, boolean active) {
 	}
 
 	private final long graceNanos;
 
-	private final long patienceNanos;
+	private final long maxPauseNanos;
 
 	private QuorumState state = QuorumState.FORMING;
 
 	private boolean started;
 
-	private long lastLook;
+	private long lastPoll;
 
 	private boolean enough;
 
@@ -47,27 +47,27 @@ final class QuorumTracker {
 	/**
 	 * Creates the tracker.
 	 * @param config when there is a quorum
-	 * @param patienceNanos longest gap between polls within which peers cannot have
+	 * @param maxPauseNanos longest gap between polls within which peers cannot have
 	 * declared this member failed
 	 */
-	QuorumTracker(QuorumConfig config, long patienceNanos) {
+	QuorumTracker(QuorumConfig config, long maxPauseNanos) {
 		this.graceNanos = config.grace().toNanos();
-		this.patienceNanos = patienceNanos;
+		this.maxPauseNanos = maxPauseNanos;
 	}
 
-	QuorumState look(long now, Sight sight) {
-		boolean seen = sight.active() && sight.enough();
-		boolean slept = this.started && !sight.alone() && now - this.lastLook > this.patienceNanos;
+	QuorumState poll(long now, Observation observation) {
+		boolean seen = observation.active() && observation.enough();
+		boolean slept = this.started && !observation.alone() && now - this.lastPoll > this.maxPauseNanos;
 		if (slept || seen != this.enough || !this.started) {
 			this.since = now;
 		}
-		if (!this.started || (seen && sight.undisturbed())) {
+		if (!this.started || (seen && observation.undisturbed())) {
 			this.complete = now;
 		}
 		this.started = true;
-		this.lastLook = now;
+		this.lastPoll = now;
 		this.enough = seen;
-		this.state = next(sight, slept,
+		this.state = next(observation, slept,
 				seen ? now - this.since >= this.graceNanos : now - this.complete > this.graceNanos);
 		return this.state;
 	}
@@ -82,12 +82,13 @@ final class QuorumTracker {
 		return this.woken;
 	}
 
-	private QuorumState next(Sight sight, boolean slept, boolean settled) {
+	private QuorumState next(Observation observation, boolean slept, boolean settled) {
 		return switch (this.state) {
-			case FORMING -> (this.enough && sight.formed()) ? QuorumState.PRESENT : QuorumState.FORMING;
+			case FORMING -> (this.enough && observation.formed()) ? QuorumState.PRESENT : QuorumState.FORMING;
 			case PRESENT -> {
 				this.woken = slept;
-				yield (slept || !sight.active() || (!this.enough && settled)) ? QuorumState.LOST : QuorumState.PRESENT;
+				yield (slept || !observation.active() || (!this.enough && settled)) ? QuorumState.LOST
+						: QuorumState.PRESENT;
 			}
 			case LOST -> {
 				this.woken |= slept;

@@ -58,7 +58,7 @@ final class Rendezvous {
 	}
 
 	private static boolean isEligible(ClusterMember member, Map<String, String> tags) {
-		return member.status().isAliveOrSuspect() && member.tags().entrySet().containsAll(tags.entrySet());
+		return member.status().isEligibleForWork() && member.tags().entrySet().containsAll(tags.entrySet());
 	}
 
 	/** Returns whether this was built from these very objects. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 import io.membership.ClusterMember;
+import io.membership.internal.MemberDetails;
 
 /**
  * Detects that many members fail together, and that they return. Gossip cannot
@@ -65,7 +66,7 @@ final class SplitTracker {
 	 * @param now the time
 	 * @return the split or the merge that is now complete
 	 */
-	List<CoordinationEvent> look(List<ClusterMember> members, long now) {
+	List<CoordinationEvent> poll(List<ClusterMember> members, long now) {
 		Set<String> seen = new HashSet<>();
 		Set<String> failed = new HashSet<>();
 		for (ClusterMember member : members) {
@@ -83,7 +84,7 @@ final class SplitTracker {
 		this.separated.retainAll(failed);
 		this.present = seen;
 		List<CoordinationEvent> events = new ArrayList<>();
-		if (this.failing.isOver(now, members.stream().anyMatch(ClusterMember::suspect))) {
+		if (this.failing.isOver(now, members.stream().map(MemberDetails::of).anyMatch(MemberDetails::suspect))) {
 			if (this.failing.names.size() >= Math.max(LEAST, (seen.size() + failed.size()) / LEAST_PART)) {
 				this.separated.addAll(this.failing.names);
 				events.add(new CoordinationEvent.Split(named(members, this.failing.names)));

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
+import io.membership.internal.MemberDetails;
 import io.membership.testing.Allocations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -101,8 +102,8 @@ class RendezvousTests {
 	}
 
 	private static ClusterMember member(String name, MemberStatus state, Map<String, String> tags) {
-		return new ClusterMember(name, new InetSocketAddress(7946), tags, state, false, Instant.EPOCH, 0,
-				new ProtocolVersions(1, 5, 2, 2, 5, 5), null);
+		return new MemberDetails(name, new InetSocketAddress(7946), tags, state, false, Instant.EPOCH, 0,
+				new ProtocolVersions(1, 5, 2, 2, 5, 5), null, false, 0, false);
 	}
 
 }

@@ -1,6 +1,7 @@
 /**
  * The simulated world: a deterministic discrete-event simulator that implements
- * {@code io.membership.internal.runtime} with virtual time and a seeded network with faults.
+ * {@code io.membership.internal.runtime} with virtual time and a seeded network with
+ * faults.
  * <p>
  * Thousands of members run in one thread. Nothing in here reads a clock, starts a thread
  * or draws a number that does not follow from the seed, so the same program with the same

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import io.membership.discovery.ServiceEvent;
-import io.membership.spring.event.MembershipEvent;
+import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.NameConflictEvent;
 import io.membership.spring.event.QueryEvent;
 import io.membership.spring.event.UserEvent;
@@ -38,14 +38,14 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 
 	private final List<ApplicationEvent> events = new ArrayList<>();
 
-	private final Map<String, MembershipEvent> latest = new HashMap<>();
+	private final Map<String, MemberEvent> latest = new HashMap<>();
 
 	ClusterEvents() {
 	}
 
 	/** Records an event, if it is one of the cluster. */
 	synchronized void add(ApplicationEvent event) {
-		if (event instanceof MembershipEvent change) {
+		if (event instanceof MemberEvent change) {
 			this.latest.put(change.getMember().name(), change);
 			this.events.add(event);
 		}
@@ -84,7 +84,7 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 	}
 
 	private static String text(ApplicationEvent event) {
-		if (event instanceof MembershipEvent change) {
+		if (event instanceof MemberEvent change) {
 			return change.getMember().name() + " " + kind(change, "Member");
 		}
 		if (event instanceof UserEvent user) {
@@ -110,7 +110,7 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 	}
 
 	/** The latest change of a member, even of before this test method. */
-	synchronized Optional<MembershipEvent> latest(String member) {
+	synchronized Optional<MemberEvent> latest(String member) {
 		return Optional.ofNullable(this.latest.get(member));
 	}
 

@@ -18,10 +18,11 @@ import io.membership.Keyring;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.internal.MemberDetails;
+import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberLeftEvent;
 import io.membership.spring.event.MemberReapedEvent;
-import io.membership.spring.event.MembershipEvent;
 import io.membership.spring.internal.Payloads;
 import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
@@ -142,7 +143,7 @@ public final class TestCluster implements SmartLifecycle {
 	 * Returns the members other than the application's.
 	 * @return all members, including those that do not run
 	 */
-	public List<TestMember> members() {
+	public List<TestMember> otherMembers() {
 		return List.copyOf(this.members.values());
 	}
 
@@ -203,7 +204,7 @@ public final class TestCluster implements SmartLifecycle {
 		List<String> problems = new ArrayList<>();
 		check("the application", application(), applicationAddress(), problems);
 		running().forEach((member) -> check(member.name(), member.cluster(), member.address(), problems));
-		application().members()
+		application().allMembers()
 			.stream()
 			.filter((member) -> this.members.containsKey(member.name()) && !isPublished(member))
 			.forEach((member) -> problems.add("the application has not published that " + member + " changed"));
@@ -217,19 +218,19 @@ public final class TestCluster implements SmartLifecycle {
 				Stream.of(applicationName()).filter((name) -> this.transports.connects(address, applicationAddress())),
 				running().filter((member) -> this.transports.connects(address, member.address())).map(TestMember::name))
 			.collect(Collectors.toCollection(TreeSet::new));
-		List<ClusterMember> seen = cluster.members();
+		List<ClusterMember> seen = cluster.allMembers();
 		Set<String> present = seen.stream()
 			.filter(ClusterMember::isPresent)
 			.map(ClusterMember::name)
 			.collect(Collectors.toCollection(TreeSet::new));
-		if (!present.equals(expected)
-				|| seen.stream().anyMatch((member) -> member.suspect() || member.status() == MemberStatus.LEAVING)) {
+		if (!present.equals(expected) || seen.stream()
+			.anyMatch((member) -> MemberDetails.of(member).suspect() || member.status() == MemberStatus.LEAVING)) {
 			problems.add(who + " should see " + expected + " alive, but sees " + seen);
 		}
 	}
 
 	private boolean isPublished(ClusterMember member) {
-		MembershipEvent latest = this.events.latest(member.name()).orElse(null);
+		MemberEvent latest = this.events.latest(member.name()).orElse(null);
 		if (latest == null) {
 			return false;
 		}

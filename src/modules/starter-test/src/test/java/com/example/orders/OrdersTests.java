@@ -16,7 +16,7 @@ class OrdersTests {
 
 	@Test
 	void theApplicationIsAloneInItsCluster() {
-		assertThat(this.cluster.members()).hasSize(1);
+		assertThat(this.cluster.allMembers()).hasSize(1);
 	}
 
 }

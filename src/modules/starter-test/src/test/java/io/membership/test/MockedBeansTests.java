@@ -50,11 +50,12 @@ class MockedBeansTests {
 
 	/** Packages of beans that applications do not inject. */
 	private static final Set<String> INTERNAL = Set.of("io.membership.agent.autoconfigure",
-			"io.membership.channel.autoconfigure", "io.membership.discovery", "io.membership.discovery.internal.actuate",
-			"io.membership.discovery.internal.registration", "io.membership.discovery.internal.cloud", "io.membership.spring.event",
+			"io.membership.channel.autoconfigure", "io.membership.discovery",
+			"io.membership.discovery.internal.actuate", "io.membership.discovery.internal.registration",
+			"io.membership.discovery.internal.cloud", "io.membership.spring.event",
 			"io.membership.spring.internal.handler", "io.membership.jobs.internal.actuate", "io.membership.jobs.event",
-			"io.membership.jobs.internal.guard", "io.membership.spring.internal.lifecycle", "io.membership.spring.internal.metrics",
-			"io.membership.spring.observation");
+			"io.membership.jobs.internal.guard", "io.membership.spring.internal.lifecycle",
+			"io.membership.spring.internal.metrics", "io.membership.spring.observation");
 
 	@Nested
 	@SpringBootTest
@@ -120,7 +121,7 @@ class MockedBeansTests {
 
 		@Test
 		void isNotTheMemberThatRuns() {
-			assertThat(this.memberlist.members()).hasSize(1);
+			assertThat(this.memberlist.gossipMembers()).hasSize(1);
 		}
 
 	}

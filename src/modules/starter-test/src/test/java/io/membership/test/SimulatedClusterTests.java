@@ -8,8 +8,8 @@ import java.util.Map;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.EventsConfig.Coalescing;
+import io.membership.cluster.SerfEvent;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -53,13 +53,13 @@ class SimulatedClusterTests {
 	@Test
 	void aSlowListenerKnowsOfAFailureWhenTheMembersAgree() {
 		SimulatedCluster cluster = SimulatedCluster.of(2).start();
-		List<ClusterEvent> events = new ArrayList<>();
+		List<SerfEvent> events = new ArrayList<>();
 		cluster.member(1).cluster().subscribe(events::add);
 		cluster.member(1).faults().stickBlocking(Duration.ofSeconds(30));
 		cluster.member(2).crash();
 		cluster.awaitAgreement(MINUTE);
-		assertThat(events).filteredOn(ClusterEvent.MembersChanged.class::isInstance)
-			.extracting((event) -> ((ClusterEvent.MembersChanged) event).type())
+		assertThat(events).filteredOn(SerfEvent.MembersChanged.class::isInstance)
+			.extracting((event) -> ((SerfEvent.MembersChanged) event).type())
 			.endsWith(MemberChange.FAILED);
 		assertThat(cluster.timeline()).contains("sees member-2 fail");
 	}

@@ -76,8 +76,8 @@ class TestClusterTests {
 	@Test
 	@Order(2)
 	void theNextTestBeginsWithAllMembersAndAnEmptyRecord() {
-		assertThat(this.cluster.members()).allMatch(TestMember::isRunning);
-		assertThat(this.application.members()).hasSize(3).allMatch((member) -> member.isPresent());
+		assertThat(this.cluster.otherMembers()).allMatch(TestMember::isRunning);
+		assertThat(this.application.allMembers()).hasSize(3).allMatch((member) -> member.isPresent());
 		this.cluster.member("member-1").sendEvent("first", "");
 		assertThat(this.events).containsUserEvent("first");
 		assertThat(this.events.texts()).containsExactly("event first");

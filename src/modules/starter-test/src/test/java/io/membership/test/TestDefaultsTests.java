@@ -67,7 +67,7 @@ class TestDefaultsTests {
 			assertThat(this.cluster.config().snapshot().path()).isNull();
 			assertThat(config.transport().cidrsAllowed()).isEmpty();
 			assertThat(config.transport().tls()).isNull();
-			assertThat(this.cluster.members()).hasSize(1);
+			assertThat(this.cluster.allMembers()).hasSize(1);
 		}
 
 		@Test

@@ -2,7 +2,7 @@ package io.membership.campaign;
 
 import java.time.Duration;
 
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +16,7 @@ interface Checker {
 	Duration LONGEST = Duration.ofMinutes(3);
 
 	/** A listener of a member receives an event. */
-	default void told(Life at, ClusterEvent event) {
+	default void told(Life at, SerfEvent event) {
 	}
 
 	/** A moment has passed, with or without faults. */

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.EventsConfig;
+import io.membership.cluster.SerfEvent;
 import io.membership.gossip.Member;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +35,8 @@ final class EventLists implements Checker {
 	}
 
 	@Override
-	public void told(Life at, ClusterEvent event) {
-		if (event instanceof ClusterEvent.MembersChanged change) {
+	public void told(Life at, SerfEvent event) {
+		if (event instanceof SerfEvent.MembersChanged change) {
 			Listener listener = this.listeners.computeIfAbsent(at, Listener::new);
 			change.members().forEach((member) -> listener.changed(change.type(), member));
 		}
@@ -111,7 +111,7 @@ final class EventLists implements Checker {
 
 		@SuppressWarnings("ReferenceEquality")
 		void compare() {
-			List<ClusterMember> members = this.life.cluster.members();
+			List<ClusterMember> members = this.life.cluster.allMembers();
 			if (members == this.agreed) {
 				return;
 			}
@@ -124,7 +124,7 @@ final class EventLists implements Checker {
 			differences.forEach(this.swarm::broken);
 			// a full mailbox merges a failure and a join
 			if (this.life.cluster.metrics().listeners().merged() == 0) {
-				this.life.cluster.memberlist().members().forEach(this::compareRun);
+				this.life.cluster.memberlist().gossipMembers().forEach(this::compareRun);
 			}
 		}
 
@@ -150,7 +150,7 @@ final class EventLists implements Checker {
 
 		List<String> differences() {
 			Map<String, Listed> actual = new TreeMap<>();
-			this.life.cluster.members()
+			this.life.cluster.allMembers()
 				.stream()
 				.filter(ClusterMember::isPresent)
 				.forEach((member) -> actual.put(member.name(), new Listed(member)));

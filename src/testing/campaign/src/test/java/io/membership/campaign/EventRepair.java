@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.ClusterMetrics.Gauge;
 import io.membership.internal.wire.MessageType;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,7 @@ final class EventRepair implements Checker {
 	}
 
 	@Override
-	public void told(Life at, ClusterEvent event) {
+	public void told(Life at, SerfEvent event) {
 		if (at.cluster.memberlist().metrics().messagesReceived(MessageType.PUSH_PULL) > 0) {
 			this.joined.putIfAbsent(at, this.swarm.now());
 		}

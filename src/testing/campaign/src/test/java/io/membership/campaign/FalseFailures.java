@@ -2,7 +2,7 @@ package io.membership.campaign;
 
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 
 /**
  * Counts the reports that a member has failed although its process still runs. Partitions
@@ -25,8 +25,8 @@ final class FalseFailures implements Checker {
 	}
 
 	@Override
-	public void told(Life at, ClusterEvent event) {
-		if (event instanceof ClusterEvent.MembersChanged change && change.type() == MemberChange.FAILED) {
+	public void told(Life at, SerfEvent event) {
+		if (event instanceof SerfEvent.MembersChanged change && change.type() == MemberChange.FAILED) {
 			for (ClusterMember member : change.members()) {
 				this.swarm.up().stream().filter((life) -> life.is(member)).forEach((life) -> failed(at, life, member));
 			}

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,14 +70,14 @@ final class Ledger implements Checker {
 	}
 
 	@Override
-	public void told(Life at, ClusterEvent event) {
-		if (event instanceof ClusterEvent.User user && user.name().equals(NAME)) {
+	public void told(Life at, SerfEvent event) {
+		if (event instanceof SerfEvent.User user && user.name().equals(NAME)) {
 			Sent message = delivered(at, Way.EVENT, user.payload());
 			if (message != null) {
 				message.lamportTime = Math.max(message.lamportTime, user.time());
 			}
 		}
-		else if (event instanceof ClusterEvent.Query asked && asked.query().name().equals(NAME)) {
+		else if (event instanceof SerfEvent.Query asked && asked.query().name().equals(NAME)) {
 			delivered(at, Way.QUERY, asked.query().payload());
 		}
 	}

@@ -21,6 +21,7 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
+import io.membership.internal.MemberDetails;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.jspecify.annotations.Nullable;
 
@@ -126,8 +127,9 @@ final class Life {
 
 	/** Whether a member stands for this process. */
 	boolean is(ClusterMember member) {
-		return member.name().equals(this.node.name)
-				&& this.cluster.member(this.node.name).filter((self) -> self.runId() == member.runId()).isPresent();
+		return member.name().equals(this.node.name) && this.cluster.member(this.node.name)
+			.filter((self) -> MemberDetails.of(self).runId() == MemberDetails.of(member).runId())
+			.isPresent();
 	}
 
 	/** Whether this one knows the run of another process, which has not left. */
@@ -157,7 +159,7 @@ final class Life {
 
 	/** The addresses of the members that this one sees alive, by name. */
 	TreeMap<String, String> addresses() {
-		return view((member) -> member.suspect() ? "suspect" : Addresses.format(member.address()));
+		return view((member) -> MemberDetails.of(member).suspect() ? "suspect" : Addresses.format(member.address()));
 	}
 
 	/** The tags of the members that this one sees alive, by name. */
@@ -167,7 +169,7 @@ final class Life {
 
 	private TreeMap<String, String> view(Function<ClusterMember, String> what) {
 		TreeMap<String, String> view = new TreeMap<>();
-		this.cluster.members()
+		this.cluster.allMembers()
 			.stream()
 			.filter(ClusterMember::isPresent)
 			.forEach((member) -> view.put(member.name(), what.apply(member)));

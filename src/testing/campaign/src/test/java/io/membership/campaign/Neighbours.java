@@ -54,7 +54,7 @@ final class Neighbours {
 	void end() {
 		for (Cluster member : this.members) {
 			Set<String> known = new TreeSet<>();
-			member.members().stream().map(ClusterMember::name).forEach(known::add);
+			member.allMembers().stream().map(ClusterMember::name).forEach(known::add);
 			known.removeAll(Set.of("x1", "x2"));
 			if (!known.isEmpty()) {
 				this.swarm.broken("another cluster knows " + known);

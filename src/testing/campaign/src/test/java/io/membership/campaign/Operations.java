@@ -97,7 +97,7 @@ final class Operations {
 	}
 
 	static void forget(Hit hit) {
-		hit.victim.life().cluster.members()
+		hit.victim.life().cluster.allMembers()
 			.stream()
 			.filter((member) -> !member.isPresent())
 			.min(Comparator.comparing(ClusterMember::name))

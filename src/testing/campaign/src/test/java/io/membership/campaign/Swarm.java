@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 
 import io.membership.campaign.Burst.Load;
 import io.membership.campaign.Scenario.Episode;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;
 import io.membership.simulation.Simulation;
@@ -288,8 +288,8 @@ final class Swarm {
 		}
 	}
 
-	void told(Life at, ClusterEvent event) {
-		if (!(event instanceof ClusterEvent.User || event instanceof ClusterEvent.Query) || !this.work.isSending()) {
+	void told(Life at, SerfEvent event) {
+		if (!(event instanceof SerfEvent.User || event instanceof SerfEvent.Query) || !this.work.isSending()) {
 			log(at.node.name, event);
 		}
 		this.checkers.forEach((checker) -> checker.told(at, event));

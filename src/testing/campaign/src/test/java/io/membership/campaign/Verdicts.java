@@ -5,7 +5,7 @@ import java.util.Map;
 
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +37,8 @@ final class Verdicts implements Checker {
 	}
 
 	@Override
-	public void told(Life at, ClusterEvent event) {
-		if (event instanceof ClusterEvent.MembersChanged change) {
+	public void told(Life at, SerfEvent event) {
+		if (event instanceof SerfEvent.MembersChanged change) {
 			for (ClusterMember member : change.members()) {
 				if (change.type() == MemberChange.SUSPECTED) {
 					judge(at, member, "suspects");

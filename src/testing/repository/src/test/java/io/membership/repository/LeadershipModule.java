@@ -37,8 +37,8 @@ final class LeadershipModule {
 	@SuppressWarnings("unchecked")
 	static List<MeterDefinition> meters() {
 		try (URLClassLoader loader = classLoader()) {
-			Class<?> type = ClassUtils.resolveClassName("io.membership.leadership.internal.actuate.LeadershipMeterDefinitions",
-					loader);
+			Class<?> type = ClassUtils
+				.resolveClassName("io.membership.leadership.internal.actuate.LeadershipMeterDefinitions", loader);
 			return (List<MeterDefinition>) Objects.requireNonNull(ReflectionTestUtils.getField(type, "ALL"));
 		}
 		catch (IOException ex) {

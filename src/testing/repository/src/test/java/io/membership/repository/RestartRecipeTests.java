@@ -14,9 +14,9 @@ import io.membership.cluster.Cluster;
 import io.membership.jobs.Owners;
 import io.membership.jobs.autoconfigure.MembershipJobsAutoConfiguration;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberUpdatedEvent;
-import io.membership.spring.event.MembershipEvent;
 import io.membership.testing.DocumentExamples;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -98,7 +98,7 @@ class RestartRecipeTests {
 		private final List<Class<?>> events = new CopyOnWriteArrayList<>();
 
 		@EventListener
-		void record(MembershipEvent event) {
+		void record(MemberEvent event) {
 			this.events.add(event.getClass());
 		}
 

@@ -13,7 +13,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.event.MembershipEvent;
+import io.membership.spring.event.MemberEvent;
 import io.membership.testing.DocumentExamples;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -109,7 +109,7 @@ class WorkersExampleTests {
 		private final List<String> events = new CopyOnWriteArrayList<>();
 
 		@EventListener
-		void record(MembershipEvent event) {
+		void record(MemberEvent event) {
 			this.events.add(event.getClass().getSimpleName() + " " + event.getMember().name());
 		}
 

@@ -176,14 +176,20 @@ public class ShopApplication {
 
 		private CompletableFuture<?> call(String member) {
 			T order = newOrder();
-			return this.cluster.askAsync(member, "forward", order, this.type, TIMEOUT)
+			return this.cluster.ask(member, "forward")
+				.payload(order)
+				.timeout(TIMEOUT)
+				.answerAsync(this.type)
 				.thenAccept((answer) -> check(order, this.name, answer));
 		}
 
 		T forward(T order) throws InterruptedException {
 			ran("call", order.id());
 			Thread.sleep(20);
-			return this.cluster.ask(order.id().split("/")[0], "confirm", order, this.type, TIMEOUT);
+			return this.cluster.ask(order.id().split("/")[0], "confirm")
+				.payload(order)
+				.timeout(TIMEOUT)
+				.answer(this.type);
 		}
 
 		T confirm(T order) {
@@ -195,7 +201,11 @@ public class ShopApplication {
 		void query() {
 			T order = newOrder();
 			List<String> before = ready();
-			Map<String, T> answers = this.cluster.query(READY, "confirm", order, this.type, TIMEOUT);
+			Map<String, T> answers = this.cluster.query("confirm")
+				.tags(READY)
+				.payload(order)
+				.timeout(TIMEOUT)
+				.answers(this.type);
 			answers.forEach((member, answer) -> check(order, member, answer));
 			ready().stream()
 				.filter((member) -> before.contains(member) && !answers.containsKey(member))
@@ -221,7 +231,10 @@ public class ShopApplication {
 			long count = this.stock.add(this.name);
 			for (String member : ready()) {
 				Instant deadline = Instant.now().plus(TIMEOUT);
-				while (this.cluster.ask(member, "stock", this.name, Long.class, TIMEOUT) != count) {
+				while (this.cluster.ask(member, "stock")
+					.payload(this.name)
+					.timeout(TIMEOUT)
+					.answer(Long.class) != count) {
 					if (Instant.now().isAfter(deadline)) {
 						print("PROBLEM stale cache on", member);
 						break;

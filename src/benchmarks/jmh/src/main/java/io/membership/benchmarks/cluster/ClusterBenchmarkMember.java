@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.runtime.TransportFactory;
@@ -25,11 +25,11 @@ final class ClusterBenchmarkMember extends MembershipMember {
 		this.member.subscribe(this::happened);
 	}
 
-	private void happened(ClusterEvent event) {
-		if (event instanceof ClusterEvent.User user) {
+	private void happened(SerfEvent event) {
+		if (event instanceof SerfEvent.User user) {
 			arrived(user.payload());
 		}
-		else if (event instanceof ClusterEvent.MembersChanged change) {
+		else if (event instanceof SerfEvent.MembersChanged change) {
 			switch (change.type()) {
 				case JOINED -> change.members().forEach((joined) -> joined());
 				case LEFT, FAILED -> change.members().forEach((gone) -> gone(gone.name()));

@@ -59,8 +59,9 @@ final class ExchangeBenchmark {
 			}
 			while (System.nanoTime() - warm < 0);
 			measure(first, second, transports);
-			if (second.members().size() != this.options.n) {
-				throw new IllegalStateException("A member knows " + second.members().size() + " of " + this.options.n);
+			if (second.gossipMembers().size() != this.options.n) {
+				throw new IllegalStateException(
+						"A member knows " + second.gossipMembers().size() + " of " + this.options.n);
 			}
 		}
 	}

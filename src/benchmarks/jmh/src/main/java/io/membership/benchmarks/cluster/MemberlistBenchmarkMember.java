@@ -9,9 +9,9 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.channel.Channels;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.gossip.Delegates;
-import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.internal.runtime.TransportFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +83,7 @@ final class MemberlistBenchmarkMember extends MembershipMember implements Topic.
 		// the benchmark counts the arrivals
 	}
 
-	private void memberEvent(MemberEvent event) {
+	private void memberEvent(MemberlistEvent event) {
 		switch (event.type()) {
 			case JOINED -> joined();
 			case LEFT, FAILED -> gone(event.member().name());

@@ -17,7 +17,7 @@ import io.membership.catalog.ServiceDiscovery;
 import io.membership.catalog.ServiceRegistration;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.jobs.Coordination;
 import io.membership.jobs.Job;
@@ -101,11 +101,11 @@ final class Instance {
 		return "service-" + number % SERVICES;
 	}
 
-	private void received(ClusterEvent event) {
-		if (event instanceof ClusterEvent.User) {
+	private void received(SerfEvent event) {
+		if (event instanceof SerfEvent.User) {
 			this.userEvents++;
 		}
-		else if (event instanceof ClusterEvent.MembersChanged changed) {
+		else if (event instanceof SerfEvent.MembersChanged changed) {
 			for (ClusterMember member : changed.members()) {
 				int other = numberOf(member.name());
 				switch (changed.type()) {

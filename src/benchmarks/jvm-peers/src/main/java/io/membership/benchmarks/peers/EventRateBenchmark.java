@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import io.membership.benchmarks.Measurement;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 
@@ -128,7 +128,7 @@ public final class EventRateBenchmark {
 		Cluster member = Cluster.create(ClusterConfig.of(config), NettyTransportFactory.shared());
 		this.members.add(member);
 		member.subscribe((event) -> {
-			if (event instanceof ClusterEvent.User user) {
+			if (event instanceof SerfEvent.User user) {
 				arrived(user.name());
 			}
 		});

@@ -11,7 +11,7 @@ import io.membership.benchmarks.cluster.Reports;
 import io.membership.bus.internal.MessageChannel;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import org.jspecify.annotations.Nullable;
@@ -59,8 +59,8 @@ final class TopicPeer extends ChannelsPeer {
 			}
 		}
 
-		private void happened(ClusterEvent event) {
-			if (event instanceof ClusterEvent.MembersChanged change) {
+		private void happened(SerfEvent event) {
+			if (event instanceof SerfEvent.MembersChanged change) {
 				switch (change.type()) {
 					case JOINED -> change.members().forEach((joined) -> joined());
 					case LEFT, FAILED -> change.members().forEach((gone) -> gone(gone.name()));

@@ -9,10 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.ClusterMember;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterListener;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
+import io.membership.cluster.SerfListener;
 import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.gossip.JoinResult;
@@ -28,7 +28,7 @@ record ClusterTarget(Cluster cluster) implements RpcTarget {
 
 	@Override
 	public List<ClusterMember> members() {
-		return this.cluster.members();
+		return this.cluster.allMembers();
 	}
 
 	@Override
@@ -77,7 +77,7 @@ record ClusterTarget(Cluster cluster) implements RpcTarget {
 	}
 
 	@Override
-	public Subscription subscribe(ClusterListener listener) {
+	public Subscription subscribe(SerfListener listener) {
 		return this.cluster.subscribe(listener);
 	}
 

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.membership.MemberChange;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.internal.SafeText;
 
 /**
@@ -65,14 +65,14 @@ public final class EventFilter {
 	 * @param event the event
 	 * @return {@code true} if it matches; {@code false} for kinds without a name in Serf
 	 */
-	public boolean matches(ClusterEvent event) {
-		if (event instanceof ClusterEvent.MembersChanged membership) {
+	public boolean matches(SerfEvent event) {
+		if (event instanceof SerfEvent.MembersChanged membership) {
 			return !membership.statusOnly() && matches(membership.type());
 		}
-		if (event instanceof ClusterEvent.User user) {
+		if (event instanceof SerfEvent.User user) {
 			return matchesUser(user.name());
 		}
-		return event instanceof ClusterEvent.Query asked && matchesQuery(asked.query().name());
+		return event instanceof SerfEvent.Query asked && matchesQuery(asked.query().name());
 	}
 
 	/**

@@ -3,6 +3,8 @@ package io.membership.agent.internal;
 import java.util.List;
 
 import io.membership.ClusterMember;
+import io.membership.ProtocolVersions;
+import io.membership.internal.MemberDetails;
 
 /** Writes members in the format of the RPC protocol. */
 final class MemberWriter {
@@ -20,14 +22,15 @@ final class MemberWriter {
 	private static void write(IpcWriter out, ClusterMember member) {
 		out.map(11);
 		out.key("Addr").bytes(member.address().getAddress().getAddress());
-		out.key("DelegateCur").unsigned(member.versions().delegateCurrent());
-		out.key("DelegateMax").unsigned(member.versions().delegateMax());
-		out.key("DelegateMin").unsigned(member.versions().delegateMin());
+		ProtocolVersions versions = MemberDetails.of(member).versions();
+		out.key("DelegateCur").unsigned(versions.delegateCurrent());
+		out.key("DelegateMax").unsigned(versions.delegateMax());
+		out.key("DelegateMin").unsigned(versions.delegateMin());
 		out.key("Name").text(member.name());
 		out.key("Port").unsigned(member.address().getPort());
-		out.key("ProtocolCur").unsigned(member.versions().protocolCurrent());
-		out.key("ProtocolMax").unsigned(member.versions().protocolMax());
-		out.key("ProtocolMin").unsigned(member.versions().protocolMin());
+		out.key("ProtocolCur").unsigned(versions.protocolCurrent());
+		out.key("ProtocolMax").unsigned(versions.protocolMax());
+		out.key("ProtocolMin").unsigned(versions.protocolMin());
 		out.key("Status").text(member.status().serfName());
 		out.key("Tags").texts(member.tags());
 	}

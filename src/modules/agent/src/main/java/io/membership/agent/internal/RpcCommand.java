@@ -39,7 +39,7 @@ enum RpcCommand {
 	}
 
 	/** Returns whether the response carries a body. */
-	boolean isLook() {
+	boolean isReadOnly() {
 		return switch (this) {
 			case MEMBERS, MEMBERS_FILTERED, STATS, GET_COORDINATE -> true;
 			default -> false;

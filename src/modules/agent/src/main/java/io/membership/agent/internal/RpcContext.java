@@ -8,11 +8,12 @@ package io.membership.agent.internal;
  * @param application the application that contains the server
  * @param config the settings
  * @param wrongKeys counts of wrong keys by address
- * @param turns the keys that wait because their address has presented too many wrong ones
+ * @param throttle the keys that wait because their address has presented too many wrong
+ * ones
  * @param problems logs client errors
  */
 record RpcContext(RpcTarget target, AgentLog log, RpcApplication application, RpcServerConfig config,
-		WrongKeys wrongKeys, KeyTurns turns, ClientProblems problems) {
+		WrongKeys wrongKeys, AuthThrottle throttle, ClientProblems problems) {
 
 	RpcContext(RpcTarget target, AgentLog log, RpcApplication application, RpcServerConfig config) {
 		this(target, log, application, config, new WrongKeys(config.limits().failuresPerAddress(), System::nanoTime));
@@ -20,7 +21,7 @@ record RpcContext(RpcTarget target, AgentLog log, RpcApplication application, Rp
 
 	private RpcContext(RpcTarget target, AgentLog log, RpcApplication application, RpcServerConfig config,
 			WrongKeys wrongKeys) {
-		this(target, log, application, config, wrongKeys, new KeyTurns(wrongKeys), new ClientProblems());
+		this(target, log, application, config, wrongKeys, new AuthThrottle(wrongKeys), new ClientProblems());
 	}
 
 }

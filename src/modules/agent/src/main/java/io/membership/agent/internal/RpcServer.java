@@ -60,11 +60,11 @@ public final class RpcServer implements AutoCloseable {
 	private final AtomicBoolean closed = new AtomicBoolean();
 
 	/** Event loop only. */
-	private final RpcPlaces places;
+	private final RpcConnectionLimiter connectionLimiter;
 
 	private RpcServer(RpcContext context) throws IOException {
 		this.context = context;
-		this.places = new RpcPlaces(context.config().limits(), context.problems());
+		this.connectionLimiter = new RpcConnectionLimiter(context.config().limits(), context.problems());
 		this.loop = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("membership-rpc", true),
 				NioIoHandler.newFactory());
 		this.channels = new DefaultChannelGroup(this.loop.next(), true);
@@ -137,7 +137,7 @@ public final class RpcServer implements AutoCloseable {
 	 */
 	private void accept(Channel channel) {
 		RpcSession session = new RpcSession(this.context, channel);
-		if (this.places.take(channel, session)) {
+		if (this.connectionLimiter.take(channel, session)) {
 			channel.pipeline().addLast(session);
 			this.channels.add(channel);
 		}

@@ -35,7 +35,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 
 	private final ClientProblems problems;
 
-	private final KeyTurns turns;
+	private final AuthThrottle throttle;
 
 	private final Channel channel;
 
@@ -61,7 +61,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 	RpcSession(RpcContext context, Channel channel) {
 		this.limits = context.config().limits();
 		this.problems = context.problems();
-		this.turns = context.turns();
+		this.throttle = context.throttle();
 		this.channel = channel;
 		this.gate = new RpcGate(context.config(), context.wrongKeys(), channel.remoteAddress());
 		this.commands = new RpcCommands(context, channel);
@@ -161,18 +161,18 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 			// The cluster rejects it immediately (too large, or no longer running). Reply
 			// with a body, because a client that expects one would wait forever.
 			String message = RpcReply.message(ex);
-			return (command.isLook() ? RpcReply.fatal(message) : RpcReply.error(message)).now();
+			return (command.isReadOnly() ? RpcReply.fatal(message) : RpcReply.error(message)).now();
 		}
 	}
 
 	private void authenticate(long seq, IpcFields body) throws IOException {
 		String key = body.text("AuthKey");
-		if (this.turns.isFree(this.channel.remoteAddress())) {
+		if (this.throttle.isFree(this.channel.remoteAddress())) {
 			compare(seq, key);
 			return;
 		}
 		this.busy = true;
-		this.turns.await(this.channel, () -> {
+		this.throttle.await(this.channel, () -> {
 			this.busy = false;
 			compare(seq, key);
 			process();

@@ -7,8 +7,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 import io.membership.Subscription;
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ReceivedQuery;
+import io.membership.cluster.SerfEvent;
 import org.jspecify.annotations.Nullable;
 
 /** The event streams of one connection, and its answers to the queries shown in them. */
@@ -78,24 +78,24 @@ final class RpcStreams {
 	}
 
 	/** Called on the cluster's listener threads. */
-	private void show(ClusterEvent event, EventFilter filter, RecordBuffer buffer) {
+	private void show(SerfEvent event, EventFilter filter, RecordBuffer buffer) {
 		IpcWriter record = record(event, filter);
 		if (record != null) {
 			buffer.offer(record);
 		}
 	}
 
-	private @Nullable IpcWriter record(ClusterEvent event, EventFilter filter) {
-		if (event instanceof ClusterEvent.MembersChanged change && filter.matches(change)) {
+	private @Nullable IpcWriter record(SerfEvent event, EventFilter filter) {
+		if (event instanceof SerfEvent.MembersChanged change && filter.matches(change)) {
 			IpcWriter record = new IpcWriter().map(2).key("Event").text(change.type().serfName()).key("Members");
 			return MemberWriter.write(record, change.members());
 		}
-		if (event instanceof ClusterEvent.User user && filter.matchesUser(user.name())) {
+		if (event instanceof SerfEvent.User user && filter.matchesUser(user.name())) {
 			IpcWriter record = new IpcWriter().map(5).key("Coalesce").bool(user.coalesce()).key("Event").text("user");
 			record.key("LTime").unsigned(user.time()).key("Name").text(user.name());
 			return record.key("Payload").bytes(user.payload());
 		}
-		if (event instanceof ClusterEvent.Query asked && filter.matchesQuery(asked.query().name())) {
+		if (event instanceof SerfEvent.Query asked && filter.matchesQuery(asked.query().name())) {
 			ReceivedQuery query = asked.query();
 			IpcWriter record = new IpcWriter().map(5).key("Event").text("query");
 			record.key("ID").unsigned(this.queries.add(query)).key("LTime").unsigned(query.time());

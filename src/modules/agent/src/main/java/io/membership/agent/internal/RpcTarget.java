@@ -9,10 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.ClusterMember;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterListener;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
+import io.membership.cluster.SerfListener;
 import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.gossip.JoinResult;
@@ -46,7 +46,7 @@ interface RpcTarget {
 
 	PendingQuery query(QueryRequest request, QueryListener listener);
 
-	Subscription subscribe(ClusterListener listener);
+	Subscription subscribe(SerfListener listener);
 
 	KeyManager keys();
 

@@ -18,7 +18,7 @@ final class SerfStats {
 	static Map<String, String> of(Cluster cluster) {
 		ClusterMetrics metrics = cluster.metrics();
 		Map<String, String> stats = new LinkedHashMap<>();
-		stats.put("members", Integer.toString(cluster.members().size()));
+		stats.put("members", Integer.toString(cluster.allMembers().size()));
 		stats.put("failed", Integer.toString(metrics.members(MemberStatus.FAILED)));
 		stats.put("left", Integer.toString(metrics.members(MemberStatus.LEFT)));
 		stats.put("health_score", Integer.toString(cluster.memberlist().healthScore()));

@@ -57,7 +57,7 @@ class AgentIntegrationTests {
 		ConfigurableApplicationContext application = start("driven", "membership.rpc.enabled=true",
 				"membership.rpc.address=127.0.0.1:0", "membership.rpc.auth-key=secret", "membership.tags.role=web");
 		InetSocketAddress address = application.getBean(AgentLifecycle.class).server().address();
-		await("the members").until(() -> !application.getBean(Cluster.class).members().isEmpty());
+		await("the members").until(() -> !application.getBean(Cluster.class).allMembers().isEmpty());
 		try (Socket socket = new Socket(address.getAddress(), address.getPort())) {
 			request(socket, 0, "handshake", "Version", 1);
 			request(socket, 1, "auth", "AuthKey", "secret");
@@ -128,7 +128,7 @@ class AgentIntegrationTests {
 		try {
 			ConfigurableApplicationContext byBean = start(WithSeedProvider.class, "by-bean");
 			for (ConfigurableApplicationContext application : List.of(seed, byFile, byBean)) {
-				await("the members").until(() -> application.getBean(Cluster.class).members().size() == 3);
+				await("the members").until(() -> application.getBean(Cluster.class).allMembers().size() == 3);
 			}
 		}
 		finally {

@@ -7,7 +7,7 @@ import java.util.Map;
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -93,9 +93,9 @@ class EventFilterTests {
 	@Test
 	void anAnnouncedLeaveRunsNoHandlerBecauseSerfHasNoSuchEvent() {
 		List<ClusterMember> leaving = List.of(ClusterMember.of("a", Map.of()).withStatus(MemberStatus.LEAVING));
-		assertThat(EventFilter.ALL.matches(new ClusterEvent.MembersChanged(MemberChange.UPDATED, leaving, true)))
+		assertThat(EventFilter.ALL.matches(new SerfEvent.MembersChanged(MemberChange.UPDATED, leaving, true)))
 			.isFalse();
-		assertThat(EventFilter.ALL.matches(new ClusterEvent.MembersChanged(MemberChange.UPDATED, leaving))).isTrue();
+		assertThat(EventFilter.ALL.matches(new SerfEvent.MembersChanged(MemberChange.UPDATED, leaving))).isTrue();
 	}
 
 }

@@ -11,12 +11,12 @@ import java.util.function.Function;
 
 import io.membership.ClusterMember;
 import io.membership.Subscription;
-import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterListener;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.SerfListener;
 import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.cluster.keys.KeyResult;
@@ -29,7 +29,7 @@ class FakeTarget implements RpcTarget, KeyManager {
 
 	final List<String> calls = new ArrayList<>();
 
-	final List<ClusterListener> listeners = new ArrayList<>();
+	final List<SerfListener> listeners = new ArrayList<>();
 
 	final List<QueryRequest> queries = new ArrayList<>();
 
@@ -138,12 +138,12 @@ class FakeTarget implements RpcTarget, KeyManager {
 	}
 
 	@Override
-	public Subscription subscribe(ClusterListener listener) {
+	public Subscription subscribe(SerfListener listener) {
 		this.listeners.add(listener);
 		return () -> this.listeners.remove(listener);
 	}
 
-	void happens(ClusterEvent event) {
+	void happens(SerfEvent event) {
 		List.copyOf(this.listeners).forEach((listener) -> listener.clusterEvent(event));
 	}
 

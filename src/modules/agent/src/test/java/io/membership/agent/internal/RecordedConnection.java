@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
+import io.membership.internal.MemberDetails;
 import io.membership.testing.Json;
 import org.jspecify.annotations.Nullable;
 
@@ -117,7 +118,7 @@ final class RecordedConnection {
 	static ClusterMember member(@Nullable Object json) {
 		Map<String, @Nullable Object> member = Json.object(json);
 		try {
-			return new ClusterMember((String) member.get("Name"),
+			return new MemberDetails((String) member.get("Name"),
 					new InetSocketAddress(InetAddress.getByAddress(bytes(member.get("Addr"))), number(member, "Port")),
 					texts(member.get("Tags")),
 					MemberStatus.valueOf(((String) member.get("Status")).toUpperCase(Locale.ROOT)), false,
@@ -125,7 +126,7 @@ final class RecordedConnection {
 					new ProtocolVersions(number(member, "ProtocolMin"), number(member, "ProtocolMax"),
 							number(member, "ProtocolCur"), number(member, "DelegateMin"), number(member, "DelegateMax"),
 							number(member, "DelegateCur")),
-					null);
+					null, false, 0, false);
 		}
 		catch (UnknownHostException ex) {
 			throw new UncheckedIOException(ex);

@@ -8,12 +8,12 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.MemberChange;
 import io.membership.Subscription;
-import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterListener;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.SerfListener;
 import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.cluster.keys.KeyResult;
 import io.membership.gossip.JoinResult;
@@ -103,12 +103,12 @@ final class RecordedTarget extends FakeTarget {
 
 	/** Everything that the recorded stream showed, at once. */
 	@Override
-	public Subscription subscribe(ClusterListener listener) {
+	public Subscription subscribe(SerfListener listener) {
 		this.recording.bodies("stream", "record").forEach((body) -> listener.clusterEvent(event(body)));
 		return super.subscribe(listener);
 	}
 
-	private static ClusterEvent event(Map<String, @Nullable Object> body) {
+	private static SerfEvent event(Map<String, @Nullable Object> body) {
 		String kind = (String) body.get("Event");
 		if (kind.startsWith("member-")) {
 			MemberChange type = List.of(MemberChange.values())
@@ -116,14 +116,14 @@ final class RecordedTarget extends FakeTarget {
 				.filter((candidate) -> candidate.serfName().equals(kind))
 				.findFirst()
 				.orElseThrow();
-			return new ClusterEvent.MembersChanged(type,
+			return new SerfEvent.MembersChanged(type,
 					Json.array(body.get("Members")).stream().map(RecordedConnection::member).toList());
 		}
 		long time = (Long) body.get("LTime");
 		String name = (String) body.get("Name");
 		byte[] payload = RecordedConnection.bytes(body.get("Payload"));
-		return "user".equals(kind) ? new ClusterEvent.User(time, name, payload, (Boolean) body.get("Coalesce"))
-				: new ClusterEvent.Query(new FakeQuery(time, name, payload));
+		return "user".equals(kind) ? new SerfEvent.User(time, name, payload, (Boolean) body.get("Coalesce"))
+				: new SerfEvent.Query(new FakeQuery(time, name, payload));
 	}
 
 }

@@ -15,12 +15,13 @@ import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.keys.KeyResult;
 import io.membership.gossip.JoinResult;
+import io.membership.internal.MemberDetails;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -209,8 +210,8 @@ class RpcCommandTests {
 		this.session.send("stream", 2, Map.of("Type", "member-failed,user:deploy"));
 		happens("deploy", 1);
 		happens("other", 2);
-		this.target.happens(new ClusterEvent.MembersChanged(MemberChange.FAILED, this.target.members));
-		this.target.happens(new ClusterEvent.MembersChanged(MemberChange.JOINED, this.target.members));
+		this.target.happens(new SerfEvent.MembersChanged(MemberChange.FAILED, this.target.members));
+		this.target.happens(new SerfEvent.MembersChanged(MemberChange.JOINED, this.target.members));
 		List<Value> records = this.session.bodies(2);
 		assertThat(records).extracting((record) -> Ipc.text(record, "Event")).containsExactly("user", "member-failed");
 		assertThat(Ipc.field(records.get(1), "Members").asArrayValue().size()).isEqualTo(4);
@@ -219,8 +220,8 @@ class RpcCommandTests {
 	@Test
 	void aStreamShowsNoUpdateForAnAnnouncedLeaveBecauseSerfHasNone() {
 		this.session.send("stream", 2, Map.of("Type", "*"));
-		this.target.happens(new ClusterEvent.MembersChanged(MemberChange.UPDATED, this.target.members, true));
-		this.target.happens(new ClusterEvent.MembersChanged(MemberChange.LEFT, this.target.members));
+		this.target.happens(new SerfEvent.MembersChanged(MemberChange.UPDATED, this.target.members, true));
+		this.target.happens(new SerfEvent.MembersChanged(MemberChange.LEFT, this.target.members));
 		assertThat(this.session.bodies(2)).extracting((record) -> Ipc.text(record, "Event"))
 			.containsExactly("member-leave");
 	}
@@ -245,8 +246,8 @@ class RpcCommandTests {
 		this.session.send("stream", 2, Map.of("Type", "query"));
 		FakeQuery first = new FakeQuery(5, "load", new byte[0]);
 		FakeQuery second = new FakeQuery(6, "load", new byte[0]);
-		this.target.happens(new ClusterEvent.Query(first));
-		this.target.happens(new ClusterEvent.Query(second));
+		this.target.happens(new SerfEvent.Query(first));
+		this.target.happens(new SerfEvent.Query(second));
 		assertThat(this.session.bodies(2)).extracting((record) -> Ipc.field(record, "ID").asIntegerValue().asLong())
 			.containsExactly(1L, 2L);
 		this.session.send("respond", 3, Map.of("ID", 2, "Payload", "0.7".getBytes(StandardCharsets.UTF_8)));
@@ -263,7 +264,7 @@ class RpcCommandTests {
 	void anExpiredOrAnsweredQueryCannotBeAnswered() {
 		this.session.send("stream", 2, Map.of("Type", "query"));
 		FakeQuery query = new FakeQuery(5, "load", new byte[0]);
-		this.target.happens(new ClusterEvent.Query(query));
+		this.target.happens(new SerfEvent.Query(query));
 		query.sent = CompletableFuture
 			.failedFuture(new IllegalArgumentException("response exceeds limit of 1024 bytes"));
 		this.session.send("respond", 3, Map.of("ID", 1));
@@ -310,7 +311,7 @@ class RpcCommandTests {
 		this.session.send("stream", 2, Map.of("Type", "user")).send("stream", 3, Map.of("Type", "user"));
 		byte[] payload = new byte[100_000];
 		for (int i = 0; i < 100; i++) {
-			this.target.happens(new ClusterEvent.User(i, "big", payload, false));
+			this.target.happens(new SerfEvent.User(i, "big", payload, false));
 		}
 		// Nothing is drained while the event loop does not turn.
 		assertThat(this.session.bodies(2).size() + this.session.bodies(3).size()).isBetween(40, 43);
@@ -328,7 +329,7 @@ class RpcCommandTests {
 	}
 
 	private void happens(String name, long time) {
-		this.target.happens(new ClusterEvent.User(time, name, new byte[0], false));
+		this.target.happens(new SerfEvent.User(time, name, new byte[0], false));
 	}
 
 	private List<String> types(long seq) {
@@ -350,9 +351,9 @@ class RpcCommandTests {
 	}
 
 	private static ClusterMember member(String name, MemberStatus state, String role) throws Exception {
-		return new ClusterMember(name, new InetSocketAddress(InetAddress.getByName("10.0.0.1"), 7946),
+		return new MemberDetails(name, new InetSocketAddress(InetAddress.getByName("10.0.0.1"), 7946),
 				(role != null) ? Map.of("role", role) : Map.of(), state, false, Instant.EPOCH, 1,
-				new ProtocolVersions(1, 5, 2, 2, 5, 5), null);
+				new ProtocolVersions(1, 5, 2, 2, 5, 5), null, false, 0, false);
 	}
 
 }

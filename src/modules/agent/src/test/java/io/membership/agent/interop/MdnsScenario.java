@@ -81,7 +81,7 @@ final class MdnsScenario {
 
 	private static void expect(Cluster cluster, String... names) {
 		await("the members " + List.of(names))
-			.until(() -> cluster.members().stream().map(ClusterMember::name).toList().equals(List.of(names)));
+			.until(() -> cluster.allMembers().stream().map(ClusterMember::name).toList().equals(List.of(names)));
 	}
 
 	private MdnsDiscovery discovery(String name) {

@@ -23,7 +23,7 @@ import io.membership.agent.internal.RpcServer;
 import io.membership.agent.internal.RpcServerConfig;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.ProgramResult;
@@ -274,8 +274,8 @@ class SerfToolTests {
 		return agent;
 	}
 
-	private void answer(ClusterEvent event) {
-		if (event instanceof ClusterEvent.Query asked && asked.query().name().equals("load")) {
+	private void answer(SerfEvent event) {
+		if (event instanceof SerfEvent.Query asked && asked.query().name().equals("load")) {
 			asked.query().respond("0.5".getBytes(StandardCharsets.UTF_8));
 		}
 	}

@@ -73,7 +73,7 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 		Watch watch = new Watch();
 		this.subscription = watch.members;
 		this.sharing.clear();
-		this.cluster.members().stream().filter(this::hasScope).map(ClusterMember::name).forEach(this.sharing::add);
+		this.cluster.allMembers().stream().filter(this::hasScope).map(ClusterMember::name).forEach(this.sharing::add);
 		announceScope();
 		this.caches.started(this.cluster.name(), this::isOutOfScope);
 		watch.schedule();

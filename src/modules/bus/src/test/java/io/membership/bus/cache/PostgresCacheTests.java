@@ -209,7 +209,7 @@ class PostgresCacheTests {
 
 	private void awaitMembers(int index, int count) {
 		await(count + " members")
-			.until(() -> cluster(index).members().stream().filter((member) -> member.isPresent()).count() == count);
+			.until(() -> cluster(index).allMembers().stream().filter((member) -> member.isPresent()).count() == count);
 	}
 
 	private Cluster cluster(int index) {

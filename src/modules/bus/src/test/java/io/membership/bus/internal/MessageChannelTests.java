@@ -94,7 +94,7 @@ class MessageChannelTests {
 		run(10);
 		cutOffLast(true);
 		run(300);
-		assertThat(this.nodes.get(3).member.cluster().members()).hasSize(1);
+		assertThat(this.nodes.get(3).member.cluster().allMembers()).hasSize(1);
 		this.nodes.get(0).send("missed");
 		run(600);
 		cutOffLast(false);
@@ -262,7 +262,8 @@ class MessageChannelTests {
 				node.member.join(this.nodes.get(0).member);
 			}
 		}
-		this.world.await(() -> this.nodes.stream().allMatch((node) -> node.member.cluster().members().size() == count),
+		this.world.await(
+				() -> this.nodes.stream().allMatch((node) -> node.member.cluster().allMembers().size() == count),
 				Duration.ofSeconds(30));
 		run(40);
 	}

@@ -74,7 +74,7 @@ class RemoteEventsTests {
 		two = start("two");
 		three = start("three");
 		await("the members")
-			.until(() -> Stream.of(one, two, three).allMatch((shop) -> shop.cluster.members().size() == 3));
+			.until(() -> Stream.of(one, two, three).allMatch((shop) -> shop.cluster.allMembers().size() == 3));
 	}
 
 	@AfterAll

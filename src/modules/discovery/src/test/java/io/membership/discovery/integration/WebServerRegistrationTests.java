@@ -90,7 +90,7 @@ class WebServerRegistrationTests {
 				"--membership.services.registration.deregister-delay=900ms",
 				"--membership.join=127.0.0.1:" + silent.memberlist().localMember().address().getPort());
 		this.contexts.add(context);
-		await("the join").until(() -> context.getBean(Cluster.class).members().size() == 2);
+		await("the join").until(() -> context.getBean(Cluster.class).allMembers().size() == 2);
 		silent.shutdown().join();
 		long start = System.nanoTime();
 		context.close();
@@ -115,7 +115,7 @@ class WebServerRegistrationTests {
 			await("the event in the child").until(() -> child.getBean(Handlers.class).heard.size() == 1);
 			child.close();
 			eventually(() -> assertThat(services(parent)).isEmpty());
-			assertThat(parent.getBean(Cluster.class).members()).extracting(ClusterMember::status)
+			assertThat(parent.getBean(Cluster.class).allMembers()).extracting(ClusterMember::status)
 				.containsExactly(MemberStatus.ALIVE);
 		}
 	}
@@ -165,7 +165,7 @@ class WebServerRegistrationTests {
 		Cluster cluster = other.getBean(Cluster.class);
 		int port = Ports.reserve();
 		Deployment application = new Deployment("membership.node-name=war",
-				"membership.join=127.0.0.1:" + cluster.members().get(0).address().getPort(),
+				"membership.join=127.0.0.1:" + cluster.allMembers().get(0).address().getPort(),
 				"membership.services.registration.port=" + port);
 		inContainer(folder, port, application, () -> {
 			eventually(() -> assertThat(catalog.passing("orders")).singleElement()
@@ -174,7 +174,7 @@ class WebServerRegistrationTests {
 				.isEqualTo("UP");
 		});
 		eventually(() -> assertThat(catalog.instances("orders")).isEmpty());
-		eventually(() -> assertThat(cluster.members()).extracting(ClusterMember::status)
+		eventually(() -> assertThat(cluster.allMembers()).extracting(ClusterMember::status)
 			.containsExactlyInAnyOrder(MemberStatus.ALIVE, MemberStatus.LEFT));
 		assertThat(output).doesNotContain("servlet container");
 	}
@@ -187,7 +187,7 @@ class WebServerRegistrationTests {
 		context.register(Application.class);
 		this.contexts.add(context);
 		context.refresh();
-		assertThat(context.getBean(Cluster.class).members()).hasSize(1);
+		assertThat(context.getBean(Cluster.class).allMembers()).hasSize(1);
 		assertThat(output).doesNotContain("servlet container");
 	}
 

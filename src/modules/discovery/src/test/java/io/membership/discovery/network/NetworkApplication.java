@@ -94,7 +94,7 @@ class NetworkApplication {
 	private void print(Cluster cluster, DiscoveryClient services) throws InterruptedException {
 		List<ServiceInstance> instances = services.getInstances("demo");
 		Set<String> view = new TreeSet<>();
-		for (ClusterMember member : cluster.members()) {
+		for (ClusterMember member : cluster.allMembers()) {
 			if (member.isPresent()) {
 				String text = member.name() + "@" + Addresses.format(member.address());
 				view.add(text + (isPinged(cluster, text, member) && isCalled(instances, member) ? REACHED : ""));

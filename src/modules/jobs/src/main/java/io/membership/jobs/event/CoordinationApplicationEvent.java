@@ -1,6 +1,6 @@
 package io.membership.jobs.event;
 
-import io.membership.spring.event.MembershipEvent;
+import io.membership.spring.event.MemberEvent;
 import io.membership.spring.internal.event.ModuleEvent;
 
 import org.springframework.context.ApplicationEvent;
@@ -8,7 +8,7 @@ import org.springframework.context.ApplicationEvent;
 /**
  * Base class for events that the local member derives from its view of the cluster. The
  * two sides of a partition therefore publish different events. Published in order and
- * sequentially, but concurrently with {@link MembershipEvent}s.
+ * sequentially, but concurrently with {@link MemberEvent}s.
  *
  * @since 0.1.0
  */

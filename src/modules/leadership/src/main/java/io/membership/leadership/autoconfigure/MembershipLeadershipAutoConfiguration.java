@@ -92,7 +92,7 @@ public final class MembershipLeadershipAutoConfiguration {
 	}
 
 	private List<ClusterMember> members() {
-		return this.cluster.map(Cluster::members).orElseGet(List::of);
+		return this.cluster.map(Cluster::allMembers).orElseGet(List::of);
 	}
 
 	/** Voting and certificates show that the member belongs to a larger cluster. */

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
-import io.membership.cluster.ClusterEvent;
-import io.membership.gossip.MemberEvent;
+import io.membership.cluster.SerfEvent;
+import io.membership.gossip.MemberlistEvent;
 
 /** Words of the timeline. */
 final class Descriptions {
@@ -17,25 +17,25 @@ final class Descriptions {
 	}
 
 	static String of(Object entry) {
-		if (entry instanceof MemberEvent event) {
+		if (entry instanceof MemberlistEvent event) {
 			return of(event.type(), event.member().name());
 		}
-		return (entry instanceof ClusterEvent event) ? of(event) : entry.toString();
+		return (entry instanceof SerfEvent event) ? of(event) : entry.toString();
 	}
 
-	private static String of(ClusterEvent event) {
-		if (event instanceof ClusterEvent.MembersChanged change) {
+	private static String of(SerfEvent event) {
+		if (event instanceof SerfEvent.MembersChanged change) {
 			String names = change.members().stream().map(ClusterMember::name).collect(Collectors.joining(", "));
 			return (change.statusOnly() && change.type() == MemberChange.UPDATED)
 					? "sees " + names + " as " + change.members().get(0).status().serfName() : of(change.type(), names);
 		}
-		if (event instanceof ClusterEvent.User user) {
+		if (event instanceof SerfEvent.User user) {
 			return "receives the event '" + user.name() + "' " + new String(user.payload(), StandardCharsets.UTF_8);
 		}
-		if (event instanceof ClusterEvent.Query query) {
+		if (event instanceof SerfEvent.Query query) {
 			return "receives the query '" + query.query().name() + "' of " + query.query().source();
 		}
-		if (event instanceof ClusterEvent.NameConflict conflict) {
+		if (event instanceof SerfEvent.NameConflict conflict) {
 			return (conflict.lost() ? "loses" : "keeps") + " the name " + conflict.name();
 		}
 		return event.toString();

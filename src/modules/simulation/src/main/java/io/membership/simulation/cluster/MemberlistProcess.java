@@ -44,7 +44,10 @@ record MemberlistProcess(Memberlist memberlist) implements MemberProcess {
 
 	@Override
 	public Set<String> alive() {
-		return this.memberlist.members().stream().map(Member::name).collect(Collectors.toCollection(TreeSet::new));
+		return this.memberlist.gossipMembers()
+			.stream()
+			.map(Member::name)
+			.collect(Collectors.toCollection(TreeSet::new));
 	}
 
 	@Override

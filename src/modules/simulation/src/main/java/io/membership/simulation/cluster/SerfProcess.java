@@ -12,9 +12,10 @@ import java.util.stream.Collectors;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
+import io.membership.internal.MemberDetails;
 
 /** A process that uses the Serf protocol. */
 final class SerfProcess implements MemberProcess {
@@ -24,7 +25,7 @@ final class SerfProcess implements MemberProcess {
 	/** The members that are alive according to the delivered events. */
 	private final Set<String> reportedAlive = new HashSet<>();
 
-	SerfProcess(Cluster cluster, Consumer<ClusterEvent> listener) {
+	SerfProcess(Cluster cluster, Consumer<SerfEvent> listener) {
 		this.cluster = cluster;
 		cluster.subscribe((event) -> {
 			track(event);
@@ -32,10 +33,10 @@ final class SerfProcess implements MemberProcess {
 		});
 	}
 
-	private void track(ClusterEvent event) {
-		if (event instanceof ClusterEvent.MembersChanged change) {
+	private void track(SerfEvent event) {
+		if (event instanceof SerfEvent.MembersChanged change) {
 			for (ClusterMember member : change.members()) {
-				if (member.status().isAliveOrSuspect()) {
+				if (member.status().isEligibleForWork()) {
 					this.reportedAlive.add(member.name());
 				}
 				else {
@@ -76,9 +77,9 @@ final class SerfProcess implements MemberProcess {
 
 	@Override
 	public Set<String> alive() {
-		return this.cluster.members()
+		return this.cluster.allMembers()
 			.stream()
-			.filter((member) -> member.status().isAliveOrSuspect())
+			.filter((member) -> member.status().isEligibleForWork())
 			.map(ClusterMember::name)
 			.collect(Collectors.toCollection(TreeSet::new));
 	}
@@ -90,9 +91,9 @@ final class SerfProcess implements MemberProcess {
 
 	@Override
 	public boolean isStable() {
-		return this.cluster.members()
+		return this.cluster.allMembers()
 			.stream()
-			.noneMatch((member) -> member.suspect() || member.status() == MemberStatus.LEAVING);
+			.noneMatch((member) -> MemberDetails.of(member).suspect() || member.status() == MemberStatus.LEAVING);
 	}
 
 	@Override
@@ -103,7 +104,7 @@ final class SerfProcess implements MemberProcess {
 
 	@Override
 	public List<?> view() {
-		return this.cluster.members();
+		return this.cluster.allMembers();
 	}
 
 }

@@ -23,17 +23,17 @@ import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.ReceivedQuery;
+import io.membership.cluster.SerfEvent;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.UserDelegate;
 import io.membership.simulation.NodeFaults;
 import org.jspecify.annotations.Nullable;
@@ -60,9 +60,9 @@ public final class SimulatedMember {
 
 	private final Function<SimulatedMember, MemberProcess> processFactory;
 
-	private final List<ClusterEvent> events = new ArrayList<>();
+	private final List<SerfEvent> events = new ArrayList<>();
 
-	private final List<MemberEvent> memberEvents = new ArrayList<>();
+	private final List<MemberlistEvent> memberEvents = new ArrayList<>();
 
 	private final List<byte[]> messages = new ArrayList<>();
 
@@ -74,7 +74,7 @@ public final class SimulatedMember {
 
 	private Duration pausedUntil = Duration.ZERO;
 
-	private Consumer<ClusterEvent> listener = (event) -> {
+	private Consumer<SerfEvent> listener = (event) -> {
 	};
 
 	private Consumer<ReceivedQuery> answering = (query) -> {
@@ -100,10 +100,10 @@ public final class SimulatedMember {
 				Memberlist.create(config, member.withRecording(delegates), world.transports())));
 	}
 
-	private void received(ClusterEvent event) {
+	private void received(SerfEvent event) {
 		this.events.add(event);
 		this.world.log(name(), event);
-		if (event instanceof ClusterEvent.Query asked) {
+		if (event instanceof SerfEvent.Query asked) {
 			this.answering.accept(asked.query());
 		}
 		this.listener.accept(event);
@@ -263,7 +263,7 @@ public final class SimulatedMember {
 	 * restarts.
 	 * @param listener called for each event, after the event has been recorded
 	 */
-	public void onEvent(Consumer<ClusterEvent> listener) {
+	public void onEvent(Consumer<SerfEvent> listener) {
 		requireSerf();
 		this.listener = listener;
 	}
@@ -338,7 +338,7 @@ public final class SimulatedMember {
 	 * Returns the events that the listener of the member has received.
 	 * @return the events in order, including those from before a restart
 	 */
-	public List<ClusterEvent> events() {
+	public List<SerfEvent> events() {
 		requireSerf();
 		return Collections.unmodifiableList(this.events);
 	}
@@ -347,7 +347,7 @@ public final class SimulatedMember {
 	 * Returns the events that a plain memberlist member has received.
 	 * @return the events in order, including those from before a restart
 	 */
-	public List<MemberEvent> memberEvents() {
+	public List<MemberlistEvent> memberEvents() {
 		requirePlain();
 		return Collections.unmodifiableList(this.memberEvents);
 	}
@@ -361,7 +361,7 @@ public final class SimulatedMember {
 	public List<MemberChange> memberEvents(String other) {
 		return memberEvents().stream()
 			.filter((event) -> event.member().name().equals(other))
-			.map(MemberEvent::type)
+			.map(MemberlistEvent::type)
 			.toList();
 	}
 
@@ -387,10 +387,10 @@ public final class SimulatedMember {
 	 */
 	public List<MemberChange> changesOf(String other) {
 		return events().stream()
-			.filter(ClusterEvent.MembersChanged.class::isInstance)
-			.map(ClusterEvent.MembersChanged.class::cast)
+			.filter(SerfEvent.MembersChanged.class::isInstance)
+			.map(SerfEvent.MembersChanged.class::cast)
 			.filter((event) -> event.members().stream().anyMatch((member) -> member.name().equals(other)))
-			.map(ClusterEvent.MembersChanged::type)
+			.map(SerfEvent.MembersChanged::type)
 			.filter((type) -> !type.isSuspicion())
 			.toList();
 	}
@@ -401,8 +401,8 @@ public final class SimulatedMember {
 	 */
 	public List<String> userEvents() {
 		return events().stream()
-			.filter(ClusterEvent.User.class::isInstance)
-			.map(ClusterEvent.User.class::cast)
+			.filter(SerfEvent.User.class::isInstance)
+			.map(SerfEvent.User.class::cast)
 			.map((event) -> event.name() + "=" + new String(event.payload(), StandardCharsets.UTF_8))
 			.toList();
 	}

@@ -23,7 +23,7 @@ final class Greeter implements UserDelegate {
 
 	/** Prints the present members, and sends each other one a greeting by TCP. */
 	void greetAll(Memberlist memberlist) {
-		List<Member> members = memberlist.members().stream().sorted(Comparator.comparing(Member::name)).toList();
+		List<Member> members = memberlist.gossipMembers().stream().sorted(Comparator.comparing(Member::name)).toList();
 		this.out.println(members.size() + " members: "
 				+ members.stream()
 					.map((member) -> SafeText.of(member.name()) + " " + Addresses.format(member.address()))

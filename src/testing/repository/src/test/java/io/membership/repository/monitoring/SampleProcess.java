@@ -27,7 +27,7 @@ final class SampleProcess extends ApplicationProcess {
 	@Override
 	protected Map<String, Object> properties() {
 		Map<String, Object> all = new HashMap<>(super.properties());
-		all.put("membership.node-name", name());
+		all.putIfAbsent("membership.node-name", name());
 		return all;
 	}
 

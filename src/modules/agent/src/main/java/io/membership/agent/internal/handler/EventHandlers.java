@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterListener;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.SerfListener;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Separate threads run the programs; {@link #clusterEvent} never blocks. Thread-safe.
  */
-public final class EventHandlers implements ClusterListener, AutoCloseable {
+public final class EventHandlers implements SerfListener, AutoCloseable {
 
 	private static final AtomicInteger threadNumber = new AtomicInteger();
 
@@ -98,7 +98,7 @@ public final class EventHandlers implements ClusterListener, AutoCloseable {
 	}
 
 	@Override
-	public void clusterEvent(ClusterEvent event) {
+	public void clusterEvent(SerfEvent event) {
 		Invocation invocation = null;
 		CompletableFuture<Void> earlier = CompletableFuture.completedFuture(null);
 		for (Handler handler : this.handlers) {
@@ -109,7 +109,7 @@ public final class EventHandlers implements ClusterListener, AutoCloseable {
 				earlier = handler.handle(invocation, earlier);
 			}
 		}
-		if (invocation == null && event instanceof ClusterEvent.Query asked) {
+		if (invocation == null && event instanceof SerfEvent.Query asked) {
 			asked.query().ignore();
 		}
 	}

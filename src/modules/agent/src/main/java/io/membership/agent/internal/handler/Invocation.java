@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 import io.membership.ClusterMember;
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ReceivedQuery;
+import io.membership.cluster.SerfEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,24 +38,24 @@ record Invocation(String label, Map<String, String> environment, byte[] input, @
 	 * @param selfName name of this member
 	 * @param selfTags its current tags
 	 */
-	static Invocation of(ClusterEvent event, String selfName, Map<String, String> selfTags) {
+	static Invocation of(SerfEvent event, String selfName, Map<String, String> selfTags) {
 		Map<String, String> environment = new LinkedHashMap<>();
 		environment.put("SERF_SELF_NAME", clean(selfName));
 		environment.put("SERF_SELF_ROLE", clean(selfTags.getOrDefault(ROLE, "")));
 		selfTags.forEach((tag, value) -> environment.putIfAbsent(tagVariable(tag), clean(value)));
-		if (event instanceof ClusterEvent.MembersChanged membership) {
+		if (event instanceof SerfEvent.MembersChanged membership) {
 			String type = membership.type().serfName();
 			environment.put("SERF_EVENT", type);
 			String lines = membership.members().stream().map(Invocation::line).collect(Collectors.joining());
 			return new Invocation(type, environment, lines.getBytes(StandardCharsets.UTF_8), null);
 		}
-		if (event instanceof ClusterEvent.User user) {
+		if (event instanceof SerfEvent.User user) {
 			environment.put("SERF_EVENT", "user");
 			environment.put("SERF_USER_EVENT", clean(user.name()));
 			environment.put("SERF_USER_LTIME", Long.toUnsignedString(user.time()));
 			return new Invocation("user:" + user.name(), environment, terminated(user.payload()), null);
 		}
-		if (event instanceof ClusterEvent.Query asked) {
+		if (event instanceof SerfEvent.Query asked) {
 			ReceivedQuery query = asked.query();
 			environment.put("SERF_EVENT", "query");
 			environment.put("SERF_QUERY_NAME", clean(query.name()));

@@ -133,9 +133,10 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 	 * stopped answering counts as new again. Called by one thread; may block
 	 */
 	public void watch(Consumer<List<String>> found) {
-		Set<String> told = new HashSet<>();
+		Set<String> reported = new HashSet<>();
 		try {
-			this.thread.scheduleWithFixedDelay(() -> look(found, told), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+			this.thread.scheduleWithFixedDelay(() -> discover(found, reported), 0, INTERVAL.toMillis(),
+					TimeUnit.MILLISECONDS);
 		}
 		catch (RejectedExecutionException ex) {
 			logger.debug("Discovery is closed");
@@ -181,14 +182,14 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 		}
 	}
 
-	private void look(Consumer<List<String>> found, Set<String> told) {
+	private void discover(Consumer<List<String>> found, Set<String> reported) {
 		try {
 			List<String> all = seeds();
-			List<String> fresh = all.stream().filter((each) -> !told.contains(each)).toList();
-			told.retainAll(all);
+			List<String> fresh = all.stream().filter((each) -> !reported.contains(each)).toList();
+			reported.retainAll(all);
 			if (!fresh.isEmpty()) {
 				found.accept(fresh);
-				told.addAll(fresh);
+				reported.addAll(fresh);
 			}
 		}
 		catch (Exception | LinkageError ex) {

@@ -26,8 +26,9 @@ import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.ReceivedQuery;
+import io.membership.cluster.SerfEvent;
+import io.membership.internal.MemberDetails;
 import io.membership.testing.Json;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -106,7 +107,7 @@ class EventHandlersTests {
 	void queriesProvideTheirNameTimeAndPayload() {
 		Path out = this.folder.resolve("out");
 		EventHandlers handlers = handlers(SHELL, "query:load=env | grep '^SERF_Q' | sort > " + out + "; cat >> " + out);
-		handlers.clusterEvent(new ClusterEvent.Query(new Question("load", bytes("how\n"))));
+		handlers.clusterEvent(new SerfEvent.Query(new Question("load", bytes("how\n"))));
 		expect(out, "SERF_QUERY_LTIME=7\nSERF_QUERY_NAME=load\nhow\n");
 	}
 
@@ -156,7 +157,7 @@ class EventHandlersTests {
 	void theOutputOfAProgramAnswersAQueryAndItsErrorsGoToTheLog() {
 		EventHandlers handlers = handlers(SHELL, "query=cat; echo \"bad $(printf '\\033')[31m\" >&2");
 		Question question = new Question("load", bytes("0.5"));
-		handlers.clusterEvent(new ClusterEvent.Query(question));
+		handlers.clusterEvent(new SerfEvent.Query(question));
 		assertThat(question.answer()).isEqualTo("0.5\n");
 		eventually().untilAsserted(() -> assertThat(lines(Level.DEBUG))
 			.anyMatch((line) -> line.startsWith("Event handler wrote: bad \\u001b[31m")));
@@ -168,8 +169,8 @@ class EventHandlersTests {
 				"query=echo second");
 		Question fails = new Question("fails", bytes(""));
 		Question silent = new Question("silent", bytes(""));
-		handlers.clusterEvent(new ClusterEvent.Query(fails));
-		handlers.clusterEvent(new ClusterEvent.Query(silent));
+		handlers.clusterEvent(new SerfEvent.Query(fails));
+		handlers.clusterEvent(new SerfEvent.Query(silent));
 		assertThat(fails.answer()).isEqualTo("second\n");
 		assertThat(silent.answer()).isEqualTo("second\n");
 		eventually().untilAsserted(() -> assertThat(lines(Level.WARN))
@@ -182,8 +183,8 @@ class EventHandlersTests {
 				"query:endless=head -c 100000 /dev/zero", "query:after=echo x");
 		Question tooLong = new Question("long", bytes(""));
 		Question endless = new Question("endless", bytes(""));
-		handlers.clusterEvent(new ClusterEvent.Query(tooLong));
-		handlers.clusterEvent(new ClusterEvent.Query(endless));
+		handlers.clusterEvent(new SerfEvent.Query(tooLong));
+		handlers.clusterEvent(new SerfEvent.Query(endless));
 		String start = "The output of an event handler could not be sent as an answer: ";
 		eventually().untilAsserted(() -> assertThat(lines(Level.WARN)).containsExactlyInAnyOrder(
 				start + "1100 bytes are too many (query long, handler head -c 1100 /dev/zero)",
@@ -263,7 +264,7 @@ class EventHandlersTests {
 	void theFirstOfSeveralHandlersAnswersAQuery() {
 		EventHandlers handlers = handlers(SHELL, "query=sleep 0.2; echo first", "query=echo second");
 		Question question = new Question("load", bytes(""));
-		handlers.clusterEvent(new ClusterEvent.Query(question));
+		handlers.clusterEvent(new SerfEvent.Query(question));
 		assertThat(question.answer()).isEqualTo("first\n");
 	}
 
@@ -357,7 +358,7 @@ class EventHandlersTests {
 			.mapToObj((i) -> member("member-with-a-long-name-" + i, Map.of("tag", "x".repeat(100))))
 			.toList();
 		EventHandlers handlers = handlers(SHELL, "*=sleep 600 & echo $! > " + pid + "; echo $SERF_EVENT >> " + out);
-		handlers.clusterEvent(new ClusterEvent.MembersChanged(MemberChange.JOINED, many));
+		handlers.clusterEvent(new SerfEvent.MembersChanged(MemberChange.JOINED, many));
 		handlers.clusterEvent(user(1, "x", bytes("")));
 		try {
 			expect(out, "member-join\nuser\n");
@@ -389,7 +390,7 @@ class EventHandlersTests {
 				"member-join=echo c >> " + out);
 		handlers.clusterEvent(user(1, "other", bytes("")));
 		handlers.clusterEvent(members(MemberChange.UPDATED, member("m", Map.of())));
-		handlers.clusterEvent(new ClusterEvent.NameConflict("m", new InetSocketAddress("127.0.0.1", 1), 1, 1, false));
+		handlers.clusterEvent(new SerfEvent.NameConflict("m", new InetSocketAddress("127.0.0.1", 1), 1, 1, false));
 		handlers.clusterEvent(user(1, "deploy", bytes("")));
 		expect(out, "a\n");
 	}
@@ -461,21 +462,22 @@ class EventHandlersTests {
 		}
 	}
 
-	private static ClusterEvent joined(ClusterMember... members) {
+	private static SerfEvent joined(ClusterMember... members) {
 		return members(MemberChange.JOINED, members);
 	}
 
-	private static ClusterEvent members(MemberChange type, ClusterMember... members) {
-		return new ClusterEvent.MembersChanged(type, List.of(members));
+	private static SerfEvent members(MemberChange type, ClusterMember... members) {
+		return new SerfEvent.MembersChanged(type, List.of(members));
 	}
 
-	private static ClusterEvent user(long time, String name, byte[] payload) {
-		return new ClusterEvent.User(time, name, payload, false);
+	private static SerfEvent user(long time, String name, byte[] payload) {
+		return new SerfEvent.User(time, name, payload, false);
 	}
 
 	private static ClusterMember member(String name, Map<String, String> tags) {
-		return new ClusterMember(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946), tags,
-				MemberStatus.ALIVE, false, Instant.EPOCH, 1, new ProtocolVersions(1, 5, 2, 2, 5, 5), null);
+		return new MemberDetails(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946), tags,
+				MemberStatus.ALIVE, false, Instant.EPOCH, 1, new ProtocolVersions(1, 5, 2, 2, 5, 5), null, false, 0,
+				false);
 	}
 
 	private static byte[] bytes(String text) {

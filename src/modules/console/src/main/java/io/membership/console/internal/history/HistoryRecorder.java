@@ -9,7 +9,7 @@ import io.membership.Keyring;
 import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.spring.internal.LocalNode;
@@ -62,19 +62,19 @@ final class HistoryRecorder {
 		return (primary != null) ? Keyring.fingerprint(primary) : null;
 	}
 
-	private void record(ClusterEvent event) {
-		if (event instanceof ClusterEvent.MembersChanged change) {
+	private void record(SerfEvent event) {
+		if (event instanceof SerfEvent.MembersChanged change) {
 			change.members().forEach((member) -> add(kind(change, member), member));
 		}
-		else if (event instanceof ClusterEvent.User user) {
+		else if (event instanceof SerfEvent.User user) {
 			this.history.add("event", null, user.name(), text(user.payload()));
 		}
-		else if (event instanceof ClusterEvent.Query query) {
+		else if (event instanceof SerfEvent.Query query) {
 			// the argument of a query is business data
 			this.history.add("query", query.query().source(), query.query().name(), null);
 			query.query().ignore();
 		}
-		else if (event instanceof ClusterEvent.NameConflict conflict) {
+		else if (event instanceof SerfEvent.NameConflict conflict) {
 			this.history.add("conflict", conflict.name(), null, Addresses.format(conflict.other())
 					+ " uses this member's name, which " + (conflict.lost() ? "lost" : "won") + " the vote");
 		}
@@ -84,7 +84,7 @@ final class HistoryRecorder {
 		this.history.add(kind, member.name(), null, Addresses.format(member.address()));
 	}
 
-	private static String kind(ClusterEvent.MembersChanged change, ClusterMember member) {
+	private static String kind(SerfEvent.MembersChanged change, ClusterMember member) {
 		return switch (change.type()) {
 			case JOINED -> "joined";
 			case UPDATED -> (change.statusOnly() && member.status() == MemberStatus.LEAVING) ? "leaving" : "updated";

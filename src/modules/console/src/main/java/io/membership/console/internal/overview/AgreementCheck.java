@@ -20,6 +20,7 @@ import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryResult;
 import io.membership.cluster.internal.ViewReport;
+import io.membership.internal.MemberDetails;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,7 +85,7 @@ final class AgreementCheck {
 
 	private void ask() {
 		Set<String> missing = ConcurrentHashMap.newKeySet();
-		this.cluster.members()
+		this.cluster.allMembers()
 			.stream()
 			.filter(ClusterMember::isPresent)
 			.forEach((member) -> missing.add(member.name()));
@@ -116,7 +117,7 @@ final class AgreementCheck {
 	}
 
 	private Agreement compare(QueryResult result, Instant now) {
-		List<ClusterMember> present = this.cluster.members().stream().filter(ClusterMember::isPresent).toList();
+		List<ClusterMember> present = this.cluster.allMembers().stream().filter(ClusterMember::isPresent).toList();
 		Map<String, ViewReport> reports = new HashMap<>();
 		result.answers()
 			.forEach((answer) -> ViewReport.decode(answer.payload()).ifPresent((it) -> reports.put(answer.from(), it)));
@@ -131,7 +132,7 @@ final class AgreementCheck {
 			if (report != null && report.hash() == common.hash()) {
 				state = "agrees";
 			}
-			else if (report == null && acknowledged.contains(name) && !member.channels()) {
+			else if (report == null && acknowledged.contains(name) && !MemberDetails.of(member).channels()) {
 				state = "unsupported";
 			}
 			else {

@@ -7,10 +7,10 @@ import java.util.Map;
 
 import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryResult;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.ViewReport;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -41,7 +41,7 @@ class AgreementCheckTests {
 		assertThat(agreement.views()).hasSize(5).allMatch((view) -> view.state().equals("agrees"));
 		assertThat(viewOfOther(agreement).console()).isEqualTo(
 				"https://" + this.other.address().getAddress().getHostAddress() + ":8443/actuator/clusterconsole/");
-		assertThat(this.other.events()).noneMatch(ClusterEvent.Query.class::isInstance);
+		assertThat(this.other.events()).noneMatch(SerfEvent.Query.class::isInstance);
 	}
 
 	@Test
@@ -67,12 +67,12 @@ class AgreementCheckTests {
 
 	@Test
 	void theHashCoversMembersAndTheirTags() {
-		List<ClusterMember> members = this.self.cluster().members();
+		List<ClusterMember> members = this.self.cluster().allMembers();
 		long hash = ViewReport.of(members, "").hash();
 		assertThat(ViewReport.of(members.subList(1, 5), "").hash()).isNotEqualTo(hash);
 		this.self.setTags(Map.of("version", "2"));
 		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(ViewReport.of(this.self.cluster().members(), "").hash()).isNotEqualTo(hash);
+		assertThat(ViewReport.of(this.self.cluster().allMembers(), "").hash()).isNotEqualTo(hash);
 		assertThat(ViewReport.decode(new byte[11])).isEmpty();
 		assertThat(ViewReport.decode(new byte[5000])).isEmpty();
 	}

@@ -56,8 +56,11 @@ class ConsoleWebTests {
 	void theHistoryOmitsTheArgumentsOfCallsAndQueries() throws Exception {
 		try (ConfigurableApplicationContext application = start(OPEN)) {
 			ClusterTemplate cluster = application.getBean(ClusterTemplate.class);
-			cluster.askAsync(cluster.self().name(), "charge", "card number", String.class, Eventually.LIMIT);
-			cluster.queryAsync(Map.of(), "locate", "session id", String.class, Eventually.LIMIT);
+			cluster.ask(cluster.self().name(), "charge")
+				.payload("card number")
+				.timeout(Eventually.LIMIT)
+				.answerAsync(String.class);
+			cluster.query("locate").payload("session id").timeout(Eventually.LIMIT).answersAsync(String.class);
 			URI events = root(application, "local.server.port", "/actuator/clusterconsole/events");
 			eventually(() -> assertThat(get(events, "application/json").body()).contains("charge", "locate"));
 			assertThat(get(events, "application/json").body()).doesNotContain("card number", "session id");

@@ -19,6 +19,7 @@ import io.membership.catalog.CatalogMetrics.Counter;
 import io.membership.catalog.ServiceEntry;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
+import io.membership.internal.MemberDetails;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * services.
  * <p>
  * A record is valid only for the run of the member that published it (see
- * {@link ClusterMember#runId()}). Updates from an earlier run, or about a member that has
+ * {@link MemberDetails#runId()}). Updates from an earlier run, or about a member that has
  * left, are rejected. So are updates about a member that is not known to take part yet;
  * the channel then exchanges states with that member when it appears.
  * <p>
@@ -186,7 +187,7 @@ public final class CatalogReplica implements ReplicatedState {
 			this.counters.accept(Counter.UPDATES_REFUSED);
 			return;
 		}
-		if (owner == null || owner.runId() == 0) {
+		if (owner == null || MemberDetails.of(owner).runId() == 0) {
 			return;
 		}
 		OwnerRecord record = Objects.requireNonNullElseGet(this.records.get(update.owner()),
@@ -229,7 +230,7 @@ public final class CatalogReplica implements ReplicatedState {
 
 	/** Returns whether an epoch began before the current run of its owner. */
 	private static boolean isFromEarlierRun(long epoch, ClusterMember owner) {
-		return epoch >>> EPOCH_SHIFT < owner.runId();
+		return epoch >>> EPOCH_SHIFT < MemberDetails.of(owner).runId();
 	}
 
 	/**
@@ -289,7 +290,7 @@ public final class CatalogReplica implements ReplicatedState {
 		String name = member.name();
 		boolean wasAlone = isAlone();
 		ClusterMember before = known ? this.members.put(name, member) : this.members.remove(name);
-		if (known && member.isPresent() && member.runId() > 0 && !name.equals(this.self)) {
+		if (known && member.isPresent() && MemberDetails.of(member).runId() > 0 && !name.equals(this.self)) {
 			this.peers.add(name);
 		}
 		else {
@@ -305,11 +306,11 @@ public final class CatalogReplica implements ReplicatedState {
 		else if (!known || member.hasLeft()) {
 			this.records.remove(name);
 		}
-		else if (member.runId() == 0 || hasRestarted(before, member)) {
-			this.records.suspend(name, (before != null) ? before.runId() : 0);
+		else if (MemberDetails.of(member).runId() == 0 || hasRestarted(before, member)) {
+			this.records.suspend(name, (before != null) ? MemberDetails.of(before).runId() : 0);
 		}
 		else {
-			this.records.resume(name, member.runId());
+			this.records.resume(name, MemberDetails.of(member).runId());
 		}
 		changed(name);
 	}
@@ -329,7 +330,7 @@ public final class CatalogReplica implements ReplicatedState {
 		if (!member.hasLeft() && isFromEarlierRun(this.own.epoch(), member)) {
 			// the clock was set back after the start
 			this.counters.accept(Counter.OWN_SUPERSEDED);
-			this.own.supersede(member.runId() << EPOCH_SHIFT);
+			this.own.supersede(MemberDetails.of(member).runId() << EPOCH_SHIFT);
 			broadcast(this.own.whole());
 		}
 	}
@@ -337,7 +338,7 @@ public final class CatalogReplica implements ReplicatedState {
 	/** Returns whether the record of a member comes from an earlier run. */
 	private boolean hasRestarted(@Nullable ClusterMember before, ClusterMember member) {
 		OwnerRecord record = this.records.get(member.name());
-		boolean clockSetBack = before != null && before.runId() > member.runId();
+		boolean clockSetBack = before != null && MemberDetails.of(before).runId() > MemberDetails.of(member).runId();
 		return record != null && (clockSetBack || isFromEarlierRun(record.epoch(), member));
 	}
 

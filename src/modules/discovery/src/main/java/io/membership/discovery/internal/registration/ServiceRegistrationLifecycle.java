@@ -138,12 +138,12 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 		}
 		this.published = false;
 		Duration delay = this.service.settings().deregisterDelay();
-		return (delay.isZero() || isAlone()) ? told() : told().thenCompose((nothing) -> after(delay));
+		return (delay.isZero() || isAlone()) ? deregistered() : deregistered().thenCompose((nothing) -> after(delay));
 	}
 
 	private boolean isAlone() {
 		String self = this.service.node();
-		return this.memberlist.members().stream().allMatch((member) -> member.name().equals(self));
+		return this.memberlist.gossipMembers().stream().allMatch((member) -> member.name().equals(self));
 	}
 
 	private static CompletableFuture<?> after(Duration delay) {
@@ -151,7 +151,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	}
 
 	/** Completes when all members and catalogs have been notified, or after a limit. */
-	private CompletableFuture<?> told() {
+	private CompletableFuture<?> deregistered() {
 		try {
 			return Futures.within(acknowledged(), NOTIFY_TIMEOUT).exceptionally((failure) -> {
 				logger.warn(

@@ -62,7 +62,7 @@ class ServiceRegistrationLifecycleTests {
 		willAnswer((call) -> this.spread).given(this.services).whenSpread();
 		given(this.services.whenInSync()).willReturn(CompletableFuture.completedFuture(null));
 		// this member has left by the time the lifecycle stops
-		given(this.memberlist.members()).willReturn(List.of(Members.alive("other", "10.0.0.1")));
+		given(this.memberlist.gossipMembers()).willReturn(List.of(Members.alive("other", "10.0.0.1")));
 	}
 
 	@Test
@@ -177,7 +177,7 @@ class ServiceRegistrationLifecycleTests {
 	void aLoneMemberStopsWithoutDelay() {
 		ApplicationService service = service(true, Duration.ofMinutes(1));
 		service.serverStarted(4711);
-		given(this.memberlist.members()).willReturn(List.of(Members.alive("node", "10.0.0.1")));
+		given(this.memberlist.gossipMembers()).willReturn(List.of(Members.alive("node", "10.0.0.1")));
 		ServiceRegistrationLifecycle lifecycle = lifecycle(service);
 		lifecycle.start();
 		CompletableFuture<Void> stopped = new CompletableFuture<>();

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 import io.membership.ClusterMember;
+import io.membership.internal.MemberDetails;
 import io.membership.internal.SafeText;
 import io.membership.leadership.internal.consensus.ConsensusVoter;
 import io.membership.leadership.internal.session.VoterConnection;
@@ -164,8 +165,8 @@ final class Custodian {
 	 * discard its log. It becomes a spare under a new id.
 	 */
 	private boolean isSpare(Seen voter) {
-		return voter.isStaying() && !voter.member().suspect() && this.group.equals(voter.tag().group())
-				&& !voter.tag().begun();
+		return voter.isStaying() && !MemberDetails.of(voter.member()).suspect()
+				&& this.group.equals(voter.tag().group()) && !voter.tag().begun();
 	}
 
 	private static List<String> changed(List<String> voters, @Nullable String removed, @Nullable String added) {

@@ -163,7 +163,7 @@ public final class GossipedVoters implements AddressBook {
 
 		/** Whether the member is present and not leaving. */
 		boolean isStaying() {
-			return this.member.status().isAliveOrSuspect();
+			return this.member.status().isEligibleForWork();
 		}
 
 		/** Whether the member is shutting down or has left. */

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
+import io.membership.internal.MemberDetails;
 import org.jspecify.annotations.Nullable;
 
 /** What gossip shows in a test. */
@@ -37,15 +38,15 @@ final class GossipView {
 
 	void put(String name, MemberStatus state, String tag) {
 		InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946);
-		this.members.put(name, new ClusterMember(name, address, Map.of(VoterTag.NAME, tag), state, false, Instant.EPOCH,
-				1, new ProtocolVersions(1, 5, 2, 2, 5, 5), null));
+		this.members.put(name, new MemberDetails(name, address, Map.of(VoterTag.NAME, tag), state, false, Instant.EPOCH,
+				1, new ProtocolVersions(1, 5, 2, 2, 5, 5), null, false, 0, false));
 	}
 
 	void crash(VoterFile voter) {
 		put(voter, MemberStatus.FAILED);
 		ClusterMember failed = this.members.get(voter.member());
-		this.members.put(failed.name(), new ClusterMember(failed.name(), failed.address(), failed.tags(),
-				failed.status(), false, failed.since(), 1, failed.versions(), null, true, 0, true));
+		this.members.put(failed.name(), new MemberDetails(failed.name(), failed.address(), failed.tags(),
+				failed.status(), false, failed.since(), 1, MemberDetails.of(failed).versions(), null, true, 0, true));
 	}
 
 	void remove(String name) {

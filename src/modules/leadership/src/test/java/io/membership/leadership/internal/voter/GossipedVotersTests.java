@@ -9,6 +9,7 @@ import java.util.UUID;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
+import io.membership.internal.MemberDetails;
 import io.membership.testing.ExpectedError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -49,9 +50,9 @@ class GossipedVotersTests {
 	}
 
 	private static ClusterMember onHost(String name, String host) {
-		return new ClusterMember(name, new InetSocketAddress(host, 7946),
+		return new MemberDetails(name, new InetSocketAddress(host, 7946),
 				Map.of(VoterTag.NAME, "127.0.0.1:7947/0000000000000001/"), MemberStatus.ALIVE, false, Instant.EPOCH, 1,
-				new ProtocolVersions(1, 5, 2, 2, 5, 5), null);
+				new ProtocolVersions(1, 5, 2, 2, 5, 5), null, false, 0, false);
 	}
 
 	@Test

@@ -6,12 +6,12 @@ package io.membership.cluster;
  * @since 0.1.0
  */
 @FunctionalInterface
-public interface ClusterListener {
+public interface SerfListener {
 
 	/**
 	 * Called for each event.
 	 * @param event the event
 	 */
-	void clusterEvent(ClusterEvent event);
+	void clusterEvent(SerfEvent event);
 
 }

@@ -21,12 +21,12 @@ import org.springframework.context.ApplicationEvent;
  *
  * @since 0.1.0
  */
-public abstract sealed class MembershipEvent extends ApplicationEvent permits MemberJoinedEvent, MemberUpdatedEvent,
+public abstract sealed class MemberEvent extends ApplicationEvent permits MemberJoinedEvent, MemberUpdatedEvent,
 		MemberLeftEvent, MemberFailedEvent, MemberSuspectedEvent, MemberRecoveredEvent, MemberReapedEvent {
 
 	private final ClusterMember member;
 
-	MembershipEvent(ClusterMember member) {
+	MemberEvent(ClusterMember member) {
 		super(member);
 		this.member = member;
 	}

@@ -1,4 +1,4 @@
-package io.membership.spring;
+package io.membership.spring.internal;
 
 import java.util.HashSet;
 import java.util.List;

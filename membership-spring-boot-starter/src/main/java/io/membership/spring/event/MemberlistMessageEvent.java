@@ -11,7 +11,7 @@ import org.springframework.context.ApplicationEvent;
  *
  * @since 0.1.0
  */
-public final class UserMessageEvent extends ApplicationEvent {
+public final class MemberlistMessageEvent extends ApplicationEvent {
 
 	private final byte[] message;
 
@@ -19,7 +19,7 @@ public final class UserMessageEvent extends ApplicationEvent {
 	 * Creates the event.
 	 * @param message the bytes
 	 */
-	public UserMessageEvent(byte[] message) {
+	public MemberlistMessageEvent(byte[] message) {
 		super(message);
 		this.message = message.clone();
 	}
@@ -42,7 +42,7 @@ public final class UserMessageEvent extends ApplicationEvent {
 
 	@Override
 	public String toString() {
-		return "UserMessageEvent[" + this.message.length + " bytes]";
+		return "MemberlistMessageEvent[" + this.message.length + " bytes]";
 	}
 
 }

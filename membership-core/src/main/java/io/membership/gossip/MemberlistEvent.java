@@ -10,5 +10,5 @@ import io.membership.MemberChange;
  * @param member the member after the change
  * @since 0.1.0
  */
-public record MemberEvent(MemberChange type, Member member) {
+public record MemberlistEvent(MemberChange type, Member member) {
 }

@@ -14,7 +14,7 @@ import io.netty.channel.Channel;
  * checked is not evicted either; otherwise unknown peers could reconnect repeatedly to
  * push out a client with the correct key. Confined to the event loop.
  */
-final class RpcPlaces {
+final class RpcConnectionLimiter {
 
 	private final RpcServerConfig.Limits limits;
 
@@ -23,7 +23,7 @@ final class RpcPlaces {
 	/** In the order of their arrival. */
 	private final Map<Channel, RpcSession> open = new LinkedHashMap<>();
 
-	RpcPlaces(RpcServerConfig.Limits limits, ClientProblems problems) {
+	RpcConnectionLimiter(RpcServerConfig.Limits limits, ClientProblems problems) {
 		this.limits = limits;
 		this.problems = problems;
 	}
@@ -62,10 +62,10 @@ final class RpcPlaces {
 	}
 
 	/** Closes the oldest connection of such a client, if there is one. */
-	private boolean displace(Predicate<Channel> candidates, Predicate<RpcSession> strangers) {
+	private boolean displace(Predicate<Channel> candidates, Predicate<RpcSession> evictable) {
 		for (Map.Entry<Channel, RpcSession> entry : this.open.entrySet()) {
 			Channel channel = entry.getKey();
-			if (strangers.test(entry.getValue()) && candidates.test(channel)) {
+			if (evictable.test(entry.getValue()) && candidates.test(channel)) {
 				this.problems.log(channel.remoteAddress(),
 						"has not authenticated and is disconnected, because a new client needs its place");
 				this.open.remove(channel);

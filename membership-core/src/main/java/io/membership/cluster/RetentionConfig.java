@@ -23,55 +23,55 @@ import io.membership.internal.SettingRules;
  * @param reconnectTimeoutOverride overrides the reconnect timeout for individual members
  * @since 0.1.0
  */
-public record MembersConfig(Duration reapInterval, Duration reconnectTimeout, Duration tombstoneTimeout,
+public record RetentionConfig(Duration reapInterval, Duration reconnectTimeout, Duration tombstoneTimeout,
 		Duration recentIntentTimeout, boolean nameConflictResolution,
 		ReconnectTimeoutOverride reconnectTimeoutOverride) {
 
-	static final MembersConfig DEFAULT = new MembersConfig(Duration.ofSeconds(15), Duration.ofHours(24),
+	static final RetentionConfig DEFAULT = new RetentionConfig(Duration.ofSeconds(15), Duration.ofHours(24),
 			Duration.ofHours(24), Duration.ofMinutes(5), true, ReconnectTimeoutOverride.NONE);
 
 	/** Returns a copy with another {@link #reapInterval()}. */
-	public MembersConfig withReapInterval(Duration value) {
-		return new MembersConfig(value, this.reconnectTimeout, this.tombstoneTimeout, this.recentIntentTimeout,
+	public RetentionConfig withReapInterval(Duration value) {
+		return new RetentionConfig(value, this.reconnectTimeout, this.tombstoneTimeout, this.recentIntentTimeout,
 				this.nameConflictResolution, this.reconnectTimeoutOverride);
 	}
 
 	/** Returns a copy with another {@link #reconnectTimeout()}. */
-	public MembersConfig withReconnectTimeout(Duration value) {
-		return new MembersConfig(this.reapInterval, value, this.tombstoneTimeout, this.recentIntentTimeout,
+	public RetentionConfig withReconnectTimeout(Duration value) {
+		return new RetentionConfig(this.reapInterval, value, this.tombstoneTimeout, this.recentIntentTimeout,
 				this.nameConflictResolution, this.reconnectTimeoutOverride);
 	}
 
 	/** Returns a copy with another {@link #tombstoneTimeout()}. */
-	public MembersConfig withTombstoneTimeout(Duration value) {
-		return new MembersConfig(this.reapInterval, this.reconnectTimeout, value, this.recentIntentTimeout,
+	public RetentionConfig withTombstoneTimeout(Duration value) {
+		return new RetentionConfig(this.reapInterval, this.reconnectTimeout, value, this.recentIntentTimeout,
 				this.nameConflictResolution, this.reconnectTimeoutOverride);
 	}
 
 	/** Returns a copy with another {@link #recentIntentTimeout()}. */
-	public MembersConfig withRecentIntentTimeout(Duration value) {
-		return new MembersConfig(this.reapInterval, this.reconnectTimeout, this.tombstoneTimeout, value,
+	public RetentionConfig withRecentIntentTimeout(Duration value) {
+		return new RetentionConfig(this.reapInterval, this.reconnectTimeout, this.tombstoneTimeout, value,
 				this.nameConflictResolution, this.reconnectTimeoutOverride);
 	}
 
 	/** Returns a copy with another {@link #nameConflictResolution()}. */
-	public MembersConfig withNameConflictResolution(boolean value) {
-		return new MembersConfig(this.reapInterval, this.reconnectTimeout, this.tombstoneTimeout,
+	public RetentionConfig withNameConflictResolution(boolean value) {
+		return new RetentionConfig(this.reapInterval, this.reconnectTimeout, this.tombstoneTimeout,
 				this.recentIntentTimeout, value, this.reconnectTimeoutOverride);
 	}
 
 	/** Returns a copy with another {@link #reconnectTimeoutOverride()}. */
-	public MembersConfig withReconnectTimeoutOverride(ReconnectTimeoutOverride value) {
-		return new MembersConfig(this.reapInterval, this.reconnectTimeout, this.tombstoneTimeout,
+	public RetentionConfig withReconnectTimeoutOverride(ReconnectTimeoutOverride value) {
+		return new RetentionConfig(this.reapInterval, this.reconnectTimeout, this.tombstoneTimeout,
 				this.recentIntentTimeout, this.nameConflictResolution, value);
 	}
 
 	/** Checks the settings. */
 	void check() {
-		SettingRules.positive("MembersConfig.reapInterval", this.reapInterval);
+		SettingRules.positive("RetentionConfig.reapInterval", this.reapInterval);
 		SettingRules.positive("members.reconnect-timeout", this.reconnectTimeout);
 		SettingRules.positive("members.tombstone-timeout", this.tombstoneTimeout);
-		SettingRules.positive("MembersConfig.recentIntentTimeout", this.recentIntentTimeout);
+		SettingRules.positive("RetentionConfig.recentIntentTimeout", this.recentIntentTimeout);
 	}
 
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-public sealed interface ClusterEvent {
+public sealed interface SerfEvent {
 
 	/**
 	 * One or more members changed. The event has several members only if events are
@@ -24,7 +24,7 @@ public sealed interface ClusterEvent {
 	 * began or ended or, in an update, a leave was announced or withdrawn. Serf has no
 	 * such events. They are never delayed
 	 */
-	record MembersChanged(MemberChange type, List<ClusterMember> members, boolean statusOnly) implements ClusterEvent {
+	record MembersChanged(MemberChange type, List<ClusterMember> members, boolean statusOnly) implements SerfEvent {
 
 		/**
 		 * Creates an event that concerns only the status if its type is a suspicion.
@@ -48,7 +48,7 @@ public sealed interface ClusterEvent {
 	 * the sender does not trace, or the event arrived through push/pull
 	 */
 	record User(long time, String name, byte[] payload, boolean coalesce,
-			@Nullable String traceParent) implements ClusterEvent {
+			@Nullable String traceParent) implements SerfEvent {
 
 		/**
 		 * Creates an event that belongs to no trace.
@@ -69,7 +69,7 @@ public sealed interface ClusterEvent {
 	 *
 	 * @param query the query
 	 */
-	record Query(ReceivedQuery query) implements ClusterEvent {
+	record Query(ReceivedQuery query) implements SerfEvent {
 	}
 
 	/**
@@ -85,7 +85,7 @@ public sealed interface ClusterEvent {
 	 * {@link LifecycleState#NAME_LOST}
 	 */
 	record NameConflict(String name, InetSocketAddress other, int votes, int forThisMember,
-			boolean lost) implements ClusterEvent {
+			boolean lost) implements SerfEvent {
 	}
 
 }

@@ -16,7 +16,7 @@ import io.netty.channel.Channel;
  * its connections. A client that disconnects before its turn learns nothing. Confined to
  * the event loop.
  */
-final class KeyTurns {
+final class AuthThrottle {
 
 	/**
 	 * Short enough that a client with the correct key gets its turn before its connection
@@ -32,7 +32,7 @@ final class KeyTurns {
 	private record Turn(Channel client, Runnable comparison) {
 	}
 
-	KeyTurns(WrongKeys wrongKeys) {
+	AuthThrottle(WrongKeys wrongKeys) {
 		this.wrongKeys = wrongKeys;
 	}
 

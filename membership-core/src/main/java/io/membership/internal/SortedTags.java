@@ -1,4 +1,4 @@
-package io.membership.cluster.internal;
+package io.membership.internal;
 
 import java.util.AbstractMap;
 import java.util.AbstractSet;
@@ -14,18 +14,26 @@ import org.jspecify.annotations.Nullable;
  * An immutable map of tags, sorted by name. A member holds one for each peer, so it is a
  * single array, and its strings are interned: most peers have the same names and values.
  */
-final class SortedTags extends AbstractMap<String, String> {
+public final class SortedTags extends AbstractMap<String, String> {
 
 	/** Each name, followed by its value. */
 	private final String[] texts;
 
-	SortedTags(Map<String, String> tags) {
+	private SortedTags(Map<String, String> tags) {
 		this.texts = new String[2 * tags.size()];
 		int next = 0;
 		for (Entry<String, String> tag : new TreeMap<String, String>(tags).entrySet()) {
 			this.texts[next++] = tag.getKey().intern();
 			this.texts[next++] = tag.getValue().intern();
 		}
+	}
+
+	/** Returns an immutable copy, sorted by name. */
+	public static Map<String, String> sorted(Map<String, String> tags) {
+		if (tags instanceof SortedTags) {
+			return tags;
+		}
+		return tags.isEmpty() ? Map.of() : new SortedTags(tags);
 	}
 
 	@Override

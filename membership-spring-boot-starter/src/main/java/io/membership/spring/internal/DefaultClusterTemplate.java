@@ -1,0 +1,277 @@
+package io.membership.spring.internal;
+
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import io.membership.ClusterMember;
+import io.membership.cluster.Cluster;
+import io.membership.cluster.PendingQuery;
+import io.membership.cluster.QueryListener;
+import io.membership.cluster.QueryRequest;
+import io.membership.cluster.QueryResult;
+import io.membership.gossip.Membership;
+import io.membership.internal.SafeText;
+import io.membership.spring.ClusterTemplate;
+import io.membership.spring.QueryException;
+import io.membership.spring.QueryHandlerException;
+import io.membership.spring.QueryTimeoutException;
+import io.membership.spring.UnknownMemberException;
+import io.membership.spring.internal.observation.MessageObserver;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.util.Assert;
+
+/** Implements the template on the local member. */
+public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrastructureBean {
+
+	private final LocalNode node;
+
+	private final Payloads payloads;
+
+	private final MessageObserver observer;
+
+	public DefaultClusterTemplate(Membership membership, Payloads payloads, MessageObserver observer) {
+		this.node = new LocalNode(membership);
+		this.payloads = payloads;
+		this.observer = observer;
+	}
+
+	@Override
+	public ClusterMember self() {
+		String name = this.node.membership().name();
+		return member(name).orElseThrow(() -> new IllegalStateException("Member '" + name + "' is not started yet"));
+	}
+
+	@Override
+	public List<ClusterMember> members() {
+		return this.node.membership().members();
+	}
+
+	@Override
+	public List<ClusterMember> allMembers() {
+		return this.node.membership().allMembers();
+	}
+
+	@Override
+	public Optional<ClusterMember> member(String name) {
+		return this.node.member(name);
+	}
+
+	@Override
+	public void updateTags(Map<String, String> tags) {
+		await(cluster().updateTags(tags));
+	}
+
+	@Override
+	public void removeTags(String... names) {
+		await(cluster().updateTags(Map.of(), List.of(names)));
+	}
+
+	@Override
+	public CompletableFuture<@Nullable Void> publish(String name, @Nullable Object payload) {
+		byte[] encoded = this.payloads.encode(payload);
+		Cluster cluster = cluster();
+		CompletableFuture<@Nullable Void> sent = this.observer.publish(name,
+				(span) -> cluster.publish(name, encoded, false, span));
+		// whether a full queue is known by now depends on timing, so that error stays in
+		// the future
+		if (sent
+			.handle((nothing, failure) -> failure != null
+					&& NestedExceptionUtils.getMostSpecificCause(failure) instanceof IllegalArgumentException)
+			.getNow(false)) {
+			await(sent);
+		}
+		return sent;
+	}
+
+	@Override
+	public QuerySpec query(String name) {
+		return new Spec(this, List.of(), name, Map.of(), null, null);
+	}
+
+	@Override
+	public AskSpec ask(String member, String name) {
+		return new Spec(this, List.of(member), name, Map.of(), null, null);
+	}
+
+	private <T> CompletableFuture<@Nullable T> call(QueryRequest request, Type type) {
+		return send(request, (traced) -> {
+			PendingQuery call = cluster().query(traced, new QueryListener() {
+			});
+			return new Call(call, call.sent(), call.result().handle((result, failure) -> {
+				if (result == null || result.answers().isEmpty()) {
+					throw noAnswer(request.nodes().get(0), request, result, failure);
+				}
+				return result;
+			}));
+		}).result().<@Nullable T>thenApply((result) -> {
+			byte[] answer = result.answers().get(0).payload();
+			return (answer.length > 0 || Payloads.hasEmptyValue(type)) ? read(answer, type) : null;
+		});
+	}
+
+	private QueryException noAnswer(String member, QueryRequest request, @Nullable QueryResult result,
+			@Nullable Throwable failure) {
+		String subject = "Member '" + SafeText.of(member) + "' did not answer '" + request.name() + "'";
+		if (result != null && !result.refusals().isEmpty()) {
+			return new QueryHandlerException(subject + ": " + String.join(", ", result.refusals().values()));
+		}
+		ClusterMember known = member(member).orElse(null);
+		if (known == null || !known.isPresent()) {
+			return new UnknownMemberException(
+					subject + ": it " + ((known != null) ? "has " + known.status().serfName() : "is unknown"));
+		}
+		return (failure != null) ? new QueryException(subject + ": the request could not be sent", failure)
+				: new QueryTimeoutException(subject + " within " + request.timeout()
+						+ ". Its @OnQuery method is slow, or the network is congested");
+	}
+
+	private <T> PendingQuery collect(Map<String, String> tags, QueryRequest request, Type type,
+			BiConsumer<String, T> answers) {
+		Map<String, String> expressions = new TreeMap<>(tags);
+		expressions.replaceAll((tag, value) -> "^" + value.replaceAll("\\p{Punct}", "\\\\$0") + "$");
+		AnswerCollector collector = new AnswerCollector(request.name(), members(tags),
+				(answer) -> Optional.<T>ofNullable(read(answer.payload(), type))
+					.ifPresent((value) -> answers.accept(answer.from(), value)));
+		PendingQuery pending = send(request.toTags(expressions), (traced) -> cluster().query(traced, collector));
+		collector.end(pending);
+		return pending;
+	}
+
+	private PendingQuery send(QueryRequest request, Function<QueryRequest, PendingQuery> sender) {
+		PendingQuery pending = this.observer.query(request.name(),
+				(span) -> sender.apply(request.withTraceParent(span)));
+		// callers often ignore a future, so an error that is known now must not be left
+		// in it
+		if (pending.sent().isCompletedExceptionally()) {
+			await(pending.sent());
+		}
+		return pending;
+	}
+
+	// The type is that of a ParameterizedTypeReference<T>
+	@SuppressWarnings({ "unchecked", "TypeParameterUnusedInFormals" })
+	private <T> @Nullable T read(byte[] answer, Type type) {
+		return (T) this.payloads.decode(answer, type);
+	}
+
+	private Cluster cluster() {
+		Assert.state(this.node.memberlist().isRunning(),
+				"The member is not running. Send messages after the application context has started and before its beans are destroyed");
+		return this.node.cluster()
+			.orElseThrow(() -> new IllegalStateException(
+					"Tags and messages require Serf's protocol. Remove membership.protocol=memberlist, or use the Memberlist bean"));
+	}
+
+	private static <T extends @Nullable Object> T await(CompletableFuture<T> future) {
+		return interruptibly(future::get);
+	}
+
+	private static <T extends @Nullable Object> T interruptibly(Callable<T> wait) {
+		try {
+			return wait.call();
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new CancellationException("Interrupted while waiting for the cluster");
+		}
+		catch (Exception ex) {
+			if (ex.getCause() instanceof RuntimeException cause) {
+				// shows the caller rather than the thread that completed the future
+				throw (RuntimeException) cause.fillInStackTrace();
+			}
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	/** A query whose result fails without an answer, so that observers see the error. */
+	private record Call(PendingQuery query, CompletableFuture<@Nullable Void> sent,
+			CompletableFuture<QueryResult> result) implements PendingQuery {
+
+		@Override
+		public void cancel() {
+			this.query.cancel();
+		}
+
+	}
+
+	/** A call if it has a node, and otherwise a query. */
+	private record Spec(DefaultClusterTemplate template, List<String> nodes, String name, Map<String, String> tags,
+			@Nullable Object payload, @Nullable Duration timeout) implements AskSpec, QuerySpec {
+
+		@Override
+		public Spec tags(Map<String, String> tags) {
+			return new Spec(this.template, this.nodes, this.name, Map.copyOf(tags), this.payload, this.timeout);
+		}
+
+		@Override
+		public Spec payload(@Nullable Object payload) {
+			return new Spec(this.template, this.nodes, this.name, this.tags, payload, this.timeout);
+		}
+
+		@Override
+		public Spec timeout(Duration timeout) {
+			return new Spec(this.template, this.nodes, this.name, this.tags, this.payload, timeout);
+		}
+
+		@Override
+		public <T> @Nullable T answer(ParameterizedTypeReference<T> reference) {
+			return await(answerAsync(reference));
+		}
+
+		@Override
+		public <T> CompletableFuture<@Nullable T> answerAsync(ParameterizedTypeReference<T> reference) {
+			return this.template.call(request().toNodes(this.nodes), Payloads.answerType(reference));
+		}
+
+		@Override
+		public <T> Map<String, T> answers(ParameterizedTypeReference<T> reference) {
+			return await(answersAsync(reference));
+		}
+
+		@Override
+		public <T> CompletableFuture<Map<String, T>> answersAsync(ParameterizedTypeReference<T> reference) {
+			Type type = Payloads.answerType(reference);
+			Map<String, T> answers = new TreeMap<>();
+			return this.template.<T>collect(this.tags, request(), type, answers::put)
+				.result()
+				.thenApply((result) -> Collections.unmodifiableMap(answers));
+		}
+
+		@Override
+		public <T> Stream<Map.Entry<String, T>> stream(ParameterizedTypeReference<T> reference) {
+			Type type = Payloads.answerType(reference);
+			BlockingQueue<Optional<Map.Entry<String, T>>> answers = new LinkedBlockingQueue<>();
+			PendingQuery pending = this.template.<T>collect(this.tags, request(), type,
+					(from, value) -> answers.add(Optional.of(Map.entry(from, value))));
+			pending.result().whenComplete((result, failure) -> answers.add(Optional.empty()));
+			return Stream.generate(() -> interruptibly(answers::take))
+				.takeWhile(Optional::isPresent)
+				.map(Optional::orElseThrow)
+				.onClose(pending::cancel);
+		}
+
+		private QueryRequest request() {
+			return QueryRequest.of(this.name, this.template.payloads.encode(this.payload))
+				.withTimeout((this.timeout != null) ? this.timeout : this.template.cluster().defaultQueryTimeout());
+		}
+
+	}
+
+}
