@@ -50,18 +50,4 @@ public enum MemberChange {
 		return this.serfName;
 	}
 
-	/**
-	 * Returns the net effect of a series of changes of one member that begins with this
-	 * one. A listener receives it instead of the series if its mailbox is full.
-	 * @param last the last change of the series
-	 * @return the single change that replaces the series
-	 */
-	@Internal
-	public MemberChange netEffect(MemberChange last) {
-		if (last == this || last == LEFT || last == FAILED || last == REAPED) {
-			return last;
-		}
-		return (this == JOINED || this == REAPED) ? JOINED : UPDATED;
-	}
-
 }

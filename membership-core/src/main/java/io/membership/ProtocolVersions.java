@@ -25,19 +25,6 @@ public record ProtocolVersions(int protocolMin, int protocolMax, int protocolCur
 	public static final int DEFAULT = 2;
 
 	/** Placeholder for a member that has not sent its versions. */
-	@Internal
 	public static final ProtocolVersions UNKNOWN = new ProtocolVersions(0, 0, 0, 0, 0, 0);
-
-	@Internal
-	public static ProtocolVersions ofWire(byte[] vsn) {
-		return new ProtocolVersions(vsn[0] & 0xff, vsn[1] & 0xff, vsn[2] & 0xff, vsn[3] & 0xff, vsn[4] & 0xff,
-				vsn[5] & 0xff);
-	}
-
-	@Internal
-	public byte[] toWire() {
-		return new byte[] { (byte) this.protocolMin, (byte) this.protocolMax, (byte) this.protocolCurrent,
-				(byte) this.delegateMin, (byte) this.delegateMax, (byte) this.delegateCurrent };
-	}
 
 }

@@ -12,14 +12,14 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ReconnectTimeoutOverride;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.CidrBlock;
 import io.membership.gossip.Delegates;
-import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.SeedProvider;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.simulation.Simulation;
 import org.junit.jupiter.api.Test;
@@ -66,8 +66,8 @@ class ConfigRecordTests {
 		ClusterConfig config = (ClusterConfig) replace(ClusterConfig.of(MemberlistConfig.lan("a")), path, negative);
 		TransportFactory transports = new Simulation(1).transportFactory();
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> {
-			Memberlist.create(config.memberlist(), Delegates.none(), transports);
-			Cluster.create(config, transports);
+			InternalMemberlist.create(config.memberlist(), Delegates.none(), transports);
+			InternalCluster.create(config, transports);
 		})
 			.withMessageContaining(negative.toString())
 			.satisfies((ex) -> assertThat(ex.setting().replace("-", ""))
@@ -75,16 +75,16 @@ class ConfigRecordTests {
 	}
 
 	static Stream<List<RecordComponent>> aNegativeNumberOrDurationIsRejectedWithTheNameOfItsSetting() {
-		return numbers(ClusterConfig.class, List.of());
+		return numbers(ClusterConfig.of(MemberlistConfig.lan("a")), ClusterConfig.class, List.of());
 	}
 
 	/** Returns the paths to all settings that are numbers or times. */
-	private static Stream<List<RecordComponent>> numbers(Class<?> type, List<RecordComponent> path) {
-		if (!type.isRecord()) {
+	private static Stream<List<RecordComponent>> numbers(Object value, Class<?> type, List<RecordComponent> path) {
+		if (!(value instanceof Record group)) {
 			return NEGATIVE.containsKey(type) ? Stream.of(path) : Stream.empty();
 		}
-		return Stream.of(type.getRecordComponents())
-			.flatMap((next) -> numbers(next.getType(), Stream.concat(path.stream(), Stream.of(next)).toList()));
+		return Stream.of(group.getClass().getRecordComponents())
+			.flatMap((next) -> numbers(value(next, group), next.getType(), Stream.concat(path.stream(), Stream.of(next)).toList()));
 	}
 
 	private static Object replace(Object config, List<RecordComponent> path, Object replacement) {
@@ -105,7 +105,7 @@ class ConfigRecordTests {
 	}
 
 	static Stream<Record> aWitherChangesOnlyItsOwnSetting() {
-		return Stream.concat(groups(MemberlistConfig.lan("a")), groups(ClusterConfig.of(MemberlistConfig.lan("a"))))
+		return Stream.concat(groups((Record) MemberlistConfig.lan("a")), groups((Record) ClusterConfig.of(MemberlistConfig.lan("a"))))
 			.distinct();
 	}
 
@@ -120,7 +120,7 @@ class ConfigRecordTests {
 	private static Record with(Record config, RecordComponent component) throws ReflectiveOperationException {
 		String name = component.getName();
 		String wither = "with" + Character.toUpperCase(name.charAt(0)) + name.substring(1);
-		if (component.getType().isRecord()) {
+		if (value(component, config) instanceof Record) {
 			UnaryOperator<Record> change = (group) -> {
 				try {
 					return with(group, group.getClass().getRecordComponents()[0]);

@@ -11,16 +11,14 @@ import java.util.concurrent.TimeoutException;
 
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
-import io.membership.Internal;
 import io.membership.Subscription;
 import io.membership.cluster.internal.ClusterMetrics;
-import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.cluster.internal.node.DefaultCluster;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.Membership;
-import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,24 +45,22 @@ public interface Cluster extends Membership {
 	 * Creates a member without starting it. A listener that {@linkplain #subscribe
 	 * subscribes} before the start receives every event.
 	 * @param config the settings
-	 * @param transports creates the transport
 	 * @return the member
 	 * @throws ConfigException if a setting is invalid
 	 */
-	static Cluster create(ClusterConfig config, TransportFactory transports) {
-		return create(config, GossipHooks.none(), transports);
+	static Cluster create(ClusterConfig config) {
+		return create(config, GossipHooks.none());
 	}
 
 	/**
 	 * Creates a member with hooks into the gossip layer, without starting it.
 	 * @param config the settings
 	 * @param hooks the hooks, called off the event loop
-	 * @param transports creates the transport
 	 * @return the member
 	 * @throws ConfigException if a setting is invalid
 	 */
-	static Cluster create(ClusterConfig config, GossipHooks hooks, TransportFactory transports) {
-		return DefaultCluster.create(config, hooks, transports);
+	static Cluster create(ClusterConfig config, GossipHooks hooks) {
+		return DefaultCluster.create(config, hooks, NettyTransportFactory.shared());
 	}
 
 	/**
@@ -136,20 +132,6 @@ public interface Cluster extends Membership {
 	CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce);
 
 	/**
-	 * Sends a user event with a trace context. Members that use this library receive the
-	 * context if it fits within the event size limit. A member that catches up later
-	 * through push/pull receives the event without it.
-	 * @param name its name
-	 * @param payload its payload
-	 * @param coalesce whether receivers may deliver only the latest event of that name
-	 * @param traceParent the W3C traceparent header of the publishing span; {@code null}
-	 * for none. A malformed value is ignored, so that tracing never blocks an event
-	 * @return as {@link #publish(String, byte[], boolean)} does
-	 */
-	CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce,
-			@Nullable String traceParent);
-
-	/**
 	 * Leaves the cluster: waits until earlier user events have been gossiped, announces
 	 * an intent, so other members do not mistake the leave for a failure, and then leaves
 	 * the gossip layer. The member keeps answering until {@link #shutdown()}.
@@ -161,15 +143,6 @@ public interface Cluster extends Membership {
 	CompletableFuture<@Nullable Void> leave();
 
 	/**
-	 * Announces that this member is about to {@link #leave()}, for a member that first
-	 * completes its work in progress. From now on all members see it as leaving, so it
-	 * owns no keys and its services get no calls, but it still receives all updates.
-	 * @return completes when the announcement has been sent; immediately if this member
-	 * is not alive
-	 */
-	CompletableFuture<@Nullable Void> announceLeave();
-
-	/**
 	 * Marks a failed member as left, so that no member tries to reconnect to it. A member
 	 * that is alive refutes this.
 	 * @param name its name
@@ -179,14 +152,6 @@ public interface Cluster extends Membership {
 	 * {@link IllegalArgumentException} for this member itself
 	 */
 	CompletableFuture<@Nullable Void> forceLeave(String name, boolean prune);
-
-	/**
-	 * Returns the network coordinate of a member: this member's own, or the latest one
-	 * received from another.
-	 * @param name name of the member
-	 * @return the coordinate, or empty if it is unknown
-	 */
-	Optional<Coordinate> coordinate(String name);
 
 	/**
 	 * Sends a query to the cluster, including this member if it matches the filters.
@@ -216,23 +181,6 @@ public interface Cluster extends Membership {
 	Subscription subscribe(SerfListener listener);
 
 	/**
-	 * Adds a listener whose events are buffered until {@link Subscription#resume()}.
-	 * @param listener receives the events, as for {@link #subscribe}
-	 * @return resumes and ends the subscription
-	 */
-	Subscription subscribePaused(SerfListener listener);
-
-	/**
-	 * Adds a listener for some kinds of events, which are buffered until
-	 * {@link Subscription#resume()}. With separate listeners for user events and queries,
-	 * one can block on the other without deadlock.
-	 * @param listener receives the events, as for {@link #subscribe}
-	 * @param kinds the kinds of events that it receives
-	 * @return resumes and ends the subscription
-	 */
-	Subscription subscribePaused(SerfListener listener, Set<Class<? extends SerfEvent>> kinds);
-
-	/**
 	 * Returns the manager of the encryption keys of the whole cluster.
 	 * @return the manager
 	 */
@@ -250,19 +198,6 @@ public interface Cluster extends Membership {
 	 * @return all tags, sorted by name
 	 */
 	Map<String, String> tags();
-
-	/**
-	 * Sets the location of this member's console, for its {@code ViewReport}.
-	 * @param location the location, or an empty string for none
-	 */
-	@Internal
-	void setConsole(String location);
-
-	/**
-	 * Returns the counters and gauges of this member.
-	 * @return a live view of the metrics
-	 */
-	ClusterMetrics metrics();
 
 	/**
 	 * Returns the settings.

@@ -7,12 +7,16 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 import io.membership.ConfigException;
-import io.membership.Internal;
 import io.membership.Keyring;
+import io.membership.cluster.internal.config.DefaultBroadcastLimits;
+import io.membership.cluster.internal.config.DefaultClusterConfig;
+import io.membership.cluster.internal.config.DefaultEventsConfig;
+import io.membership.cluster.internal.config.DefaultLeaveConfig;
+import io.membership.cluster.internal.config.DefaultQueryLimits;
+import io.membership.cluster.internal.config.DefaultRetentionConfig;
+import io.membership.cluster.internal.config.DefaultSnapshotConfig;
 import io.membership.cluster.internal.keys.KeyringFile;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.internal.SettingRules;
-import io.membership.internal.wire.Tags;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,50 +24,21 @@ import org.jspecify.annotations.Nullable;
  * defaults of Serf's library, and adjust individual groups: {@code
  * ClusterConfig.of(memberlist).withQueries((queries) -> queries.withSizeLimit(2048))}.
  * {@link Cluster#create Cluster.create} checks the settings.
+ * <p>
+ * Immutable, and not intended to be implemented by applications.
  *
- * @param memberlist settings of the gossip layer; the cluster replaces the metadata and
- * the application's protocol versions in it
- * @param tags tags of this member that other members see, such as a zone or a version, up
- * to 512 bytes when encoded
- * @param protocolVersion version of Serf's protocol to speak, 2 to 5. Lower it only while
- * members with an old version of Serf are in the cluster; tags need 3 and queries 4
- * @param members retention of and reconnection to failed and left members
- * @param events user events, and how events reach the listeners
- * @param queries limits and timeouts of queries
- * @param broadcasts limits of the broadcast queues
- * @param leave how the member leaves
- * @param snapshot the snapshot file for rejoining after a restart
- * @param keyringFile file in which the member saves its keys whenever they change at
- * runtime; {@code null} for none. The member does not read it: see {@link #readKeyring}
- * @param coordinates whether the member keeps network coordinates, from which it
- * estimates the round-trip time between any two members. They add a few bytes to each ack
  * @since 0.1.0
  */
-public record ClusterConfig(MemberlistConfig memberlist, Map<String, String> tags, int protocolVersion,
-		RetentionConfig members, EventsConfig events, QueryLimits queries, BroadcastLimits broadcasts,
-		LeaveConfig leave, SnapshotConfig snapshot, @Nullable Path keyringFile, boolean coordinates) {
-
-	/** Lowest Serf protocol version understood. */
-	@Internal
-	public static final int PROTOCOL_MIN = 2;
-
-	/** Highest Serf protocol version understood. */
-	@Internal
-	public static final int PROTOCOL_MAX = 5;
-
-	/** Copies the tags. */
-	public ClusterConfig {
-		tags = Map.copyOf(tags);
-	}
+public interface ClusterConfig {
 
 	/**
 	 * Returns the defaults of Serf's library.
 	 * @param memberlist settings of the gossip layer
 	 * @return the settings
 	 */
-	public static ClusterConfig of(MemberlistConfig memberlist) {
-		return new ClusterConfig(memberlist, Map.of(), PROTOCOL_MAX, RetentionConfig.DEFAULT, EventsConfig.DEFAULT,
-				QueryLimits.DEFAULT, BroadcastLimits.DEFAULT, LeaveConfig.DEFAULT, SnapshotConfig.DEFAULT, null, true);
+	static ClusterConfig of(MemberlistConfig memberlist) {
+		return new DefaultClusterConfig(memberlist, Map.of(), DefaultClusterConfig.PROTOCOL_MAX, DefaultRetentionConfig.DEFAULT, DefaultEventsConfig.DEFAULT,
+				DefaultQueryLimits.DEFAULT, DefaultBroadcastLimits.DEFAULT, DefaultLeaveConfig.DEFAULT, DefaultSnapshotConfig.DEFAULT, null, true);
 	}
 
 	/**
@@ -73,82 +48,130 @@ public record ClusterConfig(MemberlistConfig memberlist, Map<String, String> tag
 	 * @throws IOException if it cannot be read or holds no usable key; the message quotes
 	 * no key
 	 */
-	public static Optional<Keyring> readKeyring(Path file) throws IOException {
+	static Optional<Keyring> readKeyring(Path file) throws IOException {
 		KeyringFile keyringFile = new KeyringFile(file);
 		return keyringFile.exists() ? Optional.of(keyringFile.load()) : Optional.empty();
 	}
 
+	/**
+	 * Settings of the gossip layer; the cluster replaces the metadata and the
+	 * application's protocol versions in it.
+	 */
+	MemberlistConfig memberlist();
+
+	/**
+	 * Tags of this member that other members see, such as a zone or a version, up to 512
+	 * bytes when encoded.
+	 */
+	Map<String, String> tags();
+
+	/**
+	 * Version of Serf's protocol to speak, 2 to 5. Lower it only while members with an
+	 * old version of Serf are in the cluster; tags need 3 and queries 4.
+	 */
+	int protocolVersion();
+
+	/** Retention of and reconnection to failed and left members. */
+	RetentionConfig members();
+
+	/** User events, and how events reach the listeners. */
+	EventsConfig events();
+
+	/** Limits and timeouts of queries. */
+	QueryLimits queries();
+
+	/** Limits of the broadcast queues. */
+	BroadcastLimits broadcasts();
+
+	/** How the member leaves. */
+	LeaveConfig leave();
+
+	/** The snapshot file for rejoining after a restart. */
+	SnapshotConfig snapshot();
+
+	/**
+	 * File in which the member saves its keys whenever they change at runtime; {@code
+	 * null} for none. The member does not read it: see {@link #readKeyring}.
+	 */
+	@Nullable Path keyringFile();
+
+	/**
+	 * Whether the member keeps network coordinates, from which it estimates the round-
+	 * trip time between any two members. They add a few bytes to each ack.
+	 */
+	boolean coordinates();
+
 	/** Returns a copy with the {@link #memberlist()} changed. */
-	public ClusterConfig withMemberlist(UnaryOperator<MemberlistConfig> change) {
-		return new ClusterConfig(change.apply(this.memberlist), this.tags, this.protocolVersion, this.members,
-				this.events, this.queries, this.broadcasts, this.leave, this.snapshot, this.keyringFile,
-				this.coordinates);
+	default ClusterConfig withMemberlist(UnaryOperator<MemberlistConfig> change) {
+		return new DefaultClusterConfig(change.apply(memberlist()), tags(), protocolVersion(), members(),
+				events(), queries(), broadcasts(), leave(), snapshot(), keyringFile(),
+				coordinates());
 	}
 
 	/** Returns a copy with another {@link #tags()}. */
-	public ClusterConfig withTags(Map<String, String> value) {
-		return new ClusterConfig(this.memberlist, value, this.protocolVersion, this.members, this.events, this.queries,
-				this.broadcasts, this.leave, this.snapshot, this.keyringFile, this.coordinates);
+	default ClusterConfig withTags(Map<String, String> value) {
+		return new DefaultClusterConfig(memberlist(), value, protocolVersion(), members(), events(), queries(),
+				broadcasts(), leave(), snapshot(), keyringFile(), coordinates());
 	}
 
 	/** Returns a copy with another {@link #protocolVersion()}. */
-	public ClusterConfig withProtocolVersion(int value) {
-		return new ClusterConfig(this.memberlist, this.tags, value, this.members, this.events, this.queries,
-				this.broadcasts, this.leave, this.snapshot, this.keyringFile, this.coordinates);
+	default ClusterConfig withProtocolVersion(int value) {
+		return new DefaultClusterConfig(memberlist(), tags(), value, members(), events(), queries(),
+				broadcasts(), leave(), snapshot(), keyringFile(), coordinates());
 	}
 
 	/** Returns a copy with the {@link #members()} changed. */
-	public ClusterConfig withMembers(UnaryOperator<RetentionConfig> change) {
-		return new ClusterConfig(this.memberlist, this.tags, this.protocolVersion, change.apply(this.members),
-				this.events, this.queries, this.broadcasts, this.leave, this.snapshot, this.keyringFile,
-				this.coordinates);
+	default ClusterConfig withMembers(UnaryOperator<RetentionConfig> change) {
+		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), change.apply(members()),
+				events(), queries(), broadcasts(), leave(), snapshot(), keyringFile(),
+				coordinates());
 	}
 
 	/** Returns a copy with the {@link #events()} changed. */
-	public ClusterConfig withEvents(UnaryOperator<EventsConfig> change) {
-		return new ClusterConfig(this.memberlist, this.tags, this.protocolVersion, this.members,
-				change.apply(this.events), this.queries, this.broadcasts, this.leave, this.snapshot, this.keyringFile,
-				this.coordinates);
+	default ClusterConfig withEvents(UnaryOperator<EventsConfig> change) {
+		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(),
+				change.apply(events()), queries(), broadcasts(), leave(), snapshot(), keyringFile(),
+				coordinates());
 	}
 
 	/** Returns a copy with the {@link #queries()} changed. */
-	public ClusterConfig withQueries(UnaryOperator<QueryLimits> change) {
-		return new ClusterConfig(this.memberlist, this.tags, this.protocolVersion, this.members, this.events,
-				change.apply(this.queries), this.broadcasts, this.leave, this.snapshot, this.keyringFile,
-				this.coordinates);
+	default ClusterConfig withQueries(UnaryOperator<QueryLimits> change) {
+		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(),
+				change.apply(queries()), broadcasts(), leave(), snapshot(), keyringFile(),
+				coordinates());
 	}
 
 	/** Returns a copy with the {@link #broadcasts()} changed. */
-	public ClusterConfig withBroadcasts(UnaryOperator<BroadcastLimits> change) {
-		return new ClusterConfig(this.memberlist, this.tags, this.protocolVersion, this.members, this.events,
-				this.queries, change.apply(this.broadcasts), this.leave, this.snapshot, this.keyringFile,
-				this.coordinates);
+	default ClusterConfig withBroadcasts(UnaryOperator<BroadcastLimits> change) {
+		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(),
+				queries(), change.apply(broadcasts()), leave(), snapshot(), keyringFile(),
+				coordinates());
 	}
 
 	/** Returns a copy with the {@link #leave()} changed. */
-	public ClusterConfig withLeave(UnaryOperator<LeaveConfig> change) {
-		return new ClusterConfig(this.memberlist, this.tags, this.protocolVersion, this.members, this.events,
-				this.queries, this.broadcasts, change.apply(this.leave), this.snapshot, this.keyringFile,
-				this.coordinates);
+	default ClusterConfig withLeave(UnaryOperator<LeaveConfig> change) {
+		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(),
+				queries(), broadcasts(), change.apply(leave()), snapshot(), keyringFile(),
+				coordinates());
 	}
 
 	/** Returns a copy with the {@link #snapshot()} changed. */
-	public ClusterConfig withSnapshot(UnaryOperator<SnapshotConfig> change) {
-		return new ClusterConfig(this.memberlist, this.tags, this.protocolVersion, this.members, this.events,
-				this.queries, this.broadcasts, this.leave, change.apply(this.snapshot), this.keyringFile,
-				this.coordinates);
+	default ClusterConfig withSnapshot(UnaryOperator<SnapshotConfig> change) {
+		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(),
+				queries(), broadcasts(), leave(), change.apply(snapshot()), keyringFile(),
+				coordinates());
 	}
 
 	/** Returns a copy with another {@link #keyringFile()}. */
-	public ClusterConfig withKeyringFile(@Nullable Path value) {
-		return new ClusterConfig(this.memberlist, this.tags, this.protocolVersion, this.members, this.events,
-				this.queries, this.broadcasts, this.leave, this.snapshot, value, this.coordinates);
+	default ClusterConfig withKeyringFile(@Nullable Path value) {
+		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(),
+				queries(), broadcasts(), leave(), snapshot(), value, coordinates());
 	}
 
 	/** Returns a copy with another {@link #coordinates()}. */
-	public ClusterConfig withCoordinates(boolean value) {
-		return new ClusterConfig(this.memberlist, this.tags, this.protocolVersion, this.members, this.events,
-				this.queries, this.broadcasts, this.leave, this.snapshot, this.keyringFile, value);
+	default ClusterConfig withCoordinates(boolean value) {
+		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(),
+				queries(), broadcasts(), leave(), snapshot(), keyringFile(), value);
 	}
 
 	/**
@@ -156,26 +179,6 @@ public record ClusterConfig(MemberlistConfig memberlist, Map<String, String> tag
 	 * method; call it to detect invalid settings earlier.
 	 * @throws ConfigException if a setting is invalid
 	 */
-	public void check() {
-		SettingRules.between("versions.serf", this.protocolVersion, PROTOCOL_MIN, PROTOCOL_MAX);
-		this.members.check();
-		this.events.check();
-		this.queries.check();
-		this.broadcasts.check();
-		this.leave.check();
-		encodeTags(this.tags, this.protocolVersion);
-	}
-
-	@Internal
-	public static byte[] encodeTags(Map<String, String> tags, int protocol) {
-		try {
-			return Tags.encode(tags, protocol);
-		}
-		catch (IllegalArgumentException ex) {
-			throw new ConfigException("tags",
-					ex.getMessage() + ": the tags take " + Tags.encodedSize(tags, protocol) + ".",
-					"Shorten their names and values, or remove some.");
-		}
-	}
+	void check();
 
 }

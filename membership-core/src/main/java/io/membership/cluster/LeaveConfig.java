@@ -2,38 +2,39 @@ package io.membership.cluster;
 
 import java.time.Duration;
 
-import io.membership.internal.SettingRules;
+import io.membership.cluster.internal.config.DefaultLeaveConfig;
 
 /**
  * Settings for leaving the cluster.
+ * <p>
+ * Immutable, and not intended to be implemented by applications.
  *
- * @param broadcastTimeout longest time that a leaving member waits until its earlier user
- * events have been gossiped, and that a forced leave waits until it has been sent. Raise
- * it if a member may have many unsent events when it stops
- * @param propagateDelay longest time that a leaving member waits until its leave has been
- * gossiped. A member that is alone does not wait. Raise it on networks that lose many
- * packets. With zero, the member does not wait, and peers that miss its leave see a
- * failure
  * @since 0.1.0
  */
-public record LeaveConfig(Duration broadcastTimeout, Duration propagateDelay) {
+public interface LeaveConfig {
 
-	static final LeaveConfig DEFAULT = new LeaveConfig(Duration.ofSeconds(5), Duration.ofSeconds(1));
+	/**
+	 * Longest time that a leaving member waits until its earlier user events have been
+	 * gossiped, and that a forced leave waits until it has been sent. Raise it if a
+	 * member may have many unsent events when it stops.
+	 */
+	Duration broadcastTimeout();
+
+	/**
+	 * Longest time that a leaving member waits until its leave has been gossiped. A
+	 * member that is alone does not wait. Raise it on networks that lose many packets.
+	 * With zero, the member does not wait, and peers that miss its leave see a failure.
+	 */
+	Duration propagateDelay();
 
 	/** Returns a copy with another {@link #broadcastTimeout()}. */
-	public LeaveConfig withBroadcastTimeout(Duration value) {
-		return new LeaveConfig(value, this.propagateDelay);
+	default LeaveConfig withBroadcastTimeout(Duration value) {
+		return new DefaultLeaveConfig(value, propagateDelay());
 	}
 
 	/** Returns a copy with another {@link #propagateDelay()}. */
-	public LeaveConfig withPropagateDelay(Duration value) {
-		return new LeaveConfig(this.broadcastTimeout, value);
-	}
-
-	/** Checks the settings. */
-	void check() {
-		SettingRules.positive("LeaveConfig.broadcastTimeout", this.broadcastTimeout);
-		SettingRules.notNegative("LeaveConfig.propagateDelay", this.propagateDelay);
+	default LeaveConfig withPropagateDelay(Duration value) {
+		return new DefaultLeaveConfig(broadcastTimeout(), value);
 	}
 
 }

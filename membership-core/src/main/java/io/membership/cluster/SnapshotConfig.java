@@ -2,32 +2,41 @@ package io.membership.cluster;
 
 import java.nio.file.Path;
 
+import io.membership.cluster.internal.config.DefaultSnapshotConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Snapshot file for rejoining after a restart.
+ * <p>
+ * Immutable, and not intended to be implemented by applications.
  *
- * @param path file in Serf's format in which the member keeps the live members and the
- * Lamport times. After a restart or a crash it joins them again and receives no user
- * event twice. Put it on a disk that survives the restart. {@code null} for none: the
- * member then relies on its seeds
- * @param rejoinAfterLeave whether the member also rejoins the members in the snapshot
- * after a graceful leave. Set it to true if every shutdown is a leave and the seeds are
- * not always available
  * @since 0.1.0
  */
-public record SnapshotConfig(@Nullable Path path, boolean rejoinAfterLeave) {
+public interface SnapshotConfig {
 
-	static final SnapshotConfig DEFAULT = new SnapshotConfig(null, false);
+	/**
+	 * File in Serf's format in which the member keeps the live members and the Lamport
+	 * times. After a restart or a crash it joins them again and receives no user event
+	 * twice. Put it on a disk that survives the restart. {@code null} for none: the
+	 * member then relies on its seeds.
+	 */
+	@Nullable Path path();
+
+	/**
+	 * Whether the member also rejoins the members in the snapshot after a graceful
+	 * leave. Set it to true if every shutdown is a leave and the seeds are not always
+	 * available.
+	 */
+	boolean rejoinAfterLeave();
 
 	/** Returns a copy with another {@link #path()}. */
-	public SnapshotConfig withPath(@Nullable Path value) {
-		return new SnapshotConfig(value, this.rejoinAfterLeave);
+	default SnapshotConfig withPath(@Nullable Path value) {
+		return new DefaultSnapshotConfig(value, rejoinAfterLeave());
 	}
 
 	/** Returns a copy with another {@link #rejoinAfterLeave()}. */
-	public SnapshotConfig withRejoinAfterLeave(boolean value) {
-		return new SnapshotConfig(this.path, value);
+	default SnapshotConfig withRejoinAfterLeave(boolean value) {
+		return new DefaultSnapshotConfig(path(), value);
 	}
 
 }

@@ -1,42 +1,60 @@
 package io.membership.gossip;
 
+import io.membership.gossip.internal.config.DefaultDelegates;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The application's hooks into a {@link Memberlist}; all are optional.
+ * <p>
+ * Immutable, and not intended to be implemented by applications.
  *
- * @param events receives membership changes
- * @param user receives messages and carries application state
- * @param metadata provides the metadata of the local member
- * @param broadcasts provides messages to gossip
- * @param conflict receives name conflicts
- * @param merge may veto joins
- * @param alive may veto nodes
- * @param ping receives answered probes
- * @param observer receives measurements
  * @since 0.1.0
  */
-public record Delegates(@Nullable EventDelegate events, @Nullable UserDelegate user,
-		@Nullable MetadataDelegate metadata, @Nullable BroadcastDelegate broadcasts,
-		@Nullable ConflictDelegate conflict, @Nullable MergeDelegate merge, @Nullable AliveDelegate alive,
-		@Nullable PingDelegate ping, @Nullable GossipObserver observer) {
+public interface Delegates {
 
 	/**
 	 * Returns an instance without any delegates.
 	 * @return empty delegates
 	 */
-	public static Delegates none() {
-		return new Delegates(null, null, null, null, null, null, null, null, null);
+	static Delegates none() {
+		return new DefaultDelegates(null, null, null, null, null, null, null, null, null);
 	}
+
+	/** Receives membership changes. */
+	@Nullable EventDelegate events();
+
+	/** Receives messages and carries application state. */
+	@Nullable UserDelegate user();
+
+	/** Provides the metadata of the local member. */
+	@Nullable MetadataDelegate metadata();
+
+	/** Provides messages to gossip. */
+	@Nullable BroadcastDelegate broadcasts();
+
+	/** Receives name conflicts. */
+	@Nullable ConflictDelegate conflict();
+
+	/** May veto joins. */
+	@Nullable MergeDelegate merge();
+
+	/** May veto nodes. */
+	@Nullable AliveDelegate alive();
+
+	/** Receives answered probes. */
+	@Nullable PingDelegate ping();
+
+	/** Receives measurements. */
+	@Nullable GossipObserver observer();
 
 	/**
 	 * These delegates with another event delegate.
 	 * @param delegate the event delegate
 	 * @return a copy
 	 */
-	public Delegates withEvents(@Nullable EventDelegate delegate) {
-		return new Delegates(delegate, this.user, this.metadata, this.broadcasts, this.conflict, this.merge, this.alive,
-				this.ping, this.observer);
+	default Delegates withEvents(@Nullable EventDelegate delegate) {
+		return new DefaultDelegates(delegate, user(), metadata(), broadcasts(), conflict(), merge(), alive(),
+				ping(), observer());
 	}
 
 	/**
@@ -44,9 +62,9 @@ public record Delegates(@Nullable EventDelegate events, @Nullable UserDelegate u
 	 * @param delegate the user delegate
 	 * @return a copy
 	 */
-	public Delegates withUser(@Nullable UserDelegate delegate) {
-		return new Delegates(this.events, delegate, this.metadata, this.broadcasts, this.conflict, this.merge,
-				this.alive, this.ping, this.observer);
+	default Delegates withUser(@Nullable UserDelegate delegate) {
+		return new DefaultDelegates(events(), delegate, metadata(), broadcasts(), conflict(), merge(),
+				alive(), ping(), observer());
 	}
 
 	/**
@@ -54,9 +72,9 @@ public record Delegates(@Nullable EventDelegate events, @Nullable UserDelegate u
 	 * @param delegate the metadata delegate
 	 * @return a copy
 	 */
-	public Delegates withMetadata(@Nullable MetadataDelegate delegate) {
-		return new Delegates(this.events, this.user, delegate, this.broadcasts, this.conflict, this.merge, this.alive,
-				this.ping, this.observer);
+	default Delegates withMetadata(@Nullable MetadataDelegate delegate) {
+		return new DefaultDelegates(events(), user(), delegate, broadcasts(), conflict(), merge(), alive(),
+				ping(), observer());
 	}
 
 	/**
@@ -64,9 +82,9 @@ public record Delegates(@Nullable EventDelegate events, @Nullable UserDelegate u
 	 * @param delegate the broadcast delegate
 	 * @return a copy
 	 */
-	public Delegates withBroadcasts(@Nullable BroadcastDelegate delegate) {
-		return new Delegates(this.events, this.user, this.metadata, delegate, this.conflict, this.merge, this.alive,
-				this.ping, this.observer);
+	default Delegates withBroadcasts(@Nullable BroadcastDelegate delegate) {
+		return new DefaultDelegates(events(), user(), metadata(), delegate, conflict(), merge(), alive(),
+				ping(), observer());
 	}
 
 	/**
@@ -74,9 +92,9 @@ public record Delegates(@Nullable EventDelegate events, @Nullable UserDelegate u
 	 * @param delegate the conflict delegate
 	 * @return a copy
 	 */
-	public Delegates withConflict(@Nullable ConflictDelegate delegate) {
-		return new Delegates(this.events, this.user, this.metadata, this.broadcasts, delegate, this.merge, this.alive,
-				this.ping, this.observer);
+	default Delegates withConflict(@Nullable ConflictDelegate delegate) {
+		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), delegate, merge(), alive(),
+				ping(), observer());
 	}
 
 	/**
@@ -84,9 +102,9 @@ public record Delegates(@Nullable EventDelegate events, @Nullable UserDelegate u
 	 * @param delegate the merge delegate
 	 * @return a copy
 	 */
-	public Delegates withMerge(@Nullable MergeDelegate delegate) {
-		return new Delegates(this.events, this.user, this.metadata, this.broadcasts, this.conflict, delegate,
-				this.alive, this.ping, this.observer);
+	default Delegates withMerge(@Nullable MergeDelegate delegate) {
+		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), conflict(), delegate,
+				alive(), ping(), observer());
 	}
 
 	/**
@@ -94,9 +112,9 @@ public record Delegates(@Nullable EventDelegate events, @Nullable UserDelegate u
 	 * @param delegate the alive delegate
 	 * @return a copy
 	 */
-	public Delegates withAlive(@Nullable AliveDelegate delegate) {
-		return new Delegates(this.events, this.user, this.metadata, this.broadcasts, this.conflict, this.merge,
-				delegate, this.ping, this.observer);
+	default Delegates withAlive(@Nullable AliveDelegate delegate) {
+		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), conflict(), merge(),
+				delegate, ping(), observer());
 	}
 
 	/**
@@ -104,9 +122,9 @@ public record Delegates(@Nullable EventDelegate events, @Nullable UserDelegate u
 	 * @param delegate the ping delegate
 	 * @return a copy
 	 */
-	public Delegates withPing(@Nullable PingDelegate delegate) {
-		return new Delegates(this.events, this.user, this.metadata, this.broadcasts, this.conflict, this.merge,
-				this.alive, delegate, this.observer);
+	default Delegates withPing(@Nullable PingDelegate delegate) {
+		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), conflict(), merge(),
+				alive(), delegate, observer());
 	}
 
 	/**
@@ -114,9 +132,9 @@ public record Delegates(@Nullable EventDelegate events, @Nullable UserDelegate u
 	 * @param delegate the observer
 	 * @return a copy
 	 */
-	public Delegates withObserver(@Nullable GossipObserver delegate) {
-		return new Delegates(this.events, this.user, this.metadata, this.broadcasts, this.conflict, this.merge,
-				this.alive, this.ping, delegate);
+	default Delegates withObserver(@Nullable GossipObserver delegate) {
+		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), conflict(), merge(),
+				alive(), ping(), delegate);
 	}
 
 }

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-import io.membership.internal.runtime.DropReason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,11 +109,11 @@ public record Diagnosis(Self self, List<Seed> seeds, List<Provider> providers, L
 	/**
 	 * Inbound traffic that was dropped for one reason.
 	 *
-	 * @param reason the reason
+	 * @param reason the reason, such as {@code DECRYPTION_FAILED}
 	 * @param count number of packets, messages or connections
 	 * @param peers the latest senders; an address without a port connected by TCP
 	 */
-	public record Refusal(DropReason reason, long count, List<String> peers) {
+	public record Refusal(String reason, long count, List<String> peers) {
 
 		/** Copies the list. */
 		public Refusal {

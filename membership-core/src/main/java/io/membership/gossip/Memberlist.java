@@ -8,17 +8,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 import io.membership.ConfigException;
-import io.membership.Internal;
 import io.membership.Keyring;
 import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.node.DefaultMemberlist;
-import io.membership.gossip.internal.node.ProtocolExtension;
-import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 
 /**
  * A member of a gossip cluster, wire-compatible with HashiCorp memberlist.
@@ -42,12 +39,11 @@ public interface Memberlist extends Membership {
 	 * Creates a member that is not started yet.
 	 * @param config the settings
 	 * @param delegates the application's callbacks
-	 * @param transports creates the transport
 	 * @return the member
 	 * @throws ConfigException if a setting is invalid or contradicts another one
 	 */
-	static Memberlist create(MemberlistConfig config, Delegates delegates, TransportFactory transports) {
-		return DefaultMemberlist.create(config, delegates, transports);
+	static Memberlist create(MemberlistConfig config, Delegates delegates) {
+		return DefaultMemberlist.create(config, delegates, NettyTransportFactory.shared());
 	}
 
 	/**
@@ -223,22 +219,6 @@ public interface Memberlist extends Membership {
 	int maxBroadcastBytes();
 
 	/**
-	 * Returns whether the first attempt to join is still in progress.
-	 * @return {@code true} from the start until the seeds and the members of a snapshot
-	 * have been tried once
-	 */
-	@Internal
-	boolean isJoining();
-
-	/**
-	 * Returns the extension of this member, for the module that provides channels.
-	 * @param factory creates the extension if the member has none yet
-	 * @return the extension, which survives a restart
-	 */
-	@Internal
-	ProtocolExtension extension(Supplier<? extends ProtocolExtension> factory);
-
-	/**
 	 * Sets the payload of the acks with which this member answers direct pings.
 	 * @param payload the bytes, a few hundred at most; empty for none
 	 */
@@ -252,19 +232,6 @@ public interface Memberlist extends Membership {
 	 * @see MemberlistMetrics#listeners()
 	 */
 	Subscription subscribe(MemberlistListener listener);
-
-	/**
-	 * Adds a listener whose events are buffered until {@link Subscription#resume()}.
-	 * @param listener is called off the event loop
-	 * @return resumes and ends the subscription
-	 */
-	Subscription subscribePaused(MemberlistListener listener);
-
-	/**
-	 * Returns the counters and gauges of this member.
-	 * @return the live metrics
-	 */
-	MemberlistMetrics metrics();
 
 	/**
 	 * Returns the keyring. Changes take effect immediately; adding the first key enables

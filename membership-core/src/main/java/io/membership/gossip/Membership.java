@@ -6,11 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
 import io.membership.ClusterMember;
-import io.membership.ConfigException;
 import io.membership.MemberChange;
 import io.membership.Subscription;
-import io.membership.internal.runtime.MemoryBudget;
-import io.membership.internal.runtime.NodeRuntime;
 
 /**
  * The local member of a cluster. Implemented by {@link Memberlist} and by
@@ -35,16 +32,6 @@ public interface Membership extends AutoCloseable {
 	 * @throws IllegalStateException if it is running, or its shutdown has not ended
 	 */
 	void start() throws IOException;
-
-	/**
-	 * Changes the name and the addresses for the next start, as each copy of a process
-	 * that is restored from a checkpoint must. Listeners and tags are retained.
-	 * @param name the name
-	 * @param network the addresses
-	 * @throws IllegalStateException if it is running, or its shutdown has not ended
-	 * @throws ConfigException if the name or an address is invalid
-	 */
-	void setIdentity(String name, NetworkConfig network);
 
 	/**
 	 * Returns whether the local member takes part in the cluster.
@@ -102,22 +89,6 @@ public interface Membership extends AutoCloseable {
 	 * @return the layer below Serf's protocol, or this object
 	 */
 	Memberlist memberlist();
-
-	/**
-	 * Returns the event loop, the clock and the randomness of this member, for layers
-	 * built on it.
-	 * @return the runtime
-	 * @throws IllegalStateException if this member was not started
-	 */
-	NodeRuntime runtime();
-
-	/**
-	 * Returns the memory budget for data received from other nodes, for layers built on
-	 * this member. Each run has its own.
-	 * @return the budget, which {@link io.membership.gossip.LimitsConfig#memory()} sizes
-	 * @throws IllegalStateException if this member was not started
-	 */
-	MemoryBudget memory();
 
 	/**
 	 * Stops without announcing a leave. Unless this member has left before, the others

@@ -2,7 +2,6 @@ package io.membership.gossip;
 
 import java.io.IOException;
 
-import io.membership.Internal;
 import io.membership.internal.SafeText;
 
 /**
@@ -14,7 +13,6 @@ public class PingTimeoutException extends IOException {
 
 	private static final long serialVersionUID = 1L;
 
-	@Internal
 	public PingTimeoutException(String member) {
 		super("No response from node " + SafeText.of(member));
 	}

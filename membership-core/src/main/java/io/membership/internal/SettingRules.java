@@ -1,6 +1,7 @@
 package io.membership.internal;
 
 import java.time.Duration;
+import java.util.stream.Stream;
 
 import io.membership.ConfigException;
 
@@ -51,6 +52,18 @@ public final class SettingRules {
 		if (value.isNegative()) {
 			throw new ConfigException(setting, value + " is negative.", "Use zero or a positive duration.");
 		}
+	}
+
+	/** Checks each of the given {@linkplain Group groups}. */
+	public static void check(Object... groups) {
+		Stream.of(groups).map(Group.class::cast).forEach(Group::check);
+	}
+
+	/** A group of settings that validates itself. */
+	public interface Group {
+
+		void check();
+
 	}
 
 }

@@ -6,6 +6,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.membership.ConfigException;
+import io.membership.cluster.internal.config.DefaultBroadcastLimits;
+import io.membership.cluster.internal.config.DefaultQueryLimits;
 import io.membership.gossip.MemberlistConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,8 +26,8 @@ class ClusterConfigTests {
 	@Test
 	void theDefaultsMatchSerf() {
 		ClusterConfig config = config();
-		assertThat(config.queries()).isEqualTo(new QueryLimits(1024, 1024, 1024 * 1024, 16, 512));
-		assertThat(config.broadcasts()).isEqualTo(new BroadcastLimits(Duration.ofSeconds(30), 128, 4096, 0));
+		assertThat(config.queries()).isEqualTo(new DefaultQueryLimits(1024, 1024, 1024 * 1024, 16, 512));
+		assertThat(config.broadcasts()).isEqualTo(new DefaultBroadcastLimits(Duration.ofSeconds(30), 128, 4096, 0));
 		assertThat(config.members().reconnectTimeout()).isEqualTo(Duration.ofHours(24));
 		assertThat(config.members().tombstoneTimeout()).isEqualTo(Duration.ofHours(24));
 		assertThat(config.members().nameConflictResolution()).isTrue();

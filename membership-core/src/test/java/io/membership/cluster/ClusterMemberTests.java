@@ -14,6 +14,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.gossip.Member;
+import io.membership.gossip.internal.DefaultMember;
 import io.membership.internal.MemberDetails;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,7 +104,7 @@ class ClusterMemberTests {
 	}
 
 	private static Member gossip(MemberStatus status) {
-		return new Member("a", ADDRESS, status, new byte[0], 1, VERSIONS, LATER);
+		return new DefaultMember("a", ADDRESS, status, new byte[0], 1, VERSIONS, LATER);
 	}
 
 	private static ClusterMember member(MemberStatus state) {

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 
 import io.membership.MemberStatus;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -32,7 +33,7 @@ class DirectQueryTests extends ClusterScenario {
 		assertThat(answer(ask("n1", bytes("hello")))).isEqualTo(bytes("hello"));
 		assertThat(this.simulation.now().minus(start)).isLessThan(Duration.ofMillis(3));
 		run(10);
-		assertThat(this.nodes).extracting((node) -> node.cluster().metrics().count(ClusterMetrics.Counter.QUERIES))
+		assertThat(this.nodes).extracting((node) -> InternalCluster.of(node.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES))
 			.containsExactly(0L, 1L, 0L, 0L, 0L);
 	}
 

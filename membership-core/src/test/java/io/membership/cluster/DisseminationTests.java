@@ -8,6 +8,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportOptions;
@@ -138,7 +140,7 @@ class DisseminationTests extends ClusterScenario {
 		this.simulation.network().inbound(late.address(), LinkConditions.GOOD.withPacketsBlocked());
 		this.simulation.network().outbound(late.address(), LinkConditions.GOOD.withoutRoute());
 		node(4).stop();
-		expect(() -> late.memberlist().metrics().count(MemberlistMetrics.Counter.PUSH_PULLS_FAILED) > 0, 3);
+		expect(() -> InternalMemberlist.of(late.memberlist()).metrics().count(MemberlistMetrics.Counter.PUSH_PULLS_FAILED) > 0, 3);
 		this.simulation.network().outbound(late.address(), null);
 		this.world.advance(Duration.ofMillis(2100));
 		assertThat(late.statusOf("n4")).isEqualTo(MemberStatus.LEFT);
@@ -187,7 +189,7 @@ class DisseminationTests extends ClusterScenario {
 		}
 		this.world.advance(Duration.ofMillis(90));
 		assertThat(packets.get()).isBetween(256, 290);
-		node(0).cluster().announceLeave();
+		InternalCluster.of(node(0).cluster()).announceLeave();
 		this.world.advance(Duration.ofMillis(20));
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.statusOf("n0")).isEqualTo(MemberStatus.LEAVING));
 	}
@@ -239,7 +241,7 @@ class DisseminationTests extends ClusterScenario {
 		run(7);
 		assertThat(queries(node(1))).containsExactly("restart");
 		assertThat(queries(node(2))).isEmpty();
-		assertThat(node(2).cluster().metrics().count(ClusterMetrics.Counter.QUERIES_SKIPPED)).isOne();
+		assertThat(InternalCluster.of(node(2).cluster()).metrics().count(ClusterMetrics.Counter.QUERIES_SKIPPED)).isOne();
 	}
 
 	private static PendingQuery query(SimulatedMember from, String name) {

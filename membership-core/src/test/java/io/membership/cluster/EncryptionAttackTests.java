@@ -10,6 +10,7 @@ import io.membership.Keyring;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.gossip.EncryptionConfig;
 import io.membership.gossip.StreamPeer;
+import io.membership.gossip.internal.config.DefaultEncryptionConfig;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.SerfCodec;
@@ -126,8 +127,8 @@ class EncryptionAttackTests extends ClusterScenario {
 
 	/** Compression is off, so that a search of the packets finds plaintext. */
 	private SimulatedMember startAtStep(String name, int step) {
-		EncryptionConfig encryption = (step == 0) ? new EncryptionConfig(Keyring.empty(), true, true)
-				: new EncryptionConfig(Keyring.of(List.of(bytes(KEY))), step >= 3, step >= 2);
+		EncryptionConfig encryption = (step == 0) ? new DefaultEncryptionConfig(Keyring.empty(), true, true)
+				: new DefaultEncryptionConfig(Keyring.of(List.of(bytes(KEY))), step >= 3, step >= 2);
 		return start(name, (config) -> config, (gossip) -> gossip.withEncryption((defaults) -> encryption)
 			.withTransport((transport) -> transport.withCompression(false)));
 	}

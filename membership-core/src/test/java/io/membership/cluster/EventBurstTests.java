@@ -8,7 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.membership.cluster.internal.ClusterMetrics.Counter;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -33,7 +35,7 @@ class EventBurstTests extends ClusterScenario {
 		run(60);
 		for (SimulatedMember node : this.nodes) {
 			assertReceived(node, sent);
-			assertThat(node.cluster().metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
+			assertThat(InternalCluster.of(node.cluster()).metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
 		}
 	}
 
@@ -74,8 +76,8 @@ class EventBurstTests extends ClusterScenario {
 		finish(late.join(lonely));
 		run(10);
 		assertThat(late.userEvents()).hasSize(512).contains("e999=");
-		assertThat(lonely.cluster().metrics().count(Counter.EVENTS_NOT_SENT)).isEqualTo(1000 - 512);
-		assertThat(late.cluster().metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
+		assertThat(InternalCluster.of(lonely.cluster()).metrics().count(Counter.EVENTS_NOT_SENT)).isEqualTo(1000 - 512);
+		assertThat(InternalCluster.of(late.cluster()).metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
 	}
 
 	@ParameterizedTest
@@ -92,7 +94,7 @@ class EventBurstTests extends ClusterScenario {
 		run(60);
 		for (SimulatedMember node : this.nodes) {
 			assertThat(node.userEvents()).containsExactlyInAnyOrder("hello=", "joined=");
-			assertThat(node.cluster().metrics().count(Counter.EVENTS_TOO_OLD)).as(node.name()).isZero();
+			assertThat(InternalCluster.of(node.cluster()).metrics().count(Counter.EVENTS_TOO_OLD)).as(node.name()).isZero();
 		}
 	}
 
@@ -184,7 +186,7 @@ class EventBurstTests extends ClusterScenario {
 		inject(node(0), event(1, "first"));
 		run(1);
 		assertThat(node(0).userEvents()).containsExactly("second=", "first=");
-		assertThat(node(0).cluster().metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
 	}
 
 	@Tag("slow")
@@ -242,7 +244,7 @@ class EventBurstTests extends ClusterScenario {
 		run(60);
 		this.simulation.network().heal();
 		run(120);
-		assertThat(node(2).cluster().metrics().count(Counter.EVENTS_TOO_OLD)).isPositive()
+		assertThat(InternalCluster.of(node(2).cluster()).metrics().count(Counter.EVENTS_TOO_OLD)).isPositive()
 			.isEqualTo(2000 - node(2).userEvents().size());
 	}
 
@@ -264,7 +266,7 @@ class EventBurstTests extends ClusterScenario {
 			.toList();
 		run(30);
 		long refused = calls.stream().filter(CompletableFuture::isCompletedExceptionally).count();
-		assertThat(refused).isPositive().isEqualTo(node(0).cluster().metrics().count(Counter.EVENTS_NOT_SENT));
+		assertThat(refused).isPositive().isEqualTo(InternalCluster.of(node(0).cluster()).metrics().count(Counter.EVENTS_NOT_SENT));
 		assertThat(node(1).userEvents()).hasSize((int) (1000 - refused));
 		assertThat(failure(calls.get(999))).isInstanceOf(IllegalStateException.class)
 			.hasMessageContaining("membership.events.queue-capacity");
@@ -286,7 +288,7 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	private long exchanges() {
-		return node(0).cluster().memberlist().metrics().count(MemberlistMetrics.Counter.PUSH_PULLS);
+		return InternalMemberlist.of(node(0).cluster().memberlist()).metrics().count(MemberlistMetrics.Counter.PUSH_PULLS);
 	}
 
 	private static SerfMessage.UserEvent event(long time, String name) {

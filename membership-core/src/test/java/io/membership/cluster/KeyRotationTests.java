@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.Keyring;
 import io.membership.MemberChange;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.cluster.keys.KeyRotation;
 import io.membership.cluster.keys.KeyRotation.Phase;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -206,9 +207,9 @@ class KeyRotationTests {
 
 	/** Lets time pass until a phase's query has just been sent. */
 	private void begun(SimulatedMember from, Phase phase) {
-		long before = from.cluster().metrics().count(ClusterMetrics.Counter.QUERIES);
+		long before = InternalCluster.of(from.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES);
 		this.world.await(
-				() -> from.cluster().metrics().count(ClusterMetrics.Counter.QUERIES) == before + phase.ordinal() + 1,
+				() -> InternalCluster.of(from.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES) == before + phase.ordinal() + 1,
 				Duration.ofSeconds(60));
 	}
 

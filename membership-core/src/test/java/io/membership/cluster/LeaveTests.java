@@ -7,6 +7,7 @@ import java.util.List;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
+import io.membership.cluster.internal.config.DefaultLeaveConfig;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** How long a leave takes, and what the other members see of it. */
 class LeaveTests extends ClusterScenario {
 
-	private static final Duration LIMIT = LeaveConfig.DEFAULT.propagateDelay();
+	private static final Duration LIMIT = DefaultLeaveConfig.DEFAULT.propagateDelay();
 
 	@Test
 	void aLoneMemberLeavesImmediately() {

@@ -10,6 +10,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -140,17 +141,17 @@ class MemberLifecycleTests extends ClusterScenario {
 		this.simulation.node(node(2).address()).crash();
 		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED && node(1).statusOf("n2") == MemberStatus.FAILED,
 				60);
-		long before = node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS);
+		long before = InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS);
 		inject(node(0), new SerfMessage.Leave(101, "n2", false));
 		inject(node(0), new SerfMessage.Leave(100, "n2", false));
 		inject(node(1), new SerfMessage.Leave(100, "n2", false));
 		run(60);
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS) - before).isEqualTo(1);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS) - before).isEqualTo(1);
 		for (SimulatedMember node : List.of(node(0), node(1))) {
 			assertThat(node.statusOf("n2")).isEqualTo(MemberStatus.LEFT);
 			assertThat(node.changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.FAILED,
 					MemberChange.LEFT);
-			assertThat(node.cluster().metrics().value(ClusterMetrics.Gauge.INTENT_QUEUE)).isZero();
+			assertThat(InternalCluster.of(node.cluster()).metrics().value(ClusterMetrics.Gauge.INTENT_QUEUE)).isZero();
 		}
 	}
 
@@ -163,16 +164,16 @@ class MemberLifecycleTests extends ClusterScenario {
 		inject(node(0), new SerfMessage.Leave(-1, "n1", false));
 		assertThat(time(node(0))).isEqualTo(1001);
 		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED)).isEqualTo(2);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED)).isEqualTo(2);
 	}
 
 	@Test
 	void anIntentWithAnInvalidNameIsIgnored() {
 		form(2);
-		long before = node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS);
+		long before = InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS);
 		inject(node(0), new SerfMessage.Join(50, "x".repeat(300)));
 		inject(node(0), new SerfMessage.Join(50, ""));
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS)).isEqualTo(before);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS)).isEqualTo(before);
 	}
 
 	@Test
@@ -192,7 +193,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	@Test
 	void aForcedLeaveWithPruneForgetsALeavingMemberOnceItIsGone() {
 		form(3);
-		node(2).cluster().announceLeave();
+		InternalCluster.of(node(2).cluster()).announceLeave();
 		expect(() -> node(0).statusOf("n2") == MemberStatus.LEAVING, 5);
 		node(0).cluster().forceLeave("n2", true);
 		finish(node(2).cluster().leave());
@@ -387,7 +388,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	private static long time(SimulatedMember node) {
-		return node.cluster().metrics().value(ClusterMetrics.Gauge.MEMBER_TIME);
+		return InternalCluster.of(node.cluster()).metrics().value(ClusterMetrics.Gauge.MEMBER_TIME);
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 
 import io.membership.gossip.GossipConfig;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -72,7 +73,7 @@ class MessageRateTests extends ClusterScenario {
 		}
 		assertThat(answers).allMatch((each) -> each.answers.size() == 2);
 		assertThat(this.nodes)
-			.extracting((node) -> node.memberlist().metrics().count(MemberlistMetrics.Counter.BROADCASTS_DROPPED))
+			.extracting((node) -> InternalMemberlist.of(node.memberlist()).metrics().count(MemberlistMetrics.Counter.BROADCASTS_DROPPED))
 			.containsOnly(0L);
 	}
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +15,7 @@ class NotRunningTests extends ClusterScenario {
 
 	@Test
 	void everyOperationFailsThroughItsFutureBeforeStartup() {
-		Cluster cluster = Cluster.create(ClusterConfig.of(MemberlistConfig.lan("n0")),
+		Cluster cluster = InternalCluster.create(ClusterConfig.of(MemberlistConfig.lan("n0")),
 				this.simulation.transportFactory());
 		assertThat(operations(cluster))
 			.allSatisfy((future) -> assertThat(failure(future)).isInstanceOf(IllegalStateException.class)

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -107,7 +108,7 @@ class QueryTests extends ClusterScenario {
 			.query(QueryRequest.of("load", bytes("")).toTags(Map.of("role", "(a{1000}){1000}")), new Answers())
 			.result())).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("too complex");
 		run(5);
-		assertThat(node(1).cluster().metrics().count(ClusterMetrics.Counter.QUERIES)).isZero();
+		assertThat(InternalCluster.of(node(1).cluster()).metrics().count(ClusterMetrics.Counter.QUERIES)).isZero();
 	}
 
 	@Test
@@ -117,7 +118,7 @@ class QueryTests extends ClusterScenario {
 				List.of(SerfCodec.encodeFilter(new SerfMessage.TagFilter("role", "((a{100}){100}){100}")))));
 		run(5);
 		assertThat(this.nodes).allSatisfy((node) -> {
-			assertThat(node.cluster().metrics().count(ClusterMetrics.Counter.QUERIES)).isEqualTo(1);
+			assertThat(InternalCluster.of(node.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES)).isEqualTo(1);
 			assertThat(queries(node)).isEmpty();
 		});
 	}
@@ -128,7 +129,7 @@ class QueryTests extends ClusterScenario {
 		inject(node(0), query(node(1), 100, 7, 0, List.of(new byte[0])));
 		inject(node(0), query(node(1), 101, 8, 0, List.of(new byte[] { 9, 1, 2 })));
 		run(5);
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.QUERIES)).isEqualTo(2);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.QUERIES)).isEqualTo(2);
 		assertThat(queries(node(0))).isEmpty();
 	}
 
@@ -286,7 +287,7 @@ class QueryTests extends ClusterScenario {
 		assertThat(finish(query.result()).answers())
 			.extracting((answer) -> new String(answer.payload(), StandardCharsets.UTF_8))
 			.containsExactly("right");
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)).isEqualTo(1);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)).isEqualTo(1);
 	}
 
 	@Test
@@ -295,12 +296,12 @@ class QueryTests extends ClusterScenario {
 		for (int i = 0; i < 5; i++) {
 			ask(QueryRequest.of("load", bytes("")));
 		}
-		long time = node(0).cluster().metrics().value(ClusterMetrics.Gauge.QUERY_TIME);
+		long time = InternalCluster.of(node(0).cluster()).metrics().value(ClusterMetrics.Gauge.QUERY_TIME);
 		assertThat(time).isEqualTo(6);
 		SimulatedMember late = start("late", (config) -> config);
 		finish(late.join(node(0)));
 		run(5);
-		assertThat(late.cluster().metrics().value(ClusterMetrics.Gauge.QUERY_TIME)).isEqualTo(time);
+		assertThat(InternalCluster.of(late.cluster()).metrics().value(ClusterMetrics.Gauge.QUERY_TIME)).isEqualTo(time);
 	}
 
 	@Test

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -40,7 +41,7 @@ class RelayTests extends ClusterScenario {
 		QueryResult result = ask(QueryRequest.of("load", bytes("")).withRelayFactor(3));
 		assertThat(result.answers()).extracting(QueryAnswer::from)
 			.containsExactlyInAnyOrder("n0", "n1", "n2", "n3", "n4");
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES))
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES))
 			.isEqualTo(4 * 3);
 	}
 
@@ -49,7 +50,7 @@ class RelayTests extends ClusterScenario {
 		form(3);
 		this.nodes.forEach(ClusterScenario::answerWithName);
 		assertThat(ask(QueryRequest.of("load", bytes("")).withRelayFactor(3)).answers()).hasSize(3);
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)).isZero();
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)).isZero();
 	}
 
 	@Test
@@ -60,7 +61,7 @@ class RelayTests extends ClusterScenario {
 		QueryResult result = ask(QueryRequest.of("load", bytes("")).withRelayFactor(1));
 		assertThat(sent.get()).isCompleted();
 		assertThat(result.answers()).hasSize(1);
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)).isZero();
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)).isZero();
 	}
 
 	@Test
@@ -70,7 +71,7 @@ class RelayTests extends ClusterScenario {
 		inject(node(0), new SerfMessage.Relay(InetAddress.getByName("192.0.2.1").getAddress(), 53, "", "n1", answer));
 		inject(node(0), new SerfMessage.Relay(node(1).address().getAddress().getAddress(), 53, "", "n1", answer));
 		run(1);
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(2);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(2);
 	}
 
 	@Test
@@ -80,7 +81,7 @@ class RelayTests extends ClusterScenario {
 		inject(node(0), relay(node(1), event));
 		inject(node(0), relay(node(1), SerfCodec.encode(relay(node(1), event))));
 		run(1);
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(2);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(2);
 		assertThat(node(1).userEvents()).isEmpty();
 	}
 
@@ -92,7 +93,7 @@ class RelayTests extends ClusterScenario {
 		byte[] answer = SerfCodec.encode(new SerfMessage.QueryResponse(1, 1, "n1", 0, bytes("x")));
 		InetSocketAddress to = node(1).address();
 		inject(node(0), new SerfMessage.Relay(to.getAddress().getAddress(), to.getPort(), "", name, answer));
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(refused);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(refused);
 	}
 
 	@Test
@@ -100,7 +101,7 @@ class RelayTests extends ClusterScenario {
 		form(2);
 		finish(node(1).cluster().memberlist().sendReliable(node(0).address(), new byte[] { 3, 0x7f }));
 		inject(node(0), relay(node(1), new byte[] { 5, 0x7f }));
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.UNDECODABLE)).isEqualTo(2);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.UNDECODABLE)).isEqualTo(2);
 	}
 
 	private static SerfMessage.Relay relay(SimulatedMember to, byte[] message) {

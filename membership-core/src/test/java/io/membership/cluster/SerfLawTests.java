@@ -9,6 +9,7 @@ import java.util.Map;
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import io.membership.MemberStatus;
 import io.membership.cluster.internal.base.LamportClock;
+import io.membership.cluster.internal.config.DefaultClusterConfig;
 import io.membership.cluster.internal.members.IntentBuffer;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
@@ -135,9 +136,9 @@ class SerfLawTests {
 		World() {
 			form(3);
 			this.liar = this.world.startMemberlist("liar", this.simulation.nextAddress(),
-					(config) -> config.withVersions((versions) -> versions.withDelegateMin(ClusterConfig.PROTOCOL_MIN)
-						.withDelegateMax(ClusterConfig.PROTOCOL_MAX)
-						.withDelegateCurrent(ClusterConfig.PROTOCOL_MAX)),
+					(config) -> config.withVersions((versions) -> versions.withDelegateMin(DefaultClusterConfig.PROTOCOL_MIN)
+						.withDelegateMax(DefaultClusterConfig.PROTOCOL_MAX)
+						.withDelegateCurrent(DefaultClusterConfig.PROTOCOL_MAX)),
 					Delegates.none().withUser(new UserDelegate() {
 
 						@Override

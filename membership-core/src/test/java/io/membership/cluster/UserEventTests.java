@@ -13,7 +13,9 @@ import io.membership.ConfigException;
 import io.membership.MemberChange;
 import io.membership.Subscription;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.cluster.internal.base.SerfBroadcastQueue;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.LinkConditions;
@@ -38,14 +40,14 @@ class UserEventTests extends ClusterScenario {
 		inject(node(0), event(92, "late", "a"));
 		run(5);
 		assertThat(node(0).userEvents()).containsExactly("new=a", "late=a");
-		assertThat(node(0).cluster().metrics().value(ClusterMetrics.Gauge.EVENT_TIME)).isEqualTo(101);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().value(ClusterMetrics.Gauge.EVENT_TIME)).isEqualTo(101);
 	}
 
 	@Test
 	void theBroadcastQueueCountsThrottledEventsUntilTheyAreSent() {
 		form(3);
 		run(10);
-		MemberlistMetrics metrics = node(0).cluster().memberlist().metrics();
+		MemberlistMetrics metrics = InternalMemberlist.of(node(0).cluster().memberlist()).metrics();
 		for (int i = 0; i < 15_000; i++) {
 			node(0).cluster().publish("flood", new byte[20], false);
 		}
@@ -123,7 +125,7 @@ class UserEventTests extends ClusterScenario {
 		inject(node(0), event(1L << 50, "poison", ""));
 		run(2);
 		assertThat(node(0).userEvents()).doesNotContain("poison=");
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED)).isEqualTo(1);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED)).isEqualTo(1);
 		finish(node(1).cluster().publish("after", bytes(""), false));
 		run(5);
 		assertThat(node(0).userEvents()).contains("after=");
@@ -151,8 +153,8 @@ class UserEventTests extends ClusterScenario {
 		finish(late.join(node(0)));
 		run(5);
 		assertThat(late.userEvents()).contains("after=a");
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.USER_EVENTS)).isEqualTo(1001);
-		assertThat(late.cluster().metrics().count(ClusterMetrics.Counter.USER_EVENTS)).isBetween(800L, 950L);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.USER_EVENTS)).isEqualTo(1001);
+		assertThat(InternalCluster.of(late.cluster()).metrics().count(ClusterMetrics.Counter.USER_EVENTS)).isBetween(800L, 950L);
 	}
 
 	@Test
@@ -175,7 +177,7 @@ class UserEventTests extends ClusterScenario {
 		assertThat(failureOf(new byte[2000])).isInstanceOf(IllegalArgumentException.class)
 			.hasMessageMatching("event of 20\\d\\d bytes exceeds the " + room
 					+ " bytes that a packet carries; raise gossip.udp-buffer-size \\(1200 bytes\\).*");
-		assertThat(node(0).cluster().metrics().value(ClusterMetrics.Gauge.EVENT_QUEUE)).isZero();
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().value(ClusterMetrics.Gauge.EVENT_QUEUE)).isZero();
 		assertThat(node(0).userEvents()).isEmpty();
 	}
 
@@ -197,7 +199,7 @@ class UserEventTests extends ClusterScenario {
 		inject(node(0), event(1, "big", "x".repeat(2000)));
 		run(2);
 		assertThat(node(0).userEvents()).hasSize(1);
-		assertThat(node(0).cluster().metrics().value(ClusterMetrics.Gauge.EVENT_QUEUE)).isZero();
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().value(ClusterMetrics.Gauge.EVENT_QUEUE)).isZero();
 	}
 
 	@Test
@@ -232,7 +234,7 @@ class UserEventTests extends ClusterScenario {
 		run(5);
 		this.simulation.node(node(2).address()).crash();
 		run(5 * 60);
-		assertThat(node(0).cluster().metrics().listeners().dropped()).isPositive();
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().listeners().dropped()).isPositive();
 		assertThat(node(0).userEvents()).hasSizeLessThanOrEqualTo(17);
 		assertThat(node(0).changesOf("n1")).containsExactly(MemberChange.UPDATED);
 		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.FAILED);
@@ -253,8 +255,8 @@ class UserEventTests extends ClusterScenario {
 			grown.cluster().query(QueryRequest.of("q" + i, bytes("")), new Answers());
 		}
 		run(1);
-		assertThat(lonely.cluster().metrics().value(ClusterMetrics.Gauge.QUERY_QUEUE)).isEqualTo(10);
-		assertThat(grown.cluster().metrics().value(ClusterMetrics.Gauge.QUERY_QUEUE)).isEqualTo(20);
+		assertThat(InternalCluster.of(lonely.cluster()).metrics().value(ClusterMetrics.Gauge.QUERY_QUEUE)).isEqualTo(10);
+		assertThat(InternalCluster.of(grown.cluster()).metrics().value(ClusterMetrics.Gauge.QUERY_QUEUE)).isEqualTo(20);
 	}
 
 	@Test

@@ -8,6 +8,7 @@ import java.util.Random;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.LinkConditions;
@@ -233,7 +234,7 @@ class AdversityTests {
 			}
 		}
 		this.cluster.advance(Duration.ofSeconds(20));
-		assertThat(a.memberlist().metrics().drops(TransportDrop.INTERNAL_ERROR)).isZero();
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(TransportDrop.INTERNAL_ERROR)).isZero();
 		assertThat(a.memberlist().isRunning()).isTrue();
 		this.cluster.await("b is alive", () -> a.statusOf("b") == MemberStatus.ALIVE, Duration.ofMinutes(2));
 	}

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.membership.ConfigException;
 import io.membership.MemberStatus;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.wire.Message;
@@ -35,7 +36,7 @@ class ApplicationDataTests {
 
 	@Test
 	void aMemberThatHasLeftStillGossipsTheApplicationQueueToTheOnlyOtherMember() {
-		TransmitLimitedQueue queue = new TransmitLimitedQueue(() -> 2, 4, 100);
+		TransmitLimitedQueue queue = TransmitLimitedQueue.create(() -> 2, 4, 100);
 		SimulatedMember a = start("a", Delegates.none().withBroadcasts(queue::take));
 		ScriptedPeer peer = peer("p1", a);
 		this.cluster.await(a.memberlist().leave(Duration.ofSeconds(1)));
@@ -46,7 +47,7 @@ class ApplicationDataTests {
 
 	@Test
 	void anApplicationQueueIsGossipedUpToItsRetransmitLimit() {
-		TransmitLimitedQueue queue = new TransmitLimitedQueue(() -> 4, 4, 100);
+		TransmitLimitedQueue queue = TransmitLimitedQueue.create(() -> 4, 4, 100);
 		SimulatedMember a = start("a", Delegates.none().withBroadcasts(queue::take));
 		List<ScriptedPeer> peers = List.of(peer("p1", a), peer("p2", a), peer("p3", a));
 		for (int i = 0; i < 5; i++) {
@@ -67,7 +68,7 @@ class ApplicationDataTests {
 		}
 		assertThat(heard).hasSize(5 * 4);
 		assertThat(this.finished).containsExactlyInAnyOrder("m0", "m1", "m2", "m3", "m4");
-		assertThat(a.memberlist().metrics().broadcastQueueDepth()).isZero();
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().broadcastQueueDepth()).isZero();
 	}
 
 	@Test
@@ -98,7 +99,7 @@ class ApplicationDataTests {
 		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(peer.heard(Message.User.class)).extracting((user) -> user.payload().length)
 			.containsExactlyInAnyOrder(a.memberlist().maxBroadcastBytes(), 1);
-		assertThat(a.memberlist().metrics().count(Counter.BROADCASTS_DROPPED)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().count(Counter.BROADCASTS_DROPPED)).isEqualTo(1);
 	}
 
 	@Test
@@ -157,7 +158,7 @@ class ApplicationDataTests {
 	void aStartWithOversizedMetadataFailsAndCanBeRetried() throws Exception {
 		List<byte[]> present = new ArrayList<>(List.of(new byte[513]));
 		InetAddress address = this.cluster.simulation().nextAddress().getAddress();
-		Memberlist list = Memberlist.create(
+		Memberlist list = InternalMemberlist.create(
 				MemberlistConfig.lan("a").withNetwork((network) -> network.withBindAddress(address)),
 				Delegates.none().withMetadata((limit) -> present.get(0)), this.cluster.simulation().transportFactory());
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(list::start).withMessageContaining("513 bytes");
@@ -194,7 +195,7 @@ class ApplicationDataTests {
 
 	private static Memberlist loopback(String name, Delegates delegates, NettyTransportFactory transports)
 			throws Exception {
-		Memberlist list = Memberlist.create(Memberlists.onLoopback(name), delegates, transports);
+		Memberlist list = InternalMemberlist.create(Memberlists.onLoopback(name), delegates, transports);
 		list.start();
 		return list;
 	}

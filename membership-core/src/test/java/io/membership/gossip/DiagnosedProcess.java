@@ -19,8 +19,9 @@ import javax.net.ssl.TrustManagerFactory;
 import io.membership.Keyring;
 import io.membership.PacketProtocol;
 import io.membership.TlsEngines;
-import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.netty.NettyTransportFactory;
 
 /** A member in a separate JVM that prints its first finding repeatedly. */
@@ -43,8 +44,8 @@ public final class DiagnosedProcess {
 		Map<String, String> tags = settings.containsKey("dc") ? Map.of("role", "node", "dc", settings.get("dc"))
 				: Map.of();
 		try (Membership member = settings.containsKey("memberlist")
-				? Memberlist.create(config, Delegates.none(), new NettyTransportFactory())
-				: Cluster.create(ClusterConfig.of(config).withTags(tags), new NettyTransportFactory())) {
+				? InternalMemberlist.create(config, Delegates.none(), new NettyTransportFactory())
+				: InternalCluster.create(ClusterConfig.of(config).withTags(tags), new NettyTransportFactory())) {
 			member.start();
 			System.out.println("started");
 			while (settings.containsKey("join")) {

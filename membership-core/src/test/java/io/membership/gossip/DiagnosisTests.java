@@ -16,7 +16,6 @@ import io.membership.gossip.internal.diagnosis.Findings;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.gossip.internal.sync.Reconnector;
 import io.membership.internal.wire.Message;
-import io.membership.internal.wire.WireDrop;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -142,7 +141,7 @@ class DiagnosisTests {
 		assertThat(joining.findings()).anySatisfy(
 				(finding) -> assertThat(finding.problem()).isEqualTo("10.0.0.1:7946 uses another encryption key."));
 		assertThat(refusing.refusals()).anySatisfy((refusal) -> {
-			assertThat(refusal.reason()).isEqualTo(WireDrop.DECRYPTION_FAILED);
+			assertThat(refusal.reason()).isEqualTo("DECRYPTION_FAILED");
 			assertThat(refusal.peers()).contains("10.0.0.2");
 		});
 		assertThat(refusing.fingerprints().keys()).hasSize(1).isNotEqualTo(joining.fingerprints().keys());

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 
 import io.membership.MemberStatus;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.gossip.internal.send.BroadcastQueues;
@@ -120,7 +121,7 @@ class GossipTests {
 			assertThat(state.join()).isFalse();
 			assertThat(state.nodes()).extracting(Message.NodeState::name).contains("a", "b");
 		});
-		assertThat(a.memberlist().metrics().count(Counter.PUSH_PULLS)).isPositive();
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().count(Counter.PUSH_PULLS)).isPositive();
 	}
 
 	@Test
@@ -130,9 +131,9 @@ class GossipTests {
 		ScriptedPeer b = peer("b", a);
 		this.cluster.simulation().network().cut(a.address(), b.address);
 		this.cluster.advance(Duration.ofMinutes(2));
-		assertThat(a.memberlist().metrics().count(Counter.PUSH_PULLS_FAILED)).isPositive();
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().count(Counter.PUSH_PULLS_FAILED)).isPositive();
 		this.cluster.heal();
-		this.cluster.await("exchanges work again", () -> a.memberlist().metrics().count(Counter.PUSH_PULLS) > 0,
+		this.cluster.await("exchanges work again", () -> InternalMemberlist.of(a.memberlist()).metrics().count(Counter.PUSH_PULLS) > 0,
 				Duration.ofSeconds(20));
 	}
 
@@ -196,7 +197,7 @@ class GossipTests {
 				b.tell(a, ScriptedPeer.alive("n" + i, round, addressOf(i), meta, ScriptedPeer.VSN));
 			}
 		}
-		assertThat(a.memberlist().metrics().broadcastQueueDepth()).isGreaterThan(10);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().broadcastQueueDepth()).isGreaterThan(10);
 		assertThat(b.heard(Message.User.class)).isNotEmpty();
 		assertThat(b.heard(Message.Alive.class)).hasSizeGreaterThan(20);
 	}
@@ -278,7 +279,7 @@ class GossipTests {
 	}
 
 	private void drain(SimulatedMember a) {
-		this.cluster.await("drained", () -> a.memberlist().metrics().broadcastQueueDepth() == 0, Duration.ofMinutes(5));
+		this.cluster.await("drained", () -> InternalMemberlist.of(a.memberlist()).metrics().broadcastQueueDepth() == 0, Duration.ofMinutes(5));
 		this.cluster.advance(Duration.ofMillis(5));
 	}
 

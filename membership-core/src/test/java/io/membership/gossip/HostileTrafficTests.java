@@ -20,6 +20,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportDrop;
@@ -74,8 +75,8 @@ class HostileTrafficTests {
 			evil.tell(a, alives);
 		}
 		assertThat(a.memberlist().count(MemberStatus.ALIVE)).isEqualTo(limit);
-		assertThat(a.memberlist().metrics().drops(GossipDrop.MEMBER_LIMIT)).isEqualTo(forged - limit + 1);
-		assertThat(a.memberlist().metrics().broadcastQueueDepth()).isLessThanOrEqualTo(2 * limit);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.MEMBER_LIMIT)).isEqualTo(forged - limit + 1);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().broadcastQueueDepth()).isLessThanOrEqualTo(2 * limit);
 		ScriptedPeer late = new ScriptedPeer(this.cluster, "late");
 		late.tell(a, new Message.Ping(1, "a", null, 0, ""));
 		assertThat(late.heard(Message.Ack.class)).as("it serves those that it knows").hasSize(1);
@@ -88,7 +89,7 @@ class HostileTrafficTests {
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
 		evil.tell(a, evil.alive(incarnation, new byte[metadata]));
 		assertThat(((DefaultMemberlist) a.memberlist()).core().parts().table.size()).isEqualTo(1);
-		assertThat(a.memberlist().metrics().drops(reason)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(reason)).isEqualTo(1);
 	}
 
 	@Test
@@ -99,8 +100,8 @@ class HostileTrafficTests {
 		b.tell(a, new Message.Suspect(1, "b", "x".repeat(10_000)), new Message.Dead(1, "b", "\u20ac".repeat(86)));
 		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(a.memberlist().metrics().drops(GossipDrop.NAME_INVALID)).isEqualTo(2);
-		assertThat(a.memberlist().metrics().broadcastQueueDepth()).isZero();
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.NAME_INVALID)).isEqualTo(2);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().broadcastQueueDepth()).isZero();
 	}
 
 	@Test
@@ -285,11 +286,11 @@ class HostileTrafficTests {
 			evil.open(a.address(), begun, Duration.ofSeconds(60), failing(failures));
 		}
 		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(a.memberlist().metrics().drops(TransportDrop.STREAM_LIMIT)).isEqualTo(7);
-		assertThat(a.memberlist().metrics().drops(TransportDrop.BYTE_BUDGET)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(TransportDrop.STREAM_LIMIT)).isEqualTo(7);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(TransportDrop.BYTE_BUDGET)).isEqualTo(1);
 		this.cluster.advance(Duration.ofSeconds(30));
 		assertThat(failures).hasSize(10);
-		assertThat(a.memberlist().metrics().drops(TransportDrop.STREAM_TIMEOUT)).isEqualTo(2);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(TransportDrop.STREAM_TIMEOUT)).isEqualTo(2);
 		SimulatedMember b = this.cluster.start("b");
 		assertThat(this.cluster.await(b.join(a)).reached()).as("there is room again").isEqualTo(1);
 	}

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.MemberStatus;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.wire.WireDrop;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -29,7 +30,7 @@ class LabeledGossipTests {
 		none.tell(red, none.alive(1));
 		ours.tell(red, ours.alive(1));
 		assertThat(Memberlists.unsuspected(red)).containsExactly("ours", "red");
-		assertThat(red.memberlist().metrics().drops(WireDrop.LABEL_MISMATCH)).isEqualTo(2);
+		assertThat(InternalMemberlist.of(red.memberlist()).metrics().drops(WireDrop.LABEL_MISMATCH)).isEqualTo(2);
 		assertThat(ours.exchange(red, true, ours.entry(1, MemberStatus.ALIVE)).nodes()).hasSize(2);
 	}
 

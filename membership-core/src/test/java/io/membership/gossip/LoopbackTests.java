@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.config.DefaultNetworkConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.Ports;
 import org.junit.jupiter.api.AfterEach;
@@ -71,7 +73,7 @@ class LoopbackTests {
 		Memberlist a = start("a", (config) -> config);
 		InetAddress advertised = InetAddress.getByName("127.0.0.2");
 		Memberlist b = start("b",
-				(config) -> config.withNetwork((network) -> network.withBindAddress(NetworkConfig.DEFAULT.bindAddress())
+				(config) -> config.withNetwork((network) -> network.withBindAddress(DefaultNetworkConfig.DEFAULT.bindAddress())
 					.withAdvertiseAddress(advertised)));
 		join(b, "127.0.0.1:" + a.localMember().address().getPort());
 		assertThat(a.member("b").orElseThrow().address().getAddress()).isEqualTo(advertised);
@@ -87,7 +89,7 @@ class LoopbackTests {
 
 	private Memberlist start(String name, UnaryOperator<MemberlistConfig> more) throws IOException {
 		MemberlistConfig config = Memberlists.onLoopback(name);
-		Memberlist list = Memberlist.create(more.apply(config), Delegates.none(), this.transports);
+		Memberlist list = InternalMemberlist.create(more.apply(config), Delegates.none(), this.transports);
 		list.start();
 		this.started.add(list);
 		return list;

@@ -11,6 +11,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.membership.MemberChange;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.Transport;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -48,16 +49,16 @@ class LostAddressTests {
 	void aLostAddressIsReportedOnceAndKeptUntilItReturns() throws IOException {
 		Memberlist member = start((network) -> network);
 		this.cluster.advance(Duration.ofMinutes(1));
-		assertThat(member.metrics().addressLost()).isFalse();
+		assertThat(InternalMemberlist.of(member).metrics().addressLost()).isFalse();
 		moveTo("192.168.1.7");
-		assertThat(member.metrics().addressLost()).isTrue();
+		assertThat(InternalMemberlist.of(member).metrics().addressLost()).isTrue();
 		assertThat(member.localMember().address().getAddress()).isEqualTo(FakeNetwork.ip("10.0.0.1"));
 		assertThat(this.log.list).singleElement()
 			.extracting(ILoggingEvent::getFormattedMessage)
 			.asString()
 			.contains("no longer has the address 10.0.0.1", "Restart");
 		moveTo("10.0.0.1");
-		assertThat(member.metrics().addressLost()).isFalse();
+		assertThat(InternalMemberlist.of(member).metrics().addressLost()).isFalse();
 	}
 
 	@Test
@@ -72,7 +73,7 @@ class LostAddressTests {
 		moveTo("192.168.1.7");
 		this.cluster.advance(Duration.ofMinutes(3));
 		assertThat(peer.memberEvents("a")).containsOnlyOnce(MemberChange.JOINED, MemberChange.FAILED);
-		assertThat(peer.memberlist().metrics().healthScore()).isLessThan(4);
+		assertThat(InternalMemberlist.of(peer.memberlist()).metrics().healthScore()).isLessThan(4);
 		assertThat(this.cluster.await(member.diagnose()).findings().get(0).problem())
 			.contains("no longer has the address 10.0.0.1");
 
@@ -85,7 +86,7 @@ class LostAddressTests {
 	void aConfiguredAdvertiseAddressDoesNotHaveToBeLocal() throws IOException {
 		Memberlist member = start((network) -> network.withAdvertiseAddress(FakeNetwork.ip("203.0.113.9")));
 		this.cluster.advance(Duration.ofMinutes(1));
-		assertThat(member.metrics().addressLost()).isFalse();
+		assertThat(InternalMemberlist.of(member).metrics().addressLost()).isFalse();
 		assertThat(this.log.list).isEmpty();
 	}
 
@@ -98,7 +99,7 @@ class LostAddressTests {
 	private Memberlist start(UnaryOperator<NetworkConfig> more) throws IOException {
 		MemberlistConfig config = MemberlistConfig.lan("a")
 			.withNetwork((network) -> more.apply(network.withBindAddress(FakeNetwork.ip("10.0.0.1"))));
-		Memberlist member = Memberlist.create(config, Delegates.none(),
+		Memberlist member = InternalMemberlist.create(config, Delegates.none(),
 				(options) -> onTheFakeNetwork(this.cluster.simulation().transportFactory().bind(options)));
 		member.start();
 		return member;

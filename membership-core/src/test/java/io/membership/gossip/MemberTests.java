@@ -6,6 +6,7 @@ import java.util.List;
 
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
+import io.membership.gossip.internal.DefaultMember;
 import io.membership.internal.wire.Message.NodeState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,7 +57,7 @@ class MemberTests {
 	}
 
 	private static Member memberAt(InetSocketAddress address) {
-		return new Member("a", address, MemberStatus.LEFT, bytes('x'), 0xffff_ffffL, ProtocolVersions.UNKNOWN,
+		return new DefaultMember("a", address, MemberStatus.LEFT, bytes('x'), 0xffff_ffffL, ProtocolVersions.UNKNOWN,
 				Instant.EPOCH);
 	}
 

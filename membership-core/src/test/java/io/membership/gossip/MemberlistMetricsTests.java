@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
@@ -28,7 +29,7 @@ class MemberlistMetricsTests {
 
 	private final SimulatedMember a = this.cluster.start("a");
 
-	private final MemberlistMetrics metrics = this.a.memberlist().metrics();
+	private final MemberlistMetrics metrics = InternalMemberlist.of(this.a.memberlist()).metrics();
 
 	@Test
 	void bothSidesCountTheTrafficThatTheNetworkCarries() {
@@ -36,7 +37,7 @@ class MemberlistMetricsTests {
 		b.join(this.a);
 		this.cluster.advance(Duration.ofSeconds(10));
 		Traffic sent = this.cluster.simulation().network().traffic(this.a.address());
-		MemberlistMetrics other = b.memberlist().metrics();
+		MemberlistMetrics other = InternalMemberlist.of(b.memberlist()).metrics();
 		assertThat(sent.packetsSent()).isEqualTo(this.metrics.packets(Direction.OUT))
 			.isEqualTo(other.packets(Direction.IN));
 		assertThat(sent.packetBytesSent()).isEqualTo(this.metrics.packetBytes(Direction.OUT))
@@ -71,7 +72,7 @@ class MemberlistMetricsTests {
 		this.cluster.advance(Duration.ofSeconds(10));
 		b.join(this.a);
 		this.cluster.advance(Duration.ofMillis(500));
-		assertThat(List.of(this.metrics, b.memberlist().metrics()))
+		assertThat(List.of(this.metrics, InternalMemberlist.of(b.memberlist()).metrics()))
 			.allSatisfy((side) -> assertThat((side.heartbeatNanoTime() - side.lastPushPullNanoTime()) / 1e9)
 				.isBetween(0.3, 0.5));
 	}
@@ -93,7 +94,7 @@ class MemberlistMetricsTests {
 		b.memberlist().join(List.of("10.0.0.1:7946", "10.0.0.9:7946"));
 		this.cluster.advance(Duration.ofSeconds(3));
 		assertThat(roundTrips).hasSize(3).containsOnly(Duration.ofMillis(10));
-		assertThat(b.memberlist().metrics().count(Counter.PUSH_PULLS_FAILED)).isOne();
+		assertThat(InternalMemberlist.of(b.memberlist()).metrics().count(Counter.PUSH_PULLS_FAILED)).isOne();
 	}
 
 	@Test

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -30,7 +31,7 @@ class MemberlistTests {
 		a.memberlist().broadcast(Broadcast.unique(new byte[100]));
 		a.memberlist().broadcast(Broadcast.unique(new byte[200]));
 		this.cluster.advance(Duration.ofMillis(1));
-		MemberlistMetrics metrics = a.memberlist().metrics();
+		MemberlistMetrics metrics = InternalMemberlist.of(a.memberlist()).metrics();
 		assertThat(metrics.broadcastQueueDepth()).as("with the announcement of itself").isEqualTo(3);
 		assertThat(metrics.broadcastQueueBytes()).isGreaterThan(300);
 		a.faults().stickBlocking(Duration.ofSeconds(10));

@@ -21,7 +21,9 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.MemoryBudget.Use;
@@ -62,7 +64,7 @@ class MemoryBudgetTests {
 		// most of what earlier tests have left is gone by then
 		join(member, peer, 0, members, nameBytes, tags);
 		long heapBefore = usedHeap();
-		long before = member.memberlist().metrics().memoryUsed();
+		long before = InternalMemberlist.of(member.memberlist()).metrics().memoryUsed();
 		join(member, peer, members, 2 * members, nameBytes, tags);
 		assertThat(member.allMembers()).hasSize(2 * members + 1);
 		long estimated = (member.memberlist().metrics().memoryUsed() - before) / members;
@@ -81,7 +83,7 @@ class MemoryBudgetTests {
 		join(late, first);
 		// until it has gossiped them, too
 		this.cluster.advance(Duration.ofMinutes(5));
-		assertThat(late.metrics().members(MemberStatus.ALIVE)).isEqualTo(members + 2);
+		assertThat(InternalCluster.of(late).metrics().members(MemberStatus.ALIVE)).isEqualTo(members + 2);
 		assertThat((usedHeap() - before) / members).as("bytes for a member").isLessThan(1000);
 	}
 
@@ -125,12 +127,12 @@ class MemoryBudgetTests {
 		MemoryBudget.Share memory = ((DefaultMemberlist) a.memberlist()).core().parts().context.memory()
 			.share(Use.MEMBERS);
 		assertThat(memory.used()).isBetween(memory.limit() * 9 / 10, memory.limit());
-		assertThat(a.memberlist().metrics().drops(GossipDrop.MEMORY_LIMIT)).isGreaterThan(2000);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.MEMORY_LIMIT)).isGreaterThan(2000);
 		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
 		SimulatedMember late = this.cluster.start("late");
 		this.cluster.await(late.join(a));
 		assertThat(a.statusOf("late")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(a.memberlist().metrics().memoryUsed()).isLessThan(a.memberlist().metrics().memoryLimit());
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().memoryUsed()).isLessThan(InternalMemberlist.of(a.memberlist()).metrics().memoryLimit());
 	}
 
 	@Test
@@ -140,16 +142,16 @@ class MemoryBudgetTests {
 		ScriptedPeer peer = new ScriptedPeer(this.cluster, "peer");
 		// until no packet of the join is kept for a repeat
 		this.cluster.advance(Duration.ofSeconds(15));
-		long before = a.memberlist().metrics().memoryUsed();
+		long before = InternalMemberlist.of(a.memberlist()).metrics().memoryUsed();
 		for (int i = 0; i < 100; i++) {
 			String name = "m" + i;
 			peer.tell(a, ScriptedPeer.alive(name, 1, peer.address, new byte[i], ScriptedPeer.VSN),
 					ScriptedPeer.alive(name, 2, peer.address, new byte[2 * i], ScriptedPeer.VSN),
 					new Message.Dead(2, name, name));
 		}
-		assertThat(a.memberlist().metrics().memoryUsed()).isGreaterThan(before);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().memoryUsed()).isGreaterThan(before);
 		this.cluster.advance(Duration.ofMinutes(15));
-		assertThat(a.memberlist().metrics().memoryUsed()).isEqualTo(before);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().memoryUsed()).isEqualTo(before);
 	}
 
 	/**
@@ -210,7 +212,7 @@ class MemoryBudgetTests {
 			});
 			this.cluster.advance(Duration.ofMinutes(1));
 			assertThat(this.cluster.await(query.result()).acks()).hasSameSizeAs(members);
-			assertThat(members).allMatch((member) -> member.metrics().members(MemberStatus.ALIVE) == members.size());
+			assertThat(members).allMatch((member) -> InternalCluster.of(member).metrics().members(MemberStatus.ALIVE) == members.size());
 		}
 	}
 
@@ -248,7 +250,7 @@ class MemoryBudgetTests {
 		InetSocketAddress address = this.cluster.simulation().nextAddress();
 		MemberlistConfig config = more.apply(MemberlistConfig.lan("n" + address.hashCode()))
 			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()));
-		Cluster member = Cluster.create(serf.apply(ClusterConfig.of(config)),
+		Cluster member = InternalCluster.create(serf.apply(ClusterConfig.of(config)),
 				this.cluster.simulation().transportFactory());
 		member.start();
 		return member;

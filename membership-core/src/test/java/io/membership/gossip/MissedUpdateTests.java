@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.MemberStatus;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -38,10 +39,10 @@ class MissedUpdateTests {
 		this.b.acksOnStreams = false;
 		this.cluster.await("suspected", () -> this.a.statusOf("b") == MemberStatus.SUSPECT, Duration.ofSeconds(10));
 		this.cluster.advance(Duration.ofMillis(3900));
-		assertThat(this.a.memberlist().metrics().count(Counter.PUSH_PULLS)).isZero();
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().count(Counter.PUSH_PULLS)).isZero();
 		this.cluster.advance(Duration.ofSeconds(3));
 		assertThat(this.a.statusOf("b")).isEqualTo(expected);
-		assertThat(this.a.memberlist().metrics().count(Counter.PUSH_PULLS)).isOne();
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().count(Counter.PUSH_PULLS)).isOne();
 	}
 
 	@Test

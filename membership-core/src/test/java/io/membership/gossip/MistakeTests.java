@@ -22,6 +22,7 @@ import javax.net.ssl.SSLEngine;
 import ch.qos.logback.classic.Level;
 import io.membership.Addresses;
 import io.membership.TlsEngines;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.advice.CertificateAdvice;
 import io.membership.gossip.internal.advice.RefusalAdvice;
 import io.membership.gossip.internal.diagnosis.Diagnoser;
@@ -183,7 +184,7 @@ class MistakeTests {
 	void anotherProgramAtTheSeedAddressIsDescribed(String response, String problem) throws Exception {
 		InetAddress loopback = InetAddress.getLoopbackAddress();
 		try (ServerSocket server = new ServerSocket(Ports.reserve(), 10, loopback);
-				Memberlist member = Memberlist.create(
+				Memberlist member = InternalMemberlist.create(
 						MemberlistConfig.lan("a")
 							.withNetwork((network) -> network.withBindAddress(loopback).withBindPort(0))
 							.withSeeds((seeds) -> seeds.withAddresses(

@@ -10,6 +10,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.membership.Keyring;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.config.DefaultNetworkConfig;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.internal.netty.NettyTransportFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -39,7 +41,7 @@ class PlaintextWarningTests {
 
 	@Test
 	void anExternallyReachablePortCausesAWarningEvenIfOnlyLoopbackIsAdvertised() throws IOException {
-		assertThat(warnings(NetworkConfig.DEFAULT.bindAddress(), (config) -> config)).singleElement()
+		assertThat(warnings(DefaultNetworkConfig.DEFAULT.bindAddress(), (config) -> config)).singleElement()
 			.asString()
 			.contains("Gossip is not encrypted")
 			.contains("membership.encryption.keys");
@@ -52,7 +54,7 @@ class PlaintextWarningTests {
 
 	@Test
 	void encryptedTrafficCausesNoWarning() throws IOException {
-		assertThat(warnings(NetworkConfig.DEFAULT.bindAddress(),
+		assertThat(warnings(DefaultNetworkConfig.DEFAULT.bindAddress(),
 				(config) -> config
 					.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(new byte[16]))))))
 			.isEmpty();
@@ -83,7 +85,7 @@ class PlaintextWarningTests {
 				.withBindPort(0)
 				.withAdvertiseAddress(InetAddress.getLoopbackAddress()));
 		try (NettyTransportFactory transports = new NettyTransportFactory();
-				Memberlist list = Memberlist.create(more.apply(config), Delegates.none(), transports)) {
+				Memberlist list = InternalMemberlist.create(more.apply(config), Delegates.none(), transports)) {
 			list.start();
 		}
 		return this.log.list.stream()

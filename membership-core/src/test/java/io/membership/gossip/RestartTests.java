@@ -9,6 +9,7 @@ import java.util.Random;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
+import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -167,7 +168,7 @@ class RestartTests {
 				(config) -> Memberlists.quiet(config).withMetadata(new byte[] { 2 }), Delegates.none());
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
 		witness.tell(a, ScriptedPeer.alive("b", 1, b.address(), new byte[] { 2 },
-				again.memberlist().localMember().versions().toWire()));
+				VersionRules.toWire(again.memberlist().localMember().versions())));
 		quiet.await("the member knows the new metadata",
 				() -> a.memberlist().member("b").orElseThrow().metadata()[0] == 2, Duration.ofSeconds(2));
 	}

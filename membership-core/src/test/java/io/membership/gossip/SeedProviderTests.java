@@ -14,6 +14,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.sync.SeedSource;
 import io.membership.internal.netty.NettyTransportFactory;
@@ -176,8 +177,8 @@ class SeedProviderTests {
 		}
 		SimulatedMember member = start("member", () -> many);
 		this.cluster.await("the first attempt ends",
-				() -> member.memberlist().metrics().count(Counter.REJOIN_ATTEMPTS) == 1, Duration.ofMinutes(10));
-		assertThat(member.memberlist().metrics().count(Counter.PUSH_PULLS_FAILED)).isEqualTo(SeedSource.MAX_PROVIDED);
+				() -> InternalMemberlist.of(member.memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS) == 1, Duration.ofMinutes(10));
+		assertThat(InternalMemberlist.of(member.memberlist()).metrics().count(Counter.PUSH_PULLS_FAILED)).isEqualTo(SeedSource.MAX_PROVIDED);
 		assertThat(many).as("what the provider returned is left as it was").hasSize(5000).startsWith("10.9.0.1:7946");
 	}
 
@@ -209,7 +210,7 @@ class SeedProviderTests {
 			try (Memberlist member = real("member", transports, List.of("127.0.0.1:" + port), stuck)) {
 				eventually(() -> assertThat(member.gossipMembers()).hasSize(2));
 				assertThat(asker.get()).isNotNull();
-				await("an attempt to rejoin").until(() -> member.metrics().count(Counter.REJOIN_ATTEMPTS) >= 1);
+				await("an attempt to rejoin").until(() -> InternalMemberlist.of(member).metrics().count(Counter.REJOIN_ATTEMPTS) >= 1);
 				assertThat(this.calls.get()).isEqualTo(1);
 			}
 		}
@@ -227,7 +228,7 @@ class SeedProviderTests {
 
 	private static Memberlist real(String name, NettyTransportFactory transports, List<String> seeds,
 			SeedProvider provider) throws IOException {
-		Memberlist list = Memberlist.create(
+		Memberlist list = InternalMemberlist.create(
 				MemberlistConfig.local(name)
 					.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
 					.withSeeds((join) -> join.withRetry((retry) -> retry.withInterval(Duration.ofMillis(200))))

@@ -9,6 +9,7 @@ import java.util.Locale;
 import io.membership.ConfigException;
 import io.membership.Keyring;
 import io.membership.ProtocolVersions;
+import io.membership.gossip.internal.config.DefaultMemberlistConfig;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -148,9 +149,9 @@ class SettingsTests {
 	@ParameterizedTest
 	@CsvSource({ "0, 0, 0,", "1, 0, 0, node-name", "0, 1, 0, cluster-name", "0, 0, 1, metadata" })
 	void namesAndMetadataMayBeExactlyAtTheirLimit(int name, int label, int metadata, String refused) {
-		MemberlistConfig config = MemberlistConfig.lan("n".repeat(MemberlistConfig.MAX_NAME_BYTES + name))
+		MemberlistConfig config = MemberlistConfig.lan("n".repeat(DefaultMemberlistConfig.MAX_NAME_BYTES + name))
 			.withLabel("l".repeat(255 + label))
-			.withMetadata(new byte[MemberlistConfig.MAX_METADATA_BYTES + metadata]);
+			.withMetadata(new byte[DefaultMemberlistConfig.MAX_METADATA_BYTES + metadata]);
 		if (refused == null) {
 			assertThatNoException().isThrownBy(config::check);
 		}

@@ -3,6 +3,7 @@ package io.membership.gossip;
 import java.time.Duration;
 import java.util.List;
 
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -26,7 +27,7 @@ class SimultaneousCrashTests {
 			members.subList(size - crashes, size).forEach(SimulatedMember::crash);
 			cluster.await("the survivors agree", cluster::agreed, Duration.ofSeconds(seconds));
 			assertThat(cluster.running()).allSatisfy(
-					(member) -> assertThat(member.memberlist().metrics().count(Counter.ACCUSATION_BRAKES)).isZero());
+					(member) -> assertThat(InternalMemberlist.of(member.memberlist()).metrics().count(Counter.ACCUSATION_BRAKES)).isZero());
 		}
 	}
 
@@ -39,7 +40,7 @@ class SimultaneousCrashTests {
 			members.subList(3, 6).forEach(SimulatedMember::crash);
 			cluster.await("the survivors agree", cluster::agreed, Duration.ofSeconds(40));
 			assertThat(cluster.running()).allSatisfy(
-					(member) -> assertThat(member.memberlist().metrics().count(Counter.ACCUSATION_BRAKES)).isZero());
+					(member) -> assertThat(InternalMemberlist.of(member.memberlist()).metrics().count(Counter.ACCUSATION_BRAKES)).isZero());
 		}
 	}
 

@@ -11,7 +11,9 @@ import java.util.function.Supplier;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
+import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -64,7 +66,7 @@ class SlowApplicationTests {
 			for (int i = 0; i < 100; i++) {
 				b.sendReliable(a.localMember().address(), new byte[] { (byte) i });
 			}
-			Member address = new Member("a", a.localMember().address(), MemberStatus.ALIVE, new byte[0], 1,
+			Member address = new DefaultMember("a", a.localMember().address(), MemberStatus.ALIVE, new byte[0], 1,
 					ProtocolVersions.UNKNOWN, a.localMember().since());
 			for (int i = 0; i < 5; i++) {
 				await("an answer within the probe timeout").ignoreExceptions()
@@ -80,7 +82,7 @@ class SlowApplicationTests {
 
 	private static Memberlist start(String name, Delegates delegates, NettyTransportFactory transports)
 			throws IOException {
-		Memberlist list = Memberlist.create(Memberlists.onLoopback(name), delegates, transports);
+		Memberlist list = InternalMemberlist.create(Memberlists.onLoopback(name), delegates, transports);
 		list.start();
 		return list;
 	}
@@ -144,7 +146,7 @@ class SlowApplicationTests {
 		this.cluster.await(b.memberlist().sendReliable(b.memberlist().member("a").orElseThrow(), new byte[] { 1 }));
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(this.cluster.agreed()).isTrue();
-		assertThat(a.memberlist().metrics().listeners().errors()).isGreaterThan(5);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().listeners().errors()).isGreaterThan(5);
 	}
 
 	@ParameterizedTest
@@ -188,9 +190,9 @@ class SlowApplicationTests {
 			messages[40] = ScriptedPeer.alive("flap", i + 2, churn.address, new byte[0], ScriptedPeer.VSN);
 			messages[41] = new Message.Dead(i + 2, "flap", "churn");
 			churn.tell(a, messages);
-			assertThat(a.memberlist().metrics().listeners().depth()).isLessThanOrEqualTo(2 * 100 + 2);
+			assertThat(InternalMemberlist.of(a.memberlist()).metrics().listeners().depth()).isLessThanOrEqualTo(2 * 100 + 2);
 		}
-		assertThat(a.memberlist().metrics().listeners().merged()).isPositive();
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().listeners().merged()).isPositive();
 		churn.tell(a, ScriptedPeer.alive("flap", 9_000, churn.address, new byte[0], ScriptedPeer.VSN));
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(told).filteredOn((event) -> event.member().name().equals("flap"))
@@ -198,7 +200,7 @@ class SlowApplicationTests {
 			.extracting(MemberlistEvent::type)
 			.isEqualTo(MemberChange.JOINED);
 		assertThat(told.size()).isLessThan(300);
-		assertThat(a.memberlist().metrics().listeners().depth()).isZero();
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().listeners().depth()).isZero();
 	}
 
 	@Test
@@ -211,7 +213,7 @@ class SlowApplicationTests {
 		for (int i = 0; i < 50; i++) {
 			peer.tell(a, new Message.User(new byte[] { (byte) i }));
 		}
-		assertThat(a.memberlist().metrics().drops(GossipDrop.APPLICATION_QUEUE_FULL)).isEqualTo(34);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.APPLICATION_QUEUE_FULL)).isEqualTo(34);
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(a.messages()).hasSize(16);
 		assertThat(a.messages().get(15)).as("the oldest are kept, in order").containsExactly(15);

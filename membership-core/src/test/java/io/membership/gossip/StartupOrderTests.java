@@ -5,6 +5,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.Transport;
 import io.membership.simulation.cluster.SimulatedCluster;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ class StartupOrderTests {
 		MemberlistConfig config = MemberlistConfig.lan("member")
 			.withNetwork((network) -> network.withBindAddress(FakeNetwork.ip("10.0.0.2")))
 			.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946")));
-		Memberlist member = Memberlist.create(config, Delegates.none(),
+		Memberlist member = InternalMemberlist.create(config, Delegates.none(),
 				(options) -> preempting(this.cluster.simulation().transportFactory().bind(options)));
 		member.start();
 		this.cluster.advance(Duration.ofMillis(100));

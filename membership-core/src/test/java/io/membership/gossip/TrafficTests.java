@@ -13,6 +13,7 @@ import java.util.zip.CRC32;
 import io.membership.Keyring;
 import io.membership.MemberStatus;
 import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.internal.node.DefaultMemberlist;
@@ -67,7 +68,7 @@ public class TrafficTests {
 		this.peer.tell(this.a, ping(1, "b"));
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(this.peer.heard(Message.Ack.class)).isEmpty();
-		assertThat(this.a.memberlist().metrics().drops(GossipDrop.WRONG_NODE)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(GossipDrop.WRONG_NODE)).isEqualTo(1);
 	}
 
 	@Test
@@ -102,7 +103,7 @@ public class TrafficTests {
 	@Test
 	void aPingOnAStreamForAnotherNodeIsClosedWithoutAnAnswer() {
 		assertThatThrownBy(() -> this.peer.request(this.a, ping(23, "b"))).hasMessage("no reply");
-		assertThat(this.a.memberlist().metrics().drops(GossipDrop.WRONG_NODE)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(GossipDrop.WRONG_NODE)).isEqualTo(1);
 	}
 
 	@ParameterizedTest
@@ -127,7 +128,7 @@ public class TrafficTests {
 		});
 		ScriptedPeer introducer = new ScriptedPeer(cluster, "introducer");
 		introducer.tell(prober, ScriptedPeer.alive("target", 1, target[0].address, new byte[0], ScriptedPeer.VSN));
-		cluster.await("the probe ends", () -> prober.memberlist().metrics().probes(outcome) > 0, Duration.ofSeconds(4));
+		cluster.await("the probe ends", () -> InternalMemberlist.of(prober.memberlist()).metrics().probes(outcome) > 0, Duration.ofSeconds(4));
 		assertThat(target[0].requests).isNotEmpty();
 		assertThat(prober.statusOf("target"))
 			.isEqualTo((outcome == ProbeOutcome.TCP) ? MemberStatus.ALIVE : MemberStatus.SUSPECT);
@@ -200,7 +201,7 @@ public class TrafficTests {
 		this.peer.send(this.a.address(), crc(ping, 1));
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(this.peer.heard(Message.Ack.class)).hasSize(1);
-		assertThat(this.a.memberlist().metrics().drops(WireDrop.CRC_MISMATCH)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(WireDrop.CRC_MISMATCH)).isEqualTo(1);
 	}
 
 	@Test
@@ -216,8 +217,8 @@ public class TrafficTests {
 		}
 		this.peer.send(this.a.address(), new byte[] { (byte) MessageType.COMPOUND.code(), 1, 0, 0 });
 		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(this.a.memberlist().metrics().drops(WireDrop.EMPTY)).isPositive();
-		assertThat(this.a.memberlist().metrics().drops(TransportDrop.INTERNAL_ERROR)).isZero();
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(WireDrop.EMPTY)).isPositive();
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(TransportDrop.INTERNAL_ERROR)).isZero();
 		this.peer.heard.clear();
 		this.peer.tell(this.a, ping(77, "a"));
 		assertThat(this.peer.heard(Message.Ack.class)).hasSize(1);
@@ -274,7 +275,7 @@ public class TrafficTests {
 	private Map<DropReason, Long> drops() {
 		Map<DropReason, Long> drops = new HashMap<>();
 		for (DropReason reason : MemberlistMetrics.dropReasons()) {
-			long count = this.a.memberlist().metrics().drops(reason);
+			long count = InternalMemberlist.of(this.a.memberlist()).metrics().drops(reason);
 			if (count > 0) {
 				drops.put(reason, count);
 			}

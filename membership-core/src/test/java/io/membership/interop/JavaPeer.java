@@ -22,6 +22,7 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.PingDelegate;
 import io.membership.gossip.UserDelegate;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.testing.Eventually;
 
@@ -49,7 +50,7 @@ final class JavaPeer implements Peer, EventDelegate, UserDelegate, ConflictDeleg
 	JavaPeer(MemberlistConfig config, TransportFactory transports, String localState, String ackPayload)
 			throws IOException {
 		this.localState = localState;
-		this.memberlist = Memberlist.create(config,
+		this.memberlist = InternalMemberlist.create(config,
 				Delegates.none().withEvents(this).withUser(this).withConflict(this).withPing(this), transports);
 		this.memberlist.start();
 		this.memberlist.setAckPayload(bytes(ackPayload));

@@ -18,6 +18,7 @@ import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.testing.SeenMember;
@@ -208,7 +209,7 @@ final class MixedReturnScenario implements AutoCloseable {
 		MemberlistConfig gossip = MemberlistConfig.lan(name)
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(port))
 			.withPushPull((exchange) -> exchange.withInterval(this.pushPull));
-		Cluster cluster = Cluster.create(ClusterConfig.of(gossip), sockets);
+		Cluster cluster = InternalCluster.create(ClusterConfig.of(gossip), sockets);
 		this.clusters.add(cluster);
 		try {
 			cluster.start();

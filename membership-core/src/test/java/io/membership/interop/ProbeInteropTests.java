@@ -2,6 +2,7 @@ package io.membership.interop;
 
 import java.time.Duration;
 
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.wire.MessageType;
@@ -30,12 +31,12 @@ class ProbeInteropTests {
 		JavaPeer java = startJava(Kind.JAVA.named("java"));
 		assertThat(java.join(go.joinAddress())).isEqualTo(1);
 		eventually().untilAsserted(() -> {
-			assertThat(java.memberlist().metrics().probes(ProbeOutcome.TCP)).isGreaterThanOrEqualTo(3);
+			assertThat(InternalMemberlist.of(java.memberlist()).metrics().probes(ProbeOutcome.TCP)).isGreaterThanOrEqualTo(3);
 			assertThat(go.log().split("Was able to connect to java but other probes failed")).hasSizeGreaterThan(3);
 		});
 		assertThat(java.lastingChangesOf("go")).containsExactly("join");
 		assertThat(go.lastingChangesOf("java")).containsExactly("join");
-		assertThat(java.memberlist().metrics().probes(ProbeOutcome.DIRECT)).isZero();
+		assertThat(InternalMemberlist.of(java.memberlist()).metrics().probes(ProbeOutcome.DIRECT)).isZero();
 		assertThat(java.healthScore()).isZero();
 		assertThat(go.healthScore()).isZero();
 	}
@@ -51,11 +52,11 @@ class ProbeInteropTests {
 		this.cluster.awaitAgreement(go, java, third);
 		int lost = this.network.lostInbound();
 		eventually().untilAsserted(() -> {
-			assertThat(java.memberlist().metrics().probes(ProbeOutcome.INDIRECT)).isGreaterThanOrEqualTo(4);
+			assertThat(InternalMemberlist.of(java.memberlist()).metrics().probes(ProbeOutcome.INDIRECT)).isGreaterThanOrEqualTo(4);
 			assertThat(this.network.lostInbound() - lost).isGreaterThanOrEqualTo(6);
 		});
 		assertThat(java.lastingChangesOf("go")).containsExactly("join");
-		assertThat(java.memberlist().metrics().probes(ProbeOutcome.FAILED)).isZero();
+		assertThat(InternalMemberlist.of(java.memberlist()).metrics().probes(ProbeOutcome.FAILED)).isZero();
 		assertThat(go.lastingChangesOf("java")).containsExactly("join");
 		// Of three nodes, memberlist 0.2.2 fails to choose the only helper once in forty
 		// times.
@@ -74,7 +75,7 @@ class ProbeInteropTests {
 		this.cluster.awaitAgreement(java, helper, target);
 		target.kill();
 		eventually().untilAsserted(() -> {
-			assertThat(java.memberlist().metrics().messagesReceived(MessageType.NACK)).isPositive();
+			assertThat(InternalMemberlist.of(java.memberlist()).metrics().messagesReceived(MessageType.NACK)).isPositive();
 			assertThat(java.stateOf("target")).isEqualTo("dead");
 		});
 		assertThat(java.healthScore()).isZero();

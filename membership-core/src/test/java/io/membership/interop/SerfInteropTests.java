@@ -20,6 +20,7 @@ import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.wire.SerfCodec;
@@ -63,7 +64,7 @@ class SerfInteropTests {
 	private Cluster create(String name) {
 		MemberlistConfig gossip = MemberlistConfig.local(name)
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
-		return Cluster.create(ClusterConfig.of(gossip).withTags(Map.of("role", "app")), this.transports);
+		return InternalCluster.create(ClusterConfig.of(gossip).withTags(Map.of("role", "app")), this.transports);
 	}
 
 	@AfterEach

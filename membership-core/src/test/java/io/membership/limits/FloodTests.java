@@ -16,6 +16,7 @@ import io.membership.Addresses;
 import io.membership.Keyring;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.wire.CodecSettings;
 import io.membership.internal.wire.Message;
@@ -136,7 +137,7 @@ class FloodTests {
 	}
 
 	private static Cluster start(String name, String key, SmallProcess seed) throws IOException {
-		Cluster started = Cluster.create(ClusterConfig.of(SmallMember.config(name, key)),
+		Cluster started = InternalCluster.create(ClusterConfig.of(SmallMember.config(name, key)),
 				NettyTransportFactory.shared());
 		started.start();
 		eventually(() -> assertThat(

@@ -10,6 +10,7 @@ import io.membership.MemberChange;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.netty.NettyTransportFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,7 @@ class GarbageCollectionTests {
 	}
 
 	private Cluster start(String name, SmallProcess seed) throws IOException {
-		Cluster started = Cluster.create(ClusterConfig.of(SmallMember.config(name, "")),
+		Cluster started = InternalCluster.create(ClusterConfig.of(SmallMember.config(name, "")),
 				NettyTransportFactory.shared());
 		started.subscribe((event) -> {
 			if (event instanceof SerfEvent.MembersChanged change && change.type() == MemberChange.FAILED) {

@@ -17,7 +17,9 @@ import io.membership.ClusterMember;
 import io.membership.Keyring;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
 import io.membership.internal.netty.NettyTransportFactory;
 
@@ -40,7 +42,7 @@ public final class SmallMember {
 	public static void main(String[] arguments) throws IOException {
 		// for the log
 		System.setOut(System.err);
-		Cluster cluster = Cluster.create(ClusterConfig.of(config(arguments[0], arguments[1])),
+		Cluster cluster = InternalCluster.create(ClusterConfig.of(config(arguments[0], arguments[1])),
 				NettyTransportFactory.shared());
 		cluster.start();
 		answer(Integer.toString(cluster.memberlist().localMember().address().getPort()));
@@ -52,7 +54,7 @@ public final class SmallMember {
 				case "heap" -> Long.toString(usedHeap());
 				case "collect" -> Integer.toString(collectGarbage(Duration.ofSeconds(10)));
 				case "accusations" ->
-					Long.toString(cluster.memberlist().metrics().suspicions(SuspicionOutcome.STARTED));
+					Long.toString(InternalMemberlist.of(cluster.memberlist()).metrics().suspicions(SuspicionOutcome.STARTED));
 				default -> throw new IllegalArgumentException(question);
 			});
 		}
@@ -82,7 +84,7 @@ public final class SmallMember {
 		return cluster.allMembers()
 			.stream()
 			.map(ClusterMember::name)
-			.filter((name) -> cluster.coordinate(name).isPresent())
+			.filter((name) -> InternalCluster.of(cluster).coordinate(name).isPresent())
 			.collect(Collectors.joining(" "));
 	}
 

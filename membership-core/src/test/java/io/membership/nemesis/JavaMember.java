@@ -12,6 +12,7 @@ import io.membership.MemberChange;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 
@@ -32,7 +33,7 @@ public final class JavaMember {
 	public static void main(String[] arguments) throws IOException {
 		String name = arguments[0];
 		List<String> seeds = List.of(arguments).subList(2, arguments.length);
-		Cluster cluster = Cluster.create(
+		Cluster cluster = InternalCluster.create(
 				ClusterConfig.of(MemberlistConfig.lan(name).withSeeds((change) -> change.withAddresses(seeds)))
 					.withSnapshot((snapshot) -> snapshot.withPath(Path.of(arguments[1]))),
 				NettyTransportFactory.shared());

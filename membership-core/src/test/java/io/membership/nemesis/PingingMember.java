@@ -13,6 +13,7 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MemberlistListener;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.netty.NettyTransportFactory;
 
 /**
@@ -32,7 +33,7 @@ public final class PingingMember {
 	 */
 	public static void main(String[] arguments) throws IOException {
 		InetAddress advertised = InetAddress.getByName(arguments[2]);
-		Memberlist member = Memberlist.create(
+		Memberlist member = InternalMemberlist.create(
 				MemberlistConfig.lan(arguments[0])
 					.withTransport((transport) -> transport.withPackets(PacketProtocol.valueOf(arguments[1])))
 					.withNetwork((network) -> network.withAdvertiseAddress(advertised)

@@ -1,5 +1,6 @@
 package io.membership.cluster;
 
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 
 /** A member that does not run, for tests of what is shown of it. */
@@ -8,8 +9,8 @@ public final class ClusterFixture {
 	private ClusterFixture() {
 	}
 
-	public static Cluster cluster() {
-		return Cluster.create(ClusterConfig.of(MemberlistConfig.local("self")), (options) -> {
+	public static InternalCluster cluster() {
+		return InternalCluster.create(ClusterConfig.of(MemberlistConfig.local("self")), (options) -> {
 			throw new IllegalStateException("not to be started");
 		});
 	}

@@ -18,6 +18,8 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.Subscription;
+import io.membership.gossip.internal.DefaultMember;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
@@ -47,18 +49,18 @@ public final class MemberlistFixture {
 	}
 
 	public static Member member(String name, MemberStatus status, byte[] metadata) {
-		return new Member(name, address("10.0.0.1", 7946), status, metadata, 7, new ProtocolVersions(1, 5, 2, 0, 0, 0),
+		return new DefaultMember(name, address("10.0.0.1", 7946), status, metadata, 7, new ProtocolVersions(1, 5, 2, 0, 0, 0),
 				SINCE);
 	}
 
 	public static Member memberAt(String name, String address, int port) {
-		return new Member(name, address(address, port), MemberStatus.ALIVE, new byte[0], 7,
+		return new DefaultMember(name, address(address, port), MemberStatus.ALIVE, new byte[0], 7,
 				new ProtocolVersions(1, 5, 2, 0, 0, 0), SINCE);
 	}
 
 	/** A running member; the first one is itself. */
-	public static Memberlist memberlist(MemberlistConfig config, Member... members) {
-		Memberlist memberlist = mock(Memberlist.class);
+	public static InternalMemberlist memberlist(MemberlistConfig config, Member... members) {
+		InternalMemberlist memberlist = mock(InternalMemberlist.class);
 		List<Member> all = List.of(members);
 		GossipCounters metrics = new GossipCounters(System.nanoTime(), new MailboxMetrics());
 		// No event loop renews the heartbeat, so it must not expire during a slow test
@@ -92,34 +94,34 @@ public final class MemberlistFixture {
 		return memberlist;
 	}
 
-	public static Memberlist memberlist(Member... members) {
+	public static InternalMemberlist memberlist(Member... members) {
 		return memberlist(MemberlistConfig.lan("self"), members);
 	}
 
-	public static void loseAddress(Memberlist memberlist) {
+	public static void loseAddress(InternalMemberlist memberlist) {
 		((GossipCounters) memberlist.metrics()).addressLost(true);
 	}
 
-	public static void heartbeat(Memberlist memberlist, long nanoTime) {
+	public static void heartbeat(InternalMemberlist memberlist, long nanoTime) {
 		((GossipCounters) memberlist.metrics()).heartbeat(nanoTime);
 	}
 
-	public static void stalled(Memberlist memberlist, long nanos) {
+	public static void stalled(InternalMemberlist memberlist, long nanos) {
 		((GossipCounters) memberlist.metrics()).stall(nanos);
 		((GossipCounters) memberlist.metrics()).stalled(true);
 	}
 
-	public static void healthScore(Memberlist memberlist, int score) {
+	public static void healthScore(InternalMemberlist memberlist, int score) {
 		((GossipCounters) memberlist.metrics()).healthScore(score);
 		given(memberlist.healthScore()).willReturn(score);
 	}
 
-	public static void queues(Memberlist memberlist, int depth, long bytes) {
+	public static void queues(InternalMemberlist memberlist, int depth, long bytes) {
 		((GossipCounters) memberlist.metrics()).queues(depth, bytes);
 	}
 
 	/** Counts everything that can be counted once. */
-	public static void countEverything(Memberlist memberlist) {
+	public static void countEverything(InternalMemberlist memberlist) {
 		GossipCounters metrics = (GossipCounters) memberlist.metrics();
 		Arrays.stream(Counter.values()).forEach(metrics::increment);
 		Arrays.stream(ProbeOutcome.values()).forEach(metrics::increment);

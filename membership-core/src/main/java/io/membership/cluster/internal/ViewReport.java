@@ -9,6 +9,7 @@ import java.util.Optional;
 
 import io.membership.ClusterMember;
 import io.membership.cluster.QueryRequest;
+import io.membership.cluster.internal.config.DefaultQueryRequest;
 import io.membership.internal.runtime.StableHash;
 
 /**
@@ -29,7 +30,7 @@ public record ViewReport(long hash, int members, String console) {
 
 	/** Asks all members for their reports. */
 	public static final QueryRequest REQUEST = QueryRequest
-		.of(QueryRequest.INTERNAL_PREFIX + "ping", "view/1".getBytes(StandardCharsets.UTF_8))
+		.of(DefaultQueryRequest.INTERNAL_PREFIX + "ping", "view/1".getBytes(StandardCharsets.UTF_8))
 		.withAck(true);
 
 	private static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;

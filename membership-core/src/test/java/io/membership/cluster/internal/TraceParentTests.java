@@ -21,7 +21,7 @@ class TraceParentTests extends ClusterScenario {
 	@Test
 	void queriesAndEventsCarryTheSpanOfTheirSender() {
 		form(3);
-		finish(node(0).cluster().publish("deploy", bytes("v7"), false, SPAN));
+		finish(InternalCluster.of(node(0).cluster()).publish("deploy", bytes("v7"), false, SPAN));
 		ask(QueryRequest.of("load", bytes("")).withTraceParent(SPAN));
 		run(5);
 		assertThat(this.nodes).allSatisfy((node) -> {
@@ -33,7 +33,7 @@ class TraceParentTests extends ClusterScenario {
 	@Test
 	void anEventPublishedBeforeTheJoinKeepsItsSpan() {
 		SimulatedMember first = start("first", (config) -> config);
-		finish(first.cluster().publish("deploy", bytes(""), false, SPAN));
+		finish(InternalCluster.of(first.cluster()).publish("deploy", bytes(""), false, SPAN));
 		SimulatedMember second = start("second", (config) -> config);
 		finish(second.join(first));
 		run(5);
@@ -43,7 +43,7 @@ class TraceParentTests extends ClusterScenario {
 	@Test
 	void aMessageThatFitsOnlyWithoutTheSpanIsSentWithoutIt() {
 		form(2);
-		finish(node(0).cluster().publish("deploy", new byte[450], false, SPAN));
+		finish(InternalCluster.of(node(0).cluster()).publish("deploy", new byte[450], false, SPAN));
 		ask(QueryRequest.of("load", new byte[850]).withTraceParent(SPAN));
 		run(5);
 		assertThat(spans(node(1))).containsExactlyInAnyOrder("deploy null", "load null");
@@ -52,7 +52,7 @@ class TraceParentTests extends ClusterScenario {
 	@Test
 	void anInvalidSpanIsIgnored() {
 		form(2);
-		finish(node(0).cluster().publish("own", bytes(""), false, "no span"));
+		finish(InternalCluster.of(node(0).cluster()).publish("own", bytes(""), false, "no span"));
 		inject(node(1), new SerfMessage.UserEvent(50, "forged", bytes(""), false, SPAN + "\n"));
 		ask(QueryRequest.of("load", bytes("")).withTraceParent(SPAN.toUpperCase(Locale.ROOT)));
 		run(5);

@@ -14,6 +14,7 @@ import io.membership.TlsEngines;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.testing.TestCertificates;
 import org.junit.jupiter.api.AfterEach;
@@ -70,7 +71,7 @@ class TlsClusterTests {
 		MemberlistConfig config = MemberlistConfig.lan("member-" + this.members.size())
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
 			.withTransport((transport) -> transport.withTls(engines));
-		Cluster member = Cluster.create(ClusterConfig.of(config), this.transports);
+		Cluster member = InternalCluster.create(ClusterConfig.of(config), this.transports);
 		member.subscribe((event) -> {
 			if (event instanceof SerfEvent.User) {
 				this.receivers.add(config.name());

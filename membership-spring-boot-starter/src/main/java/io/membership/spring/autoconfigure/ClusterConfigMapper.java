@@ -5,6 +5,11 @@ import io.membership.cluster.EventsConfig;
 import io.membership.cluster.QueryLimits;
 import io.membership.cluster.RetentionConfig;
 import io.membership.cluster.SnapshotConfig;
+import io.membership.cluster.internal.config.DefaultClusterConfig;
+import io.membership.cluster.internal.config.DefaultCoalescing;
+import io.membership.cluster.internal.config.DefaultEventsConfig;
+import io.membership.cluster.internal.config.DefaultQueryLimits;
+import io.membership.cluster.internal.config.DefaultSnapshotConfig;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.spring.internal.properties.EventsProperties;
 import io.membership.spring.internal.properties.MembersProperties;
@@ -24,7 +29,7 @@ final class ClusterConfigMapper {
 	ClusterConfig map(MemberlistConfig gossip) {
 		MembershipProperties from = this.properties;
 		ClusterConfig defaults = ClusterConfig.of(gossip);
-		return new ClusterConfig(gossip, from.tags(), from.versions().serf(), members(defaults.members()), events(),
+		return new DefaultClusterConfig(gossip, from.tags(), from.versions().serf(), members(defaults.members()), events(),
 				queries(), defaults.broadcasts(), defaults.leave(), snapshot(), from.encryption().keyringFile(),
 				from.coordinates());
 	}
@@ -39,14 +44,14 @@ final class ClusterConfigMapper {
 	private EventsConfig events() {
 		EventsProperties from = this.properties.events();
 		EventsProperties.Coalesce coalesce = from.coalesce();
-		return new EventsConfig(PacketSizes.bytes("events.size-limit", from.sizeLimit()), from.buffer(),
-				from.replayOnJoin(), from.queueCapacity(), new EventsConfig.Coalescing(coalesce.memberPeriod(),
+		return new DefaultEventsConfig(PacketSizes.bytes("events.size-limit", from.sizeLimit()), from.buffer(),
+				from.replayOnJoin(), from.queueCapacity(), new DefaultCoalescing(coalesce.memberPeriod(),
 						coalesce.memberQuiescentPeriod(), coalesce.userPeriod(), coalesce.userQuiescentPeriod()));
 	}
 
 	private QueryLimits queries() {
 		QueriesProperties from = this.properties.queries();
-		return new QueryLimits(PacketSizes.bytes("queries.size-limit", from.sizeLimit()),
+		return new DefaultQueryLimits(PacketSizes.bytes("queries.size-limit", from.sizeLimit()),
 				PacketSizes.bytes("queries.response-size-limit", from.responseSizeLimit()),
 				PacketSizes.bytes("queries.stream-response-size-limit", from.streamResponseSizeLimit()),
 				from.timeoutMultiplier(), from.buffer());
@@ -54,7 +59,7 @@ final class ClusterConfigMapper {
 
 	private SnapshotConfig snapshot() {
 		SnapshotProperties from = this.properties.snapshot();
-		return new SnapshotConfig(from.path(), from.rejoinAfterLeave());
+		return new DefaultSnapshotConfig(from.path(), from.rejoinAfterLeave());
 	}
 
 }

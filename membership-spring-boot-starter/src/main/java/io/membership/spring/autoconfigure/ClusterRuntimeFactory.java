@@ -8,6 +8,8 @@ import io.membership.TlsEngines;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.GossipHooks;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.cluster.internal.config.DefaultGossipHooks;
 import io.membership.gossip.AliveDelegate;
 import io.membership.gossip.BroadcastDelegate;
 import io.membership.gossip.ConflictDelegate;
@@ -21,6 +23,7 @@ import io.membership.gossip.MetadataDelegate;
 import io.membership.gossip.PingDelegate;
 import io.membership.gossip.SeedProvider;
 import io.membership.gossip.UserDelegate;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.spring.internal.LocalNode;
@@ -136,16 +139,16 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 	}
 
 	private Memberlist createMemberlist() {
-		return Memberlist.create(memberlistConfig(), CompositeDelegates.of(this.beans), transports());
+		return InternalMemberlist.create(memberlistConfig(), CompositeDelegates.of(this.beans), transports());
 	}
 
 	private Cluster createCluster() {
 		refuseOccupiedDelegates();
 		ClusterConfig config = clusterConfig();
-		GossipHooks hooks = new GossipHooks(CompositeDelegates.merge(all(MergeDelegate.class).stream()),
+		GossipHooks hooks = new DefaultGossipHooks(CompositeDelegates.merge(all(MergeDelegate.class).stream()),
 				CompositeDelegates.alive(all(AliveDelegate.class).stream()),
 				CompositeDelegates.observer(all(GossipObserver.class).stream()));
-		return Cluster.create(config, hooks, transports());
+		return InternalCluster.create(config, hooks, transports());
 	}
 
 	private void refuseOccupiedDelegates() {

@@ -3,8 +3,8 @@ package io.membership.spring.autoconfigure;
 import java.util.function.Supplier;
 
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.Membership;
 import io.membership.gossip.NetworkConfig;
+import io.membership.gossip.internal.InternalMembership;
 
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.SpringProperties;
@@ -16,7 +16,7 @@ import org.springframework.core.SpringProperties;
  */
 final class MemberIdentity implements Runnable {
 
-	private final Membership member;
+	private final InternalMembership member;
 
 	private final Supplier<MemberlistConfig> source;
 
@@ -32,7 +32,7 @@ final class MemberIdentity implements Runnable {
 	 * @param derived what the source returned when the member was created
 	 * @param source maps the current properties on the current host
 	 */
-	MemberIdentity(Membership member, MemberlistConfig derived, Supplier<MemberlistConfig> source) {
+	MemberIdentity(InternalMembership member, MemberlistConfig derived, Supplier<MemberlistConfig> source) {
 		this.member = member;
 		this.source = source;
 		this.derivedName = derived.name().equals(member.name());

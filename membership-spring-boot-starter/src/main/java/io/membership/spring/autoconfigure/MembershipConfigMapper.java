@@ -15,6 +15,18 @@ import io.membership.gossip.PushPullConfig;
 import io.membership.gossip.SeedsConfig;
 import io.membership.gossip.SuspicionConfig;
 import io.membership.gossip.TransportConfig;
+import io.membership.gossip.internal.config.DefaultEncryptionConfig;
+import io.membership.gossip.internal.config.DefaultGossipConfig;
+import io.membership.gossip.internal.config.DefaultLimitsConfig;
+import io.membership.gossip.internal.config.DefaultMemberTableConfig;
+import io.membership.gossip.internal.config.DefaultMemberlistConfig;
+import io.membership.gossip.internal.config.DefaultNetworkConfig;
+import io.membership.gossip.internal.config.DefaultProbeConfig;
+import io.membership.gossip.internal.config.DefaultPushPullConfig;
+import io.membership.gossip.internal.config.DefaultRetry;
+import io.membership.gossip.internal.config.DefaultSeedsConfig;
+import io.membership.gossip.internal.config.DefaultSuspicionConfig;
+import io.membership.gossip.internal.config.DefaultTransportConfig;
 import io.membership.spring.internal.context.AddressProperty;
 import io.membership.spring.internal.context.EncryptionKeys;
 import io.membership.spring.internal.context.PropertyValues;
@@ -57,7 +69,7 @@ final class MembershipConfigMapper {
 			case WAN -> MemberlistConfig.wan(nodeName);
 			case LOCAL -> MemberlistConfig.local(nodeName);
 		};
-		return new MemberlistConfig(nodeName, or(from.clusterName(), "").strip(),
+		return new DefaultMemberlistConfig(nodeName, or(from.clusterName(), "").strip(),
 				or(from.metadata(), "").getBytes(StandardCharsets.UTF_8), from.events().queueCapacity(),
 				network(preset.network()), seeds(preset.seeds()), encryption(), gossip(preset.gossip()),
 				probe(preset.probe()), suspicion(preset.suspicion()), pushPull(preset.pushPull()),
@@ -73,7 +85,7 @@ final class MembershipConfigMapper {
 	private NetworkConfig network(NetworkConfig preset) {
 		MembershipProperties from = this.properties;
 		String advertise = from.advertiseAddress();
-		return new NetworkConfig(
+		return new DefaultNetworkConfig(
 				or(bindAddress(), preset.bindAddress()), from.bindPort(), StringUtils.hasText(advertise)
 						? AddressProperty.resolveReachable("advertise-address", advertise) : preset.advertiseAddress(),
 				from.advertisePort());
@@ -88,20 +100,20 @@ final class MembershipConfigMapper {
 
 	private SeedsConfig seeds(SeedsConfig preset) {
 		SeedsProperties.Retry from = this.properties.seeds().retry();
-		return new SeedsConfig(PropertyValues.withText(this.connection.getJoin()), preset.provider(),
-				new SeedsConfig.Retry(from.enabled(), from.initialDelay(), from.maxDelay(),
+		return new DefaultSeedsConfig(PropertyValues.withText(this.connection.getJoin()), preset.provider(),
+				new DefaultRetry(from.enabled(), from.initialDelay(), from.maxDelay(),
 						or(from.interval(), preset.retry().interval())));
 	}
 
 	private EncryptionConfig encryption() {
 		EncryptionProperties from = this.properties.encryption();
-		return new EncryptionConfig(EncryptionKeys.keyring(from, this.connection.getEncryptionKeys()),
+		return new DefaultEncryptionConfig(EncryptionKeys.keyring(from, this.connection.getEncryptionKeys()),
 				from.verifyIncoming(), from.verifyOutgoing());
 	}
 
 	private GossipConfig gossip(GossipConfig preset) {
 		GossipProperties from = this.properties.gossip();
-		return new GossipConfig(or(from.interval(), preset.interval()), or(from.nodes(), preset.nodes()),
+		return new DefaultGossipConfig(or(from.interval(), preset.interval()), or(from.nodes(), preset.nodes()),
 				or(from.toTheDeadTime(), preset.toTheDeadTime()),
 				or(from.retransmitMultiplier(), preset.retransmitMultiplier()), preset.immediate(),
 				PacketSizes.bytes("gossip.udp-buffer-size", from.udpBufferSize()), preset.userBroadcastShare(),
@@ -110,25 +122,25 @@ final class MembershipConfigMapper {
 
 	private ProbeConfig probe(ProbeConfig preset) {
 		ProbeProperties from = this.properties.probe();
-		return new ProbeConfig(or(from.interval(), preset.interval()), or(from.timeout(), preset.timeout()),
+		return new DefaultProbeConfig(or(from.interval(), preset.interval()), or(from.timeout(), preset.timeout()),
 				or(from.indirectChecks(), preset.indirectChecks()), from.tcpFallback(), from.tcpFallbackDisabledFor(),
 				from.awarenessMaxMultiplier(), from.exitWatch());
 	}
 
 	private SuspicionConfig suspicion(SuspicionConfig preset) {
 		SuspicionProperties from = this.properties.suspicion();
-		return new SuspicionConfig(or(from.multiplier(), preset.multiplier()), from.maxTimeoutMultiplier(),
+		return new DefaultSuspicionConfig(or(from.multiplier(), preset.multiplier()), from.maxTimeoutMultiplier(),
 				from.stallGuard(), preset.accusationShare());
 	}
 
 	private PushPullConfig pushPull(PushPullConfig preset) {
 		PushPullProperties from = this.properties.pushPull();
-		return new PushPullConfig(or(from.interval(), preset.interval()), preset.userStateTimeout());
+		return new DefaultPushPullConfig(or(from.interval(), preset.interval()), preset.userStateTimeout());
 	}
 
 	private TransportConfig transport(TransportConfig preset) {
 		TransportProperties from = this.properties.transport();
-		return new TransportConfig(or(from.tcpTimeout(), preset.tcpTimeout()), from.compression(),
+		return new DefaultTransportConfig(or(from.tcpTimeout(), preset.tcpTimeout()), from.compression(),
 				PropertyValues.withText(from.cidrsAllowed()).stream().map(CidrBlock::parse).toList(),
 				from.skipInboundLabelCheck(), from.maxInboundStreams(), from.maxInboundStreamsPerAddress(),
 				preset.inboundByteBudget(), preset.tls(), from.packets());
@@ -136,12 +148,12 @@ final class MembershipConfigMapper {
 
 	private MemberTableConfig members(MemberTableConfig preset) {
 		MembersProperties from = this.properties.members();
-		return new MemberTableConfig(from.max(), or(from.deadNodeReclaimTime(), preset.deadNodeReclaimTime()),
+		return new DefaultMemberTableConfig(from.max(), or(from.deadNodeReclaimTime(), preset.deadNodeReclaimTime()),
 				from.deadMemberRetention());
 	}
 
 	private LimitsConfig limits() {
-		return new LimitsConfig(this.properties.limits().memory().toBytes());
+		return new DefaultLimitsConfig(this.properties.limits().memory().toBytes());
 	}
 
 	private static <T> T or(@Nullable T value, T preset) {

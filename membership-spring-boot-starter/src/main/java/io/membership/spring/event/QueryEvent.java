@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.Internal;
 import io.membership.cluster.ReceivedQuery;
 import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
@@ -104,7 +103,6 @@ public final class QueryEvent extends ApplicationEvent {
 	 * Returns the sender's trace context.
 	 * @return the W3C traceparent header, or {@code null} if there is none
 	 */
-	@Internal
 	public @Nullable String traceParent() {
 		return this.query.traceParent().orElse(null);
 	}

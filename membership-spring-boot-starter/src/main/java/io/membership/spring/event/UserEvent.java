@@ -2,7 +2,6 @@ package io.membership.spring.event;
 
 import java.nio.charset.StandardCharsets;
 
-import io.membership.Internal;
 import io.membership.cluster.SerfEvent;
 import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +72,6 @@ public final class UserEvent extends ApplicationEvent {
 	 * Returns the sender's trace context.
 	 * @return the W3C traceparent header, or {@code null} if there is none
 	 */
-	@Internal
 	public @Nullable String traceParent() {
 		return this.event.traceParent();
 	}

@@ -17,11 +17,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.membership.ClusterMember;
-import io.membership.cluster.Cluster;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.Membership;
 import io.membership.internal.SafeText;
 import io.membership.spring.ClusterTemplate;
@@ -86,7 +86,7 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 	@Override
 	public CompletableFuture<@Nullable Void> publish(String name, @Nullable Object payload) {
 		byte[] encoded = this.payloads.encode(payload);
-		Cluster cluster = cluster();
+		InternalCluster cluster = cluster();
 		CompletableFuture<@Nullable Void> sent = this.observer.publish(name,
 				(span) -> cluster.publish(name, encoded, false, span));
 		// whether a full queue is known by now depends on timing, so that error stays in
@@ -171,7 +171,7 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 		return (T) this.payloads.decode(answer, type);
 	}
 
-	private Cluster cluster() {
+	private InternalCluster cluster() {
 		Assert.state(this.node.memberlist().isRunning(),
 				"The member is not running. Send messages after the application context has started and before its beans are destroyed");
 		return this.node.cluster()

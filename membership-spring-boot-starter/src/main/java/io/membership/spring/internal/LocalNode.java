@@ -7,11 +7,12 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.cluster.Cluster;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.gossip.Member;
-import io.membership.gossip.Memberlist;
 import io.membership.gossip.Membership;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.InternalMembership;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,13 +21,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param membership the member
  */
-public record LocalNode(Membership membership) {
+public record LocalNode(InternalMembership membership) {
+
+	public LocalNode(Membership membership) {
+		this(InternalMembership.of(membership));
+	}
 
 	/**
 	 * Returns the gossip layer of the member, which is present with both protocols.
 	 * @return the member of the gossip cluster
 	 */
-	public Memberlist memberlist() {
+	public InternalMemberlist memberlist() {
 		return this.membership.memberlist();
 	}
 
@@ -34,8 +39,8 @@ public record LocalNode(Membership membership) {
 	 * Returns the cluster if the member speaks Serf's protocol.
 	 * @return the cluster; empty with memberlist's protocol
 	 */
-	public Optional<Cluster> cluster() {
-		return (this.membership instanceof Cluster cluster) ? Optional.of(cluster) : Optional.empty();
+	public Optional<InternalCluster> cluster() {
+		return (this.membership instanceof InternalCluster cluster) ? Optional.of(cluster) : Optional.empty();
 	}
 
 	/**
@@ -44,7 +49,7 @@ public record LocalNode(Membership membership) {
 	 * @return the member, or empty if it is unknown
 	 */
 	public Optional<ClusterMember> member(String name) {
-		return (this.membership instanceof Cluster cluster) ? cluster.member(name)
+		return (this.membership instanceof InternalCluster cluster) ? cluster.member(name)
 				: memberlist().member(name).map(Member::toClusterMember);
 	}
 
@@ -61,7 +66,7 @@ public record LocalNode(Membership membership) {
 	}
 
 	private int count(MemberStatus status) {
-		return (this.membership instanceof Cluster cluster) ? cluster.metrics().members(status)
+		return (this.membership instanceof InternalCluster cluster) ? cluster.metrics().members(status)
 				: memberlist().count(status);
 	}
 
@@ -73,7 +78,7 @@ public record LocalNode(Membership membership) {
 	 * protocol
 	 */
 	public Optional<Duration> roundTrip(String name) {
-		if (!(this.membership instanceof Cluster cluster) || name.equals(cluster.name())
+		if (!(this.membership instanceof InternalCluster cluster) || name.equals(cluster.name())
 				|| cluster.member(name).filter(ClusterMember::isPresent).isEmpty()) {
 			return Optional.empty();
 		}
@@ -98,7 +103,7 @@ public record LocalNode(Membership membership) {
 	 * @return completes when the leave has been gossiped, or fails after the timeout
 	 */
 	public CompletableFuture<? extends @Nullable Object> leave(Duration timeout) {
-		return (this.membership instanceof Cluster cluster) ? cluster.leave() : memberlist().leave(timeout);
+		return (this.membership instanceof InternalCluster cluster) ? cluster.leave() : memberlist().leave(timeout);
 	}
 
 	/**
@@ -107,7 +112,7 @@ public record LocalNode(Membership membership) {
 	 * @return the timeout plus the time for which the member keeps answering afterward
 	 */
 	public Duration leaveLimit(Duration timeout) {
-		return (this.membership instanceof Cluster cluster) ? timeout.plus(cluster.config().leave().propagateDelay())
+		return (this.membership instanceof InternalCluster cluster) ? timeout.plus(cluster.config().leave().propagateDelay())
 				: timeout;
 	}
 

@@ -11,8 +11,8 @@ import java.util.Map;
 import io.membership.ConfigException;
 import io.membership.Keyring;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.EventsConfig;
-import io.membership.cluster.QueryLimits;
+import io.membership.cluster.internal.config.DefaultCoalescing;
+import io.membership.cluster.internal.config.DefaultQueryLimits;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.spring.internal.properties.MembershipProperties;
 import org.junit.jupiter.api.Test;
@@ -41,8 +41,8 @@ class ClusterPropertiesTests {
 	void everyPropertyReachesItsSetting() {
 		ClusterConfig config = map(everySetting());
 		assertThat(config.tags()).isEqualTo(Map.of("role", "web", "Zone-1", "a b"));
-		assertThat(config.queries()).isEqualTo(new QueryLimits(2048, 512, 4096, 7, 8));
-		assertThat(config.events().coalescing()).isEqualTo(new EventsConfig.Coalescing(Duration.ofSeconds(1),
+		assertThat(config.queries()).isEqualTo(new DefaultQueryLimits(2048, 512, 4096, 7, 8));
+		assertThat(config.events().coalescing()).isEqualTo(new DefaultCoalescing(Duration.ofSeconds(1),
 				Duration.ofSeconds(2), Duration.ofSeconds(3), Duration.ofSeconds(4)));
 		assertThat(config.snapshot().path()).isEqualTo(Path.of("some", "snapshot"));
 		assertThat(config.events().sizeLimit()).isEqualTo(9216);

@@ -8,6 +8,7 @@ import java.util.Map;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.AliveDelegate;
 import io.membership.gossip.ConflictDelegate;
 import io.membership.gossip.Delegates;
@@ -20,6 +21,7 @@ import io.membership.gossip.Membership;
 import io.membership.gossip.MergeDelegate;
 import io.membership.gossip.PingDelegate;
 import io.membership.gossip.UserDelegate;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.spring.autoconfigure.actuate.MembershipEndpointAutoConfiguration;
@@ -236,8 +238,8 @@ class MembershipAutoConfigurationTests {
 
 	@Test
 	void twoUserDefinedMembersAreLeftAlone() {
-		Memberlist first = mock(Memberlist.class);
-		Memberlist second = mock(Memberlist.class);
+		Memberlist first = mock(InternalMemberlist.class);
+		Memberlist second = mock(InternalMemberlist.class);
 		this.runner.withBean("first", Memberlist.class, () -> first)
 			.withBean("second", Memberlist.class, () -> second)
 			.run((context) -> {
@@ -332,7 +334,7 @@ class MembershipAutoConfigurationTests {
 
 	@Test
 	void aUserDefinedEndpointReplacesTheDefault() {
-		ClusterEndpoint own = new ClusterEndpoint(new LocalNode(mock(Memberlist.class)), new TagSanitizer(List.of()),
+		ClusterEndpoint own = new ClusterEndpoint(new LocalNode(mock(InternalMemberlist.class)), new TagSanitizer(List.of()),
 				List.of());
 		this.runner.withPropertyValues("management.endpoints.web.exposure.include=cluster")
 			.withBean("own", ClusterEndpoint.class, () -> own)
@@ -424,7 +426,7 @@ class MembershipAutoConfigurationTests {
 		Cluster ownCluster() {
 			MemberlistConfig gossip = MemberlistConfig.local("own")
 				.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
-			return Cluster.create(ClusterConfig.of(gossip), new NettyTransportFactory());
+			return InternalCluster.create(ClusterConfig.of(gossip), new NettyTransportFactory());
 		}
 
 	}

@@ -12,9 +12,9 @@ final class SettingsOf {
 	}
 
 	/** Names the settings that have the same value in both. */
-	static List<String> leftAt(Record defaults, Record config) {
+	static List<String> leftAt(Object defaults, Object config) {
 		List<String> same = new ArrayList<>();
-		compare("", defaults, config, same);
+		compare("", (Record) defaults, (Record) config, same);
 		return same;
 	}
 

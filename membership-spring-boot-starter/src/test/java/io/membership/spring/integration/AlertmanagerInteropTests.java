@@ -4,6 +4,7 @@ import java.nio.file.Path;
 
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.wire.MessageType;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.TestCertificates;
@@ -33,7 +34,7 @@ class AlertmanagerInteropTests {
 
 	private ConfigurableApplicationContext application;
 
-	private Memberlist member;
+	private InternalMemberlist member;
 
 	private Alertmanager alertmanager;
 
@@ -48,7 +49,7 @@ class AlertmanagerInteropTests {
 					bundle + "truststore.certificate=" + files + "ca.pem", "--membership.node-name=application",
 					"--membership.bind-address=127.0.0.1", "--membership.bind-port=0", "--membership.profile=local",
 					"--spring.main.banner-mode=off");
-		this.member = this.application.getBean(Memberlist.class);
+		this.member = InternalMemberlist.of(this.application.getBean(Memberlist.class));
 		this.alertmanager = new Alertmanager(this.folder, address());
 		this.alertmanager.start();
 		await("both to see each other").until(() -> this.member.gossipMembers().size() == 2

@@ -14,6 +14,7 @@ import io.membership.MemberStatus;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.event.MemberEvent;
@@ -155,10 +156,10 @@ class ClusterIntegrationTests {
 	/** Several rounds of probing, in which each is asked by the other. */
 	private static void awaitProbes(Memberlist... members) {
 		long[] before = Arrays.stream(members)
-			.mapToLong((member) -> member.metrics().probes(ProbeOutcome.DIRECT))
+			.mapToLong((member) -> InternalMemberlist.of(member).metrics().probes(ProbeOutcome.DIRECT))
 			.toArray();
 		await("three probes by each member").until(() -> IntStream.range(0, members.length)
-			.allMatch((i) -> members[i].metrics().probes(ProbeOutcome.DIRECT) >= before[i] + 3));
+			.allMatch((i) -> InternalMemberlist.of(members[i]).metrics().probes(ProbeOutcome.DIRECT) >= before[i] + 3));
 	}
 
 	private static long lines(CapturedOutput output) {

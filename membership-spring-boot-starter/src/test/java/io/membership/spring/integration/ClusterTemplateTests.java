@@ -17,6 +17,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.OnQuery;
@@ -83,7 +84,7 @@ class ClusterTemplateTests {
 		assertThat(b.self().tags()).isEqualTo(Map.of("role", "worker", "version", "2"));
 		b.removeTags("role");
 		eventually(() -> assertThat(a.member("b").orElseThrow().tags()).isEqualTo(Map.of("version", "2")));
-		this.contexts.get(2).getBean(Cluster.class).announceLeave();
+		InternalCluster.of(this.contexts.get(2).getBean(Cluster.class)).announceLeave();
 		eventually(() -> assertThat(a.members()).extracting(ClusterMember::name).containsExactly("a", "b"));
 		assertThat(this.contexts.get(0).getBean(Cluster.class).members()).isEqualTo(a.members());
 		assertThat(a.allMembers()).hasSize(3);
@@ -243,7 +244,7 @@ class ClusterTemplateTests {
 		Handlers handlers = this.contexts.get(1).getBean(Handlers.class);
 		Cluster callee = this.contexts.get(1).getBean(Cluster.class);
 		List<CompletableFuture<String>> calls = askMany(a, "b", "blocking", 60);
-		eventually(() -> assertThat(callee.metrics().count(ClusterMetrics.Counter.QUERIES)).isEqualTo(60));
+		eventually(() -> assertThat(InternalCluster.of(callee).metrics().count(ClusterMetrics.Counter.QUERIES)).isEqualTo(60));
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(this.contexts.get(1)::close,
 				(task) -> new Thread(task).start());
 		eventually(() -> assertThat(a.members()).hasSize(1));

@@ -6,6 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.spring.ClusterTemplate;
@@ -64,7 +65,7 @@ class SecondNetworkTests {
 		@Bean(defaultCandidate = false, initMethod = "start")
 		@Qualifier("wan")
 		Cluster wanCluster(TransportFactory transports) {
-			return Cluster.create(ClusterConfig.of(MemberlistConfig.wan("wan")
+			return InternalCluster.create(ClusterConfig.of(MemberlistConfig.wan("wan")
 				.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))),
 					transports);
 		}

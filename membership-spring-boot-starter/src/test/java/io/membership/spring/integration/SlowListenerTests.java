@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import io.membership.cluster.Cluster;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
@@ -137,7 +138,7 @@ class SlowListenerTests {
 	}
 
 	private static long merged(ConfigurableApplicationContext context) {
-		return context.getBean(Memberlist.class).metrics().listeners().merged();
+		return InternalMemberlist.of(context.getBean(Memberlist.class)).metrics().listeners().merged();
 	}
 
 	/** Returns when the burst waits behind the one event whose listener blocks. */

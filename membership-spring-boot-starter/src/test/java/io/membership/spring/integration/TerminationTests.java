@@ -14,6 +14,7 @@ import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.ApplicationProcess;
@@ -48,7 +49,7 @@ class TerminationTests {
 	void startObserver() throws Exception {
 		MemberlistConfig gossip = MemberlistConfig.local("observer")
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
-		this.observer = Cluster.create(ClusterConfig.of(gossip), NettyTransportFactory.shared());
+		this.observer = InternalCluster.create(ClusterConfig.of(gossip), NettyTransportFactory.shared());
 		this.observer.subscribe((event) -> {
 			if (event instanceof SerfEvent.MembersChanged change && !change.type().isSuspicion()
 					&& change.members().stream().anyMatch((member) -> member.name().equals(APPLICATION))) {

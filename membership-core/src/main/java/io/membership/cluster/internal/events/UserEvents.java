@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
-import io.membership.cluster.EventsConfig;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.MessageTooLargeException;
@@ -20,6 +19,7 @@ import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.EventDispatcher;
 import io.membership.cluster.internal.base.LamportBuffer;
+import io.membership.cluster.internal.config.DefaultEventsConfig;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.RateLimit;
@@ -193,7 +193,7 @@ public final class UserEvents {
 	 */
 	private boolean isOversized(SerfMessage.UserEvent event) {
 		boolean oversized = event.name().length()
-				+ WireBytes.orEmpty(event.payload()).length > EventsConfig.SANE_SIZE_LIMIT;
+				+ WireBytes.orEmpty(event.payload()).length > DefaultEventsConfig.SANE_SIZE_LIMIT;
 		if (oversized) {
 			this.context.metrics().increment(ClusterMetrics.Counter.UNDECODABLE);
 		}

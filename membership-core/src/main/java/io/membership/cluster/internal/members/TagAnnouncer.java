@@ -6,10 +6,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 import io.membership.cluster.Cluster;
-import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.internal.AnnouncedTags;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.LocalTags;
+import io.membership.cluster.internal.config.DefaultClusterConfig;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.node.ChannelSupport;
 import io.membership.internal.SafeText;
@@ -109,7 +109,7 @@ public final class TagAnnouncer implements ChannelSupport {
 	}
 
 	private byte[] encode(Map<String, String> announced) {
-		return ClusterConfig.encodeTags(announced, this.context.config().protocolVersion());
+		return DefaultClusterConfig.encodeTags(announced, this.context.config().protocolVersion());
 	}
 
 	private static Map<String, String> withTag(Map<String, String> tags, long channels) {

@@ -18,10 +18,10 @@ import io.membership.cluster.internal.members.ClusterView;
 import io.membership.cluster.internal.members.Coordinates;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
-import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.UserDelegate;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.LayerContext;
 import io.membership.gossip.internal.node.ProtocolLayer;
 import io.membership.internal.runtime.LimitedExecutor;
@@ -60,7 +60,7 @@ final class ClusterCore implements ProtocolLayer {
 
 	private final PersistentParts persistent;
 
-	private @Nullable Memberlist memberlist;
+	private @Nullable InternalMemberlist memberlist;
 
 	/** Set once the sockets are bound. */
 	private volatile @Nullable ClusterParts parts;
@@ -85,7 +85,7 @@ final class ClusterCore implements ProtocolLayer {
 	}
 
 	/** Sets the gossip layer below, before the start. */
-	void memberlist(Memberlist created) {
+	void memberlist(InternalMemberlist created) {
 		this.memberlist = created;
 	}
 
@@ -210,7 +210,7 @@ final class ClusterCore implements ProtocolLayer {
 		return Objects.requireNonNull(this.parts, "not started");
 	}
 
-	private Memberlist memberlist() {
+	private InternalMemberlist memberlist() {
 		return Objects.requireNonNull(this.memberlist, "not created");
 	}
 

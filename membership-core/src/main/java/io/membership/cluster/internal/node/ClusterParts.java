@@ -41,7 +41,7 @@ import io.membership.cluster.internal.query.QueryReceiver;
 import io.membership.cluster.internal.query.QuerySender;
 import io.membership.cluster.internal.query.QueryStreams;
 import io.membership.cluster.internal.query.Replies;
-import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.LayerContext;
 import io.membership.internal.runtime.LoopCalls;
 import io.membership.internal.runtime.MemoryBudget;
@@ -108,7 +108,7 @@ final class ClusterParts {
 	 * @param replyListeners runs the listeners of this member's queries
 	 * @param before the parts of the member's previous run, if there was one
 	 */
-	ClusterParts(ClusterContext context, LayerContext gossip, Memberlist memberlist, PersistentParts persistent,
+	ClusterParts(ClusterContext context, LayerContext gossip, InternalMemberlist memberlist, PersistentParts persistent,
 			Executor listeners, Executor replyListeners, @Nullable ClusterParts before) {
 		ClusterConfig config = context.config();
 		Lifecycle lifecycle = persistent.lifecycle();

@@ -29,8 +29,10 @@ import io.membership.cluster.QueryRequest;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.SerfListener;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.cluster.internal.TraceParent;
 import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.config.DefaultClusterConfig;
 import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.cluster.internal.events.EventContent;
 import io.membership.cluster.internal.keys.ClusterKeys;
@@ -43,9 +45,9 @@ import io.membership.cluster.internal.query.QueryTimeout;
 import io.membership.cluster.internal.query.RefusedQuery;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.gossip.JoinResult;
-import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.NetworkConfig;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.LoopCalls;
@@ -57,13 +59,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Implements {@link Cluster} by passing calls from application threads to the event loop.
  */
-public final class DefaultCluster implements Cluster {
+public final class DefaultCluster implements InternalCluster {
 
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
 	private final ClusterCore core;
 
-	private final Memberlist memberlist;
+	private final InternalMemberlist memberlist;
 
 	private final MemberReader reader;
 
@@ -80,7 +82,7 @@ public final class DefaultCluster implements Cluster {
 
 	}
 
-	private DefaultCluster(ClusterCore core, Memberlist memberlist) {
+	private DefaultCluster(ClusterCore core, InternalMemberlist memberlist) {
 		this.core = core;
 		this.memberlist = memberlist;
 		this.reader = new MemberReader(core.persistent().view(), memberlist);
@@ -88,18 +90,18 @@ public final class DefaultCluster implements Cluster {
 				this::failedNames, this::isGoneForGood);
 	}
 
-	public static Cluster create(ClusterConfig config, GossipHooks hooks, TransportFactory transports) {
+	public static InternalCluster create(ClusterConfig config, GossipHooks hooks, TransportFactory transports) {
 		config.check();
 		ClusterCore core = new ClusterCore(config, hooks,
 				MemoryBudget.of(config.memberlist().limits().memory(), transports.maxMemory()));
 		MemberlistConfig gossip = config.memberlist()
-			.withMetadata(ClusterConfig.encodeTags(config.tags(), config.protocolVersion()))
-			.withVersions((versions) -> versions.withDelegateMin(ClusterConfig.PROTOCOL_MIN)
-				.withDelegateMax(ClusterConfig.PROTOCOL_MAX)
+			.withMetadata(DefaultClusterConfig.encodeTags(config.tags(), config.protocolVersion()))
+			.withVersions((versions) -> versions.withDelegateMin(DefaultClusterConfig.PROTOCOL_MIN)
+				.withDelegateMax(DefaultClusterConfig.PROTOCOL_MAX)
 				.withDelegateCurrent(config.protocolVersion()));
-		Memberlist memberlist = DefaultMemberlist.create(gossip, core, transports);
+		InternalMemberlist memberlist = DefaultMemberlist.create(gossip, core, transports);
 		core.memberlist(memberlist);
-		Cluster cluster = new DefaultCluster(core, memberlist);
+		InternalCluster cluster = new DefaultCluster(core, memberlist);
 		memberlist.whenFailed((cause) -> cluster.shutdown());
 		return cluster;
 	}
@@ -294,7 +296,7 @@ public final class DefaultCluster implements Cluster {
 	}
 
 	@Override
-	public Memberlist memberlist() {
+	public InternalMemberlist memberlist() {
 		return this.memberlist;
 	}
 

@@ -7,12 +7,13 @@ import java.util.List;
 import io.membership.MemberChange;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.query.IncomingQuery;
+import io.membership.gossip.internal.delegate.Notice;
 import io.membership.internal.runtime.Mailbox;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what happens to events when the mailbox of a listener is full. Coalesces
- * changes of one member into their {@linkplain MemberChange#netEffect net effect}, keeps
+ * changes of one member into their {@linkplain Notice#netEffect net effect}, keeps
  * only the latest conflict about this member's name, and drops user events and queries.
  */
 final class EventRule implements Mailbox.Rule<SerfEvent> {
@@ -52,7 +53,7 @@ final class EventRule implements Mailbox.Rule<SerfEvent> {
 	@Override
 	public SerfEvent merge(SerfEvent first, SerfEvent last) {
 		if (first instanceof SerfEvent.MembersChanged before && last instanceof SerfEvent.MembersChanged after) {
-			return new SerfEvent.MembersChanged(before.type().netEffect(after.type()), after.members());
+			return new SerfEvent.MembersChanged(Notice.netEffect(before.type(), after.type()), after.members());
 		}
 		return last;
 	}

@@ -13,6 +13,7 @@ import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
+import io.membership.cluster.internal.config.DefaultQueryRequest;
 import io.membership.cluster.internal.keys.KeyTransport;
 import io.membership.gossip.EncryptionConfig;
 import io.membership.internal.wire.SerfCodec;
@@ -56,7 +57,7 @@ public final class KeyRounds implements KeyTransport {
 		// without encryption, the members refuse as in Serf, and the key stays secret
 		byte[] payload = this.encryption.keyring().isEmpty() ? SerfCodec.encode(new SerfMessage.KeyRequest(new byte[0]))
 				: request.payload();
-		QueryRequest query = QueryRequest.of(QueryRequest.INTERNAL_PREFIX + request.operation(), payload)
+		QueryRequest query = QueryRequest.of(DefaultQueryRequest.INTERNAL_PREFIX + request.operation(), payload)
 			.toNodes(request.nodes())
 			.withRelayFactor(request.relayFactor());
 		Countdown countdown = new Countdown(request.expected());

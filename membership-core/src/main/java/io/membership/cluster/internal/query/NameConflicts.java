@@ -17,6 +17,7 @@ import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.EventDispatcher;
 import io.membership.cluster.internal.base.Lifecycle;
+import io.membership.cluster.internal.config.DefaultQueryRequest;
 import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.Members;
 import io.membership.gossip.Member;
@@ -115,7 +116,7 @@ public final class NameConflicts {
 		logger.atLevel(this.warns ? Level.WARN : Level.DEBUG)
 			.log("The node at {} uses the name of this member, {}; asking the cluster which of the two it knows",
 					Addresses.format(other), SafeText.of(this.context.name()));
-		QueryRequest request = QueryRequest.of(QueryRequest.INTERNAL_PREFIX + QUERY,
+		QueryRequest request = QueryRequest.of(DefaultQueryRequest.INTERNAL_PREFIX + QUERY,
 				this.context.name().getBytes(StandardCharsets.UTF_8));
 		this.queries.ask(request, new QueryListener() {
 		}).result().whenComplete((result, failure) -> this.context.runtime().execute(() -> {

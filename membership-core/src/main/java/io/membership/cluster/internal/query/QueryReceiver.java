@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-import io.membership.cluster.QueryRequest;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.Broadcasts;
@@ -14,6 +13,7 @@ import io.membership.cluster.internal.base.EventDispatcher;
 import io.membership.cluster.internal.base.LamportBuffer;
 import io.membership.cluster.internal.base.LamportClock;
 import io.membership.cluster.internal.base.LocalTags;
+import io.membership.cluster.internal.config.DefaultQueryRequest;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.LimitedExecutor;
 import io.membership.internal.runtime.MemoryBudget;
@@ -163,12 +163,12 @@ public final class QueryReceiver {
 		if (!query.noBroadcast()) {
 			this.eventDispatcher.queried(query.ltime());
 		}
-		if (!query.name().startsWith(QueryRequest.INTERNAL_PREFIX)) {
+		if (!query.name().startsWith(DefaultQueryRequest.INTERNAL_PREFIX)) {
 			this.eventDispatcher.dispatch(new SerfEvent.Query(incoming));
 			return;
 		}
 		Consumer<IncomingQuery> handler = this.internal
-			.get(query.name().substring(QueryRequest.INTERNAL_PREFIX.length()));
+			.get(query.name().substring(DefaultQueryRequest.INTERNAL_PREFIX.length()));
 		if (handler != null) {
 			handler.accept(incoming);
 		}

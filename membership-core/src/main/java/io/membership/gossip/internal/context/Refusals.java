@@ -92,7 +92,7 @@ public final class Refusals {
 	public List<Diagnosis.Refusal> latest() {
 		List<Diagnosis.Refusal> all = new ArrayList<>();
 		this.peers.forEach(
-				(reason, known) -> all.add(new Diagnosis.Refusal(reason, this.metrics.drops(reason), known.latest())));
+				(reason, known) -> all.add(new Diagnosis.Refusal(reason.name(), this.metrics.drops(reason), known.latest())));
 		return all;
 	}
 

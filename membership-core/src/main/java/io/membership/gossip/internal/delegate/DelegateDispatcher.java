@@ -15,6 +15,7 @@ import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MergeDelegate;
 import io.membership.gossip.PingDelegate;
 import io.membership.gossip.UserDelegate;
+import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.node.ProtocolLayer;
 import io.membership.gossip.internal.rules.VersionRules;
@@ -144,7 +145,7 @@ public final class DelegateDispatcher {
 			return;
 		}
 		Member existing = node.member();
-		Member other = new Member(alive.node(), address, MemberStatus.ALIVE, WireBytes.orEmpty(alive.meta()),
+		Member other = new DefaultMember(alive.node(), address, MemberStatus.ALIVE, WireBytes.orEmpty(alive.meta()),
 				alive.incarnation(), VersionRules.versions(alive.vsn()), this.context.runtime().wallClock());
 		call(() -> conflict.conflict(existing, other), 0);
 	}

@@ -10,6 +10,19 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Notice {
 
 	/**
+	 * Returns the net effect of a series of changes of one member that begins with this
+	 * one. A listener receives it instead of the series if its mailbox is full.
+	 * @param last the last change of the series
+	 * @return the single change that replaces the series
+	 */
+	static MemberChange netEffect(MemberChange first, MemberChange last) {
+		if (last == first || last == MemberChange.LEFT || last == MemberChange.FAILED || last == MemberChange.REAPED) {
+			return last;
+		}
+		return (first == MemberChange.JOINED || first == MemberChange.REAPED) ? MemberChange.JOINED : MemberChange.UPDATED;
+	}
+
+	/**
 	 * A member has changed.
 	 *
 	 * @param event the change
@@ -58,7 +71,7 @@ public sealed interface Notice {
 			if (!(first instanceof Change before) || !(last instanceof Change after)) {
 				return last;
 			}
-			MemberChange net = before.event().type().netEffect(after.event().type());
+			MemberChange net = Notice.netEffect(before.event().type(), after.event().type());
 			Member member = after.event().member();
 			// No event reports that gossip forgets a member, so members that came and
 			// went would pile up.

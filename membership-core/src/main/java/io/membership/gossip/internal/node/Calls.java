@@ -12,7 +12,7 @@ import io.membership.Addresses;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.JoinResult;
-import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.config.DefaultMemberlistConfig;
 import io.membership.gossip.internal.send.PacketSender;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.LoopCalls;
@@ -56,7 +56,7 @@ public final class Calls {
 	}
 
 	CompletableFuture<Void> updateMetadata(byte[] changed) {
-		MemberlistConfig.checkMetadata(changed);
+		DefaultMemberlistConfig.checkMetadata(changed);
 		byte[] copy = changed.clone();
 		return this.calls.call((result) -> announce(copy, result));
 	}

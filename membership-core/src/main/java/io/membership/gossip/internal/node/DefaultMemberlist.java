@@ -29,6 +29,7 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.NetworkConfig;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.MemoryBudget;
@@ -39,7 +40,7 @@ import io.membership.internal.runtime.TransportFactory;
  * Implements {@link Memberlist} by passing calls from application threads to the event
  * loop.
  */
-public final class DefaultMemberlist implements Memberlist {
+public final class DefaultMemberlist implements InternalMemberlist {
 
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -54,7 +55,7 @@ public final class DefaultMemberlist implements Memberlist {
 		this.calls = calls;
 	}
 
-	public static Memberlist create(MemberlistConfig config, Delegates delegates, TransportFactory transports) {
+	public static InternalMemberlist create(MemberlistConfig config, Delegates delegates, TransportFactory transports) {
 		config.check();
 		return of(new GossipCore(config, delegates, null, transports, InetAddress::getAllByName));
 	}
@@ -67,12 +68,12 @@ public final class DefaultMemberlist implements Memberlist {
 	 * @return the member
 	 * @throws ConfigException if a setting is invalid or contradicts another one
 	 */
-	public static Memberlist create(MemberlistConfig config, ProtocolLayer layer, TransportFactory transports) {
+	public static InternalMemberlist create(MemberlistConfig config, ProtocolLayer layer, TransportFactory transports) {
 		config.check();
 		return of(new GossipCore(config, layer.delegates(), layer, transports, InetAddress::getAllByName));
 	}
 
-	private static Memberlist of(GossipCore core) {
+	private static InternalMemberlist of(GossipCore core) {
 		return new DefaultMemberlist(core, core.calls());
 	}
 
@@ -128,7 +129,7 @@ public final class DefaultMemberlist implements Memberlist {
 	}
 
 	@Override
-	public Memberlist memberlist() {
+	public InternalMemberlist memberlist() {
 		return this;
 	}
 

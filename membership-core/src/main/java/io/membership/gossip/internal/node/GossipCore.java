@@ -22,8 +22,10 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.MetadataDelegate;
 import io.membership.gossip.NetworkConfig;
+import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.address.LocalAddress;
+import io.membership.gossip.internal.config.DefaultMemberlistConfig;
 import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.gossip.internal.delegate.Notice;
 import io.membership.gossip.internal.rules.VersionRules;
@@ -225,7 +227,7 @@ public final class GossipCore {
 		}
 		setRunning(started);
 		// makes the local member visible to readers; the event loop repeats this
-		this.view.put(new Member(this.config.name(), local.advertised(), MemberStatus.ALIVE,
+		this.view.put(new DefaultMember(this.config.name(), local.advertised(), MemberStatus.ALIVE,
 				(provided != null) ? provided : this.config.metadata(), 1, VersionRules.announced(this.config),
 				transport.runtime().wallClock()));
 		transport.runtime().execute(() -> begin(started, provided));
@@ -258,8 +260,8 @@ public final class GossipCore {
 		if (delegate == null) {
 			return this.config.metadata();
 		}
-		byte[] metadata = delegate.metadata(MemberlistConfig.MAX_METADATA_BYTES).clone();
-		MemberlistConfig.checkMetadata(metadata);
+		byte[] metadata = delegate.metadata(DefaultMemberlistConfig.MAX_METADATA_BYTES).clone();
+		DefaultMemberlistConfig.checkMetadata(metadata);
 		return metadata;
 	}
 

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.send.BroadcastQueues;
 import io.membership.gossip.internal.state.NameOwnerCheck;
@@ -21,11 +22,11 @@ import io.membership.internal.runtime.MemoryBudget;
 /** The parts of a member that its {@link ProtocolLayer} may use. */
 public final class LayerContext {
 
-	private final Memberlist memberlist;
+	private final InternalMemberlist memberlist;
 
 	private final GossipParts parts;
 
-	LayerContext(Memberlist memberlist, GossipParts parts) {
+	LayerContext(InternalMemberlist memberlist, GossipParts parts) {
 		this.memberlist = memberlist;
 		this.parts = parts;
 	}
@@ -35,7 +36,7 @@ public final class LayerContext {
 	 * loop.
 	 * @return the member
 	 */
-	public Memberlist memberlist() {
+	public InternalMemberlist memberlist() {
 		return this.memberlist;
 	}
 

@@ -3,8 +3,8 @@ package io.membership.gossip.internal.rules;
 import java.nio.charset.StandardCharsets;
 
 import io.membership.ProtocolVersions;
-import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.config.DefaultMemberlistConfig;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.WireDrop;
@@ -33,7 +33,7 @@ public final class MessageChecks {
 			return WireDrop.VERSION_INVALID;
 		}
 		byte[] meta = alive.meta();
-		if (meta != null && meta.length > MemberlistConfig.MAX_METADATA_BYTES) {
+		if (meta != null && meta.length > DefaultMemberlistConfig.MAX_METADATA_BYTES) {
 			return GossipDrop.METADATA_TOO_LARGE;
 		}
 		return null;
@@ -42,8 +42,8 @@ public final class MessageChecks {
 	/** Whether a name is longer than that of any member. */
 	public static boolean isTooLong(String name) {
 		// a character has three bytes at most, so most names need not be encoded
-		return name.length() > MemberlistConfig.MAX_NAME_BYTES / 3
-				&& name.getBytes(StandardCharsets.UTF_8).length > MemberlistConfig.MAX_NAME_BYTES;
+		return name.length() > DefaultMemberlistConfig.MAX_NAME_BYTES / 3
+				&& name.getBytes(StandardCharsets.UTF_8).length > DefaultMemberlistConfig.MAX_NAME_BYTES;
 	}
 
 }

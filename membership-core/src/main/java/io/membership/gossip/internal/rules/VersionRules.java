@@ -28,7 +28,7 @@ public final class VersionRules {
 	}
 
 	public static ProtocolVersions versions(byte @Nullable [] vsn) {
-		return (vsn != null && vsn.length >= VECTOR_BYTES) ? ProtocolVersions.ofWire(vsn) : ProtocolVersions.UNKNOWN;
+		return (vsn != null && vsn.length >= VECTOR_BYTES) ? ofWire(vsn) : ProtocolVersions.UNKNOWN;
 	}
 
 	/**
@@ -94,6 +94,16 @@ public final class VersionRules {
 	public static ProtocolVersions announced(MemberlistConfig config) {
 		return new ProtocolVersions(ProtocolVersions.MIN, ProtocolVersions.MAX, config.versions().gossip(),
 				config.versions().delegateMin(), config.versions().delegateMax(), config.versions().delegateCurrent());
+	}
+
+	public static ProtocolVersions ofWire(byte[] vsn) {
+		return new ProtocolVersions(vsn[0] & 0xff, vsn[1] & 0xff, vsn[2] & 0xff, vsn[3] & 0xff, vsn[4] & 0xff,
+				vsn[5] & 0xff);
+	}
+
+	public static byte[] toWire(ProtocolVersions versions) {
+		return new byte[] { (byte) versions.protocolMin(), (byte) versions.protocolMax(), (byte) versions.protocolCurrent(),
+				(byte) versions.delegateMin(), (byte) versions.delegateMax(), (byte) versions.delegateCurrent() };
 	}
 
 }

@@ -3,7 +3,6 @@ package io.membership.gossip.internal.send;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
-import io.membership.gossip.TransmitLimitedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BroadcastQueue {
 
-	private final TransmitLimitedQueue gossip;
+	private final DefaultTransmitLimitedQueue gossip;
 
 	/** {@code null} if direct copies are disabled. */
-	private final @Nullable TransmitLimitedQueue copies;
+	private final @Nullable DefaultTransmitLimitedQueue copies;
 
 	private final Runnable onQueued;
 
-	BroadcastQueue(TransmitLimitedQueue gossip, @Nullable TransmitLimitedQueue copies, Runnable onQueued) {
+	BroadcastQueue(DefaultTransmitLimitedQueue gossip, @Nullable DefaultTransmitLimitedQueue copies, Runnable onQueued) {
 		this.gossip = gossip;
 		this.copies = copies;
 		this.onQueued = onQueued;

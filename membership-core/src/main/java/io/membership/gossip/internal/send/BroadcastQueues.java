@@ -8,7 +8,6 @@ import java.util.function.ToLongFunction;
 
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.TransmitLimitedQueue;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.internal.runtime.MemoryBudget;
@@ -27,13 +26,13 @@ public final class BroadcastQueues {
 	/** Half of the memory divided by the usual number of queues. */
 	private static final int QUEUES_IN_MEMORY = 10;
 
-	private final TransmitLimitedQueue membership;
+	private final DefaultTransmitLimitedQueue membership;
 
 	/** Holds the broadcasts of {@link Memberlist#broadcast}. */
-	private final TransmitLimitedQueue user;
+	private final DefaultTransmitLimitedQueue user;
 
 	/** The non-membership queues, in the order in which they are drained. */
-	private final List<TransmitLimitedQueue> lanes = new ArrayList<>();
+	private final List<DefaultTransmitLimitedQueue> lanes = new ArrayList<>();
 
 	private final IntSupplier nodes;
 
@@ -46,10 +45,10 @@ public final class BroadcastQueues {
 	private final GossipCounters metrics;
 
 	/** The direct copies of membership updates and intents, which go first. */
-	private final TransmitLimitedQueue updateCopies;
+	private final DefaultTransmitLimitedQueue updateCopies;
 
 	/** The direct copies of all other messages. */
-	private final TransmitLimitedQueue messageCopies;
+	private final DefaultTransmitLimitedQueue messageCopies;
 
 	private final BroadcastQueue updates;
 
@@ -78,7 +77,7 @@ public final class BroadcastQueues {
 		this.memory = memory;
 
 		this.multiplier = config.gossip().retransmitMultiplier();
-		this.membership = new TransmitLimitedQueue(nodes, this.multiplier, maxMembership, memory.limit() / 2,
+		this.membership = new DefaultTransmitLimitedQueue(nodes, this.multiplier, maxMembership, memory.limit() / 2,
 				Runnable::run);
 		this.nodes = nodes;
 		this.config = config;
@@ -102,7 +101,7 @@ public final class BroadcastQueues {
 	}
 
 	/** Returns the membership updates that wait to be gossiped. */
-	public TransmitLimitedQueue membership() {
+	public DefaultTransmitLimitedQueue membership() {
 		return this.membership;
 	}
 
@@ -124,20 +123,20 @@ public final class BroadcastQueues {
 				: newQueue(this.nodes, this.multiplier, Runnable::run)), this.messageCopies);
 	}
 
-	private BroadcastQueue withCopies(TransmitLimitedQueue gossip, TransmitLimitedQueue copies) {
+	private BroadcastQueue withCopies(DefaultTransmitLimitedQueue gossip, DefaultTransmitLimitedQueue copies) {
 		return new BroadcastQueue(gossip, this.config.gossip().direct() ? copies : null, this::queued);
 	}
 
 	/**
 	 * Lanes are drained in the order of their creation, and that of the application last.
 	 */
-	private TransmitLimitedQueue addLane(TransmitLimitedQueue queue) {
+	private DefaultTransmitLimitedQueue addLane(DefaultTransmitLimitedQueue queue) {
 		this.lanes.add(this.lanes.size() - 1, queue);
 		return queue;
 	}
 
-	private TransmitLimitedQueue newOrderedQueue(IntSupplier size, int multiplier) {
-		return TransmitLimitedQueue.oldestFirst(size, multiplier, this.config.gossip()::maxBroadcasts, queueMemory());
+	private DefaultTransmitLimitedQueue newOrderedQueue(IntSupplier size, int multiplier) {
+		return DefaultTransmitLimitedQueue.oldestFirst(size, multiplier, this.config.gossip()::maxBroadcasts, queueMemory());
 	}
 
 	boolean hasCopies() {
@@ -146,7 +145,7 @@ public final class BroadcastQueues {
 
 	/** Takes the direct copies for one packet. */
 	List<byte[]> takeCopies(int overhead, int free) {
-		TransmitLimitedQueue copies = (this.updateCopies.size() > 0) ? this.updateCopies : this.messageCopies;
+		DefaultTransmitLimitedQueue copies = (this.updateCopies.size() > 0) ? this.updateCopies : this.messageCopies;
 		// the first one always goes, so that it cannot block the others
 		List<byte[]> parts = copies.take(overhead, Math.max(free, copies.firstLength() + overhead));
 		report();
@@ -154,7 +153,7 @@ public final class BroadcastQueues {
 	}
 
 	/** Creates a queue that transmits each broadcast once. */
-	public TransmitLimitedQueue newSendOnceQueue() {
+	public DefaultTransmitLimitedQueue newSendOnceQueue() {
 		return addLane(newQueue(() -> 1, 1, Runnable::run));
 	}
 
@@ -162,7 +161,7 @@ public final class BroadcastQueues {
 	 * Returns the queue of the application, which any thread may use. {@link #queued}
 	 * must follow on the event loop.
 	 */
-	public TransmitLimitedQueue user() {
+	public DefaultTransmitLimitedQueue user() {
 		return this.user;
 	}
 
@@ -186,7 +185,7 @@ public final class BroadcastQueues {
 		List<byte[]> parts = new ArrayList<>(this.membership.take(overhead, free - reserved, counts));
 		int left = free - bytesOf(parts, overhead);
 		int offered = left;
-		for (TransmitLimitedQueue lane : this.lanes) {
+		for (DefaultTransmitLimitedQueue lane : this.lanes) {
 			for (byte[] part : lane.take(overhead, left, counts)) {
 				parts.add(part);
 				left -= overhead + part.length;
@@ -214,13 +213,13 @@ public final class BroadcastQueues {
 
 	/** Returns the size of all queued broadcasts. */
 	long bytes() {
-		return this.membership.bytes() + sum(TransmitLimitedQueue::bytes);
+		return this.membership.bytes() + sum(DefaultTransmitLimitedQueue::bytes);
 	}
 
 	private int reserve(int overhead, int free) {
 		int next = this.lanes.stream()
 			.filter((lane) -> lane.size() > 0)
-			.mapToInt(TransmitLimitedQueue::firstLength)
+			.mapToInt(DefaultTransmitLimitedQueue::firstLength)
 			.findFirst()
 			.orElse(0);
 		if (next == 0 || free <= 0) {
@@ -228,13 +227,13 @@ public final class BroadcastQueues {
 			return 0;
 		}
 		// credit beyond what the lanes can use would reserve space that stays empty
-		long usable = Math.min(free, sum(TransmitLimitedQueue::bytes) + (long) overhead * userSize());
+		long usable = Math.min(free, sum(DefaultTransmitLimitedQueue::bytes) + (long) overhead * userSize());
 		this.credit = (int) Math.min(usable, this.credit + free * this.userShare / 100);
 		return (this.credit >= next + overhead) ? this.credit : 0;
 	}
 
-	private TransmitLimitedQueue newQueue(IntSupplier size, int multiplier, Executor callbacks) {
-		return new TransmitLimitedQueue(size, multiplier, this.config.gossip()::maxBroadcasts, queueMemory(),
+	private DefaultTransmitLimitedQueue newQueue(IntSupplier size, int multiplier, Executor callbacks) {
+		return new DefaultTransmitLimitedQueue(size, multiplier, this.config.gossip()::maxBroadcasts, queueMemory(),
 				callbacks);
 	}
 
@@ -244,12 +243,12 @@ public final class BroadcastQueues {
 	}
 
 	private int userSize() {
-		return (int) sum(TransmitLimitedQueue::size);
+		return (int) sum(DefaultTransmitLimitedQueue::size);
 	}
 
-	private long sum(ToLongFunction<TransmitLimitedQueue> figure) {
+	private long sum(ToLongFunction<DefaultTransmitLimitedQueue> figure) {
 		long sum = 0;
-		for (TransmitLimitedQueue lane : this.lanes) {
+		for (DefaultTransmitLimitedQueue lane : this.lanes) {
 			sum += figure.applyAsLong(lane);
 		}
 		return sum;
@@ -266,12 +265,12 @@ public final class BroadcastQueues {
 		this.metrics.queues(
 				Math.max(this.membership.size() + userSize(), this.updateCopies.size() + this.messageCopies.size()),
 				Math.max(bytes(), this.updateCopies.bytes() + this.messageCopies.bytes()));
-		this.memory.add(this.membership.memory() + sum(TransmitLimitedQueue::memory) + this.updateCopies.memory()
+		this.memory.add(this.membership.memory() + sum(DefaultTransmitLimitedQueue::memory) + this.updateCopies.memory()
 				+ this.messageCopies.memory() - this.memory.used());
-		long drops = sum(TransmitLimitedQueue::dropped);
+		long drops = sum(DefaultTransmitLimitedQueue::dropped);
 		this.metrics.add(Counter.BROADCASTS_DROPPED, drops - this.reportedDrops);
 		this.reportedDrops = drops;
-		long transmits = this.membership.transmitted() + sum(TransmitLimitedQueue::transmitted);
+		long transmits = this.membership.transmitted() + sum(DefaultTransmitLimitedQueue::transmitted);
 		this.metrics.add(Counter.TRANSMITS, transmits - this.reportedTransmits);
 		this.reportedTransmits = transmits;
 	}

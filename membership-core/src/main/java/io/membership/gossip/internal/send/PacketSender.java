@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.gossip.Member;
+import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.gossip.internal.table.MemberView;
@@ -91,7 +92,7 @@ public final class PacketSender {
 
 	/** Prepends the {@link Recipient} if the target supports it. */
 	private static List<byte[]> addressed(@Nullable Member target, List<byte[]> parts) {
-		if (target == null || (target.state().extensions() & Message.Alive.RECIPIENT) == 0) {
+		if (target == null || (((DefaultMember) target).state().extensions() & Message.Alive.RECIPIENT) == 0) {
 			return parts;
 		}
 		List<byte[]> all = new ArrayList<>(parts);

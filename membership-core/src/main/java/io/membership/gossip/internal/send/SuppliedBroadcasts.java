@@ -7,7 +7,6 @@ import java.util.Deque;
 import java.util.List;
 
 import io.membership.gossip.BroadcastDelegate;
-import io.membership.gossip.TransmitLimitedQueue;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.MemberTable;
@@ -42,7 +41,7 @@ public final class SuppliedBroadcasts {
 	private final AsyncCall question;
 
 	/** Transmits each message once. */
-	private final TransmitLimitedQueue lane;
+	private final DefaultTransmitLimitedQueue lane;
 
 	private final BroadcastQueues queues;
 

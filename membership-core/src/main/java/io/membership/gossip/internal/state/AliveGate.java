@@ -8,9 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.membership.MemberStatus;
-import io.membership.ProtocolVersions;
 import io.membership.gossip.AliveDelegate;
 import io.membership.gossip.Member;
+import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.address.AddressRules;
 import io.membership.gossip.internal.address.LocalAddress;
@@ -174,8 +174,8 @@ public final class AliveGate {
 			this.context.refusals().dropped(GossipDrop.ADDRESS_NOT_ALLOWED, SafeText.of(alive.node()));
 			return null;
 		}
-		return new Member(alive.node(), address, MemberStatus.ALIVE, WireBytes.orEmpty(alive.meta()),
-				alive.incarnation(), ProtocolVersions.ofWire(vsn), this.context.runtime().wallClock());
+		return new DefaultMember(alive.node(), address, MemberStatus.ALIVE, WireBytes.orEmpty(alive.meta()),
+				alive.incarnation(), VersionRules.ofWire(vsn), this.context.runtime().wallClock());
 	}
 
 	/**

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.Member;
+import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.address.AddressRules;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.delegate.DelegateDispatcher;
@@ -179,7 +180,7 @@ public final class StateMerger {
 		for (Message.NodeState node : nodes) {
 			InetSocketAddress address = AddressRules.ofWire(node.addr(), (node.port() == 0) ? 1 : node.port());
 			if (address != null && StatusCodes.isMemberlist(node.state())) {
-				members.add(new Member(node.name(), address, StatusCodes.ofMemberlist(node.state()),
+				members.add(new DefaultMember(node.name(), address, StatusCodes.ofMemberlist(node.state()),
 						WireBytes.orEmpty(node.meta()), node.incarnation(), VersionRules.versions(node.vsn()),
 						this.context.runtime().wallClock()));
 			}

@@ -8,6 +8,7 @@ import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.gossip.Member;
+import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.RateLimit;
@@ -23,7 +24,7 @@ public final class NodeRecord {
 
 	public final String name;
 
-	private Member member;
+	private DefaultMember member;
 
 	public long statusChangedNanos;
 
@@ -61,7 +62,7 @@ public final class NodeRecord {
 	/** Creates a node that counts as failed until its first {@link #change}. */
 	public NodeRecord(String name, InetSocketAddress address, long now, Instant since) {
 		this.name = name;
-		this.member = new Member(name, address, MemberStatus.FAILED, WireBytes.orEmpty(null), 0,
+		this.member = new DefaultMember(name, address, MemberStatus.FAILED, WireBytes.orEmpty(null), 0,
 				ProtocolVersions.UNKNOWN, since);
 		this.statusChangedNanos = now;
 	}
@@ -118,12 +119,12 @@ public final class NodeRecord {
 			this.statusChangedNanos = now;
 			since = wallClock;
 		}
-		this.member = new Member(state, versions, since);
+		this.member = new DefaultMember(state, versions, since);
 	}
 
 	/** Replaces only the incarnation. */
 	public void incarnation(long incarnation) {
-		this.member = new Member(state().with(state().state(), incarnation), versions(), this.member.since());
+		this.member = new DefaultMember(state().with(state().state(), incarnation), versions(), this.member.since());
 	}
 
 	/**

@@ -14,6 +14,7 @@ import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.cluster.EventsConfig.Coalescing;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.config.DefaultCoalescing;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.ManualRuntime;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class EventCoalescingTests {
 
 	@Test
 	void eachKindOfEventHasASeparatePeriod() {
-		this.stage = stage(new Coalescing(Duration.ZERO, Duration.ZERO, Duration.ofSeconds(3), Duration.ofSeconds(1)));
+		this.stage = stage(new DefaultCoalescing(Duration.ZERO, Duration.ZERO, Duration.ofSeconds(3), Duration.ofSeconds(1)));
 		member(MemberChange.JOINED, "a", 1);
 		user("deploy", 1, true);
 		assertThat(this.passed).containsExactly("JOINED a");

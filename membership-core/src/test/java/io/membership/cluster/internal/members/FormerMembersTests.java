@@ -5,6 +5,7 @@ import java.time.Duration;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.cluster.ClusterScenario;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.runtime.MemoryBudget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,14 +19,14 @@ class FormerMembersTests extends ClusterScenario {
 	@Test
 	void aCallerCanForgetOnlyAMemberThatIsGone() {
 		form(2);
-		MemoryBudget.Share memory = node(0).cluster().memory().share(MemoryBudget.Use.FORMER_MEMBERS);
+		MemoryBudget.Share memory = InternalCluster.of(node(0).cluster()).memory().share(MemoryBudget.Use.FORMER_MEMBERS);
 		assertThat(finish(node(0).cluster().forget("n1"))).isFalse();
 		crashSecond();
 		assertThat(memory.used()).isGreaterThan(800);
 		assertThat(finish(node(0).cluster().forget("n1"))).isTrue();
 		assertThat(memory.used()).isZero();
 		assertThat(node(0).statusOf("n1")).isNull();
-		assertThat(node(0).cluster().coordinate("n1")).isEmpty();
+		assertThat(InternalCluster.of(node(0).cluster()).coordinate("n1")).isEmpty();
 	}
 
 	@Test
@@ -46,7 +47,7 @@ class FormerMembersTests extends ClusterScenario {
 		run(seconds);
 		node(1).start();
 		expect(() -> node(0).statusOf("n1") == MemberStatus.ALIVE, 35);
-		assertThat(node(0).cluster().memory().share(MemoryBudget.Use.FORMER_MEMBERS).used()).isZero();
+		assertThat(InternalCluster.of(node(0).cluster()).memory().share(MemoryBudget.Use.FORMER_MEMBERS).used()).isZero();
 	}
 
 	private void crashSecond() {

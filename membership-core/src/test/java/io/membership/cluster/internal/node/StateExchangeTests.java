@@ -10,6 +10,7 @@ import io.membership.MemberStatus;
 import io.membership.cluster.ClusterScenario;
 import io.membership.cluster.internal.ClusterMetrics.Counter;
 import io.membership.cluster.internal.ClusterMetrics.Gauge;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.cluster.internal.base.LamportBuffer;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
@@ -59,7 +60,7 @@ class StateExchangeTests extends ClusterScenario {
 	void allThreeClocksAreAdopted() {
 		exchange(new SerfMessage.PushPull(20, Map.of(), List.of(), 30, List.of(), 40));
 		assertThat(List.of(Gauge.MEMBER_TIME, Gauge.EVENT_TIME, Gauge.QUERY_TIME))
-			.map(node(0).cluster().metrics()::value)
+			.map(InternalCluster.of(node(0).cluster()).metrics()::value)
 			.containsExactly(20L, 30L, 40L);
 	}
 
@@ -67,7 +68,7 @@ class StateExchangeTests extends ClusterScenario {
 	void aMalformedStateIsCounted() {
 		exchange(new SerfMessage.Join(1, "n1"));
 		exchange(new byte[] { 2, 0x7f });
-		assertThat(node(0).cluster().metrics().count(Counter.UNDECODABLE)).isEqualTo(2);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(Counter.UNDECODABLE)).isEqualTo(2);
 	}
 
 	@ParameterizedTest
@@ -116,7 +117,7 @@ class StateExchangeTests extends ClusterScenario {
 		SerfMessage.EventSlot slot = new SerfMessage.EventSlot(1, List.of(new SerfMessage.Event("deploy", bytes("7"))));
 		exchange(new SerfMessage.PushPull(1, Map.of(), List.of(), 2, List.of(slot), 1));
 		assertThat(node(1).userEvents()).containsExactly("deploy=7");
-		assertThat(node(1).cluster().metrics().count(Counter.USER_EVENTS)).isOne();
+		assertThat(InternalCluster.of(node(1).cluster()).metrics().count(Counter.USER_EVENTS)).isOne();
 	}
 
 	private SerfMessage.PushPull stateOf(String name, int later, boolean left) {

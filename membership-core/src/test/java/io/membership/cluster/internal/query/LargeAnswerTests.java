@@ -12,6 +12,8 @@ import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
 import io.membership.cluster.ReceivedQuery;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
@@ -88,7 +90,7 @@ class LargeAnswerTests extends ClusterScenario {
 			finish(node(1).memberlist().sendReliable(node(0).address(), answer));
 		}
 		run(1);
-		assertThat(node(0).cluster().memory().share(MemoryBudget.Use.ANSWERS).used()).isEqualTo(LARGE.length);
+		assertThat(InternalCluster.of(node(0).cluster()).memory().share(MemoryBudget.Use.ANSWERS).used()).isEqualTo(LARGE.length);
 		expectNoMemoryTaken();
 	}
 
@@ -155,7 +157,7 @@ class LargeAnswerTests extends ClusterScenario {
 	@Test
 	void bothSidesLearnOfAnAnswerThatExceedsTheMemoryBudget() {
 		form(2);
-		MemoryBudget.Share memory = node(1).cluster().memory().share(MemoryBudget.Use.ANSWERS);
+		MemoryBudget.Share memory = InternalCluster.of(node(1).cluster()).memory().share(MemoryBudget.Use.ANSWERS);
 		memory.add(memory.limit());
 		AtomicReference<CompletableFuture<Void>> sent = new AtomicReference<>();
 		node(1).onQuery((query) -> sent.set(query.respond(LARGE)));
@@ -192,7 +194,7 @@ class LargeAnswerTests extends ClusterScenario {
 	private void expectNoMemoryTaken() {
 		run(20);
 		assertThat(this.nodes).allSatisfy(
-				(node) -> assertThat(node.cluster().memberlist().metrics().memoryUsed()).isLessThan(LARGE.length / 2));
+				(node) -> assertThat(InternalMemberlist.of(node.cluster().memberlist()).metrics().memoryUsed()).isLessThan(LARGE.length / 2));
 	}
 
 }

@@ -15,6 +15,7 @@ import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
@@ -144,7 +145,7 @@ class NameConflictTests extends ClusterScenario {
 			assertThat(conflict.other()).isEqualTo(intruder.address());
 		});
 		assertThat(node(2).cluster().state()).isEqualTo(LifecycleState.ALIVE);
-		assertThat(node(2).cluster().metrics().count(ClusterMetrics.Counter.NAME_CONFLICTS)).isPositive();
+		assertThat(InternalCluster.of(node(2).cluster()).metrics().count(ClusterMetrics.Counter.NAME_CONFLICTS)).isPositive();
 	}
 
 	@Test
@@ -156,7 +157,7 @@ class NameConflictTests extends ClusterScenario {
 		run(60);
 		assertThat(intruder.cluster().state()).isEqualTo(LifecycleState.ALIVE);
 		assertThat(conflicts(intruder)).isEmpty();
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.QUERIES)).isZero();
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.QUERIES)).isZero();
 	}
 
 	@Test
@@ -179,11 +180,11 @@ class NameConflictTests extends ClusterScenario {
 		SimulatedMember intruder = start("n1", (config) -> config);
 		finish(intruder.join(node(0)));
 		expect(() -> !conflicts(intruder).isEmpty()
-				|| intruder.cluster().metrics().count(ClusterMetrics.Counter.QUERIES) > 0, 30);
+				|| InternalCluster.of(intruder.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES) > 0, 30);
 		for (int i = 0; i < 10; i++) {
 			inject(intruder,
 					new SerfMessage.QueryResponse(
-							intruder.cluster().metrics().value(ClusterMetrics.Gauge.QUERY_TIME) - 1, i, "made-up-" + i,
+							InternalCluster.of(intruder.cluster()).metrics().value(ClusterMetrics.Gauge.QUERY_TIME) - 1, i, "made-up-" + i,
 							0, bytes("x")));
 		}
 		run(20);

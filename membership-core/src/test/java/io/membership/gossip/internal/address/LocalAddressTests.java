@@ -8,6 +8,8 @@ import java.util.List;
 import io.membership.ConfigException;
 import io.membership.gossip.FakeNetwork;
 import io.membership.gossip.NetworkConfig;
+import io.membership.gossip.internal.config.DefaultNetworkConfig;
+import io.membership.internal.SettingRules;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,7 +20,7 @@ class LocalAddressTests {
 
 	@Test
 	void aMemberBoundToAllAddressesIsReachableAtEachOfThem() throws UnknownHostException {
-		LocalAddress local = choose(NetworkConfig.DEFAULT, "0.0.0.0");
+		LocalAddress local = choose(DefaultNetworkConfig.DEFAULT, "0.0.0.0");
 		assertThat(local.isReachedBy(new InetSocketAddress("127.0.0.1", 7946))).isTrue();
 		assertThat(local.isReachedBy(new InetSocketAddress("127.0.1.1", 7946))).isTrue();
 		assertThat(local.isReachedBy(local.advertised())).isTrue();
@@ -29,7 +31,7 @@ class LocalAddressTests {
 
 	@Test
 	void aMemberBoundToOneAddressIsReachableThereAndAtItsAdvertisedAddress() throws UnknownHostException {
-		LocalAddress local = choose(NetworkConfig.DEFAULT.withBindAddress(ip("127.0.0.3"))
+		LocalAddress local = choose(DefaultNetworkConfig.DEFAULT.withBindAddress(ip("127.0.0.3"))
 			.withAdvertiseAddress(ip("192.0.2.1"))
 			.withAdvertisePort(17946), "127.0.0.3");
 		assertThat(local.isReachedBy(new InetSocketAddress("127.0.0.3", 7946))).isTrue();
@@ -39,16 +41,16 @@ class LocalAddressTests {
 
 	@Test
 	void theAdvertisedAddressHasAFamilyThatTheSocketSupports() throws UnknownHostException {
-		NetworkConfig config = NetworkConfig.DEFAULT.withBindAddress(ip("0.0.0.0"));
+		NetworkConfig config = DefaultNetworkConfig.DEFAULT.withBindAddress(ip("0.0.0.0"));
 		assertThatExceptionOfType(ConfigException.class)
-			.isThrownBy(() -> config.withAdvertiseAddress(ip("fd00::1")).check())
+			.isThrownBy(() -> SettingRules.check(config.withAdvertiseAddress(ip("fd00::1"))))
 			.withMessageContaining("advertise-address")
 			.withMessageContaining("IPv6")
 			.withMessageContaining("bind-address 0.0.0.0 takes only IPv4");
 		assertThatExceptionOfType(ConfigException.class)
-			.isThrownBy(() -> config.withBindAddress(ip("::1")).withAdvertiseAddress(ip("10.0.0.1")).check());
+			.isThrownBy(() -> SettingRules.check(config.withBindAddress(ip("::1")).withAdvertiseAddress(ip("10.0.0.1"))));
 		for (String told : List.of("10.0.0.1", "fd00::1")) {
-			assertThatCode(() -> config.withBindAddress(ip("::")).withAdvertiseAddress(ip(told)).check())
+			assertThatCode(() -> SettingRules.check(config.withBindAddress(ip("::")).withAdvertiseAddress(ip(told))))
 				.doesNotThrowAnyException();
 		}
 	}

@@ -7,6 +7,7 @@ import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.internal.wire.Message;
@@ -39,7 +40,7 @@ class PauseDetectorTests {
 		}
 		cluster.advance(Duration.ofSeconds(60));
 		assertNobodyFailed(members, paused);
-		assertThat(paused.memberlist().metrics().count(Counter.STALLS)).isBetween(3L, 6L);
+		assertThat(InternalMemberlist.of(paused.memberlist()).metrics().count(Counter.STALLS)).isBetween(3L, 6L);
 	}
 
 	@Test
@@ -79,9 +80,9 @@ class PauseDetectorTests {
 		cluster.await("b is pinged", () -> b.heard(Message.Ping.class).size() > before, Duration.ofSeconds(5));
 		a.pause(Duration.ofSeconds(3));
 		cluster.advance(Duration.ofMillis(3001));
-		assertThat(a.memberlist().metrics().probes(ProbeOutcome.VOID)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().probes(ProbeOutcome.VOID)).isEqualTo(1);
 		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(a.memberlist().metrics().count(Counter.ACCUSATIONS_SUPPRESSED)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().count(Counter.ACCUSATIONS_SUPPRESSED)).isEqualTo(1);
 		assertThat(a.memberlist().healthScore()).isEqualTo(1);
 		cluster.await("the next one counts", () -> a.statusOf("b") == MemberStatus.SUSPECT, Duration.ofSeconds(6));
 	}
@@ -98,7 +99,7 @@ class PauseDetectorTests {
 		cluster.await("b is pinged", () -> b.heard(Message.Ping.class).size() > before, Duration.ofSeconds(5));
 		a.pause(Duration.ofSeconds(3));
 		cluster.advance(Duration.ofMillis(3001));
-		assertThat(a.memberlist().metrics().probes(ProbeOutcome.VOID)).isZero();
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().probes(ProbeOutcome.VOID)).isZero();
 		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.SUSPECT);
 	}
 
@@ -171,12 +172,12 @@ class PauseDetectorTests {
 		members.get(1).faults().throttle(Duration.ofMillis(20), Duration.ofMillis(100));
 		members.get(2).faults().throttle(Duration.ofMillis(80), Duration.ofMillis(100));
 		cluster.advance(Duration.ofSeconds(30));
-		assertThat(members.get(1).memberlist().metrics().count(Counter.STALLS)).isGreaterThan(20);
-		assertThat(members.get(2).memberlist().metrics().count(Counter.STALLS)).isZero();
+		assertThat(InternalMemberlist.of(members.get(1).memberlist()).metrics().count(Counter.STALLS)).isGreaterThan(20);
+		assertThat(InternalMemberlist.of(members.get(2).memberlist()).metrics().count(Counter.STALLS)).isZero();
 		assertNobodyFailed(members);
 		members.get(1).faults().throttle(Duration.ofMillis(100), Duration.ofMillis(100));
 		cluster.advance(Duration.ofSeconds(3));
-		assertThat(members.get(1).memberlist().metrics().stalled()).isFalse();
+		assertThat(InternalMemberlist.of(members.get(1).memberlist()).metrics().stalled()).isFalse();
 	}
 
 	private static void assertNobodyFailed(List<SimulatedMember> members, SimulatedMember... except) {

@@ -6,8 +6,8 @@ import java.time.Instant;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
-import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistEvent;
+import io.membership.gossip.internal.DefaultMember;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,7 +46,7 @@ class NoticeTests {
 	}
 
 	private static Notice change(MemberChange type, MemberStatus status) {
-		return new Notice.Change(new MemberlistEvent(type, new Member("a", new InetSocketAddress("10.0.0.1", 1), status,
+		return new Notice.Change(new MemberlistEvent(type, new DefaultMember("a", new InetSocketAddress("10.0.0.1", 1), status,
 				new byte[0], 1, ProtocolVersions.UNKNOWN, Instant.EPOCH)));
 	}
 

@@ -17,6 +17,7 @@ import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -104,7 +105,7 @@ class CallsTests {
 		CompletableFuture<Void> handled = CompletableFuture.runAsync(() -> {
 			member.shutdown();
 			member.setAckPayload(new byte[] { 4 });
-		}, member.runtime()::execute);
+		}, InternalMemberlist.of(member).runtime()::execute);
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(handled).isCompleted();
 	}

@@ -13,6 +13,7 @@ import io.membership.gossip.HoldingTransports;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.Memberlists;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -209,14 +210,14 @@ final class DetectorExperiment {
 	private long packets() {
 		return this.cluster.members()
 			.stream()
-			.mapToLong((member) -> member.memberlist().metrics().packets(Direction.OUT))
+			.mapToLong((member) -> InternalMemberlist.of(member.memberlist()).metrics().packets(Direction.OUT))
 			.sum();
 	}
 
 	private long bytes() {
 		return this.cluster.members()
 			.stream()
-			.mapToLong((member) -> member.memberlist().metrics().packetBytes(Direction.OUT))
+			.mapToLong((member) -> InternalMemberlist.of(member.memberlist()).metrics().packetBytes(Direction.OUT))
 			.sum();
 	}
 

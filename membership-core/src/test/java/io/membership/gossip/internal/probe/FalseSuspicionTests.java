@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import io.membership.MemberChange;
 import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.Memberlists;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -50,7 +51,7 @@ class FalseSuspicionTests {
 				cluster.advance(length.plusMillis(random.nextLong(100, 20_000)));
 			}
 			cluster.await("all agree after the pauses", cluster::agreed, Duration.ofSeconds(30));
-			assertThat(observer.memberlist().metrics().count(Counter.STALLS)).isPositive();
+			assertThat(InternalMemberlist.of(observer.memberlist()).metrics().count(Counter.STALLS)).isPositive();
 			for (SimulatedMember member : members) {
 				assertThat(member.memberEvents())
 					.as("events of %s, seed %s", member.name(), cluster.simulation().seed())
@@ -69,7 +70,7 @@ class FalseSuspicionTests {
 			List<SimulatedMember> members = cluster.form(size);
 			cluster.advance(Duration.ofMinutes(60L * Math.min(HOURS_OF_ONE_CLUSTER, HOURS - done) / size));
 			assertThat(members).as("seed %s", cluster.simulation().seed())
-				.allSatisfy((member) -> assertThat(member.memberlist().metrics().suspicions(SuspicionOutcome.STARTED))
+				.allSatisfy((member) -> assertThat(InternalMemberlist.of(member.memberlist()).metrics().suspicions(SuspicionOutcome.STARTED))
 					.isZero());
 		});
 	}

@@ -20,6 +20,7 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.PingTimeoutException;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.LinkConditions;
@@ -96,8 +97,8 @@ class ProbeTests {
 		assertThat(this.a.memberEvents("target")).containsExactly(MemberChange.JOINED);
 		List<Long> sequence = this.target.heard(Message.Ping.class).stream().map(Message.Ping::seqNo).toList();
 		assertThat(sequence).hasSizeBetween(9, 11).doesNotHaveDuplicates().isSorted();
-		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.DIRECT)).isBetween(29L, 31L);
-		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.FAILED)).isZero();
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().probes(ProbeOutcome.DIRECT)).isBetween(29L, 31L);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().probes(ProbeOutcome.FAILED)).isZero();
 	}
 
 	@Test
@@ -142,7 +143,7 @@ class ProbeTests {
 		});
 		this.cluster.advance(Duration.ofMillis(1));
 		assertThat(this.a.memberEvents("target")).containsExactly(MemberChange.JOINED, MemberChange.SUSPECTED);
-		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.FAILED)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().probes(ProbeOutcome.FAILED)).isEqualTo(1);
 	}
 
 	@Test
@@ -153,7 +154,7 @@ class ProbeTests {
 		targetJoins();
 		this.cluster.advance(Duration.ofSeconds(20));
 		assertThat(this.a.memberEvents("target")).containsExactly(MemberChange.JOINED);
-		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.INDIRECT)).isPositive();
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().probes(ProbeOutcome.INDIRECT)).isPositive();
 		assertThat(this.a.memberlist().healthScore()).isZero();
 	}
 
@@ -174,8 +175,8 @@ class ProbeTests {
 		targetJoins();
 		this.cluster.advance(Duration.ofSeconds(30));
 		assertThat(this.a.memberEvents("target")).containsExactly(MemberChange.JOINED);
-		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.TCP)).isPositive();
-		assertThat(this.a.memberlist().metrics().probes(ProbeOutcome.FAILED)).isZero();
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().probes(ProbeOutcome.TCP)).isPositive();
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().probes(ProbeOutcome.FAILED)).isZero();
 		assertThat(this.a.memberlist().healthScore()).isZero();
 	}
 
@@ -363,7 +364,7 @@ class ProbeTests {
 			.link(this.a.address(), this.target.address, LinkConditions.GOOD.withoutRoute());
 		Duration start = this.cluster.simulation().now();
 		this.cluster.await("the helpers reach it",
-				() -> this.a.memberlist().metrics().probes(ProbeOutcome.INDIRECT) > 0, Duration.ofSeconds(10));
+				() -> InternalMemberlist.of(this.a.memberlist()).metrics().probes(ProbeOutcome.INDIRECT) > 0, Duration.ofSeconds(10));
 		assertThat(this.cluster.simulation().now().minus(start)).isLessThan(Duration.ofSeconds(5));
 		ScriptedPeer.Heard asked = this.helpers.stream()
 			.flatMap((helper) -> helper.heard.stream())
@@ -413,7 +414,7 @@ class ProbeTests {
 		this.cluster.advance(Duration.ofSeconds(20));
 		long probes = 0;
 		for (ProbeOutcome outcome : ProbeOutcome.values()) {
-			probes += this.a.memberlist().metrics().probes(outcome);
+			probes += InternalMemberlist.of(this.a.memberlist()).metrics().probes(outcome);
 		}
 		assertThat(probes).isBetween(18L, 21L);
 	}

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import io.membership.Keyring;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.internal.runtime.TransportHandler.FrameReply;
 import io.membership.internal.wire.CodecSettings;
@@ -40,12 +41,12 @@ class SocketFailureDetectorFuzzTests {
 	@Property
 	void onlyAFewConnectionsAreKeptAndOnlyForRequestsToThisMember(byte[] request) {
 		SocketFailureDetector exits = ((DefaultMemberlist) this.member.memberlist()).core().parts().exits;
-		long refused = this.member.memberlist().metrics().drops(GossipDrop.WATCH_REFUSED);
+		long refused = InternalMemberlist.of(this.member.memberlist()).metrics().drops(GossipDrop.WATCH_REFUSED);
 		boolean valid = request.length == 2 && (request[0] == 0 || request[0] == 1) && request[1] == 'a';
 		Connection connection = new Connection();
 		exits.accept(new InetSocketAddress("10.250.0.1", 7946), request, connection, this.codec);
 		assertThat(this.open.contains(connection)).isEqualTo(valid);
-		assertThat(this.member.memberlist().metrics().drops(GossipDrop.WATCH_REFUSED) - refused)
+		assertThat(InternalMemberlist.of(this.member.memberlist()).metrics().drops(GossipDrop.WATCH_REFUSED) - refused)
 			.isEqualTo(valid ? 0 : 1);
 		assertThat(this.open).hasSizeLessThanOrEqualTo(SocketFailureDetector.MAX_HELD);
 	}

@@ -9,6 +9,7 @@ import io.membership.gossip.Member;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.internal.wire.Message;
@@ -28,7 +29,7 @@ class SocketFailureDetectorTests {
 	@Test
 	void eachMemberWatchesAFewOthersAndRenewsTheConnectionsEveryThreeMinutes() {
 		List<SimulatedMember> members = settled(8);
-		MemberlistMetrics metrics = members.get(0).memberlist().metrics();
+		MemberlistMetrics metrics = InternalMemberlist.of(members.get(0).memberlist()).metrics();
 		long opened = metrics.streams(Direction.OUT);
 		this.cluster.advance(Duration.ofSeconds(180));
 		assertThat(metrics.streams(Direction.OUT) - opened).as("two requests and two replies for each neighbor")
@@ -88,7 +89,7 @@ class SocketFailureDetectorTests {
 		assertThat(b.heard(Message.Extension.class)).hasSizeBetween(20, 32);
 		assertThat(plain.heard(Message.Extension.class)).isEmpty();
 		assertThat(a.memberEvents("b")).containsExactly(MemberChange.JOINED);
-		assertThat(a.memberlist().metrics().drops(GossipDrop.WATCH_FAILED)).isPositive();
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.WATCH_FAILED)).isPositive();
 		assertThat(this.cluster.await(a.memberlist().diagnose()).findings())
 			.anyMatch((finding) -> finding.problem().contains("cannot be watched"));
 	}

@@ -6,6 +6,7 @@ import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
 import io.membership.internal.wire.Message;
@@ -56,8 +57,8 @@ class SuspicionPolicyTests {
 		assertThat(this.a.memberEvents("b")).endsWith(MemberChange.SUSPECTED, MemberChange.FAILED);
 		assertThat(this.witness.heard(Message.Dead.class)).isNotEmpty()
 			.allSatisfy((dead) -> assertThat(dead).isEqualTo(new Message.Dead(5, "b", "a")));
-		assertThat(this.a.memberlist().metrics().suspicions(SuspicionOutcome.STARTED)).isEqualTo(1);
-		assertThat(this.a.memberlist().metrics().suspicions(SuspicionOutcome.EXPIRED)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().suspicions(SuspicionOutcome.STARTED)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().suspicions(SuspicionOutcome.EXPIRED)).isEqualTo(1);
 	}
 
 	@Test
@@ -105,7 +106,7 @@ class SuspicionPolicyTests {
 		assertThat(this.a.memberlist().localMember().incarnation()).isEqualTo(101);
 		this.c.tell(this.a, this.c.suspect("a", 50));
 		assertThat(this.a.memberlist().localMember().incarnation()).isEqualTo(101);
-		assertThat(this.a.memberlist().metrics().count(Counter.REFUTATIONS)).isEqualTo(2);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().count(Counter.REFUTATIONS)).isEqualTo(2);
 		drain();
 		assertThat(this.witness.heard(Message.Alive.class, (alive) -> alive.node().equals("a"))).isNotEmpty();
 		assertThat(this.witness.heard(Message.Suspect.class)).isEmpty();
@@ -229,8 +230,8 @@ class SuspicionPolicyTests {
 		this.c.tell(this.a, this.c.suspect("b", 5), this.c.exited("b", 5));
 		this.cluster.advance(Duration.ofSeconds(40));
 		assertThat(this.a.memberEvents("b")).endsWith(MemberChange.SUSPECTED, MemberChange.FAILED);
-		assertThat(this.a.memberlist().metrics().suspicions(SuspicionOutcome.EXPIRED)).isZero();
-		assertThat(this.a.memberlist().metrics().suspicions(SuspicionOutcome.OVERTAKEN)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().suspicions(SuspicionOutcome.EXPIRED)).isZero();
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().suspicions(SuspicionOutcome.OVERTAKEN)).isEqualTo(1);
 	}
 
 	@Test
@@ -295,7 +296,7 @@ class SuspicionPolicyTests {
 	}
 
 	private void drain() {
-		this.cluster.await("drained", () -> this.a.memberlist().metrics().broadcastQueueDepth() == 0,
+		this.cluster.await("drained", () -> InternalMemberlist.of(this.a.memberlist()).metrics().broadcastQueueDepth() == 0,
 				Duration.ofMinutes(1));
 		this.cluster.advance(Duration.ofMillis(5));
 	}

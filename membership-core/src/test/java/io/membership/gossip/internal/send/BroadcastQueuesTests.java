@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.internal.runtime.MemoryBudget;
@@ -59,18 +60,18 @@ class BroadcastQueuesTests {
 	void waitingAndDroppedBroadcastsAreReported() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withGossip((gossip) -> gossip.withMaxBroadcasts(3)));
-		MemberlistMetrics metrics = a.memberlist().metrics();
+		MemberlistMetrics metrics = InternalMemberlist.of(a.memberlist()).metrics();
 		for (int i = 0; i < 5; i++) {
 			a.memberlist().broadcast(Broadcast.unique(new byte[100]));
 			this.cluster.advance(Duration.ofMillis(1));
 		}
 		assertThat(metrics.count(Counter.BROADCASTS_DROPPED)).isEqualTo(2);
 		assertThat(metrics.broadcastQueueDepth()).as("with its own announcement").isEqualTo(4);
-		assertThat(a.memberlist().memory().share(MemoryBudget.Use.BROADCASTS).used())
+		assertThat(InternalMemberlist.of(a.memberlist()).memory().share(MemoryBudget.Use.BROADCASTS).used())
 			.isGreaterThan(metrics.broadcastQueueBytes());
 		this.cluster.start("b").join(a);
 		this.cluster.advance(Duration.ofSeconds(5));
-		assertThat(a.memberlist().memory().share(MemoryBudget.Use.BROADCASTS).used()).isZero();
+		assertThat(InternalMemberlist.of(a.memberlist()).memory().share(MemoryBudget.Use.BROADCASTS).used()).isZero();
 	}
 
 	@Test
@@ -91,7 +92,7 @@ class BroadcastQueuesTests {
 	private long transmits() {
 		return this.cluster.members()
 			.stream()
-			.mapToLong((member) -> member.memberlist().metrics().count(Counter.TRANSMITS))
+			.mapToLong((member) -> InternalMemberlist.of(member.memberlist()).metrics().count(Counter.TRANSMITS))
 			.sum();
 	}
 

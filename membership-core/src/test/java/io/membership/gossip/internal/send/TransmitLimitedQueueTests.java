@@ -15,7 +15,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import io.membership.gossip.Broadcast;
-import io.membership.gossip.TransmitLimitedQueue;
 import io.membership.testing.Json;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -34,7 +33,7 @@ class TransmitLimitedQueueTests {
 
 	private int maxItems = 1000;
 
-	private final TransmitLimitedQueue queue = new TransmitLimitedQueue(() -> this.nodes, 2, () -> this.maxItems,
+	private final DefaultTransmitLimitedQueue queue = new DefaultTransmitLimitedQueue(() -> this.nodes, 2, () -> this.maxItems,
 			Long.MAX_VALUE, Runnable::run);
 
 	@Test
@@ -197,7 +196,7 @@ class TransmitLimitedQueueTests {
 	@Test
 	void onlyOneOfManyConcurrentBroadcastsThatReplaceEachOtherRemains() {
 		AtomicInteger left = new AtomicInteger();
-		TransmitLimitedQueue shared = new TransmitLimitedQueue(() -> 3, 4, 1000);
+		DefaultTransmitLimitedQueue shared = new DefaultTransmitLimitedQueue(() -> 3, 4, 1000);
 		CompletableFuture.allOf(IntStream.range(0, 8).mapToObj((thread) -> CompletableFuture.runAsync(() -> {
 			for (int i = 0; i < 500; i++) {
 				shared.queue(new Broadcast() {
@@ -226,9 +225,9 @@ class TransmitLimitedQueueTests {
 
 	@Test
 	void aQueueWithoutCapacityIsRejected() {
-		assertThatIllegalArgumentException().isThrownBy(() -> new TransmitLimitedQueue(() -> 1, 4, 0))
+		assertThatIllegalArgumentException().isThrownBy(() -> new DefaultTransmitLimitedQueue(() -> 1, 4, 0))
 			.withMessage("capacity must be at least 1, but is 0");
-		assertThatIllegalArgumentException().isThrownBy(() -> new TransmitLimitedQueue(() -> 1, 0, 1));
+		assertThatIllegalArgumentException().isThrownBy(() -> new DefaultTransmitLimitedQueue(() -> 1, 0, 1));
 	}
 
 	@Test

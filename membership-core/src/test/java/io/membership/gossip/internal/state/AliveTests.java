@@ -14,6 +14,7 @@ import io.membership.gossip.Member;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.WireDrop;
@@ -70,7 +71,7 @@ class AliveTests {
 		this.b.vsn = HexFormat.of().parseHex(vector);
 		this.b.tell(this.a, this.b.alive(1));
 		assertThat(this.a.memberlist().member("b")).isEmpty();
-		assertThat(this.a.memberlist().metrics().drops(WireDrop.VERSION_INVALID)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(WireDrop.VERSION_INVALID)).isEqualTo(1);
 		assertThat(this.a.memberEvents("b")).isEmpty();
 	}
 
@@ -199,7 +200,7 @@ class AliveTests {
 		assertThat(this.a.memberlist().member("b").orElseThrow().address()).isEqualTo(this.b.address);
 		assertThat(this.a.memberlist().member("b").orElseThrow().incarnation()).isEqualTo(1);
 		assertThat(this.conflicts).hasSize(1);
-		assertThat(this.a.memberlist().metrics().count(Counter.NAME_CONFLICTS)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().count(Counter.NAME_CONFLICTS)).isEqualTo(1);
 	}
 
 	@Test
@@ -236,7 +237,7 @@ class AliveTests {
 			this.b.tell(this.a, claim(9));
 		}
 		assertThat(this.conflicts).hasSize(1);
-		assertThat(this.a.memberlist().metrics().count(Counter.NAME_CONFLICTS)).isEqualTo(100);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().count(Counter.NAME_CONFLICTS)).isEqualTo(100);
 		this.cluster.advance(Duration.ofSeconds(11));
 		this.b.tell(this.a, claim(9));
 		assertThat(this.conflicts).hasSize(2);
@@ -248,7 +249,7 @@ class AliveTests {
 	void aNodeWithAnUnusableAddressIsNotAdmitted(String raw) {
 		this.b.tell(this.a, new Message.Alive(1, "b", HexFormat.of().parseHex(raw), 7946, null, ScriptedPeer.VSN));
 		assertThat(this.a.memberlist().member("b")).isEmpty();
-		assertThat(this.a.memberlist().metrics().drops(GossipDrop.ADDRESS_NOT_ALLOWED)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(GossipDrop.ADDRESS_NOT_ALLOWED)).isEqualTo(1);
 	}
 
 	@Test
@@ -289,7 +290,7 @@ class AliveTests {
 		this.b.tell(this.a, ScriptedPeer.alive("", 1, this.b.address, new byte[0], ScriptedPeer.VSN));
 		this.b.tell(this.a, ScriptedPeer.alive("x".repeat(256), 1, this.b.address, new byte[0], ScriptedPeer.VSN));
 		assertThat(this.a.memberlist().allMembers()).hasSize(2);
-		assertThat(this.a.memberlist().metrics().drops(GossipDrop.NAME_INVALID)).isEqualTo(2);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(GossipDrop.NAME_INVALID)).isEqualTo(2);
 	}
 
 	@Test
@@ -297,14 +298,14 @@ class AliveTests {
 		// 200 characters of three bytes each
 		this.b.tell(this.a, ScriptedPeer.alive("\u4e2d".repeat(200), 1, this.b.address, new byte[0], ScriptedPeer.VSN));
 		assertThat(this.a.memberlist().allMembers()).hasSize(2);
-		assertThat(this.a.memberlist().metrics().drops(GossipDrop.NAME_INVALID)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(GossipDrop.NAME_INVALID)).isEqualTo(1);
 	}
 
 	@Test
 	void aNodeWithMoreMetadataThanAllowedIsNotAdmitted() {
 		this.b.tell(this.a, this.b.alive(1, new byte[513]));
 		assertThat(this.a.memberlist().member("b")).isEmpty();
-		assertThat(this.a.memberlist().metrics().drops(GossipDrop.METADATA_TOO_LARGE)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(GossipDrop.METADATA_TOO_LARGE)).isEqualTo(1);
 		this.b.tell(this.a, this.b.alive(1, new byte[512]));
 		assertThat(this.a.memberlist().member("b")).isPresent();
 	}
@@ -324,7 +325,7 @@ class AliveTests {
 	}
 
 	private void drain() {
-		this.cluster.await("drained", () -> this.a.memberlist().metrics().broadcastQueueDepth() == 0,
+		this.cluster.await("drained", () -> InternalMemberlist.of(this.a.memberlist()).metrics().broadcastQueueDepth() == 0,
 				Duration.ofMinutes(1));
 		this.cluster.advance(Duration.ofMillis(5));
 	}

@@ -8,6 +8,7 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.rules.Incarnations;
 import io.membership.internal.wire.Message;
@@ -121,8 +122,8 @@ class IncarnationTests {
 		b.tell(a, b.suspect("a", MAX), b.dead("a", MAX), b.dead("b", MAX), b.suspect("b", MAX));
 		assertThat(a.memberlist().localMember().incarnation()).isEqualTo(1);
 		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(a.memberlist().metrics().count(Counter.REFUTATIONS)).isZero();
-		assertThat(a.memberlist().metrics().drops(GossipDrop.INCARNATION_RESERVED)).isEqualTo(4);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().count(Counter.REFUTATIONS)).isZero();
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.INCARNATION_RESERVED)).isEqualTo(4);
 	}
 
 	/** The attacker waits for each refutation and accuses just in it. */

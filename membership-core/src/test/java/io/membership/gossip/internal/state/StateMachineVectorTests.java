@@ -26,6 +26,7 @@ import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -148,7 +149,7 @@ class StateMachineVectorTests {
 		assertThat(broadcasts()).as(deviation.reason())
 			.isEqualTo((deviation.broadcasts() != null) ? deviation.broadcasts() : strings(expected.get("broadcasts")));
 		assertThat((long) this.a.memberlist().healthScore() - healthBefore).isEqualTo(expected.get("health_delta"));
-		assertThat(this.a.memberlist().metrics().count(Counter.REFUTATIONS)).isEqualTo(expected.get("health_delta"));
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().count(Counter.REFUTATIONS)).isEqualTo(expected.get("health_delta"));
 	}
 
 	@Test
@@ -160,7 +161,7 @@ class StateMachineVectorTests {
 	private void drain() {
 		this.cluster.advance(Duration.ofMillis(20));
 		this.cluster.await("the gossip is drained",
-				() -> this.a.memberlist().metrics().broadcastQueueDepth() == 0 || hasNoAudience(),
+				() -> InternalMemberlist.of(this.a.memberlist()).metrics().broadcastQueueDepth() == 0 || hasNoAudience(),
 				Duration.ofMinutes(1));
 		this.cluster.advance(Duration.ofMillis(20));
 	}

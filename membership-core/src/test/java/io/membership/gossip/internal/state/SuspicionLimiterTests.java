@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.gossip.Memberlists;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
 import io.membership.simulation.LinkConditions;
@@ -89,7 +90,7 @@ class SuspicionLimiterTests {
 	void aMemberThatReceivesNothingAccusesThreeOthersAndThenLowersItsOwnHealth() {
 		Deaf braked = new Deaf(10);
 		assertThat(braked.suspicions()).isLessThanOrEqualTo(3);
-		assertThat(braked.member.memberlist().metrics().count(Counter.ACCUSATION_BRAKES)).isPositive();
+		assertThat(InternalMemberlist.of(braked.member.memberlist()).metrics().count(Counter.ACCUSATION_BRAKES)).isPositive();
 		assertThat(braked.member.memberlist().healthScore()).isEqualTo(7);
 		assertThat(braked.refutations()).isLessThanOrEqualTo(3);
 		Deaf unbraked = new Deaf(100);
@@ -104,10 +105,10 @@ class SuspicionLimiterTests {
 		deaf.cluster.await("all agree again", deaf.cluster::agreed, Duration.ofSeconds(60));
 		deaf.cluster.advance(Duration.ofSeconds(60));
 		assertThat(deaf.member.memberlist().healthScore()).isZero();
-		long before = deaf.member.memberlist().metrics().count(Counter.ACCUSATIONS_SUPPRESSED);
+		long before = InternalMemberlist.of(deaf.member.memberlist()).metrics().count(Counter.ACCUSATIONS_SUPPRESSED);
 		deaf.cluster.members().get(7).crash();
 		deaf.cluster.await("a crash is noticed", deaf.cluster::agreed, Duration.ofSeconds(10));
-		assertThat(deaf.member.memberlist().metrics().count(Counter.ACCUSATIONS_SUPPRESSED)).isEqualTo(before);
+		assertThat(InternalMemberlist.of(deaf.member.memberlist()).metrics().count(Counter.ACCUSATIONS_SUPPRESSED)).isEqualTo(before);
 	}
 
 	@Test
@@ -117,7 +118,7 @@ class SuspicionLimiterTests {
 		cluster.simulation().network().refuseConnections(false);
 		members.subList(1, 8).forEach(SimulatedMember::crash);
 		cluster.await("it knows that it is alone", cluster::agreed, Duration.ofMinutes(3));
-		assertThat(members.get(0).memberlist().metrics().count(Counter.ACCUSATION_BRAKES)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(members.get(0).memberlist()).metrics().count(Counter.ACCUSATION_BRAKES)).isEqualTo(1);
 	}
 
 	/** A member of a cluster of 20 that sends, but hears nothing for 45 seconds. */
@@ -135,7 +136,7 @@ class SuspicionLimiterTests {
 			this.cluster.form(20);
 			this.cluster.advance(Duration.ofSeconds(30));
 			this.member = this.cluster.members().get(4);
-			this.before = this.member.memberlist().metrics().suspicions(SuspicionOutcome.STARTED);
+			this.before = InternalMemberlist.of(this.member.memberlist()).metrics().suspicions(SuspicionOutcome.STARTED);
 			this.cluster.simulation()
 				.network()
 				.inbound(this.member.address(), LinkConditions.GOOD.withPacketsBlocked().withStreamsBlocked());
@@ -143,14 +144,14 @@ class SuspicionLimiterTests {
 		}
 
 		long suspicions() {
-			return this.member.memberlist().metrics().suspicions(SuspicionOutcome.STARTED) - this.before;
+			return InternalMemberlist.of(this.member.memberlist()).metrics().suspicions(SuspicionOutcome.STARTED) - this.before;
 		}
 
 		long refutations() {
 			return this.cluster.members()
 				.stream()
 				.filter((other) -> other != this.member)
-				.mapToLong((other) -> other.memberlist().metrics().count(Counter.REFUTATIONS))
+				.mapToLong((other) -> InternalMemberlist.of(other.memberlist()).metrics().count(Counter.REFUTATIONS))
 				.sum();
 		}
 

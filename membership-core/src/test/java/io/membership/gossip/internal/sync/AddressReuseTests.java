@@ -18,6 +18,7 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -104,11 +105,11 @@ class AddressReuseTests {
 					.contains("Another node now has the address " + crashed.joinAddress() + " of member a1"))
 				.hasSize(1);
 		}
-		long attempts = a.get(0).memberlist().metrics().count(Counter.REJOIN_ATTEMPTS);
+		long attempts = InternalMemberlist.of(a.get(0).memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS);
 		this.world.advance(Duration.ofMinutes(1));
 		assertSeparate(a, b);
 		assertThat(drops(a, GossipDrop.ADDRESS_REUSED)).isEqualTo(1);
-		assertThat(a.get(0).memberlist().metrics().count(Counter.REJOIN_ATTEMPTS)).isEqualTo(attempts);
+		assertThat(InternalMemberlist.of(a.get(0).memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS)).isEqualTo(attempts);
 	}
 
 	@Test
@@ -285,7 +286,7 @@ class AddressReuseTests {
 	}
 
 	private static long drops(List<SimulatedMember> members, GossipDrop reason) {
-		return members.stream().mapToLong((member) -> member.memberlist().metrics().drops(reason)).sum();
+		return members.stream().mapToLong((member) -> InternalMemberlist.of(member.memberlist()).metrics().drops(reason)).sum();
 	}
 
 	private void assertSeparate(List<SimulatedMember> a, List<SimulatedMember> b) {

@@ -20,12 +20,13 @@ import io.membership.gossip.JoinResult;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.Memberlists;
-import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.StreamPeer;
 import io.membership.gossip.TrafficTests;
 import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.JoinAddress;
+import io.membership.gossip.internal.config.DefaultNetworkConfig;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.WireDrop;
@@ -99,7 +100,7 @@ class JoinTests {
 	@ParameterizedTest
 	@CsvSource({ "7946, 7946", "8000, 8000", "0, 7946" })
 	void aSeedWithoutAPortUsesTheConfiguredPortAndNeverAnEphemeralOne(int bindPort, int port) {
-		assertThat(NetworkConfig.DEFAULT.withBindPort(bindPort).seedPort()).isEqualTo(port);
+		assertThat(DefaultNetworkConfig.DEFAULT.withBindPort(bindPort).seedPort()).isEqualTo(port);
 	}
 
 	@Test
@@ -153,7 +154,7 @@ class JoinTests {
 		this.cluster.await(b.join(a));
 		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(a.memberlist().member("b").isPresent()).isEqualTo(admitted);
-		assertThat(a.memberlist().metrics().drops(GossipDrop.ADDRESS_NOT_ALLOWED) > 0).isNotEqualTo(admitted);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.ADDRESS_NOT_ALLOWED) > 0).isNotEqualTo(admitted);
 	}
 
 	@Test
@@ -234,7 +235,7 @@ class JoinTests {
 		peer.vsn = new byte[] { 1, 5, 2, min, max, current };
 		peer.exchange(a, true, peer.entry(1, MemberStatus.ALIVE));
 		assertThat(a.memberlist().member("peer").isPresent()).isEqualTo(admitted);
-		assertThat(a.memberlist().metrics().drops(WireDrop.VERSION_INVALID) > 0).isNotEqualTo(admitted);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(WireDrop.VERSION_INVALID) > 0).isNotEqualTo(admitted);
 	}
 
 	@Test

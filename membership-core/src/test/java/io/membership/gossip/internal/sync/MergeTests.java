@@ -8,6 +8,7 @@ import io.membership.ProtocolVersions;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.StatusCodes;
@@ -100,7 +101,7 @@ class MergeTests {
 		this.witness.exchange(this.a, false, this.b.entry(1, MemberStatus.ALIVE));
 		// a speaks 2
 		assertThat(this.a.memberlist().member("b")).isEmpty();
-		assertThat(this.a.memberlist().metrics().drops(WireDrop.VERSION_INVALID)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(WireDrop.VERSION_INVALID)).isEqualTo(1);
 	}
 
 	@Test
@@ -190,7 +191,7 @@ class MergeTests {
 	}
 
 	private static ProtocolVersions versions(String digits) {
-		return ProtocolVersions.ofWire(vsn(digits));
+		return VersionRules.ofWire(vsn(digits));
 	}
 
 	private static Message.NodeState node(String name, byte @Nullable [] vsn, MemberStatus status) {

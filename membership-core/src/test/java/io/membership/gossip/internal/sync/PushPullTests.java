@@ -8,6 +8,7 @@ import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.wire.Message;
@@ -65,17 +66,17 @@ class PushPullTests {
 		this.seed.exchange(this.a, false, this.seed.entry(2, MemberStatus.ALIVE));
 		this.cluster.start("b").memberlist().sendReliable(this.a.address(), new byte[100]);
 		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(this.a.memberlist().metrics().messagesReceived(MessageType.PUSH_PULL)).isEqualTo(131);
-		assertThat(this.a.memberlist().memory().share(MemoryBudget.Use.STREAMS).used()).isZero();
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().messagesReceived(MessageType.PUSH_PULL)).isEqualTo(131);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).memory().share(MemoryBudget.Use.STREAMS).used()).isZero();
 	}
 
 	@Test
 	void aStateThatExceedsTheMemoryBudgetIsRejectedImmediately() {
-		MemoryBudget.Share memory = this.a.memberlist().memory().share(MemoryBudget.Use.STREAMS);
+		MemoryBudget.Share memory = InternalMemberlist.of(this.a.memberlist()).memory().share(MemoryBudget.Use.STREAMS);
 		memory.add(memory.limit());
 		assertThat(this.cluster.await(this.cluster.start("b").join(this.a)).reached()).isZero();
 		assertThat(this.cluster.simulation().now()).isLessThan(Duration.ofSeconds(1));
-		assertThat(this.a.memberlist().metrics().drops(TransportDrop.BYTE_BUDGET)).isOne();
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(TransportDrop.BYTE_BUDGET)).isOne();
 	}
 
 	private void join(Message.NodeState... others) {

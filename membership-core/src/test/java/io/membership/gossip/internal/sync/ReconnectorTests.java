@@ -11,6 +11,7 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -167,7 +168,7 @@ class ReconnectorTests {
 
 	private long attemptsInTenMinutes(List<SimulatedMember> members) {
 		LongSupplier attempts = () -> members.stream()
-			.mapToLong((member) -> member.memberlist().metrics().count(Counter.REJOIN_ATTEMPTS))
+			.mapToLong((member) -> InternalMemberlist.of(member.memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS))
 			.sum();
 		long before = attempts.getAsLong();
 		this.cluster.advance(Duration.ofMinutes(10));
@@ -190,7 +191,7 @@ class ReconnectorTests {
 		members.get(3).stop();
 		this.cluster.advance(Duration.ofHours(1));
 		assertThat(this.cluster.running())
-			.allSatisfy((member) -> assertThat(member.memberlist().metrics().count(Counter.REJOIN_ATTEMPTS))
+			.allSatisfy((member) -> assertThat(InternalMemberlist.of(member.memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS))
 				.isLessThanOrEqualTo(1));
 	}
 
@@ -216,9 +217,9 @@ class ReconnectorTests {
 		this.cluster.await("the old name has failed", () -> members.get(0).statusOf("m1") == MemberStatus.FAILED,
 				Duration.ofMinutes(2));
 		this.cluster.advance(Duration.ofMinutes(5));
-		long before = members.get(0).memberlist().metrics().count(MemberlistMetrics.Counter.REJOIN_ATTEMPTS);
+		long before = InternalMemberlist.of(members.get(0).memberlist()).metrics().count(MemberlistMetrics.Counter.REJOIN_ATTEMPTS);
 		this.cluster.advance(Duration.ofHours(1));
-		assertThat(members.get(0).memberlist().metrics().count(MemberlistMetrics.Counter.REJOIN_ATTEMPTS))
+		assertThat(InternalMemberlist.of(members.get(0).memberlist()).metrics().count(MemberlistMetrics.Counter.REJOIN_ATTEMPTS))
 			.isEqualTo(before);
 	}
 
@@ -246,9 +247,9 @@ class ReconnectorTests {
 		assertThat(this.cluster.await(members.get(0).memberlist().forget("m1"))).isFalse();
 		assertThat(this.cluster.await(members.get(0).memberlist().forget("m0"))).isFalse();
 		assertThat(members.get(0).memberlist().member("m2")).isEmpty();
-		long attempts = members.get(0).memberlist().metrics().count(Counter.REJOIN_ATTEMPTS);
+		long attempts = InternalMemberlist.of(members.get(0).memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS);
 		this.cluster.advance(Duration.ofMinutes(30));
-		assertThat(members.get(0).memberlist().metrics().count(Counter.REJOIN_ATTEMPTS)).isEqualTo(attempts);
+		assertThat(InternalMemberlist.of(members.get(0).memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS)).isEqualTo(attempts);
 	}
 
 	@Test
@@ -265,7 +266,7 @@ class ReconnectorTests {
 	void aSeedThatStaysDownIsStillTriedEveryFiveSeconds() {
 		SimulatedCluster seeded = clusterWithoutItsSeed(1);
 		seeded.advance(Duration.ofMinutes(11));
-		MemberlistMetrics metrics = seeded.members().get(1).memberlist().metrics();
+		MemberlistMetrics metrics = InternalMemberlist.of(seeded.members().get(1).memberlist()).metrics();
 		long before = metrics.count(Counter.REJOIN_ATTEMPTS);
 		seeded.advance(Duration.ofMinutes(30));
 		assertThat(metrics.count(Counter.REJOIN_ATTEMPTS) - before).isBetween(300L, 420L);

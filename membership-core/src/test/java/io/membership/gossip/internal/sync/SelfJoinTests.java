@@ -23,7 +23,8 @@ import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.Memberlists;
-import io.membership.gossip.NetworkConfig;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.config.DefaultNetworkConfig;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -107,8 +108,8 @@ class SelfJoinTests {
 	void anotherAddressOfThisMachineIsRecognizedAsTheMemberItself() throws IOException {
 		try (NettyTransportFactory transports = new NettyTransportFactory()) {
 			MemberlistConfig config = Memberlists.onLoopback("alone")
-				.withNetwork((network) -> network.withBindAddress(NetworkConfig.DEFAULT.bindAddress()));
-			try (Memberlist alone = Memberlist.create(config, Delegates.none(), transports)) {
+				.withNetwork((network) -> network.withBindAddress(DefaultNetworkConfig.DEFAULT.bindAddress()));
+			try (Memberlist alone = InternalMemberlist.create(config, Delegates.none(), transports)) {
 				alone.start();
 				int port = alone.localMember().address().getPort();
 				assertThat(alone.join(List.of("127.0.0.1:" + port, "127.0.1.1:" + port, "[::1]:" + port)).join())
@@ -123,7 +124,7 @@ class SelfJoinTests {
 
 	private static Memberlist start(String name, NettyTransportFactory transports) throws IOException {
 		MemberlistConfig config = Memberlists.onLoopback(name);
-		Memberlist list = Memberlist.create(config, Delegates.none(), transports);
+		Memberlist list = InternalMemberlist.create(config, Delegates.none(), transports);
 		list.start();
 		return list;
 	}

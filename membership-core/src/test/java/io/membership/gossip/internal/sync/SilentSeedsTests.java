@@ -16,6 +16,7 @@ import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.SeedsConfig;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.internal.netty.NettyTransportFactory;
@@ -78,7 +79,7 @@ class SilentSeedsTests {
 		SimulatedMember member = this.cluster.start("new");
 		member.memberlist().join(seeds(5000));
 		this.cluster.advance(Duration.ofSeconds(15));
-		assertThat(member.memberlist().metrics().count(Counter.PUSH_PULLS_FAILED)).isEqualTo(Joiner.MAX_CONCURRENCY);
+		assertThat(InternalMemberlist.of(member.memberlist()).metrics().count(Counter.PUSH_PULLS_FAILED)).isEqualTo(Joiner.MAX_CONCURRENCY);
 		this.cluster.await(this::joined, Duration.ofMinutes(2));
 	}
 
@@ -95,7 +96,7 @@ class SilentSeedsTests {
 	void aHostNameWhoseLookupHangsDoesNotDelayTheOtherSeeds(int names) throws IOException {
 		CompletableFuture<Void> hung = new CompletableFuture<>();
 		try (NettyTransportFactory transports = new NettyTransportFactory();
-				Memberlist seed = Memberlist.create(loopback("seed"), Delegates.none(), transports)) {
+				Memberlist seed = InternalMemberlist.create(loopback("seed"), Delegates.none(), transports)) {
 			seed.start();
 			GossipCore core = new GossipCore(loopback("new"), Delegates.none(), null, transports, (host) -> {
 				Futures.await(hung, Duration.ofMinutes(5));

@@ -12,6 +12,7 @@ import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
+import io.membership.cluster.internal.config.DefaultQueryRequest;
 import io.membership.gossip.JoinResult;
 import org.jspecify.annotations.Nullable;
 
@@ -168,8 +169,8 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	}
 
 	private Answered query(QueryRequest request, Duration timeout) {
-		if (request.name().startsWith(QueryRequest.INTERNAL_PREFIX)) {
-			throw new BadRequestException("Names that begin with " + QueryRequest.INTERNAL_PREFIX + " are Serf's own.",
+		if (request.name().startsWith(DefaultQueryRequest.INTERNAL_PREFIX)) {
+			throw new BadRequestException("Names that begin with " + DefaultQueryRequest.INTERNAL_PREFIX + " are Serf's own.",
 					List.of());
 		}
 		if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(LONGEST_QUERY) > 0) {

@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 import io.membership.MemberStatus;
-import io.membership.cluster.Cluster;
 import io.membership.cluster.LifecycleState;
 import io.membership.cluster.internal.ClusterMetrics.Counter;
-import io.membership.gossip.Memberlist;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.spring.internal.LocalNode;
 
@@ -68,7 +68,7 @@ public final class ClusterHealthIndicator extends AbstractHealthIndicator implem
 	/**
 	 * Adds details of Serf's protocol. A member is down while another node has its name.
 	 */
-	private static void describeSerf(Health.Builder builder, Cluster cluster) {
+	private static void describeSerf(Health.Builder builder, InternalCluster cluster) {
 		if (cluster.state() == LifecycleState.NAME_LOST) {
 			builder.down();
 		}
@@ -79,7 +79,7 @@ public final class ClusterHealthIndicator extends AbstractHealthIndicator implem
 	}
 
 	private void describeGossip(Health.Builder builder, LocalNode node) {
-		Memberlist memberlist = node.memberlist();
+		InternalMemberlist memberlist = node.memberlist();
 		MemberlistMetrics metrics = memberlist.metrics();
 		long now = this.nanoTime.getAsLong();
 		// another thread may have written slightly later than now

@@ -1,6 +1,6 @@
 package io.membership.spring.internal.context;
 
-import io.membership.cluster.Cluster;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.properties.MembershipProperties;
 
@@ -23,7 +23,7 @@ public record ClusterRuntime(LocalNode node, MembershipProperties properties,
 	 * @return the cluster
 	 * @throws IllegalStateException if the member uses memberlist's protocol
 	 */
-	public Cluster cluster() {
+	public InternalCluster cluster() {
 		return this.node.cluster().orElseThrow(() -> new IllegalStateException("membership.protocol=serf is required"));
 	}
 

@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
-import io.membership.cluster.Cluster;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.SerfListener;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.cluster.internal.query.IncomingQuery;
 import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MemberlistListener;
@@ -85,7 +85,7 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 					() -> add(node.memberlist().subscribePaused(new MemberlistEvents(node))));
 	}
 
-	private void subscribe(LocalNode node, Cluster cluster) {
+	private void subscribe(LocalNode node, InternalCluster cluster) {
 		SerfListener listener = (event) -> publish(node, event);
 		add(cluster.subscribePaused(listener, Set.of(SerfEvent.MembersChanged.class, SerfEvent.NameConflict.class)));
 		add(cluster.subscribePaused(listener, Set.of(SerfEvent.User.class)));

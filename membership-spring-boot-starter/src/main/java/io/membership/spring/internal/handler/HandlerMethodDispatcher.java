@@ -7,8 +7,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 import io.membership.Subscription;
-import io.membership.cluster.Cluster;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.cluster.internal.query.IncomingQuery;
 import io.membership.internal.SafeText;
 import io.membership.spring.OnQuery;
@@ -39,7 +39,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 
 	private final ConfigurableApplicationContext context;
 
-	private final Supplier<Cluster> cluster;
+	private final Supplier<InternalCluster> cluster;
 
 	private final Payloads payloads;
 
@@ -58,7 +58,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	 * @param observer observes the calls of the methods
 	 * @param threads runs the methods for queries
 	 */
-	public HandlerMethodDispatcher(ConfigurableApplicationContext context, Supplier<Cluster> cluster, Payloads payloads,
+	public HandlerMethodDispatcher(ConfigurableApplicationContext context, Supplier<InternalCluster> cluster, Payloads payloads,
 			MessageObserver observer, QueryThreads threads) {
 		super(context);
 		this.threads = threads;
@@ -70,7 +70,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		Cluster cluster = this.cluster.get();
+		InternalCluster cluster = this.cluster.get();
 		MessageHandlers methods = new MessageHandlers(this.context.getBeanFactory(), this.payloads);
 		HandlerScope scope = new HandlerScope(cluster);
 		if (!methods.onUserEvent().isEmpty()) {
@@ -110,7 +110,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		});
 	}
 
-	private void userEvent(MessageHandlers methods, Cluster cluster, SerfEvent event) {
+	private void userEvent(MessageHandlers methods, InternalCluster cluster, SerfEvent event) {
 		SerfEvent.User user = (SerfEvent.User) event;
 		for (HandlerMethod method : methods.onUserEvent()) {
 			if (method.takes(user.name())) {
@@ -120,7 +120,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	}
 
 	/** A query name has at most one method. */
-	private void query(MessageHandlers methods, HandlerScope scope, Cluster cluster, SerfEvent event) {
+	private void query(MessageHandlers methods, HandlerScope scope, InternalCluster cluster, SerfEvent event) {
 		IncomingQuery query = (IncomingQuery) ((SerfEvent.Query) event).query();
 		methods.onQuery()
 			.stream()
@@ -130,7 +130,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 					() -> scope.call(() -> call(method, cluster, query)), query::reject), query::ignore);
 	}
 
-	private void call(HandlerMethod method, Cluster cluster, UserEvent event) {
+	private void call(HandlerMethod method, InternalCluster cluster, UserEvent event) {
 		try {
 			this.observer.process(method.message(ObservedMessageType.EVENT, event.getName(), event.traceParent()),
 					() -> AsyncResult.of(MessageHandlers.call(method, event, event::getPayload, this.payloads)));
@@ -140,7 +140,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		}
 	}
 
-	private CompletionStage<?> call(HandlerMethod method, Cluster cluster, IncomingQuery query) {
+	private CompletionStage<?> call(HandlerMethod method, InternalCluster cluster, IncomingQuery query) {
 		QueryEvent event = new QueryEvent(query);
 		CompletionStage<?> result;
 		try {
@@ -189,7 +189,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		});
 	}
 
-	private static void failed(HandlerMethod method, Cluster cluster, String name, Throwable failure) {
+	private static void failed(HandlerMethod method, InternalCluster cluster, String name, Throwable failure) {
 		cluster.metrics().listeners().failed(failure);
 		logger.warn("{} has failed for '{}'", method, SafeText.of(name), failure);
 	}

@@ -14,8 +14,8 @@ import java.util.function.ToIntFunction;
 import io.membership.MemberChange;
 import io.membership.TlsEngines;
 import io.membership.cluster.internal.ClusterMetrics;
-import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
@@ -129,7 +129,7 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 
 	private final LocalNode node;
 
-	private final Memberlist memberlist;
+	private final InternalMemberlist memberlist;
 
 	private final Tags commonTags;
 
@@ -214,7 +214,7 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 	}
 
 	private void bindFailureDetection(MeterRegistrar meters) {
-		gauge(meters, HEALTH_SCORE, Memberlist::healthScore);
+		gauge(meters, HEALTH_SCORE, InternalMemberlist::healthScore);
 		for (ProbeOutcome outcome : EnumSet.complementOf(EnumSet.of(ProbeOutcome.VOID))) {
 			counter(meters, PROBES, Tags.of("outcome", MeterTag.valueOf(outcome)),
 					(metrics) -> metrics.probes(outcome));
@@ -264,7 +264,7 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 		}
 	}
 
-	private void gauge(MeterRegistrar meters, MeterDefinition meter, ToDoubleFunction<Memberlist> value) {
+	private void gauge(MeterRegistrar meters, MeterDefinition meter, ToDoubleFunction<InternalMemberlist> value) {
 		meters.gauge(meter, Tags.empty(), this.memberlist, value);
 	}
 
@@ -284,7 +284,7 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 				? Math.max(0, this.memberlist.runtime().nanoTime() - nanoTime) / NANOS_PER_SECOND : Double.NaN;
 	}
 
-	private static double certificateExpiry(Memberlist memberlist) {
+	private static double certificateExpiry(InternalMemberlist memberlist) {
 		TlsEngines tls = memberlist.config().transport().tls();
 		return (tls != null) ? tls.expiry()
 			.map((expiry) -> (double) Duration.between(tls.clock().instant(), expiry).toSeconds())

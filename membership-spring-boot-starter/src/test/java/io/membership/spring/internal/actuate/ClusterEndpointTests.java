@@ -9,8 +9,9 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.Member;
-import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistFixture;
+import io.membership.gossip.internal.DefaultMember;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.actuate.ClusterEndpoint.Removal;
@@ -28,7 +29,7 @@ import static org.mockito.Mockito.verify;
 
 class ClusterEndpointTests {
 
-	private final Memberlist memberlist = MemberlistFixture.memberlist(
+	private final InternalMemberlist memberlist = MemberlistFixture.memberlist(
 			MemberlistFixture.member("self", MemberStatus.ALIVE), MemberlistFixture.member("c", MemberStatus.LEFT),
 			MemberlistFixture.member("b", MemberStatus.FAILED), MemberlistFixture.member("a", MemberStatus.SUSPECT),
 			MemberlistFixture.member("d", MemberStatus.FAILED));
@@ -93,7 +94,7 @@ class ClusterEndpointTests {
 	@Test
 	void aConfirmedFailureIsShownAsSuchAndOnlyFailuresHaveTheAttribute() {
 		Member silent = MemberlistFixture.member("b", MemberStatus.FAILED);
-		Member exited = new Member(silent.state().withExit(1), silent.versions(), silent.since());
+		Member exited = new DefaultMember(((DefaultMember) silent).state().withExit(1), silent.versions(), silent.since());
 		ClusterEndpoint endpoint = endpoint(
 				MemberlistFixture.memberlist(MemberlistFixture.member("self", MemberStatus.ALIVE), exited));
 		assertThat(endpoint.member("b").failureConfirmed()).isTrue();
@@ -163,7 +164,7 @@ class ClusterEndpointTests {
 		return Objects.requireNonNull(endpoint(MemberlistFixture.memberlist(member)).member(member.name()));
 	}
 
-	private static ClusterEndpoint endpoint(Memberlist memberlist) {
+	private static ClusterEndpoint endpoint(InternalMemberlist memberlist) {
 		return new ClusterEndpoint(new LocalNode(memberlist), new TagSanitizer(List.of()), List.of());
 	}
 

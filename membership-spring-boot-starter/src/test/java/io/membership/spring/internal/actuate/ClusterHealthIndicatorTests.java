@@ -6,14 +6,14 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.membership.Keyring;
 import io.membership.MemberStatus;
-import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterFixture;
 import io.membership.cluster.LifecycleState;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.Member;
-import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.spring.internal.LocalNode;
 import org.junit.jupiter.api.Test;
 
@@ -34,8 +34,8 @@ class ClusterHealthIndicatorTests {
 
 	@Test
 	void aMemberThatHasLostItsNameIsDown() {
-		Memberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
-		Cluster cluster = mock(Cluster.class);
+		InternalMemberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
+		InternalCluster cluster = mock(InternalCluster.class);
 		given(cluster.memberlist()).willReturn(memberlist);
 		given(cluster.metrics()).willReturn(ClusterFixture.cluster().metrics());
 		given(cluster.state()).willReturn(LifecycleState.ALIVE);
@@ -55,7 +55,7 @@ class ClusterHealthIndicatorTests {
 
 	@Test
 	void aMemberWhoseAddressIsGoneIsDown() {
-		Memberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
+		InternalMemberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
 		MemberlistFixture.loseAddress(memberlist);
 		assertThat(health(memberlist).getStatus()).isEqualTo(Status.DOWN);
 		assertThat(health(memberlist).getDetails()).containsEntry("addressLost", true);
@@ -63,7 +63,7 @@ class ClusterHealthIndicatorTests {
 
 	@Test
 	void aMemberWithLivePeersIsOk() {
-		Memberlist memberlist = memberlist(
+		InternalMemberlist memberlist = memberlist(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withAddresses(List.of("seed"))), this.self,
 				this.other);
 		MemberlistFixture.queues(memberlist, 4, 100);
@@ -84,7 +84,7 @@ class ClusterHealthIndicatorTests {
 
 	@Test
 	void encryptionIsShownWithoutAnyKey() {
-		Memberlist memberlist = memberlist(
+		InternalMemberlist memberlist = memberlist(
 				MemberlistConfig.lan("self")
 					.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(new byte[16])))),
 				this.self);
@@ -99,7 +99,7 @@ class ClusterHealthIndicatorTests {
 
 	@Test
 	void aLoneMemberWithSeedsIsIsolated() {
-		Memberlist memberlist = memberlist(
+		InternalMemberlist memberlist = memberlist(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withAddresses(List.of("seed"))), this.self);
 		assertThat(state(memberlist)).isEqualTo(ClusterCondition.ISOLATED);
 		assertThat(health(memberlist).getStatus()).isEqualTo(Status.UP);
@@ -107,7 +107,7 @@ class ClusterHealthIndicatorTests {
 
 	@Test
 	void aMemberWhosePeersHaveAllFailedIsIsolatedAndUp() {
-		Memberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self,
+		InternalMemberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self,
 				MemberlistFixture.member("gone", MemberStatus.FAILED));
 		assertThat(state(memberlist)).isEqualTo(ClusterCondition.ISOLATED);
 		assertThat(health(memberlist).getStatus()).isEqualTo(Status.UP);
@@ -115,11 +115,11 @@ class ClusterHealthIndicatorTests {
 
 	@Test
 	void suspectsFailuresAndPoorLocalHealthDegradeTheClusterButLeaveItUp() {
-		Memberlist suspect = memberlist(MemberlistConfig.lan("self"), this.self,
+		InternalMemberlist suspect = memberlist(MemberlistConfig.lan("self"), this.self,
 				MemberlistFixture.member("slow", MemberStatus.SUSPECT));
-		Memberlist failed = memberlist(MemberlistConfig.lan("self"), this.self, this.other,
+		InternalMemberlist failed = memberlist(MemberlistConfig.lan("self"), this.self, this.other,
 				MemberlistFixture.member("gone", MemberStatus.FAILED));
-		Memberlist doubtful = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
+		InternalMemberlist doubtful = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
 		MemberlistFixture.healthScore(doubtful, 1);
 		assertThat(List.of(suspect, failed, doubtful)).allSatisfy((memberlist) -> {
 			assertThat(state(memberlist)).isEqualTo(ClusterCondition.DEGRADED);
@@ -129,7 +129,7 @@ class ClusterHealthIndicatorTests {
 
 	@Test
 	void aMemberThatHasLeftIsOutOfServiceWhileTheApplicationContinues() {
-		Memberlist memberlist = memberlist(MemberlistConfig.lan("self"),
+		InternalMemberlist memberlist = memberlist(MemberlistConfig.lan("self"),
 				MemberlistFixture.member("self", MemberStatus.LEFT), this.other);
 		assertThat(state(memberlist)).isEqualTo(ClusterCondition.LEFT);
 		assertThat(health(memberlist).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
@@ -144,7 +144,7 @@ class ClusterHealthIndicatorTests {
 
 	@Test
 	void aStalledMemberIsUp() {
-		Memberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
+		InternalMemberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
 		MemberlistFixture.stalled(memberlist, Duration.ofMillis(700).toNanos());
 		Health health = health(memberlist);
 		assertThat(health.getStatus()).isEqualTo(Status.UP);
@@ -154,7 +154,7 @@ class ClusterHealthIndicatorTests {
 
 	@Test
 	void aMemberWhoseEventLoopIsDeadIsDown() {
-		Memberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
+		InternalMemberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
 		this.now.addAndGet(Duration.ofSeconds(10).toNanos());
 		assertThat(health(memberlist).getStatus()).isEqualTo(Status.UP);
 		this.now.addAndGet(1);
@@ -164,7 +164,7 @@ class ClusterHealthIndicatorTests {
 
 	@Test
 	void aSlowerProfileToleratesALongerStall() {
-		Memberlist memberlist = memberlist(MemberlistConfig.wan("self"), this.self, this.other);
+		InternalMemberlist memberlist = memberlist(MemberlistConfig.wan("self"), this.self, this.other);
 		this.now.addAndGet(Duration.ofSeconds(50).toNanos());
 		assertThat(health(memberlist).getStatus()).isEqualTo(Status.UP);
 		this.now.addAndGet(1);
@@ -173,23 +173,23 @@ class ClusterHealthIndicatorTests {
 
 	@Test
 	void aMemberThatIsNotRunningIsDown() {
-		Memberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self);
+		InternalMemberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self);
 		given(memberlist.isRunning()).willReturn(false);
 		assertThat(health(memberlist).getStatus()).isEqualTo(Status.DOWN);
 		assertThat(state(memberlist)).isEqualTo(ClusterCondition.STOPPED);
 	}
 
-	private Memberlist memberlist(MemberlistConfig config, Member... members) {
-		Memberlist memberlist = MemberlistFixture.memberlist(config, members);
+	private InternalMemberlist memberlist(MemberlistConfig config, Member... members) {
+		InternalMemberlist memberlist = MemberlistFixture.memberlist(config, members);
 		MemberlistFixture.heartbeat(memberlist, this.now.get());
 		return memberlist;
 	}
 
-	private Object state(Memberlist memberlist) {
+	private Object state(InternalMemberlist memberlist) {
 		return health(memberlist).getDetails().get("clusterState");
 	}
 
-	private Health health(Memberlist memberlist) {
+	private Health health(InternalMemberlist memberlist) {
 		return new ClusterHealthIndicator(new LocalNode(memberlist), this.now::get).health();
 	}
 

@@ -15,6 +15,7 @@ import com.jayway.jsonpath.JsonPath;
 import io.membership.Keyring;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.spring.OnQuery;
@@ -136,7 +137,7 @@ class ClusterOperationsWebTests {
 		String query = "?name=" + URLEncoder.encode(name, StandardCharsets.UTF_8);
 		assertThat(get("/actuator/cluster" + query).statusCode()).isEqualTo(404);
 		try (NettyTransportFactory transports = new NettyTransportFactory();
-				Cluster other = Cluster.create(
+				Cluster other = InternalCluster.create(
 						ClusterConfig.of(MemberlistConfig.local(name)
 							.withLabel("shop")
 							.withTransport((transport) -> transport.withTcpTimeout(Eventually.LIMIT))

@@ -17,14 +17,14 @@ import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.Subscription;
-import io.membership.cluster.Cluster;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.SerfListener;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.Member;
-import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MemberlistFixture;
 import io.membership.gossip.MemberlistListener;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.Subscribers;
 import io.membership.spring.event.MemberEvent;
@@ -58,7 +58,7 @@ class MembershipEventPublisherTests {
 
 	private final Member member = MemberlistFixture.member("a\n2026 forged", MemberStatus.ALIVE);
 
-	private final Memberlist memberlist = MemberlistFixture.memberlist(this.member);
+	private final InternalMemberlist memberlist = MemberlistFixture.memberlist(this.member);
 
 	private final List<ApplicationEvent> received = Collections.synchronizedList(new ArrayList<>());
 
@@ -201,7 +201,7 @@ class MembershipEventPublisherTests {
 
 	@Test
 	void eachMemberOfACoalescedChangeGetsAnEventEvenIfAListenerThrows() {
-		Cluster cluster = mock();
+		InternalCluster cluster = mock();
 		given(cluster.memberlist()).willReturn(this.memberlist);
 		AtomicReference<SerfListener> listener = new AtomicReference<>();
 		given(cluster.subscribePaused(any(), any())).willAnswer((call) -> {

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import io.membership.Keyring;
 import io.membership.MemberStatus;
 import io.membership.TlsEngines;
-import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Membership;
 import io.membership.gossip.NetworkConfig;
@@ -106,7 +106,7 @@ class ClusterMetersTests {
 		Network network = this.cluster.simulation().network();
 		return switch (id) {
 			case "members:alive", "member.events:joined", "memory.usage" -> () -> this.cluster.start("new").join(self);
-			case "members:leaving" -> () -> this.peer.cluster().announceLeave();
+			case "members:leaving" -> () -> InternalCluster.of(this.peer.cluster()).announceLeave();
 			case "members:left", "member.events:left", "member.events:reaped" -> this.peer::stop;
 			case "members:failed", "member.events:failed" -> this.peer::crash;
 			case "members:suspect", "member.events:suspected", "probes:failed" ->
@@ -189,7 +189,7 @@ class ClusterMetersTests {
 	private void theTagFollowsTheName() throws IOException {
 		ClusterConfig config = this.peer.cluster().config();
 		NetworkConfig network = config.memberlist().network().withBindPort(7947);
-		Cluster self = Cluster.create(config, this.cluster.simulation().transportFactory());
+		InternalCluster self = InternalCluster.create(config, this.cluster.simulation().transportFactory());
 		bind(self);
 		assertThat(series("membership_info")).containsExactly("membership_info{membership_member=\"member-2\"} 1");
 		self.setIdentity("restored", network);
@@ -239,7 +239,7 @@ class ClusterMetersTests {
 		given(tls.expiry()).willReturn(Optional.of(expiry));
 		given(tls.clock()).willReturn(Clock.fixed(expiry.minusSeconds(60), ZoneOffset.UTC),
 				Clock.fixed(expiry.plusSeconds(1), ZoneOffset.UTC));
-		bind(Cluster.create(
+		bind(InternalCluster.create(
 				this.peer.cluster()
 					.config()
 					.withMemberlist((gossip) -> gossip.withTransport((transport) -> transport.withTls(tls))),

@@ -10,6 +10,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportOptions;
 import io.membership.internal.wire.Message;
@@ -74,7 +75,7 @@ class HostileNamesTests {
 		}
 		simulated.advance(Duration.ofMillis(10));
 		assertThat(cluster.memberlist().allMembers()).as("the names that arrived").hasSizeGreaterThan(1000);
-		assertThat(cluster.metrics().value(ClusterMetrics.Gauge.EVENT_TIME)).as("the time of the last event")
+		assertThat(InternalCluster.of(cluster).metrics().value(ClusterMetrics.Gauge.EVENT_TIME)).as("the time of the last event")
 			.isGreaterThan(1000);
 		assertThat(ids(registry)).filteredOn((id) -> !id.getName().equals("membership.drops"))
 			.containsExactlyInAnyOrderElementsOf(ids);

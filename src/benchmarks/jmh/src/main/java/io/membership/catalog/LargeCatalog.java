@@ -16,9 +16,9 @@ import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecord;
 import io.membership.catalog.internal.replica.OwnerUpdate;
 import io.membership.channel.StateChannel;
-import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.internal.AnnouncedTags;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.wire.Message;
@@ -45,7 +45,7 @@ final class LargeCatalog implements AutoCloseable {
 	/** Number of packets that fit into any socket's receive buffer. */
 	private static final int BATCH = 50;
 
-	private final Cluster cluster;
+	private final InternalCluster cluster;
 
 	private final ServiceDiscovery services;
 
@@ -55,7 +55,7 @@ final class LargeCatalog implements AutoCloseable {
 	private final OwnerRecord changing;
 
 	LargeCatalog(int members) throws IOException, InterruptedException {
-		this.cluster = Cluster.create(ClusterConfig.of(MemberlistConfig.lan("observer")
+		this.cluster = InternalCluster.create(ClusterConfig.of(MemberlistConfig.lan("observer")
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
 			// the other members would not answer
 			.withProbe((probe) -> probe.withInterval(Duration.ofHours(6)))), NettyTransportFactory.shared());

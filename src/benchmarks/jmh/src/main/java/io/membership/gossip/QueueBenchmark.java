@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.benchmarks.micro.Case;
+import io.membership.gossip.internal.send.DefaultTransmitLimitedQueue;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -40,8 +41,8 @@ public class QueueBenchmark {
 
 	private static final byte[] MESSAGE = new byte[64];
 
-	private static TransmitLimitedQueue empty() {
-		return new TransmitLimitedQueue(() -> 1, ENDLESS, Integer.MAX_VALUE);
+	private static DefaultTransmitLimitedQueue empty() {
+		return new DefaultTransmitLimitedQueue(() -> 1, ENDLESS, Integer.MAX_VALUE);
 	}
 
 	/** Replaces a queued broadcast by a newer one of the same name. */
@@ -84,7 +85,7 @@ public class QueueBenchmark {
 		@Param({ "100", "10000", "100000" })
 		public int depth;
 
-		TransmitLimitedQueue queue = empty();
+		DefaultTransmitLimitedQueue queue = empty();
 
 		void fill(String @Nullable [] names) {
 			this.queue = empty();

@@ -7,6 +7,7 @@ import io.membership.Internal;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.Topics;
 import io.membership.gossip.Membership;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.ExtensionHandler;
 import io.membership.gossip.internal.node.ExtensionHost;
 import io.membership.gossip.internal.node.ProtocolExtension;
@@ -40,7 +41,7 @@ public final class Channels {
 	 * @return the same instance for each call, also after a restart
 	 */
 	public static Channels of(Membership membership) {
-		return ((Extension) membership.memberlist().extension(() -> new Extension(new Channels(membership.name()))))
+		return ((Extension) InternalMemberlist.of(membership.memberlist()).extension(() -> new Extension(new Channels(membership.name()))))
 			.channels();
 	}
 

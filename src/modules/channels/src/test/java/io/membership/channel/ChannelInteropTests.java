@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.netty.NettyTransportFactory;
@@ -50,7 +51,7 @@ class ChannelInteropTests {
 	private static Cluster start(String name) throws IOException {
 		MemberlistConfig gossip = MemberlistConfig.local(name)
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
-		Cluster cluster = Cluster.create(ClusterConfig.of(gossip), NettyTransportFactory.shared());
+		Cluster cluster = InternalCluster.create(ClusterConfig.of(gossip), NettyTransportFactory.shared());
 		cluster.start();
 		return cluster;
 	}

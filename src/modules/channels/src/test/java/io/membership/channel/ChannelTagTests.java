@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ class ChannelTagTests {
 	void tagsThatChangeWhileChannelsOpenAndCloseAreNotLost() throws IOException {
 		MemberlistConfig config = MemberlistConfig.local("one")
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
-		try (Cluster cluster = Cluster.create(ClusterConfig.of(config), NettyTransportFactory.shared())) {
+		try (Cluster cluster = InternalCluster.create(ClusterConfig.of(config), NettyTransportFactory.shared())) {
 			cluster.start();
 			for (int i = 0; i < 300; i++) {
 				String round = Integer.toString(i);

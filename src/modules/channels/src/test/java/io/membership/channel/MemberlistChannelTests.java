@@ -13,6 +13,7 @@ import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -109,7 +110,7 @@ class MemberlistChannelTests {
 			}
 
 		};
-		peer.memberlist()
+		InternalMemberlist.of(peer.memberlist())
 			.runtime()
 			.execute(() -> Channels.of(peer.memberlist())
 				.topics()

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import io.membership.MemberChange;
 import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.channel.internal.topic.TopicMetrics;
-import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.NodeRuntime;
@@ -80,7 +80,7 @@ class StateChannelTests {
 			.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(16L << 20)));
 		form(3);
 		Node sender = this.nodes.get(0);
-		sender.cluster.runtime().execute(() -> {
+		InternalCluster.of(sender.cluster).runtime().execute(() -> {
 			for (int i = 0; i < 300; i++) {
 				sender.channel.broadcast(bytes("x".repeat(20_000)));
 			}
@@ -270,7 +270,7 @@ class StateChannelTests {
 		form(1);
 		assertThatIllegalStateException().isThrownBy(() -> this.nodes.get(0).open())
 			.withMessage("Channel 'words' is already open");
-		Cluster fresh = Cluster.create(ClusterConfig.of(MemberlistConfig.lan("fresh")),
+		InternalCluster fresh = InternalCluster.create(ClusterConfig.of(MemberlistConfig.lan("fresh")),
 				this.world.simulation().transportFactory());
 		assertThatIllegalStateException()
 			.isThrownBy(() -> Channels.of(fresh).open(StateChannelConfig.of("words"), new Node.Words()));
@@ -411,7 +411,7 @@ class StateChannelTests {
 
 		private final TreeSet<String> words = new TreeSet<>();
 
-		private final Cluster cluster;
+		private final InternalCluster cluster;
 
 		private StateChannel channel;
 
@@ -421,7 +421,7 @@ class StateChannelTests {
 
 		private Node(String name, boolean open) {
 			this.member = StateChannelTests.this.world.start(name, StateChannelTests.this.settings);
-			this.cluster = this.member.cluster();
+			this.cluster = InternalCluster.of(this.member.cluster());
 			if (open) {
 				open();
 			}

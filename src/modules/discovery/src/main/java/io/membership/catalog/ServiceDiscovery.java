@@ -28,6 +28,7 @@ import io.membership.channel.Channels;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.runtime.LimitedExecutor;
 import io.membership.internal.runtime.LoopCalls;
@@ -59,7 +60,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 			Checks checks, CatalogReplica replica, StateChannel channel, List<StateSyncer> syncers) {
 	}
 
-	private final Cluster cluster;
+	private final InternalCluster cluster;
 
 	private final CatalogConfig config;
 
@@ -76,7 +77,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 	private final LoopCalls calls;
 
 	ServiceDiscovery(Cluster cluster, CatalogConfig config, @Nullable CheckProbe probe) {
-		this.cluster = cluster;
+		this.cluster = InternalCluster.of(cluster);
 		this.config = config;
 		this.probe = probe;
 		this.calls = new LoopCalls("The services of member '" + cluster.config().memberlist().name()

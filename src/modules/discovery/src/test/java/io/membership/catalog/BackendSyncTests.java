@@ -16,6 +16,7 @@ import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.CatalogMetrics.SyncKind;
 import io.membership.catalog.CatalogMetrics.SyncOutcome;
 import io.membership.catalog.internal.local.BackendSync;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -274,7 +275,7 @@ class BackendSyncTests {
 
 	@Test
 	void aCatalogIsNeverCalledOnTheEventLoop() {
-		this.catalog.onLoop = () -> this.node.cluster.runtime().inEventLoop();
+		this.catalog.onLoop = () -> InternalCluster.of(this.node.cluster).runtime().inEventLoop();
 		this.node.register("web", 80);
 		this.cluster.world.advance(Duration.ofMinutes(3));
 		this.local.deregister("web");

@@ -13,6 +13,7 @@ import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecord;
 import io.membership.catalog.internal.replica.OwnerUpdate;
 import io.membership.catalog.internal.replica.StoredEntry;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
@@ -94,8 +95,8 @@ class CatalogLawTests {
 		CatalogCluster cluster = new CatalogCluster(4, CatalogConfig.DEFAULT, (settings) -> settings
 			.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(4 << 20))));
 		cluster.form(4);
-		long limit = cluster.node(0).cluster.memory().share(MemoryBudget.Use.SERVICES).limit();
-		cluster.node(0).cluster.memory().share(MemoryBudget.Use.SERVICES).add(limit - 300_000);
+		long limit = InternalCluster.of(cluster.node(0).cluster).memory().share(MemoryBudget.Use.SERVICES).limit();
+		InternalCluster.of(cluster.node(0).cluster).memory().share(MemoryBudget.Use.SERVICES).add(limit - 300_000);
 		cluster.node(1).register("small", 80);
 		Node rich = cluster.node(2);
 		Node reader = cluster.node(0);
@@ -106,7 +107,7 @@ class CatalogLawTests {
 					.of(ServiceDefinition.of("large" + i, 80).withMetadata(Map.of("text", "x".repeat(1000)))));
 		}
 		cluster.world.advance(Duration.ofMinutes(3));
-		assertThat(reader.cluster.memory().share(MemoryBudget.Use.SERVICES).used()).isBetween(limit - 10_000, limit);
+		assertThat(InternalCluster.of(reader.cluster).memory().share(MemoryBudget.Use.SERVICES).used()).isBetween(limit - 10_000, limit);
 		assertThat(reader.services.metrics().count(Counter.UPDATES_OVER_LIMIT)).isPositive();
 		assertThat(reader.services.catalog().services()).hasSizeBetween(50, 130).contains("small");
 
@@ -150,9 +151,9 @@ class CatalogLawTests {
 		cluster.form(2);
 		cluster.world.advance(Duration.ofSeconds(10));
 		Node reader = cluster.node(0);
-		MemoryBudget.Share memory = reader.cluster.memory().share(MemoryBudget.Use.SERVICES);
+		MemoryBudget.Share memory = InternalCluster.of(reader.cluster).memory().share(MemoryBudget.Use.SERVICES);
 		long before = memory.used();
-		reader.cluster.runtime().execute(() -> {
+		InternalCluster.of(reader.cluster).runtime().execute(() -> {
 			for (int i = 0; i < 5000; i++) {
 				OwnerRecord stranger = new OwnerRecord("stranger" + i, 1);
 				for (int service = 0; service < 30; service++) {

@@ -10,6 +10,7 @@ import io.membership.catalog.internal.replica.CatalogReplica;
 import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecordTests;
 import io.membership.catalog.internal.replica.OwnerUpdate;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.simulation.LinkConditions;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -134,7 +135,7 @@ class CatalogReplicaTests {
 	}
 
 	private void onLoop(Node node, Consumer<CatalogReplica> work) {
-		node.cluster.runtime().execute(() -> work.accept(node.services.parts().replica()));
+		InternalCluster.of(node.cluster).runtime().execute(() -> work.accept(node.services.parts().replica()));
 		this.cluster.world.advance(Duration.ofMillis(50));
 	}
 

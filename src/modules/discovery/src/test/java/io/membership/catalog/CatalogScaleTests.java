@@ -19,6 +19,7 @@ import io.membership.channel.StateChannel;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.internal.AnnouncedTags;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.runtime.MemoryBudget;
@@ -82,12 +83,12 @@ class CatalogScaleTests {
 		Duration blocked = Duration.ofNanos(Math.max(joinerTask.get(), seedTask.get()));
 		TEN.forEach((name) -> assertThat(services.catalog().passing(name)).hasSize(MEMBERS));
 		long heap = usedHeap() - heapBefore;
-		MemoryBudget.Share memory = joiner.memory().share(MemoryBudget.Use.SERVICES);
+		MemoryBudget.Share memory = InternalCluster.of(joiner).memory().share(MemoryBudget.Use.SERVICES);
 		System.out.printf(
 				"Joined in %s; longest work on an event loop %s; heap %d bytes, estimated %d of %d; catalog %d bytes, received %d, sent %d%n",
 				took, blocked, heap, memory.used(), memory.limit(), encoded, services.metrics().bytesReceived(),
 				services.metrics().bytesSent());
-		assertThat(joiner.metrics().members(MemberStatus.ALIVE)).isEqualTo(MEMBERS + 2);
+		assertThat(InternalCluster.of(joiner).metrics().members(MemberStatus.ALIVE)).isEqualTo(MEMBERS + 2);
 		assertThat(services.metrics().omitted()).isZero();
 		assertThat(heap).isLessThan(memory.used());
 		assertThat(blocked).isLessThan(joiner.config().memberlist().probe().timeout());
@@ -101,7 +102,7 @@ class CatalogScaleTests {
 			// the other members would not answer
 			.withProbe((probe) -> probe.withInterval(Duration.ofHours(6)))
 			.withLimits((limits) -> limits.withMemory(MemoryBudget.of(0, HEAP).limit()));
-		Cluster cluster = Cluster.create(ClusterConfig.of(gossip), this.transports);
+		Cluster cluster = InternalCluster.create(ClusterConfig.of(gossip), this.transports);
 		cluster.start();
 		this.clusters.add(cluster);
 		return cluster;
@@ -124,7 +125,7 @@ class CatalogScaleTests {
 				socket.send(new DatagramPacket(alive, alive.length, seed.memberlist().localMember().address()));
 				int expected = i + 2;
 				if (i % 100 == 99) {
-					await("the members").until(() -> seed.metrics().members(MemberStatus.ALIVE) == expected);
+					await("the members").until(() -> InternalCluster.of(seed).metrics().members(MemberStatus.ALIVE) == expected);
 				}
 			}
 		}
@@ -132,10 +133,10 @@ class CatalogScaleTests {
 		for (int i = 0; i < MEMBERS; i++) {
 			byte[] record = SyntheticMembers.services(i, TEN);
 			bytes += record.length;
-			seed.runtime().execute(() -> services.parts().replica().merge(record));
+			InternalCluster.of(seed).runtime().execute(() -> services.parts().replica().merge(record));
 		}
 		// as its periodic exchanges would have
-		result(CompletableFuture.supplyAsync(services.parts().replica()::digest, seed.runtime()::execute), "a digest");
+		result(CompletableFuture.supplyAsync(services.parts().replica()::digest, InternalCluster.of(seed).runtime()::execute), "a digest");
 		assertThat(services.catalog().count(HealthStatus.PASSING)).isEqualTo(10 * MEMBERS);
 		return bytes;
 	}
@@ -143,13 +144,13 @@ class CatalogScaleTests {
 	/** Tracks the most CPU time that an event loop uses before it runs a due timer. */
 	private static AtomicLong watch(Cluster cluster) {
 		AtomicLong longest = new AtomicLong();
-		cluster.runtime().execute(() -> tick(cluster, longest));
+		InternalCluster.of(cluster).runtime().execute(() -> tick(cluster, longest));
 		return longest;
 	}
 
 	private static void tick(Cluster cluster, AtomicLong longest) {
 		long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-		cluster.runtime().schedule(1_000_000, () -> {
+		InternalCluster.of(cluster).runtime().schedule(1_000_000, () -> {
 			longest.accumulateAndGet(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before, Math::max);
 			tick(cluster, longest);
 		});

@@ -11,6 +11,7 @@ import io.membership.Subscription;
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.channel.StateChannel;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.MemberDetails;
 import io.membership.simulation.LinkConditions;
 import org.junit.jupiter.api.Test;
@@ -234,7 +235,7 @@ class CatalogTests {
 			assertThat(MemberDetails.of(member).channels()).isTrue();
 			assertThat(member.tags()).isEqualTo(Map.of("role", "app"));
 		});
-		assertThat(plain.cluster.metrics().count(ClusterMetrics.Counter.UNDECODABLE)).isZero();
+		assertThat(InternalCluster.of(plain.cluster).metrics().count(ClusterMetrics.Counter.UNDECODABLE)).isZero();
 	}
 
 	@Test
@@ -310,13 +311,13 @@ class CatalogTests {
 			this.cluster.node(1).services.local().setHealth("web", HealthStatus.values()[i % 2]);
 			this.cluster.world.advance(Duration.ofSeconds(2));
 		}
-		assertThat(slow.cluster.metrics().listeners().depth()).isEqualTo(2);
-		assertThat(slow.cluster.metrics().listeners().merged()).isPositive();
+		assertThat(InternalCluster.of(slow.cluster).metrics().listeners().depth()).isEqualTo(2);
+		assertThat(InternalCluster.of(slow.cluster).metrics().listeners().merged()).isPositive();
 		this.cluster.node(1).services.local().setHealth("web", HealthStatus.CRITICAL);
 		this.cluster.world.advance(Duration.ofMinutes(2));
 		assertThat(slow.happened()).containsExactly("ServiceRegistered web/web@n1[passing]",
 				"HealthChanged web/web@n1[critical]");
-		assertThat(slow.cluster.metrics().listeners().depth()).isZero();
+		assertThat(InternalCluster.of(slow.cluster).metrics().listeners().depth()).isZero();
 	}
 
 	@Test

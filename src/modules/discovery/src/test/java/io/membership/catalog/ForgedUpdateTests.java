@@ -11,6 +11,7 @@ import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecord;
 import io.membership.catalog.internal.replica.OwnerUpdate;
 import io.membership.catalog.internal.replica.StoredEntry;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportOptions;
 import io.membership.internal.wire.Message;
@@ -69,7 +70,7 @@ class ForgedUpdateTests {
 		cluster.expect(() -> cluster.node(0).passing("new").size() == 1, 2);
 		OwnerRecord real = victim.services.parts().replica().own();
 		byte[] forgery = OwnerUpdate.encode(List.of(forge(real.owner(), real.epoch(), real.sequence(), size)));
-		fooled.cluster.runtime().execute(() -> fooled.services.parts().replica().merge(forgery));
+		InternalCluster.of(fooled.cluster).runtime().execute(() -> fooled.services.parts().replica().merge(forgery));
 		cluster.expect(() -> fooled.passing("forged").size() == 1, 1);
 		cluster.world.simulation().network().heal();
 		cluster.expect(cluster::agreed, 180);
@@ -133,7 +134,7 @@ class ForgedUpdateTests {
 	/** Passes an update to a replica as if another member had sent it. */
 	private static void forgeAt(Node to, OwnerUpdate update) {
 		byte[] change = OwnerUpdate.encode(List.of(update));
-		to.cluster.runtime().execute(() -> to.services.parts().replica().merge(change));
+		InternalCluster.of(to.cluster).runtime().execute(() -> to.services.parts().replica().merge(change));
 	}
 
 	private static OwnerUpdate forge(String owner, long epoch, long sequence, int size) {

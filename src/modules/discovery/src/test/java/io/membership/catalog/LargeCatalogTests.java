@@ -14,6 +14,7 @@ import io.membership.catalog.CatalogMetrics.Counter;
 import io.membership.catalog.internal.replica.CatalogReplica;
 import io.membership.channel.ChannelMetrics;
 import io.membership.channel.ReplicatedState;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.MemoryBudget;
 import org.junit.jupiter.api.Test;
@@ -189,7 +190,7 @@ class LargeCatalogTests {
 	}
 
 	private MemoryBudget.Share memory() {
-		return this.reader.cluster.memory().share(MemoryBudget.Use.SERVICES);
+		return InternalCluster.of(this.reader.cluster).memory().share(MemoryBudget.Use.SERVICES);
 	}
 
 	private int instances() {
@@ -205,7 +206,7 @@ class LargeCatalogTests {
 	}
 
 	private void onLoop(Node node, Consumer<CatalogReplica> work) {
-		node.cluster.runtime().execute(() -> work.accept(node.services.parts().replica()));
+		InternalCluster.of(node.cluster).runtime().execute(() -> work.accept(node.services.parts().replica()));
 		this.cluster.world.advance(Duration.ofMillis(1));
 	}
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.catalog.CatalogCluster.Node;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.discovery.internal.actuate.ServiceMeters;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.spring.internal.metrics.MeterDefinition;
@@ -51,7 +52,7 @@ class ServiceMetersTests {
 		assertThat(series.value("services.full.sync.age")).isGreaterThanOrEqualTo(600);
 		series.assertFall(() -> this.external.reachable = true, "services.out.of.sync", "services.full.sync.age");
 
-		MemoryBudget.Share memory = self.cluster.memory().share(MemoryBudget.Use.SERVICES);
+		MemoryBudget.Share memory = InternalCluster.of(self.cluster).memory().share(MemoryBudget.Use.SERVICES);
 		memory.add(memory.limit() - memory.used());
 		series.assertRise(() -> peer.register("billing", 80), "services.omitted");
 

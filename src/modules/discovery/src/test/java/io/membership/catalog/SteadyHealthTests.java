@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.internal.local.CheckProbe;
 import io.membership.catalog.internal.local.CheckProbe.Finding;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.runtime.NodeRuntime;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,7 +121,7 @@ class SteadyHealthTests {
 		Node node = this.cluster.startWithoutCatalog("checking");
 		ServiceDiscovery services = new ServiceDiscovery(node.cluster, CatalogConfig.DEFAULT, (check, found) -> {
 			boolean hangs = runs.incrementAndGet() == 3;
-			node.cluster.runtime()
+			InternalCluster.of(node.cluster).runtime()
 				.schedule(hangs ? Duration.ofSeconds(1).toNanos() : 0, () -> found
 					.accept(new Finding(hangs ? HealthStatus.CRITICAL : HealthStatus.PASSING, "as the run demands")));
 		});
@@ -145,7 +146,7 @@ class SteadyHealthTests {
 
 	/** The thread of the application takes a moment until it runs. */
 	private void beat() {
-		NodeRuntime runtime = this.owner.cluster.runtime();
+		NodeRuntime runtime = InternalCluster.of(this.owner.cluster).runtime();
 		runtime.schedule(Duration.ofMillis(20).toNanos(),
 				() -> this.owner.services.local().report("web", "beat", HealthStatus.PASSING, "ok"));
 		runtime.schedule(Duration.ofSeconds(2).toNanos(), this::beat);

@@ -16,6 +16,7 @@ import io.membership.ClusterMember;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.gossip.Membership;
+import io.membership.gossip.internal.InternalMembership;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.StableHash;
 import io.membership.internal.wire.ByteReader;
@@ -58,7 +59,7 @@ final class MemberReports implements ReplicatedState {
 	record Report(long runId, long version, QuorumState quorum, SortedMap<Long, Boolean> jobs) {
 	}
 
-	private final Membership membership;
+	private final InternalMembership membership;
 
 	private final LastRuns lastRuns;
 
@@ -75,7 +76,7 @@ final class MemberReports implements ReplicatedState {
 	private long version;
 
 	MemberReports(Membership membership, LastRuns lastRuns) {
-		this.membership = membership;
+		this.membership = InternalMembership.of(membership);
 		this.lastRuns = lastRuns;
 	}
 

@@ -17,6 +17,7 @@ import io.membership.channel.StateChannelConfig;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.Membership;
+import io.membership.gossip.internal.InternalMembership;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +111,7 @@ final class Poller {
 		this.membership = membership;
 		this.config = config;
 		this.demand = demand;
-		this.runtime = membership.runtime();
+		this.runtime = InternalMembership.of(membership).runtime();
 		this.listener = listener;
 		this.reports = new MemberReports(membership, demand.lastRuns);
 		this.begin = this.runtime.nanoTime();

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import io.membership.bus.internal.RemoteEventSender;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.spring.internal.Payloads;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +66,7 @@ public final class TestMember {
 
 	void start() {
 		List<String> others = this.seeds.get();
-		Cluster created = Cluster.create(this.config.withMemberlist(
+		Cluster created = InternalCluster.create(this.config.withMemberlist(
 				(gossip) -> gossip.withNetwork((network) -> network.withBindPort(this.port))), this.transports);
 		try {
 			created.start();

@@ -3,6 +3,7 @@ package io.membership.campaign;
 import java.util.List;
 
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +48,7 @@ final class BestEffort implements Checker {
 
 	/** Full mailboxes and expired queries are counted. */
 	private static long countedAsDropped(Life receiver) {
-		ClusterMetrics metrics = receiver.cluster.metrics();
+		ClusterMetrics metrics = InternalCluster.of(receiver.cluster).metrics();
 		return metrics.listeners().dropped() + metrics.count(ClusterMetrics.Counter.QUERIES_SKIPPED);
 	}
 

@@ -13,7 +13,9 @@ import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.cluster.EventsConfig;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.Member;
+import io.membership.gossip.internal.DefaultMember;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +48,7 @@ final class EventLists implements Checker {
 	public void look() {
 		for (Life life : this.swarm.up()) {
 			Listener listener = this.listeners.get(life);
-			if (listener != null && life.cluster.metrics().listeners().depth() == 0) {
+			if (listener != null && InternalCluster.of(life.cluster).metrics().listeners().depth() == 0) {
 				listener.compare();
 			}
 		}
@@ -141,7 +143,7 @@ final class EventLists implements Checker {
 		}
 
 		private void compareRun(Member member) {
-			long run = member.state().run();
+			long run = ((DefaultMember) member).state().run();
 			if (member.status().isPresent() && run != 0
 					&& run > this.runs.computeIfAbsent(member.name(), (name) -> run)) {
 				this.swarm.broken(about(member.name()) + "has missed a restart");

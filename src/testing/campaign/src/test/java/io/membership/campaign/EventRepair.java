@@ -8,6 +8,7 @@ import java.util.TreeMap;
 
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.ClusterMetrics.Gauge;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.wire.MessageType;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,7 @@ final class EventRepair implements Checker {
 			this.joined.putIfAbsent(at, this.swarm.now());
 		}
 		// an event of a member that was alone gets a later time when it meets another one
-		long latest = at.cluster.metrics().value(Gauge.EVENT_TIME) - 1;
+		long latest = InternalCluster.of(at.cluster).metrics().value(Gauge.EVENT_TIME) - 1;
 		this.clock.merge(this.swarm.now(), Math.max(this.clock.lastEntry().getValue(), latest), Math::max);
 	}
 
@@ -57,7 +58,7 @@ final class EventRepair implements Checker {
 			long settled = this.joined.getOrDefault(life, this.swarm.now()) + JOINING;
 			long ignored = Math.max(this.clock.floorEntry(settled).getValue(),
 					this.clock.lastEntry().getValue() + 1 - BUFFERED);
-			if (life.cluster.metrics().listeners().dropped() > 0) {
+			if (InternalCluster.of(life.cluster).metrics().listeners().dropped() > 0) {
 				continue;
 			}
 			for (Sent event : this.swarm.ledger.sent()) {

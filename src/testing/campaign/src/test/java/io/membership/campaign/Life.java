@@ -17,10 +17,10 @@ import io.membership.catalog.ServiceDiscovery;
 import io.membership.channel.Channels;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
-import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.MemberDetails;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ final class Life {
 
 	final Node node;
 
-	final Cluster cluster;
+	final InternalCluster cluster;
 
 	final ServiceDiscovery services;
 
@@ -66,7 +66,7 @@ final class Life {
 			swarm.told(this, event);
 			listen();
 		});
-		this.cluster = member.start().cluster();
+		this.cluster = InternalCluster.of(member.start().cluster());
 		this.services = ServiceDiscovery.create(this.cluster,
 				CatalogConfig.DEFAULT.withPreservation(CatalogConfig.Preservation.OFF));
 		this.services.start();

@@ -1,6 +1,7 @@
 package io.membership.campaign;
 
 import io.membership.channel.internal.topic.Topic;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ final class Memory implements Checker {
 	public @Nullable String missing() {
 		for (Life life : this.swarm.up()) {
 			for (MemoryBudget.Use use : MemoryBudget.Use.values()) {
-				MemoryBudget.Share share = life.cluster.memory().share(use);
+				MemoryBudget.Share share = InternalCluster.of(life.cluster).memory().share(use);
 				long limit = Math.max(share.limit(), (use == MemoryBudget.Use.TOPIC_SEND) ? SEND_BUFFERS : 0);
 				if (share.used() < 0 || share.used() > limit) {
 					return life + " uses " + share.used() + " of " + limit + " bytes for " + use;

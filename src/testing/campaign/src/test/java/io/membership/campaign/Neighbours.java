@@ -12,6 +12,7 @@ import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.simulation.NodeFaults;
 
@@ -36,7 +37,7 @@ final class Neighbours {
 	}
 
 	private Cluster start(String name, InetSocketAddress address) {
-		Cluster member = Cluster.create(ClusterConfig.of(MemberlistConfig.lan(name)
+		Cluster member = InternalCluster.create(ClusterConfig.of(MemberlistConfig.lan(name)
 			.withLabel("neighbours")
 			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()))),
 				this.swarm.simulation.transportFactory());

@@ -6,6 +6,7 @@ import java.util.TreeMap;
 
 import io.membership.Addresses;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.simulation.NodeFaults;
 import org.jspecify.annotations.Nullable;
 
@@ -133,7 +134,7 @@ final class Node {
 	Runnable announceLeave() {
 		Life leaver = life();
 		this.leaving = true;
-		leaver.cluster.announceLeave();
+		InternalCluster.of(leaver.cluster).announceLeave();
 		return () -> {
 			if (this.life == leaver) {
 				leave();

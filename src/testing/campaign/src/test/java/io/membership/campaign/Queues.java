@@ -3,6 +3,8 @@ package io.membership.campaign;
 import java.util.List;
 
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
@@ -26,14 +28,14 @@ final class Queues implements Checker {
 	@Override
 	public @Nullable String missing() {
 		for (Life life : this.swarm.up()) {
-			MemberlistMetrics gossip = life.cluster.memberlist().metrics();
-			ClusterMetrics cluster = life.cluster.metrics();
+			MemberlistMetrics gossip = InternalMemberlist.of(life.cluster.memberlist()).metrics();
+			ClusterMetrics cluster = InternalCluster.of(life.cluster).metrics();
 			long waiting = gossip.broadcastQueueDepth() + cluster.listeners().depth() + gossip.listeners().depth();
 			if (waiting > 0) {
 				return waiting + " messages and events wait at " + life;
 			}
 			for (MemoryBudget.Use use : PASSING) {
-				long used = life.cluster.memory().share(use).used();
+				long used = InternalCluster.of(life.cluster).memory().share(use).used();
 				if (used != 0) {
 					return used + " bytes of " + use + " are still in use at " + life;
 				}

@@ -10,6 +10,8 @@ import io.membership.channel.ChannelMetrics;
 import io.membership.channel.Channels;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +26,12 @@ final class Reached {
 
 	/** Takes note of what a process has counted. */
 	synchronized void add(Life life) {
-		MemberlistMetrics gossip = life.cluster.memberlist().metrics();
+		MemberlistMetrics gossip = InternalMemberlist.of(life.cluster.memberlist()).metrics();
 		note(MemberlistMetrics.Counter.values(), gossip::count);
 		note(MemberlistMetrics.ProbeOutcome.values(), gossip::probes);
 		note(MemberlistMetrics.SuspicionOutcome.values(), gossip::suspicions);
 		MemberlistMetrics.dropReasons().forEach((reason) -> note("dropped " + reason, gossip.drops(reason)));
-		note(ClusterMetrics.Counter.values(), life.cluster.metrics()::count);
+		note(ClusterMetrics.Counter.values(), InternalCluster.of(life.cluster).metrics()::count);
 		note(TopicMetrics.Counter.values(), Channels.of(life.cluster).metrics()::count);
 		note(CatalogMetrics.Counter.values(), life.services.metrics()::count);
 		@Nullable ChannelMetrics channel = life.services.metrics().channel();

@@ -12,6 +12,7 @@ import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.event.MemberEvent;
 import io.membership.testing.DocumentExamples;
@@ -66,7 +67,7 @@ class WorkersExampleTests {
 			awaitNames(workers, "a", "b");
 
 			// a graceful shutdown that is still waiting for its requests
-			a.announceLeave().join();
+			InternalCluster.of(a).announceLeave().join();
 			awaitNames(workers, "b");
 			assertThat(observer.member("a").orElseThrow().status()).isEqualTo(MemberStatus.LEAVING);
 

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.runtime.TransportFactory;
@@ -20,7 +21,7 @@ final class ClusterBenchmarkMember extends MembershipMember {
 
 	ClusterBenchmarkMember(Reports cluster, int index, MemberlistConfig config, TransportFactory transports) {
 		super(cluster, index, config.name());
-		this.member = Cluster.create(ClusterConfig.of(config).withEvents((events) -> events.withQueueCapacity(MAILBOX)),
+		this.member = InternalCluster.create(ClusterConfig.of(config).withEvents((events) -> events.withQueueCapacity(MAILBOX)),
 				transports);
 		this.member.subscribe(this::happened);
 	}

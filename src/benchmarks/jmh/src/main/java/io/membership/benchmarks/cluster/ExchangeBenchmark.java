@@ -11,10 +11,12 @@ import java.util.concurrent.TimeUnit;
 import io.membership.benchmarks.Percentiles;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.runtime.TransportFactory;
 
@@ -104,11 +106,11 @@ final class ExchangeBenchmark {
 			.withProbe((probe) -> probe.withInterval(Duration.ofDays(1)))
 			.withPushPull((pushPull) -> pushPull.withInterval(Duration.ZERO));
 		if (this.options.gossipOnly) {
-			Memberlist member = Memberlist.create(config, Delegates.none(), transports);
+			Memberlist member = InternalMemberlist.create(config, Delegates.none(), transports);
 			member.start();
 			return member;
 		}
-		Cluster member = Cluster.create(ClusterConfig.of(config), transports);
+		Cluster member = InternalCluster.create(ClusterConfig.of(config), transports);
 		member.start();
 		return member.memberlist();
 	}

@@ -12,6 +12,7 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistEvent;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.TransportFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -23,14 +24,14 @@ final class MemberlistBenchmarkMember extends MembershipMember implements Topic.
 
 	private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(20);
 
-	private final Memberlist memberlist;
+	private final InternalMemberlist memberlist;
 
 	/** Confined to the event loop. */
 	private @Nullable Topic topic;
 
 	MemberlistBenchmarkMember(Reports cluster, int index, MemberlistConfig config, TransportFactory transports) {
 		super(cluster, index, config.name());
-		this.memberlist = Memberlist.create(config, Delegates.none().withEvents(this::memberEvent), transports);
+		this.memberlist = InternalMemberlist.create(config, Delegates.none().withEvents(this::memberEvent), transports);
 	}
 
 	@Override

@@ -10,6 +10,7 @@ import java.util.function.ToLongFunction;
 
 import io.membership.benchmarks.Measurement;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
@@ -77,7 +78,7 @@ final class MembershipPeer implements Peer {
 	}
 
 	private long sum(ToLongFunction<MemberlistMetrics> metric) {
-		return this.members.stream().mapToLong((member) -> metric.applyAsLong(member.memberlist().metrics())).sum();
+		return this.members.stream().mapToLong((member) -> metric.applyAsLong(InternalMemberlist.of(member.memberlist()).metrics())).sum();
 	}
 
 	@Override

@@ -15,9 +15,9 @@ import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceDiscovery;
 import io.membership.catalog.ServiceRegistration;
-import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.jobs.Coordination;
 import io.membership.jobs.Job;
@@ -48,7 +48,7 @@ final class Instance {
 
 	boolean hasLeft;
 
-	private final Cluster cluster;
+	private final InternalCluster cluster;
 
 	private final BiConsumer<Instance, Integer> onFailure;
 
@@ -70,7 +70,7 @@ final class Instance {
 			.withNetwork((network) -> network.withBindAddress(this.address.getAddress())
 				.withBindPort(this.address.getPort()))
 			.withSeeds((current) -> current.withAddresses(seeds));
-		this.cluster = Cluster.create(
+		this.cluster = InternalCluster.create(
 				ClusterConfig.of(variant.configure(config)).withTags(Map.of("role", service(number))),
 				simulation.transportFactory());
 		this.cluster.subscribe(this::received);

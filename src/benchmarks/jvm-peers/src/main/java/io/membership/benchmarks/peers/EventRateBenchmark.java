@@ -17,6 +17,7 @@ import io.membership.benchmarks.Measurement;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 
@@ -125,7 +126,7 @@ public final class EventRateBenchmark {
 		MemberlistConfig config = MemberlistConfig.lan("member-" + index)
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress())
 				.withBindPort(TcpPeer.port(index)));
-		Cluster member = Cluster.create(ClusterConfig.of(config), NettyTransportFactory.shared());
+		Cluster member = InternalCluster.create(ClusterConfig.of(config), NettyTransportFactory.shared());
 		this.members.add(member);
 		member.subscribe((event) -> {
 			if (event instanceof SerfEvent.User user) {

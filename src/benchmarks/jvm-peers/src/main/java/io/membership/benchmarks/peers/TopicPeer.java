@@ -12,6 +12,7 @@ import io.membership.bus.internal.MessageChannel;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,7 @@ final class TopicPeer extends ChannelsPeer {
 			MemberlistConfig config = MemberlistConfig.lan(address())
 				.withNetwork(
 						(network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(port()));
-			this.member = Cluster.create(ClusterConfig.of(config), NettyTransportFactory.shared());
+			this.member = InternalCluster.create(ClusterConfig.of(config), NettyTransportFactory.shared());
 		}
 
 		@Override

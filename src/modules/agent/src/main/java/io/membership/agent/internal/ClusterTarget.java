@@ -13,6 +13,7 @@ import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.SerfListener;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.gossip.JoinResult;
@@ -43,7 +44,7 @@ record ClusterTarget(Cluster cluster) implements RpcTarget {
 
 	@Override
 	public Optional<Coordinate> coordinate(String name) {
-		return this.cluster.coordinate(name);
+		return InternalCluster.of(this.cluster).coordinate(name);
 	}
 
 	@Override

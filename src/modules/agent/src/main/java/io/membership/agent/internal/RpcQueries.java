@@ -10,12 +10,13 @@ import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
+import io.membership.cluster.internal.config.DefaultQueryRequest;
 import org.jspecify.annotations.Nullable;
 
 /** The queries sent by one connection; any number of them may run at the same time. */
 final class RpcQueries {
 
-	private static final String PING = QueryRequest.INTERNAL_PREFIX + "ping";
+	private static final String PING = DefaultQueryRequest.INTERNAL_PREFIX + "ping";
 
 	private static final int MAX_RELAYS = 255;
 
@@ -35,9 +36,9 @@ final class RpcQueries {
 
 	CompletionStage<RpcReply> query(long seq, IpcFields body) throws IOException {
 		QueryRequest request = request(body);
-		if (request.name().startsWith(QueryRequest.INTERNAL_PREFIX)
+		if (request.name().startsWith(DefaultQueryRequest.INTERNAL_PREFIX)
 				&& !(request.name().equals(PING) && request.payload().length == 0)) {
-			return RpcReply.error("Queries cannot contain the '" + QueryRequest.INTERNAL_PREFIX + "' prefix").now();
+			return RpcReply.error("Queries cannot contain the '" + DefaultQueryRequest.INTERNAL_PREFIX + "' prefix").now();
 		}
 		RpcServerConfig.Limits limits = this.context.config().limits();
 		if (this.running.size() >= limits.streams()) {
@@ -53,7 +54,7 @@ final class RpcQueries {
 	private static QueryRequest request(IpcFields body) throws IOException {
 		long nanos = body.signed("Timeout", Long.MIN_VALUE, Long.MAX_VALUE);
 		Duration timeout = (nanos > 0) ? Duration.ofNanos(nanos) : null;
-		return new QueryRequest(body.text("Name"), body.bytes("Payload"), body.texts("FilterNodes"),
+		return new DefaultQueryRequest(body.text("Name"), body.bytes("Payload"), body.texts("FilterNodes"),
 				body.textMap("FilterTags"), body.bool("RequestAck"), (int) body.signed("RelayFactor", 0, MAX_RELAYS),
 				timeout, null);
 	}

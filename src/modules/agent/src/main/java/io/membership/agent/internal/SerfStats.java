@@ -8,6 +8,7 @@ import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.ClusterMetrics.Gauge;
+import io.membership.cluster.internal.InternalCluster;
 
 /** The Serf statistics that {@code serf info} shows, with Serf's names and formats. */
 final class SerfStats {
@@ -16,7 +17,7 @@ final class SerfStats {
 	}
 
 	static Map<String, String> of(Cluster cluster) {
-		ClusterMetrics metrics = cluster.metrics();
+		ClusterMetrics metrics = InternalCluster.of(cluster).metrics();
 		Map<String, String> stats = new LinkedHashMap<>();
 		stats.put("members", Integer.toString(cluster.allMembers().size()));
 		stats.put("failed", Integer.toString(metrics.members(MemberStatus.FAILED)));

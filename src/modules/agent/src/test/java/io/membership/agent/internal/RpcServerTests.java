@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.LifecycleState;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.Eventually;
@@ -267,7 +268,7 @@ class RpcServerTests {
 		MemberlistConfig gossip = MemberlistConfig.local(name)
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
 			.withTransport((transport) -> transport.withTcpTimeout(Eventually.LIMIT));
-		Cluster cluster = Cluster.create(ClusterConfig.of(gossip), this.transports);
+		Cluster cluster = InternalCluster.create(ClusterConfig.of(gossip), this.transports);
 		cluster.start();
 		this.open.add(cluster);
 		return cluster;

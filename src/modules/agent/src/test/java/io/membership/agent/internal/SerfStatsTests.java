@@ -5,6 +5,7 @@ import java.util.Map;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.simulation.cluster.SimulatedCluster;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +39,7 @@ class SerfStatsTests {
 			.containsEntry("event_queue", "0")
 			.containsEntry("encrypted", "false");
 		assertThat(Long.parseLong(stats.get("member_time")))
-			.isEqualTo(watched.metrics().value(ClusterMetrics.Gauge.MEMBER_TIME))
+			.isEqualTo(InternalCluster.of(watched).metrics().value(ClusterMetrics.Gauge.MEMBER_TIME))
 			.isGreaterThan(1);
 	}
 

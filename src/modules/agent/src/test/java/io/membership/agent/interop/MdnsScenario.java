@@ -12,6 +12,7 @@ import io.membership.ClusterMember;
 import io.membership.agent.internal.mdns.MdnsDiscovery;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.SerfAgent;
@@ -96,7 +97,7 @@ final class MdnsScenario {
 			.withNetwork((network) -> network.withBindAddress(loopback).withBindPort(0))
 			.withSeeds(
 					(join) -> join.withProvider(seeds).withRetry((retry) -> retry.withMaxDelay(Duration.ofSeconds(5))));
-		Cluster cluster = Cluster.create(ClusterConfig.of(gossip), this.transports);
+		Cluster cluster = InternalCluster.create(ClusterConfig.of(gossip), this.transports);
 		cluster.start();
 		this.open.add(cluster);
 		return cluster;

@@ -24,6 +24,7 @@ import io.membership.agent.internal.RpcServerConfig;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.ProgramResult;
@@ -236,7 +237,7 @@ class SerfToolTests {
 		MemberlistConfig gossip = MemberlistConfig.local("java")
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
 			.withEncryption((encryption) -> encryption.withKeyring(keyring));
-		this.cluster = Cluster.create(ClusterConfig.of(gossip).withTags(Map.of("role", "app")), this.transports);
+		this.cluster = InternalCluster.create(ClusterConfig.of(gossip).withTags(Map.of("role", "app")), this.transports);
 		this.cluster.subscribe(this::answer);
 		this.cluster.start();
 		this.open.add(this.cluster);

@@ -13,6 +13,8 @@ import io.membership.Internal;
 import io.membership.MemberChange;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.NodeRuntime;
@@ -150,7 +152,7 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 
 		private final ClusterCaches caches = MissedEvictionDetector.this.caches;
 
-		private final NodeRuntime runtime = this.cluster.runtime();
+		private final NodeRuntime runtime = InternalCluster.of(this.cluster).runtime();
 
 		private final Subscription members = this.cluster.subscribeToMembers(MissedEvictionDetector.this::changed);
 
@@ -195,7 +197,7 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 		}
 
 		private long refutations() {
-			return this.cluster.memberlist().metrics().count(MemberlistMetrics.Counter.REFUTATIONS);
+			return InternalMemberlist.of(this.cluster.memberlist()).metrics().count(MemberlistMetrics.Counter.REFUTATIONS);
 		}
 
 	}

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,7 @@ final class FirstContact {
 
 	private static final long POLL_NANOS = 20_000_000L;
 
-	private final Cluster cluster;
+	private final InternalCluster cluster;
 
 	private final NodeRuntime runtime;
 
@@ -34,8 +35,8 @@ final class FirstContact {
 	private long deadline;
 
 	FirstContact(Cluster cluster) {
-		this.cluster = cluster;
-		this.runtime = cluster.runtime();
+		this.cluster = InternalCluster.of(cluster);
+		this.runtime = InternalCluster.of(cluster).runtime();
 		this.missing = !cluster.memberlist().config().seeds().isEmpty();
 		this.deadline = this.runtime.nanoTime() + HOLD.toNanos();
 	}

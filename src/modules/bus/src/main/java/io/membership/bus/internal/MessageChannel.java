@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentMap;
 import io.membership.channel.Channels;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.cluster.Cluster;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
@@ -38,13 +39,13 @@ public final class MessageChannel {
 	private final Outbox outbox;
 
 	private MessageChannel(Cluster cluster, Receiver receiver) {
-		this.runtime = cluster.runtime();
+		this.runtime = InternalCluster.of(cluster).runtime();
 		// a mailbox that is not backlogged, so at most half full, must hold any message
-		long bytes = Math.max(Mailbox.Limits.of(WAITING_MESSAGES, cluster.memory()).bytes(),
+		long bytes = Math.max(Mailbox.Limits.of(WAITING_MESSAGES, InternalCluster.of(cluster).memory()).bytes(),
 				2L * Topic.MAX_MESSAGE_BYTES);
 		this.mailbox = new Mailbox<>(receiver.getClass().getName(),
 				(delivery) -> this.losses.deliver(delivery, receiver), (work) -> this.runtime.blocking().execute(work),
-				new Mailbox.Limits(WAITING_MESSAGES, bytes), this.losses, cluster.metrics().listeners(),
+				new Mailbox.Limits(WAITING_MESSAGES, bytes), this.losses, InternalCluster.of(cluster).metrics().listeners(),
 				this.runtime::nanoTime);
 		this.mailbox.pause();
 		this.outbox = new Outbox(cluster);

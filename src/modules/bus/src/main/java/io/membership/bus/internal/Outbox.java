@@ -11,6 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import io.membership.channel.Channels;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.cluster.Cluster;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.runtime.Backlog;
 import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,7 @@ final class Outbox {
 	private boolean closed;
 
 	Outbox(Cluster cluster) {
-		this.runtime = cluster.runtime();
+		this.runtime = InternalCluster.of(cluster).runtime();
 		this.contact = new FirstContact(cluster);
 		this.backlog = Channels.of(cluster).topics().backlog();
 	}

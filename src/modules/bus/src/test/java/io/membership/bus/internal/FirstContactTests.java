@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.membership.bus.internal.TransactionTests.Changed;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -65,7 +66,7 @@ class FirstContactTests implements MessageChannel.Receiver {
 	@Test
 	void theBroadcastQueueCountsHeldMessages() {
 		MessageChannel channel = startJob();
-		MemberlistMetrics metrics = this.job.memberlist().metrics();
+		MemberlistMetrics metrics = InternalMemberlist.of(this.job.memberlist()).metrics();
 		this.world.advance(Duration.ofSeconds(1));
 		int depth = metrics.broadcastQueueDepth();
 		long bytes = metrics.broadcastQueueBytes();

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 
 import io.membership.channel.internal.topic.Topic;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -210,7 +211,7 @@ class MessageChannelTests {
 		form(2);
 		Node sender = this.nodes.get(0);
 		List<Throwable> thrown = new ArrayList<>();
-		sender.member.cluster().runtime().execute(() -> {
+		InternalCluster.of(sender.member.cluster()).runtime().execute(() -> {
 			sender.channel.send(new byte[1024 * 1024]);
 			thrown.add(catchThrowable(() -> sender.send("x")));
 		});

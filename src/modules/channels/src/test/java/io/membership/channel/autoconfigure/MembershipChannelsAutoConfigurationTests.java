@@ -1,6 +1,7 @@
 package io.membership.channel.autoconfigure;
 
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.DefaultMember;
 import io.membership.internal.wire.Message;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,7 +27,7 @@ class MembershipChannelsAutoConfigurationTests {
 			.run()) {
 			Memberlist member = context.getBean(Memberlist.class);
 			eventually(
-					() -> assertThat(member.localMember().state().extensions() & Message.Alive.CHANNELS).isNotZero());
+					() -> assertThat(((DefaultMember) member.localMember()).state().extensions() & Message.Alive.CHANNELS).isNotZero());
 			assertThat(member.localMember().incarnation()).isOne();
 		}
 	}

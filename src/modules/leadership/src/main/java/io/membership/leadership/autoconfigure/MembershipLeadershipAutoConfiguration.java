@@ -8,6 +8,7 @@ import java.util.Optional;
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.cluster.Cluster;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.jobs.autoconfigure.JobsRuntime;
 import io.membership.jobs.internal.guard.GuardPostProcessor;
@@ -152,7 +153,7 @@ public final class MembershipLeadershipAutoConfiguration {
 	@ConditionalOnMissingBean
 	SessionKeeper membershipSessionKeeper(VoterConnection connection) {
 		new LeadershipSettings(this.properties);
-		Optional<MemberlistMetrics> metrics = this.cluster.map((member) -> member.memberlist().metrics());
+		Optional<MemberlistMetrics> metrics = this.cluster.map((member) -> InternalMemberlist.of(member.memberlist()).metrics());
 		LeaseClock clock = new LeaseClock(System::nanoTime, System::currentTimeMillis,
 				() -> metrics.map(MemberlistMetrics::totalStallNanos).orElse(0L));
 		return new SessionKeeper(connection, clock, this::name, this.properties.lease(), this.properties.lockDelay());

@@ -11,14 +11,14 @@ import java.util.stream.Collectors;
 import io.membership.MemberStatus;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Member;
-import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.InternalMemberlist;
 
 /**
  * A process that uses the plain memberlist protocol.
  *
  * @param memberlist the member
  */
-record MemberlistProcess(Memberlist memberlist) implements MemberProcess {
+record MemberlistProcess(InternalMemberlist memberlist) implements MemberProcess {
 
 	private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(10);
 

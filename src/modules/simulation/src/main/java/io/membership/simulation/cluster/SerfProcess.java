@@ -11,21 +11,21 @@ import java.util.stream.Collectors;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.cluster.Cluster;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.JoinResult;
-import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.MemberDetails;
 
 /** A process that uses the Serf protocol. */
 final class SerfProcess implements MemberProcess {
 
-	private final Cluster cluster;
+	private final InternalCluster cluster;
 
 	/** The members that are alive according to the delivered events. */
 	private final Set<String> reportedAlive = new HashSet<>();
 
-	SerfProcess(Cluster cluster, Consumer<SerfEvent> listener) {
+	SerfProcess(InternalCluster cluster, Consumer<SerfEvent> listener) {
 		this.cluster = cluster;
 		cluster.subscribe((event) -> {
 			track(event);
@@ -46,12 +46,12 @@ final class SerfProcess implements MemberProcess {
 		}
 	}
 
-	Cluster cluster() {
+	InternalCluster cluster() {
 		return this.cluster;
 	}
 
 	@Override
-	public Memberlist memberlist() {
+	public InternalMemberlist memberlist() {
 		return this.cluster.memberlist();
 	}
 

@@ -28,6 +28,7 @@ import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.ReceivedQuery;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Member;
@@ -35,6 +36,7 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.UserDelegate;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.simulation.NodeFaults;
 import org.jspecify.annotations.Nullable;
 
@@ -91,13 +93,13 @@ public final class SimulatedMember {
 
 	static SimulatedMember serf(SimulatedCluster world, InetSocketAddress address, ClusterConfig config) {
 		return new SimulatedMember(world, config.memberlist().name(), address,
-				(member) -> new SerfProcess(Cluster.create(config, world.transports()), member::received));
+				(member) -> new SerfProcess(InternalCluster.create(config, world.transports()), member::received));
 	}
 
 	static SimulatedMember plain(SimulatedCluster world, InetSocketAddress address, MemberlistConfig config,
 			Delegates delegates) {
 		return new SimulatedMember(world, config.name(), address, (member) -> new MemberlistProcess(
-				Memberlist.create(config, member.withRecording(delegates), world.transports())));
+				InternalMemberlist.create(config, member.withRecording(delegates), world.transports())));
 	}
 
 	private void received(SerfEvent event) {

@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
-import io.membership.internal.netty.NettyTransportFactory;
 
 /**
  * Runs one member until the process is stopped. Every five seconds it prints the members
@@ -42,8 +41,7 @@ public final class MemberlistApplication {
 
 	private static void start(Options options) throws IOException {
 		Greeter greeter = new Greeter(System.out);
-		Memberlist memberlist = Memberlist.create(options.config(), Delegates.none().withUser(greeter),
-				NettyTransportFactory.shared());
+		Memberlist memberlist = Memberlist.create(options.config(), Delegates.none().withUser(greeter));
 		// joins the given members in the background, and tries again until it reaches one
 		memberlist.start();
 		ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();

@@ -8,6 +8,7 @@ import java.util.Map;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.Browser;
 import io.membership.testing.BrowserTab;
@@ -64,7 +65,7 @@ class SampleConsoleTests {
 	@Test
 	void theConsoleHidesSerfOnlyFeatures(@TempDir Path folder) throws Exception {
 		try (SampleProcess sample = new SampleProcess(folder, "node-1", Map.of("membership.protocol", "memberlist"));
-				Memberlist other = Memberlist.create(MemberlistConfig.local("node-2")
+				Memberlist other = InternalMemberlist.create(MemberlistConfig.local("node-2")
 					.withNetwork(
 							(network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0)),
 						Delegates.none(), NettyTransportFactory.shared());

@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import io.membership.channel.Channels;
 import io.membership.channel.internal.topic.Topic;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.internal.metrics.MeterDefinition;
@@ -40,7 +41,7 @@ class TopicMetersTests {
 			Topic.Listener listener = mock();
 			given(listener.isReady()).willReturn(true);
 			Channels channels = Channels.of(member.memberlist());
-			member.memberlist().runtime().execute(() -> {
+			InternalMemberlist.of(member.memberlist()).runtime().execute(() -> {
 				Topic opened = channels.topics().open("test", Topic.Kind.EVENTS, listener);
 				this.topic = (member == this.sender) ? opened : this.topic;
 			});
@@ -85,7 +86,7 @@ class TopicMetersTests {
 	}
 
 	private void send(int count, int size) {
-		this.sender.memberlist().runtime().execute(() -> {
+		InternalMemberlist.of(this.sender.memberlist()).runtime().execute(() -> {
 			for (int i = 0; i < count; i++) {
 				this.topic.send(new byte[size], null);
 			}

@@ -17,6 +17,7 @@ import ch.qos.logback.classic.Level;
 import io.membership.channel.Channels;
 import io.membership.channel.Intruder;
 import io.membership.channel.internal.topic.TopicMetrics.Counter;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.runtime.Transport;
 import io.membership.simulation.LinkConditions;
@@ -90,7 +91,7 @@ class TopicTests {
 		get(0).send(150, 20_000);
 		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(get(0).completed).isBetween(25, 100);
-		assertThat(get(0).member.memberlist().metrics().memoryUsed()).isLessThan(1 << 20);
+		assertThat(InternalMemberlist.of(get(0).member.memberlist()).metrics().memoryUsed()).isLessThan(1 << 20);
 		awaitFlush(Duration.ofSeconds(30));
 		assertEverythingArrived();
 	}
@@ -98,7 +99,7 @@ class TopicTests {
 	@Test
 	void theBroadcastQueueCountsMessagesThatWaitForASlowReceiver() {
 		start(2, 1, 16 << 20);
-		MemberlistMetrics metrics = get(0).member.memberlist().metrics();
+		MemberlistMetrics metrics = InternalMemberlist.of(get(0).member.memberlist()).metrics();
 		get(1).pace = Duration.ofMillis(5);
 		get(0).send(3000, 1000);
 		this.cluster.advance(Duration.ofSeconds(5));
@@ -295,14 +296,14 @@ class TopicTests {
 	@Test
 	void anIdleTopicSendsNothingAndReleasesItsMemory() {
 		start(20, 1, 0);
-		long memory = get(1).member.memberlist().metrics().memoryUsed();
+		long memory = InternalMemberlist.of(get(1).member.memberlist()).metrics().memoryUsed();
 		get(0).send(10, 10_000);
 		this.cluster.advance(Duration.ofSeconds(40));
 		long before = this.cluster.simulation().network().traffic().packetsSent();
 		this.cluster.advance(Duration.ofSeconds(10));
 		assertThat(this.cluster.simulation().network().traffic().packetsSent() - before).isLessThanOrEqualTo(20 * 21);
 		assertThat(this.endpoints).allSatisfy(
-				(each) -> assertThat(each.member.memberlist().metrics().memoryUsed()).isLessThanOrEqualTo(memory));
+				(each) -> assertThat(InternalMemberlist.of(each.member.memberlist()).metrics().memoryUsed()).isLessThanOrEqualTo(memory));
 	}
 
 	@Test
@@ -390,7 +391,7 @@ class TopicTests {
 
 		Endpoint(SimulatedMember member) {
 			this.member = member;
-			member.memberlist()
+			InternalMemberlist.of(member.memberlist())
 				.runtime()
 				.execute(() -> this.topic = Channels.of(member.memberlist())
 					.topics()
@@ -398,7 +399,7 @@ class TopicTests {
 		}
 
 		void send(int count, int size) {
-			this.member.memberlist().runtime().execute(() -> {
+			InternalMemberlist.of(this.member.memberlist()).runtime().execute(() -> {
 				for (int i = 0; i < count; i++) {
 					byte[] message = new byte[size];
 					new Random(this.sent.size()).nextBytes(message);
@@ -411,7 +412,7 @@ class TopicTests {
 
 		CompletableFuture<Void> flush() {
 			CompletableFuture<Void> flushed = new CompletableFuture<>();
-			this.member.memberlist().runtime().execute(() -> this.topic.flush(() -> flushed.complete(null)));
+			InternalMemberlist.of(this.member.memberlist()).runtime().execute(() -> this.topic.flush(() -> flushed.complete(null)));
 			return flushed;
 		}
 

@@ -10,6 +10,7 @@ import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.spring.internal.LocalNode;
@@ -32,7 +33,7 @@ final class HistoryRecorder {
 		this.history = history;
 		this.node = node;
 		this.key = primaryKey();
-		this.subscription = cluster.subscribePaused(this::record);
+		this.subscription = InternalCluster.of(cluster).subscribePaused(this::record);
 		this.subscription.resume();
 	}
 

@@ -19,6 +19,7 @@ import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryResult;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.cluster.internal.ViewReport;
 import io.membership.internal.MemberDetails;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ final class AgreementCheck {
 	/** An older result says nothing about the present. */
 	private static final Duration EXPIRY = Duration.ofSeconds(30);
 
-	private final Cluster cluster;
+	private final InternalCluster cluster;
 
 	/** Since when each member has differed or been silent in every comparison. */
 	private Map<String, Long> deviating = Map.of();
@@ -58,7 +59,7 @@ final class AgreementCheck {
 	private boolean running;
 
 	AgreementCheck(Cluster cluster) {
-		this.cluster = cluster;
+		this.cluster = InternalCluster.of(cluster);
 	}
 
 	/**

@@ -12,6 +12,7 @@ import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryResult;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.cluster.internal.ViewReport;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -36,7 +37,7 @@ class AgreementCheckTests {
 
 	@Test
 	void allMembersAnswerWithoutTheirApplicationsSeeingAQuery() {
-		this.other.cluster().setConsole("https:8443/actuator/clusterconsole");
+		InternalCluster.of(this.other.cluster()).setConsole("https:8443/actuator/clusterconsole");
 		Agreement agreement = watch(6);
 		assertThat(agreement.views()).hasSize(5).allMatch((view) -> view.state().equals("agrees"));
 		assertThat(viewOfOther(agreement).console()).isEqualTo(
@@ -46,12 +47,12 @@ class AgreementCheckTests {
 
 	@Test
 	void readersShareOneQueryAndNoneIsSentWithoutThem() {
-		long before = this.other.cluster().metrics().count(ClusterMetrics.Counter.QUERIES);
+		long before = InternalCluster.of(this.other.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES);
 		for (int i = 0; i < 100; i++) {
 			this.check.read();
 		}
 		this.cluster.advance(Duration.ofMinutes(1));
-		assertThat(this.other.cluster().metrics().count(ClusterMetrics.Counter.QUERIES)).isEqualTo(before + 1);
+		assertThat(InternalCluster.of(this.other.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES)).isEqualTo(before + 1);
 		assertThat(this.check.read()).as("an expired result").isNull();
 	}
 
@@ -103,7 +104,7 @@ class AgreementCheckTests {
 
 	/** Returns the local member, except that a test decides what the other replies. */
 	private Cluster tampered() {
-		return (Cluster) Proxy.newProxyInstance(Cluster.class.getClassLoader(), new Class<?>[] { Cluster.class },
+		return (Cluster) Proxy.newProxyInstance(Cluster.class.getClassLoader(), new Class<?>[] { InternalCluster.class },
 				(proxy, method, arguments) -> {
 					Object result = method.invoke(this.self.cluster(), arguments);
 					return (result instanceof PendingQuery query)

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 import io.membership.cluster.Cluster;
+import io.membership.cluster.internal.InternalCluster;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.cloud.client.ServiceInstance;
@@ -19,14 +20,14 @@ public final class RoundTrips implements AopInfrastructureBean {
 	/** Differences below this are noise on a local network. */
 	private static final Duration NEGLIGIBLE = Duration.ofMillis(2);
 
-	private final Cluster cluster;
+	private final InternalCluster cluster;
 
 	/**
 	 * Creates the estimates of a member.
 	 * @param cluster the local member
 	 */
 	public RoundTrips(Cluster cluster) {
-		this.cluster = cluster;
+		this.cluster = InternalCluster.of(cluster);
 	}
 
 	/**

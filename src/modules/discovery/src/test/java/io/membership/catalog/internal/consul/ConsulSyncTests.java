@@ -14,6 +14,7 @@ import io.membership.catalog.ServiceEntry;
 import io.membership.catalog.ServiceRegistration;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.ConsulCluster;
@@ -60,7 +61,7 @@ class ConsulSyncTests {
 	void startMember() throws Exception {
 		MemberlistConfig gossip = MemberlistConfig.local("one")
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
-		this.cluster = Cluster.create(ClusterConfig.of(gossip), this.transports);
+		this.cluster = InternalCluster.create(ClusterConfig.of(gossip), this.transports);
 		this.cluster.start();
 		Duration day = Duration.ofDays(1);
 		ConsulConfig config = new ConsulConfig(URI.create(consul.agent().url() + "/"), null, Duration.ofSeconds(5),

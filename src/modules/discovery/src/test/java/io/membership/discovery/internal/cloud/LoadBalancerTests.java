@@ -17,7 +17,7 @@ import io.membership.catalog.CatalogService;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
-import io.membership.cluster.Cluster;
+import io.membership.cluster.internal.InternalCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -190,7 +190,7 @@ class LoadBalancerTests {
 	private void start(String configuration, Class<?>... own) {
 		ServiceCatalog catalog = mock(ServiceCatalog.class);
 		given(catalog.service("stock")).willAnswer((call) -> this.stock);
-		RoundTrips roundTrips = spy(new RoundTrips(mock(Cluster.class)));
+		RoundTrips roundTrips = spy(new RoundTrips(mock(InternalCluster.class)));
 		willAnswer((call) -> Optional.of(Duration.ofMillis("far".equals(call.getArgument(0)) ? 80 : 1)))
 			.given(roundTrips)
 			.to(anyString());

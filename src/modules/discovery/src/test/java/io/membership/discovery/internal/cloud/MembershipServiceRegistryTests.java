@@ -14,6 +14,7 @@ import io.membership.catalog.ServiceRegistration;
 import io.membership.discovery.Members;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.spring.internal.LocalNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,7 +119,7 @@ class MembershipServiceRegistryTests {
 	}
 
 	private static Memberlist runningMember() {
-		Memberlist memberlist = mock(Memberlist.class);
+		Memberlist memberlist = mock(InternalMemberlist.class);
 		given(memberlist.memberlist()).willReturn(memberlist);
 		given(memberlist.isRunning()).willReturn(true);
 		given(memberlist.config()).willReturn(MemberlistConfig.lan("self"));

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
-import io.membership.cluster.Cluster;
+import io.membership.cluster.internal.InternalCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +24,7 @@ import static org.mockito.Mockito.spy;
 
 class RoundTripsTests {
 
-	private final RoundTrips roundTrips = spy(new RoundTrips(mock(Cluster.class)));
+	private final RoundTrips roundTrips = spy(new RoundTrips(mock(InternalCluster.class)));
 
 	@ParameterizedTest
 	@CsvSource({ "1 2 40, 0 1", "80 30 44 46, 1 2", "5 5 5, 0 1 2", "90, 0", "- 80 -, 1", "- -, 0 1" })

@@ -14,6 +14,7 @@ import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceRegistration;
 import io.membership.discovery.Members;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.InternalMemberlist;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,7 @@ class ServiceRegistrationLifecycleTests {
 
 	private CompletableFuture<@Nullable Void> spread = CompletableFuture.completedFuture(null);
 
-	private final Memberlist memberlist = mock(Memberlist.class);
+	private final Memberlist memberlist = mock(InternalMemberlist.class);
 
 	@BeforeEach
 	void recordWhatIsSaid() {

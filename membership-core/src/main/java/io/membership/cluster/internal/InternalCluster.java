@@ -1,0 +1,95 @@
+package io.membership.cluster.internal;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.Subscription;
+import io.membership.cluster.Cluster;
+import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.GossipHooks;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.SerfListener;
+import io.membership.cluster.internal.coordinate.Coordinate;
+import io.membership.cluster.internal.node.DefaultCluster;
+import io.membership.gossip.internal.InternalMembership;
+import io.membership.internal.runtime.TransportFactory;
+import org.jspecify.annotations.Nullable;
+
+/** The operations of a {@link Cluster} that only the starter and the modules use. */
+public interface InternalCluster extends Cluster, InternalMembership {
+
+	static InternalCluster of(Cluster member) {
+		return (InternalCluster) InternalMembership.of(member);
+	}
+
+	/** Creates a member on the given transport. */
+	static InternalCluster create(ClusterConfig config, TransportFactory transports) {
+		return create(config, GossipHooks.none(), transports);
+	}
+
+	static InternalCluster create(ClusterConfig config, GossipHooks hooks, TransportFactory transports) {
+		return DefaultCluster.create(config, hooks, transports);
+	}
+
+	/**
+	 * Sets the location of this member's console, for its {@code ViewReport}.
+	 * @param location the location, or an empty string for none
+	 */
+	void setConsole(String location);
+
+	/**
+	 * Adds a listener whose events are buffered until {@link Subscription#resume()}.
+	 * @param listener receives the events, as for {@link #subscribe}
+	 * @return resumes and ends the subscription
+	 */
+	Subscription subscribePaused(SerfListener listener);
+
+	/**
+	 * Adds a listener for some kinds of events, which are buffered until
+	 * {@link Subscription#resume()}. With separate listeners for user events and queries,
+	 * one can block on the other without deadlock.
+	 * @param listener receives the events, as for {@link #subscribe}
+	 * @param kinds the kinds of events that it receives
+	 * @return resumes and ends the subscription
+	 */
+	Subscription subscribePaused(SerfListener listener, Set<Class<? extends SerfEvent>> kinds);
+
+	/**
+	 * Returns the counters and gauges of this member.
+	 * @return a live view of the metrics
+	 */
+	ClusterMetrics metrics();
+
+	/**
+	 * Returns the network coordinate of a member: this member's own, or the latest one
+	 * received from another.
+	 * @param name name of the member
+	 * @return the coordinate, or empty if it is unknown
+	 */
+	Optional<Coordinate> coordinate(String name);
+
+	/**
+	 * Announces that this member is about to {@link #leave()}, for a member that first
+	 * completes its work in progress. From now on all members see it as leaving, so it
+	 * owns no keys and its services get no calls, but it still receives all updates.
+	 * @return completes when the announcement has been sent; immediately if this member
+	 * is not alive
+	 */
+	CompletableFuture<@Nullable Void> announceLeave();
+
+	/**
+	 * Sends a user event with a trace context. Members that use this library receive the
+	 * context if it fits within the event size limit. A member that catches up later
+	 * through push/pull receives the event without it.
+	 * @param name its name
+	 * @param payload its payload
+	 * @param coalesce whether receivers may deliver only the latest event of that name
+	 * @param traceParent the W3C traceparent header of the publishing span; {@code null}
+	 * for none. A malformed value is ignored, so that tracing never blocks an event
+	 * @return as {@link #publish(String, byte[], boolean)} does
+	 */
+	CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce,
+			@Nullable String traceParent);
+
+}

@@ -1,0 +1,55 @@
+package io.membership.gossip.internal;
+
+import java.util.function.Supplier;
+
+import io.membership.Subscription;
+import io.membership.gossip.Delegates;
+import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistListener;
+import io.membership.gossip.internal.node.DefaultMemberlist;
+import io.membership.gossip.internal.node.ProtocolExtension;
+import io.membership.internal.runtime.TransportFactory;
+
+/**
+ * The operations of a {@link Memberlist} that only the starter and the modules use.
+ */
+public interface InternalMemberlist extends Memberlist, InternalMembership {
+
+	static InternalMemberlist of(Memberlist member) {
+		return (InternalMemberlist) InternalMembership.of(member);
+	}
+
+	/** Creates a member on the given transport. */
+	static InternalMemberlist create(MemberlistConfig config, Delegates delegates, TransportFactory transports) {
+		return DefaultMemberlist.create(config, delegates, transports);
+	}
+
+	/**
+	 * Returns whether the first attempt to join is still in progress.
+	 * @return {@code true} from the start until the seeds and the members of a snapshot
+	 * have been tried once
+	 */
+	boolean isJoining();
+
+	/**
+	 * Returns the extension of this member, for the module that provides channels.
+	 * @param factory creates the extension if the member has none yet
+	 * @return the extension, which survives a restart
+	 */
+	ProtocolExtension extension(Supplier<? extends ProtocolExtension> factory);
+
+	/**
+	 * Adds a listener whose events are buffered until {@link Subscription#resume()}.
+	 * @param listener is called off the event loop
+	 * @return resumes and ends the subscription
+	 */
+	Subscription subscribePaused(MemberlistListener listener);
+
+	/**
+	 * Returns the counters and gauges of this member.
+	 * @return the live metrics
+	 */
+	MemberlistMetrics metrics();
+
+}

@@ -1,0 +1,52 @@
+package io.membership.gossip.internal;
+
+import io.membership.ConfigException;
+import io.membership.gossip.Membership;
+import io.membership.gossip.NetworkConfig;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.NodeRuntime;
+
+/**
+ * The operations of a {@link Membership} that only the starter and the modules use.
+ */
+public interface InternalMembership extends Membership {
+
+	/** Returns the internal view of a member that this library created. */
+	static InternalMembership of(Membership member) {
+		if (member instanceof InternalMembership internal) {
+			return internal;
+		}
+		throw new IllegalArgumentException(member.getClass().getName() + " cannot run as a member. "
+				+ "Use Cluster.create or Memberlist.create, or @MockitoBean in a test.");
+	}
+
+	@Override
+	InternalMemberlist memberlist();
+
+	/**
+	 * Changes the name and the addresses for the next start, as each copy of a process
+	 * that is restored from a checkpoint must. Listeners and tags are retained.
+	 * @param name the name
+	 * @param network the addresses
+	 * @throws IllegalStateException if it is running, or its shutdown has not ended
+	 * @throws ConfigException if the name or an address is invalid
+	 */
+	void setIdentity(String name, NetworkConfig network);
+
+	/**
+	 * Returns the event loop, the clock and the randomness of this member, for layers
+	 * built on it.
+	 * @return the runtime
+	 * @throws IllegalStateException if this member was not started
+	 */
+	NodeRuntime runtime();
+
+	/**
+	 * Returns the memory budget for data received from other nodes, for layers built on
+	 * this member. Each run has its own.
+	 * @return the budget, which {@link io.membership.gossip.LimitsConfig#memory()} sizes
+	 * @throws IllegalStateException if this member was not started
+	 */
+	MemoryBudget memory();
+
+}
