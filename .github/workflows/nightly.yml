@@ -71,7 +71,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        package: [wire, gossip, cluster, catalog]
+        package: [internal.wire, gossip, cluster, catalog]
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-java@v5

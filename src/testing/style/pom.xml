@@ -88,7 +88,7 @@
 										<module name="MissingJavadocMethod">
 											<property name="scope" value="public"/>
 											<property name="allowMissingPropertyJavadoc" value="true"/>
-											<property name="allowedAnnotations" value="Override, Internal"/>
+											<property name="allowedAnnotations" value="Override"/>
 											<property name="tokens" value="METHOD_DEF, CTOR_DEF, ANNOTATION_FIELD_DEF"/>
 										</module>
 										<module name="AvoidStarImport"/>

@@ -1,6 +1,6 @@
 /**
- * Types shared by all layers of the core: the member model, the keys of a cluster, safe
- * rendering of text from the network, and the exception for invalid settings.
+ * Types shared by all layers of the core: the member model, the keys of a cluster, and
+ * the exception for invalid settings.
  */
 @NullMarked
 package io.membership;

@@ -22,7 +22,9 @@ import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
-import io.membership.gossip.Membership;
+import io.membership.cluster.Cluster;
+import io.membership.gossip.Memberlist;
+import io.membership.internal.netty.NettyTransportFactory;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,7 +87,10 @@ class ArchitectureTest {
 			.whereLayer("cluster")
 			.mayOnlyAccessLayers("gossip", "wire", "runtime")
 			.whereLayer("seeds")
-			.mayOnlyAccessLayers("gossip", "runtime");
+			.mayOnlyAccessLayers("gossip", "runtime")
+			// the factory methods choose the transport
+			.ignoreDependency(Cluster.class, NettyTransportFactory.class)
+			.ignoreDependency(Memberlist.class, NettyTransportFactory.class);
 		rule.check(classes);
 	}
 
@@ -96,12 +101,10 @@ class ArchitectureTest {
 	@Test
 	void theRootPackageDependsOnNoLayer() {
 		noClasses().that()
-			.resideInAPackage("io.membership")
-			.and()
-			.doNotBelongToAnyOf(Membership.class, ClusterMember.class)
+			.resideInAnyPackage("io.membership", "io.membership.internal")
 			.should()
-			.dependOnClassesThat()
-			.resideInAPackage("io.membership.*..")
+			.dependOnClassesThat(
+					resideInAPackage("io.membership.*..").and(not(resideInAPackage("io.membership.internal"))))
 			.check(classes);
 	}
 
@@ -134,17 +137,19 @@ class ArchitectureTest {
 			.resideOutsideOfPackages("io.membership.gossip..", "io.membership.cluster..")
 			.should()
 			.dependOnClassesThat()
-			.resideInAnyPackage("io.membership.gossip.internal..", "io.membership.cluster.internal..")
+			.resideInAnyPackage("io.membership.gossip.internal.*", "io.membership.cluster.internal.*")
 			.check(classes);
 	}
 
 	@Test
 	void keysSnapshotsAndCoordinatesDoNotDependOnTheRestOfTheClusterLayer() {
 		noClasses().that()
-			.resideInAnyPackage("..cluster.keys", "..cluster.snapshot", "..cluster.coordinate", "..cluster.file")
+			.resideInAnyPackage("..cluster.keys", "..cluster.internal.keys", "..cluster.internal.snapshot",
+					"..cluster.internal.coordinate", "..cluster.internal.file")
 			.should()
 			.dependOnClassesThat()
-			.resideInAnyPackage("io.membership.cluster", "io.membership.cluster.internal..")
+			.resideInAnyPackage("io.membership.cluster", "io.membership.cluster.internal",
+					"io.membership.cluster.internal.[config|base|members|events|query|node]")
 			.check(classes);
 	}
 

@@ -22,6 +22,7 @@ import io.membership.gossip.SeedProvider;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.simulation.Simulation;
+import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -64,7 +65,7 @@ class ConfigRecordTests {
 		RecordComponent setting = path.get(path.size() - 1);
 		Object negative = NEGATIVE.get(setting.getType());
 		ClusterConfig config = (ClusterConfig) replace(ClusterConfig.of(MemberlistConfig.lan("a")), path, negative);
-		TransportFactory transports = new Simulation(1).transportFactory();
+		TransportFactory transports = InternalSimulation.of(Simulation.create(1)).transportFactory();
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> {
 			InternalMemberlist.create(config.memberlist(), Delegates.none(), transports);
 			InternalCluster.create(config, transports);
@@ -84,7 +85,8 @@ class ConfigRecordTests {
 			return NEGATIVE.containsKey(type) ? Stream.of(path) : Stream.empty();
 		}
 		return Stream.of(group.getClass().getRecordComponents())
-			.flatMap((next) -> numbers(value(next, group), next.getType(), Stream.concat(path.stream(), Stream.of(next)).toList()));
+			.flatMap((next) -> numbers(value(next, group), next.getType(),
+					Stream.concat(path.stream(), Stream.of(next)).toList()));
 	}
 
 	private static Object replace(Object config, List<RecordComponent> path, Object replacement) {
@@ -105,7 +107,9 @@ class ConfigRecordTests {
 	}
 
 	static Stream<Record> aWitherChangesOnlyItsOwnSetting() {
-		return Stream.concat(groups((Record) MemberlistConfig.lan("a")), groups((Record) ClusterConfig.of(MemberlistConfig.lan("a"))))
+		return Stream
+			.concat(groups((Record) MemberlistConfig.lan("a")),
+					groups((Record) ClusterConfig.of(MemberlistConfig.lan("a"))))
 			.distinct();
 	}
 

@@ -14,8 +14,8 @@ import io.membership.cluster.internal.config.DefaultBroadcastLimits;
 public interface BroadcastLimits {
 
 	/**
-	 * Time between checks of the queues, which trim them and log their depth. Lower it
-	 * to detect a flood earlier.
+	 * Time between checks of the queues, which trim them and log their depth. Lower it to
+	 * detect a flood earlier.
 	 */
 	Duration checkInterval();
 
@@ -26,9 +26,9 @@ public interface BroadcastLimits {
 	int depthWarning();
 
 	/**
-	 * Number of broadcasts that a queue keeps; beyond it, the member drops the most
-	 * often transmitted ones. Raise it for large bursts of events; each entry takes
-	 * memory and bandwidth.
+	 * Number of broadcasts that a queue keeps; beyond it, the member drops the most often
+	 * transmitted ones. Raise it for large bursts of events; each entry takes memory and
+	 * bandwidth.
 	 */
 	int maxDepth();
 

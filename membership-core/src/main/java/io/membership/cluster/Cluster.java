@@ -12,7 +12,6 @@ import java.util.concurrent.TimeoutException;
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.Subscription;
-import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.node.DefaultCluster;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.gossip.JoinResult;
@@ -176,7 +175,6 @@ public interface Cluster extends Membership {
 	 * one member are coalesced into their net effect.
 	 * @param listener receives the events
 	 * @return ends the subscription
-	 * @see ClusterMetrics#listeners()
 	 */
 	Subscription subscribe(SerfListener listener);
 

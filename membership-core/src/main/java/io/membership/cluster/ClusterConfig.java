@@ -37,8 +37,9 @@ public interface ClusterConfig {
 	 * @return the settings
 	 */
 	static ClusterConfig of(MemberlistConfig memberlist) {
-		return new DefaultClusterConfig(memberlist, Map.of(), DefaultClusterConfig.PROTOCOL_MAX, DefaultRetentionConfig.DEFAULT, DefaultEventsConfig.DEFAULT,
-				DefaultQueryLimits.DEFAULT, DefaultBroadcastLimits.DEFAULT, DefaultLeaveConfig.DEFAULT, DefaultSnapshotConfig.DEFAULT, null, true);
+		return new DefaultClusterConfig(memberlist, Map.of(), DefaultClusterConfig.PROTOCOL_MAX,
+				DefaultRetentionConfig.DEFAULT, DefaultEventsConfig.DEFAULT, DefaultQueryLimits.DEFAULT,
+				DefaultBroadcastLimits.DEFAULT, DefaultLeaveConfig.DEFAULT, DefaultSnapshotConfig.DEFAULT, null, true);
 	}
 
 	/**
@@ -103,9 +104,8 @@ public interface ClusterConfig {
 
 	/** Returns a copy with the {@link #memberlist()} changed. */
 	default ClusterConfig withMemberlist(UnaryOperator<MemberlistConfig> change) {
-		return new DefaultClusterConfig(change.apply(memberlist()), tags(), protocolVersion(), members(),
-				events(), queries(), broadcasts(), leave(), snapshot(), keyringFile(),
-				coordinates());
+		return new DefaultClusterConfig(change.apply(memberlist()), tags(), protocolVersion(), members(), events(),
+				queries(), broadcasts(), leave(), snapshot(), keyringFile(), coordinates());
 	}
 
 	/** Returns a copy with another {@link #tags()}. */
@@ -116,62 +116,56 @@ public interface ClusterConfig {
 
 	/** Returns a copy with another {@link #protocolVersion()}. */
 	default ClusterConfig withProtocolVersion(int value) {
-		return new DefaultClusterConfig(memberlist(), tags(), value, members(), events(), queries(),
-				broadcasts(), leave(), snapshot(), keyringFile(), coordinates());
+		return new DefaultClusterConfig(memberlist(), tags(), value, members(), events(), queries(), broadcasts(),
+				leave(), snapshot(), keyringFile(), coordinates());
 	}
 
 	/** Returns a copy with the {@link #members()} changed. */
 	default ClusterConfig withMembers(UnaryOperator<RetentionConfig> change) {
-		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), change.apply(members()),
-				events(), queries(), broadcasts(), leave(), snapshot(), keyringFile(),
-				coordinates());
+		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), change.apply(members()), events(),
+				queries(), broadcasts(), leave(), snapshot(), keyringFile(), coordinates());
 	}
 
 	/** Returns a copy with the {@link #events()} changed. */
 	default ClusterConfig withEvents(UnaryOperator<EventsConfig> change) {
-		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(),
-				change.apply(events()), queries(), broadcasts(), leave(), snapshot(), keyringFile(),
-				coordinates());
+		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), change.apply(events()),
+				queries(), broadcasts(), leave(), snapshot(), keyringFile(), coordinates());
 	}
 
 	/** Returns a copy with the {@link #queries()} changed. */
 	default ClusterConfig withQueries(UnaryOperator<QueryLimits> change) {
 		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(),
-				change.apply(queries()), broadcasts(), leave(), snapshot(), keyringFile(),
-				coordinates());
+				change.apply(queries()), broadcasts(), leave(), snapshot(), keyringFile(), coordinates());
 	}
 
 	/** Returns a copy with the {@link #broadcasts()} changed. */
 	default ClusterConfig withBroadcasts(UnaryOperator<BroadcastLimits> change) {
-		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(),
-				queries(), change.apply(broadcasts()), leave(), snapshot(), keyringFile(),
-				coordinates());
+		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(), queries(),
+				change.apply(broadcasts()), leave(), snapshot(), keyringFile(), coordinates());
 	}
 
 	/** Returns a copy with the {@link #leave()} changed. */
 	default ClusterConfig withLeave(UnaryOperator<LeaveConfig> change) {
-		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(),
-				queries(), broadcasts(), change.apply(leave()), snapshot(), keyringFile(),
-				coordinates());
+		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(), queries(),
+				broadcasts(), change.apply(leave()), snapshot(), keyringFile(), coordinates());
 	}
 
 	/** Returns a copy with the {@link #snapshot()} changed. */
 	default ClusterConfig withSnapshot(UnaryOperator<SnapshotConfig> change) {
-		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(),
-				queries(), broadcasts(), leave(), change.apply(snapshot()), keyringFile(),
-				coordinates());
+		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(), queries(),
+				broadcasts(), leave(), change.apply(snapshot()), keyringFile(), coordinates());
 	}
 
 	/** Returns a copy with another {@link #keyringFile()}. */
 	default ClusterConfig withKeyringFile(@Nullable Path value) {
-		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(),
-				queries(), broadcasts(), leave(), snapshot(), value, coordinates());
+		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(), queries(),
+				broadcasts(), leave(), snapshot(), value, coordinates());
 	}
 
 	/** Returns a copy with another {@link #coordinates()}. */
 	default ClusterConfig withCoordinates(boolean value) {
-		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(),
-				queries(), broadcasts(), leave(), snapshot(), keyringFile(), value);
+		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(), queries(),
+				broadcasts(), leave(), snapshot(), keyringFile(), value);
 	}
 
 	/**

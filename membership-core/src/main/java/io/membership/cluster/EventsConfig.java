@@ -16,17 +16,16 @@ import io.membership.cluster.internal.config.DefaultEventsConfig;
 public interface EventsConfig {
 
 	/**
-	 * Largest user event in bytes, name and payload together, at most 9216. Raise it
-	 * only in small clusters: an event must fit into one packet and travels to every
-	 * member several times. Use the same value on all members.
+	 * Largest user event in bytes, name and payload together, at most 9216. Raise it only
+	 * in small clusters: an event must fit into one packet and travels to every member
+	 * several times. Use the same value on all members.
 	 */
 	int sizeLimit();
 
 	/**
-	 * Number of Lamport times for which the member remembers user events, to deliver
-	 * each only once. Raise it if more events are published within the time that a
-	 * member may be cut off; older ones are then lost. Each push/pull carries this
-	 * buffer.
+	 * Number of Lamport times for which the member remembers user events, to deliver each
+	 * only once. Raise it if more events are published within the time that a member may
+	 * be cut off; older ones are then lost. Each push/pull carries this buffer.
 	 */
 	int buffer();
 
@@ -39,9 +38,9 @@ public interface EventsConfig {
 
 	/**
 	 * Maximum number of events pending for an application listener. When the queue is
-	 * full, user events are dropped and changes of one member are coalesced. Raise it
-	 * for bursts; it does not help a listener that is always slower. The same limit
-	 * applies to outgoing user events; any more are rejected.
+	 * full, user events are dropped and changes of one member are coalesced. Raise it for
+	 * bursts; it does not help a listener that is always slower. The same limit applies
+	 * to outgoing user events; any more are rejected.
 	 */
 	int queueCapacity();
 
@@ -77,7 +76,7 @@ public interface EventsConfig {
 	/**
 	 * Coalescing of events that occur in quick succession. A period of zero disables
 	 * coalescing for that kind of event.
-	 * 
+	 *
 	 */
 	interface Coalescing {
 
@@ -85,27 +84,27 @@ public interface EventsConfig {
 		Coalescing OFF = new DefaultCoalescing(Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO);
 
 		/** The periods that the {@code serf} agent uses. */
-		Coalescing AGENT = new DefaultCoalescing(Duration.ofSeconds(3), Duration.ofSeconds(1),
-				Duration.ofSeconds(3), Duration.ofSeconds(1));
+		Coalescing AGENT = new DefaultCoalescing(Duration.ofSeconds(3), Duration.ofSeconds(1), Duration.ofSeconds(3),
+				Duration.ofSeconds(1));
 
 		/**
-		 * Maximum time for which member changes are batched, keeping only the last state of
-		 * each member. Raise it (Serf's agent uses 3s) if listeners do expensive work on
-		 * every change, such as rewriting a configuration; each change is then delivered
-		 * later. Zero delivers each change immediately.
+		 * Maximum time for which member changes are batched, keeping only the last state
+		 * of each member. Raise it (Serf's agent uses 3s) if listeners do expensive work
+		 * on every change, such as rewriting a configuration; each change is then
+		 * delivered later. Zero delivers each change immediately.
 		 */
 		Duration memberPeriod();
 
 		/**
-		 * Quiet time after which batched member changes are delivered early; zero disables
-		 * batching. Serf's agent uses 1s.
+		 * Quiet time after which batched member changes are delivered early; zero
+		 * disables batching. Serf's agent uses 1s.
 		 */
 		Duration memberQuiescentPeriod();
 
 		/**
-		 * Maximum time for which coalescable user events are held, so that only the latest
-		 * with each name is delivered. Raise it if events repeat quickly and only the last
-		 * matters. Zero delivers each event immediately.
+		 * Maximum time for which coalescable user events are held, so that only the
+		 * latest with each name is delivered. Raise it if events repeat quickly and only
+		 * the last matters. Zero delivers each event immediately.
 		 */
 		Duration userPeriod();
 

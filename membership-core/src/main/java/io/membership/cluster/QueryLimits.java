@@ -12,9 +12,8 @@ import io.membership.cluster.internal.config.DefaultQueryLimits;
 public interface QueryLimits {
 
 	/**
-	 * Largest query in bytes when encoded. It must fit into one packet. Raise it
-	 * together with the size of packets, on all members. A query for one member is
-	 * exempt.
+	 * Largest query in bytes when encoded. It must fit into one packet. Raise it together
+	 * with the size of packets, on all members. A query for one member is exempt.
 	 */
 	int sizeLimit();
 
@@ -25,10 +24,10 @@ public interface QueryLimits {
 	int responseSizeLimit();
 
 	/**
-	 * Largest answer or direct query in bytes that this member sends on a stream,
-	 * because it is too large for a packet. Only members that run this library do so.
-	 * Raise it for larger answers, on all members; the querying member keeps all answers
-	 * in memory until the query ends. 0 disables such answers.
+	 * Largest answer or direct query in bytes that this member sends on a stream, because
+	 * it is too large for a packet. Only members that run this library do so. Raise it
+	 * for larger answers, on all members; the querying member keeps all answers in memory
+	 * until the query ends. 0 disables such answers.
 	 */
 	int streamResponseSizeLimit();
 
@@ -40,8 +39,8 @@ public interface QueryLimits {
 	int timeoutMultiplier();
 
 	/**
-	 * Number of Lamport times for which the member remembers queries, to answer each
-	 * only once. Raise it if members send very many concurrent queries; each takes some
+	 * Number of Lamport times for which the member remembers queries, to answer each only
+	 * once. Raise it if members send very many concurrent queries; each takes some
 	 * memory.
 	 */
 	int buffer();
@@ -54,8 +53,7 @@ public interface QueryLimits {
 
 	/** Returns a copy with another {@link #responseSizeLimit()}. */
 	default QueryLimits withResponseSizeLimit(int value) {
-		return new DefaultQueryLimits(sizeLimit(), value, streamResponseSizeLimit(), timeoutMultiplier(),
-				buffer());
+		return new DefaultQueryLimits(sizeLimit(), value, streamResponseSizeLimit(), timeoutMultiplier(), buffer());
 	}
 
 	/** Returns a copy with another {@link #streamResponseSizeLimit()}. */
@@ -65,14 +63,13 @@ public interface QueryLimits {
 
 	/** Returns a copy with another {@link #timeoutMultiplier()}. */
 	default QueryLimits withTimeoutMultiplier(int value) {
-		return new DefaultQueryLimits(sizeLimit(), responseSizeLimit(), streamResponseSizeLimit(), value,
-				buffer());
+		return new DefaultQueryLimits(sizeLimit(), responseSizeLimit(), streamResponseSizeLimit(), value, buffer());
 	}
 
 	/** Returns a copy with another {@link #buffer()}. */
 	default QueryLimits withBuffer(int value) {
-		return new DefaultQueryLimits(sizeLimit(), responseSizeLimit(), streamResponseSizeLimit(),
-				timeoutMultiplier(), value);
+		return new DefaultQueryLimits(sizeLimit(), responseSizeLimit(), streamResponseSizeLimit(), timeoutMultiplier(),
+				value);
 	}
 
 }

@@ -53,14 +53,14 @@ public interface QueryRequest {
 	int relayFactor();
 
 	/**
-	 * How long answers are accepted; {@code null} for a time that grows with the
-	 * cluster, see {@link Cluster#defaultQueryTimeout()}.
+	 * How long answers are accepted; {@code null} for a time that grows with the cluster,
+	 * see {@link Cluster#defaultQueryTimeout()}.
 	 */
 	@Nullable Duration timeout();
 
 	/**
-	 * The W3C traceparent header of the querying span; {@code null} for none. A
-	 * malformed value is ignored, so that tracing never blocks a query.
+	 * The W3C traceparent header of the querying span; {@code null} for none. A malformed
+	 * value is ignored, so that tracing never blocks a query.
 	 */
 	@Nullable String traceParent();
 

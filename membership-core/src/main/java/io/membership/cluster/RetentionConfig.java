@@ -14,14 +14,14 @@ import io.membership.cluster.internal.config.DefaultRetentionConfig;
 public interface RetentionConfig {
 
 	/**
-	 * Time between checks for members that have been gone long enough to be reaped.
-	 * Lower it only if the other timeouts are that short, for example in tests.
+	 * Time between checks for members that have been gone long enough to be reaped. Lower
+	 * it only if the other timeouts are that short, for example in tests.
 	 */
 	Duration reapInterval();
 
 	/**
-	 * Time after which a failed member is reaped. Lower it to a few minutes where
-	 * members come back under new names, as pods of a Deployment do.
+	 * Time after which a failed member is reaped. Lower it to a few minutes where members
+	 * come back under new names, as pods of a Deployment do.
 	 */
 	Duration reconnectTimeout();
 
@@ -75,14 +75,14 @@ public interface RetentionConfig {
 
 	/** Returns a copy with another {@link #nameConflictResolution()}. */
 	default RetentionConfig withNameConflictResolution(boolean value) {
-		return new DefaultRetentionConfig(reapInterval(), reconnectTimeout(), tombstoneTimeout(),
-				recentIntentTimeout(), value, reconnectTimeoutOverride());
+		return new DefaultRetentionConfig(reapInterval(), reconnectTimeout(), tombstoneTimeout(), recentIntentTimeout(),
+				value, reconnectTimeoutOverride());
 	}
 
 	/** Returns a copy with another {@link #reconnectTimeoutOverride()}. */
 	default RetentionConfig withReconnectTimeoutOverride(ReconnectTimeoutOverride value) {
-		return new DefaultRetentionConfig(reapInterval(), reconnectTimeout(), tombstoneTimeout(),
-				recentIntentTimeout(), nameConflictResolution(), value);
+		return new DefaultRetentionConfig(reapInterval(), reconnectTimeout(), tombstoneTimeout(), recentIntentTimeout(),
+				nameConflictResolution(), value);
 	}
 
 }

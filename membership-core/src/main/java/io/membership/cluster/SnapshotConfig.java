@@ -23,9 +23,8 @@ public interface SnapshotConfig {
 	@Nullable Path path();
 
 	/**
-	 * Whether the member also rejoins the members in the snapshot after a graceful
-	 * leave. Set it to true if every shutdown is a leave and the seeds are not always
-	 * available.
+	 * Whether the member also rejoins the members in the snapshot after a graceful leave.
+	 * Set it to true if every shutdown is a leave and the seeds are not always available.
 	 */
 	boolean rejoinAfterLeave();
 

@@ -53,8 +53,8 @@ public interface Delegates {
 	 * @return a copy
 	 */
 	default Delegates withEvents(@Nullable EventDelegate delegate) {
-		return new DefaultDelegates(delegate, user(), metadata(), broadcasts(), conflict(), merge(), alive(),
-				ping(), observer());
+		return new DefaultDelegates(delegate, user(), metadata(), broadcasts(), conflict(), merge(), alive(), ping(),
+				observer());
 	}
 
 	/**
@@ -63,8 +63,8 @@ public interface Delegates {
 	 * @return a copy
 	 */
 	default Delegates withUser(@Nullable UserDelegate delegate) {
-		return new DefaultDelegates(events(), delegate, metadata(), broadcasts(), conflict(), merge(),
-				alive(), ping(), observer());
+		return new DefaultDelegates(events(), delegate, metadata(), broadcasts(), conflict(), merge(), alive(), ping(),
+				observer());
 	}
 
 	/**
@@ -73,8 +73,8 @@ public interface Delegates {
 	 * @return a copy
 	 */
 	default Delegates withMetadata(@Nullable MetadataDelegate delegate) {
-		return new DefaultDelegates(events(), user(), delegate, broadcasts(), conflict(), merge(), alive(),
-				ping(), observer());
+		return new DefaultDelegates(events(), user(), delegate, broadcasts(), conflict(), merge(), alive(), ping(),
+				observer());
 	}
 
 	/**
@@ -83,8 +83,8 @@ public interface Delegates {
 	 * @return a copy
 	 */
 	default Delegates withBroadcasts(@Nullable BroadcastDelegate delegate) {
-		return new DefaultDelegates(events(), user(), metadata(), delegate, conflict(), merge(), alive(),
-				ping(), observer());
+		return new DefaultDelegates(events(), user(), metadata(), delegate, conflict(), merge(), alive(), ping(),
+				observer());
 	}
 
 	/**
@@ -93,8 +93,8 @@ public interface Delegates {
 	 * @return a copy
 	 */
 	default Delegates withConflict(@Nullable ConflictDelegate delegate) {
-		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), delegate, merge(), alive(),
-				ping(), observer());
+		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), delegate, merge(), alive(), ping(),
+				observer());
 	}
 
 	/**
@@ -103,8 +103,8 @@ public interface Delegates {
 	 * @return a copy
 	 */
 	default Delegates withMerge(@Nullable MergeDelegate delegate) {
-		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), conflict(), delegate,
-				alive(), ping(), observer());
+		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), conflict(), delegate, alive(), ping(),
+				observer());
 	}
 
 	/**
@@ -113,8 +113,8 @@ public interface Delegates {
 	 * @return a copy
 	 */
 	default Delegates withAlive(@Nullable AliveDelegate delegate) {
-		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), conflict(), merge(),
-				delegate, ping(), observer());
+		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), conflict(), merge(), delegate, ping(),
+				observer());
 	}
 
 	/**
@@ -123,8 +123,8 @@ public interface Delegates {
 	 * @return a copy
 	 */
 	default Delegates withPing(@Nullable PingDelegate delegate) {
-		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), conflict(), merge(),
-				alive(), delegate, observer());
+		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), conflict(), merge(), alive(), delegate,
+				observer());
 	}
 
 	/**
@@ -133,8 +133,8 @@ public interface Delegates {
 	 * @return a copy
 	 */
 	default Delegates withObserver(@Nullable GossipObserver delegate) {
-		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), conflict(), merge(),
-				alive(), ping(), delegate);
+		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), conflict(), merge(), alive(), ping(),
+				delegate);
 	}
 
 }

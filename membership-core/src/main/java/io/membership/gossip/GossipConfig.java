@@ -16,8 +16,7 @@ public interface GossipConfig {
 
 	/**
 	 * Time between gossip rounds. Lower it to spread changes faster, raise it to send
-	 * less. Traffic and CPU time grow as it shrinks. Query timeouts are a multiple of
-	 * it.
+	 * less. Traffic and CPU time grow as it shrinks. Query timeouts are a multiple of it.
 	 */
 	Duration interval();
 
@@ -38,8 +37,8 @@ public interface GossipConfig {
 	/**
 	 * Multiplier for the number of times that a member transmits a broadcast, which is
 	 * multiplier * ceil(log10(n + 1)) for n members. Raise it where packets are lost, so
-	 * that more changes arrive without waiting for a push/pull. Each broadcast then
-	 * costs more traffic.
+	 * that more changes arrive without waiting for a push/pull. Each broadcast then costs
+	 * more traffic.
 	 */
 	int retransmitMultiplier();
 
@@ -53,8 +52,8 @@ public interface GossipConfig {
 	/**
 	 * Size in bytes of the largest UDP packet that the member sends, which also limits
 	 * the size of broadcasts, user events and queries. Raise it only where the path
-	 * carries larger packets, because IP drops a packet if a single fragment is lost.
-	 * The default, as in QUIC, fits the smallest MTU of IPv6.
+	 * carries larger packets, because IP drops a packet if a single fragment is lost. The
+	 * default, as in QUIC, fits the smallest MTU of IPv6.
 	 */
 	int udpBufferSize();
 
@@ -75,8 +74,8 @@ public interface GossipConfig {
 	/**
 	 * Whether this member sends each member one unacknowledged copy of its own joins,
 	 * leaves, detected process exits, tag changes, user events and queries, in addition
-	 * to gossiping them. They then arrive within one network delay. Clusters of more
-	 * than 512 members use only gossip. Set it to false for the traffic of memberlist.
+	 * to gossiping them. They then arrive within one network delay. Clusters of more than
+	 * 512 members use only gossip. Set it to false for the traffic of memberlist.
 	 */
 	boolean direct();
 
@@ -102,14 +101,14 @@ public interface GossipConfig {
 
 	/** Returns a copy with another {@link #toTheDeadTime()}. */
 	default GossipConfig withToTheDeadTime(Duration value) {
-		return new DefaultGossipConfig(interval(), nodes(), value, retransmitMultiplier(), immediate(),
-				udpBufferSize(), userBroadcastShare(), maxBroadcasts(), direct(), bandwidth());
+		return new DefaultGossipConfig(interval(), nodes(), value, retransmitMultiplier(), immediate(), udpBufferSize(),
+				userBroadcastShare(), maxBroadcasts(), direct(), bandwidth());
 	}
 
 	/** Returns a copy with another {@link #retransmitMultiplier()}. */
 	default GossipConfig withRetransmitMultiplier(int value) {
-		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), value, immediate(),
-				udpBufferSize(), userBroadcastShare(), maxBroadcasts(), direct(), bandwidth());
+		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), value, immediate(), udpBufferSize(),
+				userBroadcastShare(), maxBroadcasts(), direct(), bandwidth());
 	}
 
 	/** Returns a copy with another {@link #immediate()}. */
@@ -120,32 +119,32 @@ public interface GossipConfig {
 
 	/** Returns a copy with another {@link #udpBufferSize()}. */
 	default GossipConfig withUdpBufferSize(int value) {
-		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), retransmitMultiplier(),
-				immediate(), value, userBroadcastShare(), maxBroadcasts(), direct(), bandwidth());
+		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), retransmitMultiplier(), immediate(), value,
+				userBroadcastShare(), maxBroadcasts(), direct(), bandwidth());
 	}
 
 	/** Returns a copy with another {@link #userBroadcastShare()}. */
 	default GossipConfig withUserBroadcastShare(int value) {
-		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), retransmitMultiplier(),
-				immediate(), udpBufferSize(), value, maxBroadcasts(), direct(), bandwidth());
+		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), retransmitMultiplier(), immediate(),
+				udpBufferSize(), value, maxBroadcasts(), direct(), bandwidth());
 	}
 
 	/** Returns a copy with another {@link #maxBroadcasts()}. */
 	default GossipConfig withMaxBroadcasts(int value) {
-		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), retransmitMultiplier(),
-				immediate(), udpBufferSize(), userBroadcastShare(), value, direct(), bandwidth());
+		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), retransmitMultiplier(), immediate(),
+				udpBufferSize(), userBroadcastShare(), value, direct(), bandwidth());
 	}
 
 	/** Returns a copy with another {@link #direct()}. */
 	default GossipConfig withDirect(boolean value) {
-		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), retransmitMultiplier(),
-				immediate(), udpBufferSize(), userBroadcastShare(), maxBroadcasts(), value, bandwidth());
+		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), retransmitMultiplier(), immediate(),
+				udpBufferSize(), userBroadcastShare(), maxBroadcasts(), value, bandwidth());
 	}
 
 	/** Returns a copy with another {@link #bandwidth()}. */
 	default GossipConfig withBandwidth(@Nullable Long value) {
-		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), retransmitMultiplier(),
-				immediate(), udpBufferSize(), userBroadcastShare(), maxBroadcasts(), direct(), value);
+		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), retransmitMultiplier(), immediate(),
+				udpBufferSize(), userBroadcastShare(), maxBroadcasts(), direct(), value);
 	}
 
 }

@@ -81,8 +81,8 @@ public interface Member {
 	 * @return the member, without metadata or tags
 	 */
 	default ClusterMember toClusterMember() {
-		return new MemberDetails(name(), address(), Map.of(), status(), false, since(), 0, versions(), null, true,
-				0, failureConfirmed());
+		return new MemberDetails(name(), address(), Map.of(), status(), false, since(), 0, versions(), null, true, 0,
+				failureConfirmed());
 	}
 
 }

@@ -16,8 +16,7 @@ public interface MemberTableConfig {
 	/**
 	 * Maximum number of entries, including failed and left members. These are evicted
 	 * early to make room; new members are rejected once all entries are live members.
-	 * Protects memory against forged members; keep it well above the size of the
-	 * cluster.
+	 * Protects memory against forged members; keep it well above the size of the cluster.
 	 */
 	int max();
 

@@ -13,7 +13,6 @@ import io.membership.ConfigException;
 import io.membership.Keyring;
 import io.membership.MemberStatus;
 import io.membership.Subscription;
-import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.internal.netty.NettyTransportFactory;
 
@@ -229,7 +228,6 @@ public interface Memberlist extends Membership {
 	 * slow one does not delay the others.
 	 * @param listener is called off the event loop
 	 * @return ends the subscription
-	 * @see MemberlistMetrics#listeners()
 	 */
 	Subscription subscribe(MemberlistListener listener);
 

@@ -37,9 +37,10 @@ public interface MemberlistConfig {
 	 * @return the preset
 	 */
 	static MemberlistConfig lan(String name) {
-		return new DefaultMemberlistConfig(name, "", new byte[0], 16384, DefaultNetworkConfig.DEFAULT, DefaultSeedsConfig.DEFAULT,
-				DefaultEncryptionConfig.defaults(), DefaultGossipConfig.DEFAULT, DefaultProbeConfig.DEFAULT, DefaultSuspicionConfig.DEFAULT,
-				DefaultPushPullConfig.DEFAULT, DefaultTransportConfig.DEFAULT, DefaultMemberTableConfig.DEFAULT, DefaultVersionsConfig.DEFAULT,
+		return new DefaultMemberlistConfig(name, "", new byte[0], 16384, DefaultNetworkConfig.DEFAULT,
+				DefaultSeedsConfig.DEFAULT, DefaultEncryptionConfig.defaults(), DefaultGossipConfig.DEFAULT,
+				DefaultProbeConfig.DEFAULT, DefaultSuspicionConfig.DEFAULT, DefaultPushPullConfig.DEFAULT,
+				DefaultTransportConfig.DEFAULT, DefaultMemberTableConfig.DEFAULT, DefaultVersionsConfig.DEFAULT,
 				DefaultLimitsConfig.DEFAULT);
 	}
 
@@ -139,106 +140,102 @@ public interface MemberlistConfig {
 	/** Returns a copy with another {@link #name()}. */
 	default MemberlistConfig withName(String value) {
 		return new DefaultMemberlistConfig(value, label(), metadata(), eventQueueCapacity(), network(), seeds(),
-				encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(),
-				versions(), limits());
+				encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(), versions(), limits());
 	}
 
 	/** Returns a copy with another {@link #label()}. */
 	default MemberlistConfig withLabel(String value) {
 		return new DefaultMemberlistConfig(name(), value, metadata(), eventQueueCapacity(), network(), seeds(),
-				encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(),
-				versions(), limits());
+				encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(), versions(), limits());
 	}
 
 	/** Returns a copy with another {@link #metadata()}. */
 	default MemberlistConfig withMetadata(byte[] value) {
 		return new DefaultMemberlistConfig(name(), label(), value, eventQueueCapacity(), network(), seeds(),
-				encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(),
-				versions(), limits());
+				encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(), versions(), limits());
 	}
 
 	/** Returns a copy with another {@link #eventQueueCapacity()}. */
 	default MemberlistConfig withEventQueueCapacity(int value) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), value, network(), seeds(),
-				encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(),
-				versions(), limits());
+		return new DefaultMemberlistConfig(name(), label(), metadata(), value, network(), seeds(), encryption(),
+				gossip(), probe(), suspicion(), pushPull(), transport(), members(), versions(), limits());
 	}
 
 	/** Returns a copy with the {@link #network()} changed. */
 	default MemberlistConfig withNetwork(UnaryOperator<NetworkConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(),
-				change.apply(network()), seeds(), encryption(), gossip(), probe(), suspicion(),
-				pushPull(), transport(), members(), versions(), limits());
+		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), change.apply(network()),
+				seeds(), encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(), versions(),
+				limits());
 	}
 
 	/** Returns a copy with the {@link #seeds()} changed. */
 	default MemberlistConfig withSeeds(UnaryOperator<SeedsConfig> change) {
 		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(),
-				change.apply(seeds()), encryption(), gossip(), probe(), suspicion(), pushPull(),
-				transport(), members(), versions(), limits());
+				change.apply(seeds()), encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(),
+				versions(), limits());
 	}
 
 	/** Returns a copy with the {@link #encryption()} changed. */
 	default MemberlistConfig withEncryption(UnaryOperator<EncryptionConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(),
-				seeds(), change.apply(encryption()), gossip(), probe(), suspicion(), pushPull(),
-				transport(), members(), versions(), limits());
+		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
+				change.apply(encryption()), gossip(), probe(), suspicion(), pushPull(), transport(), members(),
+				versions(), limits());
 	}
 
 	/** Returns a copy with the {@link #gossip()} changed. */
 	default MemberlistConfig withGossip(UnaryOperator<GossipConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(),
-				seeds(), encryption(), change.apply(gossip()), probe(), suspicion(), pushPull(),
-				transport(), members(), versions(), limits());
+		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
+				encryption(), change.apply(gossip()), probe(), suspicion(), pushPull(), transport(), members(),
+				versions(), limits());
 	}
 
 	/** Returns a copy with the {@link #probe()} changed. */
 	default MemberlistConfig withProbe(UnaryOperator<ProbeConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(),
-				seeds(), encryption(), gossip(), change.apply(probe()), suspicion(), pushPull(),
-				transport(), members(), versions(), limits());
+		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
+				encryption(), gossip(), change.apply(probe()), suspicion(), pushPull(), transport(), members(),
+				versions(), limits());
 	}
 
 	/** Returns a copy with the {@link #suspicion()} changed. */
 	default MemberlistConfig withSuspicion(UnaryOperator<SuspicionConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(),
-				seeds(), encryption(), gossip(), probe(), change.apply(suspicion()), pushPull(),
-				transport(), members(), versions(), limits());
+		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
+				encryption(), gossip(), probe(), change.apply(suspicion()), pushPull(), transport(), members(),
+				versions(), limits());
 	}
 
 	/** Returns a copy with the {@link #pushPull()} changed. */
 	default MemberlistConfig withPushPull(UnaryOperator<PushPullConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(),
-				seeds(), encryption(), gossip(), probe(), suspicion(), change.apply(pushPull()),
-				transport(), members(), versions(), limits());
+		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
+				encryption(), gossip(), probe(), suspicion(), change.apply(pushPull()), transport(), members(),
+				versions(), limits());
 	}
 
 	/** Returns a copy with the {@link #transport()} changed. */
 	default MemberlistConfig withTransport(UnaryOperator<TransportConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(),
-				seeds(), encryption(), gossip(), probe(), suspicion(), pushPull(),
-				change.apply(transport()), members(), versions(), limits());
+		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
+				encryption(), gossip(), probe(), suspicion(), pushPull(), change.apply(transport()), members(),
+				versions(), limits());
 	}
 
 	/** Returns a copy with the {@link #members()} changed. */
 	default MemberlistConfig withMembers(UnaryOperator<MemberTableConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(),
-				seeds(), encryption(), gossip(), probe(), suspicion(), pushPull(), transport(),
-				change.apply(members()), versions(), limits());
+		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
+				encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), change.apply(members()),
+				versions(), limits());
 	}
 
 	/** Returns a copy with the {@link #versions()} changed. */
 	default MemberlistConfig withVersions(UnaryOperator<VersionsConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(),
-				seeds(), encryption(), gossip(), probe(), suspicion(), pushPull(), transport(),
-				members(), change.apply(versions()), limits());
+		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
+				encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(),
+				change.apply(versions()), limits());
 	}
 
 	/** Returns a copy with the {@link #limits()} changed. */
 	default MemberlistConfig withLimits(UnaryOperator<LimitsConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(),
-				seeds(), encryption(), gossip(), probe(), suspicion(), pushPull(), transport(),
-				members(), versions(), change.apply(limits()));
+		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
+				encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(), versions(),
+				change.apply(limits()));
 	}
 
 	/**

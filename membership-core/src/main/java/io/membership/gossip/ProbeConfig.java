@@ -16,8 +16,8 @@ public interface ProbeConfig {
 
 	/**
 	 * Time between probes; each probes one member. Lower it to detect failures faster; a
-	 * loaded network or machine then causes more false suspicions. Suspicion timeouts
-	 * are a multiple of it. Use the same value on all members.
+	 * loaded network or machine then causes more false suspicions. Suspicion timeouts are
+	 * a multiple of it. Use the same value on all members.
 	 */
 	Duration interval();
 
@@ -29,16 +29,16 @@ public interface ProbeConfig {
 	Duration timeout();
 
 	/**
-	 * Number of other members that are asked to ping a member that does not answer.
-	 * Raise it to rule out bad links between two members; each failed probe then causes
-	 * more traffic. 0 disables indirect probes.
+	 * Number of other members that are asked to ping a member that does not answer. Raise
+	 * it to rule out bad links between two members; each failed probe then causes more
+	 * traffic. 0 disables indirect probes.
 	 */
 	int indirectChecks();
 
 	/**
 	 * Whether the member also pings over TCP when a direct ping by UDP is not answered.
-	 * It keeps members alive where UDP is blocked, and logs a warning. Set it to false
-	 * if only working UDP should count.
+	 * It keeps members alive where UDP is blocked, and logs a warning. Set it to false if
+	 * only working UDP should count.
 	 */
 	boolean tcpFallback();
 
@@ -96,14 +96,14 @@ public interface ProbeConfig {
 
 	/** Returns a copy with another {@link #awarenessMaxMultiplier()}. */
 	default ProbeConfig withAwarenessMaxMultiplier(int value) {
-		return new DefaultProbeConfig(interval(), timeout(), indirectChecks(), tcpFallback(),
-				tcpFallbackDisabledFor(), value, exitWatch());
+		return new DefaultProbeConfig(interval(), timeout(), indirectChecks(), tcpFallback(), tcpFallbackDisabledFor(),
+				value, exitWatch());
 	}
 
 	/** Returns a copy with another {@link #exitWatch()}. */
 	default ProbeConfig withExitWatch(boolean value) {
-		return new DefaultProbeConfig(interval(), timeout(), indirectChecks(), tcpFallback(),
-				tcpFallbackDisabledFor(), awarenessMaxMultiplier(), value);
+		return new DefaultProbeConfig(interval(), timeout(), indirectChecks(), tcpFallback(), tcpFallbackDisabledFor(),
+				awarenessMaxMultiplier(), value);
 	}
 
 }

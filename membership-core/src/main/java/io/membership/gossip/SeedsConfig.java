@@ -55,35 +55,36 @@ public interface SeedsConfig {
 
 	/**
 	 * Attempts to reach seeds and lost members.
-	 * 
+	 *
 	 */
 	interface Retry {
 
 		/**
-		 * Whether the member keeps retrying seeds and lost members for as long as it runs.
-		 * Without it, a member that starts first stays alone, and a partition that lasts
-		 * longer than {@link GossipConfig#toTheDeadTime()} may never heal.
+		 * Whether the member keeps retrying seeds and lost members for as long as it
+		 * runs. Without it, a member that starts first stays alone, and a partition that
+		 * lasts longer than {@link GossipConfig#toTheDeadTime()} may never heal.
 		 */
 		boolean enabled();
 
 		/**
 		 * Delay after the first join that reached no member. It doubles once; after 30
-		 * seconds, when other members have had the time to start, it doubles up to {@link
-		 * #maxDelay()}, with jitter. Lower it to join sooner when all members start at the
-		 * same time; each attempt costs DNS lookups and connections.
+		 * seconds, when other members have had the time to start, it doubles up to
+		 * {@link #maxDelay()}, with jitter. Lower it to join sooner when all members
+		 * start at the same time; each attempt costs DNS lookups and connections.
 		 */
 		Duration initialDelay();
 
 		/**
-		 * Longest delay between attempts while no member has been reached. Lower it to join
-		 * sooner after a long outage of the seeds; raise it to reduce the load on DNS.
+		 * Longest delay between attempts while no member has been reached. Lower it to
+		 * join sooner after a long outage of the seeds; raise it to reduce the load on
+		 * DNS.
 		 */
 		Duration maxDelay();
 
 		/**
-		 * Time between attempts to reach seeds once the member has joined, with jitter. Lost
-		 * members are tried every few seconds regardless. Each attempt resolves the seeds
-		 * again.
+		 * Time between attempts to reach seeds once the member has joined, with jitter.
+		 * Lost members are tried every few seconds regardless. Each attempt resolves the
+		 * seeds again.
 		 */
 		Duration interval();
 

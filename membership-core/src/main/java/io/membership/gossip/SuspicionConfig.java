@@ -14,16 +14,15 @@ public interface SuspicionConfig {
 	/**
 	 * Multiplier for the minimum suspicion timeout, which is multiplier * max(1,
 	 * log10(n)) * {@link ProbeConfig#interval()} for n members. Raise it to give members
-	 * more time to refute after a pause or packet loss; real failures then take longer
-	 * to detect.
+	 * more time to refute after a pause or packet loss; real failures then take longer to
+	 * detect.
 	 */
 	int multiplier();
 
 	/**
-	 * Ratio of the maximum suspicion timeout, which applies until another member
-	 * confirms the suspicion, to the minimum. Raise it to protect against a single
-	 * member with a bad link; a failure that few members can see then takes longer to
-	 * detect.
+	 * Ratio of the maximum suspicion timeout, which applies until another member confirms
+	 * the suspicion, to the minimum. Raise it to protect against a single member with a
+	 * bad link; a failure that few members can see then takes longer to detect.
 	 */
 	int maxTimeoutMultiplier();
 

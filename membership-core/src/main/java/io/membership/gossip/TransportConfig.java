@@ -27,9 +27,9 @@ public interface TransportConfig {
 	Duration tcpTimeout();
 
 	/**
-	 * Whether the member compresses what it sends, except application messages above 1
-	 * KB over TCP; it always understands both forms. Set it to false to save CPU time
-	 * where bandwidth does not matter.
+	 * Whether the member compresses what it sends, except application messages above 1 KB
+	 * over TCP; it always understands both forms. Set it to false to save CPU time where
+	 * bandwidth does not matter.
 	 */
 	boolean compression();
 
@@ -49,8 +49,8 @@ public interface TransportConfig {
 
 	/**
 	 * Number of TCP connections that other members may have open to this one at the same
-	 * time. Additional connections are refused. Raise it for very large clusters in
-	 * which many members join concurrently; each connection takes a socket and buffers.
+	 * time. Additional connections are refused. Raise it for very large clusters in which
+	 * many members join concurrently; each connection takes a socket and buffers.
 	 */
 	int maxInboundStreams();
 
@@ -83,22 +83,19 @@ public interface TransportConfig {
 	/** Returns a copy with another {@link #tcpTimeout()}. */
 	default TransportConfig withTcpTimeout(Duration value) {
 		return new DefaultTransportConfig(value, compression(), cidrsAllowed(), skipInboundLabelCheck(),
-				maxInboundStreams(), maxInboundStreamsPerAddress(), inboundByteBudget(), tls(),
-				packets());
+				maxInboundStreams(), maxInboundStreamsPerAddress(), inboundByteBudget(), tls(), packets());
 	}
 
 	/** Returns a copy with another {@link #compression()}. */
 	default TransportConfig withCompression(boolean value) {
 		return new DefaultTransportConfig(tcpTimeout(), value, cidrsAllowed(), skipInboundLabelCheck(),
-				maxInboundStreams(), maxInboundStreamsPerAddress(), inboundByteBudget(), tls(),
-				packets());
+				maxInboundStreams(), maxInboundStreamsPerAddress(), inboundByteBudget(), tls(), packets());
 	}
 
 	/** Returns a copy with another {@link #cidrsAllowed()}. */
 	default TransportConfig withCidrsAllowed(List<CidrBlock> value) {
 		return new DefaultTransportConfig(tcpTimeout(), compression(), value, skipInboundLabelCheck(),
-				maxInboundStreams(), maxInboundStreamsPerAddress(), inboundByteBudget(), tls(),
-				packets());
+				maxInboundStreams(), maxInboundStreamsPerAddress(), inboundByteBudget(), tls(), packets());
 	}
 
 	/** Returns a copy with another {@link #skipInboundLabelCheck()}. */
@@ -109,8 +106,8 @@ public interface TransportConfig {
 
 	/** Returns a copy with another {@link #maxInboundStreams()}. */
 	default TransportConfig withMaxInboundStreams(int value) {
-		return new DefaultTransportConfig(tcpTimeout(), compression(), cidrsAllowed(), skipInboundLabelCheck(),
-				value, maxInboundStreamsPerAddress(), inboundByteBudget(), tls(), packets());
+		return new DefaultTransportConfig(tcpTimeout(), compression(), cidrsAllowed(), skipInboundLabelCheck(), value,
+				maxInboundStreamsPerAddress(), inboundByteBudget(), tls(), packets());
 	}
 
 	/** Returns a copy with another {@link #maxInboundStreamsPerAddress()}. */

@@ -13,9 +13,9 @@ import io.membership.gossip.internal.config.DefaultVersionsConfig;
 public interface VersionsConfig {
 
 	/**
-	 * Version of the gossip protocol to speak, 1 to 5. Set 1 only for a cluster with
-	 * very old members of memberlist. Raising it gains nothing: members use what their
-	 * peers understand in any case.
+	 * Version of the gossip protocol to speak, 1 to 5. Set 1 only for a cluster with very
+	 * old members of memberlist. Raising it gains nothing: members use what their peers
+	 * understand in any case.
 	 */
 	int gossip();
 

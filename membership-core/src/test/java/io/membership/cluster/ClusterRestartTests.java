@@ -5,6 +5,7 @@ import java.util.Map;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -108,7 +109,9 @@ class ClusterRestartTests extends ClusterScenario {
 		run(1);
 		assertThat(MemberDetails.of(node(0).view("n0").orElseThrow()).statusTime()).isPositive()
 			.isGreaterThanOrEqualTo(time);
-		MemoryBudget.Share memory = node(0).cluster().memory().share(MemoryBudget.Use.FORMER_MEMBERS);
+		MemoryBudget.Share memory = InternalCluster.of(node(0).cluster())
+			.memory()
+			.share(MemoryBudget.Use.FORMER_MEMBERS);
 		assertThat(memory.used()).isPositive();
 		assertThat(finish(node(0).cluster().forget("n1"))).isTrue();
 		assertThat(memory.used()).isZero();

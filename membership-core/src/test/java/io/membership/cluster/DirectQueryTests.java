@@ -33,7 +33,8 @@ class DirectQueryTests extends ClusterScenario {
 		assertThat(answer(ask("n1", bytes("hello")))).isEqualTo(bytes("hello"));
 		assertThat(this.simulation.now().minus(start)).isLessThan(Duration.ofMillis(3));
 		run(10);
-		assertThat(this.nodes).extracting((node) -> InternalCluster.of(node.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES))
+		assertThat(this.nodes)
+			.extracting((node) -> InternalCluster.of(node.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES))
 			.containsExactly(0L, 1L, 0L, 0L, 0L);
 	}
 

@@ -17,6 +17,7 @@ import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,7 +103,8 @@ class DisseminationTests extends ClusterScenario {
 	@CsvSource({ "512, true", "513, false" })
 	void aLargeClusterGetsNoDirectCopies(int size, boolean copies) throws IOException {
 		form(1);
-		Transport stranger = this.simulation.transportFactory()
+		Transport stranger = InternalSimulation.of(this.simulation)
+			.transportFactory()
 			.bind(TransportOptions.of(this.simulation.nextAddress(), Duration.ofSeconds(1)));
 		for (int i = 1; i < size; i++) {
 			byte[] alive = MessageCodec.encode(new Message.Alive(1, "other-" + i,
@@ -140,7 +142,9 @@ class DisseminationTests extends ClusterScenario {
 		this.simulation.network().inbound(late.address(), LinkConditions.GOOD.withPacketsBlocked());
 		this.simulation.network().outbound(late.address(), LinkConditions.GOOD.withoutRoute());
 		node(4).stop();
-		expect(() -> InternalMemberlist.of(late.memberlist()).metrics().count(MemberlistMetrics.Counter.PUSH_PULLS_FAILED) > 0, 3);
+		expect(() -> InternalMemberlist.of(late.memberlist())
+			.metrics()
+			.count(MemberlistMetrics.Counter.PUSH_PULLS_FAILED) > 0, 3);
 		this.simulation.network().outbound(late.address(), null);
 		this.world.advance(Duration.ofMillis(2100));
 		assertThat(late.statusOf("n4")).isEqualTo(MemberStatus.LEFT);
@@ -241,7 +245,8 @@ class DisseminationTests extends ClusterScenario {
 		run(7);
 		assertThat(queries(node(1))).containsExactly("restart");
 		assertThat(queries(node(2))).isEmpty();
-		assertThat(InternalCluster.of(node(2).cluster()).metrics().count(ClusterMetrics.Counter.QUERIES_SKIPPED)).isOne();
+		assertThat(InternalCluster.of(node(2).cluster()).metrics().count(ClusterMetrics.Counter.QUERIES_SKIPPED))
+			.isOne();
 	}
 
 	private static PendingQuery query(SimulatedMember from, String name) {

@@ -94,7 +94,8 @@ class EventBurstTests extends ClusterScenario {
 		run(60);
 		for (SimulatedMember node : this.nodes) {
 			assertThat(node.userEvents()).containsExactlyInAnyOrder("hello=", "joined=");
-			assertThat(InternalCluster.of(node.cluster()).metrics().count(Counter.EVENTS_TOO_OLD)).as(node.name()).isZero();
+			assertThat(InternalCluster.of(node.cluster()).metrics().count(Counter.EVENTS_TOO_OLD)).as(node.name())
+				.isZero();
 		}
 	}
 
@@ -266,7 +267,8 @@ class EventBurstTests extends ClusterScenario {
 			.toList();
 		run(30);
 		long refused = calls.stream().filter(CompletableFuture::isCompletedExceptionally).count();
-		assertThat(refused).isPositive().isEqualTo(InternalCluster.of(node(0).cluster()).metrics().count(Counter.EVENTS_NOT_SENT));
+		assertThat(refused).isPositive()
+			.isEqualTo(InternalCluster.of(node(0).cluster()).metrics().count(Counter.EVENTS_NOT_SENT));
 		assertThat(node(1).userEvents()).hasSize((int) (1000 - refused));
 		assertThat(failure(calls.get(999))).isInstanceOf(IllegalStateException.class)
 			.hasMessageContaining("membership.events.queue-capacity");
@@ -288,7 +290,9 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	private long exchanges() {
-		return InternalMemberlist.of(node(0).cluster().memberlist()).metrics().count(MemberlistMetrics.Counter.PUSH_PULLS);
+		return InternalMemberlist.of(node(0).cluster().memberlist())
+			.metrics()
+			.count(MemberlistMetrics.Counter.PUSH_PULLS);
 	}
 
 	private static SerfMessage.UserEvent event(long time, String name) {

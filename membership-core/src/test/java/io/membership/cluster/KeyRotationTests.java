@@ -208,9 +208,9 @@ class KeyRotationTests {
 	/** Lets time pass until a phase's query has just been sent. */
 	private void begun(SimulatedMember from, Phase phase) {
 		long before = InternalCluster.of(from.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES);
-		this.world.await(
-				() -> InternalCluster.of(from.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES) == before + phase.ordinal() + 1,
-				Duration.ofSeconds(60));
+		this.world
+			.await(() -> InternalCluster.of(from.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES) == before
+					+ phase.ordinal() + 1, Duration.ofSeconds(60));
 	}
 
 	private void quiet(List<SimulatedMember> all) {

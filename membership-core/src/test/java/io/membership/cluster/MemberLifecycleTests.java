@@ -34,7 +34,7 @@ class MemberLifecycleTests extends ClusterScenario {
 		expect(() -> node(0).cluster().member("late").isPresent(), 5);
 		assertThat(node(0).statusOf("late")).isEqualTo(MemberStatus.LEAVING);
 		assertThat(MemberDetails.of(node(0).view("late").orElseThrow()).statusTime()).isEqualTo(50);
-		assertThat(node(1).cluster().metrics().count(ClusterMetrics.Counter.INTENTS)).isPositive();
+		assertThat(InternalCluster.of(node(1).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS)).isPositive();
 	}
 
 	@Test
@@ -68,13 +68,14 @@ class MemberLifecycleTests extends ClusterScenario {
 	void aStaleIntentIsIgnoredAndNotRebroadcast() {
 		form(3);
 		long known = MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime();
-		long intents = node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS);
+		long intents = InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS);
 		inject(node(0), new SerfMessage.Leave(known, "n1", false));
 		inject(node(0), new SerfMessage.Join(known, "n1"));
 		run(5);
 		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime()).isEqualTo(known);
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS)).isEqualTo(intents);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS))
+			.isEqualTo(intents);
 	}
 
 	@Test
@@ -146,7 +147,8 @@ class MemberLifecycleTests extends ClusterScenario {
 		inject(node(0), new SerfMessage.Leave(100, "n2", false));
 		inject(node(1), new SerfMessage.Leave(100, "n2", false));
 		run(60);
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS) - before).isEqualTo(1);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS) - before)
+			.isEqualTo(1);
 		for (SimulatedMember node : List.of(node(0), node(1))) {
 			assertThat(node.statusOf("n2")).isEqualTo(MemberStatus.LEFT);
 			assertThat(node.changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.FAILED,
@@ -164,7 +166,8 @@ class MemberLifecycleTests extends ClusterScenario {
 		inject(node(0), new SerfMessage.Leave(-1, "n1", false));
 		assertThat(time(node(0))).isEqualTo(1001);
 		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED)).isEqualTo(2);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED))
+			.isEqualTo(2);
 	}
 
 	@Test
@@ -173,7 +176,8 @@ class MemberLifecycleTests extends ClusterScenario {
 		long before = InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS);
 		inject(node(0), new SerfMessage.Join(50, "x".repeat(300)));
 		inject(node(0), new SerfMessage.Join(50, ""));
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS)).isEqualTo(before);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS))
+			.isEqualTo(before);
 	}
 
 	@Test

@@ -73,7 +73,9 @@ class MessageRateTests extends ClusterScenario {
 		}
 		assertThat(answers).allMatch((each) -> each.answers.size() == 2);
 		assertThat(this.nodes)
-			.extracting((node) -> InternalMemberlist.of(node.memberlist()).metrics().count(MemberlistMetrics.Counter.BROADCASTS_DROPPED))
+			.extracting((node) -> InternalMemberlist.of(node.memberlist())
+				.metrics()
+				.count(MemberlistMetrics.Counter.BROADCASTS_DROPPED))
 			.containsOnly(0L);
 	}
 

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,7 +17,7 @@ class NotRunningTests extends ClusterScenario {
 	@Test
 	void everyOperationFailsThroughItsFutureBeforeStartup() {
 		Cluster cluster = InternalCluster.create(ClusterConfig.of(MemberlistConfig.lan("n0")),
-				this.simulation.transportFactory());
+				InternalSimulation.of(this.simulation).transportFactory());
 		assertThat(operations(cluster))
 			.allSatisfy((future) -> assertThat(failure(future)).isInstanceOf(IllegalStateException.class)
 				.hasMessage("Member 'n0' is not running"));

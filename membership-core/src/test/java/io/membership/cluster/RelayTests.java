@@ -41,7 +41,8 @@ class RelayTests extends ClusterScenario {
 		QueryResult result = ask(QueryRequest.of("load", bytes("")).withRelayFactor(3));
 		assertThat(result.answers()).extracting(QueryAnswer::from)
 			.containsExactlyInAnyOrder("n0", "n1", "n2", "n3", "n4");
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES))
+		assertThat(
+				InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES))
 			.isEqualTo(4 * 3);
 	}
 
@@ -50,7 +51,9 @@ class RelayTests extends ClusterScenario {
 		form(3);
 		this.nodes.forEach(ClusterScenario::answerWithName);
 		assertThat(ask(QueryRequest.of("load", bytes("")).withRelayFactor(3)).answers()).hasSize(3);
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)).isZero();
+		assertThat(
+				InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES))
+			.isZero();
 	}
 
 	@Test
@@ -61,7 +64,9 @@ class RelayTests extends ClusterScenario {
 		QueryResult result = ask(QueryRequest.of("load", bytes("")).withRelayFactor(1));
 		assertThat(sent.get()).isCompleted();
 		assertThat(result.answers()).hasSize(1);
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES)).isZero();
+		assertThat(
+				InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES))
+			.isZero();
 	}
 
 	@Test
@@ -71,7 +76,8 @@ class RelayTests extends ClusterScenario {
 		inject(node(0), new SerfMessage.Relay(InetAddress.getByName("192.0.2.1").getAddress(), 53, "", "n1", answer));
 		inject(node(0), new SerfMessage.Relay(node(1).address().getAddress().getAddress(), 53, "", "n1", answer));
 		run(1);
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(2);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED))
+			.isEqualTo(2);
 	}
 
 	@Test
@@ -81,7 +87,8 @@ class RelayTests extends ClusterScenario {
 		inject(node(0), relay(node(1), event));
 		inject(node(0), relay(node(1), SerfCodec.encode(relay(node(1), event))));
 		run(1);
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(2);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED))
+			.isEqualTo(2);
 		assertThat(node(1).userEvents()).isEmpty();
 	}
 
@@ -93,7 +100,8 @@ class RelayTests extends ClusterScenario {
 		byte[] answer = SerfCodec.encode(new SerfMessage.QueryResponse(1, 1, "n1", 0, bytes("x")));
 		InetSocketAddress to = node(1).address();
 		inject(node(0), new SerfMessage.Relay(to.getAddress().getAddress(), to.getPort(), "", name, answer));
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED)).isEqualTo(refused);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED))
+			.isEqualTo(refused);
 	}
 
 	@Test
@@ -101,7 +109,8 @@ class RelayTests extends ClusterScenario {
 		form(2);
 		finish(node(1).cluster().memberlist().sendReliable(node(0).address(), new byte[] { 3, 0x7f }));
 		inject(node(0), relay(node(1), new byte[] { 5, 0x7f }));
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.UNDECODABLE)).isEqualTo(2);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.UNDECODABLE))
+			.isEqualTo(2);
 	}
 
 	private static SerfMessage.Relay relay(SimulatedMember to, byte[] message) {

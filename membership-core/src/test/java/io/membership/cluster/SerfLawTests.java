@@ -136,9 +136,10 @@ class SerfLawTests {
 		World() {
 			form(3);
 			this.liar = this.world.startMemberlist("liar", this.simulation.nextAddress(),
-					(config) -> config.withVersions((versions) -> versions.withDelegateMin(DefaultClusterConfig.PROTOCOL_MIN)
-						.withDelegateMax(DefaultClusterConfig.PROTOCOL_MAX)
-						.withDelegateCurrent(DefaultClusterConfig.PROTOCOL_MAX)),
+					(config) -> config
+						.withVersions((versions) -> versions.withDelegateMin(DefaultClusterConfig.PROTOCOL_MIN)
+							.withDelegateMax(DefaultClusterConfig.PROTOCOL_MAX)
+							.withDelegateCurrent(DefaultClusterConfig.PROTOCOL_MAX)),
 					Delegates.none().withUser(new UserDelegate() {
 
 						@Override

@@ -40,7 +40,8 @@ class UserEventTests extends ClusterScenario {
 		inject(node(0), event(92, "late", "a"));
 		run(5);
 		assertThat(node(0).userEvents()).containsExactly("new=a", "late=a");
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().value(ClusterMetrics.Gauge.EVENT_TIME)).isEqualTo(101);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().value(ClusterMetrics.Gauge.EVENT_TIME))
+			.isEqualTo(101);
 	}
 
 	@Test
@@ -125,7 +126,8 @@ class UserEventTests extends ClusterScenario {
 		inject(node(0), event(1L << 50, "poison", ""));
 		run(2);
 		assertThat(node(0).userEvents()).doesNotContain("poison=");
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED)).isEqualTo(1);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED))
+			.isEqualTo(1);
 		finish(node(1).cluster().publish("after", bytes(""), false));
 		run(5);
 		assertThat(node(0).userEvents()).contains("after=");
@@ -153,8 +155,10 @@ class UserEventTests extends ClusterScenario {
 		finish(late.join(node(0)));
 		run(5);
 		assertThat(late.userEvents()).contains("after=a");
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.USER_EVENTS)).isEqualTo(1001);
-		assertThat(InternalCluster.of(late.cluster()).metrics().count(ClusterMetrics.Counter.USER_EVENTS)).isBetween(800L, 950L);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.USER_EVENTS))
+			.isEqualTo(1001);
+		assertThat(InternalCluster.of(late.cluster()).metrics().count(ClusterMetrics.Counter.USER_EVENTS))
+			.isBetween(800L, 950L);
 	}
 
 	@Test
@@ -255,7 +259,8 @@ class UserEventTests extends ClusterScenario {
 			grown.cluster().query(QueryRequest.of("q" + i, bytes("")), new Answers());
 		}
 		run(1);
-		assertThat(InternalCluster.of(lonely.cluster()).metrics().value(ClusterMetrics.Gauge.QUERY_QUEUE)).isEqualTo(10);
+		assertThat(InternalCluster.of(lonely.cluster()).metrics().value(ClusterMetrics.Gauge.QUERY_QUEUE))
+			.isEqualTo(10);
 		assertThat(InternalCluster.of(grown.cluster()).metrics().value(ClusterMetrics.Gauge.QUERY_QUEUE)).isEqualTo(20);
 	}
 

@@ -21,6 +21,7 @@ import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.Eventually;
 import org.junit.jupiter.api.Test;
 
@@ -160,7 +161,8 @@ class ApplicationDataTests {
 		InetAddress address = this.cluster.simulation().nextAddress().getAddress();
 		Memberlist list = InternalMemberlist.create(
 				MemberlistConfig.lan("a").withNetwork((network) -> network.withBindAddress(address)),
-				Delegates.none().withMetadata((limit) -> present.get(0)), this.cluster.simulation().transportFactory());
+				Delegates.none().withMetadata((limit) -> present.get(0)),
+				InternalSimulation.of(this.cluster.simulation()).transportFactory());
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(list::start).withMessageContaining("513 bytes");
 		present.set(0, utf8("short"));
 		list.start();

@@ -19,6 +19,7 @@ import io.membership.internal.wire.Message;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -273,8 +274,8 @@ class DiagnosisTests {
 		InetSocketAddress address = this.cluster.simulation().nextAddress();
 		MemberlistConfig config = seeds("members.example").apply(MemberlistConfig.lan("a"))
 			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()));
-		GossipCore core = new GossipCore(config, Delegates.none(), null, this.cluster.simulation().transportFactory(),
-				resolver);
+		GossipCore core = new GossipCore(config, Delegates.none(), null,
+				InternalSimulation.of(this.cluster.simulation()).transportFactory(), resolver);
 		core.start();
 		return this.cluster.await(core.calls().diagnose())
 			.findings()

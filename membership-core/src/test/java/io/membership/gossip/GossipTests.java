@@ -133,7 +133,8 @@ class GossipTests {
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(InternalMemberlist.of(a.memberlist()).metrics().count(Counter.PUSH_PULLS_FAILED)).isPositive();
 		this.cluster.heal();
-		this.cluster.await("exchanges work again", () -> InternalMemberlist.of(a.memberlist()).metrics().count(Counter.PUSH_PULLS) > 0,
+		this.cluster.await("exchanges work again",
+				() -> InternalMemberlist.of(a.memberlist()).metrics().count(Counter.PUSH_PULLS) > 0,
 				Duration.ofSeconds(20));
 	}
 
@@ -279,7 +280,8 @@ class GossipTests {
 	}
 
 	private void drain(SimulatedMember a) {
-		this.cluster.await("drained", () -> InternalMemberlist.of(a.memberlist()).metrics().broadcastQueueDepth() == 0, Duration.ofMinutes(5));
+		this.cluster.await("drained", () -> InternalMemberlist.of(a.memberlist()).metrics().broadcastQueueDepth() == 0,
+				Duration.ofMinutes(5));
 		this.cluster.advance(Duration.ofMillis(5));
 	}
 

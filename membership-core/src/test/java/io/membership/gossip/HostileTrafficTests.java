@@ -75,8 +75,10 @@ class HostileTrafficTests {
 			evil.tell(a, alives);
 		}
 		assertThat(a.memberlist().count(MemberStatus.ALIVE)).isEqualTo(limit);
-		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.MEMBER_LIMIT)).isEqualTo(forged - limit + 1);
-		assertThat(InternalMemberlist.of(a.memberlist()).metrics().broadcastQueueDepth()).isLessThanOrEqualTo(2 * limit);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.MEMBER_LIMIT))
+			.isEqualTo(forged - limit + 1);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().broadcastQueueDepth())
+			.isLessThanOrEqualTo(2 * limit);
 		ScriptedPeer late = new ScriptedPeer(this.cluster, "late");
 		late.tell(a, new Message.Ping(1, "a", null, 0, ""));
 		assertThat(late.heard(Message.Ack.class)).as("it serves those that it knows").hasSize(1);

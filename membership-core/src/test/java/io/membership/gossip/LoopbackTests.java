@@ -73,8 +73,9 @@ class LoopbackTests {
 		Memberlist a = start("a", (config) -> config);
 		InetAddress advertised = InetAddress.getByName("127.0.0.2");
 		Memberlist b = start("b",
-				(config) -> config.withNetwork((network) -> network.withBindAddress(DefaultNetworkConfig.DEFAULT.bindAddress())
-					.withAdvertiseAddress(advertised)));
+				(config) -> config
+					.withNetwork((network) -> network.withBindAddress(DefaultNetworkConfig.DEFAULT.bindAddress())
+						.withAdvertiseAddress(advertised)));
 		join(b, "127.0.0.1:" + a.localMember().address().getPort());
 		assertThat(a.member("b").orElseThrow().address().getAddress()).isEqualTo(advertised);
 		await("an answer within the probe timeout").ignoreExceptions()

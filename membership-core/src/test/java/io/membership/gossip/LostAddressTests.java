@@ -16,6 +16,7 @@ import io.membership.internal.runtime.Transport;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,8 +100,8 @@ class LostAddressTests {
 	private Memberlist start(UnaryOperator<NetworkConfig> more) throws IOException {
 		MemberlistConfig config = MemberlistConfig.lan("a")
 			.withNetwork((network) -> more.apply(network.withBindAddress(FakeNetwork.ip("10.0.0.1"))));
-		Memberlist member = InternalMemberlist.create(config, Delegates.none(),
-				(options) -> onTheFakeNetwork(this.cluster.simulation().transportFactory().bind(options)));
+		Memberlist member = InternalMemberlist.create(config, Delegates.none(), (options) -> onTheFakeNetwork(
+				InternalSimulation.of(this.cluster.simulation()).transportFactory().bind(options)));
 		member.start();
 		return member;
 	}

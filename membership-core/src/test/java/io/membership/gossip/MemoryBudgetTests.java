@@ -31,6 +31,7 @@ import io.membership.internal.wire.Message;
 import io.membership.internal.wire.Tags;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,7 +68,7 @@ class MemoryBudgetTests {
 		long before = InternalMemberlist.of(member.memberlist()).metrics().memoryUsed();
 		join(member, peer, members, 2 * members, nameBytes, tags);
 		assertThat(member.allMembers()).hasSize(2 * members + 1);
-		long estimated = (member.memberlist().metrics().memoryUsed() - before) / members;
+		long estimated = (InternalMemberlist.of(member.memberlist()).metrics().memoryUsed() - before) / members;
 		long real = (usedHeap() - heapBefore) / members;
 		assertThat(real).as("bytes for a member").isLessThan(estimated * 11 / 10);
 	}
@@ -132,7 +133,8 @@ class MemoryBudgetTests {
 		SimulatedMember late = this.cluster.start("late");
 		this.cluster.await(late.join(a));
 		assertThat(a.statusOf("late")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(InternalMemberlist.of(a.memberlist()).metrics().memoryUsed()).isLessThan(InternalMemberlist.of(a.memberlist()).metrics().memoryLimit());
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().memoryUsed())
+			.isLessThan(InternalMemberlist.of(a.memberlist()).metrics().memoryLimit());
 	}
 
 	@Test
@@ -212,7 +214,8 @@ class MemoryBudgetTests {
 			});
 			this.cluster.advance(Duration.ofMinutes(1));
 			assertThat(this.cluster.await(query.result()).acks()).hasSameSizeAs(members);
-			assertThat(members).allMatch((member) -> InternalCluster.of(member).metrics().members(MemberStatus.ALIVE) == members.size());
+			assertThat(members).allMatch(
+					(member) -> InternalCluster.of(member).metrics().members(MemberStatus.ALIVE) == members.size());
 		}
 	}
 
@@ -251,7 +254,7 @@ class MemoryBudgetTests {
 		MemberlistConfig config = more.apply(MemberlistConfig.lan("n" + address.hashCode()))
 			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()));
 		Cluster member = InternalCluster.create(serf.apply(ClusterConfig.of(config)),
-				this.cluster.simulation().transportFactory());
+				InternalSimulation.of(this.cluster.simulation()).transportFactory());
 		member.start();
 		return member;
 	}

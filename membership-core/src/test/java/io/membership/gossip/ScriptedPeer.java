@@ -24,6 +24,7 @@ import io.membership.internal.wire.StreamCodec;
 import io.membership.internal.wire.WireException;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +89,7 @@ public final class ScriptedPeer implements TransportHandler {
 		this.packets = new PacketCodec(settings);
 		this.streams = new StreamCodec(settings);
 		try {
-			this.transport = cluster.simulation()
+			this.transport = InternalSimulation.of(cluster.simulation())
 				.transportFactory()
 				.bind(TransportOptions.of(address, Duration.ofSeconds(10)));
 		}

@@ -177,8 +177,10 @@ class SeedProviderTests {
 		}
 		SimulatedMember member = start("member", () -> many);
 		this.cluster.await("the first attempt ends",
-				() -> InternalMemberlist.of(member.memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS) == 1, Duration.ofMinutes(10));
-		assertThat(InternalMemberlist.of(member.memberlist()).metrics().count(Counter.PUSH_PULLS_FAILED)).isEqualTo(SeedSource.MAX_PROVIDED);
+				() -> InternalMemberlist.of(member.memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS) == 1,
+				Duration.ofMinutes(10));
+		assertThat(InternalMemberlist.of(member.memberlist()).metrics().count(Counter.PUSH_PULLS_FAILED))
+			.isEqualTo(SeedSource.MAX_PROVIDED);
 		assertThat(many).as("what the provider returned is left as it was").hasSize(5000).startsWith("10.9.0.1:7946");
 	}
 
@@ -210,7 +212,8 @@ class SeedProviderTests {
 			try (Memberlist member = real("member", transports, List.of("127.0.0.1:" + port), stuck)) {
 				eventually(() -> assertThat(member.gossipMembers()).hasSize(2));
 				assertThat(asker.get()).isNotNull();
-				await("an attempt to rejoin").until(() -> InternalMemberlist.of(member).metrics().count(Counter.REJOIN_ATTEMPTS) >= 1);
+				await("an attempt to rejoin")
+					.until(() -> InternalMemberlist.of(member).metrics().count(Counter.REJOIN_ATTEMPTS) >= 1);
 				assertThat(this.calls.get()).isEqualTo(1);
 			}
 		}

@@ -26,8 +26,9 @@ class SimultaneousCrashTests {
 			cluster.advance(Duration.ofMillis(5000 + 47 * seed));
 			members.subList(size - crashes, size).forEach(SimulatedMember::crash);
 			cluster.await("the survivors agree", cluster::agreed, Duration.ofSeconds(seconds));
-			assertThat(cluster.running()).allSatisfy(
-					(member) -> assertThat(InternalMemberlist.of(member.memberlist()).metrics().count(Counter.ACCUSATION_BRAKES)).isZero());
+			assertThat(cluster.running()).allSatisfy((member) -> assertThat(
+					InternalMemberlist.of(member.memberlist()).metrics().count(Counter.ACCUSATION_BRAKES))
+				.isZero());
 		}
 	}
 
@@ -39,8 +40,9 @@ class SimultaneousCrashTests {
 			cluster.simulation().network().refuseConnections(false);
 			members.subList(3, 6).forEach(SimulatedMember::crash);
 			cluster.await("the survivors agree", cluster::agreed, Duration.ofSeconds(40));
-			assertThat(cluster.running()).allSatisfy(
-					(member) -> assertThat(InternalMemberlist.of(member.memberlist()).metrics().count(Counter.ACCUSATION_BRAKES)).isZero());
+			assertThat(cluster.running()).allSatisfy((member) -> assertThat(
+					InternalMemberlist.of(member.memberlist()).metrics().count(Counter.ACCUSATION_BRAKES))
+				.isZero());
 		}
 	}
 

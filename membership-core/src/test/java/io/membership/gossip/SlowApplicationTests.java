@@ -190,7 +190,8 @@ class SlowApplicationTests {
 			messages[40] = ScriptedPeer.alive("flap", i + 2, churn.address, new byte[0], ScriptedPeer.VSN);
 			messages[41] = new Message.Dead(i + 2, "flap", "churn");
 			churn.tell(a, messages);
-			assertThat(InternalMemberlist.of(a.memberlist()).metrics().listeners().depth()).isLessThanOrEqualTo(2 * 100 + 2);
+			assertThat(InternalMemberlist.of(a.memberlist()).metrics().listeners().depth())
+				.isLessThanOrEqualTo(2 * 100 + 2);
 		}
 		assertThat(InternalMemberlist.of(a.memberlist()).metrics().listeners().merged()).isPositive();
 		churn.tell(a, ScriptedPeer.alive("flap", 9_000, churn.address, new byte[0], ScriptedPeer.VSN));
@@ -213,7 +214,8 @@ class SlowApplicationTests {
 		for (int i = 0; i < 50; i++) {
 			peer.tell(a, new Message.User(new byte[] { (byte) i }));
 		}
-		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.APPLICATION_QUEUE_FULL)).isEqualTo(34);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.APPLICATION_QUEUE_FULL))
+			.isEqualTo(34);
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(a.messages()).hasSize(16);
 		assertThat(a.messages().get(15)).as("the oldest are kept, in order").containsExactly(15);

@@ -8,6 +8,7 @@ import java.util.List;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.Transport;
 import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,8 +24,8 @@ class StartupOrderTests {
 		MemberlistConfig config = MemberlistConfig.lan("member")
 			.withNetwork((network) -> network.withBindAddress(FakeNetwork.ip("10.0.0.2")))
 			.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946")));
-		Memberlist member = InternalMemberlist.create(config, Delegates.none(),
-				(options) -> preempting(this.cluster.simulation().transportFactory().bind(options)));
+		Memberlist member = InternalMemberlist.create(config, Delegates.none(), (options) -> preempting(
+				InternalSimulation.of(this.cluster.simulation()).transportFactory().bind(options)));
 		member.start();
 		this.cluster.advance(Duration.ofMillis(100));
 		assertThat(member.gossipMembers()).extracting(Member::name).containsExactlyInAnyOrder("seed", "member");

@@ -19,6 +19,7 @@ import io.membership.internal.wire.Message;
 import io.membership.internal.wire.StreamCodec;
 import io.membership.internal.wire.WireException;
 import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.internal.InternalSimulation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +44,7 @@ public final class StreamPeer implements TransportHandler {
 		this.address = cluster.simulation().nextAddress();
 		this.treatment = treatment;
 		try {
-			this.transport = cluster.simulation()
+			this.transport = InternalSimulation.of(cluster.simulation())
 				.transportFactory()
 				.bind(TransportOptions.of(this.address, Duration.ofMinutes(5)));
 		}

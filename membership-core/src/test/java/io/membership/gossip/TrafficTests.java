@@ -128,7 +128,8 @@ public class TrafficTests {
 		});
 		ScriptedPeer introducer = new ScriptedPeer(cluster, "introducer");
 		introducer.tell(prober, ScriptedPeer.alive("target", 1, target[0].address, new byte[0], ScriptedPeer.VSN));
-		cluster.await("the probe ends", () -> InternalMemberlist.of(prober.memberlist()).metrics().probes(outcome) > 0, Duration.ofSeconds(4));
+		cluster.await("the probe ends", () -> InternalMemberlist.of(prober.memberlist()).metrics().probes(outcome) > 0,
+				Duration.ofSeconds(4));
 		assertThat(target[0].requests).isNotEmpty();
 		assertThat(prober.statusOf("target"))
 			.isEqualTo((outcome == ProbeOutcome.TCP) ? MemberStatus.ALIVE : MemberStatus.SUSPECT);
@@ -234,7 +235,7 @@ public class TrafficTests {
 		assertThat(result.reached()).isZero();
 		assertThat(result.failures()).hasSize(1);
 		assertThat(one.memberlist().gossipMembers()).hasSize(1);
-		assertThat(one.memberlist().metrics().drops(WireDrop.DECRYPTION_FAILED)).isPositive();
+		assertThat(InternalMemberlist.of(one.memberlist()).metrics().drops(WireDrop.DECRYPTION_FAILED)).isPositive();
 	}
 
 	@Test

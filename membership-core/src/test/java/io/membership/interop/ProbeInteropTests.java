@@ -31,7 +31,8 @@ class ProbeInteropTests {
 		JavaPeer java = startJava(Kind.JAVA.named("java"));
 		assertThat(java.join(go.joinAddress())).isEqualTo(1);
 		eventually().untilAsserted(() -> {
-			assertThat(InternalMemberlist.of(java.memberlist()).metrics().probes(ProbeOutcome.TCP)).isGreaterThanOrEqualTo(3);
+			assertThat(InternalMemberlist.of(java.memberlist()).metrics().probes(ProbeOutcome.TCP))
+				.isGreaterThanOrEqualTo(3);
 			assertThat(go.log().split("Was able to connect to java but other probes failed")).hasSizeGreaterThan(3);
 		});
 		assertThat(java.lastingChangesOf("go")).containsExactly("join");
@@ -52,7 +53,8 @@ class ProbeInteropTests {
 		this.cluster.awaitAgreement(go, java, third);
 		int lost = this.network.lostInbound();
 		eventually().untilAsserted(() -> {
-			assertThat(InternalMemberlist.of(java.memberlist()).metrics().probes(ProbeOutcome.INDIRECT)).isGreaterThanOrEqualTo(4);
+			assertThat(InternalMemberlist.of(java.memberlist()).metrics().probes(ProbeOutcome.INDIRECT))
+				.isGreaterThanOrEqualTo(4);
 			assertThat(this.network.lostInbound() - lost).isGreaterThanOrEqualTo(6);
 		});
 		assertThat(java.lastingChangesOf("go")).containsExactly("join");
@@ -75,7 +77,8 @@ class ProbeInteropTests {
 		this.cluster.awaitAgreement(java, helper, target);
 		target.kill();
 		eventually().untilAsserted(() -> {
-			assertThat(InternalMemberlist.of(java.memberlist()).metrics().messagesReceived(MessageType.NACK)).isPositive();
+			assertThat(InternalMemberlist.of(java.memberlist()).metrics().messagesReceived(MessageType.NACK))
+				.isPositive();
 			assertThat(java.stateOf("target")).isEqualTo("dead");
 		});
 		assertThat(java.healthScore()).isZero();

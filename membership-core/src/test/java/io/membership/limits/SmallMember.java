@@ -53,8 +53,8 @@ public final class SmallMember {
 				case "probed" -> probed(cluster);
 				case "heap" -> Long.toString(usedHeap());
 				case "collect" -> Integer.toString(collectGarbage(Duration.ofSeconds(10)));
-				case "accusations" ->
-					Long.toString(InternalMemberlist.of(cluster.memberlist()).metrics().suspicions(SuspicionOutcome.STARTED));
+				case "accusations" -> Long.toString(
+						InternalMemberlist.of(cluster.memberlist()).metrics().suspicions(SuspicionOutcome.STARTED));
 				default -> throw new IllegalArgumentException(question);
 			});
 		}

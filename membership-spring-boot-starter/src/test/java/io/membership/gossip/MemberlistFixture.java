@@ -49,8 +49,8 @@ public final class MemberlistFixture {
 	}
 
 	public static Member member(String name, MemberStatus status, byte[] metadata) {
-		return new DefaultMember(name, address("10.0.0.1", 7946), status, metadata, 7, new ProtocolVersions(1, 5, 2, 0, 0, 0),
-				SINCE);
+		return new DefaultMember(name, address("10.0.0.1", 7946), status, metadata, 7,
+				new ProtocolVersions(1, 5, 2, 0, 0, 0), SINCE);
 	}
 
 	public static Member memberAt(String name, String address, int port) {

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Compares the API with {@code starter-public-api.txt}, which lists its types: a change
  * of the API shows as a change of that file. Public types that are
- * {@link io.membership.Internal internal} are no API, and no signature of the API shows
+ * internal are no API, and no signature of the API shows
  * them.
  */
 class PublicApiTests {

@@ -24,9 +24,10 @@ class StarterArchitectureTests {
 
 	@Test
 	void onlyTheAutoConfigurationDependsOnTheOtherPackages() {
-		slices().matching("io.membership.spring.(*)..").should().beFreeOfCycles().check(classes);
+		slices().matching("io.membership.spring.internal.(*)..").should().beFreeOfCycles().check(classes);
 		noClasses().that()
-			.resideOutsideOfPackage("io.membership.spring.autoconfigure..")
+			.resideOutsideOfPackages("io.membership.spring.autoconfigure..",
+					"io.membership.spring.internal.[container|diagnostics]")
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("io.membership.spring.autoconfigure..")
@@ -46,8 +47,8 @@ class StarterArchitectureTests {
 	@Test
 	void aMemberNeedsNeitherActuatorNorMicrometer() {
 		noClasses().that()
-			.resideInAnyPackage("io.membership.spring.event..", "io.membership.spring.internal.lifecycle..",
-					"io.membership.spring.autoconfigure")
+			.resideInAnyPackage("io.membership.spring.event..", "io.membership.spring.internal.[context|event|handler]",
+					"io.membership.spring.internal.lifecycle..", "io.membership.spring.autoconfigure")
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("io.micrometer..", "org.springframework.boot.actuate..",

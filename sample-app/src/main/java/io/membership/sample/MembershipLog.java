@@ -6,7 +6,6 @@ import java.util.stream.Collectors;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.internal.SafeText;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.MemberFailedEvent;
@@ -81,17 +80,17 @@ class MembershipLog {
 	/** Hears user events, for example of {@code serf event deploy v7}. */
 	@EventListener
 	void published(UserEvent event) {
-		logger.info("Event {}: {}", SafeText.of(event.getName()), SafeText.of(event.getText()));
+		logger.info("Event {}: {}", printable(event.getName()), printable(event.getText()));
 	}
 
 	/** Hears messages of memberlist's protocol, which has no user events. */
 	@EventListener
 	void received(MemberlistMessageEvent event) {
-		logger.info("Message: {}", SafeText.of(event.getText()));
+		logger.info("Message: {}", printable(event.getText()));
 	}
 
 	private void report(String kind, MemberEvent event) {
-		logger.info("{} {} | {}", SafeText.of(event.getMember().name()), kind, overview());
+		logger.info("{} {} | {}", printable(event.getMember().name()), kind, overview());
 	}
 
 	/** Returns the members by status, for example {@code alive: a, b; failed: c}. */
@@ -99,7 +98,7 @@ class MembershipLog {
 		Map<String, List<String>> names = this.cluster.allMembers()
 			.stream()
 			.collect(Collectors.groupingBy(MembershipLog::status,
-					Collectors.mapping((member) -> SafeText.of(member.name()), Collectors.toList())));
+					Collectors.mapping((member) -> printable(member.name()), Collectors.toList())));
 		return STATUSES.stream()
 			.filter(names::containsKey)
 			.map((status) -> status + ": " + shortened(names.getOrDefault(status, List.of())))
@@ -113,6 +112,11 @@ class MembershipLog {
 	private static String shortened(List<String> names) {
 		String shown = String.join(", ", names.subList(0, Math.min(names.size(), NAMES_SHOWN)));
 		return (names.size() > NAMES_SHOWN) ? shown + " and " + (names.size() - NAMES_SHOWN) + " more" : shown;
+	}
+
+	/** Replaces control characters, with which another member could forge output. */
+	private static String printable(String text) {
+		return text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
 	}
 
 }

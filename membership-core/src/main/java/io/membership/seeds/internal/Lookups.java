@@ -19,7 +19,8 @@ public final class Lookups {
 	 * address.
 	 * @param limit how long to wait for the first address
 	 */
-	public static void await(List<CompletableFuture<List<String>>> lookups, Duration limit) throws InterruptedException {
+	public static void await(List<CompletableFuture<List<String>>> lookups, Duration limit)
+			throws InterruptedException {
 		CountDownLatch all = new CountDownLatch(lookups.size());
 		CountDownLatch first = new CountDownLatch(Math.min(1, lookups.size()));
 		lookups.forEach((lookup) -> lookup.whenComplete((addresses, failure) -> {

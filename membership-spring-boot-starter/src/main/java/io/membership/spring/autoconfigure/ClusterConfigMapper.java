@@ -29,9 +29,9 @@ final class ClusterConfigMapper {
 	ClusterConfig map(MemberlistConfig gossip) {
 		MembershipProperties from = this.properties;
 		ClusterConfig defaults = ClusterConfig.of(gossip);
-		return new DefaultClusterConfig(gossip, from.tags(), from.versions().serf(), members(defaults.members()), events(),
-				queries(), defaults.broadcasts(), defaults.leave(), snapshot(), from.encryption().keyringFile(),
-				from.coordinates());
+		return new DefaultClusterConfig(gossip, from.tags(), from.versions().serf(), members(defaults.members()),
+				events(), queries(), defaults.broadcasts(), defaults.leave(), snapshot(),
+				from.encryption().keyringFile(), from.coordinates());
 	}
 
 	private RetentionConfig members(RetentionConfig defaults) {

@@ -15,10 +15,9 @@ import org.springframework.core.env.Environment;
 
 /**
  * Auto-configuration of a cluster member: the {@link Cluster} to inject, or with
- * memberlist's protocol the {@link Memberlist}, with settings from
- * {@link MembershipProperties}, a lifecycle alongside the application's, and its events.
- * Uses delegate beans, {@link MemberlistConfigCustomizer} and
- * {@link ClusterConfigCustomizer} beans.
+ * memberlist's protocol the {@link Memberlist}, with settings from {@code membership.*},
+ * a lifecycle alongside the application's, and its events. Uses delegate beans,
+ * {@link MemberlistConfigCustomizer} and {@link ClusterConfigCustomizer} beans.
  *
  * @since 0.1.0
  */

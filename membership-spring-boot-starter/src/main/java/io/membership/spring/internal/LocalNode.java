@@ -112,8 +112,8 @@ public record LocalNode(InternalMembership membership) {
 	 * @return the timeout plus the time for which the member keeps answering afterward
 	 */
 	public Duration leaveLimit(Duration timeout) {
-		return (this.membership instanceof InternalCluster cluster) ? timeout.plus(cluster.config().leave().propagateDelay())
-				: timeout;
+		return (this.membership instanceof InternalCluster cluster)
+				? timeout.plus(cluster.config().leave().propagateDelay()) : timeout;
 	}
 
 	/**

@@ -77,6 +77,7 @@ public final class MessageSendObservationContext extends SenderContext<Map<Strin
 		return this.answers;
 	}
 
+	/** Records the number of answers to a query. */
 	public void setAnswers(int answers) {
 		this.answers = answers;
 	}

@@ -334,8 +334,8 @@ class MembershipAutoConfigurationTests {
 
 	@Test
 	void aUserDefinedEndpointReplacesTheDefault() {
-		ClusterEndpoint own = new ClusterEndpoint(new LocalNode(mock(InternalMemberlist.class)), new TagSanitizer(List.of()),
-				List.of());
+		ClusterEndpoint own = new ClusterEndpoint(new LocalNode(mock(InternalMemberlist.class)),
+				new TagSanitizer(List.of()), List.of());
 		this.runner.withPropertyValues("management.endpoints.web.exposure.include=cluster")
 			.withBean("own", ClusterEndpoint.class, () -> own)
 			.run((context) -> assertThat(context.getBean(ClusterEndpoint.class)).isSameAs(own));

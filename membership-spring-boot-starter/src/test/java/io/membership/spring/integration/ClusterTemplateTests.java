@@ -244,7 +244,8 @@ class ClusterTemplateTests {
 		Handlers handlers = this.contexts.get(1).getBean(Handlers.class);
 		Cluster callee = this.contexts.get(1).getBean(Cluster.class);
 		List<CompletableFuture<String>> calls = askMany(a, "b", "blocking", 60);
-		eventually(() -> assertThat(InternalCluster.of(callee).metrics().count(ClusterMetrics.Counter.QUERIES)).isEqualTo(60));
+		eventually(() -> assertThat(InternalCluster.of(callee).metrics().count(ClusterMetrics.Counter.QUERIES))
+			.isEqualTo(60));
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(this.contexts.get(1)::close,
 				(task) -> new Thread(task).start());
 		eventually(() -> assertThat(a.members()).hasSize(1));

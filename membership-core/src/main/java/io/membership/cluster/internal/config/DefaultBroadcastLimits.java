@@ -6,7 +6,8 @@ import io.membership.cluster.BroadcastLimits;
 import io.membership.internal.SettingRules;
 
 /** The values of {@link BroadcastLimits}. */
-public record DefaultBroadcastLimits(Duration checkInterval, int depthWarning, int maxDepth, int minDepth) implements BroadcastLimits, SettingRules.Group {
+public record DefaultBroadcastLimits(Duration checkInterval, int depthWarning, int maxDepth,
+		int minDepth) implements BroadcastLimits, SettingRules.Group {
 
 	/** The limits of Serf. */
 	public static final BroadcastLimits DEFAULT = new DefaultBroadcastLimits(Duration.ofSeconds(30), 128, 4096, 0);

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The values of {@link ClusterConfig}. */
 public record DefaultClusterConfig(MemberlistConfig memberlist, Map<String, String> tags, int protocolVersion,
-		RetentionConfig members, EventsConfig events, QueryLimits queries, BroadcastLimits broadcasts, LeaveConfig leave,
-		SnapshotConfig snapshot, @Nullable Path keyringFile, boolean coordinates) implements ClusterConfig {
+		RetentionConfig members, EventsConfig events, QueryLimits queries, BroadcastLimits broadcasts,
+		LeaveConfig leave, SnapshotConfig snapshot, @Nullable Path keyringFile,
+		boolean coordinates) implements ClusterConfig {
 
 	/** Lowest Serf protocol version understood. */
 	public static final int PROTOCOL_MIN = 2;

@@ -5,7 +5,8 @@ import io.membership.cluster.EventsConfig;
 import io.membership.internal.SettingRules;
 
 /** The values of {@link EventsConfig}. */
-public record DefaultEventsConfig(int sizeLimit, int buffer, boolean replayOnJoin, int queueCapacity, Coalescing coalescing) implements EventsConfig, SettingRules.Group {
+public record DefaultEventsConfig(int sizeLimit, int buffer, boolean replayOnJoin, int queueCapacity,
+		Coalescing coalescing) implements EventsConfig, SettingRules.Group {
 
 	/** Highest size limit that can be configured. */
 	public static final int SANE_SIZE_LIMIT = 9216;

@@ -6,7 +6,8 @@ import io.membership.cluster.LeaveConfig;
 import io.membership.internal.SettingRules;
 
 /** The values of {@link LeaveConfig}. */
-public record DefaultLeaveConfig(Duration broadcastTimeout, Duration propagateDelay) implements LeaveConfig, SettingRules.Group {
+public record DefaultLeaveConfig(Duration broadcastTimeout,
+		Duration propagateDelay) implements LeaveConfig, SettingRules.Group {
 
 	public static final LeaveConfig DEFAULT = new DefaultLeaveConfig(Duration.ofSeconds(5), Duration.ofSeconds(1));
 

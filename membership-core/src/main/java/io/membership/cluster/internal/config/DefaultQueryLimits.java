@@ -4,8 +4,8 @@ import io.membership.cluster.QueryLimits;
 import io.membership.internal.SettingRules;
 
 /** The values of {@link QueryLimits}. */
-public record DefaultQueryLimits(int sizeLimit, int responseSizeLimit, int streamResponseSizeLimit, int timeoutMultiplier,
-		int buffer) implements QueryLimits, SettingRules.Group {
+public record DefaultQueryLimits(int sizeLimit, int responseSizeLimit, int streamResponseSizeLimit,
+		int timeoutMultiplier, int buffer) implements QueryLimits, SettingRules.Group {
 
 	/** The limits of Serf, and 1 MiB on a stream. */
 	public static final QueryLimits DEFAULT = new DefaultQueryLimits(1024, 1024, 1024 * 1024, 16, 512);

@@ -12,8 +12,9 @@ import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /** The values of {@link QueryRequest}. */
-public record DefaultQueryRequest(String name, byte[] payload, List<String> nodes, Map<String, String> tags, boolean ack,
-		int relayFactor, @Nullable Duration timeout, @Nullable String traceParent) implements QueryRequest {
+public record DefaultQueryRequest(String name, byte[] payload, List<String> nodes, Map<String, String> tags,
+		boolean ack, int relayFactor, @Nullable Duration timeout,
+		@Nullable String traceParent) implements QueryRequest {
 
 	/** Prefix of the names of the queries that Serf sends itself. */
 	public static final String INTERNAL_PREFIX = "_serf_";
@@ -27,8 +28,8 @@ public record DefaultQueryRequest(String name, byte[] payload, List<String> node
 
 	@Override
 	public QueryRequest toNodes(List<String> names) {
-		return new DefaultQueryRequest(this.name, this.payload, names, this.tags, this.ack, this.relayFactor, this.timeout,
-				this.traceParent);
+		return new DefaultQueryRequest(this.name, this.payload, names, this.tags, this.ack, this.relayFactor,
+				this.timeout, this.traceParent);
 	}
 
 	@Override
@@ -39,8 +40,8 @@ public record DefaultQueryRequest(String name, byte[] payload, List<String> node
 
 	@Override
 	public QueryRequest withAck(boolean wanted) {
-		return new DefaultQueryRequest(this.name, this.payload, this.nodes, this.tags, wanted, this.relayFactor, this.timeout,
-				this.traceParent);
+		return new DefaultQueryRequest(this.name, this.payload, this.nodes, this.tags, wanted, this.relayFactor,
+				this.timeout, this.traceParent);
 	}
 
 	@Override
@@ -51,8 +52,8 @@ public record DefaultQueryRequest(String name, byte[] payload, List<String> node
 
 	@Override
 	public QueryRequest withTimeout(@Nullable Duration limit) {
-		return new DefaultQueryRequest(this.name, this.payload, this.nodes, this.tags, this.ack, this.relayFactor, limit,
-				this.traceParent);
+		return new DefaultQueryRequest(this.name, this.payload, this.nodes, this.tags, this.ack, this.relayFactor,
+				limit, this.traceParent);
 	}
 
 	@Override

@@ -11,8 +11,8 @@ public record DefaultRetentionConfig(Duration reapInterval, Duration reconnectTi
 		Duration recentIntentTimeout, boolean nameConflictResolution,
 		ReconnectTimeoutOverride reconnectTimeoutOverride) implements RetentionConfig, SettingRules.Group {
 
-	public static final RetentionConfig DEFAULT = new DefaultRetentionConfig(Duration.ofSeconds(15), Duration.ofHours(24),
-			Duration.ofHours(24), Duration.ofMinutes(5), true, ReconnectTimeoutOverride.NONE);
+	public static final RetentionConfig DEFAULT = new DefaultRetentionConfig(Duration.ofSeconds(15),
+			Duration.ofHours(24), Duration.ofHours(24), Duration.ofMinutes(5), true, ReconnectTimeoutOverride.NONE);
 
 	@Override
 	public void check() {

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what happens to events when the mailbox of a listener is full. Coalesces
- * changes of one member into their {@linkplain Notice#netEffect net effect}, keeps
- * only the latest conflict about this member's name, and drops user events and queries.
+ * changes of one member into their {@linkplain Notice#netEffect net effect}, keeps only
+ * the latest conflict about this member's name, and drops user events and queries.
  */
 final class EventRule implements Mailbox.Rule<SerfEvent> {
 

@@ -12,8 +12,8 @@ public record DefaultGossipConfig(Duration interval, int nodes, Duration toTheDe
 		boolean immediate, int udpBufferSize, int userBroadcastShare, int maxBroadcasts, boolean direct,
 		@Nullable Long bandwidth) implements GossipConfig, SettingRules.Group {
 
-	public static final GossipConfig DEFAULT = new DefaultGossipConfig(Duration.ofMillis(200), 3, Duration.ofSeconds(30), 4, true,
-			1200, 25, 4096, true, null);
+	public static final GossipConfig DEFAULT = new DefaultGossipConfig(Duration.ofMillis(200), 3,
+			Duration.ofSeconds(30), 4, true, 1200, 25, 4096, true, null);
 
 	@Override
 	public void check() {

@@ -6,7 +6,8 @@ import io.membership.gossip.MemberTableConfig;
 import io.membership.internal.SettingRules;
 
 /** The values of {@link MemberTableConfig}. */
-public record DefaultMemberTableConfig(int max, Duration deadNodeReclaimTime, Duration deadMemberRetention) implements MemberTableConfig, SettingRules.Group {
+public record DefaultMemberTableConfig(int max, Duration deadNodeReclaimTime,
+		Duration deadMemberRetention) implements MemberTableConfig, SettingRules.Group {
 
 	public static final MemberTableConfig DEFAULT = new DefaultMemberTableConfig(65536, Duration.ofSeconds(5),
 			Duration.ofMinutes(10));

@@ -50,7 +50,8 @@ public record DefaultMemberlistConfig(String name, String label, byte[] metadata
 	public void check() {
 		checkIdentity();
 		SettingRules.between("events.queue-capacity", this.eventQueueCapacity, 16, 100_000_000);
-		SettingRules.check(this.network, this.seeds, this.gossip, this.probe, this.suspicion, this.pushPull, this.transport, this.members, this.versions, this.limits);
+		SettingRules.check(this.network, this.seeds, this.gossip, this.probe, this.suspicion, this.pushPull,
+				this.transport, this.members, this.versions, this.limits);
 	}
 
 	private void checkIdentity() {

@@ -9,10 +9,11 @@ import io.membership.internal.SettingRules;
 
 /** The values of {@link ProbeConfig}. */
 public record DefaultProbeConfig(Duration interval, Duration timeout, int indirectChecks, boolean tcpFallback,
-		Set<String> tcpFallbackDisabledFor, int awarenessMaxMultiplier, boolean exitWatch) implements ProbeConfig, SettingRules.Group {
+		Set<String> tcpFallbackDisabledFor, int awarenessMaxMultiplier,
+		boolean exitWatch) implements ProbeConfig, SettingRules.Group {
 
-	public static final ProbeConfig DEFAULT = new DefaultProbeConfig(Duration.ofSeconds(1), Duration.ofMillis(500), 3, true, Set.of(),
-			8, true);
+	public static final ProbeConfig DEFAULT = new DefaultProbeConfig(Duration.ofSeconds(1), Duration.ofMillis(500), 3,
+			true, Set.of(), 8, true);
 
 	public DefaultProbeConfig {
 		tcpFallbackDisabledFor = Set.copyOf(tcpFallbackDisabledFor);

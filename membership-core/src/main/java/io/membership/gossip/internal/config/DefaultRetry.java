@@ -7,7 +7,8 @@ import io.membership.gossip.SeedsConfig.Retry;
 import io.membership.internal.SettingRules;
 
 /** The values of {@link Retry}. */
-public record DefaultRetry(boolean enabled, Duration initialDelay, Duration maxDelay, Duration interval) implements Retry, SettingRules.Group {
+public record DefaultRetry(boolean enabled, Duration initialDelay, Duration maxDelay,
+		Duration interval) implements Retry, SettingRules.Group {
 
 	public static final Retry DEFAULT = new DefaultRetry(true, Duration.ofSeconds(1), Duration.ofSeconds(60),
 			Duration.ofSeconds(60));

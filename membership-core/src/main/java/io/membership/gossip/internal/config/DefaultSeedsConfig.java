@@ -10,7 +10,8 @@ import io.membership.internal.SettingRules;
 import org.jspecify.annotations.Nullable;
 
 /** The values of {@link SeedsConfig}. */
-public record DefaultSeedsConfig(List<String> addresses, @Nullable SeedProvider provider, Retry retry) implements SeedsConfig, SettingRules.Group {
+public record DefaultSeedsConfig(List<String> addresses, @Nullable SeedProvider provider,
+		Retry retry) implements SeedsConfig, SettingRules.Group {
 
 	public static final SeedsConfig DEFAULT = new DefaultSeedsConfig(List.of(), null, DefaultRetry.DEFAULT);
 

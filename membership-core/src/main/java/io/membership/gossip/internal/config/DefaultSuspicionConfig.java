@@ -4,7 +4,8 @@ import io.membership.gossip.SuspicionConfig;
 import io.membership.internal.SettingRules;
 
 /** The values of {@link SuspicionConfig}. */
-public record DefaultSuspicionConfig(int multiplier, int maxTimeoutMultiplier, boolean stallGuard, int accusationShare) implements SuspicionConfig, SettingRules.Group {
+public record DefaultSuspicionConfig(int multiplier, int maxTimeoutMultiplier, boolean stallGuard,
+		int accusationShare) implements SuspicionConfig, SettingRules.Group {
 
 	public static final SuspicionConfig DEFAULT = new DefaultSuspicionConfig(4, 6, true, 10);
 

@@ -16,8 +16,8 @@ public record DefaultTransportConfig(Duration tcpTimeout, boolean compression, L
 		boolean skipInboundLabelCheck, int maxInboundStreams, int maxInboundStreamsPerAddress, long inboundByteBudget,
 		@Nullable TlsEngines tls, @Nullable PacketProtocol packets) implements TransportConfig, SettingRules.Group {
 
-	public static final TransportConfig DEFAULT = new DefaultTransportConfig(Duration.ofSeconds(10), true, List.of(), false, 512, 64,
-			64L * 1024 * 1024, null, null);
+	public static final TransportConfig DEFAULT = new DefaultTransportConfig(Duration.ofSeconds(10), true, List.of(),
+			false, 512, 64, 64L * 1024 * 1024, null, null);
 
 	public DefaultTransportConfig {
 		cidrsAllowed = List.copyOf(cidrsAllowed);

@@ -6,7 +6,8 @@ import io.membership.gossip.VersionsConfig;
 import io.membership.internal.SettingRules;
 
 /** The values of {@link VersionsConfig}. */
-public record DefaultVersionsConfig(int gossip, int delegateMin, int delegateMax, int delegateCurrent) implements VersionsConfig, SettingRules.Group {
+public record DefaultVersionsConfig(int gossip, int delegateMin, int delegateMax,
+		int delegateCurrent) implements VersionsConfig, SettingRules.Group {
 
 	public static final VersionsConfig DEFAULT = new DefaultVersionsConfig(ProtocolVersions.DEFAULT, 0, 0, 0);
 

@@ -91,8 +91,8 @@ public final class Refusals {
 	/** Returns the reasons so far, each with its latest peers. */
 	public List<Diagnosis.Refusal> latest() {
 		List<Diagnosis.Refusal> all = new ArrayList<>();
-		this.peers.forEach(
-				(reason, known) -> all.add(new Diagnosis.Refusal(reason.name(), this.metrics.drops(reason), known.latest())));
+		this.peers.forEach((reason, known) -> all
+			.add(new Diagnosis.Refusal(reason.name(), this.metrics.drops(reason), known.latest())));
 		return all;
 	}
 

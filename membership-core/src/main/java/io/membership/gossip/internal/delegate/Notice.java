@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Notice {
 
 	/**
-	 * Returns the net effect of a series of changes of one member that begins with this
-	 * one. A listener receives it instead of the series if its mailbox is full.
+	 * Returns the net effect of a series of changes of one member that begins with
+	 * {@code first}. A listener receives it instead of the series if its mailbox is full.
+	 * @param first the first change of the series
 	 * @param last the last change of the series
 	 * @return the single change that replaces the series
 	 */
@@ -19,7 +20,8 @@ public sealed interface Notice {
 		if (last == first || last == MemberChange.LEFT || last == MemberChange.FAILED || last == MemberChange.REAPED) {
 			return last;
 		}
-		return (first == MemberChange.JOINED || first == MemberChange.REAPED) ? MemberChange.JOINED : MemberChange.UPDATED;
+		return (first == MemberChange.JOINED || first == MemberChange.REAPED) ? MemberChange.JOINED
+				: MemberChange.UPDATED;
 	}
 
 	/**

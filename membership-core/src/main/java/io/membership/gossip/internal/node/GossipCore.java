@@ -17,12 +17,12 @@ import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
-import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.MetadataDelegate;
 import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.internal.DefaultMember;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.config.DefaultMemberlistConfig;
@@ -222,7 +222,7 @@ public final class GossipCore {
 		this.applicationCalls.open(runtime, new LimitedExecutor(runtime.blocking(), COMPLETION_THREADS));
 		this.layerCalls.open(runtime, Runnable::run);
 		if (this.layer != null) {
-			Memberlist onLoop = new DefaultMemberlist(this, new Calls(this.layerCalls, this::parts));
+			InternalMemberlist onLoop = new DefaultMemberlist(this, new Calls(this.layerCalls, this::parts));
 			this.layer.bound(runtime, new LayerContext(onLoop, started));
 		}
 		setRunning(started);

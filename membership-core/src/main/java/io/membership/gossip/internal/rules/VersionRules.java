@@ -102,8 +102,9 @@ public final class VersionRules {
 	}
 
 	public static byte[] toWire(ProtocolVersions versions) {
-		return new byte[] { (byte) versions.protocolMin(), (byte) versions.protocolMax(), (byte) versions.protocolCurrent(),
-				(byte) versions.delegateMin(), (byte) versions.delegateMax(), (byte) versions.delegateCurrent() };
+		return new byte[] { (byte) versions.protocolMin(), (byte) versions.protocolMax(),
+				(byte) versions.protocolCurrent(), (byte) versions.delegateMin(), (byte) versions.delegateMax(),
+				(byte) versions.delegateCurrent() };
 	}
 
 }

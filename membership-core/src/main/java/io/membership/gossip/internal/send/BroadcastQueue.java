@@ -20,7 +20,8 @@ public final class BroadcastQueue {
 
 	private final Runnable onQueued;
 
-	BroadcastQueue(DefaultTransmitLimitedQueue gossip, @Nullable DefaultTransmitLimitedQueue copies, Runnable onQueued) {
+	BroadcastQueue(DefaultTransmitLimitedQueue gossip, @Nullable DefaultTransmitLimitedQueue copies,
+			Runnable onQueued) {
 		this.gossip = gossip;
 		this.copies = copies;
 		this.onQueued = onQueued;

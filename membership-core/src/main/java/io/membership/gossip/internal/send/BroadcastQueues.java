@@ -136,7 +136,8 @@ public final class BroadcastQueues {
 	}
 
 	private DefaultTransmitLimitedQueue newOrderedQueue(IntSupplier size, int multiplier) {
-		return DefaultTransmitLimitedQueue.oldestFirst(size, multiplier, this.config.gossip()::maxBroadcasts, queueMemory());
+		return DefaultTransmitLimitedQueue.oldestFirst(size, multiplier, this.config.gossip()::maxBroadcasts,
+				queueMemory());
 	}
 
 	boolean hasCopies() {

@@ -41,13 +41,13 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 	 * @param maxBytes their memory limit
 	 * @param callbacks runs the callbacks of removed broadcasts
 	 */
-	public DefaultTransmitLimitedQueue(IntSupplier members, int retransmitMultiplier, IntSupplier capacity, long maxBytes,
-			Executor callbacks) {
+	public DefaultTransmitLimitedQueue(IntSupplier members, int retransmitMultiplier, IntSupplier capacity,
+			long maxBytes, Executor callbacks) {
 		this(members, retransmitMultiplier, capacity, maxBytes, callbacks, false);
 	}
 
-	private DefaultTransmitLimitedQueue(IntSupplier members, int retransmitMultiplier, IntSupplier capacity, long maxBytes,
-			Executor callbacks, boolean oldestFirst) {
+	private DefaultTransmitLimitedQueue(IntSupplier members, int retransmitMultiplier, IntSupplier capacity,
+			long maxBytes, Executor callbacks, boolean oldestFirst) {
 		this.members = members;
 		this.retransmitMultiplier = retransmitMultiplier;
 		this.capacity = capacity;
@@ -60,8 +60,8 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 	 * broadcasts goes first, and each packet carries its broadcasts in the order in which
 	 * they were queued.
 	 */
-	public static DefaultTransmitLimitedQueue oldestFirst(IntSupplier members, int retransmitMultiplier, IntSupplier capacity,
-			long maxBytes) {
+	public static DefaultTransmitLimitedQueue oldestFirst(IntSupplier members, int retransmitMultiplier,
+			IntSupplier capacity, long maxBytes) {
 		return new DefaultTransmitLimitedQueue(members, retransmitMultiplier, capacity, maxBytes, Runnable::run, true);
 	}
 

@@ -98,8 +98,8 @@ public final class LocalMember {
 		}
 		this.incarnation = Incarnations.after(this.incarnation);
 		Message.Alive alive = new Message.Alive(this.incarnation, this.context.name(), this.local.ip(),
-				this.local.port(), (metadata.length > 0) ? metadata : null, VersionRules.toWire(this.versions), extensions(),
-				this.context.runId());
+				this.local.port(), (metadata.length > 0) ? metadata : null, VersionRules.toWire(this.versions),
+				extensions(), this.context.runId());
 		this.updates.originate(MessageCodec.encode(alive), self.name, null);
 		this.transitions.alive(self, alive, this.local.advertised());
 	}

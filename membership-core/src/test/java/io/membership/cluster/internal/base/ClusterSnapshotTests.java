@@ -102,7 +102,8 @@ class ClusterSnapshotTests {
 		Files.writeString(this.path, "clock: 70\nevent-clock: 80\nquery-clock: 90\n");
 		SimulatedMember member = this.world.start("n0", this::snapshot);
 		this.world.advance(Duration.ofSeconds(1));
-		assertThat(InternalCluster.of(member.cluster()).metrics().value(ClusterMetrics.Gauge.MEMBER_TIME)).isEqualTo(71);
+		assertThat(InternalCluster.of(member.cluster()).metrics().value(ClusterMetrics.Gauge.MEMBER_TIME))
+			.isEqualTo(71);
 		assertThat(InternalCluster.of(member.cluster()).metrics().value(ClusterMetrics.Gauge.EVENT_TIME)).isEqualTo(81);
 		assertThat(InternalCluster.of(member.cluster()).metrics().value(ClusterMetrics.Gauge.QUERY_TIME)).isEqualTo(91);
 	}
@@ -156,7 +157,8 @@ class ClusterSnapshotTests {
 		SimulatedMember here = this.world.create("ag-a", new InetSocketAddress("127.0.0.1", 27941), this::snapshot)
 			.start();
 		this.world.await(() -> here.alive().size() == 2 && there.alive().size() == 2, Duration.ofSeconds(5));
-		assertThat(InternalCluster.of(here.cluster()).metrics().value(ClusterMetrics.Gauge.MEMBER_TIME)).isGreaterThan(4);
+		assertThat(InternalCluster.of(here.cluster()).metrics().value(ClusterMetrics.Gauge.MEMBER_TIME))
+			.isGreaterThan(4);
 	}
 
 	@Test
@@ -205,7 +207,8 @@ class ClusterSnapshotTests {
 		event(three.get(0), "v1");
 		this.world.advance(Duration.ofSeconds(60));
 		SimulatedMember victim = three.get(2);
-		assertThat(InternalCluster.of(victim.cluster()).metrics().count(ClusterMetrics.Counter.SNAPSHOT_ERRORS)).isBetween(2L, 5L);
+		assertThat(InternalCluster.of(victim.cluster()).metrics().count(ClusterMetrics.Counter.SNAPSHOT_ERRORS))
+			.isBetween(2L, 5L);
 		assertThat(victim.userEvents()).containsExactly("deploy=v1");
 		assertThat(three.get(0).changesOf("n2")).containsExactly(MemberChange.JOINED);
 		this.world.await(victim.cluster().leave());
@@ -225,12 +228,15 @@ class ClusterSnapshotTests {
 			List<SimulatedMember> three = form();
 			Path other = disk.resolve("other");
 			assertThatIOException().isThrownBy(() -> Files.write(other, new byte[64 * 1024]));
-			long before = InternalCluster.of(three.get(2).cluster()).metrics().count(ClusterMetrics.Counter.SNAPSHOT_ERRORS);
+			long before = InternalCluster.of(three.get(2).cluster())
+				.metrics()
+				.count(ClusterMetrics.Counter.SNAPSHOT_ERRORS);
 			for (int i = 0; i < 300; i++) {
 				event(three.get(0), "v" + i);
 				this.world.advance(Duration.ofSeconds(1));
 			}
-			assertThat(InternalCluster.of(three.get(2).cluster()).metrics().count(ClusterMetrics.Counter.SNAPSHOT_ERRORS))
+			assertThat(
+					InternalCluster.of(three.get(2).cluster()).metrics().count(ClusterMetrics.Counter.SNAPSHOT_ERRORS))
 				.isGreaterThan(before);
 			assertThat(three.get(2).userEvents()).hasSize(300);
 			Files.delete(other);

@@ -40,7 +40,8 @@ class EventCoalescingTests {
 
 	@Test
 	void eachKindOfEventHasASeparatePeriod() {
-		this.stage = stage(new DefaultCoalescing(Duration.ZERO, Duration.ZERO, Duration.ofSeconds(3), Duration.ofSeconds(1)));
+		this.stage = stage(
+				new DefaultCoalescing(Duration.ZERO, Duration.ZERO, Duration.ofSeconds(3), Duration.ofSeconds(1)));
 		member(MemberChange.JOINED, "a", 1);
 		user("deploy", 1, true);
 		assertThat(this.passed).containsExactly("JOINED a");

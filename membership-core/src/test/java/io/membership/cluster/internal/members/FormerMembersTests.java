@@ -19,7 +19,9 @@ class FormerMembersTests extends ClusterScenario {
 	@Test
 	void aCallerCanForgetOnlyAMemberThatIsGone() {
 		form(2);
-		MemoryBudget.Share memory = InternalCluster.of(node(0).cluster()).memory().share(MemoryBudget.Use.FORMER_MEMBERS);
+		MemoryBudget.Share memory = InternalCluster.of(node(0).cluster())
+			.memory()
+			.share(MemoryBudget.Use.FORMER_MEMBERS);
 		assertThat(finish(node(0).cluster().forget("n1"))).isFalse();
 		crashSecond();
 		assertThat(memory.used()).isGreaterThan(800);
@@ -47,7 +49,8 @@ class FormerMembersTests extends ClusterScenario {
 		run(seconds);
 		node(1).start();
 		expect(() -> node(0).statusOf("n1") == MemberStatus.ALIVE, 35);
-		assertThat(InternalCluster.of(node(0).cluster()).memory().share(MemoryBudget.Use.FORMER_MEMBERS).used()).isZero();
+		assertThat(InternalCluster.of(node(0).cluster()).memory().share(MemoryBudget.Use.FORMER_MEMBERS).used())
+			.isZero();
 	}
 
 	private void crashSecond() {

@@ -90,7 +90,8 @@ class LargeAnswerTests extends ClusterScenario {
 			finish(node(1).memberlist().sendReliable(node(0).address(), answer));
 		}
 		run(1);
-		assertThat(InternalCluster.of(node(0).cluster()).memory().share(MemoryBudget.Use.ANSWERS).used()).isEqualTo(LARGE.length);
+		assertThat(InternalCluster.of(node(0).cluster()).memory().share(MemoryBudget.Use.ANSWERS).used())
+			.isEqualTo(LARGE.length);
 		expectNoMemoryTaken();
 	}
 
@@ -193,8 +194,9 @@ class LargeAnswerTests extends ClusterScenario {
 
 	private void expectNoMemoryTaken() {
 		run(20);
-		assertThat(this.nodes).allSatisfy(
-				(node) -> assertThat(InternalMemberlist.of(node.cluster().memberlist()).metrics().memoryUsed()).isLessThan(LARGE.length / 2));
+		assertThat(this.nodes)
+			.allSatisfy((node) -> assertThat(InternalMemberlist.of(node.cluster().memberlist()).metrics().memoryUsed())
+				.isLessThan(LARGE.length / 2));
 	}
 
 }

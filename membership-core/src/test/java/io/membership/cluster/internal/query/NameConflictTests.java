@@ -145,7 +145,8 @@ class NameConflictTests extends ClusterScenario {
 			assertThat(conflict.other()).isEqualTo(intruder.address());
 		});
 		assertThat(node(2).cluster().state()).isEqualTo(LifecycleState.ALIVE);
-		assertThat(InternalCluster.of(node(2).cluster()).metrics().count(ClusterMetrics.Counter.NAME_CONFLICTS)).isPositive();
+		assertThat(InternalCluster.of(node(2).cluster()).metrics().count(ClusterMetrics.Counter.NAME_CONFLICTS))
+			.isPositive();
 	}
 
 	@Test
@@ -184,8 +185,8 @@ class NameConflictTests extends ClusterScenario {
 		for (int i = 0; i < 10; i++) {
 			inject(intruder,
 					new SerfMessage.QueryResponse(
-							InternalCluster.of(intruder.cluster()).metrics().value(ClusterMetrics.Gauge.QUERY_TIME) - 1, i, "made-up-" + i,
-							0, bytes("x")));
+							InternalCluster.of(intruder.cluster()).metrics().value(ClusterMetrics.Gauge.QUERY_TIME) - 1,
+							i, "made-up-" + i, 0, bytes("x")));
 		}
 		run(20);
 		assertThat(conflicts(intruder)).allSatisfy((conflict) -> assertThat(conflict.votes()).isEqualTo(1));

@@ -47,8 +47,8 @@ class LocalAddressTests {
 			.withMessageContaining("advertise-address")
 			.withMessageContaining("IPv6")
 			.withMessageContaining("bind-address 0.0.0.0 takes only IPv4");
-		assertThatExceptionOfType(ConfigException.class)
-			.isThrownBy(() -> SettingRules.check(config.withBindAddress(ip("::1")).withAdvertiseAddress(ip("10.0.0.1"))));
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(
+				() -> SettingRules.check(config.withBindAddress(ip("::1")).withAdvertiseAddress(ip("10.0.0.1"))));
 		for (String told : List.of("10.0.0.1", "fd00::1")) {
 			assertThatCode(() -> SettingRules.check(config.withBindAddress(ip("::")).withAdvertiseAddress(ip(told))))
 				.doesNotThrowAnyException();

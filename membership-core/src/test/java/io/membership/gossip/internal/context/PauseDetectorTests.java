@@ -172,7 +172,8 @@ class PauseDetectorTests {
 		members.get(1).faults().throttle(Duration.ofMillis(20), Duration.ofMillis(100));
 		members.get(2).faults().throttle(Duration.ofMillis(80), Duration.ofMillis(100));
 		cluster.advance(Duration.ofSeconds(30));
-		assertThat(InternalMemberlist.of(members.get(1).memberlist()).metrics().count(Counter.STALLS)).isGreaterThan(20);
+		assertThat(InternalMemberlist.of(members.get(1).memberlist()).metrics().count(Counter.STALLS))
+			.isGreaterThan(20);
 		assertThat(InternalMemberlist.of(members.get(2).memberlist()).metrics().count(Counter.STALLS)).isZero();
 		assertNobodyFailed(members);
 		members.get(1).faults().throttle(Duration.ofMillis(100), Duration.ofMillis(100));

@@ -46,8 +46,8 @@ class NoticeTests {
 	}
 
 	private static Notice change(MemberChange type, MemberStatus status) {
-		return new Notice.Change(new MemberlistEvent(type, new DefaultMember("a", new InetSocketAddress("10.0.0.1", 1), status,
-				new byte[0], 1, ProtocolVersions.UNKNOWN, Instant.EPOCH)));
+		return new Notice.Change(new MemberlistEvent(type, new DefaultMember("a", new InetSocketAddress("10.0.0.1", 1),
+				status, new byte[0], 1, ProtocolVersions.UNKNOWN, Instant.EPOCH)));
 	}
 
 }

@@ -17,6 +17,7 @@ import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 
 /**
  * Lifeguard's interval experiment in virtual time: some members have anomalies again and
@@ -129,8 +130,10 @@ final class DetectorExperiment {
 		this.cluster = Memberlists
 			.builder(setup.seed(),
 					(config) -> config.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withEnabled(false))))
-			.transports((simulated) -> this.transports = new HoldingTransports(simulated))
 			.start();
+		InternalSimulation simulation = InternalSimulation.of(this.cluster.simulation());
+		this.transports = new HoldingTransports(simulation.transportFactory());
+		simulation.decorateTransports((simulated) -> this.transports);
 		for (int i = 0; i < setup.members(); i++) {
 			int number = i;
 			this.cluster.startMemberlist("m" + number, this.cluster.simulation().nextAddress(), detector.settings,

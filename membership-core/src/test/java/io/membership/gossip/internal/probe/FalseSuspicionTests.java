@@ -70,7 +70,8 @@ class FalseSuspicionTests {
 			List<SimulatedMember> members = cluster.form(size);
 			cluster.advance(Duration.ofMinutes(60L * Math.min(HOURS_OF_ONE_CLUSTER, HOURS - done) / size));
 			assertThat(members).as("seed %s", cluster.simulation().seed())
-				.allSatisfy((member) -> assertThat(InternalMemberlist.of(member.memberlist()).metrics().suspicions(SuspicionOutcome.STARTED))
+				.allSatisfy((member) -> assertThat(
+						InternalMemberlist.of(member.memberlist()).metrics().suspicions(SuspicionOutcome.STARTED))
 					.isZero());
 		});
 	}

@@ -97,7 +97,8 @@ class ProbeTests {
 		assertThat(this.a.memberEvents("target")).containsExactly(MemberChange.JOINED);
 		List<Long> sequence = this.target.heard(Message.Ping.class).stream().map(Message.Ping::seqNo).toList();
 		assertThat(sequence).hasSizeBetween(9, 11).doesNotHaveDuplicates().isSorted();
-		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().probes(ProbeOutcome.DIRECT)).isBetween(29L, 31L);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().probes(ProbeOutcome.DIRECT)).isBetween(29L,
+				31L);
 		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().probes(ProbeOutcome.FAILED)).isZero();
 	}
 
@@ -364,7 +365,8 @@ class ProbeTests {
 			.link(this.a.address(), this.target.address, LinkConditions.GOOD.withoutRoute());
 		Duration start = this.cluster.simulation().now();
 		this.cluster.await("the helpers reach it",
-				() -> InternalMemberlist.of(this.a.memberlist()).metrics().probes(ProbeOutcome.INDIRECT) > 0, Duration.ofSeconds(10));
+				() -> InternalMemberlist.of(this.a.memberlist()).metrics().probes(ProbeOutcome.INDIRECT) > 0,
+				Duration.ofSeconds(10));
 		assertThat(this.cluster.simulation().now().minus(start)).isLessThan(Duration.ofSeconds(5));
 		ScriptedPeer.Heard asked = this.helpers.stream()
 			.flatMap((helper) -> helper.heard.stream())

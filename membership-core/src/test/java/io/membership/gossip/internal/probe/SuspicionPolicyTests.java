@@ -57,8 +57,10 @@ class SuspicionPolicyTests {
 		assertThat(this.a.memberEvents("b")).endsWith(MemberChange.SUSPECTED, MemberChange.FAILED);
 		assertThat(this.witness.heard(Message.Dead.class)).isNotEmpty()
 			.allSatisfy((dead) -> assertThat(dead).isEqualTo(new Message.Dead(5, "b", "a")));
-		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().suspicions(SuspicionOutcome.STARTED)).isEqualTo(1);
-		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().suspicions(SuspicionOutcome.EXPIRED)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().suspicions(SuspicionOutcome.STARTED))
+			.isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().suspicions(SuspicionOutcome.EXPIRED))
+			.isEqualTo(1);
 	}
 
 	@Test
@@ -231,7 +233,8 @@ class SuspicionPolicyTests {
 		this.cluster.advance(Duration.ofSeconds(40));
 		assertThat(this.a.memberEvents("b")).endsWith(MemberChange.SUSPECTED, MemberChange.FAILED);
 		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().suspicions(SuspicionOutcome.EXPIRED)).isZero();
-		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().suspicions(SuspicionOutcome.OVERTAKEN)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().suspicions(SuspicionOutcome.OVERTAKEN))
+			.isEqualTo(1);
 	}
 
 	@Test
@@ -296,7 +299,8 @@ class SuspicionPolicyTests {
 	}
 
 	private void drain() {
-		this.cluster.await("drained", () -> InternalMemberlist.of(this.a.memberlist()).metrics().broadcastQueueDepth() == 0,
+		this.cluster.await("drained",
+				() -> InternalMemberlist.of(this.a.memberlist()).metrics().broadcastQueueDepth() == 0,
 				Duration.ofMinutes(1));
 		this.cluster.advance(Duration.ofMillis(5));
 	}

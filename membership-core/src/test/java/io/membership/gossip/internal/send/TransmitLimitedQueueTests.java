@@ -33,8 +33,8 @@ class TransmitLimitedQueueTests {
 
 	private int maxItems = 1000;
 
-	private final DefaultTransmitLimitedQueue queue = new DefaultTransmitLimitedQueue(() -> this.nodes, 2, () -> this.maxItems,
-			Long.MAX_VALUE, Runnable::run);
+	private final DefaultTransmitLimitedQueue queue = new DefaultTransmitLimitedQueue(() -> this.nodes, 2,
+			() -> this.maxItems, Long.MAX_VALUE, Runnable::run);
 
 	@Test
 	void theLeastTransmittedBroadcastGoesFirst() {

@@ -249,7 +249,8 @@ class AliveTests {
 	void aNodeWithAnUnusableAddressIsNotAdmitted(String raw) {
 		this.b.tell(this.a, new Message.Alive(1, "b", HexFormat.of().parseHex(raw), 7946, null, ScriptedPeer.VSN));
 		assertThat(this.a.memberlist().member("b")).isEmpty();
-		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(GossipDrop.ADDRESS_NOT_ALLOWED)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(GossipDrop.ADDRESS_NOT_ALLOWED))
+			.isEqualTo(1);
 	}
 
 	@Test
@@ -305,7 +306,8 @@ class AliveTests {
 	void aNodeWithMoreMetadataThanAllowedIsNotAdmitted() {
 		this.b.tell(this.a, this.b.alive(1, new byte[513]));
 		assertThat(this.a.memberlist().member("b")).isEmpty();
-		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(GossipDrop.METADATA_TOO_LARGE)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(GossipDrop.METADATA_TOO_LARGE))
+			.isEqualTo(1);
 		this.b.tell(this.a, this.b.alive(1, new byte[512]));
 		assertThat(this.a.memberlist().member("b")).isPresent();
 	}
@@ -325,7 +327,8 @@ class AliveTests {
 	}
 
 	private void drain() {
-		this.cluster.await("drained", () -> InternalMemberlist.of(this.a.memberlist()).metrics().broadcastQueueDepth() == 0,
+		this.cluster.await("drained",
+				() -> InternalMemberlist.of(this.a.memberlist()).metrics().broadcastQueueDepth() == 0,
 				Duration.ofMinutes(1));
 		this.cluster.advance(Duration.ofMillis(5));
 	}

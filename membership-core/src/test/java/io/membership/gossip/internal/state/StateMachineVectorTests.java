@@ -149,7 +149,8 @@ class StateMachineVectorTests {
 		assertThat(broadcasts()).as(deviation.reason())
 			.isEqualTo((deviation.broadcasts() != null) ? deviation.broadcasts() : strings(expected.get("broadcasts")));
 		assertThat((long) this.a.memberlist().healthScore() - healthBefore).isEqualTo(expected.get("health_delta"));
-		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().count(Counter.REFUTATIONS)).isEqualTo(expected.get("health_delta"));
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().count(Counter.REFUTATIONS))
+			.isEqualTo(expected.get("health_delta"));
 	}
 
 	@Test
@@ -161,7 +162,8 @@ class StateMachineVectorTests {
 	private void drain() {
 		this.cluster.advance(Duration.ofMillis(20));
 		this.cluster.await("the gossip is drained",
-				() -> InternalMemberlist.of(this.a.memberlist()).metrics().broadcastQueueDepth() == 0 || hasNoAudience(),
+				() -> InternalMemberlist.of(this.a.memberlist()).metrics().broadcastQueueDepth() == 0
+						|| hasNoAudience(),
 				Duration.ofMinutes(1));
 		this.cluster.advance(Duration.ofMillis(20));
 	}

@@ -90,7 +90,8 @@ class SuspicionLimiterTests {
 	void aMemberThatReceivesNothingAccusesThreeOthersAndThenLowersItsOwnHealth() {
 		Deaf braked = new Deaf(10);
 		assertThat(braked.suspicions()).isLessThanOrEqualTo(3);
-		assertThat(InternalMemberlist.of(braked.member.memberlist()).metrics().count(Counter.ACCUSATION_BRAKES)).isPositive();
+		assertThat(InternalMemberlist.of(braked.member.memberlist()).metrics().count(Counter.ACCUSATION_BRAKES))
+			.isPositive();
 		assertThat(braked.member.memberlist().healthScore()).isEqualTo(7);
 		assertThat(braked.refutations()).isLessThanOrEqualTo(3);
 		Deaf unbraked = new Deaf(100);
@@ -108,7 +109,8 @@ class SuspicionLimiterTests {
 		long before = InternalMemberlist.of(deaf.member.memberlist()).metrics().count(Counter.ACCUSATIONS_SUPPRESSED);
 		deaf.cluster.members().get(7).crash();
 		deaf.cluster.await("a crash is noticed", deaf.cluster::agreed, Duration.ofSeconds(10));
-		assertThat(InternalMemberlist.of(deaf.member.memberlist()).metrics().count(Counter.ACCUSATIONS_SUPPRESSED)).isEqualTo(before);
+		assertThat(InternalMemberlist.of(deaf.member.memberlist()).metrics().count(Counter.ACCUSATIONS_SUPPRESSED))
+			.isEqualTo(before);
 	}
 
 	@Test
@@ -118,7 +120,8 @@ class SuspicionLimiterTests {
 		cluster.simulation().network().refuseConnections(false);
 		members.subList(1, 8).forEach(SimulatedMember::crash);
 		cluster.await("it knows that it is alone", cluster::agreed, Duration.ofMinutes(3));
-		assertThat(InternalMemberlist.of(members.get(0).memberlist()).metrics().count(Counter.ACCUSATION_BRAKES)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(members.get(0).memberlist()).metrics().count(Counter.ACCUSATION_BRAKES))
+			.isEqualTo(1);
 	}
 
 	/** A member of a cluster of 20 that sends, but hears nothing for 45 seconds. */
@@ -136,7 +139,9 @@ class SuspicionLimiterTests {
 			this.cluster.form(20);
 			this.cluster.advance(Duration.ofSeconds(30));
 			this.member = this.cluster.members().get(4);
-			this.before = InternalMemberlist.of(this.member.memberlist()).metrics().suspicions(SuspicionOutcome.STARTED);
+			this.before = InternalMemberlist.of(this.member.memberlist())
+				.metrics()
+				.suspicions(SuspicionOutcome.STARTED);
 			this.cluster.simulation()
 				.network()
 				.inbound(this.member.address(), LinkConditions.GOOD.withPacketsBlocked().withStreamsBlocked());
@@ -144,7 +149,8 @@ class SuspicionLimiterTests {
 		}
 
 		long suspicions() {
-			return InternalMemberlist.of(this.member.memberlist()).metrics().suspicions(SuspicionOutcome.STARTED) - this.before;
+			return InternalMemberlist.of(this.member.memberlist()).metrics().suspicions(SuspicionOutcome.STARTED)
+					- this.before;
 		}
 
 		long refutations() {

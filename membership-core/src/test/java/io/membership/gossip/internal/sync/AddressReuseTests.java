@@ -109,7 +109,8 @@ class AddressReuseTests {
 		this.world.advance(Duration.ofMinutes(1));
 		assertSeparate(a, b);
 		assertThat(drops(a, GossipDrop.ADDRESS_REUSED)).isEqualTo(1);
-		assertThat(InternalMemberlist.of(a.get(0).memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS)).isEqualTo(attempts);
+		assertThat(InternalMemberlist.of(a.get(0).memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS))
+			.isEqualTo(attempts);
 	}
 
 	@Test
@@ -286,7 +287,9 @@ class AddressReuseTests {
 	}
 
 	private static long drops(List<SimulatedMember> members, GossipDrop reason) {
-		return members.stream().mapToLong((member) -> InternalMemberlist.of(member.memberlist()).metrics().drops(reason)).sum();
+		return members.stream()
+			.mapToLong((member) -> InternalMemberlist.of(member.memberlist()).metrics().drops(reason))
+			.sum();
 	}
 
 	private void assertSeparate(List<SimulatedMember> a, List<SimulatedMember> b) {

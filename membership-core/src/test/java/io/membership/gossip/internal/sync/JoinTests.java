@@ -32,6 +32,7 @@ import io.membership.internal.wire.Message;
 import io.membership.internal.wire.WireDrop;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -115,8 +116,8 @@ class JoinTests {
 			answer[i] = InetAddress.getByAddress(new byte[] { 10, 1, (byte) (i >> 8), (byte) i });
 		}
 		answer[answer.length - 1] = a.address().getAddress();
-		GossipCore core = new GossipCore(config, Delegates.none(), null, this.cluster.simulation().transportFactory(),
-				(host) -> {
+		GossipCore core = new GossipCore(config, Delegates.none(), null,
+				InternalSimulation.of(this.cluster.simulation()).transportFactory(), (host) -> {
 					if (host.equals("big.example")) {
 						return answer;
 					}
@@ -154,7 +155,8 @@ class JoinTests {
 		this.cluster.await(b.join(a));
 		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(a.memberlist().member("b").isPresent()).isEqualTo(admitted);
-		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.ADDRESS_NOT_ALLOWED) > 0).isNotEqualTo(admitted);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.ADDRESS_NOT_ALLOWED) > 0)
+			.isNotEqualTo(admitted);
 	}
 
 	@Test
@@ -235,7 +237,8 @@ class JoinTests {
 		peer.vsn = new byte[] { 1, 5, 2, min, max, current };
 		peer.exchange(a, true, peer.entry(1, MemberStatus.ALIVE));
 		assertThat(a.memberlist().member("peer").isPresent()).isEqualTo(admitted);
-		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(WireDrop.VERSION_INVALID) > 0).isNotEqualTo(admitted);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(WireDrop.VERSION_INVALID) > 0)
+			.isNotEqualTo(admitted);
 	}
 
 	@Test

@@ -66,7 +66,8 @@ class PushPullTests {
 		this.seed.exchange(this.a, false, this.seed.entry(2, MemberStatus.ALIVE));
 		this.cluster.start("b").memberlist().sendReliable(this.a.address(), new byte[100]);
 		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().messagesReceived(MessageType.PUSH_PULL)).isEqualTo(131);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().messagesReceived(MessageType.PUSH_PULL))
+			.isEqualTo(131);
 		assertThat(InternalMemberlist.of(this.a.memberlist()).memory().share(MemoryBudget.Use.STREAMS).used()).isZero();
 	}
 

@@ -42,7 +42,8 @@ class ReconnectorTests {
 		assertThat(early.memberlist().isRunning()).isTrue();
 		this.cluster.advance(Duration.ofMinutes(30));
 		assertThat(early.memberlist().gossipMembers()).hasSize(1);
-		assertThat(early.memberlist().metrics().count(Counter.REJOIN_ATTEMPTS)).isBetween(20L, 120L);
+		assertThat(InternalMemberlist.of(early.memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS)).isBetween(20L,
+				120L);
 		SimulatedMember seed = this.cluster.start("seed");
 		assertThat(seed.address().getAddress().getHostAddress()).isEqualTo("10.0.0.2");
 		this.cluster.await("they find each other", this.cluster::agreed, Duration.ofSeconds(70));
@@ -190,9 +191,9 @@ class ReconnectorTests {
 		List<SimulatedMember> members = this.cluster.form(4);
 		members.get(3).stop();
 		this.cluster.advance(Duration.ofHours(1));
-		assertThat(this.cluster.running())
-			.allSatisfy((member) -> assertThat(InternalMemberlist.of(member.memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS))
-				.isLessThanOrEqualTo(1));
+		assertThat(this.cluster.running()).allSatisfy((member) -> assertThat(
+				InternalMemberlist.of(member.memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS))
+			.isLessThanOrEqualTo(1));
 	}
 
 	@Test
@@ -217,10 +218,13 @@ class ReconnectorTests {
 		this.cluster.await("the old name has failed", () -> members.get(0).statusOf("m1") == MemberStatus.FAILED,
 				Duration.ofMinutes(2));
 		this.cluster.advance(Duration.ofMinutes(5));
-		long before = InternalMemberlist.of(members.get(0).memberlist()).metrics().count(MemberlistMetrics.Counter.REJOIN_ATTEMPTS);
+		long before = InternalMemberlist.of(members.get(0).memberlist())
+			.metrics()
+			.count(MemberlistMetrics.Counter.REJOIN_ATTEMPTS);
 		this.cluster.advance(Duration.ofHours(1));
-		assertThat(InternalMemberlist.of(members.get(0).memberlist()).metrics().count(MemberlistMetrics.Counter.REJOIN_ATTEMPTS))
-			.isEqualTo(before);
+		assertThat(InternalMemberlist.of(members.get(0).memberlist())
+			.metrics()
+			.count(MemberlistMetrics.Counter.REJOIN_ATTEMPTS)).isEqualTo(before);
 	}
 
 	@Test
@@ -249,7 +253,8 @@ class ReconnectorTests {
 		assertThat(members.get(0).memberlist().member("m2")).isEmpty();
 		long attempts = InternalMemberlist.of(members.get(0).memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS);
 		this.cluster.advance(Duration.ofMinutes(30));
-		assertThat(InternalMemberlist.of(members.get(0).memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS)).isEqualTo(attempts);
+		assertThat(InternalMemberlist.of(members.get(0).memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS))
+			.isEqualTo(attempts);
 	}
 
 	@Test

@@ -29,6 +29,7 @@ import io.membership.gossip.internal.node.GossipCore;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,7 +69,8 @@ class SelfJoinTests {
 		MemberlistConfig config = MemberlistConfig.lan("first")
 			.withNetwork((network) -> network.withBindAddress(mine.getAddress()).withBindPort(mine.getPort()))
 			.withSeeds((seeds) -> seeds.withAddresses(List.of("cluster.example")));
-		GossipCore core = new GossipCore(config, Delegates.none(), null, cluster.simulation().transportFactory(),
+		GossipCore core = new GossipCore(config, Delegates.none(), null,
+				InternalSimulation.of(cluster.simulation()).transportFactory(),
 				(host) -> answer.toArray(InetAddress[]::new));
 		core.start();
 		cluster.advance(Duration.ofSeconds(12));

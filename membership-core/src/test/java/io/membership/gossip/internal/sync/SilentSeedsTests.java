@@ -79,7 +79,8 @@ class SilentSeedsTests {
 		SimulatedMember member = this.cluster.start("new");
 		member.memberlist().join(seeds(5000));
 		this.cluster.advance(Duration.ofSeconds(15));
-		assertThat(InternalMemberlist.of(member.memberlist()).metrics().count(Counter.PUSH_PULLS_FAILED)).isEqualTo(Joiner.MAX_CONCURRENCY);
+		assertThat(InternalMemberlist.of(member.memberlist()).metrics().count(Counter.PUSH_PULLS_FAILED))
+			.isEqualTo(Joiner.MAX_CONCURRENCY);
 		this.cluster.await(this::joined, Duration.ofMinutes(2));
 	}
 

@@ -170,8 +170,8 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 
 	private Answered query(QueryRequest request, Duration timeout) {
 		if (request.name().startsWith(DefaultQueryRequest.INTERNAL_PREFIX)) {
-			throw new BadRequestException("Names that begin with " + DefaultQueryRequest.INTERNAL_PREFIX + " are Serf's own.",
-					List.of());
+			throw new BadRequestException(
+					"Names that begin with " + DefaultQueryRequest.INTERNAL_PREFIX + " are Serf's own.", List.of());
 		}
 		if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(LONGEST_QUERY) > 0) {
 			throw new BadRequestException(

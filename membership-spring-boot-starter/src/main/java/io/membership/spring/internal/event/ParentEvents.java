@@ -48,7 +48,7 @@ public final class ParentEvents extends ContextSubscriber {
 		}
 
 		private static boolean isOfMember(ApplicationEvent event) {
-			return event instanceof ModuleEvent
+			return event.getClass().isAnnotationPresent(ModuleEvent.class)
 					|| event.getClass().getPackageName().equals(UserEvent.class.getPackageName())
 					|| event.getSource() instanceof LocalNode || event.getSource() instanceof ContextSubscriber;
 		}

@@ -58,8 +58,8 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	 * @param observer observes the calls of the methods
 	 * @param threads runs the methods for queries
 	 */
-	public HandlerMethodDispatcher(ConfigurableApplicationContext context, Supplier<InternalCluster> cluster, Payloads payloads,
-			MessageObserver observer, QueryThreads threads) {
+	public HandlerMethodDispatcher(ConfigurableApplicationContext context, Supplier<InternalCluster> cluster,
+			Payloads payloads, MessageObserver observer, QueryThreads threads) {
 		super(context);
 		this.threads = threads;
 		this.context = context;

@@ -94,7 +94,8 @@ class ClusterEndpointTests {
 	@Test
 	void aConfirmedFailureIsShownAsSuchAndOnlyFailuresHaveTheAttribute() {
 		Member silent = MemberlistFixture.member("b", MemberStatus.FAILED);
-		Member exited = new DefaultMember(((DefaultMember) silent).state().withExit(1), silent.versions(), silent.since());
+		Member exited = new DefaultMember(((DefaultMember) silent).state().withExit(1), silent.versions(),
+				silent.since());
 		ClusterEndpoint endpoint = endpoint(
 				MemberlistFixture.memberlist(MemberlistFixture.member("self", MemberStatus.ALIVE), exited));
 		assertThat(endpoint.member("b").failureConfirmed()).isTrue();

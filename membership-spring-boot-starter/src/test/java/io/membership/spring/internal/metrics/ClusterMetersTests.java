@@ -25,6 +25,7 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.lifecycle.JoinDiscovery;
 import io.membership.testing.WatchedSeries;
@@ -189,7 +190,8 @@ class ClusterMetersTests {
 	private void theTagFollowsTheName() throws IOException {
 		ClusterConfig config = this.peer.cluster().config();
 		NetworkConfig network = config.memberlist().network().withBindPort(7947);
-		InternalCluster self = InternalCluster.create(config, this.cluster.simulation().transportFactory());
+		InternalCluster self = InternalCluster.create(config,
+				InternalSimulation.of(this.cluster.simulation()).transportFactory());
 		bind(self);
 		assertThat(series("membership_info")).containsExactly("membership_info{membership_member=\"member-2\"} 1");
 		self.setIdentity("restored", network);
@@ -243,7 +245,7 @@ class ClusterMetersTests {
 				this.peer.cluster()
 					.config()
 					.withMemberlist((gossip) -> gossip.withTransport((transport) -> transport.withTls(tls))),
-				this.cluster.simulation().transportFactory()));
+				InternalSimulation.of(this.cluster.simulation()).transportFactory()));
 		assertThat(value("certificate.expiry")).isEqualTo(60);
 		assertThat(value("certificate.expiry")).isEqualTo(-1);
 	}

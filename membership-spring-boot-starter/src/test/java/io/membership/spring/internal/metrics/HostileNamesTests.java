@@ -18,6 +18,7 @@ import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.internal.InternalSimulation;
 import io.membership.spring.internal.LocalNode;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -60,7 +61,7 @@ class HostileNamesTests {
 		new ClusterMeters(new LocalNode(cluster), Tags.empty()).bindTo(registry);
 		Set<Meter.Id> ids = ids(registry);
 		InetSocketAddress victim = cluster.memberlist().localMember().address();
-		Transport evil = simulated.simulation()
+		Transport evil = InternalSimulation.of(simulated.simulation())
 			.transportFactory()
 			.bind(TransportOptions.of(simulated.simulation().nextAddress(), Duration.ofSeconds(10)));
 		byte[] ip = evil.boundAddress().getAddress().getAddress();
@@ -75,7 +76,8 @@ class HostileNamesTests {
 		}
 		simulated.advance(Duration.ofMillis(10));
 		assertThat(cluster.memberlist().allMembers()).as("the names that arrived").hasSizeGreaterThan(1000);
-		assertThat(InternalCluster.of(cluster).metrics().value(ClusterMetrics.Gauge.EVENT_TIME)).as("the time of the last event")
+		assertThat(InternalCluster.of(cluster).metrics().value(ClusterMetrics.Gauge.EVENT_TIME))
+			.as("the time of the last event")
 			.isGreaterThan(1000);
 		assertThat(ids(registry)).filteredOn((id) -> !id.getName().equals("membership.drops"))
 			.containsExactlyInAnyOrderElementsOf(ids);

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 import io.membership.MemberStatus;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecord;
 import io.membership.catalog.internal.replica.OwnerUpdate;

@@ -1,17 +1,6 @@
 package io.membership.channel;
 
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-
-import io.membership.Internal;
-import io.membership.channel.internal.topic.TopicMetrics;
-import io.membership.channel.internal.topic.Topics;
 import io.membership.gossip.Membership;
-import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.gossip.internal.node.ExtensionHandler;
-import io.membership.gossip.internal.node.ExtensionHost;
-import io.membership.gossip.internal.node.ProtocolExtension;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Adds reliable topics and {@linkplain StateChannel replicated state} to a member, with
@@ -20,19 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
-public final class Channels {
-
-	private final String member;
-
-	private final TopicMetrics topicMetrics = new TopicMetrics();
-
-	private final Map<String, ChannelMetrics> channelMetrics = new ConcurrentHashMap<>();
-
-	private volatile @Nullable OpenChannels running;
-
-	private Channels(String member) {
-		this.member = member;
-	}
+public interface Channels {
 
 	/**
 	 * Returns the channels of a member, and adds them on the first call. That can happen
@@ -40,9 +17,8 @@ public final class Channels {
 	 * @param membership the member
 	 * @return the same instance for each call, also after a restart
 	 */
-	public static Channels of(Membership membership) {
-		return ((Extension) InternalMemberlist.of(membership.memberlist()).extension(() -> new Extension(new Channels(membership.name()))))
-			.channels();
+	static Channels of(Membership membership) {
+		return DefaultChannels.of(membership);
 	}
 
 	/**
@@ -56,51 +32,6 @@ public final class Channels {
 	 * @throws io.membership.ConfigException if its tags leave no room for
 	 * {@link StateChannel#TAG}
 	 */
-	public StateChannel open(StateChannelConfig settings, ReplicatedState state) {
-		OpenChannels current = this.running;
-		if (current == null || !current.isRunning()) {
-			throw notRunning();
-		}
-		return current.open(settings, state,
-				this.channelMetrics.computeIfAbsent(settings.name(), (name) -> new ChannelMetrics()));
-	}
-
-	/**
-	 * Returns the topics of the latest run, which are confined to its event loop.
-	 * @return the topics
-	 * @throws IllegalStateException if the member has not been started
-	 */
-	@Internal
-	public Topics topics() {
-		OpenChannels current = this.running;
-		if (current == null) {
-			throw notRunning();
-		}
-		return current.topics();
-	}
-
-	/**
-	 * Returns the counters of all topics.
-	 * @return the live metrics
-	 */
-	@Internal
-	public TopicMetrics metrics() {
-		return this.topicMetrics;
-	}
-
-	private IllegalStateException notRunning() {
-		return new IllegalStateException("Member '" + this.member + "' is not running");
-	}
-
-	private record Extension(Channels channels) implements ProtocolExtension {
-
-		@Override
-		public ExtensionHandler start(ExtensionHost context) {
-			OpenChannels started = new OpenChannels(context, this.channels.topicMetrics);
-			this.channels.running = started;
-			return started;
-		}
-
-	}
+	StateChannel open(StateChannelConfig settings, ReplicatedState state);
 
 }

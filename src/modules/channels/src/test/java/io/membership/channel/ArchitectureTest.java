@@ -10,7 +10,8 @@ class ArchitectureTest {
 	@Test
 	void topicsAndChannelsAreDeterministic() {
 		Determinism.check(new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-			.withImportOption((location) -> !location.contains("autoconfigure"))
+			.withImportOption(
+					(location) -> !location.contains("autoconfigure") && !location.contains("internal/metrics"))
 			.importPackages("io.membership.channel"));
 	}
 

@@ -8,6 +8,7 @@ import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.runtime.TransportOptions;
 import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.internal.InternalSimulation;
 import org.mockito.Answers;
 
 import static org.mockito.Mockito.mock;
@@ -21,7 +22,7 @@ public final class Intruder {
 	/** Returns its transport, which ignores everything that it receives. */
 	public static Transport bind(SimulatedCluster cluster) {
 		try {
-			Transport transport = cluster.simulation()
+			Transport transport = InternalSimulation.of(cluster.simulation())
 				.transportFactory()
 				.bind(TransportOptions.of(cluster.simulation().nextAddress(), Duration.ofSeconds(10)));
 			transport.start(mock(TransportHandler.class, Answers.RETURNS_MOCKS));

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 
 import io.membership.ClusterMember;
 import io.membership.channel.ChannelMetrics.Counter;
+import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Memberlist;
@@ -112,7 +113,7 @@ class MemberlistChannelTests {
 		};
 		InternalMemberlist.of(peer.memberlist())
 			.runtime()
-			.execute(() -> Channels.of(peer.memberlist())
+			.execute(() -> InternalChannels.of(Channels.of(peer.memberlist()))
 				.topics()
 				.open("_channel/words", Topic.Kind.STATE, listener)
 				.send(ChannelVectors.bytes("channel-change"), null));

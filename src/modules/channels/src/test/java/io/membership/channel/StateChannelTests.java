@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import io.membership.MemberChange;
 import io.membership.channel.ChannelMetrics.Counter;
+import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.internal.InternalCluster;
@@ -26,6 +27,7 @@ import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.WireException;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.Variations;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,7 +153,9 @@ class StateChannelTests {
 		assertThat(flushed).isCompleted();
 		run(120);
 
-		assertThat(Channels.of(this.nodes.get(0).cluster).metrics().count(TopicMetrics.Counter.RETRANSMITS)).isZero();
+		assertThat(InternalChannels.of(Channels.of(this.nodes.get(0).cluster))
+			.metrics()
+			.count(TopicMetrics.Counter.RETRANSMITS)).isZero();
 	}
 
 	@Test
@@ -271,7 +275,7 @@ class StateChannelTests {
 		assertThatIllegalStateException().isThrownBy(() -> this.nodes.get(0).open())
 			.withMessage("Channel 'words' is already open");
 		InternalCluster fresh = InternalCluster.create(ClusterConfig.of(MemberlistConfig.lan("fresh")),
-				this.world.simulation().transportFactory());
+				InternalSimulation.of(this.world.simulation()).transportFactory());
 		assertThatIllegalStateException()
 			.isThrownBy(() -> Channels.of(fresh).open(StateChannelConfig.of("words"), new Node.Words()));
 		assertThatIllegalStateException().isThrownBy(fresh::runtime);

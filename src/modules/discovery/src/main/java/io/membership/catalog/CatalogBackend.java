@@ -4,14 +4,13 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.catalog.internal.consul.ConsulCatalogBackend;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A catalog to which the local services are synchronized. The gossiped catalog is always
- * present; additional ones, such as {@linkplain ConsulCatalogBackend Consul}, can be
- * configured. All operations are scoped to the local member: a backend must never list or
- * change services registered by other members.
+ * present; additional ones, such as Consul, can be configured. All operations are scoped
+ * to the local member: a backend must never list or change services registered by other
+ * members.
  * <p>
  * Methods are called off the event loop, one at a time, and should return without
  * blocking. Several futures may be pending, but only one for each service, unless it has

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Settings of a {@link ServiceDiscovery}. Immutable; start from {@link #DEFAULT}.
+ * Settings of a {@code ServiceDiscovery}. Immutable; start from {@link #DEFAULT}.
  *
  * @param sync the timing of synchronization from the local services to the catalogs
  * @param preservation rules for keeping the last known list of instances
@@ -84,7 +84,7 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 
 	/**
 	 * Timing of synchronization from the local services to the catalogs; see
-	 * {@link StateSyncer}.
+	 * {@code StateSyncer}.
 	 *
 	 * @param interval time between full syncs, plus a random stagger
 	 * @param retryInterval time before a failed full sync is retried, plus a random

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * A period during which a member takes services out of rotation. All members see them as
  * critical, regardless of their checks. Immutable; start from {@link #of}.
  *
- * @param reason a human-readable reason, truncated to {@value SafeText#MAX_LENGTH}
- * characters and visible to all members
+ * @param reason a human-readable reason, truncated to 128 characters and visible to all
+ * members
  * @param timeToLive time after which it expires, at most a year; {@code null} if it must
  * be ended explicitly
  * @param persistent whether it survives a process restart. Requires a snapshot file

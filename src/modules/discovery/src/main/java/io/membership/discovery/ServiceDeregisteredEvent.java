@@ -11,6 +11,7 @@ import io.membership.catalog.ServiceCatalog;
  */
 public final class ServiceDeregisteredEvent extends ServiceEvent {
 
+	/** Creates an event about an instance of the given catalog. */
 	public ServiceDeregisteredEvent(ServiceCatalog source, CatalogInstance instance) {
 		super(source, instance);
 	}

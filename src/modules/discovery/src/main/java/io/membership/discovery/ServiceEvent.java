@@ -16,7 +16,8 @@ import org.springframework.context.ApplicationEvent;
  *
  * @since 0.1.0
  */
-public abstract sealed class ServiceEvent extends ApplicationEvent implements ModuleEvent
+@ModuleEvent
+public abstract sealed class ServiceEvent extends ApplicationEvent
 		permits ServiceRegisteredEvent, ServiceDeregisteredEvent, ServiceHealthChangedEvent, ServiceUpdatedEvent {
 
 	private final CatalogInstance instance;

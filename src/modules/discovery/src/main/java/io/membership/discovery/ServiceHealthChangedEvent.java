@@ -14,6 +14,7 @@ public final class ServiceHealthChangedEvent extends ServiceEvent {
 
 	private final HealthStatus before;
 
+	/** Creates an event about an instance of the given catalog. */
 	public ServiceHealthChangedEvent(ServiceCatalog source, CatalogInstance instance, HealthStatus before) {
 		super(source, instance);
 		this.before = before;

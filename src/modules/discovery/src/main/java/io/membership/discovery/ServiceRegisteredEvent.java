@@ -10,6 +10,7 @@ import io.membership.catalog.ServiceCatalog;
  */
 public final class ServiceRegisteredEvent extends ServiceEvent {
 
+	/** Creates an event about an instance of the given catalog. */
 	public ServiceRegisteredEvent(ServiceCatalog source, CatalogInstance instance) {
 		super(source, instance);
 	}

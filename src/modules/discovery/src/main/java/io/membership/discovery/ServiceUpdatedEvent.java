@@ -11,6 +11,7 @@ import io.membership.catalog.ServiceCatalog;
  */
 public final class ServiceUpdatedEvent extends ServiceEvent {
 
+	/** Creates an event about an instance of the given catalog. */
 	public ServiceUpdatedEvent(ServiceCatalog source, CatalogInstance instance) {
 		super(source, instance);
 	}

@@ -25,10 +25,12 @@ class ArchitectureTest {
 	}
 
 	@Test
-	void noInternalPackageOfTheCoreIsUsed() {
+	void noPartOfTheProtocolLayersIsUsed() {
 		noClasses().should()
 			.dependOnClassesThat()
-			.resideInAnyPackage("io.membership.gossip.internal..", "io.membership.cluster.internal..")
+			.resideInAnyPackage(
+					"io.membership.gossip.internal.[address|advice|context|delegate|diagnosis|node|probe|rules|send|state|sync|table]",
+					"io.membership.cluster.internal.[base|events|members|node|query]")
 			.check(classes);
 	}
 
@@ -55,7 +57,7 @@ class ArchitectureTest {
 	@Test
 	void springCloudAndReactorAreOptional() {
 		noClasses().that()
-			.resideOutsideOfPackage("io.membership.discovery.internal.cloud")
+			.resideOutsideOfPackages("io.membership.discovery.cloud", "io.membership.discovery.internal.cloud")
 			.and()
 			.haveNameNotMatching(".*\\.Membership(DiscoveryClient|ServiceRegistryEndpoint)AutoConfiguration(\\$.*)?")
 			.should()

@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 
 import ch.qos.logback.classic.Level;
 import io.membership.catalog.CatalogCluster.Node;
-import io.membership.catalog.CatalogMetrics.SyncKind;
-import io.membership.catalog.CatalogMetrics.SyncOutcome;
+import io.membership.catalog.internal.CatalogMetrics.SyncKind;
+import io.membership.catalog.internal.CatalogMetrics.SyncOutcome;
 import io.membership.catalog.internal.local.BackendSync;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.testing.RecordedLog;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.ClusterMember;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.internal.InternalCluster;
@@ -49,7 +50,8 @@ class CatalogInteropTests {
 			MemberlistConfig gossip = MemberlistConfig.local("java" + i)
 				.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
 				.withPushPull((pushPull) -> pushPull.withInterval(Duration.ofSeconds(2)));
-			Cluster cluster = InternalCluster.create(ClusterConfig.of(gossip).withTags(Map.of("role", "app")), this.transports);
+			Cluster cluster = InternalCluster.create(ClusterConfig.of(gossip).withTags(Map.of("role", "app")),
+					this.transports);
 			cluster.start();
 			this.clusters.add(cluster);
 			ServiceDiscovery created = ServiceDiscovery.create(cluster,

@@ -8,7 +8,8 @@ import java.util.stream.LongStream;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import io.membership.catalog.CatalogCluster.Node;
-import io.membership.catalog.CatalogMetrics.Counter;
+import io.membership.catalog.internal.CatalogMetrics.Counter;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecord;
 import io.membership.catalog.internal.replica.OwnerUpdate;
@@ -107,7 +108,8 @@ class CatalogLawTests {
 					.of(ServiceDefinition.of("large" + i, 80).withMetadata(Map.of("text", "x".repeat(1000)))));
 		}
 		cluster.world.advance(Duration.ofMinutes(3));
-		assertThat(InternalCluster.of(reader.cluster).memory().share(MemoryBudget.Use.SERVICES).used()).isBetween(limit - 10_000, limit);
+		assertThat(InternalCluster.of(reader.cluster).memory().share(MemoryBudget.Use.SERVICES).used())
+			.isBetween(limit - 10_000, limit);
 		assertThat(reader.services.metrics().count(Counter.UPDATES_OVER_LIMIT)).isPositive();
 		assertThat(reader.services.catalog().services()).hasSizeBetween(50, 130).contains("small");
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import io.membership.catalog.CatalogCluster.Node;
-import io.membership.catalog.CatalogMetrics.Counter;
+import io.membership.catalog.internal.CatalogMetrics.Counter;
 import io.membership.catalog.internal.replica.CatalogReplica;
 import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecordTests;

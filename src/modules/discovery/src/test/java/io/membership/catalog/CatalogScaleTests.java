@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 
 import io.membership.Addresses;
 import io.membership.MemberStatus;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.channel.StateChannel;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
@@ -125,7 +126,8 @@ class CatalogScaleTests {
 				socket.send(new DatagramPacket(alive, alive.length, seed.memberlist().localMember().address()));
 				int expected = i + 2;
 				if (i % 100 == 99) {
-					await("the members").until(() -> InternalCluster.of(seed).metrics().members(MemberStatus.ALIVE) == expected);
+					await("the members")
+						.until(() -> InternalCluster.of(seed).metrics().members(MemberStatus.ALIVE) == expected);
 				}
 			}
 		}
@@ -136,7 +138,8 @@ class CatalogScaleTests {
 			InternalCluster.of(seed).runtime().execute(() -> services.parts().replica().merge(record));
 		}
 		// as its periodic exchanges would have
-		result(CompletableFuture.supplyAsync(services.parts().replica()::digest, InternalCluster.of(seed).runtime()::execute), "a digest");
+		result(CompletableFuture.supplyAsync(services.parts().replica()::digest,
+				InternalCluster.of(seed).runtime()::execute), "a digest");
 		assertThat(services.catalog().count(HealthStatus.PASSING)).isEqualTo(10 * MEMBERS);
 		return bytes;
 	}

@@ -9,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.ClusterMember;
 import io.membership.Subscription;
 import io.membership.catalog.CatalogCluster.Node;
+import io.membership.catalog.internal.CatalogMetrics;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.channel.StateChannel;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.InternalCluster;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.catalog.CatalogCluster.Node;
+import io.membership.catalog.internal.ServiceDiscovery;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.catalog.CatalogCluster.Node;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.catalog.internal.local.CheckProbe.Finding;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

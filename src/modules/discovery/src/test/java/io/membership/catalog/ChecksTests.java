@@ -19,6 +19,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import com.sun.net.httpserver.HttpServer;
 import io.membership.catalog.CatalogCluster.Node;
+import io.membership.catalog.internal.CatalogMetrics;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.catalog.internal.local.CheckProbe;
 import io.membership.catalog.internal.local.CheckProbe.Finding;
 import io.membership.catalog.internal.local.SocketCheckProbe;

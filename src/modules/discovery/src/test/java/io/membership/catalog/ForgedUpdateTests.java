@@ -17,6 +17,7 @@ import io.membership.internal.runtime.TransportOptions;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.Tags;
+import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,7 +87,7 @@ class ForgedUpdateTests {
 		Node victim = cluster.node(1);
 		Map<String, String> tags = run.isEmpty() ? Map.of("role", "app") : Map.of("role", "app", "_ms", run);
 		InetSocketAddress stranger = cluster.world.simulation().nextAddress();
-		Transport transport = cluster.world.simulation()
+		Transport transport = InternalSimulation.of(cluster.world.simulation())
 			.transportFactory()
 			.bind(TransportOptions.of(stranger, Duration.ofSeconds(1)));
 		byte[] alive = MessageCodec

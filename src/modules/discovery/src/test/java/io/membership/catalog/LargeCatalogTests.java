@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.catalog.CatalogCluster.Node;
-import io.membership.catalog.CatalogMetrics.Counter;
+import io.membership.catalog.internal.CatalogMetrics.Counter;
 import io.membership.catalog.internal.replica.CatalogReplica;
 import io.membership.channel.ChannelMetrics;
 import io.membership.channel.ReplicatedState;

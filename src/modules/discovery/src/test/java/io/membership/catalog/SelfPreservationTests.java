@@ -8,6 +8,7 @@ import java.util.List;
 import io.membership.ClusterMember;
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.internal.replica.SelfPreservation;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.MemberDetails;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,7 +79,9 @@ class SelfPreservationTests {
 		ClusterMember exited = new MemberDetails("n1", silent.address(), silent.tags(), silent.status(), false,
 				silent.since(), MemberDetails.of(silent).statusTime(), MemberDetails.of(silent).versions(),
 				MemberDetails.of(silent).reapAt(), true, MemberDetails.of(silent).runId(), true);
-		reader.cluster.runtime().execute(() -> reader.services.parts().replica().memberChanged(exited, true));
+		InternalCluster.of(reader.cluster)
+			.runtime()
+			.execute(() -> reader.services.parts().replica().memberChanged(exited, true));
 		this.cluster.world.advance(Duration.ofMillis(1));
 		assertThat(passing(0)).containsExactly("n2");
 	}

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.Subscription;
+import io.membership.catalog.internal.CatalogMetrics;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

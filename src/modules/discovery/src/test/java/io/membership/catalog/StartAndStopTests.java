@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 
 import io.membership.MemberStatus;
 import io.membership.catalog.CatalogCluster.Node;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.channel.Channels;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannelConfig;

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.catalog.CatalogCluster.Node;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.catalog.internal.local.CheckProbe;
 import io.membership.catalog.internal.local.CheckProbe.Finding;
 import io.membership.cluster.internal.InternalCluster;
@@ -121,7 +122,8 @@ class SteadyHealthTests {
 		Node node = this.cluster.startWithoutCatalog("checking");
 		ServiceDiscovery services = new ServiceDiscovery(node.cluster, CatalogConfig.DEFAULT, (check, found) -> {
 			boolean hangs = runs.incrementAndGet() == 3;
-			InternalCluster.of(node.cluster).runtime()
+			InternalCluster.of(node.cluster)
+				.runtime()
 				.schedule(hangs ? Duration.ofSeconds(1).toNanos() : 0, () -> found
 					.accept(new Finding(hangs ? HealthStatus.CRITICAL : HealthStatus.PASSING, "as the run demands")));
 		});

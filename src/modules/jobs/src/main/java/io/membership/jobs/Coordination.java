@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 
 import io.membership.Subscription;
 import io.membership.gossip.Membership;
+import io.membership.gossip.internal.InternalMembership;
 import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.internal.runtime.Subscribers;
@@ -48,7 +49,8 @@ public final class Coordination {
 		this.membership = membership;
 		this.config = config;
 		this.subscribers = new Subscribers<>(Mailbox.Limits.of(WAITING_EVENTS), new LatestState(), new MailboxMetrics(),
-				(work) -> membership.runtime().blocking().execute(work), () -> membership.runtime().nanoTime());
+				(work) -> InternalMembership.of(membership).runtime().blocking().execute(work),
+				() -> InternalMembership.of(membership).runtime().nanoTime());
 		this.owners = new Owners(membership, this.quorum, this.demand, this::withoutQuorum, this.subscribers, Map.of());
 	}
 

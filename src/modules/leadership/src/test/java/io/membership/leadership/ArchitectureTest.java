@@ -11,7 +11,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 /** Keeps the engine replaceable, and the state of the voters deterministic. */
 class ArchitectureTest {
 
-	private static final String ROOT = "io.membership.leadership.";
+	private static final String ROOT = "io.membership.leadership.internal.";
 
 	private static final JavaClasses MAIN = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -20,7 +20,7 @@ class ArchitectureTest {
 	@Test
 	void onlyTheAdapterDependsOnTheEngine() {
 		noClasses().that()
-			.resideOutsideOfPackages(ROOT + "ratis", ROOT + "autoconfigure")
+			.resideOutsideOfPackages(ROOT + "ratis", "..leadership.autoconfigure")
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("org.apache.ratis..", ROOT + "ratis")
@@ -34,7 +34,7 @@ class ArchitectureTest {
 			.should()
 			.onlyDependOnClassesThat()
 			.resideInAnyPackage(ROOT + "table", "java.io", "java.lang..", "java.util", "java.util.function",
-					"java.util.stream", "io.membership", "org.jspecify.annotations")
+					"java.util.stream", "io.membership", "io.membership.internal", "org.jspecify.annotations")
 			.check(MAIN);
 	}
 
@@ -44,7 +44,7 @@ class ArchitectureTest {
 			.resideInAnyPackage(ROOT + "session", ROOT + "table", ROOT + "consensus", ROOT + "ratis")
 			.should()
 			.dependOnClassesThat()
-			.resideInAnyPackage(ROOT + "voter", ROOT + "spring", ROOT + "autoconfigure")
+			.resideInAnyPackage(ROOT + "voter", ROOT + "spring", "..leadership.autoconfigure")
 			.check(MAIN);
 	}
 

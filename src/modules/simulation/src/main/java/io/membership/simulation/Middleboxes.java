@@ -27,9 +27,9 @@ public final class Middleboxes {
 	/** How often the connections of each address were forgotten. */
 	private final Map<InetSocketAddress, Integer> generations = new HashMap<>();
 
-	private final Simulation simulation;
+	private final DefaultSimulation simulation;
 
-	Middleboxes(Simulation simulation) {
+	Middleboxes(DefaultSimulation simulation) {
 		this.simulation = simulation;
 	}
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Network {
 
-	private final Simulation simulation;
+	private final DefaultSimulation simulation;
 
 	private final Timeline timeline;
 
@@ -43,7 +43,7 @@ public final class Network {
 
 	private @Nullable PacketObserver observer;
 
-	Network(Simulation simulation) {
+	Network(DefaultSimulation simulation) {
 		this.simulation = simulation;
 		this.timeline = simulation.timeline();
 		this.middleboxes = new Middleboxes(simulation);

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** A packet that arrives at its destination, if a node is bound there by then. */
 final class PacketEvent extends NodeEvent {
 
-	private final Simulation simulation;
+	private final DefaultSimulation simulation;
 
 	private final InetSocketAddress from;
 
@@ -17,7 +17,7 @@ final class PacketEvent extends NodeEvent {
 
 	private @Nullable SimulatedTransport receiver;
 
-	PacketEvent(Simulation simulation, InetSocketAddress from, InetSocketAddress to, byte[] packet) {
+	PacketEvent(DefaultSimulation simulation, InetSocketAddress from, InetSocketAddress to, byte[] packet) {
 		super(Kind.PACKET);
 		this.simulation = simulation;
 		this.from = from;

@@ -91,7 +91,7 @@ final class SimulatedNode implements NodeRuntime {
 
 	private long quotaToken;
 
-	SimulatedNode(Simulation simulation, InetSocketAddress address, int number, int socketBufferBytes) {
+	SimulatedNode(DefaultSimulation simulation, InetSocketAddress address, int number, int socketBufferBytes) {
 		this.timeline = simulation.timeline();
 		this.address = address;
 		this.number = number;

@@ -26,7 +26,7 @@ final class SimulatedStream {
 	/** Cuts are made here in half of the cases, as headers are where scanners err. */
 	private static final int HEADER = 24;
 
-	final Simulation simulation;
+	final DefaultSimulation simulation;
 
 	final Timeline timeline;
 
@@ -44,7 +44,7 @@ final class SimulatedStream {
 
 	private boolean serverVanished;
 
-	SimulatedStream(Simulation simulation, SimulatedNode clientNode, InetSocketAddress local,
+	SimulatedStream(DefaultSimulation simulation, SimulatedNode clientNode, InetSocketAddress local,
 			InetSocketAddress remote) {
 		this.simulation = simulation;
 		this.timeline = simulation.timeline();

@@ -25,7 +25,7 @@ final class SimulatedTransport implements Transport {
 
 	private static final int FIRST_EPHEMERAL_PORT = 32768;
 
-	private final Simulation simulation;
+	private final DefaultSimulation simulation;
 
 	private final Timeline timeline;
 
@@ -52,7 +52,7 @@ final class SimulatedTransport implements Transport {
 
 	private int waitingConnections;
 
-	SimulatedTransport(Simulation simulation, SimulatedNode node, TransportOptions options) {
+	SimulatedTransport(DefaultSimulation simulation, SimulatedNode node, TransportOptions options) {
 		this.simulation = simulation;
 		this.timeline = simulation.timeline();
 		this.node = node;

@@ -35,7 +35,7 @@ class DeterminismTests {
 
 	@Test
 	void aRestartedNodeGetsNewRandomNumbers() {
-		Simulation simulation = new Simulation(1);
+		Simulation simulation = Simulation.create(1);
 		TestNode first = TestNode.started(simulation);
 		List<String> before = drawsOf(simulation, first);
 		first.faults().crash();
@@ -45,13 +45,13 @@ class DeterminismTests {
 
 	@Test
 	void theScenarioHasItsOwnRandomness() {
-		assertThat(new Simulation(1).random("x").nextLong()).isEqualTo(new Simulation(1).random("x").nextLong())
-			.isNotEqualTo(new Simulation(1).random("y").nextLong())
-			.isNotEqualTo(new Simulation(2).random("x").nextLong());
+		assertThat(Simulation.create(1).random("x").nextLong()).isEqualTo(Simulation.create(1).random("x").nextLong())
+			.isNotEqualTo(Simulation.create(1).random("y").nextLong())
+			.isNotEqualTo(Simulation.create(2).random("x").nextLong());
 	}
 
 	private static long hashOfOnePacket(String text) {
-		Simulation simulation = new Simulation(5);
+		Simulation simulation = Simulation.create(5);
 		TestNode one = TestNode.started(simulation);
 		TestNode other = TestNode.started(simulation);
 		one.send(other, text);
@@ -61,7 +61,7 @@ class DeterminismTests {
 	}
 
 	private static List<String> draws(int nodes, int chatty) {
-		Simulation simulation = new Simulation(99);
+		Simulation simulation = Simulation.create(99);
 		List<TestNode> all = new ArrayList<>();
 		for (int index = 0; index < nodes; index++) {
 			all.add(TestNode.started(simulation));
@@ -81,7 +81,7 @@ class DeterminismTests {
 
 	/** Every kind of event and fault in one scenario. */
 	private static long chatter(long seed, int nodes) {
-		Simulation simulation = new Simulation(seed);
+		Simulation simulation = Simulation.create(seed);
 		simulation.network()
 			.conditions(LinkConditions.GOOD.withLoss(0.1)
 				.withDuplication(0.1)

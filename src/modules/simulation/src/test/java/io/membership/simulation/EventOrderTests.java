@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class EventOrderTests {
 
-	private final Simulation simulation = new Simulation(1);
+	private final Simulation simulation = Simulation.create(1);
 
 	private final TestNode node = TestNode.started(this.simulation);
 

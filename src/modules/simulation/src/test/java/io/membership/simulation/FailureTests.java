@@ -12,7 +12,7 @@ class FailureTests {
 
 	private static final Duration SECOND = Duration.ofSeconds(1);
 
-	private final Simulation simulation = new Simulation(4711);
+	private final Simulation simulation = Simulation.create(4711);
 
 	private final TestNode peer = TestNode.started(this.simulation);
 

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,7 +20,7 @@ class LifecycleTests {
 
 	private static final Duration SECOND = Duration.ofSeconds(1);
 
-	private final Simulation simulation = new Simulation(42);
+	private final InternalSimulation simulation = InternalSimulation.of(Simulation.create(42));
 
 	private final TestNode node = TestNode.started(this.simulation);
 
@@ -27,7 +28,7 @@ class LifecycleTests {
 
 	@Test
 	void addressesAreAssignedInOrder() {
-		Simulation other = new Simulation(1);
+		Simulation other = Simulation.create(1);
 		assertThat(other.nextAddress()).hasToString("/10.0.0.1:7946");
 		for (int index = 2; index < 256; index++) {
 			other.nextAddress();

@@ -19,7 +19,7 @@ class NetworkFaultsTests {
 
 	private static final int MANY = 2000;
 
-	private final Simulation simulation = new Simulation(42);
+	private final Simulation simulation = Simulation.create(42);
 
 	private final Network network = this.simulation.network();
 

@@ -16,7 +16,7 @@ class NodeFaultsTests {
 
 	private static final Duration SECOND = Duration.ofSeconds(1);
 
-	private final Simulation simulation = new Simulation(42);
+	private final Simulation simulation = Simulation.create(42);
 
 	private final TestNode node = TestNode.started(this.simulation);
 

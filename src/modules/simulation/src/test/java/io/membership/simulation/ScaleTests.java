@@ -21,7 +21,7 @@ class ScaleTests {
 
 	@Test
 	void aThousandNodesTalkForAMinute() {
-		Simulation simulation = new Simulation(1);
+		Simulation simulation = Simulation.create(1);
 		List<Chatter> nodes = new ArrayList<>();
 		for (int index = 0; index < NODES; index++) {
 			nodes.add(new Chatter(simulation));

@@ -17,7 +17,7 @@ class StreamTests {
 
 	private static final Duration LONG = Duration.ofMinutes(3);
 
-	private Simulation simulation = new Simulation(42);
+	private Simulation simulation = Simulation.create(42);
 
 	private TestNode client = TestNode.started(this.simulation);
 
@@ -410,7 +410,7 @@ class StreamTests {
 	}
 
 	private void restart(long seed) {
-		this.simulation = new Simulation(seed);
+		this.simulation = Simulation.create(seed);
 		this.client = TestNode.started(this.simulation);
 		this.server = TestNode.started(this.simulation);
 	}

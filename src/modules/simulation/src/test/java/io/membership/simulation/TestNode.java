@@ -17,6 +17,7 @@ import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.simulation.internal.InternalSimulation;
 import org.jspecify.annotations.Nullable;
 
 /** A node that writes down what happens to it. Its frames begin with their length. */
@@ -47,7 +48,7 @@ class TestNode implements TransportHandler {
 	TestNode(Simulation simulation, TransportOptions options) {
 		this.simulation = simulation;
 		try {
-			this.transport = simulation.transportFactory().bind(options);
+			this.transport = InternalSimulation.of(simulation).transportFactory().bind(options);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

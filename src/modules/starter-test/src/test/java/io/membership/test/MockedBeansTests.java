@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.membership.agent.internal.AgentLog;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
-import io.membership.catalog.ServiceDiscovery;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.Memberlist;
@@ -48,15 +49,6 @@ import static org.mockito.Mockito.mockingDetails;
 /** A test can replace what the application injects, and the starter runs as always. */
 class MockedBeansTests {
 
-	/** Packages of beans that applications do not inject. */
-	private static final Set<String> INTERNAL = Set.of("io.membership.agent.autoconfigure",
-			"io.membership.channel.autoconfigure", "io.membership.discovery",
-			"io.membership.discovery.internal.actuate", "io.membership.discovery.internal.registration",
-			"io.membership.discovery.internal.cloud", "io.membership.spring.event",
-			"io.membership.spring.internal.handler", "io.membership.jobs.internal.actuate", "io.membership.jobs.event",
-			"io.membership.jobs.internal.guard", "io.membership.spring.internal.lifecycle",
-			"io.membership.spring.internal.metrics", "io.membership.spring.observation");
-
 	@Nested
 	@SpringBootTest
 	@MockitoBean(types = { Cluster.class, ClusterTemplate.class, Memberlist.class, MemberlistConfig.class,
@@ -88,7 +80,9 @@ class MockedBeansTests {
 				.filter((type) -> !type.isAnnotationPresent(ConfigurationProperties.class)
 						&& !type.getSimpleName().matches(".*Runtimes?"))
 				.filter((type) -> Modifier.isPublic(type.getModifiers()))
-				.filter((type) -> !INTERNAL.contains(type.getPackageName()))
+				.filter((type) -> !type.getName().contains(".internal.") || Stream.of(type.getInterfaces())
+					.map(Class::getName)
+					.anyMatch((name) -> name.matches("io\\.membership\\.(?!.*internal).*")))
 				.filter((type) -> !type.getName().startsWith("io.membership.leadership.")
 						|| Leadership.class.isAssignableFrom(type))
 				.filter((type) -> !OperationInvokerAdvisor.class.isAssignableFrom(type)

@@ -3,7 +3,6 @@ package io.membership.test;
 import java.time.Duration;
 import java.util.List;
 
-import io.membership.agent.autoconfigure.AgentLifecycle;
 import io.membership.cluster.Cluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.jobs.Quorum;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.logging.LogLevel;
@@ -27,6 +27,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.TestPropertySource;
+import org.springframework.test.util.ReflectionTestUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,7 +45,8 @@ class TestDefaultsTests {
 		private MembershipProperties properties;
 
 		@Autowired
-		private AgentLifecycle agent;
+		@Qualifier("membershipAgentLifecycle")
+		private Object agent;
 
 		@Autowired
 		private Quorum quorum;
@@ -88,7 +90,7 @@ class TestDefaultsTests {
 		@Test
 		void waitsForNothing() {
 			assertThat(this.properties.waitForJoin()).isZero();
-			assertThat(this.agent.server()).isNull();
+			assertThat(ReflectionTestUtils.<Object>invokeMethod(this.agent, "server")).isNull();
 		}
 
 	}

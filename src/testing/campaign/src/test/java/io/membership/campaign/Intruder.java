@@ -18,6 +18,7 @@ import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.PacketCodec;
 import io.membership.internal.wire.StreamCodec;
 import io.membership.simulation.PacketOutcome;
+import io.membership.simulation.internal.InternalSimulation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +56,9 @@ final class Intruder implements TransportHandler {
 		this.streams = new StreamCodec(settings);
 		InetSocketAddress address = hit.swarm.simulation.nextAddress();
 		try {
-			this.transport = hit.swarm.simulation.transportFactory().bind(TransportOptions.of(address, TIMEOUT));
+			this.transport = InternalSimulation.of(hit.swarm.simulation)
+				.transportFactory()
+				.bind(TransportOptions.of(address, TIMEOUT));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-import io.membership.catalog.ServiceDiscovery;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.channel.ForgedMessages;
 import io.membership.channel.internal.topic.ForgedDirectMessages;
 import io.membership.internal.wire.Message;

@@ -13,7 +13,7 @@ import io.membership.MemberStatus;
 import io.membership.bus.internal.MessageChannel;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.CatalogInstance;
-import io.membership.catalog.ServiceDiscovery;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.channel.Channels;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;

@@ -15,6 +15,7 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.simulation.NodeFaults;
+import io.membership.simulation.internal.InternalSimulation;
 
 /**
  * Two members of another cluster in the same network, one of them at an address that a
@@ -37,10 +38,12 @@ final class Neighbours {
 	}
 
 	private Cluster start(String name, InetSocketAddress address) {
-		Cluster member = InternalCluster.create(ClusterConfig.of(MemberlistConfig.lan(name)
-			.withLabel("neighbours")
-			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()))),
-				this.swarm.simulation.transportFactory());
+		Cluster member = InternalCluster.create(
+				ClusterConfig.of(MemberlistConfig.lan(name)
+					.withLabel("neighbours")
+					.withNetwork((network) -> network.withBindAddress(address.getAddress())
+						.withBindPort(address.getPort()))),
+				InternalSimulation.of(this.swarm.simulation).transportFactory());
 		try {
 			member.start();
 		}

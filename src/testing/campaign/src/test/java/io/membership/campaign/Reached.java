@@ -5,9 +5,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-import io.membership.catalog.CatalogMetrics;
+import io.membership.catalog.internal.CatalogMetrics;
 import io.membership.channel.ChannelMetrics;
 import io.membership.channel.Channels;
+import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.InternalCluster;
@@ -32,7 +33,7 @@ final class Reached {
 		note(MemberlistMetrics.SuspicionOutcome.values(), gossip::suspicions);
 		MemberlistMetrics.dropReasons().forEach((reason) -> note("dropped " + reason, gossip.drops(reason)));
 		note(ClusterMetrics.Counter.values(), InternalCluster.of(life.cluster).metrics()::count);
-		note(TopicMetrics.Counter.values(), Channels.of(life.cluster).metrics()::count);
+		note(TopicMetrics.Counter.values(), InternalChannels.of(Channels.of(life.cluster)).metrics()::count);
 		note(CatalogMetrics.Counter.values(), life.services.metrics()::count);
 		@Nullable ChannelMetrics channel = life.services.metrics().channel();
 		if (channel != null) {

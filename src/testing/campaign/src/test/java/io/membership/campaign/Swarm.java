@@ -14,8 +14,8 @@ import io.membership.cluster.SerfEvent;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;
 import io.membership.simulation.Simulation;
-import io.membership.simulation.cluster.EventTimeline;
 import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.internal.EventTimeline;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster of one scenario, with its network, its faults and its checkers. */

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.bus.cache.CacheMeters;
+import io.membership.bus.internal.cache.CacheMeters;
 import io.membership.channel.internal.metrics.TopicMeters;
 import io.membership.discovery.internal.actuate.ServiceMeters;
 import io.membership.jobs.internal.actuate.JobMeters;

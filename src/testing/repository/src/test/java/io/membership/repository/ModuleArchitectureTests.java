@@ -50,10 +50,12 @@ class ModuleArchitectureTests {
 		.importPackages("io.membership");
 
 	@Test
-	void noModuleUsesTheInternalPackagesOfTheCore() {
+	void noModuleUsesThePartsOfTheProtocolLayers() {
 		noClasses().should()
 			.dependOnClassesThat()
-			.resideInAnyPackage("io.membership.gossip.internal..", "io.membership.cluster.internal..")
+			.resideInAnyPackage(
+					"io.membership.gossip.internal.[address|advice|context|delegate|diagnosis|node|probe|rules|send|state|sync|table]",
+					"io.membership.cluster.internal.[base|events|members|node|query]")
 			.check(classes);
 	}
 

@@ -25,8 +25,6 @@ import com.tngtech.archunit.core.importer.resolvers.SelectedClassResolverFromCla
  */
 public final class PublicApi {
 
-	private static final String INTERNAL = "io.membership.Internal";
-
 	/** In the documentation of the type: that of a member is indented. */
 	private static final Pattern SINCE = Pattern.compile("(?m)^ \\* @since \\d+\\.\\d+\\.\\d+$");
 
@@ -93,6 +91,10 @@ public final class PublicApi {
 				.stream()
 				.filter((shown) -> !isOffered(shown))
 				.forEach((shown) -> leaks.add(member.getFullName() + " shows " + shown.getName()))));
+		offered().forEach((type) -> Stream.concat(type.getSuperclass().stream(), type.getInterfaces().stream())
+			.flatMap((parent) -> parent.getAllInvolvedRawTypes().stream())
+			.filter((parent) -> !isOffered(parent))
+			.forEach((parent) -> leaks.add(type.getName() + " extends " + parent.getName())));
 		return leaks;
 	}
 
@@ -129,15 +131,13 @@ public final class PublicApi {
 		if (!base.getPackageName().startsWith("io.membership")) {
 			return true;
 		}
-		return base.getModifiers().contains(JavaModifier.PUBLIC) && !base.isAnnotatedWith(INTERNAL)
-				&& !base.getPackage().isAnnotatedWith(INTERNAL) && !base.getName().contains(".internal.")
+		return base.getModifiers().contains(JavaModifier.PUBLIC) && !base.getName().contains(".internal.")
 				&& base.getEnclosingClass().map(this::isOffered).orElse(true);
 	}
 
 	private static boolean isOffered(JavaClass type, JavaMember member) {
 		Set<JavaModifier> modifiers = member.getModifiers();
-		if (modifiers.contains(JavaModifier.SYNTHETIC) || modifiers.contains(JavaModifier.BRIDGE)
-				|| member.isAnnotatedWith(INTERNAL)) {
+		if (modifiers.contains(JavaModifier.SYNTHETIC) || modifiers.contains(JavaModifier.BRIDGE)) {
 			return false;
 		}
 		return modifiers.contains(JavaModifier.PUBLIC) || (modifiers.contains(JavaModifier.PROTECTED)

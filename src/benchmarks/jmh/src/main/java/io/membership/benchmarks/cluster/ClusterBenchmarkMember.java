@@ -21,8 +21,8 @@ final class ClusterBenchmarkMember extends MembershipMember {
 
 	ClusterBenchmarkMember(Reports cluster, int index, MemberlistConfig config, TransportFactory transports) {
 		super(cluster, index, config.name());
-		this.member = InternalCluster.create(ClusterConfig.of(config).withEvents((events) -> events.withQueueCapacity(MAILBOX)),
-				transports);
+		this.member = InternalCluster
+			.create(ClusterConfig.of(config).withEvents((events) -> events.withQueueCapacity(MAILBOX)), transports);
 		this.member.subscribe(this::happened);
 	}
 

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.channel.Channels;
+import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
@@ -43,7 +44,7 @@ final class MemberlistBenchmarkMember extends MembershipMember implements Topic.
 	protected void start() throws IOException {
 		this.memberlist.start();
 		this.memberlist.runtime()
-			.execute(() -> this.topic = Channels.of(this.memberlist)
+			.execute(() -> this.topic = InternalChannels.of(Channels.of(this.memberlist))
 				.topics()
 				.open("benchmark", Topic.Kind.MESSAGES, this));
 	}

@@ -78,7 +78,9 @@ final class MembershipPeer implements Peer {
 	}
 
 	private long sum(ToLongFunction<MemberlistMetrics> metric) {
-		return this.members.stream().mapToLong((member) -> metric.applyAsLong(InternalMemberlist.of(member.memberlist()).metrics())).sum();
+		return this.members.stream()
+			.mapToLong((member) -> metric.applyAsLong(InternalMemberlist.of(member.memberlist()).metrics()))
+			.sum();
 	}
 
 	@Override

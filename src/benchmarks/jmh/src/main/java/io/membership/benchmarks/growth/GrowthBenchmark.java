@@ -56,7 +56,7 @@ public final class GrowthBenchmark {
 
 	private final double heapBefore = liveHeap();
 
-	private final Simulation simulation = new Simulation(SEED);
+	private final Simulation simulation = Simulation.create(SEED);
 
 	private final Random random = new Random(SEED);
 

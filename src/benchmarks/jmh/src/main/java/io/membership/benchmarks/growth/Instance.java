@@ -13,8 +13,8 @@ import java.util.function.BiConsumer;
 import io.membership.ClusterMember;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.ServiceDefinition;
-import io.membership.catalog.ServiceDiscovery;
 import io.membership.catalog.ServiceRegistration;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.InternalCluster;
@@ -23,6 +23,7 @@ import io.membership.jobs.Coordination;
 import io.membership.jobs.Job;
 import io.membership.jobs.QuorumConfig;
 import io.membership.simulation.Simulation;
+import io.membership.simulation.internal.InternalSimulation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +73,7 @@ final class Instance {
 			.withSeeds((current) -> current.withAddresses(seeds));
 		this.cluster = InternalCluster.create(
 				ClusterConfig.of(variant.configure(config)).withTags(Map.of("role", service(number))),
-				simulation.transportFactory());
+				InternalSimulation.of(simulation).transportFactory());
 		this.cluster.subscribe(this::received);
 		try {
 			this.cluster.start();

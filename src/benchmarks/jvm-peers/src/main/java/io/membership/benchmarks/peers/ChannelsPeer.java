@@ -7,6 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import io.membership.benchmarks.cluster.Peer;
 import io.membership.benchmarks.cluster.Traffic;
 import io.membership.channel.Channels;
+import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.TopicMetrics.Counter;
 import io.membership.gossip.Membership;
@@ -23,7 +24,7 @@ abstract class ChannelsPeer implements Peer {
 
 	/** Includes a member in the counts. */
 	final void count(Membership member) {
-		this.metrics.add(Channels.of(member).metrics());
+		this.metrics.add(InternalChannels.of(Channels.of(member)).metrics());
 	}
 
 	@Override

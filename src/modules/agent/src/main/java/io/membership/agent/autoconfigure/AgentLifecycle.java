@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.Internal;
 import io.membership.agent.internal.AgentLog;
 import io.membership.agent.internal.RpcApplication;
 import io.membership.agent.internal.RpcServer;
@@ -21,8 +20,7 @@ import org.slf4j.LoggerFactory;
  * Starts the agent features (RPC server, event handlers) after the member, and stops them
  * before the member but after the web server.
  */
-@Internal
-public final class AgentLifecycle extends MembershipLifecycle {
+final class AgentLifecycle extends MembershipLifecycle {
 
 	/** Directly above the phase of the member. */
 	public static final int PHASE = MembershipTransportLifecycle.PHASE + 1;

@@ -38,7 +38,8 @@ final class RpcQueries {
 		QueryRequest request = request(body);
 		if (request.name().startsWith(DefaultQueryRequest.INTERNAL_PREFIX)
 				&& !(request.name().equals(PING) && request.payload().length == 0)) {
-			return RpcReply.error("Queries cannot contain the '" + DefaultQueryRequest.INTERNAL_PREFIX + "' prefix").now();
+			return RpcReply.error("Queries cannot contain the '" + DefaultQueryRequest.INTERNAL_PREFIX + "' prefix")
+				.now();
 		}
 		RpcServerConfig.Limits limits = this.context.config().limits();
 		if (this.running.size() >= limits.streams()) {

@@ -237,7 +237,8 @@ class SerfToolTests {
 		MemberlistConfig gossip = MemberlistConfig.local("java")
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
 			.withEncryption((encryption) -> encryption.withKeyring(keyring));
-		this.cluster = InternalCluster.create(ClusterConfig.of(gossip).withTags(Map.of("role", "app")), this.transports);
+		this.cluster = InternalCluster.create(ClusterConfig.of(gossip).withTags(Map.of("role", "app")),
+				this.transports);
 		this.cluster.subscribe(this::answer);
 		this.cluster.start();
 		this.open.add(this.cluster);

@@ -2,14 +2,14 @@ package io.membership.bus.autoconfigure;
 
 import java.util.Objects;
 
-import io.membership.bus.cache.CacheManagerPostProcessor;
-import io.membership.bus.cache.CacheMeters;
-import io.membership.bus.cache.ClusterCaches;
-import io.membership.bus.cache.ListedCacheMeterBinderProvider;
-import io.membership.bus.cache.MissedEvictionDetector;
 import io.membership.bus.internal.RemoteEventTypes;
 import io.membership.bus.internal.RemoteEvents;
 import io.membership.bus.internal.TransactionManagerPostProcessor;
+import io.membership.bus.internal.cache.CacheManagerPostProcessor;
+import io.membership.bus.internal.cache.CacheMeters;
+import io.membership.bus.internal.cache.DefaultClusterCaches;
+import io.membership.bus.internal.cache.ListedCacheMeterBinderProvider;
+import io.membership.bus.internal.cache.MissedEvictionDetector;
 import io.membership.bus.internal.properties.RemoteEventsProperties;
 import io.membership.cluster.Cluster;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
@@ -64,28 +64,28 @@ public final class MembershipRemoteEventsAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterCaches membershipClusterCaches(RemoteEventsProperties properties, Environment environment,
+	DefaultClusterCaches membershipClusterCaches(RemoteEventsProperties properties, Environment environment,
 			ObjectProvider<RemoteEvents> events) {
 		String scope = Objects.requireNonNullElse(properties.cacheScope(),
 				environment.getProperty("spring.application.name", "application"));
-		return new ClusterCaches(scope, properties.caches(), (event) -> events.getObject().send(event));
+		return new DefaultClusterCaches(scope, properties.caches(), (event) -> events.getObject().send(event));
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	MissedEvictionDetector membershipMissedEvictionDetector(ClusterRuntime runtime, ClusterCaches caches) {
+	MissedEvictionDetector membershipMissedEvictionDetector(ClusterRuntime runtime, DefaultClusterCaches caches) {
 		return new MissedEvictionDetector(runtime.cluster(), caches);
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	CacheMeters membershipCacheMeters(ClusterCaches caches, MembershipProperties properties) {
+	CacheMeters membershipCacheMeters(DefaultClusterCaches caches, MembershipProperties properties) {
 		return new CacheMeters(caches, ClusterNameTag.of(properties));
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	static CacheManagerPostProcessor membershipCacheManagerPostProcessor(ObjectProvider<ClusterCaches> caches) {
+	static CacheManagerPostProcessor membershipCacheManagerPostProcessor(ObjectProvider<DefaultClusterCaches> caches) {
 		return new CacheManagerPostProcessor(caches::getObject);
 	}
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.bus.ClusterRefreshEvent;
-import io.membership.bus.cache.ClusterCaches;
+import io.membership.bus.internal.cache.DefaultClusterCaches;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
@@ -28,7 +28,7 @@ final class RemoteEventPackages {
 			packages.addAll(AutoConfigurationPackages.get(beans));
 		}
 		packages.add(ClusterRefreshEvent.class.getName());
-		packages.add(ClusterCaches.class.getPackageName());
+		packages.add(DefaultClusterCaches.class.getPackageName());
 		return packages;
 	}
 

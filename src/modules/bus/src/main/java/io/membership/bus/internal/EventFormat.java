@@ -23,7 +23,12 @@ final class EventFormat {
 
 	/** This module's events, which an application's codec need not support. */
 	private static final Set<String> BUILT_IN = Set.of(ClusterRefreshEvent.class.getName(),
-			"io.membership.bus.cache.CacheEviction", "io.membership.bus.cache.EvictionsMissed");
+			"io.membership.bus.internal.cache.CacheEviction", "io.membership.bus.internal.cache.EvictionsMissed");
+
+	private static final String CACHE_PACKAGE = "io.membership.bus.internal.cache.";
+
+	/** Replaces that package on the wire, where names must not change. */
+	private static final String CACHE_PREFIX = "io.membership.bus.cache.";
 
 	private final Payloads json = new Payloads(new JacksonPayloadCodec());
 
@@ -40,7 +45,7 @@ final class EventFormat {
 			throw new IllegalArgumentException(
 					"A remote event of " + body.length + " bytes is over the limit of " + MAX_EVENT_BYTES + " bytes");
 		}
-		String type = event.getClass().getName();
+		String type = event.getClass().getName().replace(CACHE_PACKAGE, CACHE_PREFIX);
 		return new ByteWriter().text((TraceParent.orNull(traceParent) != null) ? type + " " + traceParent : type)
 			.raw(body)
 			.toByteArray();
@@ -54,7 +59,7 @@ final class EventFormat {
 	Decoded decode(byte[] message, RemoteEventTypes types) throws WireException {
 		ByteReader in = new ByteReader(message, 0);
 		String[] header = in.text(MAX_HEADER_BYTES).split(" ", 3);
-		Class<?> type = types.find(header[0]);
+		Class<?> type = types.find(header[0].replace(CACHE_PREFIX, CACHE_PACKAGE));
 		return new Decoded(header[0], (type != null) ? payloads(type).decodeRequired(in.rest(), type) : null,
 				(header.length > 1) ? TraceParent.orNull(header[1]) : null);
 	}

@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 import io.membership.channel.Channels;
+import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.internal.InternalCluster;
@@ -45,8 +46,8 @@ public final class MessageChannel {
 				2L * Topic.MAX_MESSAGE_BYTES);
 		this.mailbox = new Mailbox<>(receiver.getClass().getName(),
 				(delivery) -> this.losses.deliver(delivery, receiver), (work) -> this.runtime.blocking().execute(work),
-				new Mailbox.Limits(WAITING_MESSAGES, bytes), this.losses, InternalCluster.of(cluster).metrics().listeners(),
-				this.runtime::nanoTime);
+				new Mailbox.Limits(WAITING_MESSAGES, bytes), this.losses,
+				InternalCluster.of(cluster).metrics().listeners(), this.runtime::nanoTime);
 		this.mailbox.pause();
 		this.outbox = new Outbox(cluster);
 	}
@@ -61,8 +62,8 @@ public final class MessageChannel {
 	public static MessageChannel open(String name, Cluster cluster, Receiver receiver) {
 		MessageChannel channel = new MessageChannel(cluster, receiver);
 		Topic.Listener listener = channel.new Listener();
-		channel.runtime
-			.execute(() -> channel.outbox.open(Channels.of(cluster).topics().open(name, Topic.Kind.EVENTS, listener)));
+		channel.runtime.execute(() -> channel.outbox
+			.open(InternalChannels.of(Channels.of(cluster)).topics().open(name, Topic.Kind.EVENTS, listener)));
 		cluster.whenShutDown(channel.outbox::abandon);
 		return channel;
 	}

@@ -9,6 +9,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.membership.channel.Channels;
+import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.internal.InternalCluster;
@@ -70,7 +71,7 @@ final class Outbox {
 	Outbox(Cluster cluster) {
 		this.runtime = InternalCluster.of(cluster).runtime();
 		this.contact = new FirstContact(cluster);
-		this.backlog = Channels.of(cluster).topics().backlog();
+		this.backlog = InternalChannels.of(Channels.of(cluster)).topics().backlog();
 	}
 
 	/** Sets the topic, on the event loop and before any other task of this outbox. */

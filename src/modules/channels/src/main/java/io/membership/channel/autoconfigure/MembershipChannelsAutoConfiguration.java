@@ -1,6 +1,7 @@
 package io.membership.channel.autoconfigure;
 
 import io.membership.channel.Channels;
+import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.metrics.TopicMeters;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.context.ClusterRuntime;
@@ -24,7 +25,7 @@ public final class MembershipChannelsAutoConfiguration {
 	@Bean
 	@Lazy(false)
 	TopicMeters membershipTopicMeters(ClusterRuntime runtime) {
-		return new TopicMeters(Channels.of(runtime.node().membership()).metrics(),
+		return new TopicMeters(InternalChannels.of(Channels.of(runtime.node().membership())).metrics(),
 				ClusterNameTag.of(runtime.properties()));
 	}
 

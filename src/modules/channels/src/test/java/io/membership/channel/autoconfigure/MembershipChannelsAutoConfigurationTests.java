@@ -26,8 +26,9 @@ class MembershipChannelsAutoConfigurationTests {
 			.properties("membership.bind-address=127.0.0.1", "membership.bind-port=0", "spring.main.banner-mode=off")
 			.run()) {
 			Memberlist member = context.getBean(Memberlist.class);
-			eventually(
-					() -> assertThat(((DefaultMember) member.localMember()).state().extensions() & Message.Alive.CHANNELS).isNotZero());
+			eventually(() -> assertThat(
+					((DefaultMember) member.localMember()).state().extensions() & Message.Alive.CHANNELS)
+				.isNotZero());
 			assertThat(member.localMember().incarnation()).isOne();
 		}
 	}

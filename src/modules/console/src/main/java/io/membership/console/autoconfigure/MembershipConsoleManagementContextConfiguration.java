@@ -1,6 +1,5 @@
 package io.membership.console.autoconfigure;
 
-import io.membership.Internal;
 import io.membership.console.internal.actuate.ClusterConsoleEndpoint;
 import io.membership.console.internal.history.HistoryLifecycle;
 import io.membership.console.internal.web.ConsoleFilter;
@@ -27,10 +26,11 @@ import org.springframework.web.server.WebFilter;
 /**
  * Registers the console and event stream filters in the management context, which may run
  * on a separate port.
+ *
+ * @since 0.1.0
  */
-@Internal
 @ManagementContextConfiguration(proxyBeanMethods = false)
-public class MembershipConsoleManagementContextConfiguration {
+public final class MembershipConsoleManagementContextConfiguration {
 
 	private static final String CONSOLE = "clusterconsole";
 

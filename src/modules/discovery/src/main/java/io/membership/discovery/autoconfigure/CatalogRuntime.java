@@ -2,9 +2,8 @@ package io.membership.discovery.autoconfigure;
 
 import java.util.function.Supplier;
 
-import io.membership.Internal;
 import io.membership.catalog.LocalServices;
-import io.membership.catalog.ServiceDiscovery;
+import io.membership.catalog.internal.ServiceDiscovery;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 
@@ -17,8 +16,6 @@ import org.springframework.aop.framework.AopInfrastructureBean;
  * @param local supplies the services of the local member; lazily, because an application
  * may define them as a bean that depends on {@code discovery}
  */
-@Internal
-public record CatalogRuntime(ServiceDiscovery discovery,
-		Supplier<LocalServices> local) implements AopInfrastructureBean {
+record CatalogRuntime(ServiceDiscovery discovery, Supplier<LocalServices> local) implements AopInfrastructureBean {
 
 }

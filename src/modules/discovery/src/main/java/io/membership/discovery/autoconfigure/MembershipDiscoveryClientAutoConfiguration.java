@@ -2,14 +2,15 @@ package io.membership.discovery.autoconfigure;
 
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
+import io.membership.discovery.cloud.MembershipRegistration;
+import io.membership.discovery.cloud.MembershipServiceRegistry;
 import io.membership.discovery.internal.cloud.CatalogHeartbeat;
+import io.membership.discovery.internal.cloud.DefaultMembershipRegistration;
 import io.membership.discovery.internal.cloud.InstanceListSupplierPostProcessor;
 import io.membership.discovery.internal.cloud.LoadBalancerCacheEviction;
 import io.membership.discovery.internal.cloud.MembershipAutoServiceRegistration;
 import io.membership.discovery.internal.cloud.MembershipDiscoveryClient;
 import io.membership.discovery.internal.cloud.MembershipReactiveDiscoveryClient;
-import io.membership.discovery.internal.cloud.MembershipRegistration;
-import io.membership.discovery.internal.cloud.MembershipServiceRegistry;
 import io.membership.discovery.internal.cloud.NoLoadBalancerCache;
 import io.membership.discovery.internal.cloud.RegistrationRefresher;
 import io.membership.discovery.internal.cloud.RoundTrips;
@@ -113,7 +114,7 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 		@ConditionalOnMissingBean
 		@ConditionalOnBean(ApplicationService.class)
 		MembershipRegistration membershipRegistration(ApplicationService service, ClusterRuntime runtime) {
-			return new MembershipRegistration(service::registration, service.overrides(), runtime.node());
+			return new DefaultMembershipRegistration(service::registration, service.overrides(), runtime.node());
 		}
 
 		@Bean

@@ -1,6 +1,6 @@
 package io.membership.discovery.autoconfigure;
 
-import io.membership.discovery.internal.cloud.MembershipServiceRegistry;
+import io.membership.discovery.cloud.MembershipServiceRegistry;
 import io.membership.discovery.internal.cloud.ServiceRegistryEndpointWebExtension;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;

@@ -3,7 +3,7 @@ package io.membership.discovery.autoconfigure;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
-import io.membership.catalog.ServiceDiscovery;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.cluster.Cluster;
 import io.membership.discovery.internal.event.ServiceEventPublisher;
 import io.membership.discovery.internal.properties.MembershipServicesProperties;

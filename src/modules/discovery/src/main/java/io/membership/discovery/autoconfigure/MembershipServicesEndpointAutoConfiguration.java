@@ -1,6 +1,6 @@
 package io.membership.discovery.autoconfigure;
 
-import io.membership.catalog.ServiceDiscovery;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.discovery.internal.actuate.ClusterServicesEndpoint;
 import io.membership.discovery.internal.actuate.ClusterServicesEndpointWebExtension;
 

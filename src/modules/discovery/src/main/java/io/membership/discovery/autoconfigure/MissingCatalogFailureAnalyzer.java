@@ -5,7 +5,7 @@ import java.util.Set;
 
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
-import io.membership.catalog.ServiceDiscovery;
+import io.membership.catalog.internal.ServiceDiscovery;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;

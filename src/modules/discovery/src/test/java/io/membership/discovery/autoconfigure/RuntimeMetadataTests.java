@@ -9,8 +9,9 @@ import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceRegistration;
-import io.membership.discovery.internal.cloud.MembershipRegistration;
-import io.membership.discovery.internal.cloud.MembershipServiceRegistry;
+import io.membership.discovery.cloud.MembershipRegistration;
+import io.membership.discovery.cloud.MembershipServiceRegistry;
+import io.membership.discovery.internal.cloud.DefaultMembershipRegistration;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.context.ClusterRuntime;
 import org.junit.jupiter.api.Test;
@@ -76,7 +77,7 @@ class RuntimeMetadataTests {
 	@Test
 	void anAdditionalRegistrationPublishesItsChangesToo() {
 		this.runner.withPropertyValues(PREFIX + "enabled=false").run((context) -> {
-			MembershipRegistration registration = new MembershipRegistration(
+			MembershipRegistration registration = new DefaultMembershipRegistration(
 					() -> ServiceRegistration.of(ServiceDefinition.of("stock", 80)),
 					context.getBean(ClusterRuntime.class).node());
 			registration.getMetadata().put("a", "1");

@@ -2,6 +2,7 @@ package io.membership.jobs.autoconfigure;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.jobs.internal.JobsRuntime;
 import io.membership.spring.internal.lifecycle.MembershipLifecycle;
 import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
 

@@ -5,6 +5,7 @@ import io.membership.jobs.OnOwner;
 import io.membership.jobs.Owners;
 import io.membership.jobs.Quorum;
 import io.membership.jobs.QuorumConfig;
+import io.membership.jobs.internal.JobsRuntime;
 import io.membership.jobs.internal.actuate.JobMeters;
 import io.membership.jobs.internal.actuate.JobsEndpointContributor;
 import io.membership.jobs.internal.actuate.QuorumHealthIndicator;

@@ -12,7 +12,8 @@ import org.springframework.context.ApplicationEvent;
  *
  * @since 0.1.0
  */
-public abstract sealed class CoordinationApplicationEvent extends ApplicationEvent implements ModuleEvent
+@ModuleEvent
+public abstract sealed class CoordinationApplicationEvent extends ApplicationEvent
 		permits QuorumLostEvent, QuorumRestoredEvent, ClusterSplitEvent, ClusterMergedEvent, OwnersChangedEvent {
 
 	CoordinationApplicationEvent(Object source) {

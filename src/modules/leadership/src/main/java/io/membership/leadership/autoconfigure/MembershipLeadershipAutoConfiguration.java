@@ -10,7 +10,7 @@ import io.membership.ConfigException;
 import io.membership.cluster.Cluster;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
-import io.membership.jobs.autoconfigure.JobsRuntime;
+import io.membership.jobs.internal.JobsRuntime;
 import io.membership.jobs.internal.guard.GuardPostProcessor;
 import io.membership.leadership.LeaderElected;
 import io.membership.leadership.Leadership;
@@ -153,7 +153,8 @@ public final class MembershipLeadershipAutoConfiguration {
 	@ConditionalOnMissingBean
 	SessionKeeper membershipSessionKeeper(VoterConnection connection) {
 		new LeadershipSettings(this.properties);
-		Optional<MemberlistMetrics> metrics = this.cluster.map((member) -> InternalMemberlist.of(member.memberlist()).metrics());
+		Optional<MemberlistMetrics> metrics = this.cluster
+			.map((member) -> InternalMemberlist.of(member.memberlist()).metrics());
 		LeaseClock clock = new LeaseClock(System::nanoTime, System::currentTimeMillis,
 				() -> metrics.map(MemberlistMetrics::totalStallNanos).orElse(0L));
 		return new SessionKeeper(connection, clock, this::name, this.properties.lease(), this.properties.lockDelay());

@@ -22,6 +22,9 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.simulation.Simulation;
 import io.membership.simulation.SimulationException;
+import io.membership.simulation.internal.Descriptions;
+import io.membership.simulation.internal.EventTimeline;
+import io.membership.simulation.internal.InternalSimulation;
 
 /**
  * A cluster in virtual time, for tests of what an application does when members join,
@@ -57,8 +60,6 @@ public final class SimulatedCluster {
 
 	private final Simulation simulation;
 
-	private final TransportFactory transports;
-
 	private final boolean plain;
 
 	private final IntFunction<String> names;
@@ -72,8 +73,7 @@ public final class SimulatedCluster {
 	private final Agreement agreement = new Agreement();
 
 	private SimulatedCluster(Builder builder) {
-		this.simulation = new Simulation(builder.seed);
-		this.transports = builder.transports.apply(this.simulation.transportFactory());
+		this.simulation = Simulation.create(builder.seed);
 		this.plain = builder.plain;
 		this.names = builder.names;
 		this.settings = builder.settings;
@@ -158,7 +158,7 @@ public final class SimulatedCluster {
 	}
 
 	TransportFactory transports() {
-		return this.transports;
+		return InternalSimulation.of(this.simulation).transportFactory();
 	}
 
 	/**
@@ -444,8 +444,6 @@ public final class SimulatedCluster {
 
 		private IntFunction<String> names = (number) -> "member-" + number;
 
-		private UnaryOperator<TransportFactory> transports = (factory) -> factory;
-
 		private Builder(int members) {
 			this.members = members;
 		}
@@ -499,16 +497,6 @@ public final class SimulatedCluster {
 		 */
 		public Builder names(IntFunction<String> naming) {
 			this.names = naming;
-			return this;
-		}
-
-		/**
-		 * Decorates the simulated transports, for example to inject a custom fault.
-		 * @param decorator wraps the transport factory that all members use
-		 * @return this description
-		 */
-		public Builder transports(UnaryOperator<TransportFactory> decorator) {
-			this.transports = decorator;
 			return this;
 		}
 

@@ -38,6 +38,7 @@ import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.UserDelegate;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.simulation.NodeFaults;
+import io.membership.simulation.internal.Descriptions;
 import org.jspecify.annotations.Nullable;
 
 /**

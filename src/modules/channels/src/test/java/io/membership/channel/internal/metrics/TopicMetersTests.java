@@ -3,6 +3,7 @@ package io.membership.channel.internal.metrics;
 import java.time.Duration;
 
 import io.membership.channel.Channels;
+import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -42,7 +43,7 @@ class TopicMetersTests {
 			given(listener.isReady()).willReturn(true);
 			Channels channels = Channels.of(member.memberlist());
 			InternalMemberlist.of(member.memberlist()).runtime().execute(() -> {
-				Topic opened = channels.topics().open("test", Topic.Kind.EVENTS, listener);
+				Topic opened = InternalChannels.of(channels).topics().open("test", Topic.Kind.EVENTS, listener);
 				this.topic = (member == this.sender) ? opened : this.topic;
 			});
 		}
@@ -99,7 +100,7 @@ class TopicMetersTests {
 
 	private static double value(SimulatedMember member, String name, Tags tags) {
 		MeterRegistry registry = new SimpleMeterRegistry();
-		new TopicMeters(Channels.of(member.memberlist()).metrics(), Tags.empty()).bindTo(registry);
+		new TopicMeters(InternalChannels.of(Channels.of(member.memberlist())).metrics(), Tags.empty()).bindTo(registry);
 		return registry.get(name).tags(tags).functionCounter().count();
 	}
 

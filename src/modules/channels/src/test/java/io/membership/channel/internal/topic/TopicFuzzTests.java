@@ -27,6 +27,7 @@ import io.membership.internal.wire.ByteWriter;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.WireException;
 import io.membership.simulation.Simulation;
+import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
 import org.junit.jupiter.api.Test;
@@ -145,7 +146,7 @@ class TopicFuzzTests {
 	/** Three members on one event loop, of which the first sends the real messages. */
 	private static final class World {
 
-		private final Simulation simulation = new Simulation(1);
+		private final InternalSimulation simulation = InternalSimulation.of(Simulation.create(1));
 
 		private final NodeRuntime runtime;
 

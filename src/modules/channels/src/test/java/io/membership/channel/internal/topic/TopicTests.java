@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import ch.qos.logback.classic.Level;
 import io.membership.channel.Channels;
 import io.membership.channel.Intruder;
+import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.TopicMetrics.Counter;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
@@ -302,8 +303,9 @@ class TopicTests {
 		long before = this.cluster.simulation().network().traffic().packetsSent();
 		this.cluster.advance(Duration.ofSeconds(10));
 		assertThat(this.cluster.simulation().network().traffic().packetsSent() - before).isLessThanOrEqualTo(20 * 21);
-		assertThat(this.endpoints).allSatisfy(
-				(each) -> assertThat(InternalMemberlist.of(each.member.memberlist()).metrics().memoryUsed()).isLessThanOrEqualTo(memory));
+		assertThat(this.endpoints)
+			.allSatisfy((each) -> assertThat(InternalMemberlist.of(each.member.memberlist()).metrics().memoryUsed())
+				.isLessThanOrEqualTo(memory));
 	}
 
 	@Test
@@ -393,7 +395,7 @@ class TopicTests {
 			this.member = member;
 			InternalMemberlist.of(member.memberlist())
 				.runtime()
-				.execute(() -> this.topic = Channels.of(member.memberlist())
+				.execute(() -> this.topic = InternalChannels.of(Channels.of(member.memberlist()))
 					.topics()
 					.open("test", Topic.Kind.MESSAGES, this));
 		}
@@ -412,7 +414,9 @@ class TopicTests {
 
 		CompletableFuture<Void> flush() {
 			CompletableFuture<Void> flushed = new CompletableFuture<>();
-			InternalMemberlist.of(this.member.memberlist()).runtime().execute(() -> this.topic.flush(() -> flushed.complete(null)));
+			InternalMemberlist.of(this.member.memberlist())
+				.runtime()
+				.execute(() -> this.topic.flush(() -> flushed.complete(null)));
 			return flushed;
 		}
 
@@ -421,7 +425,7 @@ class TopicTests {
 		}
 
 		long count(Counter counter) {
-			return Channels.of(this.member.memberlist()).metrics().count(counter);
+			return InternalChannels.of(Channels.of(this.member.memberlist())).metrics().count(counter);
 		}
 
 		@Override

@@ -52,7 +52,8 @@ class AgreementCheckTests {
 			this.check.read();
 		}
 		this.cluster.advance(Duration.ofMinutes(1));
-		assertThat(InternalCluster.of(this.other.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES)).isEqualTo(before + 1);
+		assertThat(InternalCluster.of(this.other.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES))
+			.isEqualTo(before + 1);
 		assertThat(this.check.read()).as("an expired result").isNull();
 	}
 
@@ -104,8 +105,8 @@ class AgreementCheckTests {
 
 	/** Returns the local member, except that a test decides what the other replies. */
 	private Cluster tampered() {
-		return (Cluster) Proxy.newProxyInstance(Cluster.class.getClassLoader(), new Class<?>[] { InternalCluster.class },
-				(proxy, method, arguments) -> {
+		return (Cluster) Proxy.newProxyInstance(Cluster.class.getClassLoader(),
+				new Class<?>[] { InternalCluster.class }, (proxy, method, arguments) -> {
 					Object result = method.invoke(this.self.cluster(), arguments);
 					return (result instanceof PendingQuery query)
 							? Proxy

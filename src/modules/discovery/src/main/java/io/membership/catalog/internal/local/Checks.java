@@ -7,10 +7,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-import io.membership.catalog.CatalogMetrics.Counter;
 import io.membership.catalog.CheckDefinition;
 import io.membership.catalog.CheckResult;
 import io.membership.catalog.HealthStatus;
+import io.membership.catalog.internal.CatalogMetrics.Counter;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.LimitedExecutor;
 import io.membership.internal.runtime.NodeRuntime;

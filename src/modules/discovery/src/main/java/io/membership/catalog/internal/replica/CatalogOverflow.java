@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-import io.membership.catalog.CatalogMetrics.Counter;
+import io.membership.catalog.internal.CatalogMetrics.Counter;
 import io.membership.channel.StateChannel;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.RateLimit;

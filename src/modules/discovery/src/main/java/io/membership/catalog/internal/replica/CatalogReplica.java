@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
 import io.membership.catalog.CatalogConfig;
-import io.membership.catalog.CatalogMetrics.Counter;
 import io.membership.catalog.ServiceEntry;
+import io.membership.catalog.internal.CatalogMetrics.Counter;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.internal.MemberDetails;

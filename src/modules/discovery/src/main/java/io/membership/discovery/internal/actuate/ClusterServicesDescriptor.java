@@ -13,8 +13,8 @@ import io.membership.catalog.HealthStatus;
 import io.membership.catalog.LocalService;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
-import io.membership.catalog.ServiceDiscovery;
-import io.membership.catalog.StateSyncer;
+import io.membership.catalog.internal.ServiceDiscovery;
+import io.membership.catalog.internal.StateSyncer;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

@@ -3,10 +3,10 @@ package io.membership.discovery.internal.actuate;
 import java.time.Duration;
 import java.util.List;
 
-import io.membership.catalog.CatalogMetrics;
-import io.membership.catalog.CatalogMetrics.SyncKind;
-import io.membership.catalog.CatalogMetrics.SyncOutcome;
 import io.membership.catalog.HealthStatus;
+import io.membership.catalog.internal.CatalogMetrics;
+import io.membership.catalog.internal.CatalogMetrics.SyncKind;
+import io.membership.catalog.internal.CatalogMetrics.SyncOutcome;
 import io.membership.spring.internal.metrics.MeterDefinition;
 import io.membership.spring.internal.metrics.MeterRegistrar;
 import io.membership.spring.internal.metrics.MeterTag;

@@ -2,6 +2,7 @@ package io.membership.discovery.internal.cloud;
 
 import java.util.List;
 
+import io.membership.discovery.cloud.MembershipRegistration;
 import io.membership.discovery.internal.registration.ApplicationService;
 import io.membership.discovery.internal.registration.ServiceRegistrar;
 

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.membership.discovery.cloud.MembershipRegistration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-import io.membership.catalog.ServiceDiscovery;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.discovery.internal.event.ServiceEventPublisher;
 import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.lifecycle.MembershipJoinException;

@@ -12,6 +12,8 @@ import io.membership.catalog.Maintenance;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceRegistration;
 import io.membership.discovery.Members;
+import io.membership.discovery.cloud.MembershipRegistration;
+import io.membership.discovery.cloud.MembershipServiceRegistry;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.InternalMemberlist;
@@ -38,7 +40,7 @@ class MembershipServiceRegistryTests {
 	private final ServiceRegistration service = ServiceRegistration
 		.of(ServiceDefinition.of("stock", 8080).withId("stock-1"));
 
-	private final MembershipRegistration registration = new MembershipRegistration(() -> this.service,
+	private final MembershipRegistration registration = new DefaultMembershipRegistration(() -> this.service,
 			new LocalNode(this.memberlist));
 
 	@Test
@@ -53,7 +55,7 @@ class MembershipServiceRegistryTests {
 	@Test
 	void anAddressThatNoCallerCanUseIsRefused() {
 		ServiceDefinition unusable = new ServiceDefinition("stock-1", "stock", "stock_1", 8080, List.of(), Map.of());
-		MembershipRegistration own = new MembershipRegistration(() -> ServiceRegistration.of(unusable),
+		MembershipRegistration own = new DefaultMembershipRegistration(() -> ServiceRegistration.of(unusable),
 				new LocalNode(this.memberlist));
 		assertThatIllegalArgumentException().isThrownBy(() -> this.registry.register(own))
 			.withMessageContaining("'stock_1' cannot be the host of a URL");
@@ -73,7 +75,7 @@ class MembershipServiceRegistryTests {
 	void aRegistrationIsTheInstanceThatTheOtherMembersFind() {
 		ServiceDefinition tagged = new ServiceDefinition("stock-1", "stock", "10.0.0.1", 8080, List.of("blue"),
 				Map.of());
-		MembershipRegistration own = new MembershipRegistration(() -> ServiceRegistration.of(tagged),
+		MembershipRegistration own = new DefaultMembershipRegistration(() -> ServiceRegistration.of(tagged),
 				new LocalNode(this.memberlist));
 		MembershipServiceInstance found = MembershipServiceInstance
 			.of(new CatalogInstance("self", tagged, HealthStatus.PASSING, false));

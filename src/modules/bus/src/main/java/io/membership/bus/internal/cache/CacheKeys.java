@@ -1,0 +1,289 @@
+package io.membership.bus.internal.cache;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Currency;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.util.Assert;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Encodes cache keys as lists of strings: the name of a type, followed by either the
+ * value or the number of elements and the elements. Decoding never loads a class. It
+ * creates only records and enums that this member has {@linkplain #learn used} in a key
+ * itself. Thread-safe.
+ */
+final class CacheKeys {
+
+	private static final int MAX_CHARS = 64 * 1024;
+
+	private static final int MAX_DEPTH = 16;
+
+	/** Arithmetic on a number such as 1E+999999999 would take hours. */
+	private static final int MAX_SCALE = 10_000;
+
+	private static final String NULL = "null";
+
+	private static final List<Type> BUILT_IN = List.of(value(String.class, (text) -> text),
+			value(Long.class, Long::valueOf), value(Integer.class, Integer::valueOf),
+			value(Short.class, Short::valueOf), value(Byte.class, Byte::valueOf), value(Double.class, Double::valueOf),
+			value(Float.class, Float::valueOf), value(Boolean.class, Boolean::valueOf),
+			value(Character.class, (text) -> text.charAt(0)), value(UUID.class, UUID::fromString),
+			value(BigInteger.class, BigInteger::new), value(BigDecimal.class, CacheKeys::decimal),
+			value(URI.class, URI::create), value(Currency.class, Currency::getInstance),
+			new Value("Locale", Locale.class, (locale) -> ((Locale) locale).toLanguageTag(), Locale::forLanguageTag),
+			value(Instant.class, Instant::parse), value(LocalDate.class, LocalDate::parse),
+			value(LocalTime.class, LocalTime::parse), value(LocalDateTime.class, LocalDateTime::parse),
+			value(OffsetTime.class, OffsetTime::parse), value(OffsetDateTime.class, OffsetDateTime::parse),
+			value(ZonedDateTime.class, ZonedDateTime::parse), value(Duration.class, Duration::parse),
+			value(Period.class, Period::parse), value(Year.class, (text) -> Year.of(Integer.parseInt(text))),
+			value(YearMonth.class, YearMonth::parse), value(MonthDay.class, MonthDay::parse),
+			value(ZoneId.class, ZoneId::of),
+			new Composite("SimpleKey", SimpleKey.class, parameters(), (parts) -> new SimpleKey(parts.toArray())),
+			new Composite("List", List.class, (list) -> (List<?>) list, (parts) -> parts),
+			new Composite("Set", Set.class, (set) -> (Set<?>) set, LinkedHashSet::new),
+			new Composite("Map", Map.class, CacheKeys::keysAndValues, CacheKeys::map),
+			new Composite("Optional", Optional.class, (optional) -> ((Optional<?>) optional).stream().toList(),
+					(parts) -> parts.stream().findFirst()));
+
+	private final Map<Class<?>, Optional<Type>> byClass = new ConcurrentHashMap<>();
+
+	private final Map<String, Type> byName = new ConcurrentHashMap<>(
+			BUILT_IN.stream().collect(Collectors.toMap(Type::name, (type) -> type)));
+
+	/** Allows the records and enums of a locally used key to be decoded. */
+	void learn(Object key) {
+		learn(key, 0);
+	}
+
+	private void learn(@Nullable Object key, int depth) {
+		if (key != null && depth <= MAX_DEPTH && typeOf(key) instanceof Composite composite) {
+			for (Object part : composite.split().apply(key)) {
+				learn(part, depth + 1);
+			}
+		}
+	}
+
+	/**
+	 * Encodes a key.
+	 * @param key the key
+	 * @return the encoded key
+	 * @throws IllegalArgumentException if it cannot be decoded to an equal key
+	 */
+	List<String> encode(Object key) {
+		List<String> out = new ArrayList<>();
+		write(key, out, 0);
+		Assert.isTrue(key.equals(decode(out)), () -> "a copy of " + key.getClass().getName() + " is not equal to it");
+		return out;
+	}
+
+	private void write(@Nullable Object key, List<String> out, int depth) {
+		Assert.isTrue(depth <= MAX_DEPTH && out.size() <= MAX_CHARS, "the key is too large");
+		if (key == null) {
+			out.add(NULL);
+			return;
+		}
+		Type type = typeOf(key);
+		if (type instanceof Value value) {
+			out.add(value.name());
+			out.add(value.format().apply(key));
+		}
+		else if (type instanceof Composite composite) {
+			Collection<?> parts = composite.split().apply(key);
+			out.add(composite.name());
+			out.add(Integer.toString(parts.size()));
+			parts.forEach((part) -> write(part, out, depth + 1));
+		}
+		else {
+			throw new IllegalArgumentException(key.getClass().getName() + " is not supported in a key");
+		}
+	}
+
+	/**
+	 * Decodes a key.
+	 * @param encoded the encoded key (untrusted)
+	 * @return the key
+	 * @throws IllegalArgumentException if it is malformed or contains an unknown type
+	 */
+	Object decode(List<String> encoded) {
+		try {
+			Assert.isTrue(encoded.stream().mapToLong((text) -> text.length() + 1L).sum() <= MAX_CHARS,
+					"the key is too large");
+			Iterator<String> in = encoded.iterator();
+			Object key = Objects.requireNonNull(read(in, 0));
+			Assert.isTrue(!in.hasNext(), "the key is malformed");
+			return key;
+		}
+		catch (RuntimeException ex) {
+			throw (ex instanceof IllegalArgumentException illegal) ? illegal
+					: new IllegalArgumentException("the key is malformed", ex);
+		}
+	}
+
+	private @Nullable Object read(Iterator<String> in, int depth) {
+		Assert.isTrue(depth <= MAX_DEPTH, "the key is too large");
+		String name = in.next();
+		if (name.equals(NULL)) {
+			return null;
+		}
+		Type type = this.byName.get(name);
+		if (type instanceof Value value) {
+			return value.parse().apply(in.next());
+		}
+		if (type instanceof Composite composite) {
+			List<@Nullable Object> parts = new ArrayList<>();
+			for (int left = Integer.parseInt(in.next()); left > 0; left--) {
+				parts.add(read(in, depth + 1));
+			}
+			return composite.join().apply(parts);
+		}
+		throw new IllegalArgumentException("this member has not used the type " + name + " in a key");
+	}
+
+	private @Nullable Type typeOf(Object key) {
+		Class<?> type = (key instanceof Enum<?> constant) ? constant.getDeclaringClass() : key.getClass();
+		Optional<Type> known = this.byClass.get(type);
+		if (known == null) {
+			known = describe(type);
+			known.ifPresent((found) -> this.byName.put(found.name(), found));
+			this.byClass.put(type, known);
+		}
+		return known.orElse(null);
+	}
+
+	private static Optional<Type> describe(Class<?> type) {
+		if (type.isEnum()) {
+			Map<String, Object> constants = Arrays.stream(type.getEnumConstants())
+				.collect(Collectors.toMap(CacheKeys::constantName, (constant) -> constant));
+			return Optional.of(new Value("enum " + type.getName(), type, CacheKeys::constantName,
+					(name) -> Objects.requireNonNull(constants.get(name))));
+		}
+		return type.isRecord() ? describeRecord(type)
+				: BUILT_IN.stream().filter((known) -> known.type().isAssignableFrom(type)).findFirst();
+	}
+
+	/** The name lists the components, so that another version is an unknown type. */
+	private static Optional<Type> describeRecord(Class<?> type) {
+		try {
+			List<RecordComponent> components = List.of(type.getRecordComponents());
+			List<Field> fields = components.stream().map((component) -> field(type, component.getName())).toList();
+			Constructor<?> constructor = ReflectionUtils.accessibleConstructor(type,
+					fields.stream().map(Field::getType).toArray(Class<?>[]::new));
+			String name = fields.stream()
+				.map((field) -> field.getType().getSimpleName() + " " + field.getName())
+				.collect(Collectors.joining(",", type.getName() + "(", ")"));
+			return Optional.of(new Composite(name, type,
+					(key) -> fields.stream().map((field) -> ReflectionUtils.getField(field, key)).toList(),
+					(parts) -> create(constructor, parts)));
+		}
+		catch (NoSuchMethodException | RuntimeException | Error ex) {
+			// A closed module, or a native image (which throws an Error) without hints
+			return Optional.empty();
+		}
+	}
+
+	private static Object create(Constructor<?> constructor, List<@Nullable Object> arguments) {
+		try {
+			return constructor.newInstance(arguments.toArray());
+		}
+		catch (ReflectiveOperationException ex) {
+			throw new IllegalArgumentException(constructor.getName() + " cannot be created", ex);
+		}
+	}
+
+	private static Function<Object, Collection<?>> parameters() {
+		Field field = field(SimpleKey.class, "params");
+		return (key) -> Arrays.asList((Object[]) Objects.requireNonNull(ReflectionUtils.getField(field, key)));
+	}
+
+	private static Field field(Class<?> type, String name) {
+		Field field = Objects.requireNonNull(ReflectionUtils.findField(type, name));
+		ReflectionUtils.makeAccessible(field);
+		return field;
+	}
+
+	private static String constantName(Object constant) {
+		return ((Enum<?>) constant).name();
+	}
+
+	private static BigDecimal decimal(String text) {
+		BigDecimal number = new BigDecimal(text);
+		Assert.isTrue(Math.abs((long) number.scale()) <= MAX_SCALE, "the key is too large");
+		return number;
+	}
+
+	private static Collection<?> keysAndValues(Object map) {
+		return ((Map<?, ?>) map).entrySet()
+			.stream()
+			.flatMap((entry) -> Stream.of(entry.getKey(), entry.getValue()))
+			.toList();
+	}
+
+	private static Object map(List<@Nullable Object> parts) {
+		Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
+		for (int i = 0; i < parts.size(); i += 2) {
+			map.put(parts.get(i), parts.get(i + 1));
+		}
+		return map;
+	}
+
+	private static Value value(Class<?> type, Function<String, Object> parse) {
+		return new Value(type.getSimpleName(), type, Object::toString, parse);
+	}
+
+	private sealed interface Type {
+
+		String name();
+
+		Class<?> type();
+
+	}
+
+	private record Value(String name, Class<?> type, Function<Object, String> format,
+			Function<String, Object> parse) implements Type {
+
+	}
+
+	private record Composite(String name, Class<?> type, Function<Object, Collection<?>> split,
+			Function<List<@Nullable Object>, Object> join) implements Type {
+
+	}
+
+}

@@ -1,0 +1,156 @@
+package io.membership.bus.internal.cache;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+
+/**
+ * The local caches of one name, in all cache managers. A logical clock records when a key
+ * last changed, so that a value that was loaded before an eviction is not kept after it.
+ * Keys share a fixed number of slots; a collision only costs a cache miss. Thread-safe.
+ */
+final class ListedCache {
+
+	private static final int SLOTS = 4096;
+
+	private final String name;
+
+	private final List<CacheManager> managers;
+
+	private final Set<CacheManager> owners = ConcurrentHashMap.newKeySet();
+
+	private final AtomicLong clock = new AtomicLong();
+
+	private final AtomicLong cleared = new AtomicLong();
+
+	private final AtomicLongArray changed = new AtomicLongArray(SLOTS);
+
+	private final ThreadLocal<Boolean> changing = ThreadLocal.withInitial(() -> false);
+
+	ListedCache(String name, List<CacheManager> managers) {
+		this.name = name;
+		this.managers = managers;
+	}
+
+	String name() {
+		return this.name;
+	}
+
+	long now() {
+		return this.clock.get();
+	}
+
+	boolean hasChangedSince(Object key, long time) {
+		return this.cleared.get() > time || this.changed.get(slot(key)) > time;
+	}
+
+	/**
+	 * Records a change, before it is applied to the caches.
+	 * @param key the key; {@code null} for all entries
+	 * @return the time of the change
+	 */
+	long change(@Nullable Object key) {
+		long time = this.clock.incrementAndGet();
+		if (key != null) {
+			this.changed.accumulateAndGet(slot(key), time, Math::max);
+		}
+		else {
+			this.cleared.accumulateAndGet(time, Math::max);
+		}
+		return time;
+	}
+
+	/**
+	 * Records that a key gets a new value.
+	 * @param key the key
+	 * @param since when the computation of the value began
+	 * @return the time as of which the value is current: now, unless the key has changed
+	 * in the meantime
+	 */
+	long replace(Object key, long since) {
+		long time = this.clock.incrementAndGet();
+		long previous = this.changed.getAndAccumulate(slot(key), time, Math::max);
+		return (previous > since || this.cleared.get() > since) ? since : time;
+	}
+
+	private static int slot(Object key) {
+		int hash = key.hashCode();
+		return (hash ^ (hash >>> 16)) & (SLOTS - 1);
+	}
+
+	/** Evicts a key, or all entries if it is {@code null}, on this member only. */
+	void evict(@Nullable Object key) {
+		change(key);
+		discard(key);
+	}
+
+	/** Removes a value that must not be kept, without invalidating other loads. */
+	void discard(@Nullable Object key) {
+		discard(key, null);
+	}
+
+	/** Removes a key from the local caches of this name, except the given one. */
+	void discard(@Nullable Object key, @Nullable Cache except) {
+		locally(() -> {
+			for (CacheManager manager : this.managers) {
+				Cache cache = isIn(manager) ? manager.getCache(this.name) : null;
+				if (cache == null || (except != null && isSame(cache, except))) {
+					continue;
+				}
+				if (key != null) {
+					cache.evict(key);
+				}
+				else {
+					cache.clear();
+				}
+			}
+			return true;
+		});
+	}
+
+	@SuppressWarnings("ReferenceEquality")
+	private static boolean isSame(Cache one, Cache other) {
+		return one.getNativeCache() == other.getNativeCache();
+	}
+
+	/** Records that a manager has this cache, even if it does not report the name. */
+	void foundIn(CacheManager manager) {
+		// unlike add, contains takes no lock
+		if (!this.owners.contains(manager)) {
+			this.owners.add(manager);
+		}
+	}
+
+	/** Avoids {@code getCache}, which creates a missing cache in most managers. */
+	boolean isIn(CacheManager manager) {
+		return this.owners.contains(manager) || manager.getCacheNames().contains(this.name);
+	}
+
+	/**
+	 * Changes a cache. Its manager may delegate to other managers, whose nested changes
+	 * must not be sent.
+	 */
+	boolean locally(Supplier<Boolean> change) {
+		boolean nested = isChanging();
+		this.changing.set(true);
+		try {
+			return change.get();
+		}
+		finally {
+			this.changing.set(nested);
+		}
+	}
+
+	boolean isChanging() {
+		return this.changing.get();
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * Propagates evictions from the listed caches.
+ */
+@NullMarked
+package io.membership.bus.internal.cache;
+
+import org.jspecify.annotations.NullMarked;

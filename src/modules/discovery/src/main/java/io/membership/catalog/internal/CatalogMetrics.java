@@ -1,0 +1,195 @@
+package io.membership.catalog.internal;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
+
+import io.membership.catalog.HealthStatus;
+import io.membership.channel.ChannelMetrics;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Metrics of service discovery on a member. Thread-safe.
+ */
+public final class CatalogMetrics {
+
+	/** Counted events. */
+	public enum Counter {
+
+		/** Updates of other members' services that changed the catalog. */
+		UPDATES_APPLIED,
+		/** Updates that could not be decoded or were invalid. */
+		UPDATES_MALFORMED,
+		/** Updates about members that have left, or from an earlier run of a member. */
+		UPDATES_REFUSED,
+		/** Updates with a service that exceeded a limit. */
+		UPDATES_OVER_LIMIT,
+		/**
+		 * Times the local member republished its services with a higher epoch, because
+		 * peers held a conflicting record or its clock was set back.
+		 */
+		OWN_SUPERSEDED,
+		/** Checks run. */
+		CHECKS_RUN
+
+	}
+
+	/** Outcome of a sync. */
+	public enum SyncOutcome {
+
+		/** All calls succeeded. */
+		SUCCESS,
+		/** A catalog could not be reached, or rejected a call. */
+		FAILURE
+
+	}
+
+	/** Kind of a sync. */
+	public enum SyncKind {
+
+		/** Compares all services of this member with the catalog. */
+		FULL,
+		/** Sends changes or heartbeats to the catalog. */
+		PARTIAL
+
+	}
+
+	private final AtomicLongArray counters = new AtomicLongArray(Counter.values().length);
+
+	private final AtomicLongArray syncs = new AtomicLongArray(SyncKind.values().length * SyncOutcome.values().length);
+
+	/** The time of the last successful full sync, by backend. */
+	private final Map<String, Long> lastFullSyncs = new ConcurrentHashMap<>();
+
+	private volatile int backends = 1;
+
+	private volatile LongSupplier clock = () -> 0;
+
+	private volatile LongSupplier outOfSync = () -> 0;
+
+	private volatile ToIntFunction<HealthStatus> instances = (status) -> 0;
+
+	private volatile IntSupplier omitted = () -> 0;
+
+	private volatile @Nullable ChannelMetrics channel;
+
+	CatalogMetrics() {
+	}
+
+	/**
+	 * Returns a count.
+	 * @param counter the counted event
+	 * @return the number since the start
+	 */
+	public long count(Counter counter) {
+		return this.counters.get(counter.ordinal());
+	}
+
+	/**
+	 * Returns the number of syncs with all catalogs.
+	 * @param kind kind of the syncs
+	 * @param outcome their outcome
+	 * @return the number since the start
+	 */
+	public long syncs(SyncKind kind, SyncOutcome outcome) {
+		return this.syncs.get(index(kind, outcome));
+	}
+
+	/**
+	 * Returns the time since the last successful full sync of the least recently
+	 * synchronized catalog.
+	 * @return the age; {@code null} if a catalog was never synced
+	 */
+	public @Nullable Duration lastFullSyncAge() {
+		if (this.lastFullSyncs.size() < this.backends) {
+			return null;
+		}
+		long now = this.clock.getAsLong();
+		return Duration.ofNanos(this.lastFullSyncs.values().stream().mapToLong((last) -> now - last).max().orElse(0));
+	}
+
+	/**
+	 * Returns the number of local registrations and deregistrations that have not reached
+	 * every catalog.
+	 * @return the number
+	 */
+	public long outOfSync() {
+		return this.outOfSync.getAsLong();
+	}
+
+	/**
+	 * Returns the number of instances in the whole catalog.
+	 * @param status their health
+	 * @return the number
+	 */
+	public int instances(HealthStatus status) {
+		return this.instances.applyAsInt(status);
+	}
+
+	/**
+	 * Returns the number of instances that are missing because the catalog is full.
+	 * @return the number; 0 if all instances fit
+	 */
+	public int omitted() {
+		return this.omitted.getAsInt();
+	}
+
+	/**
+	 * Returns the bytes sent for replication, including anti-entropy exchanges.
+	 * @return the number since the start
+	 */
+	public long bytesSent() {
+		ChannelMetrics current = this.channel;
+		return (current != null) ? current.bytesSent() : 0;
+	}
+
+	/**
+	 * Returns the bytes received for replication.
+	 * @return the number since the start
+	 */
+	public long bytesReceived() {
+		ChannelMetrics current = this.channel;
+		return (current != null) ? current.bytesReceived() : 0;
+	}
+
+	/**
+	 * Returns the counters of the channel that carries the catalog.
+	 * @return the counters, or {@code null} before the start
+	 */
+	public @Nullable ChannelMetrics channel() {
+		return this.channel;
+	}
+
+	void attach(LongSupplier nanoTime, LongSupplier outOfSyncCount, ToIntFunction<HealthStatus> instanceCount,
+			IntSupplier omittedCount, ChannelMetrics channelMetrics) {
+		this.omitted = omittedCount;
+		this.clock = nanoTime;
+		this.outOfSync = outOfSyncCount;
+		this.instances = instanceCount;
+		this.channel = channelMetrics;
+	}
+
+	void backends(int count) {
+		this.backends = count;
+	}
+
+	void increment(Counter counter) {
+		this.counters.incrementAndGet(counter.ordinal());
+	}
+
+	void synced(String backend, SyncKind kind, SyncOutcome outcome, long now) {
+		this.syncs.incrementAndGet(index(kind, outcome));
+		if (kind == SyncKind.FULL && outcome == SyncOutcome.SUCCESS) {
+			this.lastFullSyncs.put(backend, now);
+		}
+	}
+
+	private static int index(SyncKind kind, SyncOutcome outcome) {
+		return kind.ordinal() * SyncOutcome.values().length + outcome.ordinal();
+	}
+
+}

@@ -1,0 +1,278 @@
+package io.membership.catalog.internal;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.catalog.CatalogBackend;
+import io.membership.catalog.CatalogConfig;
+import io.membership.catalog.CatalogInstance;
+import io.membership.catalog.LocalServices;
+import io.membership.catalog.ServiceCatalog;
+import io.membership.catalog.internal.local.BackendSync;
+import io.membership.catalog.internal.local.CheckProbe;
+import io.membership.catalog.internal.local.Checks;
+import io.membership.catalog.internal.local.LoadDrain;
+import io.membership.catalog.internal.local.LocalServiceState;
+import io.membership.catalog.internal.local.MaintenanceFile;
+import io.membership.catalog.internal.local.Maintenances;
+import io.membership.catalog.internal.local.SocketCheckProbe;
+import io.membership.catalog.internal.replica.CatalogReplica;
+import io.membership.catalog.internal.replica.CatalogView;
+import io.membership.catalog.internal.replica.GossipCatalogBackend;
+import io.membership.channel.Channels;
+import io.membership.channel.StateChannel;
+import io.membership.channel.StateChannelConfig;
+import io.membership.cluster.Cluster;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.internal.runtime.LimitedExecutor;
+import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.NodeRuntime;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entry point to serverless service discovery. Provides the {@link #local() services
+ * of this member}, the {@link #catalog()} of the whole cluster, and the syncers that
+ * publish the local services to that catalog and to any additional backends.
+ * <p>
+ * An instance can be created at any time but must be started after the cluster. It can be
+ * restarted after being closed and keeps its services and listeners. This class is
+ * thread-safe.
+ */
+public final class ServiceDiscovery implements AutoCloseable {
+
+	/** Name of the channel that carries the catalog. */
+	public static final String CHANNEL = "catalog";
+
+	/** Far below the 200 connections that a Consul agent accepts from one address. */
+	private static final int MAX_BACKEND_CALLS = 8;
+
+	/** Parts that exist after the start. Confined to the event loop. */
+	public record Parts(NodeRuntime runtime, LocalServiceState local, Maintenances maintenances, LoadDrain drain,
+			Checks checks, CatalogReplica replica, StateChannel channel, List<StateSyncer> syncers) {
+	}
+
+	private final InternalCluster cluster;
+
+	private final CatalogConfig config;
+
+	private final @Nullable CheckProbe probe;
+
+	private final CatalogMetrics metrics = new CatalogMetrics();
+
+	private final DefaultServiceCatalog catalog = new DefaultServiceCatalog();
+
+	private final DefaultLocalServices local = new DefaultLocalServices(this);
+
+	private final AtomicReference<@Nullable Parts> parts = new AtomicReference<>();
+
+	private final LoopCalls calls;
+
+	public ServiceDiscovery(Cluster cluster, CatalogConfig config, @Nullable CheckProbe probe) {
+		this.cluster = InternalCluster.of(cluster);
+		this.config = config;
+		this.probe = probe;
+		this.calls = new LoopCalls("The services of member '" + cluster.config().memberlist().name()
+				+ "' are not running; start them first");
+	}
+
+	/**
+	 * Creates the service discovery of a member.
+	 * @param cluster the member
+	 * @param config the settings
+	 * @return the service discovery, not started yet
+	 */
+	public static ServiceDiscovery create(Cluster cluster, CatalogConfig config) {
+		return new ServiceDiscovery(cluster, config, null);
+	}
+
+	/**
+	 * Joins the catalog. The member announces its support with a tag (see
+	 * {@link StateChannel#TAG}).
+	 * @throws IllegalStateException if the cluster was not started, or service discovery
+	 * is already running
+	 */
+	public void start() {
+		Parts before = this.parts.get();
+		NodeRuntime runtime = this.cluster.runtime();
+		String self = this.cluster.config().memberlist().name();
+		BooleanSupplier stalled = () -> this.cluster.memberlist().metrics().stalled();
+		CatalogView view = new CatalogView(runtime, this.config.preservation(), self, stalled);
+		CatalogReplica replica = new CatalogReplica(self, runtime, this.config.limits(),
+				this.cluster.memory().share(MemoryBudget.Use.SERVICES), this.metrics::increment, view);
+		LocalServiceState local = new LocalServiceState(runtime, this.config.limits());
+		Path snapshot = this.cluster.config().snapshot().path();
+		MaintenanceFile file = (snapshot != null) ? new MaintenanceFile(snapshot) : null;
+		Maintenances maintenances = new Maintenances(runtime, local, file);
+		Map<String, Maintenances.Active> maintained = Map.of();
+		if (before != null) {
+			maintained = before.maintenances().view();
+		}
+		else if (file != null) {
+			maintained = file.load();
+		}
+		Map<String, Maintenances.Active> resumed = maintained;
+		local.impose(maintenances);
+		MemberlistMetrics health = this.cluster.memberlist().metrics();
+		LoadDrain drain = new LoadDrain(this.config.drain(), runtime, local, this::instancesOnPresentMembers, self,
+				health::healthScore, health::totalStallNanos);
+		local.impose(drain);
+		List<StateSyncer> syncers = new ArrayList<>();
+		// No limit, because whenSpread() expects all changes to be published in one task
+		addBackend(new GossipCatalogBackend(replica), local, runtime, Runnable::run, Integer.MAX_VALUE, () -> "",
+				syncers);
+		for (CatalogBackend backend : this.config.backends()) {
+			addBackend(backend, local, runtime, new LimitedExecutor(runtime.blocking(), 1), MAX_BACKEND_CALLS,
+					() -> this.cluster.memberlist().localMember().address().getAddress().getHostAddress(), syncers);
+		}
+		this.metrics.backends(syncers.size());
+		Checks checks = new Checks(local, runtime,
+				(this.probe != null) ? this.probe
+						: new SocketCheckProbe(runtime.blocking(),
+								(delay, task) -> runtime.schedule(delay.toNanos(), task)),
+				this.metrics::increment, this.cluster.memberlist().metrics()::totalStallNanos);
+		// Must run before the channel calls the replica
+		runtime.execute(() -> {
+			replica.begin((before != null) ? before.replica() : null);
+			maintenances.resume(resumed);
+		});
+		StateChannel channel = Channels.of(this.cluster)
+			.open(StateChannelConfig.of(CHANNEL).withExchangeInterval(this.config.exchangeInterval()).withEventLoop(),
+					replica);
+		this.metrics.attach(runtime::nanoTime, local::outOfSync, view::count, replica::omitted, channel.metrics());
+		Runnable opened = () -> this.catalog.opened(view, runtime, stalled, this.cluster.metrics().listeners());
+		if (before == null) {
+			opened.run();
+		}
+		this.parts.set(new Parts(runtime, local, maintenances, drain, checks, replica, channel, List.copyOf(syncers)));
+		this.calls.open(runtime, runtime.blocking());
+		this.cluster.whenShutDown(this.calls::close);
+		runtime.execute(() -> {
+			replica.channel(channel);
+			if (before != null) {
+				// the view holds the known members by now, so readers see no empty
+				// catalog
+				opened.run();
+				before.local().all().forEach((service) -> checks.start(local.register(service.current())));
+			}
+			syncers.forEach(StateSyncer::start);
+			drain.start();
+		});
+	}
+
+	private void addBackend(CatalogBackend backend, LocalServiceState local, NodeRuntime runtime, Executor calls,
+			int maxCalls, Supplier<String> defaultAddress, List<StateSyncer> syncers) {
+		BackendSync sync = new BackendSync(backend, local, runtime, this.config.sync(), calls, maxCalls,
+				defaultAddress);
+		StateSyncer syncer = new StateSyncer(backend.name(), this.config.sync(), runtime,
+				() -> this.cluster.memberlist().count(MemberStatus.ALIVE), this.metrics, sync);
+		local.add(sync, syncer::changed);
+		syncers.add(syncer);
+	}
+
+	/**
+	 * Fetches the catalog from another member immediately, see
+	 * {@link StateChannel#catchUp}.
+	 * @param timeout the longest time to try
+	 * @return completes with {@code true} when lookups return the services of the other
+	 * members, or with {@code false} if no known member has a catalog; fails after the
+	 * timeout, or if service discovery is not running
+	 */
+	public CompletableFuture<Boolean> catchUp(Duration timeout) {
+		Parts current = this.parts.get();
+		return (current != null) ? current.channel().catchUp(timeout)
+				: CompletableFuture.failedFuture(this.calls.notRunning());
+	}
+
+	/**
+	 * Returns the services of this member.
+	 * @return the local services
+	 */
+	public LocalServices local() {
+		return this.local;
+	}
+
+	/**
+	 * Returns the services of all members.
+	 * @return the catalog
+	 */
+	public ServiceCatalog catalog() {
+		return this.catalog;
+	}
+
+	/**
+	 * Returns the syncers of this member's services: the first for the gossiped catalog,
+	 * the others for the configured ones.
+	 * @return the syncers; empty before the start
+	 */
+	public List<StateSyncer> syncers() {
+		Parts current = this.parts.get();
+		return (current != null) ? current.syncers() : List.of();
+	}
+
+	/** {@linkplain StateSyncer#pause() Pauses} all syncers. */
+	public void pause() {
+		syncers().forEach(StateSyncer::pause);
+	}
+
+	/** {@linkplain StateSyncer#resume() Resumes} all syncers. */
+	public void resume() {
+		syncers().forEach(StateSyncer::resume);
+	}
+
+	/**
+	 * Returns counters and gauges.
+	 * @return live metrics
+	 */
+	public CatalogMetrics metrics() {
+		return this.metrics;
+	}
+
+	/**
+	 * Leaves the catalog. Registrations of this member stay in the catalogs until the
+	 * member leaves, fails or starts again; deregister services first to remove them
+	 * immediately. The catalog remains readable but is no longer updated. Idempotent.
+	 */
+	@Override
+	public void close() {
+		Parts current = this.parts.get();
+		if (!this.calls.isOpen() || current == null) {
+			return;
+		}
+		this.calls.close();
+		current.runtime().execute(() -> {
+			current.checks().stop();
+			current.drain().stop();
+			current.syncers().forEach(StateSyncer::stop);
+		});
+		current.channel().close();
+	}
+
+	/** Dispatches calls to the event loop while service discovery is running. */
+	LoopCalls calls() {
+		return this.calls;
+	}
+
+	public @Nullable Parts parts() {
+		return this.parts.get();
+	}
+
+	private List<CatalogInstance> instancesOnPresentMembers(String service) {
+		return this.catalog.instances(service)
+			.stream()
+			.filter((instance) -> this.cluster.member(instance.member()).filter(ClusterMember::isPresent).isPresent())
+			.toList();
+	}
+
+}

@@ -1,0 +1,115 @@
+package io.membership.discovery.cloud;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeSet;
+
+import io.membership.catalog.HealthStatus;
+import io.membership.catalog.LocalServices;
+import io.membership.catalog.Maintenance;
+import io.membership.catalog.ServiceRegistration;
+import io.membership.discovery.internal.cloud.DefaultMembershipRegistration;
+import io.membership.discovery.internal.registration.UriHost;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
+import org.springframework.util.Assert;
+
+/**
+ * Registers services of this member. A status is one of the catalog's, {@code passing},
+ * {@code warning} and {@code critical}, or one of those that Spring Cloud's endpoint
+ * uses: {@code UP}, {@code DOWN}, {@code OUT_OF_SERVICE}. The last one is a
+ * {@linkplain LocalServices#startMaintenance maintenance}: the service stays out of
+ * rotation, whatever the application and its checks say, until it gets another status.
+ *
+ * @since 0.1.0
+ */
+public final class MembershipServiceRegistry implements ServiceRegistry<MembershipRegistration>, AopInfrastructureBean {
+
+	private static final Map<String, HealthStatus> STATUSES = Map.of("passing", HealthStatus.PASSING, "up",
+			HealthStatus.PASSING, "warning", HealthStatus.WARNING, "critical", HealthStatus.CRITICAL, "down",
+			HealthStatus.CRITICAL);
+
+	private static final String OUT_OF_SERVICE = "out_of_service";
+
+	private final LocalServices services;
+
+	/**
+	 * Creates the registry.
+	 * @param services the services of this member
+	 */
+	public MembershipServiceRegistry(LocalServices services) {
+		this.services = services;
+	}
+
+	/**
+	 * Registers a service.
+	 * @throws IllegalArgumentException if its address cannot be the host of a URL
+	 */
+	@Override
+	public void register(@Nullable MembershipRegistration registration) {
+		Assert.notNull(registration, "'registration' must not be null");
+		ServiceRegistration service = registration.serviceRegistration();
+		String address = service.service().address();
+		if (!address.isEmpty()) {
+			UriHost.check(address);
+		}
+		this.services.register(service);
+		if (registration instanceof DefaultMembershipRegistration own) {
+			own.overrides().publishTo(this.services, registration::serviceRegistration);
+		}
+	}
+
+	@Override
+	public void deregister(@Nullable MembershipRegistration registration) {
+		Assert.notNull(registration, "'registration' must not be null");
+		this.services.deregister(idOf(registration));
+	}
+
+	/** Does nothing: the services end with the member. */
+	@Override
+	public void close() {
+	}
+
+	/**
+	 * Sets the health of a service, or takes it out of rotation.
+	 * @throws IllegalArgumentException if the status is not known
+	 */
+	@Override
+	public void setStatus(MembershipRegistration registration, String status) {
+		String id = idOf(registration);
+		String wanted = status.strip().toLowerCase(Locale.ROOT);
+		if (wanted.equals(OUT_OF_SERVICE)) {
+			this.services.startMaintenance(id, Maintenance.of("status OUT_OF_SERVICE"));
+			return;
+		}
+		HealthStatus health = STATUSES.get(wanted);
+		Assert.notNull(health, () -> "'status' must be one of " + new TreeSet<>(STATUSES.keySet()) + " or "
+				+ OUT_OF_SERVICE + ", but is '" + status + "'");
+		this.services.endMaintenance(id);
+		this.services.setHealth(id, health);
+	}
+
+	/**
+	 * Returns the health of a service, checks included.
+	 * @return {@code passing}, {@code warning} or {@code critical}; {@code UNKNOWN} if it
+	 * is not registered
+	 */
+	@Override
+	@SuppressWarnings({ "unchecked", "TypeParameterUnusedInFormals" }) // Spring Cloud's
+	public <T> T getStatus(MembershipRegistration registration) {
+		return (T) this.services.service(idOf(registration))
+			.map((service) -> service.health().text())
+			.orElse("UNKNOWN");
+	}
+
+	/**
+	 * Returns the id within the member; Spring Cloud's id may begin with the name of the
+	 * member.
+	 */
+	private static String idOf(MembershipRegistration registration) {
+		return registration.serviceRegistration().service().id();
+	}
+
+}

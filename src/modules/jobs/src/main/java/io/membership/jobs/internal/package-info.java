@@ -1,0 +1,7 @@
+/**
+ * The running coordination, which the leadership module shares.
+ */
+@NullMarked
+package io.membership.jobs.internal;
+
+import org.jspecify.annotations.NullMarked;

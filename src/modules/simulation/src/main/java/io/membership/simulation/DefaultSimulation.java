@@ -1,0 +1,229 @@
+package io.membership.simulation;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.runtime.TransportOptions;
+import io.membership.simulation.internal.InternalSimulation;
+import org.jspecify.annotations.Nullable;
+
+/** The implementation of {@link Simulation}. */
+final class DefaultSimulation implements InternalSimulation {
+
+	private static final int FIRST_PICKED_PORT = 49152;
+
+	/** The heap of every node, the same on every machine. */
+	private static final long MAX_MEMORY = 1L << 30;
+
+	private final long seed;
+
+	private final Seeds seeds;
+
+	private final Timeline timeline;
+
+	private final Map<InetSocketAddress, SimulatedTransport> bound = new HashMap<>();
+
+	private final AddressPool addresses = new AddressPool();
+
+	private final Network network;
+
+	private int nodes;
+
+	private UnaryOperator<TransportFactory> decorator = UnaryOperator.identity();
+
+	DefaultSimulation(long seed) {
+		this.seed = seed;
+		this.seeds = new Seeds(seed);
+		this.timeline = new Timeline(seed);
+		this.network = new Network(this);
+	}
+
+	@Override
+	public long seed() {
+		return this.seed;
+	}
+
+	@Override
+	public Duration now() {
+		return Duration.ofNanos(this.timeline.now());
+	}
+
+	@Override
+	public long traceHash() {
+		return this.timeline.trace().value();
+	}
+
+	@Override
+	public long shapeHash() {
+		return this.timeline.trace().shape();
+	}
+
+	@Override
+	public long eventCount() {
+		return this.timeline.trace().events();
+	}
+
+	@Override
+	public Network network() {
+		return this.network;
+	}
+
+	@Override
+	public NodeFaults node(InetSocketAddress address) {
+		SimulatedTransport transport = this.bound.get(address);
+		if (transport == null) {
+			throw new IllegalArgumentException("No node is bound to " + address);
+		}
+		return new NodeFaults(transport);
+	}
+
+	@Override
+	public boolean isBound(InetSocketAddress address) {
+		return this.bound.containsKey(address);
+	}
+
+	@Override
+	public RandomGenerator random(String purpose) {
+		return this.seeds.fork("scenario " + purpose);
+	}
+
+	@Override
+	public InetSocketAddress nextAddress() {
+		return this.addresses.nextIpv4();
+	}
+
+	@Override
+	public InetSocketAddress nextIpv6Address() {
+		return this.addresses.nextIpv6();
+	}
+
+	@Override
+	public TransportFactory transportFactory() {
+		return this.decorator.apply(new TransportFactory() {
+
+			@Override
+			public Transport bind(TransportOptions options) throws IOException {
+				return DefaultSimulation.this.bind(options);
+			}
+
+			@Override
+			public long maxMemory() {
+				return MAX_MEMORY;
+			}
+
+		});
+	}
+
+	@Override
+	public void decorateTransports(UnaryOperator<TransportFactory> decorator) {
+		this.decorator = decorator;
+	}
+
+	private Transport bind(TransportOptions options) throws IOException {
+		InetSocketAddress wanted = options.bind();
+		if (wanted.isUnresolved() || wanted.getAddress().isAnyLocalAddress()) {
+			throw new BindException("cannot bind " + wanted + " in a simulation: every node needs a unique IP address");
+		}
+		InetSocketAddress address = wanted;
+		for (int port = FIRST_PICKED_PORT; address.getPort() == 0
+				|| (wanted.getPort() == 0 && isBound(address)); port++) {
+			address = new InetSocketAddress(wanted.getAddress(), port);
+		}
+		if (isBound(address)) {
+			throw new BindException("cannot bind " + address + ": already in use");
+		}
+		SimulatedNode node = new SimulatedNode(this, address, this.nodes++, options.udpReceiveBufferBytes());
+		SimulatedTransport transport = new SimulatedTransport(this, node, options);
+		this.bound.put(address, transport);
+		return transport;
+	}
+
+	void unbind(SimulatedTransport transport) {
+		this.bound.remove(transport.boundAddress(), transport);
+	}
+
+	@Nullable SimulatedTransport boundAt(InetSocketAddress address) {
+		return this.bound.get(address);
+	}
+
+	@Override
+	public void after(Duration delay, Runnable action) {
+		this.timeline.push(this.timeline.in(delay.toNanos()), Timeline.TASK, () -> {
+			this.timeline.note(-1, Timeline.SCRIPT_KIND);
+			action.run();
+		});
+	}
+
+	@Override
+	public void afterEachEvent(@Nullable Runnable check) {
+		this.timeline.afterEachEvent(check);
+	}
+
+	@Override
+	public void runFor(Duration duration) {
+		run(() -> false, duration);
+	}
+
+	@Override
+	public boolean runUntil(BooleanSupplier condition, Duration limit) {
+		return run(condition, limit);
+	}
+
+	private boolean run(BooleanSupplier condition, Duration limit) {
+		long end = this.timeline.in(limit.toNanos());
+		if (condition.getAsBoolean()) {
+			return true;
+		}
+		while (this.timeline.hasEvent(end)) {
+			this.timeline.step();
+			if (condition.getAsBoolean()) {
+				return true;
+			}
+		}
+		this.timeline.idle(end);
+		return false;
+	}
+
+	@Override
+	public boolean step() {
+		if (!this.timeline.hasEvent(Long.MAX_VALUE)) {
+			return false;
+		}
+		this.timeline.step();
+		return true;
+	}
+
+	@Override
+	public void keepFailures(boolean keep) {
+		this.timeline.keepFailures(keep);
+	}
+
+	@Override
+	public List<Throwable> takeFailures() {
+		return this.timeline.takeFailures();
+	}
+
+	Timeline timeline() {
+		return this.timeline;
+	}
+
+	Seeds seeds() {
+		return this.seeds;
+	}
+
+	@Override
+	public String toString() {
+		return this.timeline.toString();
+	}
+
+}

@@ -1,0 +1,61 @@
+package io.membership.simulation.internal;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Locale;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Timeline of a simulated cluster: the latest lines, each with its virtual time. */
+public final class EventTimeline {
+
+	private final Deque<Line> lines = new ArrayDeque<>();
+
+	private final Supplier<Duration> clock;
+
+	private final int maxLines;
+
+	private long dropped;
+
+	/** Turned into text only if it is read. */
+	private record Line(Duration at, String who, Object what) {
+
+		@Override
+		public String toString() {
+			return String.format(Locale.ROOT, "%10.3f s  %-12s %s", this.at.toNanos() / 1e9, this.who,
+					Descriptions.of(this.what));
+		}
+
+	}
+
+	/**
+	 * Creates an empty timeline.
+	 * @param clock provides the virtual time
+	 * @param maxLines how many of the latest lines to keep
+	 */
+	public EventTimeline(Supplier<Duration> clock, int maxLines) {
+		this.clock = clock;
+		this.maxLines = maxLines;
+	}
+
+	/**
+	 * Adds a line.
+	 * @param who a member, or another part of the simulation
+	 * @param what an event that the member received, or text
+	 */
+	public void add(String who, Object what) {
+		if (this.lines.size() == this.maxLines) {
+			this.lines.removeFirst();
+			this.dropped++;
+		}
+		this.lines.addLast(new Line(this.clock.get(), who, what));
+	}
+
+	@Override
+	public String toString() {
+		String before = (this.dropped > 0) ? "  (" + this.dropped + " earlier lines are left out)\n" : "";
+		return before + this.lines.stream().map(Line::toString).collect(Collectors.joining("\n"));
+	}
+
+}

@@ -1,0 +1,24 @@
+package io.membership.simulation.internal;
+
+import java.util.function.UnaryOperator;
+
+import io.membership.internal.runtime.TransportFactory;
+import io.membership.simulation.Simulation;
+
+/** Gives access to the transports of a simulation. */
+public interface InternalSimulation extends Simulation {
+
+	static InternalSimulation of(Simulation simulation) {
+		return (InternalSimulation) simulation;
+	}
+
+	/** Decorates the transports of the members that are created afterward. */
+	void decorateTransports(UnaryOperator<TransportFactory> decorator);
+
+	/**
+	 * Binds members to any address of this simulation.
+	 * @return the factory
+	 */
+	TransportFactory transportFactory();
+
+}
