@@ -340,7 +340,8 @@ final class ChannelExchange {
 		ClusterMember peer = this.members.get(remote.sender());
 		Runnable then = () -> {
 			if (remote.last() && this.catchUp.includes(remote.exchange(), remote.sender())) {
-				this.catchUp.merged(remote.difference().length);
+				// without a digest, another request would fetch the whole state again
+				this.catchUp.merged(this.state.hasDigest() ? remote.difference().length : 0);
 			}
 			else if (!remote.last() && peer != null) {
 				difference(remote.digest(), (digest, difference) -> {
@@ -367,7 +368,7 @@ final class ChannelExchange {
 		this.state.merge(difference, (changed) -> {
 			then.run();
 			if (page) {
-				this.catchUp.pageMerged(changed);
+				this.catchUp.pageMerged(changed && this.state.hasDigest());
 			}
 			if (changed) {
 				// log2 of the cluster size, as gossip needs to reach all members

@@ -1,5 +1,6 @@
 package io.membership.channel;
 
+import java.util.Arrays;
 import java.util.List;
 
 import io.membership.ClusterMember;
@@ -59,10 +60,10 @@ public interface ReplicatedState {
 	 * Returns the part of this member's state that another member lacks.
 	 * @param remoteDigest the other member's {@link #digest}, untrusted bytes
 	 * @return the part for the other member to {@linkplain #merge merge}; {@code null} if
-	 * it lacks nothing. The default is the whole state
+	 * it lacks nothing. The default is the whole state, unless the digests are equal
 	 */
 	default byte @Nullable [] difference(byte[] remoteDigest) {
-		return snapshot();
+		return (remoteDigest.length > 0 && Arrays.equals(remoteDigest, digest())) ? null : snapshot();
 	}
 
 	/**

@@ -53,6 +53,8 @@ final class StateCalls {
 
 	private final @Nullable Mailbox<Call> mailbox;
 
+	private volatile boolean hasDigest;
+
 	StateCalls(NodeRuntime runtime, StateChannelConfig config, ReplicatedState state, ChannelMetrics metrics) {
 		this.runtime = runtime;
 		this.channel = config.name();
@@ -61,6 +63,11 @@ final class StateCalls {
 		this.mailbox = config.onEventLoop() ? null
 				: new Mailbox<>("of channel " + config.name(), this::run, runtime.blocking(),
 						Mailbox.Limits.of(MAX_WAITING), new Rule(), new MailboxMetrics(), runtime::nanoTime);
+	}
+
+	/** Returns whether the state had a digest after the latest merge. */
+	boolean hasDigest() {
+		return this.hasDigest;
 	}
 
 	/** Returns whether the state keeps up, or is stuck and must not delay the senders. */
@@ -98,7 +105,9 @@ final class StateCalls {
 			Runnable dropped) {
 		replica.merge(parts.remove());
 		if (parts.isEmpty()) {
-			boolean changed = !Arrays.equals(before, hash(replica, replica.digest()));
+			byte[] digest = replica.digest();
+			this.hasDigest = digest.length > 0;
+			boolean changed = !Arrays.equals(before, hash(replica, digest));
 			onLoop(() -> then.accept(changed));
 			return;
 		}

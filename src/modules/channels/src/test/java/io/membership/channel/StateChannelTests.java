@@ -31,6 +31,7 @@ import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.Variations;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -62,6 +63,24 @@ class StateChannelTests {
 		assertThat(count(3, Counter.BYTES_SENT)).isGreaterThan(4L * size);
 		assertThat(count(1, Counter.CHANGES_SENT)).isZero();
 		assertThat(count(1, Counter.CHANGES_RECEIVED)).isOne();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "300000, false", "3000000, false", "300000, true", "3000000, true" })
+	void aNewMemberFetchesALargeStateThatIsAlwaysSentWholeOnce(int size, boolean withDigest) {
+		form(1);
+		Node first = this.nodes.get(0);
+		first.withDigest = withDigest;
+		first.words.add("x".repeat(size));
+		Node added = new Node("added", false);
+		added.withDigest = withDigest;
+		added.join(first);
+		run(1);
+		added.open();
+		assertThat(this.world.await(added.channel.catchUp(Duration.ofSeconds(5)))).isTrue();
+		assertThat(added.snapshot().length).isEqualTo(size);
+		run(15);
+		assertThat(count(0, Counter.BYTES_SENT)).isLessThan(2L * size);
 	}
 
 	@Test
@@ -419,6 +438,8 @@ class StateChannelTests {
 
 		private StateChannel channel;
 
+		private boolean withDigest;
+
 		private boolean throwing;
 
 		private boolean calledOnLoop;
@@ -456,6 +477,11 @@ class StateChannelTests {
 		public byte[] snapshot() {
 			called();
 			return bytes(String.join("\n", this.words));
+		}
+
+		@Override
+		public byte[] digest() {
+			return bytes(this.withDigest ? String.valueOf(this.words.hashCode()) : "");
 		}
 
 		private void called() {
