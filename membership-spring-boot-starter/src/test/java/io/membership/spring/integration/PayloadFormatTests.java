@@ -75,7 +75,7 @@ class PayloadFormatTests {
 		this.runner.run((context) -> {
 			List<Room> rooms = List.of(new Room("lobby", false), new Room("vault", true));
 			assertThatIllegalArgumentException().isThrownBy(() -> ask(context, "locked", rooms, List.class))
-				.withMessageContainingAll("java.util.List", "[].class", "record");
+				.withMessageContainingAll("java.util.List", "[].class", "ParameterizedTypeReference");
 			assertThatIllegalArgumentException()
 				.isThrownBy(() -> context.getBean(ClusterTemplate.class).query("locked", rooms, Map.class));
 			assertThat(ask(context, "locked", rooms, Room[].class)).containsExactly(rooms.get(1));

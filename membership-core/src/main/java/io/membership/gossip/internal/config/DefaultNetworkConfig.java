@@ -21,18 +21,18 @@ public record DefaultNetworkConfig(InetAddress bindAddress, int bindPort, @Nulla
 	public void check() {
 		SettingRules.between("bind-port", this.bindPort, 0, 65535);
 		SettingRules.between("advertise-port", this.advertisePort, 0, 65535);
-		InetAddress told = this.advertiseAddress;
-		if (told != null && !takes(this.bindAddress, told)) {
+		InetAddress advertised = this.advertiseAddress;
+		if (advertised != null && !takes(this.bindAddress, advertised)) {
 			throw new ConfigException("advertise-address",
-					told.getHostAddress() + " is " + family(told) + ", but bind-address "
+					advertised.getHostAddress() + " is " + family(advertised) + ", but bind-address "
 							+ this.bindAddress.getHostAddress() + " takes only " + family(this.bindAddress) + ".",
 					"Use addresses of one family, or remove bind-address to take both.");
 		}
 	}
 
 	/** Whether a socket bound to one address can receive packets sent to another. */
-	private static boolean takes(InetAddress bound, InetAddress told) {
-		boolean sameFamily = (bound instanceof Inet4Address) == (told instanceof Inet4Address);
+	private static boolean takes(InetAddress bound, InetAddress advertised) {
+		boolean sameFamily = (bound instanceof Inet4Address) == (advertised instanceof Inet4Address);
 		return sameFamily || (bound.isAnyLocalAddress() && !(bound instanceof Inet4Address));
 	}
 
