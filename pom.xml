@@ -59,6 +59,8 @@
 		<maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
+		<!-- Only the modules with a stable API are compared with the last release. -->
+		<japicmp.skip>true</japicmp.skip>
 
 		<spring-boot.version>4.1.1</spring-boot.version>
 		<!-- Version 4.1.1 cannot be resolved. The processor writes an index at build time; nothing depends on it at run time. -->
@@ -371,7 +373,10 @@
 					<version>3.12.0</version>
 					<configuration>
 						<doclint>all,-missing</doclint>
+						<excludePackageNames>*.internal:*.internal.*:*.internal.*.*</excludePackageNames>
 						<failOnWarnings>true</failOnWarnings>
+						<!-- The jars have module names, but no module descriptors. -->
+						<legacyMode>true</legacyMode>
 						<quiet>true</quiet>
 					</configuration>
 				</plugin>
@@ -715,6 +720,30 @@
 				</plugins>
 			</build>
 		</profile>
+		<!-- The published jars, each of which has a Javadoc overview. -->
+		<profile>
+			<id>library</id>
+			<activation>
+				<file>
+					<exists>src/main/javadoc/overview.html</exists>
+				</file>
+			</activation>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-jar-plugin</artifactId>
+						<configuration>
+							<archive>
+								<manifestEntries>
+									<Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+								</manifestEntries>
+							</archive>
+						</configuration>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
 		<!-- src/testing/scripts/api-changes.sh sets these properties. -->
 		<profile>
 			<id>api-changes</id>
@@ -744,18 +773,11 @@
 									</oldVersion>
 									<parameter>
 										<onlyModified>true</onlyModified>
-										<breakBuildBasedOnSemanticVersioning>true</breakBuildBasedOnSemanticVersioning>
+										<breakBuildOnBinaryIncompatibleModifications>${api.strict}</breakBuildOnBinaryIncompatibleModifications>
 										<ignoreMissingClasses>true</ignoreMissingClasses>
-										<!-- Public, but no API. -->
 										<excludes>
-											<exclude>@io.membership.Internal</exclude>
+											<exclude>io.membership.internal</exclude>
 											<exclude>io.membership.*.internal</exclude>
-											<exclude>io.membership.cluster.internal.file</exclude>
-											<exclude>io.membership.cluster.internal.snapshot</exclude>
-											<exclude>io.membership.console.internal.web</exclude>
-											<exclude>io.membership.discovery.internal.registration</exclude>
-											<exclude>io.membership.spring.internal.lifecycle</exclude>
-											<exclude>io.membership.spring.internal.metrics</exclude>
 										</excludes>
 									</parameter>
 								</configuration>

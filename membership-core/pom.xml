@@ -14,6 +14,8 @@
 	<description>Gossip membership and failure detection: SWIM and Lifeguard on memberlist's wire protocol</description>
 
 	<properties>
+		<module.name>io.membership.core</module.name>
+		<japicmp.skip>false</japicmp.skip>
 		<forkCount>2</forkCount>
 	</properties>
 

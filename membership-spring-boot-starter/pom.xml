@@ -14,6 +14,8 @@
 	<description>Makes a Spring Boot application a member of a gossip cluster</description>
 
 	<properties>
+		<module.name>io.membership.spring</module.name>
+		<japicmp.skip>false</japicmp.skip>
 		<forkCount>2</forkCount>
 	</properties>
 

@@ -12,7 +12,11 @@
 
 	<artifactId>membership-agent</artifactId>
 	<name>Membership Agent</name>
-	<description>Serf agent features: the RPC server, event handler programs and multicast DNS</description>
+	<description>Serf agent features: the RPC server, event handler programs and multicast DNS (incubating)</description>
+
+	<properties>
+		<module.name>io.membership.agent</module.name>
+	</properties>
 
 	<dependencies>
 		<dependency>

@@ -12,7 +12,11 @@
 
 	<artifactId>membership-bus</artifactId>
 	<name>Membership Bus</name>
-	<description>Remote application events, cache eviction and configuration refresh across the cluster</description>
+	<description>Remote application events, cache eviction and configuration refresh across the cluster (incubating)</description>
+
+	<properties>
+		<module.name>io.membership.bus</module.name>
+	</properties>
 
 	<dependencies>
 		<dependency>

@@ -12,7 +12,11 @@
 
 	<artifactId>membership-channels</artifactId>
 	<name>Membership Channels</name>
-	<description>Reliable topics and replicated state, on which service discovery, jobs and the bus are built</description>
+	<description>Reliable topics and replicated state, on which service discovery, jobs and the bus are built (incubating)</description>
+
+	<properties>
+		<module.name>io.membership.channel</module.name>
+	</properties>
 
 	<dependencies>
 		<dependency>

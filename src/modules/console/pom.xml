@@ -12,7 +12,11 @@
 
 	<artifactId>membership-console</artifactId>
 	<name>Membership Console</name>
-	<description>Web console and event history for the clusters of an application</description>
+	<description>Web console and event history for the clusters of an application (incubating)</description>
+
+	<properties>
+		<module.name>io.membership.console</module.name>
+	</properties>
 
 	<dependencies>
 		<dependency>

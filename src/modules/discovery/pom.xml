@@ -12,9 +12,10 @@
 
 	<artifactId>membership-discovery</artifactId>
 	<name>Membership Discovery</name>
-	<description>Serverless service discovery: calls by service name, based on a gossiped catalog with health checks</description>
+	<description>Serverless service discovery: calls by service name, based on a gossiped catalog with health checks (incubating)</description>
 
 	<properties>
+		<module.name>io.membership.discovery</module.name>
 		<forkCount>2</forkCount>
 	</properties>
 

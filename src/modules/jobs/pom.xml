@@ -12,7 +12,11 @@
 
 	<artifactId>membership-jobs</artifactId>
 	<name>Membership Jobs</name>
-	<description>Scheduled jobs that run on one instance, owners of keys, and a quorum</description>
+	<description>Scheduled jobs that run on one instance, owners of keys, and a quorum (incubating)</description>
+
+	<properties>
+		<module.name>io.membership.jobs</module.name>
+	</properties>
 
 	<dependencies>
 		<dependency>

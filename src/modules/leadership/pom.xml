@@ -12,7 +12,11 @@
 
 	<artifactId>membership-leadership</artifactId>
 	<name>Membership Leadership</name>
-	<description>Leader election by consensus among a few members of the cluster</description>
+	<description>Leader election by consensus among a few members of the cluster (incubating)</description>
+
+	<properties>
+		<module.name>io.membership.leadership</module.name>
+	</properties>
 
 	<dependencies>
 		<dependency>

@@ -12,7 +12,11 @@
 
 	<artifactId>membership-simulation</artifactId>
 	<name>Membership Simulation</name>
-	<description>Deterministic simulator that runs whole clusters in virtual time, with network and process faults</description>
+	<description>Deterministic simulator that runs whole clusters in virtual time, with network and process faults (incubating)</description>
+
+	<properties>
+		<module.name>io.membership.simulation</module.name>
+	</properties>
 
 	<dependencies>
 		<dependency>

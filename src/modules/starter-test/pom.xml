@@ -15,6 +15,8 @@
 	<description>For tests of applications that are cluster members: safe defaults, real members in one JVM, simulated clusters</description>
 
 	<properties>
+		<module.name>io.membership.test</module.name>
+		<japicmp.skip>false</japicmp.skip>
 		<!-- Few modules are left to build at the same time. -->
 		<forkCount>2</forkCount>
 	</properties>

@@ -20,7 +20,6 @@
 		<!-- This module is built last, when nothing else runs. -->
 		<forkCount>2</forkCount>
 		<jacoco.skip>true</jacoco.skip>
-		<japicmp.skip>true</japicmp.skip>
 	</properties>
 
 	<dependencies>

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# api-changes.sh: compares the API with that of the last release, the newest tag v*. Writes a report on each published jar
+# api-changes.sh: compares the stable API with that of the last release, the newest tag v*. Writes a report on each jar
 # to its target/japicmp, and fails if Semantic Versioning does not allow a change under the present version.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
@@ -11,16 +11,16 @@ fi
 release=$(mktemp -d)
 trap 'rm -rf "$release"' EXIT
 git archive "$tag" | tar -x -C "$release"
-modules=()
-for module in membership-core membership-spring-boot-starter src/modules/*; do
-  if [ -d "$release/$module/src/main" ]; then
-    modules+=("$module")
-  fi
-done
+modules=(membership-core membership-spring-boot-starter src/modules/starter-test)
 list=$(IFS=, && echo "${modules[*]}")
 (cd "$release" && ./mvnw -q package -DskipTests -am -pl "$list")
 mkdir "$release/jars"
 for module in "${modules[@]}"; do
   cp "$release/$module"/target/*.jar "$release/jars"
 done
-./mvnw verify -DskipTests -am -pl "$list" -Dapi.jars="$release/jars" -Dapi.version="${tag#v}"
+# Incompatible changes require a new major version or, before 1.0, a new minor version.
+series() { grep -oE '^(0\.)?[0-9]+' <<< "$1"; }
+version=$(grep -m 1 '<version>' pom.xml | sed 's/.*<version>//')
+strict=true
+[ "$(series "$version")" = "$(series "${tag#v}")" ] || strict=false
+./mvnw verify -Dapi.strict="$strict" -DskipTests -am -pl "$list" -Dapi.jars="$release/jars" -Dapi.version="${tag#v}"

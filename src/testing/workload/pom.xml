@@ -17,7 +17,6 @@
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<jacoco.skip>true</jacoco.skip>
-		<japicmp.skip>true</japicmp.skip>
 	</properties>
 
 	<dependencies>

@@ -23,7 +23,7 @@ public interface QueryRequest {
 	 * @return the query
 	 */
 	static QueryRequest of(String name, byte[] payload) {
-		return new DefaultQueryRequest(name, payload, List.of(), Map.of(), false, 0, null, null);
+		return new DefaultQueryRequest(name, payload.clone(), List.of(), Map.of(), false, 0, null, null);
 	}
 
 	/**
@@ -69,35 +69,48 @@ public interface QueryRequest {
 	 * @param names their names
 	 * @return the copy
 	 */
-	QueryRequest toNodes(List<String> names);
+	default QueryRequest toNodes(List<String> names) {
+		return new DefaultQueryRequest(name(), payload(), names, tags(), ack(), relayFactor(), timeout(),
+				traceParent());
+	}
 
 	/**
 	 * Returns a copy for members with certain tags only.
 	 * @param expressions an expression for each tag name
 	 * @return the copy
 	 */
-	QueryRequest toTags(Map<String, String> expressions);
+	default QueryRequest toTags(Map<String, String> expressions) {
+		return new DefaultQueryRequest(name(), payload(), nodes(), expressions, ack(), relayFactor(), timeout(),
+				traceParent());
+	}
 
 	/**
 	 * Returns a copy with or without acks.
 	 * @param wanted whether members acknowledge the query
 	 * @return the copy
 	 */
-	QueryRequest withAck(boolean wanted);
+	default QueryRequest withAck(boolean wanted) {
+		return new DefaultQueryRequest(name(), payload(), nodes(), tags(), wanted, relayFactor(), timeout(),
+				traceParent());
+	}
 
 	/**
 	 * Returns a copy with relayed answers.
 	 * @param factor number of other members that also relay each answer
 	 * @return the copy
 	 */
-	QueryRequest withRelayFactor(int factor);
+	default QueryRequest withRelayFactor(int factor) {
+		return new DefaultQueryRequest(name(), payload(), nodes(), tags(), ack(), factor, timeout(), traceParent());
+	}
 
 	/**
 	 * Returns a copy with a different timeout.
 	 * @param limit how long answers are accepted; {@code null} for the default
 	 * @return the copy
 	 */
-	QueryRequest withTimeout(@Nullable Duration limit);
+	default QueryRequest withTimeout(@Nullable Duration limit) {
+		return new DefaultQueryRequest(name(), payload(), nodes(), tags(), ack(), relayFactor(), limit, traceParent());
+	}
 
 	/**
 	 * Returns a copy with a trace context. Members that use this library receive it if it
@@ -105,7 +118,9 @@ public interface QueryRequest {
 	 * @param span the W3C traceparent header of the querying span; {@code null} for none
 	 * @return the copy
 	 */
-	QueryRequest withTraceParent(@Nullable String span);
+	default QueryRequest withTraceParent(@Nullable String span) {
+		return new DefaultQueryRequest(name(), payload(), nodes(), tags(), ack(), relayFactor(), timeout(), span);
+	}
 
 	/**
 	 * Returns whether the query is for exactly one member. Such a query is not gossiped:
@@ -114,6 +129,8 @@ public interface QueryRequest {
 	 * as large as {@link QueryLimits#streamResponseSizeLimit() an answer}.
 	 * @return whether {@link #nodes()} has one name
 	 */
-	boolean isDirect();
+	default boolean isDirect() {
+		return nodes().size() == 1;
+	}
 
 }

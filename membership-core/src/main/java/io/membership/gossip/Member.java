@@ -1,6 +1,7 @@
 package io.membership.gossip;
 
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
 
@@ -55,7 +56,9 @@ public interface Member {
 	 * Returns the metadata as text.
 	 * @return the metadata decoded as UTF-8, malformed bytes replaced; untrusted text
 	 */
-	String metadataAsText();
+	default String metadataAsText() {
+		return new String(metadata(), StandardCharsets.UTF_8);
+	}
 
 	/**
 	 * Returns the incarnation. Only the member itself raises it, to refute a suspicion or

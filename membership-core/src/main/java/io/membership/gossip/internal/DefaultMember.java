@@ -3,7 +3,6 @@ package io.membership.gossip.internal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Objects;
@@ -79,11 +78,6 @@ public record DefaultMember(Message.NodeState state, ProtocolVersions versions, 
 	@Override
 	public byte[] metadata() {
 		return WireBytes.orEmpty(this.state.meta()).clone();
-	}
-
-	@Override
-	public String metadataAsText() {
-		return new String(WireBytes.orEmpty(this.state.meta()), StandardCharsets.UTF_8);
 	}
 
 	@Override

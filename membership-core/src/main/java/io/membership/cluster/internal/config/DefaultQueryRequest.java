@@ -11,7 +11,7 @@ import io.membership.cluster.internal.TraceParent;
 import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
 
-/** The values of {@link QueryRequest}. */
+/** The values of {@link QueryRequest}. Takes ownership of the payload. */
 public record DefaultQueryRequest(String name, byte[] payload, List<String> nodes, Map<String, String> tags,
 		boolean ack, int relayFactor, @Nullable Duration timeout,
 		@Nullable String traceParent) implements QueryRequest {
@@ -20,51 +20,9 @@ public record DefaultQueryRequest(String name, byte[] payload, List<String> node
 	public static final String INTERNAL_PREFIX = "_serf_";
 
 	public DefaultQueryRequest {
-		payload = payload.clone();
 		nodes = List.copyOf(nodes);
 		tags = Map.copyOf(tags);
 		traceParent = TraceParent.orNull(traceParent);
-	}
-
-	@Override
-	public QueryRequest toNodes(List<String> names) {
-		return new DefaultQueryRequest(this.name, this.payload, names, this.tags, this.ack, this.relayFactor,
-				this.timeout, this.traceParent);
-	}
-
-	@Override
-	public QueryRequest toTags(Map<String, String> expressions) {
-		return new DefaultQueryRequest(this.name, this.payload, this.nodes, expressions, this.ack, this.relayFactor,
-				this.timeout, this.traceParent);
-	}
-
-	@Override
-	public QueryRequest withAck(boolean wanted) {
-		return new DefaultQueryRequest(this.name, this.payload, this.nodes, this.tags, wanted, this.relayFactor,
-				this.timeout, this.traceParent);
-	}
-
-	@Override
-	public QueryRequest withRelayFactor(int factor) {
-		return new DefaultQueryRequest(this.name, this.payload, this.nodes, this.tags, this.ack, factor, this.timeout,
-				this.traceParent);
-	}
-
-	@Override
-	public QueryRequest withTimeout(@Nullable Duration limit) {
-		return new DefaultQueryRequest(this.name, this.payload, this.nodes, this.tags, this.ack, this.relayFactor,
-				limit, this.traceParent);
-	}
-
-	@Override
-	public QueryRequest withTraceParent(@Nullable String span) {
-		return new DefaultQueryRequest(this.name, this.payload, this.nodes, this.tags, this.ack, this.relayFactor,
-				this.timeout, span);
-	}
-
-	@Override
-	public boolean isDirect() {
-		return this.nodes.size() == 1;
 	}
 
 	@Override

@@ -29,8 +29,12 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 	private volatile int size;
 
 	public DefaultTransmitLimitedQueue(IntSupplier members, int retransmitMultiplier, int capacity) {
-		this(members, positive("retransmitMultiplier", retransmitMultiplier), constant(positive("capacity", capacity)),
-				Long.MAX_VALUE, Runnable::run);
+		this(members, retransmitMultiplier, () -> capacity, Long.MAX_VALUE, Runnable::run);
+		if (retransmitMultiplier < 1 || capacity < 1) {
+			throw new IllegalArgumentException((retransmitMultiplier < 1)
+					? "retransmitMultiplier must be at least 1, but is " + retransmitMultiplier
+					: "capacity must be at least 1, but is " + capacity);
+		}
 	}
 
 	/**
@@ -175,17 +179,6 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 		});
 		finished.forEach(this.callbacks::execute);
 		return result;
-	}
-
-	private static IntSupplier constant(int value) {
-		return () -> value;
-	}
-
-	private static int positive(String name, int value) {
-		if (value < 1) {
-			throw new IllegalArgumentException(name + " must be at least 1, but is " + value);
-		}
-		return value;
 	}
 
 	/** Queues an item, which replaces one of the same name. */
