@@ -18,13 +18,7 @@ import io.membership.spring.internal.properties.QueriesProperties;
 import io.membership.spring.internal.properties.SnapshotProperties;
 
 /** Maps the properties of Serf's protocol to the core's settings. */
-final class ClusterConfigMapper {
-
-	private final MembershipProperties properties;
-
-	ClusterConfigMapper(MembershipProperties properties) {
-		this.properties = properties;
-	}
+record ClusterConfigMapper(MembershipProperties properties) {
 
 	ClusterConfig map(MemberlistConfig gossip) {
 		MembershipProperties from = this.properties;

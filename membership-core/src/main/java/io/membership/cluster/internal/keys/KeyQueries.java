@@ -10,13 +10,7 @@ import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 
 /** Sends key requests to members. Thread-safe; no method blocks. */
-final class KeyQueries {
-
-	private final KeyTransport transport;
-
-	KeyQueries(KeyTransport transport) {
-		this.transport = transport;
-	}
+record KeyQueries(KeyTransport transport) {
 
 	/**
 	 * Sends a request to all members.

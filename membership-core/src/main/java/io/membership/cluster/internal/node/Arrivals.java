@@ -15,29 +15,8 @@ import io.membership.internal.runtime.LoopCalls;
  * Joins other members at the application's request, and announces this member after every
  * join. Confined to the event loop, except for {@link #join}.
  */
-final class Arrivals {
-
-	private final ClusterContext context;
-
-	private final Lifecycle lifecycle;
-
-	private final Memberlist memberlist;
-
-	private final StateExchange exchange;
-
-	private final Intents intents;
-
-	private final LoopCalls calls;
-
-	Arrivals(ClusterContext context, Lifecycle lifecycle, Memberlist memberlist, StateExchange exchange,
-			Intents intents, LoopCalls calls) {
-		this.context = context;
-		this.lifecycle = lifecycle;
-		this.memberlist = memberlist;
-		this.exchange = exchange;
-		this.intents = intents;
-		this.calls = calls;
-	}
+record Arrivals(ClusterContext context, Lifecycle lifecycle, Memberlist memberlist, StateExchange exchange,
+		Intents intents, LoopCalls calls) {
 
 	/**
 	 * Joins the cluster through known addresses, see {@link Cluster#join}. Any thread.

@@ -20,34 +20,10 @@ import org.slf4j.LoggerFactory;
  * Decodes messages of other members and dispatches each to its handler. Handlers relay
  * messages unchanged, byte for byte. Confined to the event loop.
  */
-final class Inbox {
+record Inbox(ClusterContext context, Intents intents, UserEvents events, PendingQueries pending, QueryReceiver queries,
+		Replies replies, MemberlistMetrics gossip) {
 
 	private static final Logger logger = LoggerFactory.getLogger(Inbox.class);
-
-	private final ClusterContext context;
-
-	private final Intents intents;
-
-	private final UserEvents events;
-
-	private final PendingQueries pending;
-
-	private final QueryReceiver queries;
-
-	private final Replies replies;
-
-	private final MemberlistMetrics gossip;
-
-	Inbox(ClusterContext context, Intents intents, UserEvents events, PendingQueries pending, QueryReceiver queries,
-			Replies replies, MemberlistMetrics gossip) {
-		this.gossip = gossip;
-		this.context = context;
-		this.intents = intents;
-		this.events = events;
-		this.pending = pending;
-		this.queries = queries;
-		this.replies = replies;
-	}
 
 	/** Handles a message of Serf. */
 	void receive(byte[] bytes) {

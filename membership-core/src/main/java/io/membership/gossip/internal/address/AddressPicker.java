@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * another global address, loopback. The address family always matches the socket. Never
  * fails, so that a member also starts on a machine without a network.
  */
-final class AddressPicker {
+record AddressPicker(HostNetwork network) {
 
 	private static final Logger logger = LoggerFactory.getLogger(AddressPicker.class);
 
@@ -35,12 +35,6 @@ final class AddressPicker {
 	/** Interfaces that lead to containers and virtual machines on this host only. */
 	private static final Pattern BRIDGE = Pattern
 		.compile("(docker|br-|virbr|cni|podman|veth|lxc|lxdbr|flannel|cali|kube|vmnet|vboxnet|vEthernet).*");
-
-	private final HostNetwork network;
-
-	AddressPicker(HostNetwork network) {
-		this.network = network;
-	}
 
 	/**
 	 * Picks an address.

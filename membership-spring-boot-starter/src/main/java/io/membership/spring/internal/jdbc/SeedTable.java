@@ -24,7 +24,7 @@ import org.springframework.core.NestedExceptionUtils;
  * member that stalls holds no lock. All times come from the database, so the clocks and
  * time zones of the members do not matter.
  */
-final class SeedTable {
+record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String cluster) {
 
 	/** The SQLSTATE of a failure that lasts until someone fixes the table. */
 	static final String UNUSABLE = "MS001";
@@ -37,18 +37,6 @@ final class SeedTable {
 	private static final int MAX_NAME_LENGTH = 255;
 
 	private static final int QUERY_TIMEOUT_SECONDS = 10;
-
-	private final Supplier<DataSource> dataSource;
-
-	private final SeedSchema schema;
-
-	private final String cluster;
-
-	SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String cluster) {
-		this.dataSource = dataSource;
-		this.schema = schema;
-		this.cluster = cluster;
-	}
 
 	/**
 	 * Returns the addresses, the most recent first. Includes expired ones, because live
