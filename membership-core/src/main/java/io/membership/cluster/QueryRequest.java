@@ -27,7 +27,7 @@ public interface QueryRequest {
 	}
 
 	/**
-	 * Its name; names that begin with {@value #INTERNAL_PREFIX} are reserved for Serf.
+	 * Its name; names that begin with {@code _serf_} are reserved for Serf.
 	 */
 	String name();
 

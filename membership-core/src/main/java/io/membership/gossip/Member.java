@@ -12,8 +12,8 @@ import io.membership.internal.MemberDetails;
 
 /**
  * An immutable snapshot of a cluster member, as seen by the local member. The name and
- * the metadata come from the network: treat them as untrusted text. {@link #toString()}
- * is safe to log.
+ * the metadata come from the network: treat them as untrusted text. {@code toString()} is
+ * safe to log.
  *
  * @since 0.1.0
  */

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.LifecycleState;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.events.OutgoingEvents;
@@ -57,7 +58,7 @@ final class Departures {
 		this.calls = calls;
 	}
 
-	/** Announces the leave in advance, see {@link Cluster#announceLeave()}. */
+	/** Announces the leave in advance, see {@link InternalCluster#announceLeave()}. */
 	CompletableFuture<@Nullable Void> announceLeave() {
 		// set first, so that a concurrent leave does not mistake this for another leave
 		if (this.lifecycle.state() != LifecycleState.ALIVE || this.lingering.getAndSet(true)) {

@@ -98,7 +98,7 @@ public final class Replies {
 	/**
 	 * Sends an answer that is too large for a packet on a stream, once. If that fails,
 	 * the sender of the query gets a refusal instead. Any thread.
-	 * @param query the query
+	 * @param request the query
 	 * @param encoded the answer
 	 * @return completes off the event loop when it was sent
 	 */

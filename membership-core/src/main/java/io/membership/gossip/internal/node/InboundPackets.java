@@ -22,34 +22,8 @@ import io.membership.internal.wire.WireException;
  * Decodes packets and dispatches each message to its handler. Malformed packets are
  * counted, never thrown. Confined to the event loop.
  */
-final class InboundPackets {
-
-	private final NodeContext context;
-
-	private final PacketCodec codec;
-
-	private final AckHandlers acks;
-
-	private final PingResponder pings;
-
-	private final AliveGate gate;
-
-	private final DelegateDispatcher delegateDispatcher;
-
-	private final Supplier<ExtensionHandler> extension;
-
-	InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, PingResponder pings, AliveGate gate,
-			DelegateDispatcher delegateDispatcher, Supplier<ExtensionHandler> extension) {
-		this.context = context;
-		this.codec = codec;
-		this.acks = acks;
-		this.pings = pings;
-
-		this.gate = gate;
-		this.delegateDispatcher = delegateDispatcher;
-		this.extension = extension;
-
-	}
+record InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, PingResponder pings, AliveGate gate,
+		DelegateDispatcher delegateDispatcher, Supplier<ExtensionHandler> extension) {
 
 	/** Handles all messages of a packet. */
 	void packet(InetSocketAddress from, byte[] packet) {
