@@ -80,13 +80,6 @@ public interface EventsConfig {
 	 */
 	interface Coalescing {
 
-		/** Delivers each event immediately: the default of Serf's library. */
-		Coalescing OFF = new DefaultCoalescing(Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO);
-
-		/** The periods that the {@code serf} agent uses. */
-		Coalescing AGENT = new DefaultCoalescing(Duration.ofSeconds(3), Duration.ofSeconds(1), Duration.ofSeconds(3),
-				Duration.ofSeconds(1));
-
 		/**
 		 * Maximum time for which member changes are batched, keeping only the last state
 		 * of each member. Raise it (Serf's agent uses 3s) if listeners do expensive work

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.MemberChange;
-import io.membership.cluster.EventsConfig.Coalescing;
+import io.membership.cluster.internal.config.DefaultCoalescing;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class ClusterCoalescingTests {
 	private final SimulatedCluster world = SimulatedCluster.of(0).seed(22).start();
 
 	private final SimulatedMember patient = this.world.start("patient",
-			(config) -> config.withEvents((events) -> events.withCoalescing((coalescing) -> Coalescing.AGENT)));
+			(config) -> config.withEvents((events) -> events.withCoalescing((coalescing) -> DefaultCoalescing.AGENT)));
 
 	@Test
 	void membersThatJoinTogetherProduceOneEventAndNothingIsReportedTwice() {

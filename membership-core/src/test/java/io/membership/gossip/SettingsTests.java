@@ -123,9 +123,9 @@ class SettingsTests {
 
 	@Test
 	void thereAreNoConflictingLoggerSettings() {
-		assertThat(MemberlistConfig.class.getRecordComponents())
-			.flatExtracting((component) -> component.getType().isRecord()
-					? List.of(component.getType().getRecordComponents()) : List.of(component))
+		assertThat(List.of(MemberlistConfig.class.getMethods()))
+			.flatMap((component) -> component.getReturnType().getName().endsWith("Config")
+					? List.of(component.getReturnType().getMethods()) : List.of(component))
 			.extracting((component) -> component.getName().toLowerCase(Locale.ROOT))
 			.noneMatch((name) -> name.contains("log"));
 	}

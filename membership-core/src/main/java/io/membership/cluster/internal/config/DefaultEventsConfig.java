@@ -14,7 +14,7 @@ public record DefaultEventsConfig(int sizeLimit, int buffer, boolean replayOnJoi
 	/** Limited because the buffer travels in every push/pull. */
 	static final int MAX_BUFFER = 1 << 16;
 
-	public static final EventsConfig DEFAULT = new DefaultEventsConfig(512, 512, false, 16384, Coalescing.OFF);
+	public static final EventsConfig DEFAULT = new DefaultEventsConfig(512, 512, false, 16384, DefaultCoalescing.OFF);
 
 	@Override
 	public void check() {

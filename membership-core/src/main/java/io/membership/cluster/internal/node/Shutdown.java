@@ -3,10 +3,10 @@ package io.membership.cluster.internal.node;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.cluster.EventsConfig;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.ClusterSnapshot;
 import io.membership.cluster.internal.base.EventCoalescing;
+import io.membership.cluster.internal.config.DefaultCoalescing;
 import io.membership.cluster.internal.events.OutgoingEvents;
 import io.membership.cluster.internal.query.PendingQueries;
 
@@ -47,7 +47,7 @@ final class Shutdown {
 	 */
 	CompletableFuture<Void> begin() {
 		boolean nothingToKeep = this.context.config().snapshot().path() == null
-				&& this.context.config().events().coalescing().equals(EventsConfig.Coalescing.OFF);
+				&& this.context.config().events().coalescing().equals(DefaultCoalescing.OFF);
 		this.context.runtime().execute(this::drain);
 		this.context.runtime().failure().thenRun(() -> this.drained.complete(null));
 		if (nothingToKeep) {

@@ -28,11 +28,11 @@ class EventCoalescingTests {
 
 	private final List<String> passed = new ArrayList<>();
 
-	private EventCoalescing stage = stage(Coalescing.AGENT);
+	private EventCoalescing stage = stage(DefaultCoalescing.AGENT);
 
 	@Test
 	void withoutAPeriodEveryEventIsDeliveredImmediately() {
-		this.stage = stage(Coalescing.OFF);
+		this.stage = stage(DefaultCoalescing.OFF);
 		member(MemberChange.JOINED, "a", 1);
 		user("deploy", 1, true);
 		assertThat(this.passed).containsExactly("JOINED a", "deploy@1");

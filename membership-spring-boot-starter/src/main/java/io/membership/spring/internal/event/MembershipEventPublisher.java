@@ -27,6 +27,7 @@ import io.membership.spring.event.MemberlistMessageEvent;
 import io.membership.spring.event.NameConflictEvent;
 import io.membership.spring.event.QueryEvent;
 import io.membership.spring.event.UserEvent;
+import io.membership.spring.internal.ContextSubscriber;
 import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.handler.QueryThreads;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,7 @@ package io.membership.spring.internal.event;
 
 import io.membership.Subscription;
 import io.membership.spring.event.UserEvent;
+import io.membership.spring.internal.ContextSubscriber;
 import io.membership.spring.internal.LocalNode;
 
 import org.springframework.beans.factory.BeanFactoryUtils;

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class PublicApiTests {
 
-	private final PublicApi api = PublicApi.of("io.membership.agent.internal");
+	private final PublicApi api = PublicApi.of("io.membership.agent");
 
 	@Test
 	void thePublicTypesMatchTheList() {

@@ -9,9 +9,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of simulated nodes in virtual time. Create one from a seed, bind members with
- * a {@code SimulatedCluster}, change the {@link #network()} and the nodes as the scenario
- * needs, and let time pass with {@link #runFor} and {@link #runUntil}.
+ * A cluster of simulated nodes in virtual time. Obtain one from
+ * {@code SimulatedCluster.simulation()}, change the {@link #network()} and the nodes as
+ * the scenario needs, and let time pass with {@link #runFor} and {@link #runUntil}.
  * <p>
  * Events happen in the order of their time. At the same instant, network events come
  * before tasks, tasks before timers, and otherwise causes decide the order. The same

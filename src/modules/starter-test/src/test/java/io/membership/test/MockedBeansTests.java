@@ -15,6 +15,7 @@ import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.gossip.GossipObserver;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.runtime.TransportFactory;
@@ -23,6 +24,7 @@ import io.membership.jobs.Quorum;
 import io.membership.leadership.Leadership;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.PayloadCodec;
+import io.membership.spring.actuate.ClusterEndpointContributor;
 import io.membership.spring.internal.Payloads;
 import io.membership.spring.internal.actuate.ClusterEndpoint;
 import io.membership.spring.internal.actuate.ClusterHealthIndicator;
@@ -85,6 +87,9 @@ class MockedBeansTests {
 					.anyMatch((name) -> name.matches("io\\.membership\\.(?!.*internal).*")))
 				.filter((type) -> !type.getName().startsWith("io.membership.leadership.")
 						|| Leadership.class.isAssignableFrom(type))
+				// callbacks, which applications define but do not inject
+				.filter((type) -> !GossipObserver.class.isAssignableFrom(type)
+						&& !ClusterEndpointContributor.class.isAssignableFrom(type))
 				.filter((type) -> !OperationInvokerAdvisor.class.isAssignableFrom(type)
 						&& !HandlerExceptionResolver.class.isAssignableFrom(type))
 				.filter((type) -> mocked.stream().noneMatch((mock) -> mock.isAssignableFrom(type)))

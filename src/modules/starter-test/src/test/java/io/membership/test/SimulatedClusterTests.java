@@ -8,8 +8,8 @@ import java.util.Map;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.cluster.EventsConfig.Coalescing;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.config.DefaultCoalescing;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -67,7 +67,8 @@ class SimulatedClusterTests {
 	@Test
 	void coalescedEventsHaveArrivedWhenTheMembersAgree() {
 		SimulatedCluster cluster = SimulatedCluster.of(3)
-			.settings((config) -> config.withEvents((events) -> events.withCoalescing((off) -> Coalescing.AGENT)))
+			.settings(
+					(config) -> config.withEvents((events) -> events.withCoalescing((off) -> DefaultCoalescing.AGENT)))
 			.start();
 		cluster.member(3).crash();
 		cluster.awaitAgreement(MINUTE);

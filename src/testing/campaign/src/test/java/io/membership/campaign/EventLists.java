@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.cluster.EventsConfig;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.InternalCluster;
+import io.membership.cluster.internal.config.DefaultCoalescing;
 import io.membership.gossip.Member;
 import io.membership.gossip.internal.DefaultMember;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class EventLists implements Checker {
 
 	/** How long coalescing may hold an event back, with room for a drifting clock. */
-	private static final long HELD_BACK = 2 * EventsConfig.Coalescing.AGENT.memberPeriod().toNanos();
+	private static final long HELD_BACK = 2 * DefaultCoalescing.AGENT.memberPeriod().toNanos();
 
 	private final Swarm swarm;
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.EventsConfig;
+import io.membership.cluster.internal.config.DefaultCoalescing;
 import io.membership.gossip.MemberlistConfig;
 
 /**
@@ -73,7 +73,7 @@ record Settings(Preset preset, String label, boolean compression, boolean immedi
 				.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withInterval(this.seedsEvery))))
 			.withEvents((events) -> events.withReplayOnJoin(this.replay)
 				.withQueueCapacity(this.queueCapacity)
-				.withCoalescing((none) -> this.coalescing ? EventsConfig.Coalescing.AGENT : none));
+				.withCoalescing((none) -> this.coalescing ? DefaultCoalescing.AGENT : none));
 	}
 
 }

@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Rules that apply to the starter and to every optional module of the sample. */
 class ModuleArchitectureTests {
 
-	private static final List<String> PACKAGES = List.of("io.membership.spring", "io.membership.agent.internal",
+	private static final List<String> PACKAGES = List.of("io.membership.spring", "io.membership.agent",
 			"io.membership.bus", "io.membership.console", "io.membership.discovery");
 
 	private static final JavaClasses classes = new ClassFileImporter()

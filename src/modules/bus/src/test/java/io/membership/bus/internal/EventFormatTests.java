@@ -28,7 +28,7 @@ class EventFormatTests implements MessageChannel.Receiver {
 	private final EventFormat format = new EventFormat(new Payloads(new JacksonPayloadCodec()));
 
 	private final RemoteEventTypes types = new RemoteEventTypes(getClass().getClassLoader(),
-			List.of(getClass().getPackageName()));
+			List.of(RemoteEvent.class.getPackageName()));
 
 	@Test
 	void fieldsCanBeAddedAndRemoved() throws WireException {

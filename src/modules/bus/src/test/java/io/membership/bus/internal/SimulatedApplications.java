@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.bus.ReceivedRemoteEvent;
+import io.membership.bus.RemoteEvent;
 import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.channel.Channels;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -16,7 +17,7 @@ import io.membership.spring.internal.observation.MessageObserver;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 
 /** Application contexts that exchange remote events in virtual time. */
-final class SimulatedApplications implements AutoCloseable {
+public final class SimulatedApplications implements AutoCloseable {
 
 	final SimulatedCluster world = withChannels(SimulatedCluster.of(2).start());
 
@@ -28,7 +29,7 @@ final class SimulatedApplications implements AutoCloseable {
 	/**
 	 * Lets all members know each other's channels, as they do from their join in Spring.
 	 */
-	static SimulatedCluster withChannels(SimulatedCluster cluster) {
+	public static SimulatedCluster withChannels(SimulatedCluster cluster) {
 		cluster.members().forEach((member) -> Channels.of(member.cluster()));
 		cluster.advance(Duration.ofSeconds(1));
 		return cluster;
@@ -39,7 +40,7 @@ final class SimulatedApplications implements AutoCloseable {
 		SimulatedMember member = this.world.members().get(index);
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 		RemoteEvents events = new RemoteEvents(context, member.cluster(), observer,
-				new RemoteEventTypes(getClass().getClassLoader(), List.of(getClass().getPackageName())),
+				new RemoteEventTypes(getClass().getClassLoader(), List.of(RemoteEvent.class.getPackageName())),
 				new Payloads(new JacksonPayloadCodec()));
 		context.addApplicationListener(events);
 		context.addApplicationListener((event) -> {

@@ -1,11 +1,14 @@
-package io.membership.bus.internal;
+package io.membership.bus;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.membership.bus.ReceivedRemoteEvent;
-import io.membership.bus.internal.RemoteEventsTests.PriceChanged;
+import io.membership.bus.RemoteEventsTests.PriceChanged;
+import io.membership.bus.internal.MessageChannel;
+import io.membership.bus.internal.RemoteEventTypes;
+import io.membership.bus.internal.RemoteEvents;
+import io.membership.bus.internal.SimulatedApplications;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.internal.Payloads;

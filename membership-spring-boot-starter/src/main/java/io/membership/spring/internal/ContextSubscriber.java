@@ -1,10 +1,9 @@
-package io.membership.spring.internal.event;
+package io.membership.spring.internal;
 
 import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.Subscription;
-import io.membership.spring.internal.LocalNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

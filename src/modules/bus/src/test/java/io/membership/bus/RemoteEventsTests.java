@@ -1,4 +1,4 @@
-package io.membership.bus.internal;
+package io.membership.bus;
 
 import java.lang.reflect.Type;
 import java.util.ArrayDeque;
@@ -12,9 +12,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-import io.membership.bus.ClusterRefreshEvent;
-import io.membership.bus.ReceivedRemoteEvent;
-import io.membership.bus.RemoteEvent;
 import io.membership.bus.cache.ClusterCaches;
 import io.membership.cluster.Cluster;
 import io.membership.spring.JacksonPayloadCodec;
