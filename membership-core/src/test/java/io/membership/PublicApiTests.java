@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Compares the API with {@code public-api.txt}, which lists its types: a change of the
- * API shows as a change of that file. Public types that are internal are no API,
- * and no signature of the API shows them.
+ * API shows as a change of that file. Public types that are internal are no API, and no
+ * signature of the API shows them.
  */
 class PublicApiTests {
 
