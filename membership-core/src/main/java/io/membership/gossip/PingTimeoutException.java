@@ -13,6 +13,7 @@ public class PingTimeoutException extends IOException {
 
 	private static final long serialVersionUID = 1L;
 
+	/** Creates an exception for the member that did not respond. */
 	public PingTimeoutException(String member) {
 		super("No response from node " + SafeText.of(member));
 	}

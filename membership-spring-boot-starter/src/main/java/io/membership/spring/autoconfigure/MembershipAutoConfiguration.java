@@ -6,7 +6,6 @@ import io.membership.spring.internal.properties.MembershipProperties;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -23,7 +22,6 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration
 @ConditionalOnBooleanProperty(name = "membership.enabled", matchIfMissing = true)
-@EnableConfigurationProperties(MembershipProperties.class)
 // each of these depends on the beans that earlier ones define
 @Import({ MemberConfiguration.class, LocalNodeConfiguration.class, LifecycleConfiguration.class,
 		MessagingConfiguration.class })

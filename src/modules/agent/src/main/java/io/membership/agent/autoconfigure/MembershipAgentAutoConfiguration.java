@@ -28,7 +28,6 @@ import org.springframework.context.annotation.Configuration;
  */
 @AutoConfiguration(after = MembershipAutoConfiguration.class)
 @ConditionalOnBean(ClusterRuntime.class)
-@EnableConfigurationProperties(MembershipAgentProperties.class)
 public final class MembershipAgentAutoConfiguration {
 
 	@Bean
@@ -64,6 +63,12 @@ public final class MembershipAgentAutoConfiguration {
 		DisposableBean membershipAgentLogFeed(AgentLog log) {
 			return LogbackAgentLog.attach(log);
 		}
+
+	}
+
+	/** Separate, because Javadoc 17 fails on this annotation in a documented class. */
+	@EnableConfigurationProperties(MembershipAgentProperties.class)
+	static class PropertiesConfiguration {
 
 	}
 

@@ -31,7 +31,6 @@ import org.springframework.context.annotation.Bean;
 @AutoConfiguration(after = MembershipAutoConfiguration.class)
 @ConditionalOnSingleCandidate(Cluster.class)
 @ConditionalOnBooleanProperty(name = "membership.services.enabled", matchIfMissing = true)
-@EnableConfigurationProperties(MembershipServicesProperties.class)
 public final class MembershipServicesAutoConfiguration {
 
 	@Bean
@@ -100,6 +99,12 @@ public final class MembershipServicesAutoConfiguration {
 			ServiceEventPublisher publisher, ClusterRuntime member) {
 		return new ServiceDiscoveryLifecycle(runtime.discovery(), publisher, member.node(),
 				member.properties().waitForJoin());
+	}
+
+	/** Separate, because Javadoc 17 fails on this annotation in a documented class. */
+	@EnableConfigurationProperties(MembershipServicesProperties.class)
+	static class PropertiesConfiguration {
+
 	}
 
 }

@@ -59,7 +59,6 @@ import org.springframework.context.annotation.ImportRuntimeHints;
  */
 @AutoConfiguration(after = MembershipAutoConfiguration.class,
 		afterName = "org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration")
-@EnableConfigurationProperties(MembershipLeadershipProperties.class)
 @ImportRuntimeHints(RatisRuntimeHints.class)
 public final class MembershipLeadershipAutoConfiguration {
 
@@ -240,6 +239,12 @@ public final class MembershipLeadershipAutoConfiguration {
 		lifecycle
 			.ifAvailable((shutdown) -> runtime.candidacies().setDrainTimeout(shutdown.getTimeoutPerShutdownPhase()));
 		return new CandidacyLifecycle(runtime.candidacies(), elected.beans());
+	}
+
+	/** Separate, because Javadoc 17 fails on this annotation in a documented class. */
+	@EnableConfigurationProperties(MembershipLeadershipProperties.class)
+	static class PropertiesConfiguration {
+
 	}
 
 }
