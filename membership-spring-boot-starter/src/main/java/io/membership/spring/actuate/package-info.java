@@ -1,4 +1,4 @@
-/** Support for Boot's actuator: endpoints, health and info. */
+/** Additions to the {@code cluster} endpoint. */
 @NullMarked
 package io.membership.spring.actuate;
 
