@@ -22,6 +22,9 @@ import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.membership.cluster.Cluster;
+import io.membership.gossip.Memberlist;
+import io.membership.internal.netty.NettyTransportFactory;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +48,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ArchitectureTest {
 
 	/** What must run the same in the simulator and on Netty. */
-	private static final String[] DETERMINISTIC = { "io.membership.wire..", "io.membership.gossip..",
+	private static final String[] DETERMINISTIC = { "io.membership.internal.wire..", "io.membership.gossip..",
 			"io.membership.cluster.." };
 
 	private static final int LARGEST_CIRCLE = 3;
@@ -62,11 +65,11 @@ class ArchitectureTest {
 		ArchRule rule = layeredArchitecture().consideringOnlyDependenciesInLayers()
 			.withOptionalLayers(true)
 			.layer("runtime")
-			.definedBy("io.membership.runtime..")
+			.definedBy("io.membership.internal.runtime..")
 			.layer("netty")
-			.definedBy("io.membership.netty..")
+			.definedBy("io.membership.internal.netty..")
 			.layer("wire")
-			.definedBy("io.membership.wire..")
+			.definedBy("io.membership.internal.wire..")
 			.layer("gossip")
 			.definedBy("io.membership.gossip..")
 			.layer("cluster")
@@ -84,7 +87,10 @@ class ArchitectureTest {
 			.whereLayer("cluster")
 			.mayOnlyAccessLayers("gossip", "wire", "runtime")
 			.whereLayer("seeds")
-			.mayOnlyAccessLayers("gossip", "runtime");
+			.mayOnlyAccessLayers("gossip", "runtime")
+			// the factory methods choose the transport
+			.ignoreDependency(Cluster.class, NettyTransportFactory.class)
+			.ignoreDependency(Memberlist.class, NettyTransportFactory.class);
 		rule.check(classes);
 	}
 
@@ -95,12 +101,10 @@ class ArchitectureTest {
 	@Test
 	void theRootPackageDependsOnNoLayer() {
 		noClasses().that()
-			.resideInAPackage("io.membership")
-			.and()
-			.doNotBelongToAnyOf(Membership.class, ClusterMember.class)
+			.resideInAnyPackage("io.membership", "io.membership.internal")
 			.should()
-			.dependOnClassesThat()
-			.resideInAPackage("io.membership.*..")
+			.dependOnClassesThat(
+					resideInAPackage("io.membership.*..").and(not(resideInAPackage("io.membership.internal"))))
 			.check(classes);
 	}
 
@@ -133,17 +137,19 @@ class ArchitectureTest {
 			.resideOutsideOfPackages("io.membership.gossip..", "io.membership.cluster..")
 			.should()
 			.dependOnClassesThat()
-			.resideInAnyPackage("io.membership.gossip.internal..", "io.membership.cluster.internal..")
+			.resideInAnyPackage("io.membership.gossip.internal.*", "io.membership.cluster.internal.*")
 			.check(classes);
 	}
 
 	@Test
 	void keysSnapshotsAndCoordinatesDoNotDependOnTheRestOfTheClusterLayer() {
 		noClasses().that()
-			.resideInAnyPackage("..cluster.keys", "..cluster.snapshot", "..cluster.coordinate", "..cluster.file")
+			.resideInAnyPackage("..cluster.keys", "..cluster.internal.keys", "..cluster.internal.snapshot",
+					"..cluster.internal.coordinate", "..cluster.internal.file")
 			.should()
 			.dependOnClassesThat()
-			.resideInAnyPackage("io.membership.cluster", "io.membership.cluster.internal..")
+			.resideInAnyPackage("io.membership.cluster", "io.membership.cluster.internal",
+					"io.membership.cluster.internal.[config|base|members|events|query|node]")
 			.check(classes);
 	}
 
@@ -169,7 +175,7 @@ class ArchitectureTest {
 	@Test
 	void onlySocketCodeDependsOnNetty() {
 		noClasses().that()
-			.resideOutsideOfPackages("io.membership.netty..", "io.membership.seeds..")
+			.resideOutsideOfPackages("io.membership.internal.netty..", "io.membership.seeds..")
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("io.netty..")

@@ -8,17 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 import io.membership.ConfigException;
-import io.membership.Internal;
 import io.membership.Keyring;
 import io.membership.MemberStatus;
-import io.membership.Membership;
 import io.membership.Subscription;
 import io.membership.gossip.internal.node.DefaultMemberlist;
-import io.membership.gossip.internal.node.ProtocolExtension;
-import io.membership.runtime.TransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 
 /**
  * A member of a gossip cluster, wire-compatible with HashiCorp memberlist.
@@ -42,12 +38,11 @@ public interface Memberlist extends Membership {
 	 * Creates a member that is not started yet.
 	 * @param config the settings
 	 * @param delegates the application's callbacks
-	 * @param transports creates the transport
 	 * @return the member
 	 * @throws ConfigException if a setting is invalid or contradicts another one
 	 */
-	static Memberlist create(MemberlistConfig config, Delegates delegates, TransportFactory transports) {
-		return DefaultMemberlist.create(config, delegates, transports);
+	static Memberlist create(MemberlistConfig config, Delegates delegates) {
+		return DefaultMemberlist.create(config, delegates, NettyTransportFactory.shared());
 	}
 
 	/**
@@ -80,11 +75,12 @@ public interface Memberlist extends Membership {
 	CompletableFuture<JoinResult> join(Collection<String> addresses);
 
 	/**
-	 * Returns the present members (alive or suspected), including the local one.
-	 * Lock-free; the list is rebuilt at most once per change.
+	 * Returns the members that the gossip layer considers alive or suspect, including the
+	 * local one, with their metadata. Lock-free; the list is rebuilt at most once per
+	 * change.
 	 * @return an immutable list in no particular order
 	 */
-	List<Member> members();
+	List<Member> gossipMembers();
 
 	/**
 	 * Counts the known members by status. Takes constant time.
@@ -222,22 +218,6 @@ public interface Memberlist extends Membership {
 	int maxBroadcastBytes();
 
 	/**
-	 * Returns whether the first attempt to join is still in progress.
-	 * @return {@code true} from the start until the seeds and the members of a snapshot
-	 * have been tried once
-	 */
-	@Internal
-	boolean isJoining();
-
-	/**
-	 * Returns the extension of this member, for the module that provides channels.
-	 * @param factory creates the extension if the member has none yet
-	 * @return the extension, which survives a restart
-	 */
-	@Internal
-	ProtocolExtension extension(Supplier<? extends ProtocolExtension> factory);
-
-	/**
 	 * Sets the payload of the acks with which this member answers direct pings.
 	 * @param payload the bytes, a few hundred at most; empty for none
 	 */
@@ -248,22 +228,8 @@ public interface Memberlist extends Membership {
 	 * slow one does not delay the others.
 	 * @param listener is called off the event loop
 	 * @return ends the subscription
-	 * @see MemberlistMetrics#listeners()
 	 */
 	Subscription subscribe(MemberlistListener listener);
-
-	/**
-	 * Adds a listener whose events are buffered until {@link Subscription#resume()}.
-	 * @param listener is called off the event loop
-	 * @return resumes and ends the subscription
-	 */
-	Subscription subscribePaused(MemberlistListener listener);
-
-	/**
-	 * Returns the counters and gauges of this member.
-	 * @return the live metrics
-	 */
-	MemberlistMetrics metrics();
 
 	/**
 	 * Returns the keyring. Changes take effect immediately; adding the first key enables

@@ -2,8 +2,7 @@ package io.membership.gossip;
 
 import java.io.IOException;
 
-import io.membership.Internal;
-import io.membership.SafeText;
+import io.membership.internal.SafeText;
 
 /**
  * Thrown when a member does not answer a ping in time.
@@ -14,7 +13,7 @@ public class PingTimeoutException extends IOException {
 
 	private static final long serialVersionUID = 1L;
 
-	@Internal
+	/** Creates an exception for the member that did not respond. */
 	public PingTimeoutException(String member) {
 		super("No response from node " + SafeText.of(member));
 	}

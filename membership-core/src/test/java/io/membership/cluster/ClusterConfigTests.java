@@ -6,6 +6,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.membership.ConfigException;
+import io.membership.cluster.internal.config.DefaultBroadcastLimits;
+import io.membership.cluster.internal.config.DefaultQueryLimits;
 import io.membership.gossip.MemberlistConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,8 +26,8 @@ class ClusterConfigTests {
 	@Test
 	void theDefaultsMatchSerf() {
 		ClusterConfig config = config();
-		assertThat(config.queries()).isEqualTo(new QueryLimits(1024, 1024, 1024 * 1024, 16, 512));
-		assertThat(config.broadcasts()).isEqualTo(new BroadcastLimits(Duration.ofSeconds(30), 128, 4096, 0));
+		assertThat(config.queries()).isEqualTo(new DefaultQueryLimits(1024, 1024, 1024 * 1024, 16, 512));
+		assertThat(config.broadcasts()).isEqualTo(new DefaultBroadcastLimits(Duration.ofSeconds(30), 128, 4096, 0));
 		assertThat(config.members().reconnectTimeout()).isEqualTo(Duration.ofHours(24));
 		assertThat(config.members().tombstoneTimeout()).isEqualTo(Duration.ofHours(24));
 		assertThat(config.members().nameConflictResolution()).isTrue();
@@ -48,10 +50,10 @@ class ClusterConfigTests {
 						(events) -> events.withCoalescing((coalescing) -> coalescing.withUserPeriod(NEGATIVE))),
 				leave("LeaveConfig.broadcastTimeout", (leave) -> leave.withBroadcastTimeout(Duration.ZERO)),
 				leave("LeaveConfig.propagateDelay", (leave) -> leave.withPropagateDelay(NEGATIVE)),
-				members("MembersConfig.reapInterval", (members) -> members.withReapInterval(Duration.ZERO)),
+				members("RetentionConfig.reapInterval", (members) -> members.withReapInterval(Duration.ZERO)),
 				members("members.reconnect-timeout", (members) -> members.withReconnectTimeout(NEGATIVE)),
 				members("members.tombstone-timeout", (members) -> members.withTombstoneTimeout(NEGATIVE)),
-				members("MembersConfig.recentIntentTimeout",
+				members("RetentionConfig.recentIntentTimeout",
 						(members) -> members.withRecentIntentTimeout(Duration.ZERO)),
 				queries("queries.size-limit", (queries) -> queries.withSizeLimit(0)),
 				queries("queries.stream-response-size-limit",
@@ -75,7 +77,7 @@ class ClusterConfigTests {
 		return row(setting, (config) -> config.withLeave(change));
 	}
 
-	private static Arguments members(String setting, UnaryOperator<MembersConfig> change) {
+	private static Arguments members(String setting, UnaryOperator<RetentionConfig> change) {
 		return row(setting, (config) -> config.withMembers(change));
 	}
 

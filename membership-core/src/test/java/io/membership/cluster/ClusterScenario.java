@@ -12,11 +12,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.Simulation;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -125,8 +125,8 @@ public abstract class ClusterScenario {
 	static List<String> queries(SimulatedMember member) {
 		return member.events()
 			.stream()
-			.filter(ClusterEvent.Query.class::isInstance)
-			.map((event) -> ((ClusterEvent.Query) event).query().name())
+			.filter(SerfEvent.Query.class::isInstance)
+			.map((event) -> ((SerfEvent.Query) event).query().name())
 			.toList();
 	}
 

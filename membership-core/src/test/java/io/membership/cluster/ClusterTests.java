@@ -7,6 +7,8 @@ import java.util.Set;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.internal.MemberDetails;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +43,7 @@ class ClusterTests extends ClusterScenario {
 	@Test
 	void aMemberSeesItselfAsSoonAsItHasStarted() {
 		SimulatedMember node = start("n0", (config) -> config.withTags(Map.of("role", "web")));
-		assertThat(node.cluster().members()).singleElement()
+		assertThat(node.cluster().allMembers()).singleElement()
 			.satisfies((self) -> assertThat(self.tags()).containsEntry("role", "web"));
 	}
 
@@ -54,7 +56,7 @@ class ClusterTests extends ClusterScenario {
 		run(30);
 		for (SimulatedMember node : List.of(this.nodes.get(0), this.nodes.get(1), this.nodes.get(3))) {
 			assertThat(node.view("n2").orElseThrow().status()).isEqualTo(MemberStatus.LEFT);
-			assertThat(node.view("n2").orElseThrow().reapAt()).isNotNull();
+			assertThat(MemberDetails.of(node.view("n2").orElseThrow()).reapAt()).isNotNull();
 			assertThat(node.changesOf("n2")).filteredOn((change) -> change != MemberChange.UPDATED)
 				.containsExactly(MemberChange.JOINED, MemberChange.LEFT);
 		}
@@ -95,9 +97,9 @@ class ClusterTests extends ClusterScenario {
 				&& this.nodes.get(1).statusOf("n2") == MemberStatus.FAILED, 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
 		expect(() -> this.nodes.get(1).statusOf("n2") == MemberStatus.LEFT, 5);
-		long first = this.nodes.get(1).view("n2").orElseThrow().statusTime();
+		long first = MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusTime();
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
-		expect(() -> this.nodes.get(1).view("n2").orElseThrow().statusTime() > first + 1, 5);
+		expect(() -> MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusTime() > first + 1, 5);
 	}
 
 	@Test
@@ -169,12 +171,12 @@ class ClusterTests extends ClusterScenario {
 		SimulatedMember leaver = this.nodes.get(2);
 		finish(leaver.cluster().leave());
 		finish(leaver.cluster().shutdown());
-		long left = this.nodes.get(1).view("n2").orElseThrow().statusTime();
+		long left = MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusTime();
 		List<String> seeds = List.of(this.nodes.get(0).joinAddress());
 		SimulatedMember again = start("n2", (config) -> config,
 				(config) -> config.withSeeds((join) -> join.withAddresses(seeds)));
 		expect(() -> this.nodes.get(1).statusOf("n2") == MemberStatus.ALIVE
-				&& this.nodes.get(1).view("n2").orElseThrow().statusTime() > left, 20);
+				&& MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusTime() > left, 20);
 		run(120);
 		assertThat(this.nodes.get(0).statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(again.statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
@@ -194,10 +196,10 @@ class ClusterTests extends ClusterScenario {
 		form(4);
 		run(300);
 		SimulatedMember node = this.nodes.get(0);
-		Duration estimate = node.cluster()
+		Duration estimate = InternalCluster.of(node.cluster())
 			.coordinate("n0")
 			.orElseThrow()
-			.distanceTo(node.cluster().coordinate("n1").orElseThrow());
+			.distanceTo(InternalCluster.of(node.cluster()).coordinate("n1").orElseThrow());
 		assertThat(estimate).isBetween(Duration.ofMillis(10), Duration.ofMillis(30));
 	}
 

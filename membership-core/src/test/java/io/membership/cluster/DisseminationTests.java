@@ -7,13 +7,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.gossip.MemberlistMetrics;
-import io.membership.runtime.Transport;
-import io.membership.runtime.TransportOptions;
+import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
+import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,7 +103,8 @@ class DisseminationTests extends ClusterScenario {
 	@CsvSource({ "512, true", "513, false" })
 	void aLargeClusterGetsNoDirectCopies(int size, boolean copies) throws IOException {
 		form(1);
-		Transport stranger = this.simulation.transportFactory()
+		Transport stranger = InternalSimulation.of(this.simulation)
+			.transportFactory()
 			.bind(TransportOptions.of(this.simulation.nextAddress(), Duration.ofSeconds(1)));
 		for (int i = 1; i < size; i++) {
 			byte[] alive = MessageCodec.encode(new Message.Alive(1, "other-" + i,
@@ -137,7 +142,9 @@ class DisseminationTests extends ClusterScenario {
 		this.simulation.network().inbound(late.address(), LinkConditions.GOOD.withPacketsBlocked());
 		this.simulation.network().outbound(late.address(), LinkConditions.GOOD.withoutRoute());
 		node(4).stop();
-		expect(() -> late.memberlist().metrics().count(MemberlistMetrics.Counter.PUSH_PULLS_FAILED) > 0, 3);
+		expect(() -> InternalMemberlist.of(late.memberlist())
+			.metrics()
+			.count(MemberlistMetrics.Counter.PUSH_PULLS_FAILED) > 0, 3);
 		this.simulation.network().outbound(late.address(), null);
 		this.world.advance(Duration.ofMillis(2100));
 		assertThat(late.statusOf("n4")).isEqualTo(MemberStatus.LEFT);
@@ -186,7 +193,7 @@ class DisseminationTests extends ClusterScenario {
 		}
 		this.world.advance(Duration.ofMillis(90));
 		assertThat(packets.get()).isBetween(256, 290);
-		node(0).cluster().announceLeave();
+		InternalCluster.of(node(0).cluster()).announceLeave();
 		this.world.advance(Duration.ofMillis(20));
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.statusOf("n0")).isEqualTo(MemberStatus.LEAVING));
 	}
@@ -205,9 +212,8 @@ class DisseminationTests extends ClusterScenario {
 			this.world.advance(Duration.ofMillis(apartMillis));
 		}
 		run(60);
-		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.events())
-			.noneMatch((event) -> event instanceof ClusterEvent.MembersChanged change
-					&& change.type() == MemberChange.FAILED));
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.events()).noneMatch(
+				(event) -> event instanceof SerfEvent.MembersChanged change && change.type() == MemberChange.FAILED));
 		assertThat(node(105).alive()).hasSize(100);
 	}
 
@@ -239,7 +245,8 @@ class DisseminationTests extends ClusterScenario {
 		run(7);
 		assertThat(queries(node(1))).containsExactly("restart");
 		assertThat(queries(node(2))).isEmpty();
-		assertThat(node(2).cluster().metrics().count(ClusterMetrics.Counter.QUERIES_SKIPPED)).isOne();
+		assertThat(InternalCluster.of(node(2).cluster()).metrics().count(ClusterMetrics.Counter.QUERIES_SKIPPED))
+			.isOne();
 	}
 
 	private static PendingQuery query(SimulatedMember from, String name) {

@@ -1,9 +1,10 @@
 package io.membership.cluster;
 
 import io.membership.MemberStatus;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.MemberChange.FAILED;
@@ -18,7 +19,7 @@ class MemberEventsTests extends ClusterScenario {
 	@Test
 	void aSlowShutdownIsReportedOnceWhenItBegins() {
 		form(3);
-		finish(node(1).cluster().announceLeave());
+		finish(InternalCluster.of(node(1).cluster()).announceLeave());
 		run(1);
 		assertThat(reported(node(0), "n1")).isEqualTo(MemberStatus.LEAVING);
 		assertThat(reported(node(1), "n1")).isEqualTo(MemberStatus.LEAVING);
@@ -73,7 +74,7 @@ class MemberEventsTests extends ClusterScenario {
 	@Test
 	void aRestartAfterAnAnnouncedLeaveIsALeaveAndAJoin() {
 		form(3, (config) -> config, MemberEventsTests::withoutExitWatch);
-		finish(node(1).cluster().announceLeave());
+		finish(InternalCluster.of(node(1).cluster()).announceLeave());
 		run(1);
 		restartQuickly(node(1));
 		assertThat(node(0).changesOf("n1")).containsExactly(JOINED, UPDATED, LEFT, JOINED);
@@ -96,8 +97,8 @@ class MemberEventsTests extends ClusterScenario {
 	private static MemberStatus reported(SimulatedMember observer, String name) {
 		return observer.events()
 			.stream()
-			.filter(ClusterEvent.MembersChanged.class::isInstance)
-			.flatMap((event) -> ((ClusterEvent.MembersChanged) event).members().stream())
+			.filter(SerfEvent.MembersChanged.class::isInstance)
+			.flatMap((event) -> ((SerfEvent.MembersChanged) event).members().stream())
 			.filter((member) -> member.name().equals(name))
 			.reduce((earlier, later) -> later)
 			.orElseThrow()

@@ -9,8 +9,11 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
+import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.internal.MemberDetails;
+import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,8 +33,8 @@ class MemberLifecycleTests extends ClusterScenario {
 		finish(late.cluster().memberlist().join(List.of(node(0).joinAddress())));
 		expect(() -> node(0).cluster().member("late").isPresent(), 5);
 		assertThat(node(0).statusOf("late")).isEqualTo(MemberStatus.LEAVING);
-		assertThat(node(0).view("late").orElseThrow().statusTime()).isEqualTo(50);
-		assertThat(node(1).cluster().metrics().count(ClusterMetrics.Counter.INTENTS)).isPositive();
+		assertThat(MemberDetails.of(node(0).view("late").orElseThrow()).statusTime()).isEqualTo(50);
+		assertThat(InternalCluster.of(node(1).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS)).isPositive();
 	}
 
 	@Test
@@ -42,7 +45,7 @@ class MemberLifecycleTests extends ClusterScenario {
 		finish(late.cluster().memberlist().join(List.of(node(0).joinAddress())));
 		expect(() -> node(0).cluster().member("late").isPresent(), 5);
 		assertThat(node(0).statusOf("late")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(node(0).view("late").orElseThrow().statusTime()).isEqualTo(50);
+		assertThat(MemberDetails.of(node(0).view("late").orElseThrow()).statusTime()).isEqualTo(50);
 	}
 
 	@Test
@@ -56,7 +59,7 @@ class MemberLifecycleTests extends ClusterScenario {
 			SimulatedMember late = start(name, (config) -> config);
 			finish(late.cluster().memberlist().join(List.of(node(0).joinAddress())));
 		}
-		expect(() -> node(0).cluster().members().size() == 4, 5);
+		expect(() -> node(0).cluster().allMembers().size() == 4, 5);
 		assertThat(node(0).statusOf("a")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(node(0).statusOf("b")).isEqualTo(MemberStatus.LEAVING);
 	}
@@ -64,28 +67,29 @@ class MemberLifecycleTests extends ClusterScenario {
 	@Test
 	void aStaleIntentIsIgnoredAndNotRebroadcast() {
 		form(3);
-		long known = node(0).view("n1").orElseThrow().statusTime();
-		long intents = node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS);
+		long known = MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime();
+		long intents = InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS);
 		inject(node(0), new SerfMessage.Leave(known, "n1", false));
 		inject(node(0), new SerfMessage.Join(known, "n1"));
 		run(5);
 		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(node(0).view("n1").orElseThrow().statusTime()).isEqualTo(known);
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS)).isEqualTo(intents);
+		assertThat(MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime()).isEqualTo(known);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS))
+			.isEqualTo(intents);
 	}
 
 	@Test
 	void aSuspectedMemberIsShownAsSuchUntilItHasFailed() {
 		form(3);
-		assertThat(node(0).cluster().members()).noneMatch(ClusterMember::suspect);
+		assertThat(node(0).cluster().allMembers()).noneMatch((ClusterMember each) -> MemberDetails.of(each).suspect());
 		this.simulation.network().silent(node(2).address(), true);
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).view("n2").orElseThrow().suspect(), 30);
+		expect(() -> MemberDetails.of(node(0).view("n2").orElseThrow()).suspect(), 30);
 		assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.SUSPECT);
 		assertThat(node(0).view("n2").orElseThrow()).hasToString("n2@" + node(2).address().getAddress().getHostAddress()
 				+ ":" + node(2).address().getPort() + "[alive, suspect]");
 		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);
-		assertThat(node(0).view("n2").orElseThrow().suspect()).isFalse();
+		assertThat(MemberDetails.of(node(0).view("n2").orElseThrow()).suspect()).isFalse();
 	}
 
 	@Test
@@ -123,7 +127,8 @@ class MemberLifecycleTests extends ClusterScenario {
 		form(3);
 		InetSocketAddress n1 = node(1).address();
 		// n1 does not hear of it and cannot refute
-		inject(node(0), new SerfMessage.Leave(node(0).view("n1").orElseThrow().statusTime() + 1, "n1", false));
+		inject(node(0), new SerfMessage.Leave(MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime() + 1, "n1",
+				false));
 		this.simulation.network().partition(List.of(List.of(n1), List.of(node(0).address(), node(2).address())));
 		run(1);
 		this.simulation.network().heal();
@@ -137,17 +142,18 @@ class MemberLifecycleTests extends ClusterScenario {
 		this.simulation.node(node(2).address()).crash();
 		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED && node(1).statusOf("n2") == MemberStatus.FAILED,
 				60);
-		long before = node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS);
+		long before = InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS);
 		inject(node(0), new SerfMessage.Leave(101, "n2", false));
 		inject(node(0), new SerfMessage.Leave(100, "n2", false));
 		inject(node(1), new SerfMessage.Leave(100, "n2", false));
 		run(60);
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS) - before).isEqualTo(1);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS) - before)
+			.isEqualTo(1);
 		for (SimulatedMember node : List.of(node(0), node(1))) {
 			assertThat(node.statusOf("n2")).isEqualTo(MemberStatus.LEFT);
 			assertThat(node.changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.FAILED,
 					MemberChange.LEFT);
-			assertThat(node.cluster().metrics().value(ClusterMetrics.Gauge.INTENT_QUEUE)).isZero();
+			assertThat(InternalCluster.of(node.cluster()).metrics().value(ClusterMetrics.Gauge.INTENT_QUEUE)).isZero();
 		}
 	}
 
@@ -160,16 +166,18 @@ class MemberLifecycleTests extends ClusterScenario {
 		inject(node(0), new SerfMessage.Leave(-1, "n1", false));
 		assertThat(time(node(0))).isEqualTo(1001);
 		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED)).isEqualTo(2);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED))
+			.isEqualTo(2);
 	}
 
 	@Test
 	void anIntentWithAnInvalidNameIsIgnored() {
 		form(2);
-		long before = node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS);
+		long before = InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS);
 		inject(node(0), new SerfMessage.Join(50, "x".repeat(300)));
 		inject(node(0), new SerfMessage.Join(50, ""));
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.INTENTS)).isEqualTo(before);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS))
+			.isEqualTo(before);
 	}
 
 	@Test
@@ -189,7 +197,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	@Test
 	void aForcedLeaveWithPruneForgetsALeavingMemberOnceItIsGone() {
 		form(3);
-		node(2).cluster().announceLeave();
+		InternalCluster.of(node(2).cluster()).announceLeave();
 		expect(() -> node(0).statusOf("n2") == MemberStatus.LEAVING, 5);
 		node(0).cluster().forceLeave("n2", true);
 		finish(node(2).cluster().leave());
@@ -250,12 +258,12 @@ class MemberLifecycleTests extends ClusterScenario {
 		leave(node(2));
 		SimulatedMember back = startAt("n2", address, (config) -> config.withTags(Map.of("role", "bar")));
 		finish(back.join(node(0)));
-		expect(() -> node(1).statusOf("n2") == MemberStatus.ALIVE && back.cluster().members().size() == 3, 30);
+		expect(() -> node(1).statusOf("n2") == MemberStatus.ALIVE && back.cluster().allMembers().size() == 3, 30);
 		run(5);
 		assertThat(node(1).view("n2").orElseThrow().tags()).containsExactly(Map.entry("role", "bar"));
 		assertThat(node(1).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.LEFT,
 				MemberChange.JOINED);
-		assertThat(node(1).view("n2").orElseThrow().reapAt()).isNull();
+		assertThat(MemberDetails.of(node(1).view("n2").orElseThrow()).reapAt()).isNull();
 	}
 
 	@Test
@@ -297,7 +305,8 @@ class MemberLifecycleTests extends ClusterScenario {
 		this.simulation.node(node(2).address()).crash();
 		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);
 		ClusterMember failed = node(0).view("n2").orElseThrow();
-		assertThat(Duration.between(failed.since(), failed.reapAt())).isEqualTo(Duration.ofMinutes(5));
+		assertThat(Duration.between(failed.since(), MemberDetails.of(failed).reapAt()))
+			.isEqualTo(Duration.ofMinutes(5));
 		run(4 * 60);
 		assertThat(node(0).cluster().member("n2")).isPresent();
 		run(2 * 60);
@@ -383,7 +392,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	}
 
 	private static long time(SimulatedMember node) {
-		return node.cluster().metrics().value(ClusterMetrics.Gauge.MEMBER_TIME);
+		return InternalCluster.of(node.cluster()).metrics().value(ClusterMetrics.Gauge.MEMBER_TIME);
 	}
 
 }

@@ -11,7 +11,8 @@ import java.util.stream.IntStream;
 
 import io.membership.gossip.GossipConfig;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,7 @@ class MessageRateTests extends ClusterScenario {
 			.withTransport((transport) -> transport.withCompression(false)));
 		List<Duration> delays = new ArrayList<>();
 		this.nodes.forEach((node) -> node.onEvent((event) -> {
-			if (event instanceof ClusterEvent.User user) {
+			if (event instanceof SerfEvent.User user) {
 				delays.add(this.world.now().minusNanos(ByteBuffer.wrap(user.payload()).getLong()));
 			}
 		}));
@@ -72,7 +73,9 @@ class MessageRateTests extends ClusterScenario {
 		}
 		assertThat(answers).allMatch((each) -> each.answers.size() == 2);
 		assertThat(this.nodes)
-			.extracting((node) -> node.memberlist().metrics().count(MemberlistMetrics.Counter.BROADCASTS_DROPPED))
+			.extracting((node) -> InternalMemberlist.of(node.memberlist())
+				.metrics()
+				.count(MemberlistMetrics.Counter.BROADCASTS_DROPPED))
 			.containsOnly(0L);
 	}
 

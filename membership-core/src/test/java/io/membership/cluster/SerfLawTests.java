@@ -9,16 +9,17 @@ import java.util.Map;
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import io.membership.MemberStatus;
 import io.membership.cluster.internal.base.LamportClock;
+import io.membership.cluster.internal.config.DefaultClusterConfig;
 import io.membership.cluster.internal.members.IntentBuffer;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.UserDelegate;
-import io.membership.runtime.MemoryBudget;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -135,9 +136,10 @@ class SerfLawTests {
 		World() {
 			form(3);
 			this.liar = this.world.startMemberlist("liar", this.simulation.nextAddress(),
-					(config) -> config.withVersions((versions) -> versions.withDelegateMin(ClusterConfig.PROTOCOL_MIN)
-						.withDelegateMax(ClusterConfig.PROTOCOL_MAX)
-						.withDelegateCurrent(ClusterConfig.PROTOCOL_MAX)),
+					(config) -> config
+						.withVersions((versions) -> versions.withDelegateMin(DefaultClusterConfig.PROTOCOL_MIN)
+							.withDelegateMax(DefaultClusterConfig.PROTOCOL_MAX)
+							.withDelegateCurrent(DefaultClusterConfig.PROTOCOL_MAX)),
 					Delegates.none().withUser(new UserDelegate() {
 
 						@Override

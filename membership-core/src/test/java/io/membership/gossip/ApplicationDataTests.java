@@ -15,12 +15,14 @@ import java.util.concurrent.TimeUnit;
 
 import io.membership.ConfigException;
 import io.membership.MemberStatus;
-import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.Eventually;
-import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,7 +37,7 @@ class ApplicationDataTests {
 
 	@Test
 	void aMemberThatHasLeftStillGossipsTheApplicationQueueToTheOnlyOtherMember() {
-		TransmitLimitedQueue queue = new TransmitLimitedQueue(() -> 2, 4, 100);
+		TransmitLimitedQueue queue = TransmitLimitedQueue.create(() -> 2, 4, 100);
 		SimulatedMember a = start("a", Delegates.none().withBroadcasts(queue::take));
 		ScriptedPeer peer = peer("p1", a);
 		this.cluster.await(a.memberlist().leave(Duration.ofSeconds(1)));
@@ -46,7 +48,7 @@ class ApplicationDataTests {
 
 	@Test
 	void anApplicationQueueIsGossipedUpToItsRetransmitLimit() {
-		TransmitLimitedQueue queue = new TransmitLimitedQueue(() -> 4, 4, 100);
+		TransmitLimitedQueue queue = TransmitLimitedQueue.create(() -> 4, 4, 100);
 		SimulatedMember a = start("a", Delegates.none().withBroadcasts(queue::take));
 		List<ScriptedPeer> peers = List.of(peer("p1", a), peer("p2", a), peer("p3", a));
 		for (int i = 0; i < 5; i++) {
@@ -67,7 +69,7 @@ class ApplicationDataTests {
 		}
 		assertThat(heard).hasSize(5 * 4);
 		assertThat(this.finished).containsExactlyInAnyOrder("m0", "m1", "m2", "m3", "m4");
-		assertThat(a.memberlist().metrics().broadcastQueueDepth()).isZero();
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().broadcastQueueDepth()).isZero();
 	}
 
 	@Test
@@ -98,7 +100,7 @@ class ApplicationDataTests {
 		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(peer.heard(Message.User.class)).extracting((user) -> user.payload().length)
 			.containsExactlyInAnyOrder(a.memberlist().maxBroadcastBytes(), 1);
-		assertThat(a.memberlist().metrics().count(Counter.BROADCASTS_DROPPED)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().count(Counter.BROADCASTS_DROPPED)).isEqualTo(1);
 	}
 
 	@Test
@@ -157,9 +159,10 @@ class ApplicationDataTests {
 	void aStartWithOversizedMetadataFailsAndCanBeRetried() throws Exception {
 		List<byte[]> present = new ArrayList<>(List.of(new byte[513]));
 		InetAddress address = this.cluster.simulation().nextAddress().getAddress();
-		Memberlist list = Memberlist.create(
+		Memberlist list = InternalMemberlist.create(
 				MemberlistConfig.lan("a").withNetwork((network) -> network.withBindAddress(address)),
-				Delegates.none().withMetadata((limit) -> present.get(0)), this.cluster.simulation().transportFactory());
+				Delegates.none().withMetadata((limit) -> present.get(0)),
+				InternalSimulation.of(this.cluster.simulation()).transportFactory());
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(list::start).withMessageContaining("513 bytes");
 		present.set(0, utf8("short"));
 		list.start();
@@ -168,7 +171,7 @@ class ApplicationDataTests {
 
 	@Test
 	void aFullEventQueueLosesNoChange() throws Exception {
-		BlockingQueue<MemberEvent> events = new ArrayBlockingQueue<>(1);
+		BlockingQueue<MemberlistEvent> events = new ArrayBlockingQueue<>(1);
 		try (NettyTransportFactory transports = new NettyTransportFactory();
 				Memberlist a = loopback("a", Delegates.none().withEvents(EventDelegate.toQueue(events)), transports)) {
 			for (String name : List.of("b", "c", "d")) {
@@ -183,7 +186,7 @@ class ApplicationDataTests {
 			}
 			List<String> seen = new ArrayList<>();
 			while (seen.size() < 7) {
-				MemberEvent event = events.poll(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
+				MemberlistEvent event = events.poll(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
 				assertThat(event).as("after " + seen).isNotNull();
 				seen.add(event.type() + " " + event.member().name());
 			}
@@ -194,7 +197,7 @@ class ApplicationDataTests {
 
 	private static Memberlist loopback(String name, Delegates delegates, NettyTransportFactory transports)
 			throws Exception {
-		Memberlist list = Memberlist.create(Memberlists.onLoopback(name), delegates, transports);
+		Memberlist list = InternalMemberlist.create(Memberlists.onLoopback(name), delegates, transports);
 		list.start();
 		return list;
 	}

@@ -10,16 +10,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 import ch.qos.logback.classic.Level;
+import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.diagnosis.Diagnoser;
 import io.membership.gossip.internal.diagnosis.Findings;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.gossip.internal.sync.Reconnector;
+import io.membership.internal.wire.Message;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.RecordedLog;
-import io.membership.wire.Message;
-import io.membership.wire.WireDrop;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -141,7 +142,7 @@ class DiagnosisTests {
 		assertThat(joining.findings()).anySatisfy(
 				(finding) -> assertThat(finding.problem()).isEqualTo("10.0.0.1:7946 uses another encryption key."));
 		assertThat(refusing.refusals()).anySatisfy((refusal) -> {
-			assertThat(refusal.reason()).isEqualTo(WireDrop.DECRYPTION_FAILED);
+			assertThat(refusal.reason()).isEqualTo("DECRYPTION_FAILED");
 			assertThat(refusal.peers()).contains("10.0.0.2");
 		});
 		assertThat(refusing.fingerprints().keys()).hasSize(1).isNotEqualTo(joining.fingerprints().keys());
@@ -273,8 +274,8 @@ class DiagnosisTests {
 		InetSocketAddress address = this.cluster.simulation().nextAddress();
 		MemberlistConfig config = seeds("members.example").apply(MemberlistConfig.lan("a"))
 			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()));
-		GossipCore core = new GossipCore(config, Delegates.none(), null, this.cluster.simulation().transportFactory(),
-				resolver);
+		GossipCore core = new GossipCore(config, Delegates.none(), null,
+				InternalSimulation.of(this.cluster.simulation()).transportFactory(), resolver);
 		core.start();
 		return this.cluster.await(core.calls().diagnose())
 			.findings()

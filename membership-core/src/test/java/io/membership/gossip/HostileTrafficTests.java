@@ -19,13 +19,15 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
+import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.DefaultMemberlist;
-import io.membership.runtime.Transport;
-import io.membership.runtime.TransportDrop;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,7 +55,7 @@ class HostileTrafficTests {
 		evil.tell(a, new Message.Ping(4, "a", target, 7946, "x"));
 		evil.tell(a, new Message.Alive(1, "many", target, 7946, null, ScriptedPeer.VSN));
 		this.cluster.advance(Duration.ofSeconds(20));
-		assertThat(a.memberlist().members()).hasSize(1);
+		assertThat(a.memberlist().gossipMembers()).hasSize(1);
 	}
 
 	@Test
@@ -73,8 +75,10 @@ class HostileTrafficTests {
 			evil.tell(a, alives);
 		}
 		assertThat(a.memberlist().count(MemberStatus.ALIVE)).isEqualTo(limit);
-		assertThat(a.memberlist().metrics().drops(GossipDrop.MEMBER_LIMIT)).isEqualTo(forged - limit + 1);
-		assertThat(a.memberlist().metrics().broadcastQueueDepth()).isLessThanOrEqualTo(2 * limit);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.MEMBER_LIMIT))
+			.isEqualTo(forged - limit + 1);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().broadcastQueueDepth())
+			.isLessThanOrEqualTo(2 * limit);
 		ScriptedPeer late = new ScriptedPeer(this.cluster, "late");
 		late.tell(a, new Message.Ping(1, "a", null, 0, ""));
 		assertThat(late.heard(Message.Ack.class)).as("it serves those that it knows").hasSize(1);
@@ -87,7 +91,7 @@ class HostileTrafficTests {
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
 		evil.tell(a, evil.alive(incarnation, new byte[metadata]));
 		assertThat(((DefaultMemberlist) a.memberlist()).core().parts().table.size()).isEqualTo(1);
-		assertThat(a.memberlist().metrics().drops(reason)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(reason)).isEqualTo(1);
 	}
 
 	@Test
@@ -98,8 +102,8 @@ class HostileTrafficTests {
 		b.tell(a, new Message.Suspect(1, "b", "x".repeat(10_000)), new Message.Dead(1, "b", "\u20ac".repeat(86)));
 		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(a.memberlist().metrics().drops(GossipDrop.NAME_INVALID)).isEqualTo(2);
-		assertThat(a.memberlist().metrics().broadcastQueueDepth()).isZero();
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.NAME_INVALID)).isEqualTo(2);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().broadcastQueueDepth()).isZero();
 	}
 
 	@Test
@@ -284,11 +288,11 @@ class HostileTrafficTests {
 			evil.open(a.address(), begun, Duration.ofSeconds(60), failing(failures));
 		}
 		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(a.memberlist().metrics().drops(TransportDrop.STREAM_LIMIT)).isEqualTo(7);
-		assertThat(a.memberlist().metrics().drops(TransportDrop.BYTE_BUDGET)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(TransportDrop.STREAM_LIMIT)).isEqualTo(7);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(TransportDrop.BYTE_BUDGET)).isEqualTo(1);
 		this.cluster.advance(Duration.ofSeconds(30));
 		assertThat(failures).hasSize(10);
-		assertThat(a.memberlist().metrics().drops(TransportDrop.STREAM_TIMEOUT)).isEqualTo(2);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(TransportDrop.STREAM_TIMEOUT)).isEqualTo(2);
 		SimulatedMember b = this.cluster.start("b");
 		assertThat(this.cluster.await(b.join(a)).reached()).as("there is room again").isEqualTo(1);
 	}

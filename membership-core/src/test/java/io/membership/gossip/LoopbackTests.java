@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-import io.membership.netty.NettyTransportFactory;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.config.DefaultNetworkConfig;
+import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.Ports;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -71,8 +73,9 @@ class LoopbackTests {
 		Memberlist a = start("a", (config) -> config);
 		InetAddress advertised = InetAddress.getByName("127.0.0.2");
 		Memberlist b = start("b",
-				(config) -> config.withNetwork((network) -> network.withBindAddress(NetworkConfig.DEFAULT.bindAddress())
-					.withAdvertiseAddress(advertised)));
+				(config) -> config
+					.withNetwork((network) -> network.withBindAddress(DefaultNetworkConfig.DEFAULT.bindAddress())
+						.withAdvertiseAddress(advertised)));
 		join(b, "127.0.0.1:" + a.localMember().address().getPort());
 		assertThat(a.member("b").orElseThrow().address().getAddress()).isEqualTo(advertised);
 		await("an answer within the probe timeout").ignoreExceptions()
@@ -82,12 +85,12 @@ class LoopbackTests {
 
 	private void join(Memberlist joiner, String address) {
 		assertThat(joiner.join(List.of(address)).join().reached()).isEqualTo(1);
-		eventually(() -> assertThat(this.started).allSatisfy((list) -> assertThat(list.members()).hasSize(2)));
+		eventually(() -> assertThat(this.started).allSatisfy((list) -> assertThat(list.gossipMembers()).hasSize(2)));
 	}
 
 	private Memberlist start(String name, UnaryOperator<MemberlistConfig> more) throws IOException {
 		MemberlistConfig config = Memberlists.onLoopback(name);
-		Memberlist list = Memberlist.create(more.apply(config), Delegates.none(), this.transports);
+		Memberlist list = InternalMemberlist.create(more.apply(config), Delegates.none(), this.transports);
 		list.start();
 		this.started.add(list);
 		return list;

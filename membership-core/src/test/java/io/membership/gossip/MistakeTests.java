@@ -21,22 +21,23 @@ import javax.net.ssl.SSLEngine;
 
 import ch.qos.logback.classic.Level;
 import io.membership.Addresses;
+import io.membership.TlsEngines;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.advice.CertificateAdvice;
 import io.membership.gossip.internal.advice.RefusalAdvice;
 import io.membership.gossip.internal.diagnosis.Diagnoser;
 import io.membership.gossip.internal.diagnosis.Findings;
 import io.membership.gossip.internal.sync.Reconnector;
-import io.membership.netty.NettyTransportFactory;
-import io.membership.runtime.FrameRefusedException;
-import io.membership.runtime.TlsEngines;
-import io.membership.runtime.TransportDrop;
+import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.wire.Tags;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Eventually;
 import io.membership.testing.Ports;
 import io.membership.testing.RecordedLog;
-import io.membership.wire.Tags;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -173,8 +174,8 @@ class MistakeTests {
 		SimulatedMember a = this.cluster.start("a");
 		assertThat(first(b)).contains("has not joined it yet");
 		this.cluster.advance(Duration.ofMinutes(1));
-		assertThat(a.memberlist().members()).hasSize(1);
-		assertThat(b.memberlist().members()).hasSize(1);
+		assertThat(a.memberlist().gossipMembers()).hasSize(1);
+		assertThat(b.memberlist().gossipMembers()).hasSize(1);
 	}
 
 	@ParameterizedTest
@@ -183,7 +184,7 @@ class MistakeTests {
 	void anotherProgramAtTheSeedAddressIsDescribed(String response, String problem) throws Exception {
 		InetAddress loopback = InetAddress.getLoopbackAddress();
 		try (ServerSocket server = new ServerSocket(Ports.reserve(), 10, loopback);
-				Memberlist member = Memberlist.create(
+				Memberlist member = InternalMemberlist.create(
 						MemberlistConfig.lan("a")
 							.withNetwork((network) -> network.withBindAddress(loopback).withBindPort(0))
 							.withSeeds((seeds) -> seeds.withAddresses(

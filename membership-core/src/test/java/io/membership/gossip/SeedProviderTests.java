@@ -14,9 +14,10 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.sync.SeedSource;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.AfterEach;
@@ -77,11 +78,11 @@ class SeedProviderTests {
 		assertThat(this.calls.get()).isBetween(15, 40);
 		this.cluster.advance(Duration.ofHours(1));
 		assertThat(this.calls.get()).isBetween(40, 200);
-		assertThat(member.memberlist().members()).hasSize(1);
+		assertThat(member.memberlist().gossipMembers()).hasSize(1);
 		SimulatedMember found = this.cluster.start("found");
 		known.add("10.0.0.2");
 		this.cluster.await("it is asked again and the member joins", this.cluster::agreed, A_ROUND);
-		assertThat(found.memberlist().members()).hasSize(2);
+		assertThat(found.memberlist().gossipMembers()).hasSize(2);
 	}
 
 	@Test
@@ -176,8 +177,10 @@ class SeedProviderTests {
 		}
 		SimulatedMember member = start("member", () -> many);
 		this.cluster.await("the first attempt ends",
-				() -> member.memberlist().metrics().count(Counter.REJOIN_ATTEMPTS) == 1, Duration.ofMinutes(10));
-		assertThat(member.memberlist().metrics().count(Counter.PUSH_PULLS_FAILED)).isEqualTo(SeedSource.MAX_PROVIDED);
+				() -> InternalMemberlist.of(member.memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS) == 1,
+				Duration.ofMinutes(10));
+		assertThat(InternalMemberlist.of(member.memberlist()).metrics().count(Counter.PUSH_PULLS_FAILED))
+			.isEqualTo(SeedSource.MAX_PROVIDED);
 		assertThat(many).as("what the provider returned is left as it was").hasSize(5000).startsWith("10.9.0.1:7946");
 	}
 
@@ -207,9 +210,10 @@ class SeedProviderTests {
 			};
 			int port = seed.localMember().address().getPort();
 			try (Memberlist member = real("member", transports, List.of("127.0.0.1:" + port), stuck)) {
-				eventually(() -> assertThat(member.members()).hasSize(2));
+				eventually(() -> assertThat(member.gossipMembers()).hasSize(2));
 				assertThat(asker.get()).isNotNull();
-				await("an attempt to rejoin").until(() -> member.metrics().count(Counter.REJOIN_ATTEMPTS) >= 1);
+				await("an attempt to rejoin")
+					.until(() -> InternalMemberlist.of(member).metrics().count(Counter.REJOIN_ATTEMPTS) >= 1);
 				assertThat(this.calls.get()).isEqualTo(1);
 			}
 		}
@@ -227,7 +231,7 @@ class SeedProviderTests {
 
 	private static Memberlist real(String name, NettyTransportFactory transports, List<String> seeds,
 			SeedProvider provider) throws IOException {
-		Memberlist list = Memberlist.create(
+		Memberlist list = InternalMemberlist.create(
 				MemberlistConfig.local(name)
 					.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
 					.withSeeds((join) -> join.withRetry((retry) -> retry.withInterval(Duration.ofMillis(200))))

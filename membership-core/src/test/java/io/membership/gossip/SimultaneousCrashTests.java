@@ -3,7 +3,8 @@ package io.membership.gossip;
 import java.time.Duration;
 import java.util.List;
 
-import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -25,8 +26,9 @@ class SimultaneousCrashTests {
 			cluster.advance(Duration.ofMillis(5000 + 47 * seed));
 			members.subList(size - crashes, size).forEach(SimulatedMember::crash);
 			cluster.await("the survivors agree", cluster::agreed, Duration.ofSeconds(seconds));
-			assertThat(cluster.running()).allSatisfy(
-					(member) -> assertThat(member.memberlist().metrics().count(Counter.ACCUSATION_BRAKES)).isZero());
+			assertThat(cluster.running()).allSatisfy((member) -> assertThat(
+					InternalMemberlist.of(member.memberlist()).metrics().count(Counter.ACCUSATION_BRAKES))
+				.isZero());
 		}
 	}
 
@@ -38,8 +40,9 @@ class SimultaneousCrashTests {
 			cluster.simulation().network().refuseConnections(false);
 			members.subList(3, 6).forEach(SimulatedMember::crash);
 			cluster.await("the survivors agree", cluster::agreed, Duration.ofSeconds(40));
-			assertThat(cluster.running()).allSatisfy(
-					(member) -> assertThat(member.memberlist().metrics().count(Counter.ACCUSATION_BRAKES)).isZero());
+			assertThat(cluster.running()).allSatisfy((member) -> assertThat(
+					InternalMemberlist.of(member.memberlist()).metrics().count(Counter.ACCUSATION_BRAKES))
+				.isZero());
 		}
 	}
 

@@ -12,16 +12,19 @@ import java.util.zip.CRC32;
 
 import io.membership.Keyring;
 import io.membership.MemberStatus;
-import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
+import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.internal.node.DefaultMemberlist;
-import io.membership.runtime.DropReason;
-import io.membership.runtime.TransportDrop;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.MessageType;
+import io.membership.internal.wire.WireDrop;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
-import io.membership.wire.MessageType;
-import io.membership.wire.WireDrop;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,7 +68,7 @@ public class TrafficTests {
 		this.peer.tell(this.a, ping(1, "b"));
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(this.peer.heard(Message.Ack.class)).isEmpty();
-		assertThat(this.a.memberlist().metrics().drops(GossipDrop.WRONG_NODE)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(GossipDrop.WRONG_NODE)).isEqualTo(1);
 	}
 
 	@Test
@@ -100,7 +103,7 @@ public class TrafficTests {
 	@Test
 	void aPingOnAStreamForAnotherNodeIsClosedWithoutAnAnswer() {
 		assertThatThrownBy(() -> this.peer.request(this.a, ping(23, "b"))).hasMessage("no reply");
-		assertThat(this.a.memberlist().metrics().drops(GossipDrop.WRONG_NODE)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(GossipDrop.WRONG_NODE)).isEqualTo(1);
 	}
 
 	@ParameterizedTest
@@ -125,7 +128,8 @@ public class TrafficTests {
 		});
 		ScriptedPeer introducer = new ScriptedPeer(cluster, "introducer");
 		introducer.tell(prober, ScriptedPeer.alive("target", 1, target[0].address, new byte[0], ScriptedPeer.VSN));
-		cluster.await("the probe ends", () -> prober.memberlist().metrics().probes(outcome) > 0, Duration.ofSeconds(4));
+		cluster.await("the probe ends", () -> InternalMemberlist.of(prober.memberlist()).metrics().probes(outcome) > 0,
+				Duration.ofSeconds(4));
 		assertThat(target[0].requests).isNotEmpty();
 		assertThat(prober.statusOf("target"))
 			.isEqualTo((outcome == ProbeOutcome.TCP) ? MemberStatus.ALIVE : MemberStatus.SUSPECT);
@@ -198,7 +202,7 @@ public class TrafficTests {
 		this.peer.send(this.a.address(), crc(ping, 1));
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(this.peer.heard(Message.Ack.class)).hasSize(1);
-		assertThat(this.a.memberlist().metrics().drops(WireDrop.CRC_MISMATCH)).isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(WireDrop.CRC_MISMATCH)).isEqualTo(1);
 	}
 
 	@Test
@@ -214,8 +218,8 @@ public class TrafficTests {
 		}
 		this.peer.send(this.a.address(), new byte[] { (byte) MessageType.COMPOUND.code(), 1, 0, 0 });
 		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(this.a.memberlist().metrics().drops(WireDrop.EMPTY)).isPositive();
-		assertThat(this.a.memberlist().metrics().drops(TransportDrop.INTERNAL_ERROR)).isZero();
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(WireDrop.EMPTY)).isPositive();
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(TransportDrop.INTERNAL_ERROR)).isZero();
 		this.peer.heard.clear();
 		this.peer.tell(this.a, ping(77, "a"));
 		assertThat(this.peer.heard(Message.Ack.class)).hasSize(1);
@@ -230,8 +234,8 @@ public class TrafficTests {
 		JoinResult result = this.cluster.await(other.join(one));
 		assertThat(result.reached()).isZero();
 		assertThat(result.failures()).hasSize(1);
-		assertThat(one.memberlist().members()).hasSize(1);
-		assertThat(one.memberlist().metrics().drops(WireDrop.DECRYPTION_FAILED)).isPositive();
+		assertThat(one.memberlist().gossipMembers()).hasSize(1);
+		assertThat(InternalMemberlist.of(one.memberlist()).metrics().drops(WireDrop.DECRYPTION_FAILED)).isPositive();
 	}
 
 	@Test
@@ -272,7 +276,7 @@ public class TrafficTests {
 	private Map<DropReason, Long> drops() {
 		Map<DropReason, Long> drops = new HashMap<>();
 		for (DropReason reason : MemberlistMetrics.dropReasons()) {
-			long count = this.a.memberlist().metrics().drops(reason);
+			long count = InternalMemberlist.of(this.a.memberlist()).metrics().drops(reason);
 			if (count > 0) {
 				drops.put(reason, count);
 			}

@@ -17,12 +17,13 @@ import io.membership.gossip.ConflictDelegate;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.EventDelegate;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.PingDelegate;
 import io.membership.gossip.UserDelegate;
-import io.membership.runtime.TransportFactory;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.runtime.TransportFactory;
 import io.membership.testing.Eventually;
 
 /**
@@ -32,7 +33,7 @@ final class JavaPeer implements Peer, EventDelegate, UserDelegate, ConflictDeleg
 
 	private final Memberlist memberlist;
 
-	private final List<MemberEvent> events = new CopyOnWriteArrayList<>();
+	private final List<MemberlistEvent> events = new CopyOnWriteArrayList<>();
 
 	private final List<String> messages = new CopyOnWriteArrayList<>();
 
@@ -49,7 +50,7 @@ final class JavaPeer implements Peer, EventDelegate, UserDelegate, ConflictDeleg
 	JavaPeer(MemberlistConfig config, TransportFactory transports, String localState, String ackPayload)
 			throws IOException {
 		this.localState = localState;
-		this.memberlist = Memberlist.create(config,
+		this.memberlist = InternalMemberlist.create(config,
 				Delegates.none().withEvents(this).withUser(this).withConflict(this).withPing(this), transports);
 		this.memberlist.start();
 		this.memberlist.setAckPayload(bytes(ackPayload));
@@ -216,7 +217,7 @@ final class JavaPeer implements Peer, EventDelegate, UserDelegate, ConflictDeleg
 	}
 
 	@Override
-	public void memberEvent(MemberEvent event) {
+	public void memberEvent(MemberlistEvent event) {
 		this.events.add(event);
 	}
 

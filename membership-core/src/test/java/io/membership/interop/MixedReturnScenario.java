@@ -17,9 +17,10 @@ import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.runtime.TransportFactory;
+import io.membership.internal.runtime.TransportFactory;
 import io.membership.testing.SeenMember;
 import io.membership.testing.SerfAgent;
 import org.awaitility.Awaitility;
@@ -153,8 +154,8 @@ final class MixedReturnScenario implements AutoCloseable {
 		awaitGuest(java, one, two, "failed", guest.address());
 	}
 
-	private void received(ClusterEvent event) {
-		if (event instanceof ClusterEvent.MembersChanged change && !change.statusOnly()) {
+	private void received(SerfEvent event) {
+		if (event instanceof SerfEvent.MembersChanged change && !change.statusOnly()) {
 			change.members()
 				.stream()
 				.filter((member) -> member.name().equals(GUEST))
@@ -208,7 +209,7 @@ final class MixedReturnScenario implements AutoCloseable {
 		MemberlistConfig gossip = MemberlistConfig.lan(name)
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(port))
 			.withPushPull((exchange) -> exchange.withInterval(this.pushPull));
-		Cluster cluster = Cluster.create(ClusterConfig.of(gossip), sockets);
+		Cluster cluster = InternalCluster.create(ClusterConfig.of(gossip), sockets);
 		this.clusters.add(cluster);
 		try {
 			cluster.start();

@@ -9,8 +9,9 @@ import io.membership.Addresses;
 import io.membership.MemberChange;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.internal.netty.NettyTransportFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,10 +47,10 @@ class GarbageCollectionTests {
 	}
 
 	private Cluster start(String name, SmallProcess seed) throws IOException {
-		Cluster started = Cluster.create(ClusterConfig.of(SmallMember.config(name, "")),
+		Cluster started = InternalCluster.create(ClusterConfig.of(SmallMember.config(name, "")),
 				NettyTransportFactory.shared());
 		started.subscribe((event) -> {
-			if (event instanceof ClusterEvent.MembersChanged change && change.type() == MemberChange.FAILED) {
+			if (event instanceof SerfEvent.MembersChanged change && change.type() == MemberChange.FAILED) {
 				change.members().forEach((member) -> this.failures.add(member.name()));
 			}
 		});

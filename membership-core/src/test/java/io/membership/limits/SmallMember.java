@@ -17,9 +17,11 @@ import io.membership.ClusterMember;
 import io.membership.Keyring;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
+import io.membership.internal.netty.NettyTransportFactory;
 
 /**
  * A program that is a member of a cluster and answers questions about itself, one line
@@ -40,7 +42,7 @@ public final class SmallMember {
 	public static void main(String[] arguments) throws IOException {
 		// for the log
 		System.setOut(System.err);
-		Cluster cluster = Cluster.create(ClusterConfig.of(config(arguments[0], arguments[1])),
+		Cluster cluster = InternalCluster.create(ClusterConfig.of(config(arguments[0], arguments[1])),
 				NettyTransportFactory.shared());
 		cluster.start();
 		answer(Integer.toString(cluster.memberlist().localMember().address().getPort()));
@@ -51,8 +53,8 @@ public final class SmallMember {
 				case "probed" -> probed(cluster);
 				case "heap" -> Long.toString(usedHeap());
 				case "collect" -> Integer.toString(collectGarbage(Duration.ofSeconds(10)));
-				case "accusations" ->
-					Long.toString(cluster.memberlist().metrics().suspicions(SuspicionOutcome.STARTED));
+				case "accusations" -> Long.toString(
+						InternalMemberlist.of(cluster.memberlist()).metrics().suspicions(SuspicionOutcome.STARTED));
 				default -> throw new IllegalArgumentException(question);
 			});
 		}
@@ -68,9 +70,9 @@ public final class SmallMember {
 
 	/** Returns the real members. Without a key, forged ones are admitted, too. */
 	static String alive(Cluster cluster) {
-		return cluster.members()
+		return cluster.allMembers()
 			.stream()
-			.filter((member) -> member.status().isAliveOrSuspect())
+			.filter((member) -> member.status().isEligibleForWork())
 			.map(ClusterMember::name)
 			.filter((name) -> !name.startsWith("forged-"))
 			.sorted()
@@ -79,10 +81,10 @@ public final class SmallMember {
 
 	/** Returns the members whose coordinates have arrived in the answer to a probe. */
 	private static String probed(Cluster cluster) {
-		return cluster.members()
+		return cluster.allMembers()
 			.stream()
 			.map(ClusterMember::name)
-			.filter((name) -> cluster.coordinate(name).isPresent())
+			.filter((name) -> InternalCluster.of(cluster).coordinate(name).isPresent())
 			.collect(Collectors.joining(" "));
 	}
 

@@ -11,9 +11,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.membership.MemberChange;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 
 /**
  * A program that is a member with the default settings. It publishes ten user events a
@@ -32,7 +33,7 @@ public final class JavaMember {
 	public static void main(String[] arguments) throws IOException {
 		String name = arguments[0];
 		List<String> seeds = List.of(arguments).subList(2, arguments.length);
-		Cluster cluster = Cluster.create(
+		Cluster cluster = InternalCluster.create(
 				ClusterConfig.of(MemberlistConfig.lan(name).withSeeds((change) -> change.withAddresses(seeds)))
 					.withSnapshot((snapshot) -> snapshot.withPath(Path.of(arguments[1]))),
 				NettyTransportFactory.shared());
@@ -45,11 +46,11 @@ public final class JavaMember {
 				1, TimeUnit.SECONDS);
 	}
 
-	private static void print(ClusterEvent event) {
-		if (event instanceof ClusterEvent.User user) {
+	private static void print(SerfEvent event) {
+		if (event instanceof SerfEvent.User user) {
 			System.out.println("Received event: user-event: " + user.name());
 		}
-		else if (event instanceof ClusterEvent.MembersChanged change) {
+		else if (event instanceof SerfEvent.MembersChanged change) {
 			change.members().forEach((member) -> System.out.println(word(change.type()) + " " + member.name()));
 		}
 	}

@@ -6,14 +6,15 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
+import io.membership.PacketProtocol;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MemberlistListener;
-import io.membership.netty.NettyTransportFactory;
-import io.membership.runtime.PacketProtocol;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.netty.NettyTransportFactory;
 
 /**
  * A member with default timeouts that pings all others and prints what happens, with the
@@ -32,7 +33,7 @@ public final class PingingMember {
 	 */
 	public static void main(String[] arguments) throws IOException {
 		InetAddress advertised = InetAddress.getByName(arguments[2]);
-		Memberlist member = Memberlist.create(
+		Memberlist member = InternalMemberlist.create(
 				MemberlistConfig.lan(arguments[0])
 					.withTransport((transport) -> transport.withPackets(PacketProtocol.valueOf(arguments[1])))
 					.withNetwork((network) -> network.withAdvertiseAddress(advertised)
@@ -43,7 +44,7 @@ public final class PingingMember {
 		member.subscribe(new MemberlistListener() {
 
 			@Override
-			public void memberEvent(MemberEvent event) {
+			public void memberEvent(MemberlistEvent event) {
 				print(event.type() + " " + event.member().name()
 						+ (event.member().failureConfirmed() ? " confirmed" : ""));
 			}
@@ -51,7 +52,7 @@ public final class PingingMember {
 		});
 		member.start();
 		Executors.newSingleThreadScheduledExecutor().scheduleWithFixedDelay(() -> {
-			for (Member other : member.members()) {
+			for (Member other : member.gossipMembers()) {
 				member.ping(other).thenRun(() -> print("PONG " + other.name()));
 			}
 		}, 0, 250, TimeUnit.MILLISECONDS);

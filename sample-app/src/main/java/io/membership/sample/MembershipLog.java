@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import io.membership.ClusterMember;
-import io.membership.SafeText;
+import io.membership.MemberStatus;
 import io.membership.spring.ClusterTemplate;
+import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberJoinedEvent;
 import io.membership.spring.event.MemberLeftEvent;
@@ -14,9 +15,8 @@ import io.membership.spring.event.MemberReapedEvent;
 import io.membership.spring.event.MemberRecoveredEvent;
 import io.membership.spring.event.MemberSuspectedEvent;
 import io.membership.spring.event.MemberUpdatedEvent;
-import io.membership.spring.event.MembershipEvent;
+import io.membership.spring.event.MemberlistMessageEvent;
 import io.membership.spring.event.UserEvent;
-import io.membership.spring.event.UserMessageEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,8 +25,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Logs membership changes, with one listener for each event type, and messages. An
- * application that treats all changes alike can listen to {@link MembershipEvent}
- * instead.
+ * application that treats all changes alike can listen to {@link MemberEvent} instead.
  */
 @Component
 class MembershipLog {
@@ -81,17 +80,17 @@ class MembershipLog {
 	/** Hears user events, for example of {@code serf event deploy v7}. */
 	@EventListener
 	void published(UserEvent event) {
-		logger.info("Event {}: {}", SafeText.of(event.getName()), SafeText.of(event.getText()));
+		logger.info("Event {}: {}", printable(event.getName()), printable(event.getText()));
 	}
 
 	/** Hears messages of memberlist's protocol, which has no user events. */
 	@EventListener
-	void received(UserMessageEvent event) {
-		logger.info("Message: {}", SafeText.of(event.getText()));
+	void received(MemberlistMessageEvent event) {
+		logger.info("Message: {}", printable(event.getText()));
 	}
 
-	private void report(String kind, MembershipEvent event) {
-		logger.info("{} {} | {}", SafeText.of(event.getMember().name()), kind, overview());
+	private void report(String kind, MemberEvent event) {
+		logger.info("{} {} | {}", printable(event.getMember().name()), kind, overview());
 	}
 
 	/** Returns the members by status, for example {@code alive: a, b; failed: c}. */
@@ -99,7 +98,7 @@ class MembershipLog {
 		Map<String, List<String>> names = this.cluster.allMembers()
 			.stream()
 			.collect(Collectors.groupingBy(MembershipLog::status,
-					Collectors.mapping((member) -> SafeText.of(member.name()), Collectors.toList())));
+					Collectors.mapping((member) -> printable(member.name()), Collectors.toList())));
 		return STATUSES.stream()
 			.filter(names::containsKey)
 			.map((status) -> status + ": " + shortened(names.getOrDefault(status, List.of())))
@@ -107,12 +106,17 @@ class MembershipLog {
 	}
 
 	private static String status(ClusterMember member) {
-		return member.suspect() ? "suspect" : member.status().serfName();
+		return (member.status() == MemberStatus.SUSPECT) ? "suspect" : member.status().serfName();
 	}
 
 	private static String shortened(List<String> names) {
 		String shown = String.join(", ", names.subList(0, Math.min(names.size(), NAMES_SHOWN)));
 		return (names.size() > NAMES_SHOWN) ? shown + " and " + (names.size() - NAMES_SHOWN) + " more" : shown;
+	}
+
+	/** Replaces control characters, with which another member could forge output. */
+	private static String printable(String text) {
+		return text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
 	}
 
 }

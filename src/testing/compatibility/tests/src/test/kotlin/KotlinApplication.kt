@@ -8,8 +8,8 @@ import io.membership.discovery.OnServiceChange
 import io.membership.spring.OnUserEvent
 import io.membership.spring.event.QueryEvent
 import io.membership.discovery.ServiceEvent
-import io.membership.jobs.guard.GuardPostProcessor
-import io.membership.jobs.guard.Lease
+import io.membership.jobs.internal.guard.GuardPostProcessor
+import io.membership.jobs.internal.guard.Lease
 import jakarta.annotation.PreDestroy
 import java.time.Duration
 import java.time.Instant
@@ -43,7 +43,7 @@ class KotlinApplication(val template: ClusterTemplate, val manual: Steps) {
 
 	@GetMapping("/query/{name}")
 	fun query(@PathVariable("name") name: String) =
-		template.query(mapOf(), name, "pear", String::class.java, Duration.ofSeconds(5)).values.toList()
+		template.query(name).payload("pear").timeout(Duration.ofSeconds(5)).answers(String::class.java).values.toList()
 
 	@GetMapping("/publish")
 	fun publish() = listOf("300", "fail", "0").onEach { template.publish("pause", it).join() }

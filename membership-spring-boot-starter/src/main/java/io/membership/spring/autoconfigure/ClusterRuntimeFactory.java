@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.membership.Membership;
+import io.membership.TlsEngines;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.GossipHooks;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.cluster.internal.config.DefaultGossipHooks;
 import io.membership.gossip.AliveDelegate;
 import io.membership.gossip.BroadcastDelegate;
 import io.membership.gossip.ConflictDelegate;
@@ -15,17 +17,24 @@ import io.membership.gossip.EventDelegate;
 import io.membership.gossip.GossipObserver;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.Membership;
 import io.membership.gossip.MergeDelegate;
 import io.membership.gossip.MetadataDelegate;
 import io.membership.gossip.PingDelegate;
 import io.membership.gossip.SeedProvider;
 import io.membership.gossip.UserDelegate;
-import io.membership.netty.NettyTransportFactory;
-import io.membership.runtime.TlsEngines;
-import io.membership.runtime.TransportFactory;
-import io.membership.spring.LocalNode;
-import io.membership.spring.autoconfigure.MembershipProperties.Protocol;
-import io.membership.spring.autoconfigure.diagnostics.OccupiedDelegateException;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.runtime.TransportFactory;
+import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.context.ApplicationBeans;
+import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.context.EncryptionKeys;
+import io.membership.spring.internal.context.SeedProviderFactory;
+import io.membership.spring.internal.context.UnresolvedPlaceholders;
+import io.membership.spring.internal.diagnostics.OccupiedDelegateException;
+import io.membership.spring.internal.properties.MembershipProperties;
+import io.membership.spring.internal.properties.MembershipProperties.Protocol;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -130,16 +139,16 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 	}
 
 	private Memberlist createMemberlist() {
-		return Memberlist.create(memberlistConfig(), CompositeDelegates.of(this.beans), transports());
+		return InternalMemberlist.create(memberlistConfig(), CompositeDelegates.of(this.beans), transports());
 	}
 
 	private Cluster createCluster() {
 		refuseOccupiedDelegates();
 		ClusterConfig config = clusterConfig();
-		GossipHooks hooks = new GossipHooks(CompositeDelegates.merge(all(MergeDelegate.class).stream()),
+		GossipHooks hooks = new DefaultGossipHooks(CompositeDelegates.merge(all(MergeDelegate.class).stream()),
 				CompositeDelegates.alive(all(AliveDelegate.class).stream()),
 				CompositeDelegates.observer(all(GossipObserver.class).stream()));
-		return Cluster.create(config, hooks, transports());
+		return InternalCluster.create(config, hooks, transports());
 	}
 
 	private void refuseOccupiedDelegates() {

@@ -2,10 +2,10 @@ package io.membership.spring.autoconfigure;
 
 import io.membership.cluster.Cluster;
 import io.membership.gossip.Memberlist;
+import io.membership.spring.internal.properties.MembershipProperties;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -14,16 +14,14 @@ import org.springframework.core.env.Environment;
 
 /**
  * Auto-configuration of a cluster member: the {@link Cluster} to inject, or with
- * memberlist's protocol the {@link Memberlist}, with settings from
- * {@link MembershipProperties}, a lifecycle alongside the application's, and its events.
- * Uses delegate beans, {@link MemberlistConfigCustomizer} and
- * {@link ClusterConfigCustomizer} beans.
+ * memberlist's protocol the {@link Memberlist}, with settings from {@code membership.*},
+ * a lifecycle alongside the application's, and its events. Uses delegate beans,
+ * {@link MemberlistConfigCustomizer} and {@link ClusterConfigCustomizer} beans.
  *
  * @since 0.1.0
  */
 @AutoConfiguration
 @ConditionalOnBooleanProperty(name = "membership.enabled", matchIfMissing = true)
-@EnableConfigurationProperties(MembershipProperties.class)
 // each of these depends on the beans that earlier ones define
 @Import({ MemberConfiguration.class, LocalNodeConfiguration.class, LifecycleConfiguration.class,
 		MessagingConfiguration.class })

@@ -2,9 +2,8 @@ package io.membership.spring.event;
 
 import java.nio.charset.StandardCharsets;
 
-import io.membership.Internal;
-import io.membership.SafeText;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
+import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationEvent;
@@ -17,13 +16,13 @@ import org.springframework.context.ApplicationEvent;
  */
 public final class UserEvent extends ApplicationEvent {
 
-	private final ClusterEvent.User event;
+	private final SerfEvent.User event;
 
 	/**
 	 * Creates the event.
 	 * @param event the user event
 	 */
-	public UserEvent(ClusterEvent.User event) {
+	public UserEvent(SerfEvent.User event) {
 		super(event);
 		this.event = event;
 	}
@@ -73,7 +72,6 @@ public final class UserEvent extends ApplicationEvent {
 	 * Returns the sender's trace context.
 	 * @return the W3C traceparent header, or {@code null} if there is none
 	 */
-	@Internal
 	public @Nullable String traceParent() {
 		return this.event.traceParent();
 	}

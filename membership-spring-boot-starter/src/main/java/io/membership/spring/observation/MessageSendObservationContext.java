@@ -77,7 +77,8 @@ public final class MessageSendObservationContext extends SenderContext<Map<Strin
 		return this.answers;
 	}
 
-	void setAnswers(int answers) {
+	/** Records the number of answers to a query. */
+	public void setAnswers(int answers) {
 		this.answers = answers;
 	}
 

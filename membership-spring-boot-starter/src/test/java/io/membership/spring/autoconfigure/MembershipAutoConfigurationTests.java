@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.MemberStatus;
-import io.membership.Membership;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.AliveDelegate;
 import io.membership.gossip.ConflictDelegate;
 import io.membership.gossip.Delegates;
@@ -17,29 +17,32 @@ import io.membership.gossip.GossipObserver;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
+import io.membership.gossip.Membership;
 import io.membership.gossip.MergeDelegate;
 import io.membership.gossip.PingDelegate;
 import io.membership.gossip.UserDelegate;
-import io.membership.netty.NettyTransportFactory;
-import io.membership.runtime.TransportFactory;
-import io.membership.spring.LocalNode;
-import io.membership.spring.actuate.ClusterEndpoint;
-import io.membership.spring.actuate.ClusterEndpointWebExtension;
-import io.membership.spring.actuate.ClusterHealthIndicator;
-import io.membership.spring.actuate.ClusterInfoContributor;
-import io.membership.spring.actuate.ClusterKeysEndpoint;
-import io.membership.spring.actuate.TagSanitizer;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.runtime.TransportFactory;
 import io.membership.spring.autoconfigure.actuate.MembershipEndpointAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipHealthContributorAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipInfoContributorAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipKeysEndpointAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipMetricsAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipSanitizingAutoConfiguration;
-import io.membership.spring.event.MembershipEventPublisher;
-import io.membership.spring.lifecycle.MembershipLeaveLifecycle;
-import io.membership.spring.lifecycle.MembershipTransportLifecycle;
-import io.membership.spring.metrics.ClusterMeters;
-import io.membership.spring.metrics.RoundTripTimer;
+import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.actuate.ClusterEndpoint;
+import io.membership.spring.internal.actuate.ClusterEndpointWebExtension;
+import io.membership.spring.internal.actuate.ClusterHealthIndicator;
+import io.membership.spring.internal.actuate.ClusterInfoContributor;
+import io.membership.spring.internal.actuate.ClusterKeysEndpoint;
+import io.membership.spring.internal.actuate.TagSanitizer;
+import io.membership.spring.internal.event.MembershipEventPublisher;
+import io.membership.spring.internal.lifecycle.MembershipLeaveLifecycle;
+import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
+import io.membership.spring.internal.metrics.ClusterMeters;
+import io.membership.spring.internal.metrics.RoundTripTimer;
+import io.membership.spring.internal.properties.MembershipProperties;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
@@ -91,7 +94,7 @@ class MembershipAutoConfigurationTests {
 			Cluster cluster = context.getBean(Cluster.class);
 			assertThat(context.getBean(Memberlist.class)).isSameAs(cluster.memberlist());
 			assertThat(cluster.memberlist().isRunning()).isTrue();
-			await("the members").until(() -> !cluster.members().isEmpty());
+			await("the members").until(() -> !cluster.allMembers().isEmpty());
 		});
 	}
 
@@ -235,8 +238,8 @@ class MembershipAutoConfigurationTests {
 
 	@Test
 	void twoUserDefinedMembersAreLeftAlone() {
-		Memberlist first = mock(Memberlist.class);
-		Memberlist second = mock(Memberlist.class);
+		Memberlist first = mock(InternalMemberlist.class);
+		Memberlist second = mock(InternalMemberlist.class);
 		this.runner.withBean("first", Memberlist.class, () -> first)
 			.withBean("second", Memberlist.class, () -> second)
 			.run((context) -> {
@@ -331,8 +334,8 @@ class MembershipAutoConfigurationTests {
 
 	@Test
 	void aUserDefinedEndpointReplacesTheDefault() {
-		ClusterEndpoint own = new ClusterEndpoint(new LocalNode(mock(Memberlist.class)), new TagSanitizer(List.of()),
-				List.of());
+		ClusterEndpoint own = new ClusterEndpoint(new LocalNode(mock(InternalMemberlist.class)),
+				new TagSanitizer(List.of()), List.of());
 		this.runner.withPropertyValues("management.endpoints.web.exposure.include=cluster")
 			.withBean("own", ClusterEndpoint.class, () -> own)
 			.run((context) -> assertThat(context.getBean(ClusterEndpoint.class)).isSameAs(own));
@@ -423,7 +426,7 @@ class MembershipAutoConfigurationTests {
 		Cluster ownCluster() {
 			MemberlistConfig gossip = MemberlistConfig.local("own")
 				.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
-			return Cluster.create(ClusterConfig.of(gossip), new NettyTransportFactory());
+			return InternalCluster.create(ClusterConfig.of(gossip), new NettyTransportFactory());
 		}
 
 	}

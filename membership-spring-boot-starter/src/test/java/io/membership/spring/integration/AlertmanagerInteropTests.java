@@ -4,9 +4,10 @@ import java.nio.file.Path;
 
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.wire.MessageType;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.TestCertificates;
-import io.membership.wire.MessageType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,7 @@ class AlertmanagerInteropTests {
 
 	private ConfigurableApplicationContext application;
 
-	private Memberlist member;
+	private InternalMemberlist member;
 
 	private Alertmanager alertmanager;
 
@@ -48,10 +49,10 @@ class AlertmanagerInteropTests {
 					bundle + "truststore.certificate=" + files + "ca.pem", "--membership.node-name=application",
 					"--membership.bind-address=127.0.0.1", "--membership.bind-port=0", "--membership.profile=local",
 					"--spring.main.banner-mode=off");
-		this.member = this.application.getBean(Memberlist.class);
+		this.member = InternalMemberlist.of(this.application.getBean(Memberlist.class));
 		this.alertmanager = new Alertmanager(this.folder, address());
 		this.alertmanager.start();
-		await("both to see each other").until(() -> this.member.members().size() == 2
+		await("both to see each other").until(() -> this.member.gossipMembers().size() == 2
 				&& this.alertmanager.peers().contains(address()) && this.alertmanager.peers().size() == 2);
 	}
 
@@ -63,7 +64,7 @@ class AlertmanagerInteropTests {
 
 	@Test
 	void packetsFlowInBothDirectionsAndACrashOfAlertmanagerIsNoticed() {
-		Member other = this.member.members()
+		Member other = this.member.gossipMembers()
 			.stream()
 			.filter((each) -> !each.name().equals("application"))
 			.findFirst()
@@ -71,7 +72,7 @@ class AlertmanagerInteropTests {
 		assertThat(other.address()).hasToString("/" + this.alertmanager.address());
 		await("an answer").ignoreExceptions().until(() -> this.member.ping(other).join().toNanos() > 0);
 		this.alertmanager.kill();
-		await("the failure").until(() -> this.member.members().size() == 1);
+		await("the failure").until(() -> this.member.gossipMembers().size() == 1);
 	}
 
 	@Test

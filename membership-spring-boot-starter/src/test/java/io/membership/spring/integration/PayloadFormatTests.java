@@ -10,8 +10,8 @@ import io.membership.spring.ClusterTemplate;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.OnQuery;
 import io.membership.spring.PayloadCodec;
-import io.membership.spring.Payloads;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.internal.Payloads;
 import io.membership.testing.Eventually;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.PropertyNamingStrategies;
@@ -63,8 +63,8 @@ class PayloadFormatTests {
 			assertThat(ask(context, "text", "null", Room.class)).isNull();
 			assertThat(ask(context, "echo", "null", Room.class)).isNull();
 			ClusterTemplate template = context.getBean(ClusterTemplate.class);
-			assertThat(template.query(Map.of(), "text", "null", Room.class, Eventually.LIMIT)).isEmpty();
-			assertThat(template.stream(Map.of(), "text", "null", Room.class, Eventually.LIMIT)).isEmpty();
+			assertThat(template.query("text").payload("null").timeout(Eventually.LIMIT).answers(Room.class)).isEmpty();
+			assertThat(template.query("text").payload("null").timeout(Eventually.LIMIT).stream(Room.class)).isEmpty();
 			assertThatIllegalArgumentException().isThrownBy(() -> decode(context, "null", int.class));
 			assertThatIllegalArgumentException().isThrownBy(() -> decode(context, "1.5", int.class));
 		});
@@ -75,7 +75,7 @@ class PayloadFormatTests {
 		this.runner.run((context) -> {
 			List<Room> rooms = List.of(new Room("lobby", false), new Room("vault", true));
 			assertThatIllegalArgumentException().isThrownBy(() -> ask(context, "locked", rooms, List.class))
-				.withMessageContainingAll("java.util.List", "[].class", "record");
+				.withMessageContainingAll("java.util.List", "[].class", "ParameterizedTypeReference");
 			assertThatIllegalArgumentException()
 				.isThrownBy(() -> context.getBean(ClusterTemplate.class).query("locked", rooms, Map.class));
 			assertThat(ask(context, "locked", rooms, Room[].class)).containsExactly(rooms.get(1));
@@ -103,7 +103,11 @@ class PayloadFormatTests {
 	}
 
 	private static <T> T ask(ApplicationContext context, String name, Object payload, Class<T> type) {
-		return context.getBean(ClusterTemplate.class).ask("self", name, payload, type, Eventually.LIMIT);
+		return context.getBean(ClusterTemplate.class)
+			.ask("self", name)
+			.payload(payload)
+			.timeout(Eventually.LIMIT)
+			.answer(type);
 	}
 
 	private static Object decode(ApplicationContext context, String json, Class<?> type) {

@@ -13,14 +13,15 @@ import java.util.stream.Stream;
 
 import io.membership.cluster.Cluster;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnUserEvent;
-import io.membership.spring.actuate.ClusterHealthIndicator;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipHealthContributorAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipMetricsAutoConfiguration;
-import io.membership.spring.event.MembershipEvent;
+import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.UserEvent;
+import io.membership.spring.internal.actuate.ClusterHealthIndicator;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -86,7 +87,8 @@ class SlowListenerTests {
 		ConfigurableApplicationContext other = start("other", "membership.protocol=" + protocol,
 				"membership.join=" + address(slow));
 		await("a listener that blocks").until(() -> application.entered.getCount() == 0);
-		await("the other member to know this one").until(() -> other.getBean(Memberlist.class).members().size() == 2);
+		await("the other member to know this one")
+			.until(() -> other.getBean(Memberlist.class).gossipMembers().size() == 2);
 		for (int i = 0; i < 20; i++) {
 			fill(slow, other, Integer.toString(i));
 		}
@@ -136,13 +138,13 @@ class SlowListenerTests {
 	}
 
 	private static long merged(ConfigurableApplicationContext context) {
-		return context.getBean(Memberlist.class).metrics().listeners().merged();
+		return InternalMemberlist.of(context.getBean(Memberlist.class)).metrics().listeners().merged();
 	}
 
 	/** Returns when the burst waits behind the one event whose listener blocks. */
 	private static void publishWhileBlocked(ConfigurableApplicationContext slow) {
 		Application application = slow.getBean(Application.class);
-		await("the member to know itself").until(() -> !slow.getBean(Cluster.class).members().isEmpty());
+		await("the member to know itself").until(() -> !slow.getBean(Cluster.class).allMembers().isEmpty());
 		application.block = true;
 		// events that wait for other listeners count, too, so the depth alone does not
 		// tell that all have arrived
@@ -206,7 +208,7 @@ class SlowListenerTests {
 
 		final List<UserEvent> userEvents = Collections.synchronizedList(new ArrayList<>());
 
-		final List<MembershipEvent> changes = Collections.synchronizedList(new ArrayList<>());
+		final List<MemberEvent> changes = Collections.synchronizedList(new ArrayList<>());
 
 		final CountDownLatch entered = new CountDownLatch(1);
 
@@ -228,7 +230,7 @@ class SlowListenerTests {
 		}
 
 		@EventListener
-		void on(MembershipEvent event) {
+		void on(MemberEvent event) {
 			work();
 			this.changes.add(event);
 		}
@@ -238,7 +240,7 @@ class SlowListenerTests {
 			throw new IllegalStateException("of the application");
 		}
 
-		List<MembershipEvent> about(String name) {
+		List<MemberEvent> about(String name) {
 			synchronized (this.changes) {
 				return this.changes.stream().filter((event) -> event.getMember().name().equals(name)).toList();
 			}

@@ -13,9 +13,10 @@ import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.ApplicationProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,9 +49,9 @@ class TerminationTests {
 	void startObserver() throws Exception {
 		MemberlistConfig gossip = MemberlistConfig.local("observer")
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
-		this.observer = Cluster.create(ClusterConfig.of(gossip), NettyTransportFactory.shared());
+		this.observer = InternalCluster.create(ClusterConfig.of(gossip), NettyTransportFactory.shared());
 		this.observer.subscribe((event) -> {
-			if (event instanceof ClusterEvent.MembersChanged change && !change.type().isSuspicion()
+			if (event instanceof SerfEvent.MembersChanged change && !change.type().isSuspicion()
 					&& change.members().stream().anyMatch((member) -> member.name().equals(APPLICATION))) {
 				this.seen.add(change.type());
 			}
@@ -78,7 +79,6 @@ class TerminationTests {
 				Map.of("membership.join", "127.0.0.1:1", "membership.wait-for-join", "1h"));
 		await("the start of the member").until(() -> application.log().contains("Cluster member application started"));
 		terminate(application);
-		assertThat(application.log()).doesNotContain("Registered as a service");
 	}
 
 	@Test

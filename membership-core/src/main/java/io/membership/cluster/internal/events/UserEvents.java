@@ -10,22 +10,22 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
-import io.membership.SafeText;
-import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMetrics;
-import io.membership.cluster.EventsConfig;
-import io.membership.cluster.MessageTooLargeException;
-import io.membership.cluster.TraceParent;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.MessageTooLargeException;
+import io.membership.cluster.internal.TraceParent;
 import io.membership.cluster.internal.base.Broadcasts;
 import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.EventDispatcher;
 import io.membership.cluster.internal.base.LamportBuffer;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.RateLimit;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
-import io.membership.wire.WireBytes;
+import io.membership.cluster.internal.config.DefaultEventsConfig;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
+import io.membership.internal.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -193,7 +193,7 @@ public final class UserEvents {
 	 */
 	private boolean isOversized(SerfMessage.UserEvent event) {
 		boolean oversized = event.name().length()
-				+ WireBytes.orEmpty(event.payload()).length > EventsConfig.SANE_SIZE_LIMIT;
+				+ WireBytes.orEmpty(event.payload()).length > DefaultEventsConfig.SANE_SIZE_LIMIT;
 		if (oversized) {
 			this.context.metrics().increment(ClusterMetrics.Counter.UNDECODABLE);
 		}
@@ -202,7 +202,7 @@ public final class UserEvents {
 
 	private void deliver(SerfMessage.UserEvent event) {
 		this.context.metrics().increment(ClusterMetrics.Counter.USER_EVENTS);
-		this.dispatcher.dispatch(new ClusterEvent.User(event.ltime(), event.name(), WireBytes.orEmpty(event.payload()),
+		this.dispatcher.dispatch(new SerfEvent.User(event.ltime(), event.name(), WireBytes.orEmpty(event.payload()),
 				event.coalesce(), TraceParent.orNull(event.traceParent())));
 	}
 

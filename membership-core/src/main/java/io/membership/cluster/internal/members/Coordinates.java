@@ -6,15 +6,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-import io.membership.SafeText;
-import io.membership.cluster.ClusterMetrics;
-import io.membership.cluster.coordinate.Coordinate;
-import io.membership.cluster.coordinate.CoordinateClient;
-import io.membership.cluster.coordinate.CoordinateConfig;
+import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.ClusterCounters;
+import io.membership.cluster.internal.coordinate.Coordinate;
+import io.membership.cluster.internal.coordinate.CoordinateClient;
+import io.membership.cluster.internal.coordinate.CoordinateConfig;
 import io.membership.gossip.Member;
-import io.membership.wire.CoordinatePayload;
-import io.membership.wire.WireException;
+import io.membership.internal.SafeText;
+import io.membership.internal.wire.CoordinatePayload;
+import io.membership.internal.wire.WireException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +46,7 @@ public final class Coordinates {
 
 	/** Starts to send this member's coordinate in its acks. */
 	public void start() {
-		tell();
+		publish();
 	}
 
 	public @Nullable Coordinate of(String name) {
@@ -68,7 +68,7 @@ public final class Coordinates {
 			String rejected = this.own.update(member.name(), other, roundTrip);
 			if (rejected == null) {
 				this.others.put(member.name(), other);
-				tell();
+				publish();
 				return;
 			}
 			logger.debug("Coordinate of {} rejected: {}", SafeText.of(member.name()), rejected);
@@ -78,7 +78,7 @@ public final class Coordinates {
 		}
 	}
 
-	private void tell() {
+	private void publish() {
 		Coordinate now = this.own.coordinate();
 		long resets = this.own.resets();
 		this.metrics.observe(ClusterMetrics.Gauge.COORDINATE_RESETS, () -> resets);

@@ -11,12 +11,13 @@ import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.SafeText;
-import io.membership.cluster.AnnouncedTags;
+import io.membership.cluster.internal.AnnouncedTags;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.gossip.Member;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.RecentMap;
+import io.membership.internal.MemberDetails;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.RecentMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -156,8 +157,8 @@ public final class Members {
 	/** Reports that gossip suspects a node, or no longer does. */
 	public void suspicion(MemberChange type, Member member) {
 		MemberEntry entry = this.entries.get(member.name());
-		ClusterMember known = (entry != null) ? entry.toMember() : ClusterMember.of(member);
-		this.changes.suspicion(type, known.seenAs(member));
+		ClusterMember known = (entry != null) ? entry.toMember() : member.toClusterMember();
+		this.changes.suspicion(type, MemberDetails.of(known).seenAs(member.status(), member.since()));
 	}
 
 	/**

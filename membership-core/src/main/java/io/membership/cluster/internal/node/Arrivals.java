@@ -9,35 +9,14 @@ import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.members.Intents;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
-import io.membership.runtime.LoopCalls;
+import io.membership.internal.runtime.LoopCalls;
 
 /**
  * Joins other members at the application's request, and announces this member after every
  * join. Confined to the event loop, except for {@link #join}.
  */
-final class Arrivals {
-
-	private final ClusterContext context;
-
-	private final Lifecycle lifecycle;
-
-	private final Memberlist memberlist;
-
-	private final StateExchange exchange;
-
-	private final Intents intents;
-
-	private final LoopCalls calls;
-
-	Arrivals(ClusterContext context, Lifecycle lifecycle, Memberlist memberlist, StateExchange exchange,
-			Intents intents, LoopCalls calls) {
-		this.context = context;
-		this.lifecycle = lifecycle;
-		this.memberlist = memberlist;
-		this.exchange = exchange;
-		this.intents = intents;
-		this.calls = calls;
-	}
+record Arrivals(ClusterContext context, Lifecycle lifecycle, Memberlist memberlist, StateExchange exchange,
+		Intents intents, LoopCalls calls) {
 
 	/**
 	 * Joins the cluster through known addresses, see {@link Cluster#join}. Any thread.

@@ -6,9 +6,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.GossipHooks;
 import io.membership.cluster.LifecycleState;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.ClusterCounters;
 import io.membership.cluster.internal.base.ClusterSnapshot;
@@ -18,19 +18,19 @@ import io.membership.cluster.internal.members.ClusterView;
 import io.membership.cluster.internal.members.Coordinates;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
-import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.UserDelegate;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.LayerContext;
 import io.membership.gossip.internal.node.ProtocolLayer;
-import io.membership.runtime.LimitedExecutor;
-import io.membership.runtime.LoopCalls;
-import io.membership.runtime.Mailbox;
-import io.membership.runtime.MailboxMetrics;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.Subscribers;
+import io.membership.internal.runtime.LimitedExecutor;
+import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.runtime.MailboxMetrics;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.Subscribers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +60,7 @@ final class ClusterCore implements ProtocolLayer {
 
 	private final PersistentParts persistent;
 
-	private @Nullable Memberlist memberlist;
+	private @Nullable InternalMemberlist memberlist;
 
 	/** Set once the sockets are bound. */
 	private volatile @Nullable ClusterParts parts;
@@ -76,7 +76,7 @@ final class ClusterCore implements ProtocolLayer {
 		this.hooks = hooks;
 		ClusterView view = new ClusterView();
 		this.metrics = new ClusterCounters(view::count);
-		Subscribers<ClusterEvent> subscribers = new Subscribers<>(
+		Subscribers<SerfEvent> subscribers = new Subscribers<>(
 				Mailbox.Limits.of(config.events().queueCapacity(), memory), new EventRule(), this.metrics.listeners(),
 				(work) -> running().listeners().execute(work), () -> running().context().now());
 		this.persistent = new PersistentParts(new Lifecycle(), new LocalTags(config.tags()), view, subscribers,
@@ -85,7 +85,7 @@ final class ClusterCore implements ProtocolLayer {
 	}
 
 	/** Sets the gossip layer below, before the start. */
-	void memberlist(Memberlist created) {
+	void memberlist(InternalMemberlist created) {
 		this.memberlist = created;
 	}
 
@@ -192,7 +192,7 @@ final class ClusterCore implements ProtocolLayer {
 		running().arrivals().joined(reached);
 	}
 
-	private void memberEvent(MemberEvent event) {
+	private void memberEvent(MemberlistEvent event) {
 		Member member = event.member();
 		switch (event.type()) {
 			case JOINED -> running().members().joined(member);
@@ -210,7 +210,7 @@ final class ClusterCore implements ProtocolLayer {
 		return Objects.requireNonNull(this.parts, "not started");
 	}
 
-	private Memberlist memberlist() {
+	private InternalMemberlist memberlist() {
 		return Objects.requireNonNull(this.memberlist, "not created");
 	}
 

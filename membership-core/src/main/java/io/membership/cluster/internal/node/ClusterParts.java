@@ -6,10 +6,11 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
+import io.membership.ClusterMember;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMetrics.Counter;
-import io.membership.cluster.ViewReport;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.ClusterMetrics.Counter;
+import io.membership.cluster.internal.ViewReport;
 import io.membership.cluster.internal.base.Broadcasts;
 import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterContext;
@@ -19,6 +20,7 @@ import io.membership.cluster.internal.base.EventDispatcher;
 import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.events.OutgoingEvents;
 import io.membership.cluster.internal.events.UserEvents;
+import io.membership.cluster.internal.keys.KeyRequests;
 import io.membership.cluster.internal.members.Coordinates;
 import io.membership.cluster.internal.members.IntentBuffer;
 import io.membership.cluster.internal.members.IntentRules;
@@ -39,11 +41,10 @@ import io.membership.cluster.internal.query.QueryReceiver;
 import io.membership.cluster.internal.query.QuerySender;
 import io.membership.cluster.internal.query.QueryStreams;
 import io.membership.cluster.internal.query.Replies;
-import io.membership.cluster.keys.KeyRequests;
-import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.LayerContext;
-import io.membership.runtime.LoopCalls;
-import io.membership.runtime.MemoryBudget;
+import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,7 +108,7 @@ final class ClusterParts {
 	 * @param replyListeners runs the listeners of this member's queries
 	 * @param before the parts of the member's previous run, if there was one
 	 */
-	ClusterParts(ClusterContext context, LayerContext gossip, Memberlist memberlist, PersistentParts persistent,
+	ClusterParts(ClusterContext context, LayerContext gossip, InternalMemberlist memberlist, PersistentParts persistent,
 			Executor listeners, Executor replyListeners, @Nullable ClusterParts before) {
 		ClusterConfig config = context.config();
 		Lifecycle lifecycle = persistent.lifecycle();
@@ -120,7 +121,7 @@ final class ClusterParts {
 		LoopCalls calls = persistent.calls();
 		EventCoalescing coalescing = new EventCoalescing(context.runtime(), config.events().coalescing(), (event) -> {
 			int count = persistent.subscribers().publish(event);
-			if (event instanceof ClusterEvent.Query query && query.query() instanceof IncomingQuery incoming) {
+			if (event instanceof SerfEvent.Query query && query.query() instanceof IncomingQuery incoming) {
 				incoming.addListeners(count);
 			}
 		});
@@ -130,8 +131,10 @@ final class ClusterParts {
 		this.coordinates = config.coordinates() ? new Coordinates(context.name(), context.runtime().random(),
 				memberlist::setAckPayload, context.metrics()) : null;
 		MemberReader reader = new MemberReader(persistent.view(), memberlist);
-		MemberChanges changes = new MemberChanges(persistent.view(), reader, gossip
-			.exposeMembers(() -> persistent.view().all().stream().map(MemberEntry::toMember).toList(), this.tags),
+		MemberChanges changes = new MemberChanges(persistent.view(), reader,
+				gossip.exposeMembers(
+						() -> persistent.view().all().stream().<ClusterMember>map(MemberEntry::toMember).toList(),
+						this.tags),
 				this.coordinates, eventDispatcher);
 		IntentBuffer early = new IntentBuffer(context.memory().share(MemoryBudget.Use.INTENTS));
 		this.members = new Members(context, persistent.view(), new Retention(config), changes,

@@ -21,18 +21,21 @@ import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterListener;
-import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.GossipHooks;
 import io.membership.cluster.LifecycleState;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
-import io.membership.cluster.TraceParent;
-import io.membership.cluster.coordinate.Coordinate;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.SerfListener;
+import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.cluster.internal.TraceParent;
 import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.config.DefaultClusterConfig;
+import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.cluster.internal.events.EventContent;
+import io.membership.cluster.internal.keys.ClusterKeys;
 import io.membership.cluster.internal.members.Coordinates;
 import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.MemberReader;
@@ -40,30 +43,29 @@ import io.membership.cluster.internal.query.IncomingQuery;
 import io.membership.cluster.internal.query.KeyRounds;
 import io.membership.cluster.internal.query.QueryTimeout;
 import io.membership.cluster.internal.query.RefusedQuery;
-import io.membership.cluster.keys.ClusterKeys;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.gossip.JoinResult;
-import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.NetworkConfig;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.DefaultMemberlist;
-import io.membership.runtime.Futures;
-import io.membership.runtime.LoopCalls;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.TransportFactory;
+import io.membership.internal.runtime.Futures;
+import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.TransportFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@link Cluster} by passing calls from application threads to the event loop.
  */
-public final class DefaultCluster implements Cluster {
+public final class DefaultCluster implements InternalCluster {
 
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
 	private final ClusterCore core;
 
-	private final Memberlist memberlist;
+	private final InternalMemberlist memberlist;
 
 	private final MemberReader reader;
 
@@ -80,7 +82,7 @@ public final class DefaultCluster implements Cluster {
 
 	}
 
-	private DefaultCluster(ClusterCore core, Memberlist memberlist) {
+	private DefaultCluster(ClusterCore core, InternalMemberlist memberlist) {
 		this.core = core;
 		this.memberlist = memberlist;
 		this.reader = new MemberReader(core.persistent().view(), memberlist);
@@ -88,18 +90,18 @@ public final class DefaultCluster implements Cluster {
 				this::failedNames, this::isGoneForGood);
 	}
 
-	public static Cluster create(ClusterConfig config, GossipHooks hooks, TransportFactory transports) {
+	public static InternalCluster create(ClusterConfig config, GossipHooks hooks, TransportFactory transports) {
 		config.check();
 		ClusterCore core = new ClusterCore(config, hooks,
 				MemoryBudget.of(config.memberlist().limits().memory(), transports.maxMemory()));
 		MemberlistConfig gossip = config.memberlist()
-			.withMetadata(ClusterConfig.encodeTags(config.tags(), config.protocolVersion()))
-			.withVersions((versions) -> versions.withDelegateMin(ClusterConfig.PROTOCOL_MIN)
-				.withDelegateMax(ClusterConfig.PROTOCOL_MAX)
+			.withMetadata(DefaultClusterConfig.encodeTags(config.tags(), config.protocolVersion()))
+			.withVersions((versions) -> versions.withDelegateMin(DefaultClusterConfig.PROTOCOL_MIN)
+				.withDelegateMax(DefaultClusterConfig.PROTOCOL_MAX)
 				.withDelegateCurrent(config.protocolVersion()));
-		Memberlist memberlist = DefaultMemberlist.create(gossip, core, transports);
+		InternalMemberlist memberlist = DefaultMemberlist.create(gossip, core, transports);
 		core.memberlist(memberlist);
-		Cluster cluster = new DefaultCluster(core, memberlist);
+		InternalCluster cluster = new DefaultCluster(core, memberlist);
 		memberlist.whenFailed((cause) -> cluster.shutdown());
 		return cluster;
 	}
@@ -128,13 +130,8 @@ public final class DefaultCluster implements Cluster {
 	}
 
 	@Override
-	public List<ClusterMember> members() {
-		return this.reader.all();
-	}
-
-	@Override
 	public List<ClusterMember> allMembers() {
-		return members();
+		return this.reader.all();
 	}
 
 	@Override
@@ -145,10 +142,10 @@ public final class DefaultCluster implements Cluster {
 	@Override
 	public Subscription subscribeToMembers(BiConsumer<MemberChange, ClusterMember> listener) {
 		Subscription subscription = subscribePaused((event) -> {
-			if (event instanceof ClusterEvent.MembersChanged change) {
+			if (event instanceof SerfEvent.MembersChanged change) {
 				change.members().forEach((member) -> listener.accept(change.type(), member));
 			}
-		}, Set.of(ClusterEvent.MembersChanged.class));
+		}, Set.of(SerfEvent.MembersChanged.class));
 		subscription.resume();
 		return subscription;
 	}
@@ -233,17 +230,17 @@ public final class DefaultCluster implements Cluster {
 	}
 
 	@Override
-	public Subscription subscribe(ClusterListener listener) {
+	public Subscription subscribe(SerfListener listener) {
 		return subscribe(listener, false);
 	}
 
 	@Override
-	public Subscription subscribePaused(ClusterListener listener) {
+	public Subscription subscribePaused(SerfListener listener) {
 		return subscribe(listener, true);
 	}
 
 	@Override
-	public Subscription subscribePaused(ClusterListener listener, Set<Class<? extends ClusterEvent>> kinds) {
+	public Subscription subscribePaused(SerfListener listener, Set<Class<? extends SerfEvent>> kinds) {
 		return this.core.persistent()
 			.subscribers()
 			.add(listener.getClass().getName(), (event) -> deliver(event, listener), true,
@@ -299,7 +296,7 @@ public final class DefaultCluster implements Cluster {
 	}
 
 	@Override
-	public Memberlist memberlist() {
+	public InternalMemberlist memberlist() {
 		return this.memberlist;
 	}
 
@@ -339,15 +336,15 @@ public final class DefaultCluster implements Cluster {
 				: CompletableFuture.failedFuture(calls().notRunning()));
 	}
 
-	private Subscription subscribe(ClusterListener listener, boolean paused) {
+	private Subscription subscribe(SerfListener listener, boolean paused) {
 		return this.core.persistent()
 			.subscribers()
 			.add(listener.getClass().getName(), (event) -> deliver(event, listener), paused);
 	}
 
 	/** A query can expire while it waits in the mailbox. */
-	private static void deliver(ClusterEvent event, ClusterListener listener) {
-		boolean expired = event instanceof ClusterEvent.Query query && query.query() instanceof IncomingQuery incoming
+	private static void deliver(SerfEvent event, SerfListener listener) {
+		boolean expired = event instanceof SerfEvent.Query query && query.query() instanceof IncomingQuery incoming
 				&& incoming.expire();
 		if (!expired) {
 			listener.clusterEvent(event);
@@ -375,7 +372,7 @@ public final class DefaultCluster implements Cluster {
 
 	private Set<String> presentNames() {
 		Set<String> names = new LinkedHashSet<>();
-		this.memberlist.members().forEach((member) -> names.add(member.name()));
+		this.memberlist.gossipMembers().forEach((member) -> names.add(member.name()));
 		return names;
 	}
 

@@ -2,13 +2,13 @@ package io.membership.cluster.internal.node;
 
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.base.ClusterSnapshot;
 import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.base.LocalTags;
 import io.membership.cluster.internal.members.ClusterView;
-import io.membership.runtime.LoopCalls;
-import io.membership.runtime.Subscribers;
+import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.runtime.Subscribers;
 
 /**
  * The parts that exist from a member's creation and survive restarts.
@@ -21,6 +21,6 @@ import io.membership.runtime.Subscribers;
  * @param calls passes calls from other threads to the event loop
  * @param console the location of the member's console
  */
-record PersistentParts(Lifecycle lifecycle, LocalTags tags, ClusterView view, Subscribers<ClusterEvent> subscribers,
+record PersistentParts(Lifecycle lifecycle, LocalTags tags, ClusterView view, Subscribers<SerfEvent> subscribers,
 		ClusterSnapshot snapshot, LoopCalls calls, AtomicReference<String> console) {
 }

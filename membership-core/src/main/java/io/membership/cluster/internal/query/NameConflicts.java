@@ -8,27 +8,28 @@ import java.util.function.Consumer;
 
 import io.membership.Addresses;
 import io.membership.ProtocolVersions;
-import io.membership.SafeText;
-import io.membership.cluster.AnnouncedTags;
-import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.AnnouncedTags;
+import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.EventDispatcher;
 import io.membership.cluster.internal.base.Lifecycle;
+import io.membership.cluster.internal.config.DefaultQueryRequest;
 import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.Members;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.address.AddressRules;
 import io.membership.gossip.internal.node.LayerContext;
-import io.membership.runtime.RateLimit;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
-import io.membership.wire.StatusCodes;
-import io.membership.wire.WireException;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
+import io.membership.internal.wire.StatusCodes;
+import io.membership.internal.wire.WireException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -115,7 +116,7 @@ public final class NameConflicts {
 		logger.atLevel(this.warns ? Level.WARN : Level.DEBUG)
 			.log("The node at {} uses the name of this member, {}; asking the cluster which of the two it knows",
 					Addresses.format(other), SafeText.of(this.context.name()));
-		QueryRequest request = QueryRequest.of(QueryRequest.INTERNAL_PREFIX + QUERY,
+		QueryRequest request = QueryRequest.of(DefaultQueryRequest.INTERNAL_PREFIX + QUERY,
 				this.context.name().getBytes(StandardCharsets.UTF_8));
 		this.queries.ask(request, new QueryListener() {
 		}).result().whenComplete((result, failure) -> this.context.runtime().execute(() -> {
@@ -158,7 +159,7 @@ public final class NameConflicts {
 					: "This member keeps its name, which the node at {} still uses, too ({} of {} votes for this member)",
 					Addresses.format(other), forThisMember, votes);
 		this.eventDispatcher
-			.dispatch(new ClusterEvent.NameConflict(this.context.name(), other, votes, forThisMember, lost));
+			.dispatch(new SerfEvent.NameConflict(this.context.name(), other, votes, forThisMember, lost));
 		if (lost) {
 			this.retreat.accept(other);
 		}

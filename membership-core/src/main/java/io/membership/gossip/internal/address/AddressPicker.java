@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 import io.membership.Addresses;
-import io.membership.SafeText;
-import io.membership.runtime.HostNetwork;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.HostNetwork;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * another global address, loopback. The address family always matches the socket. Never
  * fails, so that a member also starts on a machine without a network.
  */
-final class AddressPicker {
+record AddressPicker(HostNetwork network) {
 
 	private static final Logger logger = LoggerFactory.getLogger(AddressPicker.class);
 
@@ -35,12 +35,6 @@ final class AddressPicker {
 	/** Interfaces that lead to containers and virtual machines on this host only. */
 	private static final Pattern BRIDGE = Pattern
 		.compile("(docker|br-|virbr|cni|podman|veth|lxc|lxdbr|flannel|cali|kube|vmnet|vboxnet|vEthernet).*");
-
-	private final HostNetwork network;
-
-	AddressPicker(HostNetwork network) {
-		this.network = network;
-	}
 
 	/**
 	 * Picks an address.

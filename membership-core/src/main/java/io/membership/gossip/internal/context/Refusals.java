@@ -14,10 +14,10 @@ import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.advice.Advice;
 import io.membership.gossip.internal.advice.RefusalAdvice;
-import io.membership.runtime.DropReason;
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.RateLimit;
-import io.membership.runtime.RecentMap;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.runtime.RecentMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +64,7 @@ public final class Refusals {
 	public void dropped(DropReason reason, @Nullable String peer) {
 		this.metrics.increment(reason);
 		if (peer != null) {
-			told(reason, peer, "");
+			report(reason, peer, "");
 		}
 	}
 
@@ -74,9 +74,9 @@ public final class Refusals {
 	 * @param peer the sender, safe to display
 	 * @param details more about the reason, safe to display
 	 */
-	public void told(DropReason reason, String peer, String details) {
+	public void report(DropReason reason, String peer, String details) {
 		Peers known = this.peers.computeIfAbsent(reason, (name) -> new Peers());
-		if (!known.isNews(peer, this.runtime.nanoTime())) {
+		if (!known.shouldLog(peer, this.runtime.nanoTime())) {
 			return;
 		}
 		Advice advice = RefusalAdvice.of(reason, peer, this.config);
@@ -91,8 +91,8 @@ public final class Refusals {
 	/** Returns the reasons so far, each with its latest peers. */
 	public List<Diagnosis.Refusal> latest() {
 		List<Diagnosis.Refusal> all = new ArrayList<>();
-		this.peers.forEach(
-				(reason, known) -> all.add(new Diagnosis.Refusal(reason, this.metrics.drops(reason), known.latest())));
+		this.peers.forEach((reason, known) -> all
+			.add(new Diagnosis.Refusal(reason.name(), this.metrics.drops(reason), known.latest())));
 		return all;
 	}
 
@@ -135,7 +135,7 @@ public final class Refusals {
 
 		private final RateLimit lines = new RateLimit(LOG_INTERVAL);
 
-		private boolean isNews(String peer, long now) {
+		private boolean shouldLog(String peer, long now) {
 			this.seen.put(peer, now);
 			boolean repeated = this.logged.entrySet()
 				.stream()

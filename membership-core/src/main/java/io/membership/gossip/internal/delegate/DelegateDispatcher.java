@@ -11,18 +11,19 @@ import io.membership.MemberStatus;
 import io.membership.gossip.ConflictDelegate;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MergeDelegate;
 import io.membership.gossip.PingDelegate;
 import io.membership.gossip.UserDelegate;
+import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.node.ProtocolLayer;
 import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.Mailbox;
-import io.membership.runtime.Subscribers;
-import io.membership.wire.Message;
-import io.membership.wire.WireBytes;
+import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.runtime.Subscribers;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,7 +82,7 @@ public final class DelegateDispatcher {
 		if (!this.layered) {
 			this.onChanged.accept(member);
 		}
-		Notice change = new Notice.Change(new MemberEvent(type, member));
+		Notice change = new Notice.Change(new MemberlistEvent(type, member));
 		if (this.delegates.events() != null) {
 			this.outlet.accept(change);
 		}
@@ -94,7 +95,7 @@ public final class DelegateDispatcher {
 			this.onChanged.accept(member);
 		}
 		else {
-			this.outlet.accept(new Notice.Change(new MemberEvent(MemberChange.FAILED, member)));
+			this.outlet.accept(new Notice.Change(new MemberlistEvent(MemberChange.FAILED, member)));
 		}
 	}
 
@@ -144,7 +145,7 @@ public final class DelegateDispatcher {
 			return;
 		}
 		Member existing = node.member();
-		Member other = new Member(alive.node(), address, MemberStatus.ALIVE, WireBytes.orEmpty(alive.meta()),
+		Member other = new DefaultMember(alive.node(), address, MemberStatus.ALIVE, WireBytes.orEmpty(alive.meta()),
 				alive.incarnation(), VersionRules.versions(alive.vsn()), this.context.runtime().wallClock());
 		call(() -> conflict.conflict(existing, other), 0);
 	}

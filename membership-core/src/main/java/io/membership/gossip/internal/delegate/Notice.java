@@ -2,19 +2,34 @@ package io.membership.gossip.internal.delegate;
 
 import io.membership.MemberChange;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
-import io.membership.runtime.Mailbox;
+import io.membership.gossip.MemberlistEvent;
+import io.membership.internal.runtime.Mailbox;
 import org.jspecify.annotations.Nullable;
 
 /** A notification for the application or the protocol above. */
 public sealed interface Notice {
 
 	/**
+	 * Returns the net effect of a series of changes of one member that begins with
+	 * {@code first}. A listener receives it instead of the series if its mailbox is full.
+	 * @param first the first change of the series
+	 * @param last the last change of the series
+	 * @return the single change that replaces the series
+	 */
+	static MemberChange netEffect(MemberChange first, MemberChange last) {
+		if (last == first || last == MemberChange.LEFT || last == MemberChange.FAILED || last == MemberChange.REAPED) {
+			return last;
+		}
+		return (first == MemberChange.JOINED || first == MemberChange.REAPED) ? MemberChange.JOINED
+				: MemberChange.UPDATED;
+	}
+
+	/**
 	 * A member has changed.
 	 *
 	 * @param event the change
 	 */
-	record Change(MemberEvent event) implements Notice {
+	record Change(MemberlistEvent event) implements Notice {
 	}
 
 	/**
@@ -58,12 +73,12 @@ public sealed interface Notice {
 			if (!(first instanceof Change before) || !(last instanceof Change after)) {
 				return last;
 			}
-			MemberChange net = before.event().type().netEffect(after.event().type());
+			MemberChange net = Notice.netEffect(before.event().type(), after.event().type());
 			Member member = after.event().member();
 			// No event reports that gossip forgets a member, so members that came and
 			// went would pile up.
 			boolean cameAndWent = before.event().type() == MemberChange.JOINED && !member.status().isPresent();
-			return cameAndWent ? null : new Change(new MemberEvent(net, member));
+			return cameAndWent ? null : new Change(new MemberlistEvent(net, member));
 		}
 
 	}

@@ -12,12 +12,12 @@ import io.membership.Addresses;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.JoinResult;
-import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.config.DefaultMemberlistConfig;
 import io.membership.gossip.internal.send.PacketSender;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.LoopCalls;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
+import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
 
 /**
  * Passes calls from the application or the upper layer to the event loop, and completes
@@ -56,7 +56,7 @@ public final class Calls {
 	}
 
 	CompletableFuture<Void> updateMetadata(byte[] changed) {
-		MemberlistConfig.checkMetadata(changed);
+		DefaultMemberlistConfig.checkMetadata(changed);
 		byte[] copy = changed.clone();
 		return this.calls.call((result) -> announce(copy, result));
 	}

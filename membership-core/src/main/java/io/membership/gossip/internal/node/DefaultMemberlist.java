@@ -24,22 +24,23 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MemberlistListener;
-import io.membership.gossip.MemberlistMetrics;
 import io.membership.gossip.NetworkConfig;
-import io.membership.runtime.Futures;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.TransportFactory;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.internal.runtime.Futures;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.TransportFactory;
 
 /**
  * Implements {@link Memberlist} by passing calls from application threads to the event
  * loop.
  */
-public final class DefaultMemberlist implements Memberlist {
+public final class DefaultMemberlist implements InternalMemberlist {
 
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -54,7 +55,7 @@ public final class DefaultMemberlist implements Memberlist {
 		this.calls = calls;
 	}
 
-	public static Memberlist create(MemberlistConfig config, Delegates delegates, TransportFactory transports) {
+	public static InternalMemberlist create(MemberlistConfig config, Delegates delegates, TransportFactory transports) {
 		config.check();
 		return of(new GossipCore(config, delegates, null, transports, InetAddress::getAllByName));
 	}
@@ -67,12 +68,12 @@ public final class DefaultMemberlist implements Memberlist {
 	 * @return the member
 	 * @throws ConfigException if a setting is invalid or contradicts another one
 	 */
-	public static Memberlist create(MemberlistConfig config, ProtocolLayer layer, TransportFactory transports) {
+	public static InternalMemberlist create(MemberlistConfig config, ProtocolLayer layer, TransportFactory transports) {
 		config.check();
 		return of(new GossipCore(config, layer.delegates(), layer, transports, InetAddress::getAllByName));
 	}
 
-	private static Memberlist of(GossipCore core) {
+	private static InternalMemberlist of(GossipCore core) {
 		return new DefaultMemberlist(core, core.calls());
 	}
 
@@ -102,7 +103,7 @@ public final class DefaultMemberlist implements Memberlist {
 	}
 
 	@Override
-	public List<Member> members() {
+	public List<Member> gossipMembers() {
 		return this.core.view().present();
 	}
 
@@ -113,7 +114,10 @@ public final class DefaultMemberlist implements Memberlist {
 		Sorted current = this.sorted;
 		if (current.source() != all) {
 			current = new Sorted(all,
-					all.stream().map(ClusterMember::of).sorted(Comparator.comparing(ClusterMember::name)).toList());
+					all.stream()
+						.map(Member::toClusterMember)
+						.sorted(Comparator.comparing(ClusterMember::name))
+						.toList());
 			this.sorted = current;
 		}
 		return current.members();
@@ -125,7 +129,7 @@ public final class DefaultMemberlist implements Memberlist {
 	}
 
 	@Override
-	public Memberlist memberlist() {
+	public InternalMemberlist memberlist() {
 		return this;
 	}
 
@@ -134,8 +138,8 @@ public final class DefaultMemberlist implements Memberlist {
 		return subscribe(new MemberlistListener() {
 
 			@Override
-			public void memberEvent(MemberEvent event) {
-				listener.accept(event.type(), ClusterMember.of(event.member()));
+			public void memberEvent(MemberlistEvent event) {
+				listener.accept(event.type(), event.member().toClusterMember());
 			}
 
 		});

@@ -16,31 +16,33 @@ import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.gossip.Delegates;
-import io.membership.gossip.JoinAddress;
 import io.membership.gossip.Member;
-import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.MetadataDelegate;
 import io.membership.gossip.NetworkConfig;
+import io.membership.gossip.internal.DefaultMember;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.address.LocalAddress;
+import io.membership.gossip.internal.config.DefaultMemberlistConfig;
 import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.gossip.internal.delegate.Notice;
 import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.gossip.internal.sync.SeedResolver;
 import io.membership.gossip.internal.table.MemberView;
-import io.membership.runtime.Guarded;
-import io.membership.runtime.HostNetwork;
-import io.membership.runtime.LimitedExecutor;
-import io.membership.runtime.LoopCalls;
-import io.membership.runtime.Mailbox;
-import io.membership.runtime.MailboxMetrics;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.Subscribers;
-import io.membership.runtime.Transport;
-import io.membership.runtime.TransportFactory;
-import io.membership.runtime.TransportOptions;
+import io.membership.internal.runtime.Guarded;
+import io.membership.internal.runtime.HostNetwork;
+import io.membership.internal.runtime.LimitedExecutor;
+import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.runtime.MailboxMetrics;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.Subscribers;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.runtime.TransportOptions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -220,12 +222,12 @@ public final class GossipCore {
 		this.applicationCalls.open(runtime, new LimitedExecutor(runtime.blocking(), COMPLETION_THREADS));
 		this.layerCalls.open(runtime, Runnable::run);
 		if (this.layer != null) {
-			Memberlist onLoop = new DefaultMemberlist(this, new Calls(this.layerCalls, this::parts));
+			InternalMemberlist onLoop = new DefaultMemberlist(this, new Calls(this.layerCalls, this::parts));
 			this.layer.bound(runtime, new LayerContext(onLoop, started));
 		}
 		setRunning(started);
 		// makes the local member visible to readers; the event loop repeats this
-		this.view.put(new Member(this.config.name(), local.advertised(), MemberStatus.ALIVE,
+		this.view.put(new DefaultMember(this.config.name(), local.advertised(), MemberStatus.ALIVE,
 				(provided != null) ? provided : this.config.metadata(), 1, VersionRules.announced(this.config),
 				transport.runtime().wallClock()));
 		transport.runtime().execute(() -> begin(started, provided));
@@ -258,8 +260,8 @@ public final class GossipCore {
 		if (delegate == null) {
 			return this.config.metadata();
 		}
-		byte[] metadata = delegate.metadata(MemberlistConfig.MAX_METADATA_BYTES).clone();
-		MemberlistConfig.checkMetadata(metadata);
+		byte[] metadata = delegate.metadata(DefaultMemberlistConfig.MAX_METADATA_BYTES).clone();
+		DefaultMemberlistConfig.checkMetadata(metadata);
 		return metadata;
 	}
 

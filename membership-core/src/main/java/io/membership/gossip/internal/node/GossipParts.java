@@ -9,6 +9,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.gossip.BroadcastDelegate;
 import io.membership.gossip.Delegates;
+import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.context.GossipCounters;
@@ -59,14 +60,14 @@ import io.membership.gossip.internal.table.MemberCapacity;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.LimitedExecutor;
-import io.membership.runtime.MemoryBudget;
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.Subscribers;
-import io.membership.wire.CodecSettings;
-import io.membership.wire.Message;
-import io.membership.wire.PacketCodec;
-import io.membership.wire.StreamCodec;
+import io.membership.internal.runtime.LimitedExecutor;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.Subscribers;
+import io.membership.internal.wire.CodecSettings;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.PacketCodec;
+import io.membership.internal.wire.StreamCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -190,12 +191,12 @@ public final class GossipParts {
 
 		// the application
 		Vetoes vetoes = new Vetoes(this.context, new LimitedExecutor(runtime.blocking(), VETO_THREADS));
-		this.members = () -> view.all().stream().map(ClusterMember::of).toList();
+		this.members = () -> view.all().stream().map(Member::toClusterMember).toList();
 		if (!layered) {
-			this.table.onForgotten((member) -> this.extension.memberChanged(ClusterMember.of(member), false));
+			this.table.onForgotten((member) -> this.extension.memberChanged(member.toClusterMember(), false));
 		}
 		this.delegateDispatcher = new DelegateDispatcher(this.context, delegates, subscribers, vetoes, layered,
-				(member) -> this.extension.memberChanged(ClusterMember.of(member), true));
+				(member) -> this.extension.memberChanged(member.toClusterMember(), true));
 
 		this.metadataQuestions = new LimitedExecutor(runtime.blocking(), 1);
 		BroadcastDelegate supplier = delegates.broadcasts();

@@ -4,52 +4,26 @@ import java.net.InetSocketAddress;
 import java.util.function.Supplier;
 
 import io.membership.Addresses;
-import io.membership.gossip.GossipDrop;
-import io.membership.gossip.MemberlistMetrics.Direction;
+import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.delegate.DelegateDispatcher;
 import io.membership.gossip.internal.probe.PingResponder;
 import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.Recipient;
 import io.membership.gossip.internal.state.AliveGate;
-import io.membership.runtime.DropReason;
-import io.membership.wire.Message;
-import io.membership.wire.PacketCodec;
-import io.membership.wire.WireDrop;
-import io.membership.wire.WireException;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.PacketCodec;
+import io.membership.internal.wire.WireDrop;
+import io.membership.internal.wire.WireException;
 
 /**
  * Decodes packets and dispatches each message to its handler. Malformed packets are
  * counted, never thrown. Confined to the event loop.
  */
-final class InboundPackets {
-
-	private final NodeContext context;
-
-	private final PacketCodec codec;
-
-	private final AckHandlers acks;
-
-	private final PingResponder pings;
-
-	private final AliveGate gate;
-
-	private final DelegateDispatcher delegateDispatcher;
-
-	private final Supplier<ExtensionHandler> extension;
-
-	InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, PingResponder pings, AliveGate gate,
-			DelegateDispatcher delegateDispatcher, Supplier<ExtensionHandler> extension) {
-		this.context = context;
-		this.codec = codec;
-		this.acks = acks;
-		this.pings = pings;
-
-		this.gate = gate;
-		this.delegateDispatcher = delegateDispatcher;
-		this.extension = extension;
-
-	}
+record InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, PingResponder pings, AliveGate gate,
+		DelegateDispatcher delegateDispatcher, Supplier<ExtensionHandler> extension) {
 
 	/** Handles all messages of a packet. */
 	void packet(InetSocketAddress from, byte[] packet) {

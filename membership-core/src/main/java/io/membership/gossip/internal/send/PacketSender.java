@@ -5,14 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberlistMetrics.Direction;
+import io.membership.gossip.internal.DefaultMember;
+import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.Transport;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
-import io.membership.wire.PacketCodec;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.PacketCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,7 +92,7 @@ public final class PacketSender {
 
 	/** Prepends the {@link Recipient} if the target supports it. */
 	private static List<byte[]> addressed(@Nullable Member target, List<byte[]> parts) {
-		if (target == null || (target.state().extensions() & Message.Alive.RECIPIENT) == 0) {
+		if (target == null || (((DefaultMember) target).state().extensions() & Message.Alive.RECIPIENT) == 0) {
 			return parts;
 		}
 		List<byte[]> all = new ArrayList<>(parts);

@@ -8,11 +8,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.membership.MemberStatus;
-import io.membership.ProtocolVersions;
-import io.membership.SafeText;
 import io.membership.gossip.AliveDelegate;
-import io.membership.gossip.GossipDrop;
 import io.membership.gossip.Member;
+import io.membership.gossip.internal.DefaultMember;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.address.AddressRules;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.context.NodeContext;
@@ -20,10 +19,11 @@ import io.membership.gossip.internal.delegate.Vetoes;
 import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.wire.Message;
-import io.membership.wire.StatusCodes;
-import io.membership.wire.WireBytes;
-import io.membership.wire.WireDrop;
+import io.membership.internal.SafeText;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.StatusCodes;
+import io.membership.internal.wire.WireBytes;
+import io.membership.internal.wire.WireDrop;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -174,8 +174,8 @@ public final class AliveGate {
 			this.context.refusals().dropped(GossipDrop.ADDRESS_NOT_ALLOWED, SafeText.of(alive.node()));
 			return null;
 		}
-		return new Member(alive.node(), address, MemberStatus.ALIVE, WireBytes.orEmpty(alive.meta()),
-				alive.incarnation(), ProtocolVersions.ofWire(vsn), this.context.runtime().wallClock());
+		return new DefaultMember(alive.node(), address, MemberStatus.ALIVE, WireBytes.orEmpty(alive.meta()),
+				alive.incarnation(), VersionRules.ofWire(vsn), this.context.runtime().wallClock());
 	}
 
 	/**

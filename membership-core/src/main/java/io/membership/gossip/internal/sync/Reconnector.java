@@ -14,13 +14,13 @@ import java.util.random.RandomGenerator;
 
 import io.membership.Addresses;
 import io.membership.gossip.JoinResult;
-import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.SeedsConfig;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.runtime.RateLimit;
+import io.membership.internal.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -107,7 +107,7 @@ public final class Reconnector {
 
 	private boolean warned;
 
-	private boolean toldAlone;
+	private boolean loggedAlone;
 
 	private final long startedAt;
 
@@ -220,8 +220,8 @@ public final class Reconnector {
 			logger.info("{} through {} ({} of {} seeds reached)", this.joiner.describeJoin(through),
 					Addresses.format(through), result.reached(), result.reached() + result.failures().size());
 		}
-		else if (onlySelf && !this.toldAlone) {
-			this.toldAlone = true;
+		else if (onlySelf && !this.loggedAlone) {
+			this.loggedAlone = true;
 			logger.info(this.joined ? "The seeds lead only to this member, so it is the first of its cluster"
 					: "The seeds lead to no other member so far, trying again in the background");
 		}

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.membership.MemberStatus;
-import io.membership.SafeText;
 import io.membership.gossip.Member;
+import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.address.AddressRules;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.delegate.DelegateDispatcher;
@@ -20,12 +20,13 @@ import io.membership.gossip.internal.state.AliveGate;
 import io.membership.gossip.internal.state.AliveValidator;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
-import io.membership.wire.StatusCodes;
-import io.membership.wire.WireBytes;
-import io.membership.wire.WireDrop;
-import io.membership.wire.WireException;
+import io.membership.internal.SafeText;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.StatusCodes;
+import io.membership.internal.wire.WireBytes;
+import io.membership.internal.wire.WireDrop;
+import io.membership.internal.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,7 +180,7 @@ public final class StateMerger {
 		for (Message.NodeState node : nodes) {
 			InetSocketAddress address = AddressRules.ofWire(node.addr(), (node.port() == 0) ? 1 : node.port());
 			if (address != null && StatusCodes.isMemberlist(node.state())) {
-				members.add(new Member(node.name(), address, StatusCodes.ofMemberlist(node.state()),
+				members.add(new DefaultMember(node.name(), address, StatusCodes.ofMemberlist(node.state()),
 						WireBytes.orEmpty(node.meta()), node.incarnation(), VersionRules.versions(node.vsn()),
 						this.context.runtime().wallClock()));
 			}

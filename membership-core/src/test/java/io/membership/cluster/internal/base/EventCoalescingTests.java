@@ -12,9 +12,11 @@ import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
-import io.membership.cluster.ClusterEvent;
 import io.membership.cluster.EventsConfig.Coalescing;
-import io.membership.runtime.ManualRuntime;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.config.DefaultCoalescing;
+import io.membership.internal.MemberDetails;
+import io.membership.internal.runtime.ManualRuntime;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,11 +28,11 @@ class EventCoalescingTests {
 
 	private final List<String> passed = new ArrayList<>();
 
-	private EventCoalescing stage = stage(Coalescing.AGENT);
+	private EventCoalescing stage = stage(DefaultCoalescing.AGENT);
 
 	@Test
 	void withoutAPeriodEveryEventIsDeliveredImmediately() {
-		this.stage = stage(Coalescing.OFF);
+		this.stage = stage(DefaultCoalescing.OFF);
 		member(MemberChange.JOINED, "a", 1);
 		user("deploy", 1, true);
 		assertThat(this.passed).containsExactly("JOINED a", "deploy@1");
@@ -38,7 +40,8 @@ class EventCoalescingTests {
 
 	@Test
 	void eachKindOfEventHasASeparatePeriod() {
-		this.stage = stage(new Coalescing(Duration.ZERO, Duration.ZERO, Duration.ofSeconds(3), Duration.ofSeconds(1)));
+		this.stage = stage(
+				new DefaultCoalescing(Duration.ZERO, Duration.ZERO, Duration.ofSeconds(3), Duration.ofSeconds(1)));
 		member(MemberChange.JOINED, "a", 1);
 		user("deploy", 1, true);
 		assertThat(this.passed).containsExactly("JOINED a");
@@ -164,11 +167,11 @@ class EventCoalescingTests {
 
 	private EventCoalescing stage(Coalescing settings) {
 		return new EventCoalescing(this.runtime, settings, (event) -> {
-			if (event instanceof ClusterEvent.MembersChanged change) {
+			if (event instanceof SerfEvent.MembersChanged change) {
 				this.passed.add(change.type() + " "
 						+ String.join(",", change.members().stream().map(ClusterMember::name).toList()));
 			}
-			else if (event instanceof ClusterEvent.User user) {
+			else if (event instanceof SerfEvent.User user) {
 				this.passed.add(user.name() + "@" + user.time());
 			}
 		});
@@ -181,13 +184,14 @@ class EventCoalescingTests {
 			case FAILED -> MemberStatus.FAILED;
 			case LEFT, REAPED -> MemberStatus.LEFT;
 		};
-		this.stage.put(new ClusterEvent.MembersChanged(type,
-				List.of(new ClusterMember(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946), Map.of(),
-						state, false, Instant.EPOCH, time, new ProtocolVersions(1, 5, 2, 2, 5, 4), null))));
+		this.stage.put(new SerfEvent.MembersChanged(type,
+				List.of(new MemberDetails(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946), Map.of(),
+						state, false, Instant.EPOCH, time, new ProtocolVersions(1, 5, 2, 2, 5, 4), null, false, 0,
+						false))));
 	}
 
 	private void user(String name, long time, boolean coalesce) {
-		this.stage.put(new ClusterEvent.User(time, name, new byte[0], coalesce));
+		this.stage.put(new SerfEvent.User(time, name, new byte[0], coalesce));
 	}
 
 	private void run(int seconds) {

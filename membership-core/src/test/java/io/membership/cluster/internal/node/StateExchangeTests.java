@@ -7,17 +7,19 @@ import java.util.function.UnaryOperator;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.cluster.ClusterMetrics.Counter;
-import io.membership.cluster.ClusterMetrics.Gauge;
 import io.membership.cluster.ClusterScenario;
+import io.membership.cluster.internal.ClusterMetrics.Counter;
+import io.membership.cluster.internal.ClusterMetrics.Gauge;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.cluster.internal.base.LamportBuffer;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.UserDelegate;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
-import io.membership.wire.WireException;
+import io.membership.internal.MemberDetails;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
+import io.membership.internal.wire.WireException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,7 +60,7 @@ class StateExchangeTests extends ClusterScenario {
 	void allThreeClocksAreAdopted() {
 		exchange(new SerfMessage.PushPull(20, Map.of(), List.of(), 30, List.of(), 40));
 		assertThat(List.of(Gauge.MEMBER_TIME, Gauge.EVENT_TIME, Gauge.QUERY_TIME))
-			.map(node(0).cluster().metrics()::value)
+			.map(InternalCluster.of(node(0).cluster()).metrics()::value)
 			.containsExactly(20L, 30L, 40L);
 	}
 
@@ -66,7 +68,7 @@ class StateExchangeTests extends ClusterScenario {
 	void aMalformedStateIsCounted() {
 		exchange(new SerfMessage.Join(1, "n1"));
 		exchange(new byte[] { 2, 0x7f });
-		assertThat(node(0).cluster().metrics().count(Counter.UNDECODABLE)).isEqualTo(2);
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(Counter.UNDECODABLE)).isEqualTo(2);
 	}
 
 	@ParameterizedTest
@@ -86,19 +88,19 @@ class StateExchangeTests extends ClusterScenario {
 	void aLeaveInAStateDoesNotRemoveAMemberThatIsPresent() {
 		ClusterMember before = node(0).view("n1").orElseThrow();
 		exchange(stateOf("n1", 3, true));
-		assertThat(node(0).view("n1").orElseThrow()).isEqualTo(before);
+		assertThat(node(0).view("n1").orElseThrow()).usingRecursiveComparison().isEqualTo(before);
 	}
 
 	@Test
 	void aLaterJoinClearsTheLeavingStatus() {
 		node(1).faults().pause(Duration.ofSeconds(2));
-		long time = node(0).view("n1").orElseThrow().statusTime();
+		long time = MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime();
 		finish(this.agent.sendReliable(node(0).address(),
 				SerfCodec.encode(new SerfMessage.Leave(time + 1, "n1", false))));
 		expect(() -> node(0).statusOf("n1") == MemberStatus.LEAVING, 1);
 		exchange(stateOf("n1", 1, false));
 		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(node(0).view("n1").orElseThrow().statusTime()).isEqualTo(time + 2);
+		assertThat(MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime()).isEqualTo(time + 2);
 	}
 
 	@ParameterizedTest
@@ -106,7 +108,8 @@ class StateExchangeTests extends ClusterScenario {
 	void aMemberSupersedesAStateThatIsWrongAboutIt(int later, boolean left, boolean outbids) {
 		SerfMessage.PushPull wrong = stateOf("n0", later, left);
 		exchange(wrong);
-		assertThat(node(1).view("n0").orElseThrow().statusTime() > wrong.statusLtimes().get("n0")).isEqualTo(outbids);
+		assertThat(MemberDetails.of(node(1).view("n0").orElseThrow()).statusTime() > wrong.statusLtimes().get("n0"))
+			.isEqualTo(outbids);
 	}
 
 	@Test
@@ -114,11 +117,12 @@ class StateExchangeTests extends ClusterScenario {
 		SerfMessage.EventSlot slot = new SerfMessage.EventSlot(1, List.of(new SerfMessage.Event("deploy", bytes("7"))));
 		exchange(new SerfMessage.PushPull(1, Map.of(), List.of(), 2, List.of(slot), 1));
 		assertThat(node(1).userEvents()).containsExactly("deploy=7");
-		assertThat(node(1).cluster().metrics().count(Counter.USER_EVENTS)).isOne();
+		assertThat(InternalCluster.of(node(1).cluster()).metrics().count(Counter.USER_EVENTS)).isOne();
 	}
 
 	private SerfMessage.PushPull stateOf(String name, int later, boolean left) {
-		return new SerfMessage.PushPull(1, Map.of(name, node(0).view(name).orElseThrow().statusTime() + later),
+		return new SerfMessage.PushPull(1,
+				Map.of(name, MemberDetails.of(node(0).view(name).orElseThrow()).statusTime() + later),
 				left ? List.of(name) : List.of(), 1, List.of(), 1);
 	}
 

@@ -12,11 +12,13 @@ import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
 import io.membership.cluster.ReceivedQuery;
-import io.membership.runtime.MemoryBudget;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -88,7 +90,8 @@ class LargeAnswerTests extends ClusterScenario {
 			finish(node(1).memberlist().sendReliable(node(0).address(), answer));
 		}
 		run(1);
-		assertThat(node(0).cluster().memory().share(MemoryBudget.Use.ANSWERS).used()).isEqualTo(LARGE.length);
+		assertThat(InternalCluster.of(node(0).cluster()).memory().share(MemoryBudget.Use.ANSWERS).used())
+			.isEqualTo(LARGE.length);
 		expectNoMemoryTaken();
 	}
 
@@ -155,7 +158,7 @@ class LargeAnswerTests extends ClusterScenario {
 	@Test
 	void bothSidesLearnOfAnAnswerThatExceedsTheMemoryBudget() {
 		form(2);
-		MemoryBudget.Share memory = node(1).cluster().memory().share(MemoryBudget.Use.ANSWERS);
+		MemoryBudget.Share memory = InternalCluster.of(node(1).cluster()).memory().share(MemoryBudget.Use.ANSWERS);
 		memory.add(memory.limit());
 		AtomicReference<CompletableFuture<Void>> sent = new AtomicReference<>();
 		node(1).onQuery((query) -> sent.set(query.respond(LARGE)));
@@ -191,8 +194,9 @@ class LargeAnswerTests extends ClusterScenario {
 
 	private void expectNoMemoryTaken() {
 		run(20);
-		assertThat(this.nodes).allSatisfy(
-				(node) -> assertThat(node.cluster().memberlist().metrics().memoryUsed()).isLessThan(LARGE.length / 2));
+		assertThat(this.nodes)
+			.allSatisfy((node) -> assertThat(InternalMemberlist.of(node.cluster().memberlist()).metrics().memoryUsed())
+				.isLessThan(LARGE.length / 2));
 	}
 
 }

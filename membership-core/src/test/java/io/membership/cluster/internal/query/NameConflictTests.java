@@ -8,18 +8,19 @@ import java.util.function.UnaryOperator;
 import ch.qos.logback.classic.Level;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.ClusterMetrics;
 import io.membership.cluster.ClusterScenario;
 import io.membership.cluster.LifecycleState;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
-import io.membership.wire.SerfCodec;
-import io.membership.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -144,7 +145,8 @@ class NameConflictTests extends ClusterScenario {
 			assertThat(conflict.other()).isEqualTo(intruder.address());
 		});
 		assertThat(node(2).cluster().state()).isEqualTo(LifecycleState.ALIVE);
-		assertThat(node(2).cluster().metrics().count(ClusterMetrics.Counter.NAME_CONFLICTS)).isPositive();
+		assertThat(InternalCluster.of(node(2).cluster()).metrics().count(ClusterMetrics.Counter.NAME_CONFLICTS))
+			.isPositive();
 	}
 
 	@Test
@@ -156,7 +158,7 @@ class NameConflictTests extends ClusterScenario {
 		run(60);
 		assertThat(intruder.cluster().state()).isEqualTo(LifecycleState.ALIVE);
 		assertThat(conflicts(intruder)).isEmpty();
-		assertThat(node(0).cluster().metrics().count(ClusterMetrics.Counter.QUERIES)).isZero();
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.QUERIES)).isZero();
 	}
 
 	@Test
@@ -179,12 +181,12 @@ class NameConflictTests extends ClusterScenario {
 		SimulatedMember intruder = start("n1", (config) -> config);
 		finish(intruder.join(node(0)));
 		expect(() -> !conflicts(intruder).isEmpty()
-				|| intruder.cluster().metrics().count(ClusterMetrics.Counter.QUERIES) > 0, 30);
+				|| InternalCluster.of(intruder.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES) > 0, 30);
 		for (int i = 0; i < 10; i++) {
 			inject(intruder,
 					new SerfMessage.QueryResponse(
-							intruder.cluster().metrics().value(ClusterMetrics.Gauge.QUERY_TIME) - 1, i, "made-up-" + i,
-							0, bytes("x")));
+							InternalCluster.of(intruder.cluster()).metrics().value(ClusterMetrics.Gauge.QUERY_TIME) - 1,
+							i, "made-up-" + i, 0, bytes("x")));
 		}
 		run(20);
 		assertThat(conflicts(intruder)).allSatisfy((conflict) -> assertThat(conflict.votes()).isEqualTo(1));
@@ -213,11 +215,11 @@ class NameConflictTests extends ClusterScenario {
 				.isEqualTo(new SerfMessage.ConflictResponse(null)));
 	}
 
-	private static List<ClusterEvent.NameConflict> conflicts(SimulatedMember node) {
+	private static List<SerfEvent.NameConflict> conflicts(SimulatedMember node) {
 		return node.events()
 			.stream()
-			.filter(ClusterEvent.NameConflict.class::isInstance)
-			.map(ClusterEvent.NameConflict.class::cast)
+			.filter(SerfEvent.NameConflict.class::isInstance)
+			.map(SerfEvent.NameConflict.class::cast)
 			.toList();
 	}
 

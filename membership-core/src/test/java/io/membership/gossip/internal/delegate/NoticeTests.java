@@ -6,8 +6,8 @@ import java.time.Instant;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
-import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
+import io.membership.gossip.MemberlistEvent;
+import io.membership.gossip.internal.DefaultMember;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,8 +46,8 @@ class NoticeTests {
 	}
 
 	private static Notice change(MemberChange type, MemberStatus status) {
-		return new Notice.Change(new MemberEvent(type, new Member("a", new InetSocketAddress("10.0.0.1", 1), status,
-				new byte[0], 1, ProtocolVersions.UNKNOWN, Instant.EPOCH)));
+		return new Notice.Change(new MemberlistEvent(type, new DefaultMember("a", new InetSocketAddress("10.0.0.1", 1),
+				status, new byte[0], 1, ProtocolVersions.UNKNOWN, Instant.EPOCH)));
 	}
 
 }

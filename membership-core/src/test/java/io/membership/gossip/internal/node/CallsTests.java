@@ -12,14 +12,15 @@ import java.util.concurrent.TimeoutException;
 import io.membership.MemberChange;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Delegates;
-import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.Message;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -83,7 +84,7 @@ class CallsTests {
 		this.a.memberlist().subscribe(new MemberlistListener() {
 
 			@Override
-			public void memberEvent(MemberEvent event) {
+			public void memberEvent(MemberlistEvent event) {
 				received.add(event.type());
 			}
 
@@ -104,7 +105,7 @@ class CallsTests {
 		CompletableFuture<Void> handled = CompletableFuture.runAsync(() -> {
 			member.shutdown();
 			member.setAckPayload(new byte[] { 4 });
-		}, member.runtime()::execute);
+		}, InternalMemberlist.of(member).runtime()::execute);
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(handled).isCompleted();
 	}

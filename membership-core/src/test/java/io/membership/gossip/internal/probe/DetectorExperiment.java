@@ -10,12 +10,14 @@ import java.util.function.UnaryOperator;
 import io.membership.MemberChange;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.HoldingTransports;
-import io.membership.gossip.MemberEvent;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics.Direction;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.Memberlists;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 
 /**
  * Lifeguard's interval experiment in virtual time: some members have anomalies again and
@@ -128,8 +130,10 @@ final class DetectorExperiment {
 		this.cluster = Memberlists
 			.builder(setup.seed(),
 					(config) -> config.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withEnabled(false))))
-			.transports((simulated) -> this.transports = new HoldingTransports(simulated))
 			.start();
+		InternalSimulation simulation = InternalSimulation.of(this.cluster.simulation());
+		this.transports = new HoldingTransports(simulation.transportFactory());
+		simulation.decorateTransports((simulated) -> this.transports);
 		for (int i = 0; i < setup.members(); i++) {
 			int number = i;
 			this.cluster.startMemberlist("m" + number, this.cluster.simulation().nextAddress(), detector.settings,
@@ -141,7 +145,7 @@ final class DetectorExperiment {
 		return new DetectorExperiment(setup, detector).run();
 	}
 
-	private void event(int observer, MemberEvent event) {
+	private void event(int observer, MemberlistEvent event) {
 		if (event.type() != MemberChange.FAILED || this.start.isZero()) {
 			return;
 		}
@@ -209,14 +213,14 @@ final class DetectorExperiment {
 	private long packets() {
 		return this.cluster.members()
 			.stream()
-			.mapToLong((member) -> member.memberlist().metrics().packets(Direction.OUT))
+			.mapToLong((member) -> InternalMemberlist.of(member.memberlist()).metrics().packets(Direction.OUT))
 			.sum();
 	}
 
 	private long bytes() {
 		return this.cluster.members()
 			.stream()
-			.mapToLong((member) -> member.memberlist().metrics().packetBytes(Direction.OUT))
+			.mapToLong((member) -> InternalMemberlist.of(member.memberlist()).metrics().packetBytes(Direction.OUT))
 			.sum();
 	}
 

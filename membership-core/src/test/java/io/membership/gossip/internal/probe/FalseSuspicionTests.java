@@ -6,10 +6,11 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 import io.membership.MemberChange;
-import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.MemberlistMetrics.SuspicionOutcome;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.Memberlists;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Tag;
@@ -50,12 +51,12 @@ class FalseSuspicionTests {
 				cluster.advance(length.plusMillis(random.nextLong(100, 20_000)));
 			}
 			cluster.await("all agree after the pauses", cluster::agreed, Duration.ofSeconds(30));
-			assertThat(observer.memberlist().metrics().count(Counter.STALLS)).isPositive();
+			assertThat(InternalMemberlist.of(observer.memberlist()).metrics().count(Counter.STALLS)).isPositive();
 			for (SimulatedMember member : members) {
 				assertThat(member.memberEvents())
 					.as("events of %s, seed %s", member.name(), cluster.simulation().seed())
 					.filteredOn((event) -> !event.member().name().equals(observer.name()))
-					.extracting(MemberEvent::type)
+					.extracting(MemberlistEvent::type)
 					.doesNotContain(MemberChange.SUSPECTED, MemberChange.FAILED);
 			}
 		}
@@ -69,7 +70,8 @@ class FalseSuspicionTests {
 			List<SimulatedMember> members = cluster.form(size);
 			cluster.advance(Duration.ofMinutes(60L * Math.min(HOURS_OF_ONE_CLUSTER, HOURS - done) / size));
 			assertThat(members).as("seed %s", cluster.simulation().seed())
-				.allSatisfy((member) -> assertThat(member.memberlist().metrics().suspicions(SuspicionOutcome.STARTED))
+				.allSatisfy((member) -> assertThat(
+						InternalMemberlist.of(member.memberlist()).metrics().suspicions(SuspicionOutcome.STARTED))
 					.isZero());
 		});
 	}
@@ -90,7 +92,7 @@ class FalseSuspicionTests {
 			cluster.await("all agree at the end", cluster::agreed, Duration.ofSeconds(20));
 			for (SimulatedMember member : members) {
 				assertThat(member.memberEvents()).as("events of %s, seed %s", member.name(), seed)
-					.extracting(MemberEvent::type)
+					.extracting(MemberlistEvent::type)
 					.doesNotContain(MemberChange.FAILED);
 			}
 		}
@@ -110,7 +112,7 @@ class FalseSuspicionTests {
 				.filteredOn((event) -> members.subList(8, 16)
 					.stream()
 					.anyMatch((other) -> other.name().equals(event.member().name())))
-				.extracting(MemberEvent::type)
+				.extracting(MemberlistEvent::type)
 				.doesNotContain(MemberChange.FAILED);
 		}
 	}

@@ -9,9 +9,9 @@ import io.membership.MemberStatus;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.Message;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class NameReclaimTests {
 		returned.join(members.get(0));
 		this.cluster.await("the name has moved",
 				() -> this.cluster.agreed() && addressEverywhere("m4", returned.address()), Duration.ofSeconds(60));
-		assertThat(returned.memberlist().members()).hasSize(6);
+		assertThat(returned.memberlist().gossipMembers()).hasSize(6);
 	}
 
 	@Test

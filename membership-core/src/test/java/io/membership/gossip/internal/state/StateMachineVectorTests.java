@@ -23,14 +23,15 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
-import io.membership.gossip.MemberEvent;
-import io.membership.gossip.MemberlistMetrics.Counter;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Json;
-import io.membership.wire.Message;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -148,7 +149,8 @@ class StateMachineVectorTests {
 		assertThat(broadcasts()).as(deviation.reason())
 			.isEqualTo((deviation.broadcasts() != null) ? deviation.broadcasts() : strings(expected.get("broadcasts")));
 		assertThat((long) this.a.memberlist().healthScore() - healthBefore).isEqualTo(expected.get("health_delta"));
-		assertThat(this.a.memberlist().metrics().count(Counter.REFUTATIONS)).isEqualTo(expected.get("health_delta"));
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().count(Counter.REFUTATIONS))
+			.isEqualTo(expected.get("health_delta"));
 	}
 
 	@Test
@@ -160,13 +162,14 @@ class StateMachineVectorTests {
 	private void drain() {
 		this.cluster.advance(Duration.ofMillis(20));
 		this.cluster.await("the gossip is drained",
-				() -> this.a.memberlist().metrics().broadcastQueueDepth() == 0 || hasNoAudience(),
+				() -> InternalMemberlist.of(this.a.memberlist()).metrics().broadcastQueueDepth() == 0
+						|| hasNoAudience(),
 				Duration.ofMinutes(1));
 		this.cluster.advance(Duration.ofMillis(20));
 	}
 
 	private boolean hasNoAudience() {
-		return this.a.memberlist().members().size() == 1;
+		return this.a.memberlist().gossipMembers().size() == 1;
 	}
 
 	private Map<String, String> nodes() {
@@ -193,7 +196,7 @@ class StateMachineVectorTests {
 
 	private Set<String> events(int from) {
 		Set<String> seen = new TreeSet<>(this.conflicts);
-		for (MemberEvent event : this.a.memberEvents().subList(from, this.a.memberEvents().size())) {
+		for (MemberlistEvent event : this.a.memberEvents().subList(from, this.a.memberEvents().size())) {
 			String what = switch (event.type()) {
 				case JOINED -> "join";
 				case UPDATED -> "update";

@@ -15,14 +15,15 @@ import ch.qos.logback.classic.Level;
 import io.membership.Keyring;
 import io.membership.MemberStatus;
 import io.membership.cluster.ClusterConfig;
-import io.membership.gossip.GossipDrop;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
-import io.membership.wire.Message;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,11 +105,12 @@ class AddressReuseTests {
 					.contains("Another node now has the address " + crashed.joinAddress() + " of member a1"))
 				.hasSize(1);
 		}
-		long attempts = a.get(0).memberlist().metrics().count(Counter.REJOIN_ATTEMPTS);
+		long attempts = InternalMemberlist.of(a.get(0).memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS);
 		this.world.advance(Duration.ofMinutes(1));
 		assertSeparate(a, b);
 		assertThat(drops(a, GossipDrop.ADDRESS_REUSED)).isEqualTo(1);
-		assertThat(a.get(0).memberlist().metrics().count(Counter.REJOIN_ATTEMPTS)).isEqualTo(attempts);
+		assertThat(InternalMemberlist.of(a.get(0).memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS))
+			.isEqualTo(attempts);
 	}
 
 	@Test
@@ -285,7 +287,9 @@ class AddressReuseTests {
 	}
 
 	private static long drops(List<SimulatedMember> members, GossipDrop reason) {
-		return members.stream().mapToLong((member) -> member.memberlist().metrics().drops(reason)).sum();
+		return members.stream()
+			.mapToLong((member) -> InternalMemberlist.of(member.memberlist()).metrics().drops(reason))
+			.sum();
 	}
 
 	private void assertSeparate(List<SimulatedMember> a, List<SimulatedMember> b) {
@@ -297,7 +301,7 @@ class AddressReuseTests {
 		for (SimulatedMember member : members) {
 			assertThat(member.memberlist().allMembers()).as("seed %d, %s", this.world.seed(), member)
 				.allMatch((known) -> known.name().startsWith(prefix));
-			assertThat(member.memberlist().members()).hasSameSizeAs(members);
+			assertThat(member.memberlist().gossipMembers()).hasSameSizeAs(members);
 		}
 	}
 

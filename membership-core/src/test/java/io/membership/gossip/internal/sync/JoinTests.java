@@ -16,21 +16,23 @@ import io.membership.Keyring;
 import io.membership.MemberStatus;
 import io.membership.gossip.CidrBlock;
 import io.membership.gossip.Delegates;
-import io.membership.gossip.GossipDrop;
-import io.membership.gossip.JoinAddress;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.Memberlists;
-import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.StreamPeer;
 import io.membership.gossip.TrafficTests;
+import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.JoinAddress;
+import io.membership.gossip.internal.config.DefaultNetworkConfig;
 import io.membership.gossip.internal.node.GossipCore;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.WireDrop;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.wire.Message;
-import io.membership.wire.WireDrop;
+import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,7 +101,7 @@ class JoinTests {
 	@ParameterizedTest
 	@CsvSource({ "7946, 7946", "8000, 8000", "0, 7946" })
 	void aSeedWithoutAPortUsesTheConfiguredPortAndNeverAnEphemeralOne(int bindPort, int port) {
-		assertThat(NetworkConfig.DEFAULT.withBindPort(bindPort).seedPort()).isEqualTo(port);
+		assertThat(DefaultNetworkConfig.DEFAULT.withBindPort(bindPort).seedPort()).isEqualTo(port);
 	}
 
 	@Test
@@ -114,8 +116,8 @@ class JoinTests {
 			answer[i] = InetAddress.getByAddress(new byte[] { 10, 1, (byte) (i >> 8), (byte) i });
 		}
 		answer[answer.length - 1] = a.address().getAddress();
-		GossipCore core = new GossipCore(config, Delegates.none(), null, this.cluster.simulation().transportFactory(),
-				(host) -> {
+		GossipCore core = new GossipCore(config, Delegates.none(), null,
+				InternalSimulation.of(this.cluster.simulation()).transportFactory(), (host) -> {
 					if (host.equals("big.example")) {
 						return answer;
 					}
@@ -153,7 +155,8 @@ class JoinTests {
 		this.cluster.await(b.join(a));
 		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(a.memberlist().member("b").isPresent()).isEqualTo(admitted);
-		assertThat(a.memberlist().metrics().drops(GossipDrop.ADDRESS_NOT_ALLOWED) > 0).isNotEqualTo(admitted);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.ADDRESS_NOT_ALLOWED) > 0)
+			.isNotEqualTo(admitted);
 	}
 
 	@Test
@@ -234,7 +237,8 @@ class JoinTests {
 		peer.vsn = new byte[] { 1, 5, 2, min, max, current };
 		peer.exchange(a, true, peer.entry(1, MemberStatus.ALIVE));
 		assertThat(a.memberlist().member("peer").isPresent()).isEqualTo(admitted);
-		assertThat(a.memberlist().metrics().drops(WireDrop.VERSION_INVALID) > 0).isNotEqualTo(admitted);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(WireDrop.VERSION_INVALID) > 0)
+			.isNotEqualTo(admitted);
 	}
 
 	@Test

@@ -9,10 +9,11 @@ import io.membership.ConfigException;
 import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinResult;
-import io.membership.gossip.MemberlistMetrics;
-import io.membership.gossip.MemberlistMetrics.Counter;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Tag;
@@ -40,8 +41,9 @@ class ReconnectorTests {
 				Delegates.none());
 		assertThat(early.memberlist().isRunning()).isTrue();
 		this.cluster.advance(Duration.ofMinutes(30));
-		assertThat(early.memberlist().members()).hasSize(1);
-		assertThat(early.memberlist().metrics().count(Counter.REJOIN_ATTEMPTS)).isBetween(20L, 120L);
+		assertThat(early.memberlist().gossipMembers()).hasSize(1);
+		assertThat(InternalMemberlist.of(early.memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS)).isBetween(20L,
+				120L);
 		SimulatedMember seed = this.cluster.start("seed");
 		assertThat(seed.address().getAddress().getHostAddress()).isEqualTo("10.0.0.2");
 		this.cluster.await("they find each other", this.cluster::agreed, Duration.ofSeconds(70));
@@ -85,7 +87,7 @@ class ReconnectorTests {
 		JoinResult result = this.cluster.await(member.memberlist().join(List.of(bad, "10.0.0.1:7946")));
 		assertThat(result.reached()).isEqualTo(1);
 		assertThat(result.failures()).hasSize(1);
-		assertThat(seed.memberlist().members()).hasSize(2);
+		assertThat(seed.memberlist().gossipMembers()).hasSize(2);
 	}
 
 	@Test
@@ -167,7 +169,7 @@ class ReconnectorTests {
 
 	private long attemptsInTenMinutes(List<SimulatedMember> members) {
 		LongSupplier attempts = () -> members.stream()
-			.mapToLong((member) -> member.memberlist().metrics().count(Counter.REJOIN_ATTEMPTS))
+			.mapToLong((member) -> InternalMemberlist.of(member.memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS))
 			.sum();
 		long before = attempts.getAsLong();
 		this.cluster.advance(Duration.ofMinutes(10));
@@ -179,7 +181,7 @@ class ReconnectorTests {
 		List<SimulatedMember> members = this.cluster.form(20);
 		this.cluster.partition(List.of(members.subList(0, 1), members.subList(1, 20)));
 		this.cluster.advance(Duration.ofMinutes(40));
-		assertThat(members.get(0).memberlist().members()).hasSize(1);
+		assertThat(members.get(0).memberlist().gossipMembers()).hasSize(1);
 		this.cluster.heal();
 		this.cluster.await("it is back", this.cluster::agreed, Duration.ofMinutes(3));
 	}
@@ -189,9 +191,9 @@ class ReconnectorTests {
 		List<SimulatedMember> members = this.cluster.form(4);
 		members.get(3).stop();
 		this.cluster.advance(Duration.ofHours(1));
-		assertThat(this.cluster.running())
-			.allSatisfy((member) -> assertThat(member.memberlist().metrics().count(Counter.REJOIN_ATTEMPTS))
-				.isLessThanOrEqualTo(1));
+		assertThat(this.cluster.running()).allSatisfy((member) -> assertThat(
+				InternalMemberlist.of(member.memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS))
+			.isLessThanOrEqualTo(1));
 	}
 
 	@Test
@@ -203,7 +205,7 @@ class ReconnectorTests {
 		this.cluster.await(member.memberlist().leave(Duration.ofSeconds(10)));
 		this.cluster.advance(Duration.ofMinutes(9));
 		assertThat(seed.statusOf("member")).isEqualTo(MemberStatus.LEFT);
-		assertThat(seed.memberlist().members()).hasSize(1);
+		assertThat(seed.memberlist().gossipMembers()).hasSize(1);
 	}
 
 	@Test
@@ -216,10 +218,13 @@ class ReconnectorTests {
 		this.cluster.await("the old name has failed", () -> members.get(0).statusOf("m1") == MemberStatus.FAILED,
 				Duration.ofMinutes(2));
 		this.cluster.advance(Duration.ofMinutes(5));
-		long before = members.get(0).memberlist().metrics().count(MemberlistMetrics.Counter.REJOIN_ATTEMPTS);
+		long before = InternalMemberlist.of(members.get(0).memberlist())
+			.metrics()
+			.count(MemberlistMetrics.Counter.REJOIN_ATTEMPTS);
 		this.cluster.advance(Duration.ofHours(1));
-		assertThat(members.get(0).memberlist().metrics().count(MemberlistMetrics.Counter.REJOIN_ATTEMPTS))
-			.isEqualTo(before);
+		assertThat(InternalMemberlist.of(members.get(0).memberlist())
+			.metrics()
+			.count(MemberlistMetrics.Counter.REJOIN_ATTEMPTS)).isEqualTo(before);
 	}
 
 	@Test
@@ -246,9 +251,10 @@ class ReconnectorTests {
 		assertThat(this.cluster.await(members.get(0).memberlist().forget("m1"))).isFalse();
 		assertThat(this.cluster.await(members.get(0).memberlist().forget("m0"))).isFalse();
 		assertThat(members.get(0).memberlist().member("m2")).isEmpty();
-		long attempts = members.get(0).memberlist().metrics().count(Counter.REJOIN_ATTEMPTS);
+		long attempts = InternalMemberlist.of(members.get(0).memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS);
 		this.cluster.advance(Duration.ofMinutes(30));
-		assertThat(members.get(0).memberlist().metrics().count(Counter.REJOIN_ATTEMPTS)).isEqualTo(attempts);
+		assertThat(InternalMemberlist.of(members.get(0).memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS))
+			.isEqualTo(attempts);
 	}
 
 	@Test
@@ -265,7 +271,7 @@ class ReconnectorTests {
 	void aSeedThatStaysDownIsStillTriedEveryFiveSeconds() {
 		SimulatedCluster seeded = clusterWithoutItsSeed(1);
 		seeded.advance(Duration.ofMinutes(11));
-		MemberlistMetrics metrics = seeded.members().get(1).memberlist().metrics();
+		MemberlistMetrics metrics = InternalMemberlist.of(seeded.members().get(1).memberlist()).metrics();
 		long before = metrics.count(Counter.REJOIN_ATTEMPTS);
 		seeded.advance(Duration.ofMinutes(30));
 		assertThat(metrics.count(Counter.REJOIN_ATTEMPTS) - before).isBetween(300L, 420L);

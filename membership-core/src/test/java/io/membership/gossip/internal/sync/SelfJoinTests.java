@@ -23,11 +23,13 @@ import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.Memberlists;
-import io.membership.gossip.NetworkConfig;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.config.DefaultNetworkConfig;
 import io.membership.gossip.internal.node.GossipCore;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,7 +69,8 @@ class SelfJoinTests {
 		MemberlistConfig config = MemberlistConfig.lan("first")
 			.withNetwork((network) -> network.withBindAddress(mine.getAddress()).withBindPort(mine.getPort()))
 			.withSeeds((seeds) -> seeds.withAddresses(List.of("cluster.example")));
-		GossipCore core = new GossipCore(config, Delegates.none(), null, cluster.simulation().transportFactory(),
+		GossipCore core = new GossipCore(config, Delegates.none(), null,
+				InternalSimulation.of(cluster.simulation()).transportFactory(),
 				(host) -> answer.toArray(InetAddress[]::new));
 		core.start();
 		cluster.advance(Duration.ofSeconds(12));
@@ -107,8 +110,8 @@ class SelfJoinTests {
 	void anotherAddressOfThisMachineIsRecognizedAsTheMemberItself() throws IOException {
 		try (NettyTransportFactory transports = new NettyTransportFactory()) {
 			MemberlistConfig config = Memberlists.onLoopback("alone")
-				.withNetwork((network) -> network.withBindAddress(NetworkConfig.DEFAULT.bindAddress()));
-			try (Memberlist alone = Memberlist.create(config, Delegates.none(), transports)) {
+				.withNetwork((network) -> network.withBindAddress(DefaultNetworkConfig.DEFAULT.bindAddress()));
+			try (Memberlist alone = InternalMemberlist.create(config, Delegates.none(), transports)) {
 				alone.start();
 				int port = alone.localMember().address().getPort();
 				assertThat(alone.join(List.of("127.0.0.1:" + port, "127.0.1.1:" + port, "[::1]:" + port)).join())
@@ -123,7 +126,7 @@ class SelfJoinTests {
 
 	private static Memberlist start(String name, NettyTransportFactory transports) throws IOException {
 		MemberlistConfig config = Memberlists.onLoopback(name);
-		Memberlist list = Memberlist.create(config, Delegates.none(), transports);
+		Memberlist list = InternalMemberlist.create(config, Delegates.none(), transports);
 		list.start();
 		return list;
 	}

@@ -12,21 +12,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 import io.membership.MemberStatus;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecord;
 import io.membership.catalog.internal.replica.OwnerUpdate;
 import io.membership.channel.StateChannel;
-import io.membership.cluster.AnnouncedTags;
-import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.AnnouncedTags;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.Tags;
 import io.membership.jobs.Coordination;
 import io.membership.jobs.Owners;
 import io.membership.jobs.QuorumConfig;
-import io.membership.netty.NettyTransportFactory;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
-import io.membership.wire.Tags;
 
 /**
  * One running member that has received many other members as data. Each of them has nine
@@ -45,7 +46,7 @@ final class LargeCatalog implements AutoCloseable {
 	/** Number of packets that fit into any socket's receive buffer. */
 	private static final int BATCH = 50;
 
-	private final Cluster cluster;
+	private final InternalCluster cluster;
 
 	private final ServiceDiscovery services;
 
@@ -55,7 +56,7 @@ final class LargeCatalog implements AutoCloseable {
 	private final OwnerRecord changing;
 
 	LargeCatalog(int members) throws IOException, InterruptedException {
-		this.cluster = Cluster.create(ClusterConfig.of(MemberlistConfig.lan("observer")
+		this.cluster = InternalCluster.create(ClusterConfig.of(MemberlistConfig.lan("observer")
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
 			// the other members would not answer
 			.withProbe((probe) -> probe.withInterval(Duration.ofHours(6)))), NettyTransportFactory.shared());

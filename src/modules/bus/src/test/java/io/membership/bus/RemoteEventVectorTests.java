@@ -5,10 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.bus.RemoteEventsTests.PriceChanged;
+import io.membership.bus.internal.MessageChannel;
+import io.membership.bus.internal.RemoteEventTypes;
+import io.membership.bus.internal.RemoteEvents;
+import io.membership.bus.internal.SimulatedApplications;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.spring.JacksonPayloadCodec;
-import io.membership.spring.Payloads;
-import io.membership.spring.observation.MessageObserver;
+import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.observation.MessageObserver;
 import io.membership.testing.GoldenVectors;
 import org.junit.jupiter.api.Test;
 

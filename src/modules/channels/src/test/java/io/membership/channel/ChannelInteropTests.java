@@ -10,8 +10,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.MemberDetails;
+import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.SerfAgent;
 import org.junit.jupiter.api.Test;
@@ -36,7 +38,9 @@ class ChannelInteropTests {
 			open(other, received);
 			result(other.join(List.of(agent.address()), false), "the join");
 			result(one.join(List.of(agent.address()), false), "the join");
-			eventually(() -> assertThat(one.members()).filteredOn(ClusterMember::channels).hasSize(2));
+			eventually(() -> assertThat(one.allMembers())
+				.filteredOn((ClusterMember each) -> MemberDetails.of(each).channels())
+				.hasSize(2));
 			sender.broadcast(new byte[10]);
 			sender.broadcast(new byte[100_000]);
 			eventually(() -> assertThat(received).containsOnly(10, 100_000));
@@ -47,7 +51,7 @@ class ChannelInteropTests {
 	private static Cluster start(String name) throws IOException {
 		MemberlistConfig gossip = MemberlistConfig.local(name)
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
-		Cluster cluster = Cluster.create(ClusterConfig.of(gossip), NettyTransportFactory.shared());
+		Cluster cluster = InternalCluster.create(ClusterConfig.of(gossip), NettyTransportFactory.shared());
 		cluster.start();
 		return cluster;
 	}

@@ -10,9 +10,11 @@ import java.util.TreeSet;
 
 import io.membership.ClusterMember;
 import io.membership.channel.ChannelMetrics.Counter;
-import io.membership.channel.topic.Topic;
+import io.membership.channel.internal.InternalChannels;
+import io.membership.channel.internal.topic.Topic;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -109,9 +111,9 @@ class MemberlistChannelTests {
 			}
 
 		};
-		peer.memberlist()
+		InternalMemberlist.of(peer.memberlist())
 			.runtime()
-			.execute(() -> Channels.of(peer.memberlist())
+			.execute(() -> InternalChannels.of(Channels.of(peer.memberlist()))
 				.topics()
 				.open("_channel/words", Topic.Kind.STATE, listener)
 				.send(ChannelVectors.bytes("channel-change"), null));

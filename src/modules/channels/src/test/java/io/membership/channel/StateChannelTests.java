@@ -14,20 +14,24 @@ import java.util.stream.Stream;
 
 import io.membership.MemberChange;
 import io.membership.channel.ChannelMetrics.Counter;
-import io.membership.channel.topic.TopicMetrics;
-import io.membership.cluster.Cluster;
+import io.membership.channel.internal.InternalChannels;
+import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.Transport;
+import io.membership.internal.MemberDetails;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.WireException;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.Variations;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
-import io.membership.wire.WireException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -61,6 +65,24 @@ class StateChannelTests {
 		assertThat(count(1, Counter.CHANGES_RECEIVED)).isOne();
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "300000, false", "3000000, false", "300000, true", "3000000, true" })
+	void aNewMemberFetchesALargeStateThatIsAlwaysSentWholeOnce(int size, boolean withDigest) {
+		form(1);
+		Node first = this.nodes.get(0);
+		first.withDigest = withDigest;
+		first.words.add("x".repeat(size));
+		Node added = new Node("added", false);
+		added.withDigest = withDigest;
+		added.join(first);
+		run(1);
+		added.open();
+		assertThat(this.world.await(added.channel.catchUp(Duration.ofSeconds(5)))).isTrue();
+		assertThat(added.snapshot().length).isEqualTo(size);
+		run(15);
+		assertThat(count(0, Counter.BYTES_SENT)).isLessThan(2L * size);
+	}
+
 	@Test
 	void aChangeAboveTheLimitOfATopicIsDeferredToAnExchange() {
 		form(4);
@@ -79,7 +101,7 @@ class StateChannelTests {
 			.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(16L << 20)));
 		form(3);
 		Node sender = this.nodes.get(0);
-		sender.cluster.runtime().execute(() -> {
+		InternalCluster.of(sender.cluster).runtime().execute(() -> {
 			for (int i = 0; i < 300; i++) {
 				sender.channel.broadcast(bytes("x".repeat(20_000)));
 			}
@@ -150,7 +172,9 @@ class StateChannelTests {
 		assertThat(flushed).isCompleted();
 		run(120);
 
-		assertThat(Channels.of(this.nodes.get(0).cluster).metrics().count(TopicMetrics.Counter.RETRANSMITS)).isZero();
+		assertThat(InternalChannels.of(Channels.of(this.nodes.get(0).cluster))
+			.metrics()
+			.count(TopicMetrics.Counter.RETRANSMITS)).isZero();
 	}
 
 	@Test
@@ -158,7 +182,8 @@ class StateChannelTests {
 		form(2);
 		Node node = this.nodes.get(1);
 		long first = node.cluster.runId();
-		assertThat(this.nodes.get(0).member.view(node.member.name()).orElseThrow().runId()).isEqualTo(first);
+		assertThat(MemberDetails.of(this.nodes.get(0).member.view(node.member.name()).orElseThrow()).runId())
+			.isEqualTo(first);
 		node.member.crash();
 		node.member.restart();
 		assertThat(node.member.cluster().runId()).isGreaterThan(first);
@@ -238,9 +263,9 @@ class StateChannelTests {
 		SimulatedMember observer = this.nodes.get(1).member;
 		expect(() -> observer.changesOf("late").equals(List.of(MemberChange.JOINED)), 5);
 		late.open();
-		expect(() -> observer.cluster().member("late").orElseThrow().channels(), 5);
+		expect(() -> MemberDetails.of(observer.cluster().member("late").orElseThrow()).channels(), 5);
 		late.channel.close();
-		expect(() -> !observer.cluster().member("late").orElseThrow().channels(), 5);
+		expect(() -> !MemberDetails.of(observer.cluster().member("late").orElseThrow()).channels(), 5);
 		assertThat(observer.changesOf("late")).containsExactly(MemberChange.JOINED);
 		assertThat(late.member.changesOf("late")).containsExactly(MemberChange.JOINED);
 		late.cluster.replaceTags(Map.of("zone", "b"));
@@ -253,7 +278,7 @@ class StateChannelTests {
 		StateChannel closed = this.nodes.get(1).channel;
 		closed.close();
 		closed.close();
-		expect(() -> !this.nodes.get(0).cluster.member("n1").orElseThrow().channels(), 5);
+		expect(() -> !MemberDetails.of(this.nodes.get(0).cluster.member("n1").orElseThrow()).channels(), 5);
 		this.nodes.get(0).add("hello");
 		run(60);
 		assertThat(this.nodes.get(1).words).isEmpty();
@@ -268,8 +293,8 @@ class StateChannelTests {
 		form(1);
 		assertThatIllegalStateException().isThrownBy(() -> this.nodes.get(0).open())
 			.withMessage("Channel 'words' is already open");
-		Cluster fresh = Cluster.create(ClusterConfig.of(MemberlistConfig.lan("fresh")),
-				this.world.simulation().transportFactory());
+		InternalCluster fresh = InternalCluster.create(ClusterConfig.of(MemberlistConfig.lan("fresh")),
+				InternalSimulation.of(this.world.simulation()).transportFactory());
 		assertThatIllegalStateException()
 			.isThrownBy(() -> Channels.of(fresh).open(StateChannelConfig.of("words"), new Node.Words()));
 		assertThatIllegalStateException().isThrownBy(fresh::runtime);
@@ -292,7 +317,7 @@ class StateChannelTests {
 		form(3);
 		Node stranger = new Node("stranger", false);
 		stranger.join(this.nodes.get(0));
-		expect(() -> this.nodes.get(0).cluster.members().size() == 4, 20);
+		expect(() -> this.nodes.get(0).cluster.allMembers().size() == 4, 20);
 		SimulatedMember victim = this.nodes.get(0).member;
 		byte[] hash = new byte[ChannelMessage.HASH_BYTES];
 		for (ChannelMessage forged : List.of(new ChannelMessage.Summary("words", "stranger", 1, hash),
@@ -372,8 +397,8 @@ class StateChannelTests {
 			}
 		}
 		expect(() -> this.nodes.stream()
-			.allMatch((node) -> node.cluster.members().size() == count
-					&& node.cluster.members().stream().allMatch((member) -> member.channels())),
+			.allMatch((node) -> node.cluster.allMembers().size() == count
+					&& node.cluster.allMembers().stream().allMatch((member) -> MemberDetails.of(member).channels())),
 				30);
 		run(5);
 	}
@@ -409,9 +434,11 @@ class StateChannelTests {
 
 		private final TreeSet<String> words = new TreeSet<>();
 
-		private final Cluster cluster;
+		private final InternalCluster cluster;
 
 		private StateChannel channel;
+
+		private boolean withDigest;
 
 		private boolean throwing;
 
@@ -419,7 +446,7 @@ class StateChannelTests {
 
 		private Node(String name, boolean open) {
 			this.member = StateChannelTests.this.world.start(name, StateChannelTests.this.settings);
-			this.cluster = this.member.cluster();
+			this.cluster = InternalCluster.of(this.member.cluster());
 			if (open) {
 				open();
 			}
@@ -450,6 +477,11 @@ class StateChannelTests {
 		public byte[] snapshot() {
 			called();
 			return bytes(String.join("\n", this.words));
+		}
+
+		@Override
+		public byte[] digest() {
+			return bytes(this.withDigest ? String.valueOf(this.words.hashCode()) : "");
 		}
 
 		private void called() {

@@ -11,7 +11,8 @@ import io.membership.catalog.ServiceCatalog;
  */
 public final class ServiceDeregisteredEvent extends ServiceEvent {
 
-	ServiceDeregisteredEvent(ServiceCatalog source, CatalogInstance instance) {
+	/** Creates an event about an instance of the given catalog. */
+	public ServiceDeregisteredEvent(ServiceCatalog source, CatalogInstance instance) {
 		super(source, instance);
 	}
 

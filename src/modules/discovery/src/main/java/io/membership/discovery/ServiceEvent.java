@@ -1,9 +1,8 @@
 package io.membership.discovery;
 
-import io.membership.catalog.CatalogEvent;
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.ServiceCatalog;
-import io.membership.spring.event.ModuleEvent;
+import io.membership.spring.internal.event.ModuleEvent;
 
 import org.springframework.context.ApplicationEvent;
 
@@ -17,7 +16,8 @@ import org.springframework.context.ApplicationEvent;
  *
  * @since 0.1.0
  */
-public abstract sealed class ServiceEvent extends ApplicationEvent implements ModuleEvent
+@ModuleEvent
+public abstract sealed class ServiceEvent extends ApplicationEvent
 		permits ServiceRegisteredEvent, ServiceDeregisteredEvent, ServiceHealthChangedEvent, ServiceUpdatedEvent {
 
 	private final CatalogInstance instance;
@@ -55,19 +55,6 @@ public abstract sealed class ServiceEvent extends ApplicationEvent implements Mo
 	@Override
 	public String toString() {
 		return getClass().getSimpleName() + "[" + this.instance + "]";
-	}
-
-	static ServiceEvent of(ServiceCatalog source, CatalogEvent event) {
-		if (event instanceof CatalogEvent.ServiceRegistered) {
-			return new ServiceRegisteredEvent(source, event.instance());
-		}
-		if (event instanceof CatalogEvent.ServiceDeregistered) {
-			return new ServiceDeregisteredEvent(source, event.instance());
-		}
-		if (event instanceof CatalogEvent.HealthChanged health) {
-			return new ServiceHealthChangedEvent(source, event.instance(), health.before());
-		}
-		return new ServiceUpdatedEvent(source, event.instance());
 	}
 
 }

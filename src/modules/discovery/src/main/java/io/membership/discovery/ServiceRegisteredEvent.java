@@ -10,7 +10,8 @@ import io.membership.catalog.ServiceCatalog;
  */
 public final class ServiceRegisteredEvent extends ServiceEvent {
 
-	ServiceRegisteredEvent(ServiceCatalog source, CatalogInstance instance) {
+	/** Creates an event about an instance of the given catalog. */
+	public ServiceRegisteredEvent(ServiceCatalog source, CatalogInstance instance) {
 		super(source, instance);
 	}
 

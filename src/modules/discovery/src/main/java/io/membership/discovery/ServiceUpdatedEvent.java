@@ -11,7 +11,8 @@ import io.membership.catalog.ServiceCatalog;
  */
 public final class ServiceUpdatedEvent extends ServiceEvent {
 
-	ServiceUpdatedEvent(ServiceCatalog source, CatalogInstance instance) {
+	/** Creates an event about an instance of the given catalog. */
+	public ServiceUpdatedEvent(ServiceCatalog source, CatalogInstance instance) {
 		super(source, instance);
 	}
 

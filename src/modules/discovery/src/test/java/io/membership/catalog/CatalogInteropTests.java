@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.ClusterMember;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.SerfAgent;
 import org.junit.jupiter.api.AfterEach;
@@ -48,7 +50,8 @@ class CatalogInteropTests {
 			MemberlistConfig gossip = MemberlistConfig.local("java" + i)
 				.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
 				.withPushPull((pushPull) -> pushPull.withInterval(Duration.ofSeconds(2)));
-			Cluster cluster = Cluster.create(ClusterConfig.of(gossip).withTags(Map.of("role", "app")), this.transports);
+			Cluster cluster = InternalCluster.create(ClusterConfig.of(gossip).withTags(Map.of("role", "app")),
+					this.transports);
 			cluster.start();
 			this.clusters.add(cluster);
 			ServiceDiscovery created = ServiceDiscovery.create(cluster,
@@ -73,7 +76,7 @@ class CatalogInteropTests {
 			assertThat(result(cluster.join(List.of(one, two), false), "the join").reached()).isEqualTo(2);
 		}
 		eventually(() -> assertThat(this.clusters)
-			.allSatisfy((cluster) -> assertThat(cluster.members()).extracting(ClusterMember::name)
+			.allSatisfy((cluster) -> assertThat(cluster.allMembers()).extracting(ClusterMember::name)
 				.containsExactly("java0", "java1", "java2", "one", "two")));
 		for (int i = 0; i < MEMBERS; i++) {
 			register(i, "web", 20);

@@ -9,8 +9,12 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.ClusterMember;
 import io.membership.Subscription;
 import io.membership.catalog.CatalogCluster.Node;
+import io.membership.catalog.internal.CatalogMetrics;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.channel.StateChannel;
-import io.membership.cluster.ClusterMetrics;
+import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.internal.MemberDetails;
 import io.membership.simulation.LinkConditions;
 import org.junit.jupiter.api.Test;
 
@@ -224,16 +228,16 @@ class CatalogTests {
 		this.cluster.form(4);
 		Node plain = this.cluster.startWithoutCatalog("plain");
 		plain.member.join(this.cluster.node(0).member);
-		this.cluster.expect(() -> plain.cluster.members().size() == 5, 30);
+		this.cluster.expect(() -> plain.cluster.allMembers().size() == 5, 30);
 		this.cluster.node(1).register("web", 8080);
 		this.cluster.world.advance(Duration.ofMinutes(5));
 		assertThat(this.cluster.node(0).passing("web")).containsExactly("n1");
 		assertThat(plain.cluster.tags()).doesNotContainKey(StateChannel.TAG);
 		assertThat(plain.cluster.member("n1")).get().satisfies((member) -> {
-			assertThat(member.channels()).isTrue();
+			assertThat(MemberDetails.of(member).channels()).isTrue();
 			assertThat(member.tags()).isEqualTo(Map.of("role", "app"));
 		});
-		assertThat(plain.cluster.metrics().count(ClusterMetrics.Counter.UNDECODABLE)).isZero();
+		assertThat(InternalCluster.of(plain.cluster).metrics().count(ClusterMetrics.Counter.UNDECODABLE)).isZero();
 	}
 
 	@Test
@@ -242,7 +246,7 @@ class CatalogTests {
 		this.cluster.world.await(this.cluster.node(1).cluster.replaceTags(Map.of("zone", "b")));
 		this.cluster.expect(() -> {
 			ClusterMember seen = this.cluster.node(0).cluster.member("n1").orElseThrow();
-			return seen.channels() && seen.tags().equals(Map.of("zone", "b"));
+			return MemberDetails.of(seen).channels() && seen.tags().equals(Map.of("zone", "b"));
 		}, 5);
 		assertThat(this.cluster.node(1).cluster.tags()).isEqualTo(Map.of("zone", "b"));
 	}
@@ -309,13 +313,13 @@ class CatalogTests {
 			this.cluster.node(1).services.local().setHealth("web", HealthStatus.values()[i % 2]);
 			this.cluster.world.advance(Duration.ofSeconds(2));
 		}
-		assertThat(slow.cluster.metrics().listeners().depth()).isEqualTo(2);
-		assertThat(slow.cluster.metrics().listeners().merged()).isPositive();
+		assertThat(InternalCluster.of(slow.cluster).metrics().listeners().depth()).isEqualTo(2);
+		assertThat(InternalCluster.of(slow.cluster).metrics().listeners().merged()).isPositive();
 		this.cluster.node(1).services.local().setHealth("web", HealthStatus.CRITICAL);
 		this.cluster.world.advance(Duration.ofMinutes(2));
 		assertThat(slow.happened()).containsExactly("ServiceRegistered web/web@n1[passing]",
 				"HealthChanged web/web@n1[critical]");
-		assertThat(slow.cluster.metrics().listeners().depth()).isZero();
+		assertThat(InternalCluster.of(slow.cluster).metrics().listeners().depth()).isZero();
 	}
 
 	@Test

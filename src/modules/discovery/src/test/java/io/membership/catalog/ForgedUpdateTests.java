@@ -11,13 +11,15 @@ import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecord;
 import io.membership.catalog.internal.replica.OwnerUpdate;
 import io.membership.catalog.internal.replica.StoredEntry;
-import io.membership.runtime.Transport;
-import io.membership.runtime.TransportOptions;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.Tags;
+import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
-import io.membership.wire.Message;
-import io.membership.wire.MessageCodec;
-import io.membership.wire.Tags;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -69,7 +71,7 @@ class ForgedUpdateTests {
 		cluster.expect(() -> cluster.node(0).passing("new").size() == 1, 2);
 		OwnerRecord real = victim.services.parts().replica().own();
 		byte[] forgery = OwnerUpdate.encode(List.of(forge(real.owner(), real.epoch(), real.sequence(), size)));
-		fooled.cluster.runtime().execute(() -> fooled.services.parts().replica().merge(forgery));
+		InternalCluster.of(fooled.cluster).runtime().execute(() -> fooled.services.parts().replica().merge(forgery));
 		cluster.expect(() -> fooled.passing("forged").size() == 1, 1);
 		cluster.world.simulation().network().heal();
 		cluster.expect(cluster::agreed, 180);
@@ -85,7 +87,7 @@ class ForgedUpdateTests {
 		Node victim = cluster.node(1);
 		Map<String, String> tags = run.isEmpty() ? Map.of("role", "app") : Map.of("role", "app", "_ms", run);
 		InetSocketAddress stranger = cluster.world.simulation().nextAddress();
-		Transport transport = cluster.world.simulation()
+		Transport transport = InternalSimulation.of(cluster.world.simulation())
 			.transportFactory()
 			.bind(TransportOptions.of(stranger, Duration.ofSeconds(1)));
 		byte[] alive = MessageCodec
@@ -133,7 +135,7 @@ class ForgedUpdateTests {
 	/** Passes an update to a replica as if another member had sent it. */
 	private static void forgeAt(Node to, OwnerUpdate update) {
 		byte[] change = OwnerUpdate.encode(List.of(update));
-		to.cluster.runtime().execute(() -> to.services.parts().replica().merge(change));
+		InternalCluster.of(to.cluster).runtime().execute(() -> to.services.parts().replica().merge(change));
 	}
 
 	private static OwnerUpdate forge(String owner, long epoch, long sequence, int size) {

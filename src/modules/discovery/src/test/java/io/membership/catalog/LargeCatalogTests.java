@@ -10,11 +10,13 @@ import java.util.stream.IntStream;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.catalog.CatalogCluster.Node;
-import io.membership.catalog.CatalogMetrics.Counter;
+import io.membership.catalog.internal.CatalogMetrics.Counter;
 import io.membership.catalog.internal.replica.CatalogReplica;
 import io.membership.channel.ChannelMetrics;
 import io.membership.channel.ReplicatedState;
-import io.membership.runtime.MemoryBudget;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.internal.MemberDetails;
+import io.membership.internal.runtime.MemoryBudget;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -175,10 +177,9 @@ class LargeCatalogTests {
 	private void announce(int from, int to, MemberStatus status) {
 		ClusterMember real = this.seed.member.view("n0").orElseThrow();
 		for (Node node : this.cluster.nodes) {
-			onLoop(node,
-					(replica) -> IntStream.range(from, to)
-						.forEach((index) -> replica
-							.memberChanged(SyntheticMembers.member(index, status, real.versions()), true)));
+			onLoop(node, (replica) -> IntStream.range(from, to)
+				.forEach((index) -> replica
+					.memberChanged(SyntheticMembers.member(index, status, MemberDetails.of(real).versions()), true)));
 		}
 	}
 
@@ -189,7 +190,7 @@ class LargeCatalogTests {
 	}
 
 	private MemoryBudget.Share memory() {
-		return this.reader.cluster.memory().share(MemoryBudget.Use.SERVICES);
+		return InternalCluster.of(this.reader.cluster).memory().share(MemoryBudget.Use.SERVICES);
 	}
 
 	private int instances() {
@@ -205,7 +206,7 @@ class LargeCatalogTests {
 	}
 
 	private void onLoop(Node node, Consumer<CatalogReplica> work) {
-		node.cluster.runtime().execute(() -> work.accept(node.services.parts().replica()));
+		InternalCluster.of(node.cluster).runtime().execute(() -> work.accept(node.services.parts().replica()));
 		this.cluster.world.advance(Duration.ofMillis(1));
 	}
 

@@ -8,11 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-import io.membership.Membership;
 import io.membership.Subscription;
-import io.membership.runtime.Mailbox;
-import io.membership.runtime.MailboxMetrics;
-import io.membership.runtime.Subscribers;
+import io.membership.gossip.Membership;
+import io.membership.gossip.internal.InternalMembership;
+import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.runtime.MailboxMetrics;
+import io.membership.internal.runtime.Subscribers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,9 +48,10 @@ public final class Coordination {
 	private Coordination(Membership membership, QuorumConfig config) {
 		this.membership = membership;
 		this.config = config;
-		this.owners = new Owners(membership, this.quorum, this.demand, this::withoutQuorum, Map.of());
 		this.subscribers = new Subscribers<>(Mailbox.Limits.of(WAITING_EVENTS), new LatestState(), new MailboxMetrics(),
-				(work) -> membership.runtime().blocking().execute(work), () -> membership.runtime().nanoTime());
+				(work) -> InternalMembership.of(membership).runtime().blocking().execute(work),
+				() -> InternalMembership.of(membership).runtime().nanoTime());
+		this.owners = new Owners(membership, this.quorum, this.demand, this::withoutQuorum, this.subscribers, Map.of());
 	}
 
 	/**

@@ -13,13 +13,15 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 
 import io.membership.ClusterMember;
-import io.membership.Membership;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
-import io.membership.runtime.StableHash;
-import io.membership.wire.ByteReader;
-import io.membership.wire.ByteWriter;
-import io.membership.wire.WireException;
+import io.membership.gossip.Membership;
+import io.membership.gossip.internal.InternalMembership;
+import io.membership.internal.MemberDetails;
+import io.membership.internal.runtime.StableHash;
+import io.membership.internal.wire.ByteReader;
+import io.membership.internal.wire.ByteWriter;
+import io.membership.internal.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +59,7 @@ final class MemberReports implements ReplicatedState {
 	record Report(long runId, long version, QuorumState quorum, SortedMap<Long, Boolean> jobs) {
 	}
 
-	private final Membership membership;
+	private final InternalMembership membership;
 
 	private final LastRuns lastRuns;
 
@@ -74,7 +76,7 @@ final class MemberReports implements ReplicatedState {
 	private long version;
 
 	MemberReports(Membership membership, LastRuns lastRuns) {
-		this.membership = membership;
+		this.membership = InternalMembership.of(membership);
 		this.lastRuns = lastRuns;
 	}
 
@@ -86,8 +88,8 @@ final class MemberReports implements ReplicatedState {
 	@Nullable Report of(ClusterMember member) {
 		Report report = this.reports.get(member.name());
 		// memberlist's protocol does not announce run ids
-		boolean current = report != null && member.channels()
-				&& (member.runId() == 0 || member.runId() == report.runId());
+		boolean current = report != null && MemberDetails.of(member).channels()
+				&& (MemberDetails.of(member).runId() == 0 || MemberDetails.of(member).runId() == report.runId());
 		return current ? report : null;
 	}
 

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import io.membership.ClusterMember;
-import io.membership.runtime.StableHash;
+import io.membership.internal.runtime.StableHash;
 
 /**
  * Assigns keys to the members of one view by rendezvous hashing (Thaler and Ravishankar,
@@ -58,7 +58,7 @@ final class Rendezvous {
 	}
 
 	private static boolean isEligible(ClusterMember member, Map<String, String> tags) {
-		return member.status().isAliveOrSuspect() && member.tags().entrySet().containsAll(tags.entrySet());
+		return member.status().isEligibleForWork() && member.tags().entrySet().containsAll(tags.entrySet());
 	}
 
 	/** Returns whether this was built from these very objects. */

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-import io.membership.runtime.Transport.FailureCallback;
+import io.membership.internal.runtime.Transport.FailureCallback;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Network {
 
-	private final Simulation simulation;
+	private final DefaultSimulation simulation;
 
 	private final Timeline timeline;
 
@@ -43,7 +43,7 @@ public final class Network {
 
 	private @Nullable PacketObserver observer;
 
-	Network(Simulation simulation) {
+	Network(DefaultSimulation simulation) {
 		this.simulation = simulation;
 		this.timeline = simulation.timeline();
 		this.middleboxes = new Middleboxes(simulation);

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
-import io.membership.runtime.NodeRuntime;
+import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /*
@@ -91,7 +91,7 @@ final class SimulatedNode implements NodeRuntime {
 
 	private long quotaToken;
 
-	SimulatedNode(Simulation simulation, InetSocketAddress address, int number, int socketBufferBytes) {
+	SimulatedNode(DefaultSimulation simulation, InetSocketAddress address, int number, int socketBufferBytes) {
 		this.timeline = simulation.timeline();
 		this.address = address;
 		this.number = number;

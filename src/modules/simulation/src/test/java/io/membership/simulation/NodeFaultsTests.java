@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import io.membership.runtime.TransportOptions;
+import io.membership.internal.runtime.TransportOptions;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,7 +16,7 @@ class NodeFaultsTests {
 
 	private static final Duration SECOND = Duration.ofSeconds(1);
 
-	private final Simulation simulation = new Simulation(42);
+	private final Simulation simulation = Simulation.create(42);
 
 	private final TestNode node = TestNode.started(this.simulation);
 

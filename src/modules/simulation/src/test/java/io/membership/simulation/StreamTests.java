@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.membership.runtime.PacketProtocol;
-import io.membership.runtime.TransportOptions;
+import io.membership.PacketProtocol;
+import io.membership.internal.runtime.TransportOptions;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,7 +17,7 @@ class StreamTests {
 
 	private static final Duration LONG = Duration.ofMinutes(3);
 
-	private Simulation simulation = new Simulation(42);
+	private Simulation simulation = Simulation.create(42);
 
 	private TestNode client = TestNode.started(this.simulation);
 
@@ -410,7 +410,7 @@ class StreamTests {
 	}
 
 	private void restart(long seed) {
-		this.simulation = new Simulation(seed);
+		this.simulation = Simulation.create(seed);
 		this.client = TestNode.started(this.simulation);
 		this.server = TestNode.started(this.simulation);
 	}

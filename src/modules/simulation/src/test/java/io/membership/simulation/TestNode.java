@@ -9,14 +9,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.membership.runtime.DropReason;
-import io.membership.runtime.FrameRefusedException;
-import io.membership.runtime.FrameScanner;
-import io.membership.runtime.NodeRuntime;
-import io.membership.runtime.Transport;
-import io.membership.runtime.TransportDrop;
-import io.membership.runtime.TransportHandler;
-import io.membership.runtime.TransportOptions;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.FrameScanner;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.runtime.TransportHandler;
+import io.membership.internal.runtime.TransportOptions;
+import io.membership.simulation.internal.InternalSimulation;
 import org.jspecify.annotations.Nullable;
 
 /** A node that writes down what happens to it. Its frames begin with their length. */
@@ -47,7 +48,7 @@ class TestNode implements TransportHandler {
 	TestNode(Simulation simulation, TransportOptions options) {
 		this.simulation = simulation;
 		try {
-			this.transport = simulation.transportFactory().bind(options);
+			this.transport = InternalSimulation.of(simulation).transportFactory().bind(options);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

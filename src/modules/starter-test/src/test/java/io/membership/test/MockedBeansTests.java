@@ -6,26 +6,29 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-import io.membership.agent.AgentLog;
+import io.membership.agent.internal.AgentLog;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
-import io.membership.catalog.ServiceDiscovery;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.gossip.GossipObserver;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.runtime.TransportFactory;
 import io.membership.jobs.Owners;
 import io.membership.jobs.Quorum;
 import io.membership.leadership.Leadership;
-import io.membership.runtime.TransportFactory;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.PayloadCodec;
-import io.membership.spring.Payloads;
-import io.membership.spring.actuate.ClusterEndpoint;
-import io.membership.spring.actuate.ClusterHealthIndicator;
-import io.membership.spring.actuate.ClusterInfoContributor;
+import io.membership.spring.actuate.ClusterEndpointContributor;
+import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.actuate.ClusterEndpoint;
+import io.membership.spring.internal.actuate.ClusterHealthIndicator;
+import io.membership.spring.internal.actuate.ClusterInfoContributor;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -47,14 +50,6 @@ import static org.mockito.Mockito.mockingDetails;
 
 /** A test can replace what the application injects, and the starter runs as always. */
 class MockedBeansTests {
-
-	/** Packages of beans that applications do not inject. */
-	private static final Set<String> INTERNAL = Set.of("io.membership.agent.autoconfigure",
-			"io.membership.channel.autoconfigure", "io.membership.discovery", "io.membership.discovery.actuate",
-			"io.membership.discovery.registration", "io.membership.discovery.cloud", "io.membership.spring.event",
-			"io.membership.spring.event.internal", "io.membership.jobs.actuate", "io.membership.jobs.event",
-			"io.membership.jobs.guard", "io.membership.spring.lifecycle", "io.membership.spring.metrics",
-			"io.membership.spring.observation");
 
 	@Nested
 	@SpringBootTest
@@ -87,9 +82,14 @@ class MockedBeansTests {
 				.filter((type) -> !type.isAnnotationPresent(ConfigurationProperties.class)
 						&& !type.getSimpleName().matches(".*Runtimes?"))
 				.filter((type) -> Modifier.isPublic(type.getModifiers()))
-				.filter((type) -> !INTERNAL.contains(type.getPackageName()))
+				.filter((type) -> !type.getName().contains(".internal.") || Stream.of(type.getInterfaces())
+					.map(Class::getName)
+					.anyMatch((name) -> name.matches("io\\.membership\\.(?!.*internal).*")))
 				.filter((type) -> !type.getName().startsWith("io.membership.leadership.")
 						|| Leadership.class.isAssignableFrom(type))
+				// callbacks, which applications define but do not inject
+				.filter((type) -> !GossipObserver.class.isAssignableFrom(type)
+						&& !ClusterEndpointContributor.class.isAssignableFrom(type))
 				.filter((type) -> !OperationInvokerAdvisor.class.isAssignableFrom(type)
 						&& !HandlerExceptionResolver.class.isAssignableFrom(type))
 				.filter((type) -> mocked.stream().noneMatch((mock) -> mock.isAssignableFrom(type)))
@@ -120,7 +120,7 @@ class MockedBeansTests {
 
 		@Test
 		void isNotTheMemberThatRuns() {
-			assertThat(this.memberlist.members()).hasSize(1);
+			assertThat(this.memberlist.gossipMembers()).hasSize(1);
 		}
 
 	}

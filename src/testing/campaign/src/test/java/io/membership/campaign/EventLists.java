@@ -11,9 +11,11 @@ import java.util.stream.Stream;
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.cluster.ClusterEvent;
-import io.membership.cluster.EventsConfig;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.cluster.internal.config.DefaultCoalescing;
 import io.membership.gossip.Member;
+import io.membership.gossip.internal.DefaultMember;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class EventLists implements Checker {
 
 	/** How long coalescing may hold an event back, with room for a drifting clock. */
-	private static final long HELD_BACK = 2 * EventsConfig.Coalescing.AGENT.memberPeriod().toNanos();
+	private static final long HELD_BACK = 2 * DefaultCoalescing.AGENT.memberPeriod().toNanos();
 
 	private final Swarm swarm;
 
@@ -35,8 +37,8 @@ final class EventLists implements Checker {
 	}
 
 	@Override
-	public void told(Life at, ClusterEvent event) {
-		if (event instanceof ClusterEvent.MembersChanged change) {
+	public void told(Life at, SerfEvent event) {
+		if (event instanceof SerfEvent.MembersChanged change) {
 			Listener listener = this.listeners.computeIfAbsent(at, Listener::new);
 			change.members().forEach((member) -> listener.changed(change.type(), member));
 		}
@@ -46,7 +48,7 @@ final class EventLists implements Checker {
 	public void look() {
 		for (Life life : this.swarm.up()) {
 			Listener listener = this.listeners.get(life);
-			if (listener != null && life.cluster.metrics().listeners().depth() == 0) {
+			if (listener != null && InternalCluster.of(life.cluster).metrics().listeners().depth() == 0) {
 				listener.compare();
 			}
 		}
@@ -111,7 +113,7 @@ final class EventLists implements Checker {
 
 		@SuppressWarnings("ReferenceEquality")
 		void compare() {
-			List<ClusterMember> members = this.life.cluster.members();
+			List<ClusterMember> members = this.life.cluster.allMembers();
 			if (members == this.agreed) {
 				return;
 			}
@@ -124,7 +126,7 @@ final class EventLists implements Checker {
 			differences.forEach(this.swarm::broken);
 			// a full mailbox merges a failure and a join
 			if (this.life.cluster.metrics().listeners().merged() == 0) {
-				this.life.cluster.memberlist().members().forEach(this::compareRun);
+				this.life.cluster.memberlist().gossipMembers().forEach(this::compareRun);
 			}
 		}
 
@@ -141,7 +143,7 @@ final class EventLists implements Checker {
 		}
 
 		private void compareRun(Member member) {
-			long run = member.state().run();
+			long run = ((DefaultMember) member).state().run();
 			if (member.status().isPresent() && run != 0
 					&& run > this.runs.computeIfAbsent(member.name(), (name) -> run)) {
 				this.swarm.broken(about(member.name()) + "has missed a restart");
@@ -150,7 +152,7 @@ final class EventLists implements Checker {
 
 		List<String> differences() {
 			Map<String, Listed> actual = new TreeMap<>();
-			this.life.cluster.members()
+			this.life.cluster.allMembers()
 				.stream()
 				.filter(ClusterMember::isPresent)
 				.forEach((member) -> actual.put(member.name(), new Listed(member)));

@@ -8,16 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.Keyring;
-import io.membership.runtime.DropReason;
-import io.membership.runtime.FrameScanner;
-import io.membership.runtime.Transport;
-import io.membership.runtime.TransportHandler;
-import io.membership.runtime.TransportOptions;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.runtime.FrameScanner;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportHandler;
+import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.wire.CodecSettings;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.PacketCodec;
+import io.membership.internal.wire.StreamCodec;
 import io.membership.simulation.PacketOutcome;
-import io.membership.wire.CodecSettings;
-import io.membership.wire.MessageCodec;
-import io.membership.wire.PacketCodec;
-import io.membership.wire.StreamCodec;
+import io.membership.simulation.internal.InternalSimulation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +56,9 @@ final class Intruder implements TransportHandler {
 		this.streams = new StreamCodec(settings);
 		InetSocketAddress address = hit.swarm.simulation.nextAddress();
 		try {
-			this.transport = hit.swarm.simulation.transportFactory().bind(TransportOptions.of(address, TIMEOUT));
+			this.transport = InternalSimulation.of(hit.swarm.simulation)
+				.transportFactory()
+				.bind(TransportOptions.of(address, TIMEOUT));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

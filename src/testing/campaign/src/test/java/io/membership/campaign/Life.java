@@ -10,17 +10,18 @@ import java.util.function.Function;
 import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.bus.MessageChannel;
+import io.membership.bus.internal.MessageChannel;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.CatalogInstance;
-import io.membership.catalog.ServiceDiscovery;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.channel.Channels;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
-import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.internal.MemberDetails;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,7 @@ final class Life {
 
 	final Node node;
 
-	final Cluster cluster;
+	final InternalCluster cluster;
 
 	final ServiceDiscovery services;
 
@@ -65,7 +66,7 @@ final class Life {
 			swarm.told(this, event);
 			listen();
 		});
-		this.cluster = member.start().cluster();
+		this.cluster = InternalCluster.of(member.start().cluster());
 		this.services = ServiceDiscovery.create(this.cluster,
 				CatalogConfig.DEFAULT.withPreservation(CatalogConfig.Preservation.OFF));
 		this.services.start();
@@ -126,8 +127,9 @@ final class Life {
 
 	/** Whether a member stands for this process. */
 	boolean is(ClusterMember member) {
-		return member.name().equals(this.node.name)
-				&& this.cluster.member(this.node.name).filter((self) -> self.runId() == member.runId()).isPresent();
+		return member.name().equals(this.node.name) && this.cluster.member(this.node.name)
+			.filter((self) -> MemberDetails.of(self).runId() == MemberDetails.of(member).runId())
+			.isPresent();
 	}
 
 	/** Whether this one knows the run of another process, which has not left. */
@@ -157,7 +159,7 @@ final class Life {
 
 	/** The addresses of the members that this one sees alive, by name. */
 	TreeMap<String, String> addresses() {
-		return view((member) -> member.suspect() ? "suspect" : Addresses.format(member.address()));
+		return view((member) -> MemberDetails.of(member).suspect() ? "suspect" : Addresses.format(member.address()));
 	}
 
 	/** The tags of the members that this one sees alive, by name. */
@@ -167,7 +169,7 @@ final class Life {
 
 	private TreeMap<String, String> view(Function<ClusterMember, String> what) {
 		TreeMap<String, String> view = new TreeMap<>();
-		this.cluster.members()
+		this.cluster.allMembers()
 			.stream()
 			.filter(ClusterMember::isPresent)
 			.forEach((member) -> view.put(member.name(), what.apply(member)));

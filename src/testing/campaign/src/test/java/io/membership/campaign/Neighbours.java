@@ -12,8 +12,10 @@ import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.simulation.NodeFaults;
+import io.membership.simulation.internal.InternalSimulation;
 
 /**
  * Two members of another cluster in the same network, one of them at an address that a
@@ -36,10 +38,12 @@ final class Neighbours {
 	}
 
 	private Cluster start(String name, InetSocketAddress address) {
-		Cluster member = Cluster.create(ClusterConfig.of(MemberlistConfig.lan(name)
-			.withLabel("neighbours")
-			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()))),
-				this.swarm.simulation.transportFactory());
+		Cluster member = InternalCluster.create(
+				ClusterConfig.of(MemberlistConfig.lan(name)
+					.withLabel("neighbours")
+					.withNetwork((network) -> network.withBindAddress(address.getAddress())
+						.withBindPort(address.getPort()))),
+				InternalSimulation.of(this.swarm.simulation).transportFactory());
 		try {
 			member.start();
 		}
@@ -54,7 +58,7 @@ final class Neighbours {
 	void end() {
 		for (Cluster member : this.members) {
 			Set<String> known = new TreeSet<>();
-			member.members().stream().map(ClusterMember::name).forEach(known::add);
+			member.allMembers().stream().map(ClusterMember::name).forEach(known::add);
 			known.removeAll(Set.of("x1", "x2"));
 			if (!known.isEmpty()) {
 				this.swarm.broken("another cluster knows " + known);

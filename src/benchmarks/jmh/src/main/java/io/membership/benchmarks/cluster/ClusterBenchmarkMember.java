@@ -6,10 +6,11 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.runtime.TransportFactory;
+import io.membership.internal.runtime.TransportFactory;
 
 /** A member as applications have it: a broadcast is a user event. */
 final class ClusterBenchmarkMember extends MembershipMember {
@@ -20,16 +21,16 @@ final class ClusterBenchmarkMember extends MembershipMember {
 
 	ClusterBenchmarkMember(Reports cluster, int index, MemberlistConfig config, TransportFactory transports) {
 		super(cluster, index, config.name());
-		this.member = Cluster.create(ClusterConfig.of(config).withEvents((events) -> events.withQueueCapacity(MAILBOX)),
-				transports);
+		this.member = InternalCluster
+			.create(ClusterConfig.of(config).withEvents((events) -> events.withQueueCapacity(MAILBOX)), transports);
 		this.member.subscribe(this::happened);
 	}
 
-	private void happened(ClusterEvent event) {
-		if (event instanceof ClusterEvent.User user) {
+	private void happened(SerfEvent event) {
+		if (event instanceof SerfEvent.User user) {
 			arrived(user.payload());
 		}
-		else if (event instanceof ClusterEvent.MembersChanged change) {
+		else if (event instanceof SerfEvent.MembersChanged change) {
 			switch (change.type()) {
 				case JOINED -> change.members().forEach((joined) -> joined());
 				case LEFT, FAILED -> change.members().forEach((gone) -> gone(gone.name()));

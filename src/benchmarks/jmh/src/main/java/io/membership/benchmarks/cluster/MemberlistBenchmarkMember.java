@@ -7,12 +7,14 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.channel.Channels;
-import io.membership.channel.topic.Topic;
+import io.membership.channel.internal.InternalChannels;
+import io.membership.channel.internal.topic.Topic;
 import io.membership.gossip.Delegates;
-import io.membership.gossip.MemberEvent;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.runtime.TransportFactory;
+import io.membership.gossip.MemberlistEvent;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.runtime.TransportFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,14 +25,14 @@ final class MemberlistBenchmarkMember extends MembershipMember implements Topic.
 
 	private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(20);
 
-	private final Memberlist memberlist;
+	private final InternalMemberlist memberlist;
 
 	/** Confined to the event loop. */
 	private @Nullable Topic topic;
 
 	MemberlistBenchmarkMember(Reports cluster, int index, MemberlistConfig config, TransportFactory transports) {
 		super(cluster, index, config.name());
-		this.memberlist = Memberlist.create(config, Delegates.none().withEvents(this::memberEvent), transports);
+		this.memberlist = InternalMemberlist.create(config, Delegates.none().withEvents(this::memberEvent), transports);
 	}
 
 	@Override
@@ -42,7 +44,7 @@ final class MemberlistBenchmarkMember extends MembershipMember implements Topic.
 	protected void start() throws IOException {
 		this.memberlist.start();
 		this.memberlist.runtime()
-			.execute(() -> this.topic = Channels.of(this.memberlist)
+			.execute(() -> this.topic = InternalChannels.of(Channels.of(this.memberlist))
 				.topics()
 				.open("benchmark", Topic.Kind.MESSAGES, this));
 	}
@@ -83,7 +85,7 @@ final class MemberlistBenchmarkMember extends MembershipMember implements Topic.
 		// the benchmark counts the arrivals
 	}
 
-	private void memberEvent(MemberEvent event) {
+	private void memberEvent(MemberlistEvent event) {
 		switch (event.type()) {
 			case JOINED -> joined();
 			case LEFT, FAILED -> gone(event.member().name());

@@ -9,10 +9,11 @@ import java.util.function.ToLongFunction;
 
 import io.membership.benchmarks.Measurement;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.MemberlistMetrics;
-import io.membership.gossip.MemberlistMetrics.Counter;
-import io.membership.gossip.MemberlistMetrics.ProbeOutcome;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
+import io.membership.internal.netty.NettyTransportFactory;
 
 /** This library. All members share the event loops of one factory. */
 final class MembershipPeer implements Peer {
@@ -77,7 +78,9 @@ final class MembershipPeer implements Peer {
 	}
 
 	private long sum(ToLongFunction<MemberlistMetrics> metric) {
-		return this.members.stream().mapToLong((member) -> metric.applyAsLong(member.memberlist().metrics())).sum();
+		return this.members.stream()
+			.mapToLong((member) -> metric.applyAsLong(InternalMemberlist.of(member.memberlist()).metrics()))
+			.sum();
 	}
 
 	@Override

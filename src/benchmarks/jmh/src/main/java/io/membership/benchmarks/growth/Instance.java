@@ -13,16 +13,17 @@ import java.util.function.BiConsumer;
 import io.membership.ClusterMember;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.ServiceDefinition;
-import io.membership.catalog.ServiceDiscovery;
 import io.membership.catalog.ServiceRegistration;
-import io.membership.cluster.Cluster;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.jobs.Coordination;
 import io.membership.jobs.Job;
 import io.membership.jobs.QuorumConfig;
 import io.membership.simulation.Simulation;
+import io.membership.simulation.internal.InternalSimulation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +49,7 @@ final class Instance {
 
 	boolean hasLeft;
 
-	private final Cluster cluster;
+	private final InternalCluster cluster;
 
 	private final BiConsumer<Instance, Integer> onFailure;
 
@@ -70,9 +71,9 @@ final class Instance {
 			.withNetwork((network) -> network.withBindAddress(this.address.getAddress())
 				.withBindPort(this.address.getPort()))
 			.withSeeds((current) -> current.withAddresses(seeds));
-		this.cluster = Cluster.create(
+		this.cluster = InternalCluster.create(
 				ClusterConfig.of(variant.configure(config)).withTags(Map.of("role", service(number))),
-				simulation.transportFactory());
+				InternalSimulation.of(simulation).transportFactory());
 		this.cluster.subscribe(this::received);
 		try {
 			this.cluster.start();
@@ -101,11 +102,11 @@ final class Instance {
 		return "service-" + number % SERVICES;
 	}
 
-	private void received(ClusterEvent event) {
-		if (event instanceof ClusterEvent.User) {
+	private void received(SerfEvent event) {
+		if (event instanceof SerfEvent.User) {
 			this.userEvents++;
 		}
-		else if (event instanceof ClusterEvent.MembersChanged changed) {
+		else if (event instanceof SerfEvent.MembersChanged changed) {
 			for (ClusterMember member : changed.members()) {
 				int other = numberOf(member.name());
 				switch (changed.type()) {

@@ -16,9 +16,10 @@ import java.util.regex.Pattern;
 import io.membership.benchmarks.Measurement;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
@@ -125,10 +126,10 @@ public final class EventRateBenchmark {
 		MemberlistConfig config = MemberlistConfig.lan("member-" + index)
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress())
 				.withBindPort(TcpPeer.port(index)));
-		Cluster member = Cluster.create(ClusterConfig.of(config), NettyTransportFactory.shared());
+		Cluster member = InternalCluster.create(ClusterConfig.of(config), NettyTransportFactory.shared());
 		this.members.add(member);
 		member.subscribe((event) -> {
-			if (event instanceof ClusterEvent.User user) {
+			if (event instanceof SerfEvent.User user) {
 				arrived(user.name());
 			}
 		});

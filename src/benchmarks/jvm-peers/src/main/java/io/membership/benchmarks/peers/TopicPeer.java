@@ -8,12 +8,13 @@ import java.util.Objects;
 import io.membership.benchmarks.Measurement;
 import io.membership.benchmarks.cluster.BenchmarkMember;
 import io.membership.benchmarks.cluster.Reports;
-import io.membership.bus.MessageChannel;
+import io.membership.bus.internal.MessageChannel;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +44,7 @@ final class TopicPeer extends ChannelsPeer {
 			MemberlistConfig config = MemberlistConfig.lan(address())
 				.withNetwork(
 						(network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(port()));
-			this.member = Cluster.create(ClusterConfig.of(config), NettyTransportFactory.shared());
+			this.member = InternalCluster.create(ClusterConfig.of(config), NettyTransportFactory.shared());
 		}
 
 		@Override
@@ -59,8 +60,8 @@ final class TopicPeer extends ChannelsPeer {
 			}
 		}
 
-		private void happened(ClusterEvent event) {
-			if (event instanceof ClusterEvent.MembersChanged change) {
+		private void happened(SerfEvent event) {
+			if (event instanceof SerfEvent.MembersChanged change) {
 				switch (change.type()) {
 					case JOINED -> change.members().forEach((joined) -> joined());
 					case LEFT, FAILED -> change.members().forEach((gone) -> gone(gone.name()));

@@ -4,15 +4,14 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.Internal;
-import io.membership.agent.AgentLog;
-import io.membership.agent.RpcApplication;
-import io.membership.agent.RpcServer;
-import io.membership.agent.RpcServerConfig;
-import io.membership.agent.handler.EventHandlers;
+import io.membership.agent.internal.AgentLog;
+import io.membership.agent.internal.RpcApplication;
+import io.membership.agent.internal.RpcServer;
+import io.membership.agent.internal.RpcServerConfig;
+import io.membership.agent.internal.handler.EventHandlers;
 import io.membership.cluster.Cluster;
-import io.membership.spring.lifecycle.MembershipLifecycle;
-import io.membership.spring.lifecycle.MembershipTransportLifecycle;
+import io.membership.spring.internal.lifecycle.MembershipLifecycle;
+import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +20,7 @@ import org.slf4j.LoggerFactory;
  * Starts the agent features (RPC server, event handlers) after the member, and stops them
  * before the member but after the web server.
  */
-@Internal
-public final class AgentLifecycle extends MembershipLifecycle {
+final class AgentLifecycle extends MembershipLifecycle {
 
 	/** Directly above the phase of the member. */
 	public static final int PHASE = MembershipTransportLifecycle.PHASE + 1;

@@ -9,11 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.ClusterMember;
-import io.membership.agent.mdns.MdnsDiscovery;
+import io.membership.agent.internal.mdns.MdnsDiscovery;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.SerfAgent;
 
 import static io.membership.testing.Eventually.await;
@@ -81,7 +82,7 @@ final class MdnsScenario {
 
 	private static void expect(Cluster cluster, String... names) {
 		await("the members " + List.of(names))
-			.until(() -> cluster.members().stream().map(ClusterMember::name).toList().equals(List.of(names)));
+			.until(() -> cluster.allMembers().stream().map(ClusterMember::name).toList().equals(List.of(names)));
 	}
 
 	private MdnsDiscovery discovery(String name) {
@@ -96,7 +97,7 @@ final class MdnsScenario {
 			.withNetwork((network) -> network.withBindAddress(loopback).withBindPort(0))
 			.withSeeds(
 					(join) -> join.withProvider(seeds).withRetry((retry) -> retry.withMaxDelay(Duration.ofSeconds(5))));
-		Cluster cluster = Cluster.create(ClusterConfig.of(gossip), this.transports);
+		Cluster cluster = InternalCluster.create(ClusterConfig.of(gossip), this.transports);
 		cluster.start();
 		this.open.add(cluster);
 		return cluster;

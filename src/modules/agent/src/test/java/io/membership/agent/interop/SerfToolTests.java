@@ -17,15 +17,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.membership.Keyring;
-import io.membership.agent.AgentLog;
-import io.membership.agent.RpcApplication;
-import io.membership.agent.RpcServer;
-import io.membership.agent.RpcServerConfig;
+import io.membership.agent.internal.AgentLog;
+import io.membership.agent.internal.RpcApplication;
+import io.membership.agent.internal.RpcServer;
+import io.membership.agent.internal.RpcServerConfig;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.ClusterEvent;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.netty.NettyTransportFactory;
+import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.ProgramResult;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.SerfAgent;
@@ -236,7 +237,8 @@ class SerfToolTests {
 		MemberlistConfig gossip = MemberlistConfig.local("java")
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
 			.withEncryption((encryption) -> encryption.withKeyring(keyring));
-		this.cluster = Cluster.create(ClusterConfig.of(gossip).withTags(Map.of("role", "app")), this.transports);
+		this.cluster = InternalCluster.create(ClusterConfig.of(gossip).withTags(Map.of("role", "app")),
+				this.transports);
 		this.cluster.subscribe(this::answer);
 		this.cluster.start();
 		this.open.add(this.cluster);
@@ -274,8 +276,8 @@ class SerfToolTests {
 		return agent;
 	}
 
-	private void answer(ClusterEvent event) {
-		if (event instanceof ClusterEvent.Query asked && asked.query().name().equals("load")) {
+	private void answer(SerfEvent event) {
+		if (event instanceof SerfEvent.Query asked && asked.query().name().equals("load")) {
 			asked.query().respond("0.5".getBytes(StandardCharsets.UTF_8));
 		}
 	}

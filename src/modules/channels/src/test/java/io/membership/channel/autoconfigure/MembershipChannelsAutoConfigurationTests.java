@@ -1,7 +1,8 @@
 package io.membership.channel.autoconfigure;
 
 import io.membership.gossip.Memberlist;
-import io.membership.wire.Message;
+import io.membership.gossip.internal.DefaultMember;
+import io.membership.internal.wire.Message;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,8 +26,9 @@ class MembershipChannelsAutoConfigurationTests {
 			.properties("membership.bind-address=127.0.0.1", "membership.bind-port=0", "spring.main.banner-mode=off")
 			.run()) {
 			Memberlist member = context.getBean(Memberlist.class);
-			eventually(
-					() -> assertThat(member.localMember().state().extensions() & Message.Alive.CHANNELS).isNotZero());
+			eventually(() -> assertThat(
+					((DefaultMember) member.localMember()).state().extensions() & Message.Alive.CHANNELS)
+				.isNotZero());
 			assertThat(member.localMember().incarnation()).isOne();
 		}
 	}

@@ -1,13 +1,12 @@
 package io.membership.console.autoconfigure;
 
-import io.membership.Internal;
-import io.membership.console.actuate.ClusterConsoleEndpoint;
-import io.membership.console.history.HistoryLifecycle;
-import io.membership.console.web.ConsoleFilter;
-import io.membership.console.web.ConsoleWebFilter;
-import io.membership.console.web.EndpointPath;
-import io.membership.console.web.EventStreamFilter;
-import io.membership.console.web.EventStreamWebFilter;
+import io.membership.console.internal.actuate.ClusterConsoleEndpoint;
+import io.membership.console.internal.history.HistoryLifecycle;
+import io.membership.console.internal.web.ConsoleFilter;
+import io.membership.console.internal.web.ConsoleWebFilter;
+import io.membership.console.internal.web.EndpointPath;
+import io.membership.console.internal.web.EventStreamFilter;
+import io.membership.console.internal.web.EventStreamWebFilter;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -27,10 +26,11 @@ import org.springframework.web.server.WebFilter;
 /**
  * Registers the console and event stream filters in the management context, which may run
  * on a separate port.
+ *
+ * @since 0.1.0
  */
-@Internal
 @ManagementContextConfiguration(proxyBeanMethods = false)
-public class MembershipConsoleManagementContextConfiguration {
+public final class MembershipConsoleManagementContextConfiguration {
 
 	private static final String CONSOLE = "clusterconsole";
 

@@ -2,20 +2,22 @@ package io.membership.discovery.autoconfigure;
 
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
-import io.membership.discovery.cloud.CatalogHeartbeat;
-import io.membership.discovery.cloud.InstanceListSupplierPostProcessor;
-import io.membership.discovery.cloud.LoadBalancerCacheEviction;
-import io.membership.discovery.cloud.MembershipAutoServiceRegistration;
-import io.membership.discovery.cloud.MembershipDiscoveryClient;
-import io.membership.discovery.cloud.MembershipReactiveDiscoveryClient;
 import io.membership.discovery.cloud.MembershipRegistration;
 import io.membership.discovery.cloud.MembershipServiceRegistry;
-import io.membership.discovery.cloud.NoLoadBalancerCache;
-import io.membership.discovery.cloud.RegistrationRefresher;
-import io.membership.discovery.cloud.RoundTrips;
-import io.membership.discovery.cloud.UnusableInstances;
-import io.membership.discovery.registration.ApplicationService;
-import io.membership.spring.autoconfigure.ClusterRuntime;
+import io.membership.discovery.internal.cloud.CatalogHeartbeat;
+import io.membership.discovery.internal.cloud.DefaultMembershipRegistration;
+import io.membership.discovery.internal.cloud.InstanceListSupplierPostProcessor;
+import io.membership.discovery.internal.cloud.LoadBalancerCacheEviction;
+import io.membership.discovery.internal.cloud.MembershipAutoServiceRegistration;
+import io.membership.discovery.internal.cloud.MembershipDiscoveryClient;
+import io.membership.discovery.internal.cloud.MembershipReactiveDiscoveryClient;
+import io.membership.discovery.internal.cloud.NoLoadBalancerCache;
+import io.membership.discovery.internal.cloud.RegistrationRefresher;
+import io.membership.discovery.internal.cloud.RoundTrips;
+import io.membership.discovery.internal.cloud.UnusableInstances;
+import io.membership.discovery.internal.properties.MembershipServicesProperties;
+import io.membership.discovery.internal.registration.ApplicationService;
+import io.membership.spring.internal.context.ClusterRuntime;
 import reactor.core.publisher.Flux;
 
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -112,7 +114,7 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 		@ConditionalOnMissingBean
 		@ConditionalOnBean(ApplicationService.class)
 		MembershipRegistration membershipRegistration(ApplicationService service, ClusterRuntime runtime) {
-			return new MembershipRegistration(service::registration, service.overrides(), runtime.node());
+			return new DefaultMembershipRegistration(service::registration, service.overrides(), runtime.node());
 		}
 
 		@Bean

@@ -3,13 +3,14 @@ package io.membership.discovery.autoconfigure;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
-import io.membership.catalog.ServiceDiscovery;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.cluster.Cluster;
-import io.membership.discovery.ServiceEventPublisher;
-import io.membership.discovery.registration.ServiceDiscoveryLifecycle;
-import io.membership.spring.autoconfigure.ApplicationBeans;
-import io.membership.spring.autoconfigure.ClusterRuntime;
+import io.membership.discovery.internal.event.ServiceEventPublisher;
+import io.membership.discovery.internal.properties.MembershipServicesProperties;
+import io.membership.discovery.internal.registration.ServiceDiscoveryLifecycle;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.internal.context.ApplicationBeans;
+import io.membership.spring.internal.context.ClusterRuntime;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -30,7 +31,6 @@ import org.springframework.context.annotation.Bean;
 @AutoConfiguration(after = MembershipAutoConfiguration.class)
 @ConditionalOnSingleCandidate(Cluster.class)
 @ConditionalOnBooleanProperty(name = "membership.services.enabled", matchIfMissing = true)
-@EnableConfigurationProperties(MembershipServicesProperties.class)
 public final class MembershipServicesAutoConfiguration {
 
 	@Bean
@@ -99,6 +99,12 @@ public final class MembershipServicesAutoConfiguration {
 			ServiceEventPublisher publisher, ClusterRuntime member) {
 		return new ServiceDiscoveryLifecycle(runtime.discovery(), publisher, member.node(),
 				member.properties().waitForJoin());
+	}
+
+	/** Separate, because Javadoc 17 fails on this annotation in a documented class. */
+	@EnableConfigurationProperties(MembershipServicesProperties.class)
+	static class PropertiesConfiguration {
+
 	}
 
 }

@@ -8,7 +8,8 @@ import io.membership.catalog.HealthStatus;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.Maintenance;
 import io.membership.catalog.ServiceRegistration;
-import io.membership.discovery.registration.UriHost;
+import io.membership.discovery.internal.cloud.DefaultMembershipRegistration;
+import io.membership.discovery.internal.registration.UriHost;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -21,6 +22,8 @@ import org.springframework.util.Assert;
  * uses: {@code UP}, {@code DOWN}, {@code OUT_OF_SERVICE}. The last one is a
  * {@linkplain LocalServices#startMaintenance maintenance}: the service stays out of
  * rotation, whatever the application and its checks say, until it gets another status.
+ *
+ * @since 0.1.0
  */
 public final class MembershipServiceRegistry implements ServiceRegistry<MembershipRegistration>, AopInfrastructureBean {
 
@@ -53,7 +56,9 @@ public final class MembershipServiceRegistry implements ServiceRegistry<Membersh
 			UriHost.check(address);
 		}
 		this.services.register(service);
-		registration.overrides().publishTo(this.services, registration::serviceRegistration);
+		if (registration instanceof DefaultMembershipRegistration own) {
+			own.overrides().publishTo(this.services, registration::serviceRegistration);
+		}
 	}
 
 	@Override

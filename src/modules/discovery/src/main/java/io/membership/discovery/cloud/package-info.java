@@ -1,10 +1,7 @@
 /**
- * Spring Cloud's service discovery interfaces on top of the catalog. Only this package
- * needs Spring Cloud.
+ * The cluster's implementations of Spring Cloud's registration types.
  */
-@Internal
 @NullMarked
 package io.membership.discovery.cloud;
 
-import io.membership.Internal;
 import org.jspecify.annotations.NullMarked;

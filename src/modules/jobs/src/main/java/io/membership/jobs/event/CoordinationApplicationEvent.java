@@ -1,38 +1,23 @@
 package io.membership.jobs.event;
 
-import io.membership.jobs.CoordinationEvent;
-import io.membership.jobs.QuorumState;
-import io.membership.spring.event.MembershipEvent;
-import io.membership.spring.event.ModuleEvent;
+import io.membership.spring.event.MemberEvent;
+import io.membership.spring.internal.event.ModuleEvent;
 
 import org.springframework.context.ApplicationEvent;
 
 /**
  * Base class for events that the local member derives from its view of the cluster. The
  * two sides of a partition therefore publish different events. Published in order and
- * sequentially, but concurrently with {@link MembershipEvent}s.
+ * sequentially, but concurrently with {@link MemberEvent}s.
  *
  * @since 0.1.0
  */
-public abstract sealed class CoordinationApplicationEvent extends ApplicationEvent implements ModuleEvent
+@ModuleEvent
+public abstract sealed class CoordinationApplicationEvent extends ApplicationEvent
 		permits QuorumLostEvent, QuorumRestoredEvent, ClusterSplitEvent, ClusterMergedEvent, OwnersChangedEvent {
 
 	CoordinationApplicationEvent(Object source) {
 		super(source);
-	}
-
-	static CoordinationApplicationEvent of(CoordinationEvent event) {
-		if (event instanceof CoordinationEvent.QuorumChanged changed) {
-			return (changed.status().state() == QuorumState.PRESENT) ? new QuorumRestoredEvent(changed.status())
-					: new QuorumLostEvent(changed.status());
-		}
-		if (event instanceof CoordinationEvent.Split split) {
-			return new ClusterSplitEvent(split.members());
-		}
-		if (event instanceof CoordinationEvent.CandidatesChanged changed) {
-			return new OwnersChangedEvent(changed.candidates());
-		}
-		return new ClusterMergedEvent(((CoordinationEvent.Merged) event).members());
 	}
 
 }

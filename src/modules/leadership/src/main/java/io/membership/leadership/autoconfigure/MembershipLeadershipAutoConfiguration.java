@@ -8,31 +8,33 @@ import java.util.Optional;
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.cluster.Cluster;
-import io.membership.gossip.MemberlistMetrics;
-import io.membership.jobs.autoconfigure.JobsRuntime;
-import io.membership.jobs.guard.GuardPostProcessor;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.jobs.internal.JobsRuntime;
+import io.membership.jobs.internal.guard.GuardPostProcessor;
 import io.membership.leadership.LeaderElected;
 import io.membership.leadership.Leadership;
-import io.membership.leadership.consensus.ConsensusEngine;
-import io.membership.leadership.ratis.RatisEngine;
-import io.membership.leadership.ratis.RatisRuntimeHints;
-import io.membership.leadership.ratis.RatisSettings;
-import io.membership.leadership.session.Candidacies;
-import io.membership.leadership.session.LeaseClock;
-import io.membership.leadership.session.SessionKeeper;
-import io.membership.leadership.session.VoterConnection;
-import io.membership.leadership.spring.CandidacyLifecycle;
-import io.membership.leadership.spring.ElectedBeanPostProcessor;
-import io.membership.leadership.spring.LeaderNotifier;
-import io.membership.leadership.spring.RoleLease;
-import io.membership.leadership.spring.SeatHandoverLifecycle;
-import io.membership.leadership.spring.SessionLifecycle;
-import io.membership.leadership.voter.GossipedVoters;
-import io.membership.leadership.voter.LeaderMonitor;
-import io.membership.leadership.voter.StandaloneVoter;
-import io.membership.leadership.voter.VoterRunner;
-import io.membership.spring.autoconfigure.ClusterRuntime;
+import io.membership.leadership.internal.consensus.ConsensusEngine;
+import io.membership.leadership.internal.properties.MembershipLeadershipProperties;
+import io.membership.leadership.internal.ratis.RatisEngine;
+import io.membership.leadership.internal.ratis.RatisRuntimeHints;
+import io.membership.leadership.internal.ratis.RatisSettings;
+import io.membership.leadership.internal.session.Candidacies;
+import io.membership.leadership.internal.session.LeaseClock;
+import io.membership.leadership.internal.session.SessionKeeper;
+import io.membership.leadership.internal.session.VoterConnection;
+import io.membership.leadership.internal.spring.CandidacyLifecycle;
+import io.membership.leadership.internal.spring.ElectedBeanPostProcessor;
+import io.membership.leadership.internal.spring.LeaderNotifier;
+import io.membership.leadership.internal.spring.RoleLease;
+import io.membership.leadership.internal.spring.SeatHandoverLifecycle;
+import io.membership.leadership.internal.spring.SessionLifecycle;
+import io.membership.leadership.internal.voter.GossipedVoters;
+import io.membership.leadership.internal.voter.LeaderMonitor;
+import io.membership.leadership.internal.voter.StandaloneVoter;
+import io.membership.leadership.internal.voter.VoterRunner;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.internal.context.ClusterRuntime;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -57,7 +59,6 @@ import org.springframework.context.annotation.ImportRuntimeHints;
  */
 @AutoConfiguration(after = MembershipAutoConfiguration.class,
 		afterName = "org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration")
-@EnableConfigurationProperties(MembershipLeadershipProperties.class)
 @ImportRuntimeHints(RatisRuntimeHints.class)
 public final class MembershipLeadershipAutoConfiguration {
 
@@ -91,7 +92,7 @@ public final class MembershipLeadershipAutoConfiguration {
 	}
 
 	private List<ClusterMember> members() {
-		return this.cluster.map(Cluster::members).orElseGet(List::of);
+		return this.cluster.map(Cluster::allMembers).orElseGet(List::of);
 	}
 
 	/** Voting and certificates show that the member belongs to a larger cluster. */
@@ -151,7 +152,8 @@ public final class MembershipLeadershipAutoConfiguration {
 	@ConditionalOnMissingBean
 	SessionKeeper membershipSessionKeeper(VoterConnection connection) {
 		new LeadershipSettings(this.properties);
-		Optional<MemberlistMetrics> metrics = this.cluster.map((member) -> member.memberlist().metrics());
+		Optional<MemberlistMetrics> metrics = this.cluster
+			.map((member) -> InternalMemberlist.of(member.memberlist()).metrics());
 		LeaseClock clock = new LeaseClock(System::nanoTime, System::currentTimeMillis,
 				() -> metrics.map(MemberlistMetrics::totalStallNanos).orElse(0L));
 		return new SessionKeeper(connection, clock, this::name, this.properties.lease(), this.properties.lockDelay());
@@ -237,6 +239,12 @@ public final class MembershipLeadershipAutoConfiguration {
 		lifecycle
 			.ifAvailable((shutdown) -> runtime.candidacies().setDrainTimeout(shutdown.getTimeoutPerShutdownPhase()));
 		return new CandidacyLifecycle(runtime.candidacies(), elected.beans());
+	}
+
+	/** Separate, because Javadoc 17 fails on this annotation in a documented class. */
+	@EnableConfigurationProperties(MembershipLeadershipProperties.class)
+	static class PropertiesConfiguration {
+
 	}
 
 }

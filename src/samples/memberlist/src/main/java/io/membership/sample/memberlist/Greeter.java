@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import io.membership.Addresses;
-import io.membership.SafeText;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.UserDelegate;
@@ -23,17 +22,17 @@ final class Greeter implements UserDelegate {
 
 	/** Prints the present members, and sends each other one a greeting by TCP. */
 	void greetAll(Memberlist memberlist) {
-		List<Member> members = memberlist.members().stream().sorted(Comparator.comparing(Member::name)).toList();
+		List<Member> members = memberlist.gossipMembers().stream().sorted(Comparator.comparing(Member::name)).toList();
 		this.out.println(members.size() + " members: "
 				+ members.stream()
-					.map((member) -> SafeText.of(member.name()) + " " + Addresses.format(member.address()))
+					.map((member) -> printable(member.name()) + " " + Addresses.format(member.address()))
 					.collect(Collectors.joining(", ")));
 		String self = memberlist.config().name();
 		byte[] greeting = ("hello from " + self).getBytes(StandardCharsets.UTF_8);
 		for (Member member : members) {
 			if (!member.name().equals(self)) {
 				memberlist.sendReliable(member, greeting).exceptionally((failure) -> {
-					this.out.println(SafeText.of(member.name()) + " was not reached: " + failure.getMessage());
+					this.out.println(printable(member.name()) + " was not reached: " + failure.getMessage());
 					return null;
 				});
 			}
@@ -43,7 +42,12 @@ final class Greeter implements UserDelegate {
 	/** Prints a message, which is untrusted text. */
 	@Override
 	public void message(byte[] message) {
-		this.out.println("received: " + SafeText.of(new String(message, StandardCharsets.UTF_8)));
+		this.out.println("received: " + printable(new String(message, StandardCharsets.UTF_8)));
+	}
+
+	/** Replaces control characters, with which another member could forge output. */
+	private static String printable(String text) {
+		return text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
 	}
 
 }

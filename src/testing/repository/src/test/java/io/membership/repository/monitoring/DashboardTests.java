@@ -1,0 +1,171 @@
+package io.membership.repository.monitoring;
+
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.membership.jobs.OnOwner;
+import io.membership.testing.PrometheusQuery;
+import io.membership.testing.PrometheusServer;
+import io.membership.testing.RequiresProgram;
+import io.membership.testing.TestProcess;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+import static io.membership.testing.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A real Prometheus knows the address of one member and discovers the other two, each a
+ * separate process. One is killed: every panel and every alert rule then has data.
+ */
+@RequiresProgram("prometheus")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class DashboardTests {
+
+	private final List<SampleProcess> members = new ArrayList<>();
+
+	private PrometheusServer prometheus;
+
+	@BeforeAll
+	void threeMembersAreWatchedAndOneIsKilled(@TempDir Path folder) throws Exception {
+		Path logs = TestProcess.newLogFolder("monitoring");
+		SampleProcess seed = member(logs, "node-1", Map.of());
+		seed.start();
+		for (String name : List.of("node-2", "node-3")) {
+			member(logs, name, Map.of("membership.join", seed.address())).launch();
+		}
+		this.members.forEach(SampleProcess::awaitReady);
+		this.prometheus = new PrometheusServer(folder,
+				URI.create(seed.actuator().base() + "/clusterservices/prometheus"));
+		this.prometheus.start();
+		for (SampleProcess member : this.members) {
+			eventually(() -> assertThat(member.aliveMembers()).isEqualTo(3));
+		}
+		awaitValues(3, "membership_members{status=\"alive\"} == 3");
+		awaitValues(3, "membership_services_instances{status=\"passing\"} == 3");
+		assertThat(this.members.get(0).say("hello")).isEqualTo(200);
+		for (SampleProcess member : this.members) {
+			eventually(() -> assertThat(member.messages()).containsExactly("hello"));
+		}
+		sendGarbage(seed);
+		awaitValues(1, "membership_drops_total > 0");
+		this.members.get(2).kill();
+		awaitValues(2, "membership_members{status=\"failed\"} == 1");
+		awaitValues(2, "membership_job_owner == 1");
+	}
+
+	@AfterAll
+	void end() {
+		this.members.forEach(SampleProcess::close);
+		if (this.prometheus != null) {
+			this.prometheus.close();
+		}
+	}
+
+	@Test
+	void everyPanelShowsData() throws Exception {
+		List<PrometheusQuery> queries = withData(PrometheusQuery.ofDashboards());
+		assertThat(queries).hasSizeGreaterThan(30);
+		for (PrometheusQuery query : queries) {
+			eventually(() -> assertThat(this.prometheus.values(query.expression())).as(query.toString()).isNotEmpty());
+		}
+	}
+
+	@Test
+	void everyAlertRuleHasDataToEvaluate() throws Exception {
+		List<PrometheusQuery> rules = PrometheusQuery.ofAlertRules();
+		assertThat(rules).isNotEmpty();
+		eventually(() -> assertThat(this.prometheus.healthyRules())
+			.containsExactlyInAnyOrderElementsOf(rules.stream().map(PrometheusQuery::where).toList()));
+		for (PrometheusQuery rule : withData(rules)) {
+			PrometheusQuery query = rule.whetherOrNotItFires();
+			eventually(() -> assertThat(this.prometheus.values(query.expression())).as(query.toString()).isNotEmpty());
+		}
+	}
+
+	@Test
+	void theFailureShowsInThePanelsAndRaisesItsAlert() throws Exception {
+		eventually(() -> assertThat(this.prometheus.alerts()).contains("MembershipMemberFailed"));
+		awaitPanel("Alive", 2.0);
+		awaitPanel("Failed", 1.0);
+		awaitPanel("Members without a quorum", 0.0);
+		awaitPanel("Job owners", 1.0, 1.0);
+		awaitPanel("Members", 2.0, 2.0);
+		awaitValues(2, "membership_member_events_total{event=\"failed\"} == 1");
+		awaitValues(2, "membership_info{membership_cluster=\"shop\", membership_member=~\"node-[12]\"}");
+	}
+
+	@Test
+	void theServiceOfTheMemberThatFailedIsCriticalAndTheOthersAreInSync() throws Exception {
+		for (String expected : List.of("membership_services_instances{status=\"passing\"} == 2",
+				"membership_services_instances{status=\"critical\"} == 1", "membership_services_out_of_sync == 0",
+				"membership_services_full_sync_age_seconds < 120", "membership_services_sync_failures_total == 0")) {
+			awaitValues(2, expected);
+		}
+	}
+
+	/** These members have neither voters nor certificates. */
+	private static boolean hasNoData(PrometheusQuery query) {
+		return query.isOfLeadership() || query.expression().contains("membership_certificate_");
+	}
+
+	private static List<PrometheusQuery> withData(List<PrometheusQuery> queries) {
+		return queries.stream().filter((query) -> !hasNoData(query)).toList();
+	}
+
+	private static void sendGarbage(SampleProcess member) throws IOException {
+		URI address = URI.create("udp://" + member.address());
+		try (DatagramSocket socket = new DatagramSocket()) {
+			socket.send(new DatagramPacket(new byte[] { 99 }, 1,
+					new InetSocketAddress(address.getHost(), address.getPort())));
+		}
+	}
+
+	private SampleProcess member(Path logs, String name, Map<String, Object> properties) {
+		Map<String, Object> all = new HashMap<>(properties);
+		all.put("membership.cluster-name", "shop");
+		all.put("membership.remote-events.enabled", true);
+		all.put("spring.main.sources", Workload.class.getName());
+		SampleProcess member = new SampleProcess(logs, name, all);
+		this.members.add(member);
+		return member;
+	}
+
+	private void awaitPanel(String title, Double... values) throws Exception {
+		PrometheusQuery query = PrometheusQuery.ofDashboards()
+			.stream()
+			.filter((candidate) -> candidate.where().equals("panel '" + title + "'"))
+			.findFirst()
+			.orElseThrow();
+		eventually(() -> assertThat(this.prometheus.values(query.expression())).as(title).containsExactly(values));
+	}
+
+	private void awaitValues(int count, String expression) {
+		eventually(() -> assertThat(this.prometheus.values(expression)).as(expression).hasSize(count));
+	}
+
+	/** Adds two jobs, which the sample application does not have. */
+	public static class Workload {
+
+		@OnOwner("billing")
+		public void bill() {
+		}
+
+		@OnOwner("reports")
+		public void report() {
+		}
+
+	}
+
+}
