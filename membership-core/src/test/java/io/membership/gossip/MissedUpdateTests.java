@@ -2,7 +2,9 @@ package io.membership.gossip;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
+import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
@@ -75,6 +77,30 @@ class MissedUpdateTests {
 		next.tell(this.a, next.alive(2));
 		this.cluster.advance(Duration.ofSeconds(2));
 		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
+	}
+
+	/** Go memberlist ignores a suspicion that it has already refuted. */
+	@Test
+	void aSuspectThatRespondsButDoesNotRepeatItsRefutationIsAskedForItsState() {
+		this.b.state = List.of(this.b.entry(2, MemberStatus.ALIVE));
+		this.c.tell(this.a, this.c.dead("b", 1));
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.SUSPECT);
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(this.a.memberEvents()).noneMatch((event) -> event.type() == MemberChange.FAILED);
+	}
+
+	@Test
+	void aSweepOfTheNeighborsIsRepeatedAfterAPause() {
+		List<ScriptedPeer> lost = Stream.of("d", "e", "f")
+			.map((name) -> ScriptedPeer.joined(this.cluster, name, this.a))
+			.toList();
+		lost.forEach((peer) -> this.cluster.simulation().network().cut(this.a.address(), peer.address));
+
+		this.c.tell(this.a, this.c.suspect("d", 1));
+		this.a.pause(Duration.ofMillis(900));
+		this.cluster.advance(Duration.ofMillis(2500));
+		assertThat(lost).allMatch((peer) -> this.a.statusOf(peer.name) == MemberStatus.SUSPECT);
 	}
 
 	private void lose(Message.Dead dead) {

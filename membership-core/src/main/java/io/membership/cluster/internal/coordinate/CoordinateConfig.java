@@ -39,14 +39,4 @@ public record CoordinateConfig(int dimensions, double errorMax, double errorWeig
 		return new CoordinateConfig(8, 1.5, 0.25, 0.25, 20, 1.0e-5, 3, 150.0);
 	}
 
-	/**
-	 * Returns a copy with another number of dimensions.
-	 * @param number the number
-	 * @return a copy
-	 */
-	public CoordinateConfig withDimensions(int number) {
-		return new CoordinateConfig(number, this.errorMax, this.errorWeight, this.positionWeight, this.adjustmentWindow,
-				this.heightMin, this.latencyFilterSize, this.gravityRho);
-	}
-
 }

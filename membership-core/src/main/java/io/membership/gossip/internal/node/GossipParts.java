@@ -211,7 +211,7 @@ public final class GossipParts {
 				new Streams(transport.network(), frames, metrics));
 		Awareness awareness = new Awareness(config.probe().awarenessMaxMultiplier(), metrics);
 		SuspicionLimiter limiter = new SuspicionLimiter(config.suspicion().accusationShare());
-		Suspicions suspicions = new Suspicions(this.context, this.table, limiter, this.pinger, this::catchUp,
+		Suspicions suspicions = new Suspicions(this.context, this.table, limiter, this.pinger, this::catchUp, this::ask,
 				this::declareDead);
 		this.stateRepair = new StateRepair(this.context, this.table, this.sender);
 		this.claims = new NameClaims(this.context, this.table, this.pinger, this.stateRepair, this.delegateDispatcher,

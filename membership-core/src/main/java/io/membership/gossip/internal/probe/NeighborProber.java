@@ -98,13 +98,15 @@ public final class NeighborProber {
 				.filter((probe) -> probe.contact == null || probe.contact == Contact.REFUSED)
 				.toList();
 			boolean isolated = probes.stream().allMatch((probe) -> probe.contact == null);
-			this.sweeping = !failed.isEmpty() && isAllowed() && pauses == this.context.pauses().totalNanos()
-					&& !(isolated && count == MAX_NEIGHBORS);
+			// silence during a pause proves nothing, so the round is repeated
+			boolean paused = pauses != this.context.pauses().totalNanos();
+			this.sweeping = !failed.isEmpty() && isAllowed()
+					&& (paused ? this.cause != null : !isolated || count < MAX_NEIGHBORS);
 			if (this.sweeping) {
-				if (!isolated) {
+				if (!isolated && !paused) {
 					failed.forEach(Probe::suspect);
 				}
-				round(isolated ? MAX_NEIGHBORS : NEIGHBORS);
+				round((isolated && !paused) ? MAX_NEIGHBORS : NEIGHBORS);
 			}
 		});
 	}

@@ -232,7 +232,7 @@ public final class StateMachine {
 		}
 		if (this.context.isSelf(node.name)) {
 			if (!this.self.isLeaving()) {
-				this.suspicions.end(node);
+				node.endSuspicion();
 				this.self.refute(node, dead.incarnation());
 			}
 			return false;

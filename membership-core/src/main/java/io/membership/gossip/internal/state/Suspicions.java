@@ -1,5 +1,6 @@
 package io.membership.gossip.internal.state;
 
+import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 
 import io.membership.gossip.MemberlistConfig;
@@ -42,17 +43,20 @@ public final class Suspicions {
 
 	private final Runnable catchUp;
 
+	private final Consumer<InetSocketAddress> askForState;
+
 	private final Consumer<Message.Dead> verdict;
 
 	private int watched;
 
 	public Suspicions(NodeContext context, MemberTable table, SuspicionLimiter limiter, Pinger pinger, Runnable catchUp,
-			Consumer<Message.Dead> verdict) {
+			Consumer<InetSocketAddress> askForState, Consumer<Message.Dead> verdict) {
 		this.context = context;
 		this.table = table;
 		this.limiter = limiter;
 		this.pinger = pinger;
 		this.catchUp = catchUp;
+		this.askForState = askForState;
 		this.verdict = verdict;
 	}
 
@@ -135,6 +139,10 @@ public final class Suspicions {
 				if (answered && node.suspicion() == suspicion && suspicion.reprieve(this.context.now())) {
 					arm(node, suspicion);
 				}
+				else if (answered && node.suspicion() == suspicion && node.state().run() == 0) {
+					// Go memberlist does not repeat a refutation that gossip has lost
+					this.askForState.accept(node.address());
+				}
 				else if (!answered && node.suspicion() == suspicion && suspicion.needsAdvice(this.context.now())) {
 					this.catchUp.run();
 				}
@@ -152,11 +160,6 @@ public final class Suspicions {
 		MemberlistConfig config = this.context.config();
 		return Formulas.suspicionTimeout(config.suspicion().multiplier(), this.table.clusterSize(),
 				config.probe().interval().toNanos());
-	}
-
-	/** Ends the suspicion of a node, if there is one, without a verdict. */
-	void end(NodeRecord node) {
-		node.endSuspicion();
 	}
 
 	private void arm(NodeRecord node, Suspicion suspicion) {

@@ -85,7 +85,7 @@ public final class Transitions {
 		MemberStatus before = node.status();
 		node.latestRun = before.isPresent() ? Math.max(node.latestRun, alive.run()) : alive.run();
 		if (node.suspicion() != null) {
-			this.suspicions.end(node);
+			node.endSuspicion();
 			this.context.metrics().increment(SuspicionOutcome.REFUTED);
 		}
 		Message.NodeState known = node.state();
@@ -177,7 +177,7 @@ public final class Transitions {
 	void gone(NodeRecord node, Message.Dead dead) {
 		MemberStatus before = node.status();
 		if (node.suspicion() != null) {
-			this.suspicions.end(node);
+			node.endSuspicion();
 			this.context.metrics().increment(SuspicionOutcome.OVERTAKEN);
 		}
 		boolean left = dead.node().equals(dead.from());
@@ -215,7 +215,7 @@ public final class Transitions {
 	/** Evicts a node to make room, and reports it as failed. */
 	public void evict(NodeRecord node) {
 		MemberStatus before = node.status();
-		this.suspicions.end(node);
+		node.endSuspicion();
 		change(node, MemberStatus.FAILED, node.incarnation());
 		publish(node, before, MemberChange.FAILED);
 		this.table.remove(node);

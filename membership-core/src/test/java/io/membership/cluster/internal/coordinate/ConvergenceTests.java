@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ConvergenceTests {
 
-	private static final CoordinateConfig FLAT = CoordinateConfig.defaults().withDimensions(2);
+	private static final CoordinateConfig FLAT = new CoordinateConfig(2, 1.5, 0.25, 0.25, 20, 1.0e-5, 3, 150.0);
 
 	@Test
 	void membersOnALineConvergeToTheirPositions() {
