@@ -17,6 +17,10 @@ import java.util.stream.LongStream;
  */
 record Outcome(long lost, long repeated, long falseFailures, List<Long> delays) {
 
+	static final String LOSS = "lose more";
+
+	static final String DELAY = "have a clearly worse 99th percentile";
+
 	/** A difference that the application would not notice. */
 	private static final long SLACK_MILLIS = 250;
 
@@ -50,7 +54,7 @@ record Outcome(long lost, long repeated, long falseFailures, List<Long> delays) 
 	List<String> worseThan(Outcome other) {
 		List<String> measures = new ArrayList<>();
 		if (this.lost > other.lost) {
-			measures.add("lose more");
+			measures.add(LOSS);
 		}
 		if (this.repeated > other.repeated) {
 			measures.add("run more queries again");
@@ -61,7 +65,7 @@ record Outcome(long lost, long repeated, long falseFailures, List<Long> delays) 
 		// the same rank on both sides, so that a late delivery is not worse than none
 		int rank = Math.min(this.delays.size(), other.delays.size()) * 99 / 100;
 		if (delay(rank) > 2 * other.delay(rank) + SLACK_MILLIS) {
-			measures.add("have a clearly worse 99th percentile");
+			measures.add(DELAY);
 		}
 		return measures;
 	}
