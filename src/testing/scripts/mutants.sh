@@ -77,6 +77,7 @@ restored firewall-proves-an-exit REJECTING_FIREWALL ledger differential
 mutant 'no void probes after a stall' gossip/internal/probe/ProbeRound 's/&& this\.target\.voidProbes < MAX_VOID_PROBES/&& false/'
 mutant 'suspicions not extended after a stall' gossip/internal/state/Suspicions 's/guarded && suspicion\.extendForStalls\(/false && suspicion.extendForStalls(/'
 mutant 'no fresh probe after a stall' gossip/internal/state/Suspicions 's/guarded && suspicion\.takeFreshProbeNeeded\(\)/false/'
+mutant 'the verdict of another member is believed' gossip/internal/state/StateMachine 's/node == null \|\| node\.hasExitIn\(dead\)/true/'
 mutant 'no indirect probes' gossip/internal/probe/ProbeRound 's/this\.expectedNacks \+= this\.indirectPinger\.askOthers\([^;]*;//'
 mutant 'no gossip to the dead' gossip/internal/send/Gossiper 's/case FAILED -> this\.context[^;]*;/case FAILED -> false;/'
 mutant 'the gone are never told' gossip/internal/send/StateRepair 's/(void notifyGoneNode\(NodeRecord node\) \{)/$1 if (node != null) return;/'

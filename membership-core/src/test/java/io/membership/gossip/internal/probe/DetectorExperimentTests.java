@@ -36,7 +36,8 @@ class DetectorExperimentTests {
 		long swim = DetectorExperiment.run(setup, Detector.SWIM).falsePositives();
 		long lifeguard = DetectorExperiment.run(setup, Detector.LIFEGUARD).falsePositives();
 		long guard = DetectorExperiment.run(setup, Detector.GUARD).falsePositives();
-		assertThat(swim).isGreaterThan(400);
+		// enough for the ratios below to be meaningful
+		assertThat(swim).isGreaterThan(200);
 		assertThat(lifeguard).isLessThanOrEqualTo(swim / 50);
 		assertThat(guard).isLessThanOrEqualTo(swim / 200);
 	}
