@@ -62,27 +62,25 @@
 		<!-- Only the modules with a stable API are compared with the last release. -->
 		<japicmp.skip>true</japicmp.skip>
 
-		<spring-boot.version>4.1.1</spring-boot.version>
-		<!-- Version 4.1.1 cannot be resolved. The processor writes an index at build time; nothing depends on it at run time. -->
-		<spring-boot-autoconfigure-processor.version>4.1.0</spring-boot-autoconfigure-processor.version>
-		<!-- The newest release that resolves completely; it supports Boot 4.0 and 4.1. -->
-		<spring-cloud-commons.version>5.0.2</spring-cloud-commons.version>
+		<spring-boot.version>4.1.3</spring-boot.version>
+		<!-- Supports Boot 4.0 and 4.1. -->
+		<spring-cloud-commons.version>5.0.5</spring-cloud-commons.version>
 		<spring-cloud-openfeign.version>5.0.4</spring-cloud-openfeign.version>
 		<spring-boot-admin.version>4.1.5</spring-boot-admin.version>
 		<spring-retry.version>2.0.13</spring-retry.version>
 		<axe-core.version>4.6.3</axe-core.version>
 		<!-- Consensus, for membership-leadership. -->
-		<ratis.version>3.2.2</ratis.version>
+		<ratis.version>3.3.0</ratis.version>
 		<msgpack.version>0.9.12</msgpack.version>
 		<re2j.version>1.8</re2j.version>
-		<jmdns.version>3.6.1</jmdns.version>
+		<jmdns.version>3.6.5</jmdns.version>
 		<jazzer.version>0.30.0</jazzer.version>
-		<archunit.version>1.5.0</archunit.version>
+		<archunit.version>1.5.1</archunit.version>
 		<jimfs.version>1.3.2</jimfs.version>
 		<jmh.version>1.37</jmh.version>
 		<!-- The last Error Prone that runs on JDK 17; from 2.43 on it needs 21. -->
 		<error-prone.version>2.42.0</error-prone.version>
-		<nullaway.version>0.14.3</nullaway.version>
+		<nullaway.version>0.14.4</nullaway.version>
 		<checkstyle.version>12.3.1</checkstyle.version>
 
 		<!-- interop: needs another program, a browser or root. slow: takes more than a few seconds. -Pfull runs both. -->
@@ -336,7 +334,7 @@
 				<plugin>
 					<groupId>org.codehaus.mojo</groupId>
 					<artifactId>exec-maven-plugin</artifactId>
-					<version>3.5.0</version>
+					<version>3.5.1</version>
 					<executions>
 						<execution>
 							<id>fuzz</id>

@@ -30,8 +30,6 @@
 		<!-- The starters bring different versions of their dependencies. -->
 		<enforcer.skip>true</enforcer.skip>
 
-		<spring-boot.version>4.1.3</spring-boot.version>
-		<spring-cloud-commons.version>5.0.5</spring-cloud-commons.version>
 		<spring-cloud-netflix.version>5.0.4</spring-cloud-netflix.version>
 	</properties>
 

@@ -41,8 +41,6 @@
 		<jacoco.skip>true</jacoco.skip>
 		<!-- What others bring need not converge. -->
 		<enforcer.skip>true</enforcer.skip>
-		<spring-boot.version>4.1.3</spring-boot.version>
-		<spring-cloud-commons.version>5.0.5</spring-cloud-commons.version>
 	</properties>
 
 	<dependencies>

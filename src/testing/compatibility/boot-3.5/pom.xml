@@ -15,7 +15,7 @@
 	<description>A version that is not supported, which the starter must say</description>
 
 	<properties>
-		<spring-boot.version>3.5.14</spring-boot.version>
+		<spring-boot.version>3.5.16</spring-boot.version>
 	</properties>
 
 	<dependencies>

@@ -48,7 +48,7 @@ class BootVersionTests {
 			assertThat(old.process().awaitEnd()).isNotZero();
 			assertThat(old.log())
 				.contains(
-						"The application runs on Spring Boot 3.5.14, but "
+						"The application runs on Spring Boot 3.5.16, but "
 								+ "membership-spring-boot-starter needs Spring Boot 4.0 or newer.",
 						"Raise the version of")
 				.doesNotContain("membership.enabled=false");
