@@ -13,34 +13,59 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  build:
-    name: JDK ${{ matrix.java }}
-    runs-on: ubuntu-latest
-    timeout-minutes: 180
+  verify:
+    name: JDK ${{ matrix.java }} on ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
-        java: ['17', '21', '25']
-    # The peers come from Debian's packages, and Consul and Kubernetes from conda-forge. Tests with a virtual network need the rights of root.
-    container:
-      image: debian:12
-      options: --privileged
+        include:
+          - {os: ubuntu-latest, java: '25'}
+          - {os: macos-latest, java: '21'}
+          - {os: windows-latest, java: '17'}
     steps:
-      - run: apt-get update -qq && apt-get install -qq -y --no-install-recommends bzip2 ca-certificates curl git
       - uses: actions/checkout@v6
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - run: ./mvnw -B verify
+        if: runner.os != 'Windows'
+      - run: .\mvnw.cmd -B verify
+        if: runner.os == 'Windows'
+        shell: pwsh
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: reports-${{ matrix.os }}
+          path: '**/target/surefire-reports/*.txt'
+
+  interop:
+    name: Real peers
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    # The peers come from Debian's packages, and Consul and Kubernetes from conda-forge. Tests with a virtual network need the rights of root.
+    container:
+      image: debian:12
+      options: --privileged --init
+    steps:
+      - run: apt-get update -qq && apt-get install -qq -y --no-install-recommends bzip2 ca-certificates curl git
+      - uses: actions/checkout@v6
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
       # Includes the applications on each supported version of Spring Boot (src/testing/compatibility).
-      - run: .ci/run --full
+      - run: .ci/run
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: reports-${{ matrix.java }}
+          name: reports-interop
           path: '**/target/surefire-reports/*.txt'

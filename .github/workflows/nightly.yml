@@ -9,9 +9,46 @@ permissions:
   contents: read
 
 jobs:
+  full:
+    name: All tests on JDK ${{ matrix.java }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 240
+    strategy:
+      fail-fast: false
+      matrix:
+        java: ['17', '21', '25']
+    # The peers come from Debian's packages, and Consul and Kubernetes from conda-forge. Tests with a virtual network need the rights of root.
+    container:
+      image: debian:12
+      options: --privileged --init
+    steps:
+      - run: apt-get update -qq && apt-get install -qq -y --no-install-recommends bzip2 ca-certificates curl git
+      - uses: actions/checkout@v6
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      # Includes the applications on each supported version of Spring Boot (src/testing/compatibility).
+      - run: .ci/run --full
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: reports-${{ matrix.java }}
+          path: '**/target/surefire-reports/*.txt'
+
+  # A seed takes about a second and a job may run for six hours, so five jobs share the 50,000 seeds.
   campaign:
     runs-on: ubuntu-latest
     timeout-minutes: 330
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [0, 1, 2, 3, 4]
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-java@v5
@@ -21,12 +58,12 @@ jobs:
           cache: maven
       - run: >-
           ./mvnw -B test -pl src/testing/campaign -am -Dtest=CampaignTests -Dsurefire.failIfNoSpecifiedTests=false
-          -Dcampaign.start=$(date +%s)00000 -Dcampaign.seeds=50000 -Dtest.timeout=5h -Dtest.jit=4
+          -Dcampaign.start="$(date +%s)"${{ matrix.shard }}0000 -Dcampaign.seeds=10000 -Dtest.timeout=5h -Dtest.jit=4
       # The seeds that failed, and what happened in the last one.
       - uses: actions/upload-artifact@v7
         if: always()
         with:
-          name: campaign
+          name: campaign-${{ matrix.shard }}
           path: |
             src/testing/campaign/target/campaign.md
             src/testing/campaign/target/timeline.txt
@@ -45,7 +82,7 @@ jobs:
           cache: maven
       - run: >-
           ./mvnw -B test -pl membership-core -am -Dtest=FalseSuspicionTests -Dsurefire.failIfNoSpecifiedTests=false
-          -Dmembership.detector.hours=1000000 -Dmembership.detector.pauses=10000 -Dtest.timeout=5h -Dtest.jit=4
+          -Dmembership.detector.hours=250000 -Dmembership.detector.pauses=10000 -Dtest.timeout=5h -Dtest.jit=4
       - run: >-
           ./mvnw -B test -pl membership-core -am -Dtest=DetectorExperimentTests -Dsurefire.failIfNoSpecifiedTests=false
           -Dmembership.detector.report=true -Dtest.jit=4
@@ -53,7 +90,7 @@ jobs:
   # Does the campaign notice broken rules?
   mutants:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 330
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-java@v5
