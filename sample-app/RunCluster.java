@@ -164,7 +164,7 @@ public final class RunCluster {
 	}
 
 	private void awaitCluster() throws InterruptedException {
-		long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
+		long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
 		while (!isClusterFormed()) {
 			for (Member member : this.members) {
 				if (!member.output().isAlive() && !this.stopping) {
@@ -173,7 +173,7 @@ public final class RunCluster {
 				}
 			}
 			if (System.nanoTime() - deadline > 0) {
-				throw new IllegalStateException("The members did not find each other within two minutes.");
+				throw new IllegalStateException("The members did not find each other within five minutes.");
 			}
 			Thread.sleep(500);
 		}
