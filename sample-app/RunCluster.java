@@ -249,11 +249,16 @@ public final class RunCluster {
 	/** Stops the build or the members, and kills whatever remains after 20 seconds. */
 	private synchronized void stop() {
 		this.stopping = true;
-		if (!this.members.isEmpty()) {
+		List<ProcessHandle> processes;
+		if (this.members.isEmpty()) {
+			// On Windows, Maven is not a direct child.
+			processes = ProcessHandle.current().descendants().toList();
+		}
+		else {
 			System.out.println(System.lineSeparator() + "Stopping the members");
+			processes = this.members.stream().map((member) -> member.process().toHandle()).toList();
 		}
 		// Unlike Process.destroy(), this leaves the pipes open for the last lines.
-		List<ProcessHandle> processes = ProcessHandle.current().descendants().toList();
 		processes.forEach(ProcessHandle::destroy);
 		try {
 			long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
