@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
@@ -31,6 +32,11 @@ public final class Owners {
 	/** Oldest first; members that do not announce their start follow, by name. */
 	private static final Comparator<ClusterMember> BY_AGE = Comparator.comparingLong(Owners::start)
 		.thenComparing(ClusterMember::name);
+
+	/**
+	 * How long to wait for start times. A Serf agent, for example, never announces one.
+	 */
+	private static final long ANNOUNCEMENT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
 	private final Membership membership;
 
@@ -115,7 +121,8 @@ public final class Owners {
 	/**
 	 * Waits until there is an {@linkplain #oldest() oldest member}, for example in an
 	 * {@code ApplicationRunner}. Do not call this while beans are being created, because
-	 * the member starts after that.
+	 * the member starts after that. If a candidate has not announced its start time, this
+	 * waits up to three more seconds for it, so that members that start together agree.
 	 * @param timeout how long to wait
 	 * @return the oldest member
 	 * @throws NoQuorumException if this member still has no quorum at the timeout
@@ -127,13 +134,21 @@ public final class Owners {
 		Semaphore changes = new Semaphore(0);
 		Subscription subscription = this.events.add("awaitOldest", (event) -> changes.release(), false);
 		try (subscription) {
-			Optional<ClusterMember> oldest = oldest();
-			while (oldest.isEmpty() && changes.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-				oldest = oldest();
-			}
+			await(() -> oldest().isPresent(), changes, deadline - System.nanoTime());
+			await(() -> assignment().candidates().stream().allMatch((member) -> start(member) != Long.MAX_VALUE),
+					changes, Math.min(ANNOUNCEMENT_NANOS, deadline - System.nanoTime()));
 			this.quorum.require();
-			return oldest.orElseThrow(() -> new IllegalStateException("No member with the tags " + this.tags
+			return oldest().orElseThrow(() -> new IllegalStateException("No member with the tags " + this.tags
 					+ " was available within " + timeout + ". Check membership.tags, or wait longer"));
+		}
+	}
+
+	private static void await(BooleanSupplier condition, Semaphore changes, long nanos) throws InterruptedException {
+		long deadline = System.nanoTime() + nanos;
+		while (!condition.getAsBoolean()) {
+			if (!changes.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+				return;
+			}
 		}
 	}
 

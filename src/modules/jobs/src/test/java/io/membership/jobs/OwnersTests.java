@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Owners and oldest members in whole clusters, in virtual time. */
 class OwnersTests {
@@ -159,6 +160,31 @@ class OwnersTests {
 		cluster.advance(MINUTE);
 		assertThat(oldest(cluster.member("d"))).isEqualTo("a");
 
+	}
+
+	/** A call that has to wait notices the interrupt. */
+	@Test
+	void awaitOldestWaitsForTheStartTimesOfTheOtherMembers() throws InterruptedException {
+		SimulatedCluster cluster = SimulatedCluster.of(1).start();
+		cluster.advance(MINUTE);
+		SimulatedMember young = cluster.start("young");
+		cluster.await(young.join(cluster.member(1)));
+		this.coordinations.start(List.of(young));
+		announceStartTime(young);
+		cluster.advance(MINUTE);
+		Owners owners = this.coordinations.of(young).owners();
+		assertThat(oldest(young)).isEqualTo("young");
+		try {
+			Thread.currentThread().interrupt();
+			assertThatExceptionOfType(InterruptedException.class).isThrownBy(() -> owners.awaitOldest(MINUTE));
+		}
+		finally {
+			Thread.interrupted();
+		}
+		assertThat(owners.awaitOldest(Duration.ZERO).name()).isEqualTo("young");
+		announceStartTime(cluster.member(1));
+		cluster.advance(Duration.ofSeconds(1));
+		assertThat(owners.awaitOldest(MINUTE).name()).isEqualTo("member-1");
 	}
 
 	/** A member announces its start time when it opens a channel. */
