@@ -106,7 +106,8 @@ class SerfIntegrationTests {
 	@Tag("ci")
 	@Test
 	void aSuspicionIsReportedEvenThoughSerfHasNoEventForIt() {
-		ConfigurableApplicationContext first = start("first", Map.of());
+		// a confirmed exit would skip the suspicion
+		ConfigurableApplicationContext first = start("first", Map.of("membership.probe.exit-watch", "false"));
 		ConfigurableApplicationContext second = start("second",
 				with(joining(first), "membership.leave.on-shutdown", "false"));
 		await("the members").until(() -> cluster(first).allMembers().size() == 2);
