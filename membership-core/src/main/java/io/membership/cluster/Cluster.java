@@ -89,6 +89,15 @@ public interface Cluster extends Membership {
 	Optional<ClusterMember> member(String name);
 
 	/**
+	 * Estimates the round-trip time between two members from their network coordinates
+	 * (Vivaldi), like {@code serf rtt}. Sends nothing and does not block.
+	 * @param from the name of a member, which can be this one
+	 * @param to the name of another member
+	 * @return the estimate; empty if coordinates are disabled or one is not known yet
+	 */
+	Optional<Duration> roundTripTime(String from, String to);
+
+	/**
 	 * Adds or changes tags of this member and announces them. All other tags are kept.
 	 * @param tags the tags to set; all tags together have up to 512 bytes when encoded
 	 * @return completes when the change is queued for gossip; fails with a
@@ -140,6 +149,15 @@ public interface Cluster extends Membership {
 	 * {@link IllegalStateException} while another leave is in progress
 	 */
 	CompletableFuture<@Nullable Void> leave();
+
+	/**
+	 * Announces that this member is about to {@link #leave()}, for a member that first
+	 * completes its work in progress. From now on all members see it as leaving, so it
+	 * owns no keys and its services get no calls, but it still receives all updates.
+	 * @return completes when the announcement has been sent; immediately if this member
+	 * is not alive
+	 */
+	CompletableFuture<@Nullable Void> announceLeave();
 
 	/**
 	 * Marks a failed member as left, so that no member tries to reconnect to it. A member

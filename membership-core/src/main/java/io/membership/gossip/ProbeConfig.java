@@ -57,10 +57,10 @@ public interface ProbeConfig {
 	int awarenessMaxMultiplier();
 
 	/**
-	 * Whether to use socket-based failure detection, which immediately detects a process
-	 * exit from the way the peer's host ends two idle connections. Set it to false to
-	 * save these connections; failures then take seconds to detect and are never
-	 * confirmed.
+	 * Whether to use socket-based failure detection, which detects a process exit from
+	 * the way the peer's host ends two idle connections (except on Windows or behind a
+	 * proxy). Set it to false to save these connections; failures then take seconds to
+	 * detect and are never confirmed.
 	 */
 	boolean exitWatch();
 

@@ -7,7 +7,6 @@ import java.util.Set;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.MemberDetails;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -196,10 +195,8 @@ class ClusterTests extends ClusterScenario {
 		form(4);
 		run(300);
 		SimulatedMember node = this.nodes.get(0);
-		Duration estimate = InternalCluster.of(node.cluster())
-			.coordinate("n0")
-			.orElseThrow()
-			.distanceTo(InternalCluster.of(node.cluster()).coordinate("n1").orElseThrow());
+		assertThat(node.cluster().roundTripTime("n0", "unknown")).isEmpty();
+		Duration estimate = node.cluster().roundTripTime("n0", "n1").orElseThrow();
 		assertThat(estimate).isBetween(Duration.ofMillis(10), Duration.ofMillis(30));
 	}
 

@@ -193,7 +193,7 @@ class DisseminationTests extends ClusterScenario {
 		}
 		this.world.advance(Duration.ofMillis(90));
 		assertThat(packets.get()).isBetween(256, 290);
-		InternalCluster.of(node(0).cluster()).announceLeave();
+		node(0).cluster().announceLeave();
 		this.world.advance(Duration.ofMillis(20));
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.statusOf("n0")).isEqualTo(MemberStatus.LEAVING));
 	}

@@ -1,7 +1,6 @@
 package io.membership.cluster;
 
 import io.membership.MemberStatus;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -19,7 +18,7 @@ class MemberEventsTests extends ClusterScenario {
 	@Test
 	void aSlowShutdownIsReportedOnceWhenItBegins() {
 		form(3);
-		finish(InternalCluster.of(node(1).cluster()).announceLeave());
+		finish(node(1).cluster().announceLeave());
 		run(1);
 		assertThat(reported(node(0), "n1")).isEqualTo(MemberStatus.LEAVING);
 		assertThat(reported(node(1), "n1")).isEqualTo(MemberStatus.LEAVING);
@@ -74,7 +73,7 @@ class MemberEventsTests extends ClusterScenario {
 	@Test
 	void aRestartAfterAnAnnouncedLeaveIsALeaveAndAJoin() {
 		form(3, (config) -> config, MemberEventsTests::withoutExitWatch);
-		finish(InternalCluster.of(node(1).cluster()).announceLeave());
+		finish(node(1).cluster().announceLeave());
 		run(1);
 		restartQuickly(node(1));
 		assertThat(node(0).changesOf("n1")).containsExactly(JOINED, UPDATED, LEFT, JOINED);

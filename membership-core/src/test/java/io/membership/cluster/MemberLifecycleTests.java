@@ -197,7 +197,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	@Test
 	void aForcedLeaveWithPruneForgetsALeavingMemberOnceItIsGone() {
 		form(3);
-		InternalCluster.of(node(2).cluster()).announceLeave();
+		node(2).cluster().announceLeave();
 		expect(() -> node(0).statusOf("n2") == MemberStatus.LEAVING, 5);
 		node(0).cluster().forceLeave("n2", true);
 		finish(node(2).cluster().leave());

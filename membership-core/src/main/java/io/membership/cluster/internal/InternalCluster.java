@@ -1,5 +1,6 @@
 package io.membership.cluster.internal;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -39,13 +40,6 @@ public interface InternalCluster extends Cluster, InternalMembership {
 	void setConsole(String location);
 
 	/**
-	 * Adds a listener whose events are buffered until {@link Subscription#resume()}.
-	 * @param listener receives the events, as for {@link #subscribe}
-	 * @return resumes and ends the subscription
-	 */
-	Subscription subscribePaused(SerfListener listener);
-
-	/**
 	 * Adds a listener for some kinds of events, which are buffered until
 	 * {@link Subscription#resume()}. With separate listeners for user events and queries,
 	 * one can block on the other without deadlock.
@@ -69,14 +63,12 @@ public interface InternalCluster extends Cluster, InternalMembership {
 	 */
 	Optional<Coordinate> coordinate(String name);
 
-	/**
-	 * Announces that this member is about to {@link #leave()}, for a member that first
-	 * completes its work in progress. From now on all members see it as leaving, so it
-	 * owns no keys and its services get no calls, but it still receives all updates.
-	 * @return completes when the announcement has been sent; immediately if this member
-	 * is not alive
-	 */
-	CompletableFuture<@Nullable Void> announceLeave();
+	@Override
+	default Optional<Duration> roundTripTime(String from, String to) {
+		return coordinate(from)
+			.flatMap((start) -> coordinate(to).filter((end) -> end.dimensions() == start.dimensions())
+				.map(start::distanceTo));
+	}
 
 	/**
 	 * Sends a user event with a trace context. Members that use this library receive the

@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.internal.InternalCluster;
-import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.gossip.Member;
 import io.membership.gossip.Membership;
 import io.membership.gossip.internal.InternalMemberlist;
@@ -82,10 +81,7 @@ public record LocalNode(InternalMembership membership) {
 				|| cluster.member(name).filter(ClusterMember::isPresent).isEmpty()) {
 			return Optional.empty();
 		}
-		Coordinate own = cluster.coordinate(cluster.name()).orElse(null);
-		Coordinate other = cluster.coordinate(name).orElse(null);
-		return (own == null || other == null || own.dimensions() != other.dimensions()) ? Optional.empty()
-				: Optional.of(own.distanceTo(other));
+		return cluster.roundTripTime(cluster.name(), name);
 	}
 
 	/**

@@ -84,7 +84,7 @@ class ClusterTemplateTests {
 		assertThat(b.self().tags()).isEqualTo(Map.of("role", "worker", "version", "2"));
 		b.removeTags("role");
 		eventually(() -> assertThat(a.member("b").orElseThrow().tags()).isEqualTo(Map.of("version", "2")));
-		InternalCluster.of(this.contexts.get(2).getBean(Cluster.class)).announceLeave();
+		this.contexts.get(2).getBean(Cluster.class).announceLeave();
 		eventually(() -> assertThat(a.members()).extracting(ClusterMember::name).containsExactly("a", "b"));
 		assertThat(this.contexts.get(0).getBean(Cluster.class).members()).isEqualTo(a.members());
 		assertThat(a.allMembers()).hasSize(3);

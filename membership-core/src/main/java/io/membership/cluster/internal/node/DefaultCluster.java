@@ -231,12 +231,9 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public Subscription subscribe(SerfListener listener) {
-		return subscribe(listener, false);
-	}
-
-	@Override
-	public Subscription subscribePaused(SerfListener listener) {
-		return subscribe(listener, true);
+		return this.core.persistent()
+			.subscribers()
+			.add(listener.getClass().getName(), (event) -> deliver(event, listener), false);
 	}
 
 	@Override
@@ -334,12 +331,6 @@ public final class DefaultCluster implements InternalCluster {
 	private <T extends @Nullable Object> CompletableFuture<T> call(BiConsumer<ClusterParts, LoopCalls.Result<T>> work) {
 		return onParts((parts) -> this.core.isRunning() ? calls().call((result) -> work.accept(parts, result))
 				: CompletableFuture.failedFuture(calls().notRunning()));
-	}
-
-	private Subscription subscribe(SerfListener listener, boolean paused) {
-		return this.core.persistent()
-			.subscribers()
-			.add(listener.getClass().getName(), (event) -> deliver(event, listener), paused);
 	}
 
 	/** A query can expire while it waits in the mailbox. */

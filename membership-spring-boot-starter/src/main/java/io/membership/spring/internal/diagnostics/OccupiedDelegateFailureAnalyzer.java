@@ -28,7 +28,7 @@ final class OccupiedDelegateFailureAnalyzer extends AbstractFailureAnalyzer<Occu
 			return "Set membership.tags, or call ClusterTemplate.updateTags(...) instead.";
 		}
 		if (kind == PingDelegate.class) {
-			return "Use Cluster.coordinate() to get the coordinates of members instead.";
+			return "Use Cluster.roundTripTime() to get the latency between members instead.";
 		}
 		return "Send user events and queries, and receive them with @OnUserEvent and @OnQuery instead.";
 	}

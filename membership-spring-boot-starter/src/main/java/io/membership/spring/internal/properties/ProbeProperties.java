@@ -28,10 +28,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * the probe interval is multiplied by its health score plus 1, and the score stays below
  * this limit. Raise it on overloaded hosts to avoid false suspicions; such a member then
  * detects failures more slowly. 1 disables the slowdown.
- * @param exitWatch Whether to use socket-based failure detection, which immediately
- * detects a process exit from the way the peer's host ends two idle connections. Set it
- * to false to save these connections; failures then take seconds to detect and are never
- * confirmed.
+ * @param exitWatch Whether to use socket-based failure detection, which detects a process
+ * exit from the way the peer's host ends two idle connections (except on Windows or
+ * behind a proxy). Set it to false to save these connections; failures then take seconds
+ * to detect and are never confirmed.
  */
 public record ProbeProperties(@Nullable Duration interval, @Nullable Duration timeout, @Nullable Integer indirectChecks,
 		@DefaultValue("true") boolean tcpFallback, @DefaultValue Set<String> tcpFallbackDisabledFor,

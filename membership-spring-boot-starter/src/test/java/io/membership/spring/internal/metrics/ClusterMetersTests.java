@@ -107,7 +107,7 @@ class ClusterMetersTests {
 		Network network = this.cluster.simulation().network();
 		return switch (id) {
 			case "members:alive", "member.events:joined", "memory.usage" -> () -> this.cluster.start("new").join(self);
-			case "members:leaving" -> () -> InternalCluster.of(this.peer.cluster()).announceLeave();
+			case "members:leaving" -> () -> this.peer.cluster().announceLeave();
 			case "members:left", "member.events:left", "member.events:reaped" -> this.peer::stop;
 			case "members:failed", "member.events:failed" -> this.peer::crash;
 			case "members:suspect", "member.events:suspected", "probes:failed" ->

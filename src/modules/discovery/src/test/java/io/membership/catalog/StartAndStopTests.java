@@ -15,7 +15,6 @@ import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.channel.Channels;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannelConfig;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,7 +91,7 @@ class StartAndStopTests {
 	void aMemberThatHasAnnouncedItsLeaveGetsUpdatesButNoCallsForAsLongAsItStays() {
 		form(3);
 		Node leaving = this.cluster.node(2);
-		this.cluster.world.await(InternalCluster.of(leaving.cluster).announceLeave());
+		this.cluster.world.await(leaving.cluster.announceLeave());
 		this.cluster.world.advance(Duration.ofMillis(10));
 		assertThat(this.cluster.node(0).passing("stock")).containsExactly("n0", "n1");
 
@@ -129,7 +128,7 @@ class StartAndStopTests {
 		form(3);
 		Node leaving = this.cluster.node(2);
 		InetSocketAddress address = leaving.cluster.memberlist().localMember().address();
-		this.cluster.world.await(InternalCluster.of(leaving.cluster).announceLeave());
+		this.cluster.world.await(leaving.cluster.announceLeave());
 		this.cluster.world.advance(Duration.ofSeconds(30));
 		leaving.member.crash();
 		Node restarted = this.cluster.start("n2", address, true);

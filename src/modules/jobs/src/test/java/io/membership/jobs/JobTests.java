@@ -8,7 +8,6 @@ import java.util.stream.IntStream;
 
 import ch.qos.logback.classic.Level;
 import io.membership.ClusterMember;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
@@ -220,7 +219,7 @@ class JobTests {
 		start(3, 1);
 		SimulatedMember owner = runners("job-1").get(0);
 		Job.Run run = job(owner, "job-1").tryStart().orElseThrow();
-		this.cluster.await(InternalCluster.of(owner.cluster()).announceLeave());
+		this.cluster.await(owner.cluster().announceLeave());
 		IntStream.range(0, 4).forEach((i) -> add("new-" + i));
 		this.cluster.advance(MINUTE);
 		assertThat(run.isValid()).isTrue();

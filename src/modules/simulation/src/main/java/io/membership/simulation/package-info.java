@@ -1,6 +1,5 @@
 /**
- * The simulated world: a deterministic discrete-event simulator that implements
- * {@code io.membership.internal.runtime} with virtual time and a seeded network with
+ * A deterministic discrete-event simulator, with virtual time and a seeded network with
  * faults.
  * <p>
  * Thousands of members run in one thread. Nothing in here reads a clock, starts a thread

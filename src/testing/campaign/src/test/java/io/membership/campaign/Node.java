@@ -6,7 +6,6 @@ import java.util.TreeMap;
 
 import io.membership.Addresses;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.simulation.NodeFaults;
 import org.jspecify.annotations.Nullable;
 
@@ -134,7 +133,7 @@ final class Node {
 	Runnable announceLeave() {
 		Life leaver = life();
 		this.leaving = true;
-		InternalCluster.of(leaver.cluster).announceLeave();
+		leaver.cluster.announceLeave();
 		return () -> {
 			if (this.life == leaver) {
 				leave();

@@ -12,7 +12,6 @@ import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.event.MemberEvent;
 import io.membership.testing.DocumentExamples;
@@ -67,7 +66,7 @@ class WorkersExampleTests {
 			awaitNames(workers, "a", "b");
 
 			// a graceful shutdown that is still waiting for its requests
-			InternalCluster.of(a).announceLeave().join();
+			a.announceLeave().join();
 			awaitNames(workers, "b");
 			assertThat(observer.member("a").orElseThrow().status()).isEqualTo(MemberStatus.LEAVING);
 

@@ -10,7 +10,6 @@ import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.SerfEvent;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.spring.internal.LocalNode;
@@ -33,8 +32,7 @@ final class HistoryRecorder {
 		this.history = history;
 		this.node = node;
 		this.key = primaryKey();
-		this.subscription = InternalCluster.of(cluster).subscribePaused(this::record);
-		this.subscription.resume();
+		this.subscription = cluster.subscribe(this::record);
 	}
 
 	/** Polls for changes that raise no event: local pauses and a new primary key. */

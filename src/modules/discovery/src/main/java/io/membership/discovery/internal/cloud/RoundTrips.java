@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 
 import io.membership.cluster.Cluster;
-import io.membership.cluster.internal.InternalCluster;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.cloud.client.ServiceInstance;
@@ -20,14 +19,14 @@ public final class RoundTrips implements AopInfrastructureBean {
 	/** Differences below this are noise on a local network. */
 	private static final Duration NEGLIGIBLE = Duration.ofMillis(2);
 
-	private final InternalCluster cluster;
+	private final Cluster cluster;
 
 	/**
 	 * Creates the estimates of a member.
 	 * @param cluster the local member
 	 */
 	public RoundTrips(Cluster cluster) {
-		this.cluster = InternalCluster.of(cluster);
+		this.cluster = cluster;
 	}
 
 	/**
@@ -36,8 +35,7 @@ public final class RoundTrips implements AopInfrastructureBean {
 	 * @return the estimate; empty as long as one of the coordinates is unknown
 	 */
 	public Optional<Duration> to(String member) {
-		return this.cluster.coordinate(this.cluster.config().memberlist().name())
-			.flatMap((own) -> this.cluster.coordinate(member).map(own::distanceTo));
+		return this.cluster.roundTripTime(this.cluster.name(), member);
 	}
 
 	/**
