@@ -117,8 +117,9 @@ final class PortBinder {
 								.maxMessagesPerRead(ACCEPTS_PER_PASS))
 					.option(ChannelOption.AUTO_READ, false)
 					.handler(acceptor)
+					// No socket options here: macOS refuses them after a reset.
+					// Netty enables TCP_NODELAY by default.
 					.childOption(ChannelOption.ALLOCATOR, Buffers.ALLOCATOR)
-					.childOption(ChannelOption.TCP_NODELAY, true)
 					.childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
 					.childHandler(streams)
 					.bind(address));

@@ -14,7 +14,6 @@ import io.membership.internal.runtime.TransportDrop;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
 import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -123,7 +122,7 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 				this.streams.boundary().dropped(TransportDrop.TLS_REFUSED, this.peer);
 			}
 			// a reset would make the peer conclude that this process has exited
-			connection.config().setOption(ChannelOption.SO_LINGER, -1);
+			Connector.setLinger(connection, -1);
 			connection.close();
 		}
 	}

@@ -1,17 +1,22 @@
 package io.membership.internal.netty;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.testing.Eventually;
+import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.DefaultChannelConfig;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,6 +50,27 @@ class ConnectorTests {
 		finally {
 			loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
 		}
+	}
+
+	@Test
+	void aTlsConnectionIsClosedEvenIfItsSocketRefusesOptions() throws IOException {
+		// as on macOS after a reset
+		EmbeddedChannel connection = new EmbeddedChannel() {
+			@Override
+			public ChannelConfig config() {
+				return new DefaultChannelConfig(this) {
+					@Override
+					public <T> boolean setOption(ChannelOption<T> option, T value) {
+						throw new ChannelException("Invalid argument");
+					}
+				};
+			}
+		};
+		Boundary boundary = new Boundary();
+		StreamContext streams = new StreamContext(TestNode.options(),
+				new LoopRuntime(connection.eventLoop(), Runnable::run, boundary), boundary, new ByteBudget(1));
+		new TrustMonitor(TestTls.enginesWithoutCertificate(), TestNode.LOOPBACK, streams).close(connection);
+		assertThat(connection.isOpen()).isFalse();
 	}
 
 }

@@ -22,8 +22,7 @@ import io.membership.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -90,6 +89,7 @@ class HostileStreamTests extends AllSockets {
 
 	@Test
 	@Tag("slow")
+	@EnabledIf("io.membership.testing.Ports#hasSeveralLoopbackAddresses")
 	void aThousandHalfOpenConnectionsLeaveRoomForOtherPeers() throws IOException {
 		TestNode node = new TestNode(this.factory, options(Duration.ofSeconds(2), 256, 64, 64 * MEBIBYTE)).start();
 		for (int i = 0; i < 1000; i++) {
@@ -103,7 +103,7 @@ class HostileStreamTests extends AllSockets {
 		assertServed(node, TestNode.LOOPBACK.getAddress());
 	}
 
-	@EnabledOnOs(OS.LINUX)
+	@EnabledIf("io.membership.testing.Ports#hasSeveralLoopbackAddresses")
 	@Test
 	void theTotalNumberOfStreamsIsLimitedAcrossAllAddresses() throws IOException {
 		TestNode node = new TestNode(this.factory, options(TestNode.TIMEOUT, 3, 2, MEBIBYTE)).start();
@@ -115,6 +115,18 @@ class HostileStreamTests extends AllSockets {
 		this.opened.get(0).close();
 		await("an answer").ignoreExceptions()
 			.untilAsserted(() -> assertServed(node, InetAddress.getByName("127.0.0.5")));
+	}
+
+	@Test
+	void connectionsThatWereResetBeforeTheyWereAcceptedDoNotUseUpTheLimit() throws IOException {
+		TestNode node = new TestNode(this.factory, options(TestNode.TIMEOUT, 2, 2, MEBIBYTE));
+		for (int i = 0; i < 2; i++) {
+			try (Socket portCheck = node.connect()) {
+				portCheck.setSoLinger(true, 0);
+			}
+		}
+		node.start();
+		await("an answer").ignoreExceptions().untilAsserted(() -> assertServed(node, TestNode.LOOPBACK.getAddress()));
 	}
 
 	@Test
@@ -141,6 +153,7 @@ class HostileStreamTests extends AllSockets {
 
 	@Test
 	@Tag("slow")
+	@EnabledIf("io.membership.testing.Ports#hasSeveralLoopbackAddresses")
 	void aHundredAndTwentyEightSendersOfTwentyMebibytesDoNotExhaustTheHeap() throws Exception {
 		TestNode node = new TestNode(this.factory, options(Duration.ofSeconds(20), 256, 256, 64 * MEBIBYTE)).start();
 		List<Thread> senders = new ArrayList<>();

@@ -62,6 +62,20 @@ public final class Ports {
 		}
 	}
 
+	/**
+	 * Returns whether all of 127.0.0.0/8 is usable. macOS has only 127.0.0.1.
+	 * @return whether another address can be bound
+	 */
+	public static boolean hasSeveralLoopbackAddresses() {
+		try {
+			new DatagramSocket(new InetSocketAddress("127.1.2.3", 0)).close();
+			return true;
+		}
+		catch (IOException ex) {
+			return false;
+		}
+	}
+
 	/** Locks a port until the JVM ends. Returns whether that succeeded. */
 	static boolean lock(int port) {
 		try {

@@ -9,6 +9,7 @@ import io.membership.Addresses;
 import io.membership.cluster.Cluster;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -111,8 +112,6 @@ public final class RpcServer implements AutoCloseable {
 			.channel(NioServerSocketChannel.class)
 			.option(ChannelOption.SO_REUSEADDR, true)
 			.option(ChannelOption.SO_BACKLOG, BACKLOG)
-			.childOption(ChannelOption.TCP_NODELAY, true)
-			.childOption(ChannelOption.SO_KEEPALIVE, true)
 			.childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES))
 			.childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,
 					new WriteBufferWaterMark(WRITE_LOW_BYTES, WRITE_HIGH_BYTES))
@@ -136,6 +135,12 @@ public final class RpcServer implements AutoCloseable {
 	 * Admits or refuses a client. Runs on the event loop, which all connections share.
 	 */
 	private void accept(Channel channel) {
+		try {
+			channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
+		}
+		catch (ChannelException ex) {
+			// macOS refuses options after a reset, which the first read reports
+		}
 		RpcSession session = new RpcSession(this.context, channel);
 		if (this.connectionLimiter.take(channel, session)) {
 			channel.pipeline().addLast(session);
