@@ -14,14 +14,13 @@ import java.util.EnumSet;
 import java.util.Set;
 
 import io.membership.cluster.internal.file.DurableFile;
-import io.membership.internal.SafeText;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * A snapshot file on the disk. All methods block; not thread-safe, but may be handed from
- * thread to thread.
+ * thread to thread. The file is closed between calls, because Windows cannot replace an
+ * open file.
  * <p>
  * A new file has mode 0600, as it lists the members of the cluster and their addresses.
  * Serf's has 0644, and 0755 after it was compacted. If an operator lets other users read
@@ -39,7 +38,7 @@ public final class SnapshotFile {
 
 	private final Path path;
 
-	private @Nullable FileChannel channel;
+	private boolean unsynced;
 
 	private boolean damaged;
 
@@ -100,10 +99,12 @@ public final class SnapshotFile {
 	long append(byte[] lines) throws IOException {
 		// Counts as damaged until the write completes, in case of an exception.
 		this.damaged = true;
-		FileChannel open = open();
-		DurableFile.write(open, lines);
+		try (FileChannel channel = open()) {
+			DurableFile.write(channel, lines);
+		}
 		this.damaged = false;
-		return open.size();
+		this.unsynced = true;
+		return Files.size(this.path);
 	}
 
 	/**
@@ -116,9 +117,8 @@ public final class SnapshotFile {
 	long replace(Snapshot snapshot) throws IOException {
 		// Earlier lines that failed to be appended may be in the new content only.
 		this.damaged = true;
-		Set<PosixFilePermission> mode = mode();
-		close();
-		DurableFile.replace(this.path, NEW, snapshot.render(), mode);
+		DurableFile.replace(this.path, NEW, snapshot.render(), mode());
+		this.unsynced = false;
 		this.damaged = false;
 		return Files.size(this.path);
 	}
@@ -138,37 +138,23 @@ public final class SnapshotFile {
 	 * @throws IOException if that fails
 	 */
 	void sync() throws IOException {
-		if (this.channel != null) {
-			this.channel.force(true);
+		if (this.unsynced) {
+			try (FileChannel channel = open()) {
+				channel.force(true);
+			}
 			DurableFile.syncDirectoryOf(this.path);
-		}
-	}
-
-	/**
-	 * Closes the file. The next write opens it again.
-	 * @throws IOException if that fails
-	 */
-	void close() throws IOException {
-		FileChannel open = this.channel;
-		this.channel = null;
-		if (open != null) {
-			open.close();
+			this.unsynced = false;
 		}
 	}
 
 	private FileChannel open() throws IOException {
-		FileChannel open = this.channel;
-		if (open == null) {
-			open = DurableFile.open(this.path, DurableFile.PRIVATE, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
-					StandardOpenOption.APPEND);
-			this.channel = open;
-		}
-		return open;
+		return DurableFile.open(this.path, DurableFile.PRIVATE, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
+				StandardOpenOption.APPEND);
 	}
 
 	@Override
 	public String toString() {
-		return SafeText.of(this.path.toString());
+		return this.path.toString();
 	}
 
 }

@@ -162,13 +162,13 @@ public final class SnapshotWriter {
 			this.left = true;
 			recordClock();
 			this.changes.leave(this.rejoinAfterLeave);
-			writeDurably(false);
+			writeDurably();
 		}
 		return this.work;
 	}
 
 	/**
-	 * Writes pending changes and closes the file.
+	 * Writes pending changes and stops writing.
 	 * @return completes off the event loop when the changes are on the disk or writing
 	 * them has failed; never exceptionally because of a disk error
 	 */
@@ -176,7 +176,7 @@ public final class SnapshotWriter {
 		if (!this.closed) {
 			this.closed = true;
 			recordClock();
-			writeDurably(true);
+			writeDurably();
 		}
 		return this.work;
 	}
@@ -222,25 +222,18 @@ public final class SnapshotWriter {
 	 * Performs the last write, which cannot wait for a retry: if the file turns out to be
 	 * damaged, replaces it immediately.
 	 */
-	private void writeDurably(boolean last) {
+	private void writeDurably() {
 		Snapshot snapshot = this.changes.whole();
 		boolean whole = this.rewrite || this.failing;
 		byte[] lines = this.changes.takeLines();
 		submit(() -> {
-			try {
-				if (whole || this.file.isDamaged()) {
-					this.file.replace(snapshot);
-				}
-				else if (lines.length > 0) {
-					this.file.append(lines);
-				}
-				this.file.sync();
+			if (whole || this.file.isDamaged()) {
+				this.file.replace(snapshot);
 			}
-			finally {
-				if (last) {
-					this.file.close();
-				}
+			else if (lines.length > 0) {
+				this.file.append(lines);
 			}
+			this.file.sync();
 		});
 	}
 

@@ -9,9 +9,10 @@ import java.util.Map;
 
 import ch.qos.logback.classic.Level;
 import io.membership.testing.RecordedLog;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,11 +36,6 @@ class SnapshotFileTests {
 	void create() {
 		this.path = this.directory.resolve("snapshot");
 		this.file = new SnapshotFile(this.path);
-	}
-
-	@AfterEach
-	void close() throws IOException {
-		this.file.close();
 	}
 
 	@Test
@@ -67,6 +63,12 @@ class SnapshotFileTests {
 	}
 
 	@Test
+	void messagesShowThePathUnescapedAndInFull() {
+		Path configured = Path.of("data\\node-" + "1".repeat(130));
+		assertThat(new SnapshotFile(configured)).hasToString(configured.toString());
+	}
+
+	@Test
 	void appendedLinesFollowTheExistingContent() throws IOException {
 		Files.writeString(this.path, "clock: 1\n");
 		assertThat(append("clock: 2\n")).isEqualTo(18);
@@ -75,6 +77,7 @@ class SnapshotFileTests {
 	}
 
 	@Test
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "no POSIX permissions")
 	void aNewFileIsPrivate() throws IOException {
 		append("clock: 1\n");
 		assertThat(mode()).isEqualTo("rw-------");
@@ -85,6 +88,7 @@ class SnapshotFileTests {
 	@ParameterizedTest
 	@CsvSource({ "rw-r--r--, rw-r--r--", "rw-r-----, rw-r-----", "rwxrwxrwx, rw-r--r--", "rwxr-xr-x, rw-r--r--",
 			"r--------, rw-------" })
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "no POSIX permissions")
 	void aReplacedFileKeepsItsReadPermissionsButIsNeitherWritableByOthersNorExecutable(String before, String after)
 			throws IOException {
 		Files.writeString(this.path, "clock: 1\n");
@@ -147,6 +151,7 @@ class SnapshotFileTests {
 	}
 
 	@Test
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "creating a link requires a privilege")
 	void theTargetOfASymbolicLinkIsReplacedAndNotTheLink() throws IOException {
 		Path real = Files.createDirectory(this.directory.resolve("volume")).resolve("real");
 		Files.writeString(real, "clock: 3\n");

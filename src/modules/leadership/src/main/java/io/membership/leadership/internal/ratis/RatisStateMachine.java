@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 
@@ -100,9 +102,20 @@ final class RatisStateMachine extends BaseStateMachine {
 			bytes.getFD().sync();
 		}
 		Files.move(unfinished, file.toPath(), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-		MD5Hash digest = MD5FileUtil.computeAndSaveMd5ForFile(file);
+		MD5Hash digest = digest(file.toPath());
+		MD5FileUtil.saveMD5File(file, digest);
 		this.storage.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(file.toPath(), digest), last));
 		return last.getIndex();
+	}
+
+	/** Ratis would map the file into memory, and Windows cannot replace a mapped file. */
+	private static MD5Hash digest(Path file) throws IOException {
+		try {
+			return MD5Hash.newInstance(MessageDigest.getInstance("MD5").digest(Files.readAllBytes(file)));
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IOException(ex);
+		}
 	}
 
 	@Override
