@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Failures {
 
-	private static final Pattern SYSTEM_CALL = Pattern.compile("^\\w+\\(\\.\\.\\)[^:]*: ");
+	private static final Pattern SYSTEM_CALL = Pattern
+		.compile("^\\w+\\(\\.\\.\\)[^:]*: |: (getsockopt|no further information)");
 
 	private Failures() {
 	}

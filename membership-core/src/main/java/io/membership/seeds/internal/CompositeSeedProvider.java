@@ -141,7 +141,7 @@ public final class CompositeSeedProvider implements SeedProvider {
 				problem = String.valueOf(ex);
 				this.pending = null;
 			}
-			this.last = new Diagnosis.Provider(SafeText.of(this.provider.description()), found,
+			this.last = new Diagnosis.Provider(this.provider.description(), found,
 					new Diagnosis.Attempt(Instant.now(), (problem != null) ? SafeText.of(problem) : null));
 			log(problem);
 			return problem;
@@ -149,7 +149,7 @@ public final class CompositeSeedProvider implements SeedProvider {
 
 		/** Logs once when a problem starts and once when it ends. */
 		private void log(@Nullable String problem) {
-			String name = SafeText.of(this.provider.description());
+			String name = this.provider.description();
 			if (problem == null) {
 				if (this.failing) {
 					logger.info("The seed provider '{}' answers again", name);

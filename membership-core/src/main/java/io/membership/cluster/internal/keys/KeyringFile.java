@@ -13,7 +13,6 @@ import java.util.Set;
 import io.membership.Keyring;
 import io.membership.cluster.internal.file.DurableFile;
 import io.membership.internal.FileProblem;
-import io.membership.internal.SafeText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -116,7 +115,7 @@ public final class KeyringFile {
 	/** Returns the path only. */
 	@Override
 	public String toString() {
-		return SafeText.of(this.path.toString());
+		return this.path.toString();
 	}
 
 }

@@ -120,8 +120,7 @@ public final class SeedSource {
 			return parts;
 		}
 		return (this.last != null)
-				? List
-					.of(new Diagnosis.Provider(SafeText.of(this.provider.description()), this.found.size(), this.last))
+				? List.of(new Diagnosis.Provider(this.provider.description(), this.found.size(), this.last))
 				: List.of();
 	}
 

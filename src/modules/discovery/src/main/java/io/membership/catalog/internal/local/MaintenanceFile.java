@@ -102,7 +102,7 @@ public final class MaintenanceFile {
 
 	@Override
 	public String toString() {
-		return SafeText.of(this.path.toString());
+		return this.path.toString();
 	}
 
 }
