@@ -1,5 +1,6 @@
 package io.membership.testing;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,21 @@ public final class JavaCommand {
 	private static final ClassArchive ARCHIVE = new ClassArchive(Path.of("target", "class-archives"), CLASS_PATH);
 
 	private JavaCommand() {
+	}
+
+	/**
+	 * Returns the command for a small program that needs only the JDK, as a portable
+	 * alternative to a shell script.
+	 * @param program the main class
+	 * @param arguments its arguments
+	 * @return the command
+	 */
+	public static List<String> ofProgram(Class<?> program, String... arguments) {
+		Path classes = Path.of(URI.create(program.getProtectionDomain().getCodeSource().getLocation().toString()));
+		List<String> command = new ArrayList<>(List.of(JAVA, "-Xint", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-cp",
+				classes.toString(), program.getName()));
+		command.addAll(List.of(arguments));
+		return command;
 	}
 
 	/**

@@ -3,11 +3,13 @@ package io.membership.agent.autoconfigure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 
 import io.membership.agent.internal.AgentLog;
 import io.membership.cluster.Cluster;
@@ -15,6 +17,7 @@ import io.membership.gossip.SeedProvider;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.Eventually;
+import io.membership.testing.JavaCommand;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -111,11 +114,16 @@ class AgentIntegrationTests {
 
 	@Test
 	void programsAreRunOnEvents(@TempDir Path folder) {
-		Path touched = folder.resolve("touched");
+		Path out = folder.resolve("out");
+		String script = JavaCommand.ofProgram(Recorder.class, out.toString())
+			.stream()
+			.map((argument) -> '"' + argument + '"')
+			.collect(Collectors.joining(" "));
 		ConfigurableApplicationContext application = start("running",
-				"membership.event-handlers[0]=user:deploy,user:undeploy=/usr/bin/env touch " + touched);
-		application.getBean(ClusterTemplate.class).publish("deploy", null).join();
-		await("the program to run").until(() -> Files.exists(touched));
+				"membership.event-handlers[0]=user:deploy,user:undeploy=" + script);
+		application.getBean(ClusterTemplate.class).publish("deploy", "v2").join();
+		await("the program to run")
+			.untilAsserted(() -> assertThat(out).hasContent("deploy v2\n" + System.getenv("PATH")));
 	}
 
 	@Test
@@ -200,6 +208,18 @@ class AgentIntegrationTests {
 		@Bean
 		SeedProvider seeds() {
 			return () -> List.of(System.getProperty("test.seed"));
+		}
+
+	}
+
+	/** An event handler that records the event and its search path. */
+	static final class Recorder {
+
+		public static void main(String[] args) throws Exception {
+			String payload = new String(System.in.readAllBytes(), StandardCharsets.UTF_8);
+			Path part = Files.writeString(Path.of(args[0] + ".part"),
+					System.getenv("SERF_USER_EVENT") + " " + payload + System.getenv("PATH"));
+			Files.move(part, Path.of(args[0]));
 		}
 
 	}

@@ -11,7 +11,8 @@ import java.util.TreeMap;
  */
 final class ProgramEnvironment {
 
-	private static final Set<String> ALWAYS = Set.of("PATH", "HOME", "LANG");
+	/** Windows spells it {@code Path}. */
+	private static final Set<String> ALWAYS = Set.of("PATH", "Path", "HOME", "LANG");
 
 	private final Map<String, String> variables = new TreeMap<>();
 
