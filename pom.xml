@@ -328,7 +328,11 @@
 						</properties>
 						<systemPropertyVariables>
 							<membership.interop.required>${interop.required}</membership.interop.required>
+							<!-- Variables such as SERVER_PORT in the developer's environment must not configure the tests. -->
+							<spring.getenv.ignore>true</spring.getenv.ignore>
 						</systemPropertyVariables>
+						<!-- These are read without Spring. -->
+						<excludedEnvironmentVariables>POD_IP,SERF_RPC_ADDR,SERF_RPC_AUTH</excludedEnvironmentVariables>
 					</configuration>
 				</plugin>
 				<plugin>

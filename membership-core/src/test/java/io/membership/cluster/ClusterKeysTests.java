@@ -20,6 +20,7 @@ import io.membership.cluster.keys.KeyRotation;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -108,7 +109,9 @@ class ClusterKeysTests {
 		for (SimulatedMember one : three) {
 			Path file = this.directory.resolve(one.name());
 			assertThat(new KeyringFile(file).load().keys()).containsExactly(Base64.getDecoder().decode(NEW));
-			assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
+			if (!OS.WINDOWS.isCurrentOs()) {
+				assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
+			}
 		}
 	}
 

@@ -16,8 +16,7 @@ import io.membership.testing.Ports;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
@@ -67,7 +66,7 @@ class LoopbackTests {
 		assertThat(a.member("b").orElseThrow().address().getAddress()).isEqualTo(loopback);
 	}
 
-	@EnabledOnOs(OS.LINUX)
+	@EnabledIf("io.membership.testing.Ports#hasSeveralLoopbackAddresses")
 	@Test
 	void aMemberIsReachedAtAnAdvertisedAddressThatDiffersFromItsBindAddress() throws IOException {
 		Memberlist a = start("a", (config) -> config);

@@ -9,6 +9,7 @@ import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportOptions;
 import io.membership.testing.RecordedLog;
 import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoRegistration;
 import io.netty.channel.nio.NioIoOps;
 import io.netty.channel.nio.NioSelectableChannelIoHandle;
 import org.junit.jupiter.api.AfterEach;
@@ -81,14 +82,13 @@ class TransportFailureTests {
 		IoEventLoop loop = (IoEventLoop) ((NettyTransport) transport).boundSockets().get(0).eventLoop();
 		try (DatagramChannel writable = DatagramChannel.open()) {
 			writable.configureBlocking(false);
-			loop.register(new NioSelectableChannelIoHandle<>(writable) {
+			IoRegistration registration = loop.register(new NioSelectableChannelIoHandle<>(writable) {
 				@Override
 				protected void handle(DatagramChannel channel, SelectionKey key) {
 					runOutOfMemory();
 				}
-			}).syncUninterruptibly().getNow().submit(NioIoOps.WRITE);
-			loop.execute(() -> {
-			});
+			}).syncUninterruptibly().getNow();
+			loop.execute(() -> registration.submit(NioIoOps.WRITE));
 			await("the loop to die").until(loop::isTerminated);
 		}
 	}

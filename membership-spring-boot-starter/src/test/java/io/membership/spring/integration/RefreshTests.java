@@ -1,5 +1,6 @@
 package io.membership.spring.integration;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +85,7 @@ class RefreshTests {
 	void aKeyInAMountedFileIsReadAgain() throws IOException {
 		Path secrets = Files.createDirectory(this.folder.resolve("secrets"));
 		Path file = Files.writeString(secrets.resolve("membership.encryption.keys"), OLD + "\n");
-		String mounted = "spring.config.import=configtree:" + secrets + "/";
+		String mounted = "spring.config.import=configtree:" + secrets.toString().replace(File.separatorChar, '/') + "/";
 		Cluster one = start("one", mounted);
 		assertThat(keys(one)).containsExactly(OLD);
 		Files.writeString(file, NEW + "," + OLD + "\n");

@@ -18,6 +18,7 @@ import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -112,7 +113,9 @@ class KeyRequestsTests {
 		this.runtime.unblockDisk();
 		assertThat(answer).isCompletedWithValueMatching(SerfMessage.KeyResponse::result);
 		assertThat(new KeyringFile(path).load().keys()).containsExactly(OLD, NEW);
-		assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path))).isEqualTo("rw-------");
+		if (!OS.WINDOWS.isCurrentOs()) {
+			assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path))).isEqualTo("rw-------");
+		}
 	}
 
 	@Test

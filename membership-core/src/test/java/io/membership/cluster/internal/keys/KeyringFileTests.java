@@ -12,6 +12,8 @@ import io.membership.Keyring;
 import io.membership.cluster.internal.file.FileVectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +62,7 @@ class KeyringFileTests {
 	}
 
 	@Test
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "no POSIX permissions")
 	void theFileIsPrivateEvenIfItWasNotBefore() throws IOException {
 		assertThat(this.file.exists()).isFalse();
 		this.file.save(Keyring.of(List.of(KEY_7)));

@@ -33,8 +33,7 @@ import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -105,7 +104,7 @@ class SelfJoinTests {
 		}
 	}
 
-	@EnabledOnOs(OS.LINUX)
+	@EnabledIf("io.membership.testing.Ports#hasSeveralLoopbackAddresses")
 	@Test
 	void anotherAddressOfThisMachineIsRecognizedAsTheMemberItself() throws IOException {
 		try (NettyTransportFactory transports = new NettyTransportFactory()) {

@@ -97,7 +97,7 @@ class FailureAnalysisTests {
 		Path file = folder.resolve("application.yml");
 		Files.writeString(file, "membership:\n  probe:\n    timeout: 2s\n  tags:\n    role: web\n");
 		assertThatThrownBy(() -> run("--spring.config.location=" + file.toUri()));
-		assertThat(output).contains("It is set by URL [file:" + file + "] - 3:14.");
+		assertThat(output).contains("It is set by URL [" + file.toUri().toURL() + "] - 3:14.");
 	}
 
 	@ParameterizedTest

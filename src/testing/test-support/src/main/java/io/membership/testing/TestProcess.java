@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 
 /**
  * A program that a test has started. Its output goes to a log file. It is ended when this
@@ -19,6 +20,10 @@ import java.util.function.BooleanSupplier;
  * the test fails with the end of its log. Thread-safe.
  */
 public final class TestProcess implements AutoCloseable {
+
+	/** The developer's environment variables that would configure an application. */
+	private static final Pattern APPLICATION_SETTING = Pattern
+		.compile("(?i)(SPRING|SERVER|MANAGEMENT|LOGGING|MEMBERSHIP|GOSSIP|KUBERNETES)[_.].*|DEBUG|TRACE");
 
 	private static final Set<TestProcess> started = ConcurrentHashMap.newKeySet();
 
@@ -83,6 +88,7 @@ public final class TestProcess implements AutoCloseable {
 	}
 
 	private static TestProcess start(String name, Path log, ProcessBuilder builder) {
+		builder.environment().keySet().removeIf(APPLICATION_SETTING.asMatchPredicate());
 		// tests read the log, so the C library must not translate its error messages
 		builder.environment().put("LANGUAGE", "en");
 		try {
@@ -169,8 +175,14 @@ public final class TestProcess implements AutoCloseable {
 		}
 	}
 
-	/** An ended program whose parent has not noticed that has no command any more. */
-	private static boolean isRunning(ProcessHandle program) {
+	/**
+	 * Returns whether a process is running. Unlike {@link ProcessHandle#isAlive()}, this
+	 * is false for a zombie, which remains forever in a container without an init
+	 * process.
+	 * @param program the process
+	 * @return whether it is running
+	 */
+	public static boolean isRunning(ProcessHandle program) {
 		return program.isAlive() && program.info().command().isPresent();
 	}
 

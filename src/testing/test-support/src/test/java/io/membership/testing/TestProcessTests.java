@@ -1,8 +1,11 @@
 package io.membership.testing;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.awaitility.core.TerminalFailureException;
 import org.junit.jupiter.api.AfterEach;
@@ -26,18 +29,18 @@ class TestProcessTests {
 
 	@Test
 	void aWaitFailsImmediatelyWithTheLogOfAProgramThatHasExited() {
-		this.process = shell("echo address taken; exit 3");
+		this.process = start("exit", "3", "address taken");
 		assertThatExceptionOfType(TerminalFailureException.class)
 			.isThrownBy(() -> Eventually.await("something else").until(() -> false))
 			.havingCause()
-			.withMessageContaining("'sh'")
+			.withMessageContaining("'program'")
 			.withMessageContaining("exit code 3")
 			.withMessageContaining("address taken");
 	}
 
 	@Test
 	void aProgramThatTheTestStopsDoesNotCountAsAFailure() {
-		this.process = shell("exec sleep 1000");
+		this.process = start("wait");
 		this.process.kill();
 		assertThat(this.process.isAlive()).isFalse();
 		Eventually.await("nothing").until(() -> true);
@@ -45,40 +48,70 @@ class TestProcessTests {
 
 	@Test
 	void childProcessesEndWithTheirParent() {
-		this.process = shell("sleep 1000 & echo $!; wait");
-		Eventually.await("the child").until(() -> this.process.log().endsWith("\n"));
-		ProcessHandle child = ProcessHandle.of(Long.parseLong(this.process.log().strip())).orElseThrow();
+		this.process = start(Stream.concat(Stream.of("spawn"), JavaCommand.ofProgram(Program.class, "wait").stream())
+			.toArray(String[]::new));
+		Eventually.await("the child").until(() -> log().endsWith("\n"));
+		ProcessHandle child = ProcessHandle.of(Long.parseLong(log().strip())).orElseThrow();
 		this.process.kill();
 		assertThat(child.isAlive() && child.info().command().isPresent()).isFalse();
 	}
 
 	@Test
 	void anExpectedExitDoesNotCountAsAFailure() {
-		this.process = shell("exit 4");
+		this.process = start("exit", "4", "done");
 		assertThat(this.process.awaitEnd()).isEqualTo(4);
 		Eventually.await("nothing").until(() -> true);
 	}
 
 	@Test
 	void theLogCoversOnlyTheLastStart() {
-		shell("echo first").awaitEnd();
-		this.process = shell("echo second");
+		start("exit", "0", "first").awaitEnd();
+		this.process = start("exit", "0", "second");
 		this.process.awaitEnd();
-		assertThat(this.process.log()).isEqualTo("second\n");
+		assertThat(log()).isEqualTo("second\n");
 	}
 
 	@Test
 	void aConversationUsesTheStandardStreamsAndErrorsGoToTheLog() throws IOException {
-		this.process = TestProcess.startConversation("sh", this.folder.resolve("log"),
-				List.of("sh", "-c", "read line; echo \"heard $line\"; echo trouble >&2"));
+		this.process = TestProcess.startConversation("program", this.folder.resolve("log"),
+				JavaCommand.ofProgram(Program.class, "talk"));
 		this.process.input().append("hello\n").flush();
 		assertThat(this.process.output().readLine()).isEqualTo("heard hello");
 		this.process.awaitEnd();
-		assertThat(this.process.log()).isEqualTo("trouble\n");
+		assertThat(log()).isEqualTo("trouble\n");
 	}
 
-	private TestProcess shell(String script) {
-		return TestProcess.start("sh", this.folder.resolve("log"), List.of("sh", "-c", script));
+	private TestProcess start(String... arguments) {
+		return TestProcess.start("program", this.folder.resolve("log"),
+				JavaCommand.ofProgram(Program.class, arguments));
+	}
+
+	/** Returns the log without the JVM's note about {@code JAVA_TOOL_OPTIONS}. */
+	private String log() {
+		return this.process.log().replaceAll(".*Picked up .*\\R", "");
+	}
+
+	static final class Program {
+
+		public static void main(String[] args) throws Exception {
+			switch (args[0]) {
+				case "exit" -> {
+					System.out.print(args[2] + "\n");
+					System.exit(Integer.parseInt(args[1]));
+				}
+				case "spawn" -> {
+					Process child = new ProcessBuilder(List.of(args).subList(1, args.length)).start();
+					System.out.print(child.pid() + "\n");
+					child.waitFor();
+				}
+				case "talk" -> {
+					System.out.println("heard " + new BufferedReader(new InputStreamReader(System.in)).readLine());
+					System.err.print("trouble\n");
+				}
+				default -> Thread.sleep(1_000_000);
+			}
+		}
+
 	}
 
 }

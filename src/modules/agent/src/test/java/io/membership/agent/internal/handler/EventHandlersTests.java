@@ -30,6 +30,7 @@ import io.membership.cluster.ReceivedQuery;
 import io.membership.cluster.SerfEvent;
 import io.membership.internal.MemberDetails;
 import io.membership.testing.Json;
+import io.membership.testing.TestProcess;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,7 +85,7 @@ class EventHandlersTests {
 	void aProgramReceivesTheSameInputAsFromSerf() throws IOException {
 		Path out = this.folder.resolve("out");
 		String script = "{ echo '--- event'; env | grep '^SERF_' | grep -v '^SERF_RPC_' | LC_ALL=C sort;"
-				+ " echo stdin:; od -c; } >> " + out;
+				+ " echo stdin:; LC_ALL=C od -c; } >> " + out;
 		EventHandlers handlers = handlers(SHELL, "*=" + script);
 		Map<String, String> tags = Map.of("role", "lb", "v", "2");
 		ClusterMember self = member("ag-a", tags);
@@ -100,7 +101,8 @@ class EventHandlersTests {
 		handlers.clusterEvent(members(MemberChange.FAILED, web));
 		handlers.clusterEvent(members(MemberChange.REAPED, web));
 		handlers.clusterEvent(members(MemberChange.LEFT, self));
-		eventually().untilAsserted(() -> assertThat(Files.readString(out)).isEqualTo(serfsOwn()));
+		eventually().untilAsserted(
+				() -> assertThat(withoutPadding(Files.readString(out))).isEqualTo(withoutPadding(serfsOwn())));
 	}
 
 	@Test
@@ -213,7 +215,7 @@ class EventHandlersTests {
 			.allSatisfy((line) -> assertThat(line).startsWith("Event handler killed: [ $SERF_USER_EVENT = x ]")
 				.endsWith(": it took longer than PT1S"));
 		eventually().untilAsserted(() -> assertThat(Files.readAllLines(pids)).hasSize(2)
-			.noneMatch((pid) -> ProcessHandle.of(Long.parseLong(pid)).map(ProcessHandle::isAlive).orElse(false)));
+			.noneMatch((pid) -> ProcessHandle.of(Long.parseLong(pid)).map(TestProcess::isRunning).orElse(false)));
 	}
 
 	@Test
@@ -228,7 +230,7 @@ class EventHandlersTests {
 		handlers.close();
 		handlers.close();
 		handlers.clusterEvent(user(3, "x", bytes("")));
-		eventually().until(() -> !process.isAlive() && below.stream().noneMatch(ProcessHandle::isAlive));
+		eventually().until(() -> !process.isAlive() && below.stream().noneMatch(TestProcess::isRunning));
 		assertThat(read(pids).lines()).hasSize(1);
 		assertThat(lines(Level.WARN)).isEmpty();
 	}
@@ -429,6 +431,14 @@ class EventHandlersTests {
 
 	private static ConditionFactory eventually() {
 		return await("the programs").ignoreExceptions();
+	}
+
+	/**
+	 * GNU and BSD differ in the spaces after the offset and at the end of a line of
+	 * {@code od}.
+	 */
+	private static String withoutPadding(String text) {
+		return text.replaceAll("(?m)^(\\d{7}) *(.*?) *$", "$1 $2");
 	}
 
 	private static String serfsOwn() throws IOException {
