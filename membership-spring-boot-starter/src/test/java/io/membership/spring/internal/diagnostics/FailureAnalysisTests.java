@@ -13,6 +13,7 @@ import java.util.List;
 
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.UserDelegate;
+import io.membership.internal.FileProblem;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.autoconfigure.ClusterConfigCustomizer;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
@@ -159,7 +160,7 @@ class FailureAnalysisTests {
 		assertThatThrownBy(() -> run("--membership." + setting + "=" + folder));
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("The property " + property + " is invalid: ")
-			.contains(folder + " cannot be read: " + catchIOException(() -> Files.readAllBytes(folder)).getMessage())
+			.contains(folder + " cannot be read: " + FileProblem.of(catchIOException(() -> Files.readAllBytes(folder))))
 			.doesNotContain("cannot bind");
 	}
 
