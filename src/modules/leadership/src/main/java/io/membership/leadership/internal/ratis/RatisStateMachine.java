@@ -79,9 +79,8 @@ final class RatisStateMachine extends BaseStateMachine {
 			return;
 		}
 		File file = snapshot.getFile().getPath().toFile();
-		MD5Hash expected = snapshot.getFile().getFileDigest();
-		if (expected != null) {
-			MD5FileUtil.verifySavedMD5(file, expected);
+		if (snapshot.getFile().getFileDigest() != null) {
+			MD5FileUtil.verifySavedMD5(file, digest(file.toPath()));
 		}
 		try (DataInputStream in = new DataInputStream(Files.newInputStream(file.toPath()))) {
 			this.machine.load(in);

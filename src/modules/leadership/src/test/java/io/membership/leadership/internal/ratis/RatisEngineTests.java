@@ -5,6 +5,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
@@ -139,7 +141,7 @@ class RatisEngineTests {
 
 	@Test
 	@Tag("slow")
-	void aSnapshotReplacesTheLog() throws IOException {
+	void aSnapshotReplacesTheLogAndIsRefusedIfItIsCorrupt() throws IOException {
 		try (Voters voters = new Voters(this.directory, 1, null,
 				(properties) -> RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, 10))) {
 			voters.startAll();
@@ -159,6 +161,15 @@ class RatisEngineTests {
 				voters.leader();
 				assertThat(read(client, Consistency.CONSISTENT).sessions()).hasSize(30);
 			}
+			voters.stop(voter);
+			try (DirectoryStream<Path> files = Files.newDirectoryStream(snapshots, "snapshot.*_*")) {
+				for (Path file : files) {
+					if (!file.toString().endsWith(".md5")) {
+						Files.write(file, new byte[1], StandardOpenOption.APPEND);
+					}
+				}
+			}
+			assertThatException().isThrownBy(() -> voters.restart(voter)).withStackTraceContaining("MD5");
 		}
 	}
 
