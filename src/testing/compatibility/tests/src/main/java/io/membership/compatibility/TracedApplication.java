@@ -1,7 +1,6 @@
 package io.membership.compatibility;
 
 import java.time.Duration;
-import java.util.Map;
 
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
@@ -44,7 +43,7 @@ public class TracedApplication {
 
 	@GetMapping("/ask")
 	int ask() {
-		return this.template.query(Map.of(), "load", null, String.class, Duration.ofSeconds(10)).size();
+		return this.template.query("load").timeout(Duration.ofSeconds(10)).answers(String.class).size();
 	}
 
 	@OnQuery("load")
