@@ -46,6 +46,25 @@ class MessageRateTests extends ClusterScenario {
 		assertThat(Collections.max(delays)).isLessThan(Duration.ofSeconds(1));
 	}
 
+	/** A Serf agent that falls behind reads the newest event first. */
+	@ParameterizedTest
+	@ValueSource(ints = { 2, 3, 10 })
+	void aBurstOfSmallEventsTakesMoreThanHalfASecondToFillALamportBuffer(int members) {
+		form(members);
+		List<Duration> arrivals = new ArrayList<>();
+		node(1).onEvent((event) -> {
+			if (event instanceof SerfEvent.User) {
+				arrivals.add(this.world.now());
+			}
+		});
+		burst(node(0), 2000);
+		run(4);
+		assertThat(arrivals.size()).isEqualTo(2000);
+		for (int i = 512; i < arrivals.size(); i++) {
+			assertThat(arrivals.get(i).minus(arrivals.get(i - 512))).isGreaterThan(Duration.ofMillis(500));
+		}
+	}
+
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 5 })
 	void anExplicitBandwidthLimitsTheGossipOfASmallCluster(int members) {
