@@ -14,6 +14,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -43,7 +45,8 @@ class ChecksTests {
 
 	private final ExecutorService threads = Executors.newCachedThreadPool();
 
-	private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+	/** Like the runtime of a member, it ignores new timers after the shutdown. */
+	private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(1, new DiscardPolicy());
 
 	private final SocketCheckProbe probe = new SocketCheckProbe(this.threads, this::runAfter);
 
