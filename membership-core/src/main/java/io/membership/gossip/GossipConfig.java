@@ -83,7 +83,8 @@ public interface GossipConfig {
 	 * Bytes per second up to which gossip rounds speed up while more broadcasts are
 	 * queued than one round carries. Raise it to clear bursts sooner; all members then
 	 * receive more packets during a burst. 0 keeps the interval, as memberlist does;
-	 * {@code null} means 4 MB with up to 32 members, and 128 KB with more.
+	 * {@code null} means 128 KB or, with up to 32 members, what 800 broadcasts per second
+	 * need if that is more.
 	 */
 	@Nullable Long bandwidth();
 

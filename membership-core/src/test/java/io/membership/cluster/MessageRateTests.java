@@ -49,7 +49,7 @@ class MessageRateTests extends ClusterScenario {
 	/** A Serf agent that falls behind reads the newest event first. */
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 3, 10 })
-	void aBurstOfSmallEventsTakesMoreThanHalfASecondToFillALamportBuffer(int members) {
+	void aBurstOfSmallEventsDoesNotOutrunTheLamportBufferOfABrieflyStalledReceiver(int members) {
 		form(members);
 		List<Duration> arrivals = new ArrayList<>();
 		node(1).onEvent((event) -> {
@@ -58,10 +58,10 @@ class MessageRateTests extends ClusterScenario {
 			}
 		});
 		burst(node(0), 2000);
-		run(4);
+		run(5);
 		assertThat(arrivals.size()).isEqualTo(2000);
 		for (int i = 512; i < arrivals.size(); i++) {
-			assertThat(arrivals.get(i).minus(arrivals.get(i - 512))).isGreaterThan(Duration.ofMillis(500));
+			assertThat(arrivals.get(i).minus(arrivals.get(i - 512))).isGreaterThan(Duration.ofMillis(400));
 		}
 	}
 

@@ -24,8 +24,7 @@ import org.slf4j.LoggerFactory;
  * <p>
  * An event gets its Lamport time when it is released, and only a few released events may
  * wait for the end of their gossip. That keeps a burst within the Lamport buffers of the
- * receivers, which reject an event that is 512 times old. The releases are also spread
- * over time, because a Serf agent that has fallen behind reads the newest event first.
+ * receivers, which reject an event that is 512 times old.
  */
 public final class OutgoingEvents {
 
@@ -36,12 +35,6 @@ public final class OutgoingEvents {
 	 * room for other publishers.
 	 */
 	private static final int SHARE = 4;
-
-	/**
-	 * Shortest time in which a window of events is released. A receiver may fall behind
-	 * by three times as much.
-	 */
-	private static final long WINDOW_NANOS = Duration.ofMillis(200).toNanos();
 
 	/** How often to check whether the local listeners and gossip have caught up. */
 	private static final Duration POLL = Duration.ofMillis(2);
@@ -63,9 +56,6 @@ public final class OutgoingEvents {
 	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(1));
 
 	private final Deque<Draft> waiting = new ArrayDeque<>();
-
-	/** When the events of the latest window were sent, oldest first. */
-	private final Deque<Long> sendTimes = new ArrayDeque<>();
 
 	/** Recent events that were published before there was another member, in order. */
 	private final Deque<Unsent> unsent = new ArrayDeque<>();
@@ -166,7 +156,7 @@ public final class OutgoingEvents {
 		boolean alone = !this.members.hasOthers();
 		while (!this.waiting.isEmpty() && (this.inFlight < this.window || alone)) {
 			// an event that a full queue drops would free its place in the window
-			if (this.backlogged.getAsBoolean() || (!alone && (this.events.isBacklogged() || isTooEarly()))) {
+			if (this.backlogged.getAsBoolean() || (!alone && this.events.isBacklogged())) {
 				advanceAfter(POLL);
 				return;
 			}
@@ -179,10 +169,6 @@ public final class OutgoingEvents {
 			this.whenSent = null;
 			action.run();
 		}
-	}
-
-	private boolean isTooEarly() {
-		return this.sendTimes.size() == this.window && this.context.now() - this.sendTimes.element() < WINDOW_NANOS;
 	}
 
 	/** Called when a member has gone, which may have been the last receiver. */
@@ -212,10 +198,6 @@ public final class OutgoingEvents {
 			else {
 				this.events.send(content, result != null, this::finished);
 				this.inFlight++;
-				this.sendTimes.add(this.context.now());
-				if (this.sendTimes.size() > this.window) {
-					this.sendTimes.remove();
-				}
 			}
 			if (result != null) {
 				result.complete(null);

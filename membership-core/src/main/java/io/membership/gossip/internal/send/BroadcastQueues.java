@@ -10,6 +10,7 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.context.GossipCounters;
+import io.membership.gossip.internal.rules.Formulas;
 import io.membership.internal.runtime.MemoryBudget;
 
 /**
@@ -215,6 +216,12 @@ public final class BroadcastQueues {
 	/** Returns the size of all queued broadcasts. */
 	long bytes() {
 		return this.membership.bytes() + sum(DefaultTransmitLimitedQueue::bytes);
+	}
+
+	/** Returns the size of all transmissions of an average queued broadcast. */
+	long bytesPerBroadcast() {
+		int transmits = Formulas.retransmitLimit(this.multiplier, this.nodes.getAsInt());
+		return transmits * bytes() / Math.max(1, this.membership.size() + userSize());
 	}
 
 	private int reserve(int overhead, int free) {

@@ -30,10 +30,14 @@ public final class Gossiper {
 	/** Maximum size of a small cluster, including failed and left members. */
 	private static final int SMALL = 32;
 
-	private static final long SMALL_BANDWIDTH = 4 << 20;
+	/** Low, because every member relays every broadcast. */
+	private static final long BASE_BANDWIDTH = 128 << 10;
 
-	/** Lower, because every member relays every broadcast. */
-	private static final long LARGE_BANDWIDTH = 128 << 10;
+	/**
+	 * Broadcasts per second for which a small cluster gets bandwidth. At a much higher
+	 * rate, a brief delay would make an event too old for a Lamport buffer.
+	 */
+	private static final long SMALL_CLUSTER_RATE = 800;
 
 	private final NodeContext context;
 
@@ -130,12 +134,16 @@ public final class Gossiper {
 	private long pause() {
 		GossipConfig config = this.context.config().gossip();
 		long roundBytes = (long) this.receivers * config.udpBufferSize();
-		long bandwidth = Objects.requireNonNullElse(config.bandwidth(),
-				(this.table.clusterSize() <= SMALL) ? SMALL_BANDWIDTH : LARGE_BANDWIDTH);
+		long bandwidth = Objects.requireNonNullElseGet(config.bandwidth(), this::defaultBandwidth);
 		if (bandwidth == 0 || this.queues.bytes() <= roundBytes || !this.heard) {
 			return interval();
 		}
 		return Math.min(interval(), Math.max(MIN_PAUSE_NANOS, roundBytes * 1_000_000_000L / bandwidth));
+	}
+
+	private long defaultBandwidth() {
+		long needed = (this.table.clusterSize() <= SMALL) ? SMALL_CLUSTER_RATE * this.queues.bytesPerBroadcast() : 0;
+		return Math.max(BASE_BANDWIDTH, needed);
 	}
 
 	private long interval() {

@@ -37,7 +37,8 @@ import org.springframework.util.unit.DataSize;
  * @param bandwidth Bytes per second up to which gossip rounds speed up while more
  * broadcasts are queued than one round carries. Raise it to clear bursts sooner; all
  * members then receive more packets during a burst. 0 keeps the interval, as memberlist
- * does. Defaults to 4MB with up to 32 members, and to 128KB with more.
+ * does. Defaults to 128KB or, with up to 32 members, to what 800 broadcasts per second
+ * need if that is more.
  */
 public record GossipProperties(@Nullable Duration interval, @Nullable Integer nodes, @Nullable Duration toTheDeadTime,
 		@Nullable Integer retransmitMultiplier, @DefaultValue("1200B") DataSize udpBufferSize,
