@@ -187,6 +187,8 @@ class InboundStreamTests extends AllSockets {
 		TestNode node = new TestNode(this.factory).start();
 		try (Socket socket = node.connect()) {
 			socket.getOutputStream().write(Arrays.copyOf(TestFrames.frame(10), 9));
+			// on Windows, a reset discards the bytes that have not been read
+			await("the first bytes").until(() -> node.reading);
 			socket.setSoLinger(true, 0);
 		}
 		await("the drops").until(() -> node.drops.size() == 1);

@@ -39,6 +39,9 @@ final class TestNode implements TransportHandler, AutoCloseable {
 
 	final List<DropReason> drops = new CopyOnWriteArrayList<>();
 
+	/** Whether the first bytes of a request have been read. */
+	volatile boolean reading;
+
 	volatile Consumer<Packet> onPacket = (packet) -> {
 	};
 
@@ -128,6 +131,7 @@ final class TestNode implements TransportHandler, AutoCloseable {
 
 	@Override
 	public FrameScanner requestScanner() {
+		this.reading = true;
 		return TestFrames.scanner();
 	}
 
