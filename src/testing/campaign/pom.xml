@@ -90,4 +90,14 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
+
+	<profiles>
+		<!-- The long campaigns run for minutes, so the optimizing compiler pays off. -->
+		<profile>
+			<id>full</id>
+			<properties>
+				<test.jit>4</test.jit>
+			</properties>
+		</profile>
+	</profiles>
 </project>
