@@ -38,7 +38,7 @@ final class Differential {
 			List<String> worse = defaults.worseThan(plain);
 			if (take == 0) {
 				worse.forEach((measure) -> exceptions.put(measure, 0));
-				if (isOverloaded(Scenario.of(variant))) {
+				if (canOverflowAListener(Scenario.of(variant))) {
 					exceptions.remove(Outcome.LOSS);
 					// the percentile ranks a lost message as a late one
 					exceptions.remove(Outcome.DELAY);
@@ -57,16 +57,12 @@ final class Differential {
 
 	/**
 	 * A blocked listener loses the events that do not fit into its queue, so it loses
-	 * more if they arrive sooner. A link that passes only a few packets a second carries
-	 * fewer events if some of those packets are direct copies, which are not full.
+	 * more if they arrive sooner.
 	 */
-	private static boolean isOverloaded(Scenario scenario) {
-		boolean smallQueue = scenario.settings().queueCapacity() <= 512;
-		return scenario.episodes()
+	private static boolean canOverflowAListener(Scenario scenario) {
+		return scenario.settings().queueCapacity() <= 512 && scenario.episodes()
 			.stream()
-			.filter((episode) -> episode.load() != null)
-			.flatMap((episode) -> episode.faults().stream())
-			.anyMatch((fault) -> fault == Fault.RATE_LIMIT || (smallQueue && fault == Fault.STUCK_THREADS));
+			.anyMatch((episode) -> episode.load() != null && episode.faults().contains(Fault.STUCK_THREADS));
 	}
 
 }
