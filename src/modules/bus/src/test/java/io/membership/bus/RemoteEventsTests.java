@@ -43,6 +43,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
@@ -337,6 +338,7 @@ class RemoteEventsTests {
 		}
 
 		@EventListener
+		@Order(0)
 		void changed(PriceChanged event) {
 			this.heard.add(event.product() + "=" + event.price());
 		}
