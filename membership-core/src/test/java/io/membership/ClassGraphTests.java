@@ -1,7 +1,6 @@
 package io.membership;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,24 +15,23 @@ class ClassGraphTests {
 
 	private static final String CLIENT = "io.membership.graph.Client";
 
-	private final ClassGraph graph = new ClassGraph(
-			new ClassFileImporter().withImportOption(ImportOption.Predefined.ONLY_INCLUDE_TESTS)
-				.importPackages("io.membership.graph"));
+	private static final ClassGraph graph = new ClassGraph(
+			new ClassFileImporter().importPath("target/test-classes/io/membership/graph"));
 
 	@Test
 	void classesThatReachEachOtherFormACycle() {
-		assertThat(this.graph.circlesIn("io.membership.graph"))
+		assertThat(graph.circlesIn("io.membership.graph"))
 			.anySatisfy((circle) -> assertThat(circle).contains(PARENT, CHILD).doesNotContain(CLIENT));
 	}
 
 	@Test
 	void aReferenceFromANestedClassCountsForItsEnclosingClass() {
-		assertThat(this.graph.referrersTo(PARENT)).contains(CHILD, CLIENT).doesNotContain(PARENT);
+		assertThat(graph.referrersTo(PARENT)).contains(CHILD, CLIENT).doesNotContain(PARENT);
 	}
 
 	@Test
 	void aMisspelledNameIsRefused() {
-		assertThatIllegalArgumentException().isThrownBy(() -> this.graph.referrersTo("io.membership.graph.Nothing"));
+		assertThatIllegalArgumentException().isThrownBy(() -> graph.referrersTo("io.membership.graph.Nothing"));
 	}
 
 }

@@ -31,7 +31,8 @@ class EventBurstTests extends ClusterScenario {
 		form(members, (config) -> profile.equals("lan") ? config : config.withMemberlist(
 				(gossip) -> MemberlistConfig.local(gossip.name()).withNetwork((network) -> gossip.network())));
 		List<String> sent = burst(node(0), 2000);
-		expect(() -> this.nodes.stream().allMatch((node) -> node.userEvents().size() >= 2000), 30);
+		run(30);
+		this.nodes.forEach((node) -> assertReceived(node, sent));
 		run(60);
 		for (SimulatedMember node : this.nodes) {
 			assertReceived(node, sent);
@@ -162,7 +163,7 @@ class EventBurstTests extends ClusterScenario {
 	void concurrentBurstsFromSeveralMembersArriveCompletely() {
 		form(5);
 		List<List<String>> sent = this.nodes.stream().map((node) -> burst(node, 500)).toList();
-		expect(() -> this.nodes.stream().allMatch((node) -> node.userEvents().size() >= 2500), 60);
+		run(60);
 		for (SimulatedMember node : this.nodes) {
 			assertReceived(node, sent.stream().flatMap(List::stream).toList());
 		}
@@ -234,7 +235,8 @@ class EventBurstTests extends ClusterScenario {
 		form(2);
 		burst(node(0), 2000);
 		node(1).stop();
-		expect(() -> node(0).userEvents().size() == 2000, 5);
+		run(5);
+		assertThat(node(0).userEvents().size()).isEqualTo(2000);
 	}
 
 	@Test

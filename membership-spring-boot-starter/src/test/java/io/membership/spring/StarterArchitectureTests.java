@@ -6,8 +6,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import io.membership.testing.MainClasses;
 import org.junit.jupiter.api.Test;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -18,9 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The shape of the starter as rules. */
 class StarterArchitectureTests {
 
-	private static final JavaClasses classes = new ClassFileImporter()
-		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-		.importPackages("io.membership.spring");
+	private static final JavaClasses classes = MainClasses.in("io.membership.spring");
 
 	@Test
 	void onlyTheAutoConfigurationDependsOnTheOtherPackages() {

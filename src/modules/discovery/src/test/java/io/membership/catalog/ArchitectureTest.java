@@ -1,10 +1,9 @@
 package io.membership.catalog;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import io.membership.catalog.internal.local.SocketCheckProbe;
 import io.membership.testing.Determinism;
+import io.membership.testing.MainClasses;
 import org.junit.jupiter.api.Test;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
@@ -14,9 +13,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 class ArchitectureTest {
 
-	private static final JavaClasses classes = new ClassFileImporter()
-		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-		.importPackages("io.membership.catalog", "io.membership.discovery");
+	private static final JavaClasses classes = MainClasses.in("io.membership");
 
 	@Test
 	void theCatalogIsDeterministicExceptForHealthCheckSockets() {

@@ -1,8 +1,7 @@
 package io.membership.leadership;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import io.membership.testing.MainClasses;
 import org.junit.jupiter.api.Test;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -13,9 +12,7 @@ class ArchitectureTest {
 
 	private static final String ROOT = "io.membership.leadership.internal.";
 
-	private static final JavaClasses MAIN = new ClassFileImporter()
-		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-		.importPackages("io.membership.leadership");
+	private static final JavaClasses MAIN = MainClasses.in("io.membership.leadership");
 
 	@Test
 	void onlyTheAdapterDependsOnTheEngine() {

@@ -26,6 +26,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaModifier.FINAL;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -40,14 +41,13 @@ class ModuleArchitectureTests {
 	private static final List<String> PACKAGES = List.of("io.membership.spring", "io.membership.agent",
 			"io.membership.bus", "io.membership.console", "io.membership.discovery");
 
-	private static final JavaClasses classes = new ClassFileImporter()
-		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-		.importPackages(PACKAGES);
-
 	private static final JavaClasses withCore = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
 		.withImportOption((location) -> !location.contains("test-support") && !location.contains("starter-test"))
 		.importPackages("io.membership");
+
+	private static final JavaClasses classes = withCore
+		.that(resideInAnyPackage(PACKAGES.stream().map((name) -> name + "..").toArray(String[]::new)));
 
 	@Test
 	void noModuleUsesThePartsOfTheProtocolLayers() {

@@ -12,13 +12,10 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.resolvers.SelectedClassResolverFromClasspath;
 
 /**
  * The API of a module: its public types, but for those that are marked as internal.
@@ -34,12 +31,7 @@ public final class PublicApi {
 
 	private PublicApi(String root) {
 		this.root = root;
-		this.classes = ArchConfiguration.withThreadLocalScope((configuration) -> {
-			// Importing the referenced types of the JDK and Spring would take seconds.
-			configuration.setClassResolver(SelectedClassResolverFromClasspath.class);
-			configuration.setClassResolverArguments("io.membership");
-			return new ClassFileImporter().importPath(Path.of("target/classes", root.replace('.', '/')));
-		});
+		this.classes = MainClasses.in(root);
 	}
 
 	/**
