@@ -14,6 +14,7 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,8 @@ class MessageRateTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@CsvSource({ "2, false", "3, false", "10, false", "2, true", "10, true" })
+	@Tag("slow")
+	@Tag("ci")
 	void threeHundredLargeEventsASecondEachArriveWithinASecond(int members, boolean wan) {
 		GossipConfig profile = (wan ? MemberlistConfig.wan("any") : MemberlistConfig.lan("any")).gossip();
 		form(members, (config) -> config, (config) -> config.withGossip((gossip) -> profile)

@@ -45,6 +45,8 @@ class UserEventTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("slow")
+	@Tag("ci")
 	void theBroadcastQueueCountsThrottledEventsUntilTheyAreSent() {
 		form(3);
 		run(10);

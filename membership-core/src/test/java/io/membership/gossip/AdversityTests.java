@@ -15,6 +15,7 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -117,6 +118,8 @@ class AdversityTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 500, 900, 1200 })
+	@Tag("slow")
+	@Tag("ci")
 	void losingLargePacketsEvictsNoMember(int largest) {
 		List<SimulatedMember> members = this.cluster.form(10);
 		this.network.inbound(members.get(3).address(), LinkConditions.GOOD.withMaxDatagramBytes(largest));

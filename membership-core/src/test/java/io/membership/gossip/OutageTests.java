@@ -32,6 +32,8 @@ class OutageTests {
 
 	@ParameterizedTest
 	@CsvSource({ "3, 22", "5, 22", "10, 22", "30, 4" })
+	@Tag("slow")
+	@Tag("ci")
 	void aPartitionOfAnyLengthFailsNoMemberOnTheObserversSide(int size, int runs) {
 		for (int run = 0; run < runs; run++) {
 			Duration length = Duration.ofMillis(4000 + 21_000L * run / runs);
@@ -42,6 +44,8 @@ class OutageTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 10, 30 })
+	@Tag("slow")
+	@Tag("ci")
 	void aLostZoneIsKnownAtMostTwoSecondsLaterThanALostHost(int size) {
 		double host = median(size, (outages) -> outages.vanish(1));
 		assertThat(median(size, (outages) -> outages.vanish(size / 3))).isLessThanOrEqualTo(host + 2);

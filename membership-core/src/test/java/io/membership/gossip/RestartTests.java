@@ -15,6 +15,7 @@ import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -102,6 +103,8 @@ class RestartTests {
 
 	/** memberlist issue 312. */
 	@RepeatedTest(5)
+	@Tag("slow")
+	@Tag("ci")
 	void stateExchangesDoNotReviveADepartedMember(RepetitionInfo repetition) {
 		this.cluster = Memberlists.cluster(40 + repetition.getCurrentRepetition(),
 				(config) -> config.withPushPull((pushPull) -> pushPull.withInterval(Duration.ofSeconds(2))));

@@ -33,6 +33,8 @@ class CallVolumeTests {
 	private Calls calls;
 
 	@Test
+	@Tag("slow")
+	@Tag("ci")
 	void callsGetTheirOwnAnswerAndRunOnceWithLittleMemory() {
 		play(48_000, 4 << 20);
 	}

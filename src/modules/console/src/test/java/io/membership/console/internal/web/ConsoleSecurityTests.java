@@ -14,6 +14,7 @@ import java.util.Set;
 import io.membership.testing.DocumentExamples;
 import jakarta.servlet.http.HttpServlet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Attacks an application that has the filter chain of the security guide, compiled from
  * that page.
  */
+@Tag("slow")
+@Tag("ci")
 class ConsoleSecurityTests {
 
 	private static final HttpClient HTTP = HttpClient.newHttpClient();
