@@ -54,10 +54,16 @@ final class DeafPort implements AutoCloseable {
 	private void accept() throws IOException {
 		while (true) {
 			Socket from = this.server.accept();
-			Socket to = new Socket(this.target.getAddress(), this.target.getPort());
+			start(() -> forward(from));
+		}
+	}
+
+	/** A voter that does not listen yet fails only this connection. */
+	private void forward(Socket from) throws IOException, InterruptedException {
+		try (from; Socket to = new Socket(this.target.getAddress(), this.target.getPort())) {
 			this.sockets.addAll(List.of(from, to));
-			start(() -> copy(from, to, true));
 			start(() -> copy(to, from, false));
+			copy(from, to, true);
 		}
 	}
 
