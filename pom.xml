@@ -322,6 +322,7 @@
 							<configurationParameters>
 								junit.jupiter.execution.timeout.default = ${test.timeout}
 								junit.jupiter.execution.timeout.mode = disabled_on_debug
+								junit.jupiter.tempdir.cleanup.mode.default = on_success
 								junit.jupiter.extensions.autodetection.enabled = true
 								junit.jupiter.extensions.autodetection.include = io.membership.testing.*
 							</configurationParameters>
