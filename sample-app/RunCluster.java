@@ -307,12 +307,21 @@ public final class RunCluster {
 		}
 		for (int port = first; port < first + MEMBERS; port++) {
 			if (isInUse(port)) {
-				String setting = variable + "=" + (defaultPort + 10000);
 				throw new IllegalStateException("Port " + port + " is in use. Choose other ports: "
-						+ (WINDOWS ? "$env:" + setting + ";" : setting) + " java sample-app/RunCluster.java");
+						+ suggest("HTTP_PORT", 18081) + suggest("GOSSIP_PORT", 17946) + "java sample-app/RunCluster.java");
 			}
 		}
 		return first;
+	}
+
+	/** Returns a shell assignment of the next free range of ports to the variable. */
+	private static String suggest(String variable, int first) {
+		for (int port = first; port < first + MEMBERS; port++) {
+			if (isInUse(port)) {
+				return suggest(variable, port + 1);
+			}
+		}
+		return WINDOWS ? "$env:" + variable + "=" + first + "; " : variable + "=" + first + " ";
 	}
 
 	private static boolean isInUse(int port) {
