@@ -308,7 +308,8 @@ public final class RunCluster {
 		for (int port = first; port < first + MEMBERS; port++) {
 			if (isInUse(port)) {
 				throw new IllegalStateException("Port " + port + " is in use. Choose other ports: "
-						+ suggest("HTTP_PORT", 18081) + suggest("GOSSIP_PORT", 17946) + "java sample-app/RunCluster.java");
+						+ suggest("HTTP_PORT", 18081) + suggest("GOSSIP_PORT", 17946)
+						+ "java sample-app/RunCluster.java");
 			}
 		}
 		return first;

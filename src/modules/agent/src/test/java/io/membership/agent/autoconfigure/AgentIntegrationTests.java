@@ -120,7 +120,8 @@ class AgentIntegrationTests {
 			.map((argument) -> '"' + argument + '"')
 			.collect(Collectors.joining(" "));
 		ConfigurableApplicationContext application = start("running",
-				"membership.event-handlers[0]=user:deploy,user:undeploy=" + script);
+				"membership.event-handlers[0]=user:deploy,user:undeploy=" + script,
+				"membership.event-handler.environment=LC_ALL,LC_CTYPE");
 		application.getBean(ClusterTemplate.class).publish("deploy", "v2").join();
 		await("the program to run")
 			.untilAsserted(() -> assertThat(out).hasContent("deploy v2\n" + System.getenv("PATH")));

@@ -82,7 +82,6 @@ final class ProgramRun {
 			}
 		}
 		catch (IOException ex) {
-			// as after a kill: its pipes are closed
 			logger.debug("Reading the output of an event handler failed", ex);
 			kill();
 		}
@@ -99,7 +98,9 @@ final class ProgramRun {
 		// Collected before the parent dies, as orphans are no longer its descendants.
 		try (Stream<ProcessHandle> descendants = this.process.descendants()) {
 			List<ProcessHandle> below = descendants.toList();
-			this.process.destroyForcibly();
+			// Process.destroyForcibly() also closes the input, which blocks while it is
+			// being written and a descendant holds the pipe.
+			this.process.toHandle().destroyForcibly();
 			below.forEach(ProcessHandle::destroyForcibly);
 		}
 	}

@@ -2,7 +2,6 @@ package io.membership.agent.internal.handler;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import ch.qos.logback.classic.Level;
@@ -29,17 +29,16 @@ import io.membership.ProtocolVersions;
 import io.membership.cluster.ReceivedQuery;
 import io.membership.cluster.SerfEvent;
 import io.membership.internal.MemberDetails;
+import io.membership.testing.JavaCommand;
 import io.membership.testing.Json;
 import io.membership.testing.TestProcess;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 import static io.membership.testing.Eventually.await;
@@ -47,11 +46,16 @@ import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs real programs for events that were not sent by a member. */
-@EnabledOnOs({ OS.LINUX, OS.MAC })
 class EventHandlersTests {
 
-	private static final EventHandlerSettings SHELL = new EventHandlerSettings(true, Duration.ofMinutes(5), 4, 512,
-			List.of());
+	/** A JVM needs the locale to read a path that is not ASCII. */
+	private static final List<String> LOCALE = List.of("LC_ALL", "LC_CTYPE");
+
+	private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+	private static final EventHandlerSettings DIRECT = new EventHandlerSettings(false, TIMEOUT, 4, 512, LOCALE);
+
+	private static final EventHandlerSettings SHELL = new EventHandlerSettings(true, TIMEOUT, 4, 512, LOCALE);
 
 	private final Logger logger = (Logger) LoggerFactory.getLogger("io.membership.agent.internal.handler");
 
@@ -61,11 +65,11 @@ class EventHandlersTests {
 
 	private volatile Map<String, String> selfTags = Map.of();
 
-	@TempDir
-	private Path folder;
+	private Path out;
 
 	@BeforeEach
-	void record() {
+	void record(@TempDir Path folder) {
+		this.out = folder.resolve("out");
 		this.log.list = Collections.synchronizedList(new ArrayList<>());
 		this.log.start();
 		this.logger.addAppender(this.log);
@@ -83,10 +87,8 @@ class EventHandlersTests {
 
 	@Test
 	void aProgramReceivesTheSameInputAsFromSerf() throws IOException {
-		Path out = this.folder.resolve("out");
-		String script = "{ echo '--- event'; env | grep '^SERF_' | grep -v '^SERF_RPC_' | LC_ALL=C sort;"
-				+ " echo stdin:; LC_ALL=C od -c; } >> " + out;
-		EventHandlers handlers = handlers(SHELL, "*=" + script);
+		EventHandlers handlers = handlers(DIRECT,
+				"*=" + program("record '--- event' record-variables SERF_ record stdin: dump-input"));
 		Map<String, String> tags = Map.of("role", "lb", "v", "2");
 		ClusterMember self = member("ag-a", tags);
 		ClusterMember web = member("ag-c", Map.of("role", "web"));
@@ -101,63 +103,64 @@ class EventHandlersTests {
 		handlers.clusterEvent(members(MemberChange.FAILED, web));
 		handlers.clusterEvent(members(MemberChange.REAPED, web));
 		handlers.clusterEvent(members(MemberChange.LEFT, self));
-		eventually().untilAsserted(
-				() -> assertThat(withoutPadding(Files.readString(out))).isEqualTo(withoutPadding(serfsOwn())));
+		expect(serfsOwn());
 	}
 
 	@Test
 	void queriesProvideTheirNameTimeAndPayload() {
-		Path out = this.folder.resolve("out");
-		EventHandlers handlers = handlers(SHELL, "query:load=env | grep '^SERF_Q' | sort > " + out + "; cat >> " + out);
+		EventHandlers handlers = handlers(DIRECT, "query:load=" + program("record-variables SERF_Q record-input"));
 		handlers.clusterEvent(new SerfEvent.Query(new Question("load", bytes("how\n"))));
-		expect(out, "SERF_QUERY_LTIME=7\nSERF_QUERY_NAME=load\nhow\n");
+		expect("SERF_QUERY_LTIME=7\nSERF_QUERY_NAME=load\nhow\n");
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void nothingFromTheNetworkIsEverRun(boolean shell) throws IOException {
-		Path canary = this.folder.resolve("canary");
-		// renamed when complete: the test counts these files
-		Path script = script("env > " + this.folder + "/env.$$; cat > " + this.folder + "/new.$$; mv " + this.folder
-				+ "/new.$$ " + this.folder + "/in.$$; : \"$SERF_USER_EVENT\"");
-		EventHandlers handlers = handlers(new EventHandlerSettings(shell, Duration.ofMinutes(5), 4, 512, List.of()),
-				script.toString());
+	@Test
+	void nothingFromTheNetworkIsEverRun() throws IOException {
+		assertThatHostileTextIsOnlyData(
+				handlers(DIRECT, "*=" + program("record-variables '' record stdin: record-input record end.")));
+	}
+
+	@Test
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the shell property requires /bin/sh")
+	void aShellInterpretsTheScriptButNothingFromTheNetwork() throws IOException {
+		assertThatHostileTextIsOnlyData(handlers(SHELL,
+				"*={ env; echo stdin:; cat; : \"$SERF_USER_EVENT\"; echo end.; } >> " + quoted(this.out.toString())));
+	}
+
+	private void assertThatHostileTextIsOnlyData(EventHandlers handlers) throws IOException {
+		Path canary = this.out.resolveSibling("canary");
 		List<String> bad = List.of("$(touch " + canary + ")", "`touch " + canary + "`", "; touch " + canary,
-				"\ntouch " + canary, "() { :;}; touch " + canary, "a\u0000b", "\u001b[2J", "x\nLD_PRELOAD=/tmp/x");
+				"\ntouch " + canary, "() { :;}; touch " + canary, "& echo > " + canary, "a\u0000b", "\u001b[2J",
+				"x\nLD_PRELOAD=/tmp/x");
 		this.selfTags = Map.of("ld_preload", "/x", "path", "/x", "a b=c", "\n", "bash_env",
 				"() { :;}; touch " + canary);
 		for (String text : bad) {
 			handlers.clusterEvent(user(1, text, bytes(text)));
 			handlers.clusterEvent(joined(member(text, Map.of("role", text, text, text))));
 		}
-		eventually().until(() -> files("in.").size() == 2 * bad.size());
+		eventually().until(() -> Collections.frequency(recorded(), "end.") == 2 * bad.size());
 		assertThat(canary).doesNotExist();
-		for (Path each : files("env.")) {
-			assertThat(Files.readString(each)).contains("SERF_TAG_LD_PRELOAD=/x")
-				.contains("SERF_TAG_A_B_C=\\n")
-				.contains("SERF_TAG_BASH_ENV=\\() {")
-				.doesNotContainPattern("(?m)^(LD_PRELOAD|BASH_ENV|PATH=/x$)")
-				.doesNotContain("\u001b");
-		}
-		assertThat(files("in.").stream().filter((each) -> read(each).contains("127.0.0.1"))).hasSize(bad.size())
-			.allSatisfy((each) -> assertThat(Files.readAllLines(each)).hasSize(1)
-				.first()
-				.asString()
-				.matches("[^\t]+\t127.0.0.1\t[^\t]+\t[^\t]+"));
+		assertThat(Files.readString(this.out).split("end\\.\n")).hasSize(2 * bad.size())
+			.allSatisfy((run) -> assertThat(run.split("stdin:\n")[0])
+				.contains("SERF_TAG_LD_PRELOAD=/x", "SERF_TAG_A_B_C=\\n", "SERF_TAG_BASH_ENV=\\() {")
+				.doesNotContainPattern("(?mi)^(LD_PRELOAD|BASH_ENV|PATH=/x$)")
+				.doesNotContain("\u001b"))
+			.filteredOn((run) -> run.contains("SERF_EVENT=member-join"))
+			.hasSize(bad.size())
+			.allSatisfy(
+					(run) -> assertThat(run.split("stdin:\n")[1]).matches("[^\t\n]+\t127.0.0.1\t[^\t\n]+\t[^\t\n]+\n"));
 	}
 
 	@Test
-	void withoutAShellAScriptIsAProgramAndItsArguments() throws IOException {
-		Path out = this.folder.resolve("out");
-		Path script = script("printf '%s\\n' \"$@\" > " + out + ".new; mv " + out + ".new " + out);
-		EventHandlers handlers = handlers(EventHandlerSettings.DEFAULT, "user=" + script + " 'a  b' $HOME ; * \"\"");
-		handlers.clusterEvent(user(1, "x", bytes("")));
-		expect(out, "a  b\n$HOME\n;\n*\n\n");
+	void withoutAShellAScriptIsAProgramAndItsArguments() {
+		EventHandlers handlers = handlers(DIRECT,
+				"user=" + program("record 'a  b' record $HOME record %PATH% record ; record \"\" record ~"));
+		publish(handlers, "x");
+		expect("a  b\n$HOME\n%PATH%\n;\n\n~\n");
 	}
 
 	@Test
 	void theOutputOfAProgramAnswersAQueryAndItsErrorsGoToTheLog() {
-		EventHandlers handlers = handlers(SHELL, "query=cat; echo \"bad $(printf '\\033')[31m\" >&2");
+		EventHandlers handlers = handlers(DIRECT, "query=" + program("print-input print-error 'bad \u001b[31m'"));
 		Question question = new Question("load", bytes("0.5"));
 		handlers.clusterEvent(new SerfEvent.Query(question));
 		assertThat(question.answer()).isEqualTo("0.5\n");
@@ -167,8 +170,9 @@ class EventHandlersTests {
 
 	@Test
 	void aProgramThatFailsOrWritesNothingDoesNotAnswer() {
-		EventHandlers handlers = handlers(SHELL, "query:fails=echo out; echo why >&2; exit 3", "query:silent=true",
-				"query=echo second");
+		String failing = program("print out print-error why exit 3");
+		EventHandlers handlers = handlers(DIRECT, "query:fails=" + failing, "query:silent=" + program("exit 0"),
+				"query=" + program("print second"));
 		Question fails = new Question("fails", bytes(""));
 		Question silent = new Question("silent", bytes(""));
 		handlers.clusterEvent(new SerfEvent.Query(fails));
@@ -176,95 +180,85 @@ class EventHandlersTests {
 		assertThat(fails.answer()).isEqualTo("second\n");
 		assertThat(silent.answer()).isEqualTo("second\n");
 		eventually().untilAsserted(() -> assertThat(lines(Level.WARN))
-			.containsExactly("Event handler failed: echo out; echo why >&2; exit 3: exit code 3: why"));
+			.containsExactly("Event handler failed: " + failing + ": exit code 3: why"));
 	}
 
 	@Test
 	void anAnswerThatIsTooLargeIsLoggedAndNotSent() {
-		EventHandlers handlers = handlers(SHELL, "query:long=head -c 1100 /dev/zero",
-				"query:endless=head -c 100000 /dev/zero", "query:after=echo x");
-		Question tooLong = new Question("long", bytes(""));
-		Question endless = new Question("endless", bytes(""));
+		String echo = program("print-input");
+		EventHandlers handlers = handlers(DIRECT, "query=" + echo);
+		Question tooLong = new Question("long", bytes("\n".repeat(1100)));
+		Question endless = new Question("endless", bytes("\n".repeat(100_000)));
 		handlers.clusterEvent(new SerfEvent.Query(tooLong));
 		handlers.clusterEvent(new SerfEvent.Query(endless));
 		String start = "The output of an event handler could not be sent as an answer: ";
 		eventually().untilAsserted(() -> assertThat(lines(Level.WARN)).containsExactlyInAnyOrder(
-				start + "1100 bytes are too many (query long, handler head -c 1100 /dev/zero)",
-				start + "its output has 100000 bytes (query endless, handler head -c 100000 /dev/zero)"));
+				start + "1100 bytes are too many (query long, handler " + echo + ")",
+				start + "its output has 100000 bytes (query endless, handler " + echo + ")"));
 		assertThat(tooLong.given).isNotDone();
 		assertThat(endless.given).isNotDone();
 	}
 
 	@Test
 	void aProgramThatTakesTooLongIsKilledWithItsChildProcesses() throws IOException {
-		Path pids = this.folder.resolve("pids");
-		Path after = this.folder.resolve("after");
-		EventHandlers handlers = handlers(new EventHandlerSettings(true, Duration.ofSeconds(1), 4, 512, List.of()),
-				"user=[ $SERF_USER_EVENT = x ] || { echo > " + after + "; exit; }; sh -c 'sh -c \"echo \\$\\$ >> "
-						+ pids + "; sleep 600; :\"; :' & echo $$ >> " + pids + "; sleep 600; :");
-		do {
-			// a loaded machine may take longer than the limit to start both
-			Files.deleteIfExists(pids);
-			Files.deleteIfExists(after);
-			handlers.clusterEvent(user(1, "x", bytes("")));
-			handlers.clusterEvent(user(2, "after", bytes("")));
-			eventually().until(() -> Files.exists(after));
+		Duration timeout = Duration.ofSeconds(1);
+		// a loaded machine may need longer to start the three processes
+		while (!startsDescendantsWithin(timeout)) {
+			timeout = timeout.multipliedBy(2);
 		}
-		while (!Files.exists(pids) || Files.readAllLines(pids).size() < 2);
-		assertThat(lines(Level.WARN)).isNotEmpty()
-			.allSatisfy((line) -> assertThat(line).startsWith("Event handler killed: [ $SERF_USER_EVENT = x ]")
-				.endsWith(": it took longer than PT1S"));
-		eventually().untilAsserted(() -> assertThat(Files.readAllLines(pids)).hasSize(2)
-			.noneMatch((pid) -> ProcessHandle.of(Long.parseLong(pid)).map(TestProcess::isRunning).orElse(false)));
+		List<String> pids = recorded().subList(0, 3);
+		eventually().until(() -> pids.stream().noneMatch(EventHandlersTests::isRunning));
+		String script = program("record-pid spawn 2 hang");
+		eventually()
+			.until(() -> lines(Level.DEBUG).contains("Running the event handler " + script + " for user:after"));
+		assertThat(lines(Level.WARN)).contains("Event handler killed: " + script + ": it took longer than " + timeout);
+	}
+
+	private boolean startsDescendantsWithin(Duration timeout) {
+		this.open.forEach(EventHandlers::close);
+		this.out = this.out.resolveSibling("pids-" + timeout);
+		long deadline = System.nanoTime() + timeout.toNanos();
+		publish(handlers(new EventHandlerSettings(false, timeout, 4, 512, LOCALE),
+				"user=" + program("record-pid spawn 2 hang")), "x", "after");
+		eventually().until(() -> System.nanoTime() - deadline >= 0 || recorded().size() >= 3);
+		return System.nanoTime() - deadline < 0;
 	}
 
 	@Test
-	void closingStopsRunningProgramsAndDiscardsQueuedEvents() {
-		Path pids = this.folder.resolve("pids");
-		EventHandlers handlers = handlers(SHELL, "user=echo $$ >> " + pids + "; sleep 600; :");
-		handlers.clusterEvent(user(1, "x", bytes("")));
-		handlers.clusterEvent(user(2, "x", bytes("")));
-		eventually().until(() -> Files.exists(pids) && Files.size(pids) > 0);
-		ProcessHandle process = ProcessHandle.of(Long.parseLong(read(pids).trim())).orElseThrow();
-		List<ProcessHandle> below = process.descendants().toList();
+	void closingStopsRunningProgramsAndDiscardsQueuedEvents() throws IOException {
+		EventHandlers handlers = handlers(DIRECT, "user=" + program("record-pid spawn 1 hang"));
+		publish(handlers, "running", "queued");
+		eventually().until(() -> recorded().size() == 2);
+		assertThat(recorded()).allMatch(EventHandlersTests::isRunning);
 		handlers.close();
 		handlers.close();
-		handlers.clusterEvent(user(3, "x", bytes("")));
-		eventually().until(() -> !process.isAlive() && below.stream().noneMatch(TestProcess::isRunning));
-		assertThat(read(pids).lines()).hasSize(1);
+		publish(handlers, "late");
+		eventually().until(() -> recorded().stream().noneMatch(EventHandlersTests::isRunning));
+		assertThat(lines(Level.DEBUG)).filteredOn((line) -> line.startsWith("Running")).hasSize(1);
 		assertThat(lines(Level.WARN)).isEmpty();
 	}
 
 	@Test
 	void theEventsOfOneHandlerAreHandledOneAtATimeInOrder() {
-		Path out = this.folder.resolve("out");
-		EventHandlers handlers = handlers(SHELL,
-				"user=echo start $SERF_USER_LTIME >> " + out + "; echo end $SERF_USER_LTIME >> " + out);
-		StringBuilder expected = new StringBuilder();
-		for (int i = 1; i <= 30; i++) {
-			handlers.clusterEvent(user(i, "x", bytes("")));
-			expected.append("start ").append(i).append("\nend ").append(i).append('\n');
-		}
-		expect(out, expected.toString());
+		publish(handlers(DIRECT, "user=" + program("record-event start sleep 50 record-event end")), "a", "b", "c",
+				"d");
+		expect("start a\nend a\nstart b\nend b\nstart c\nend c\nstart d\nend d\n");
 	}
 
 	@Test
-	void theHandlersOfOneEventRunInOrder() {
-		Path out = this.folder.resolve("out");
-		EventHandlers handlers = handlers(SHELL, "user=sleep 0.1; echo first $SERF_USER_LTIME >> " + out,
-				"*=echo second $SERF_USER_LTIME >> " + out, "user:x=echo third $SERF_USER_LTIME >> " + out);
-		for (int i = 1; i <= 5; i++) {
-			handlers.clusterEvent(user(i, "x", bytes("")));
-		}
-		eventually().until(() -> Files.exists(out) && read(out).lines().count() == 15);
-		for (int i = 1; i <= 5; i++) {
-			assertThat(read(out).lines()).containsSubsequence("first " + i, "second " + i, "third " + i);
-		}
+	void theHandlersOfOneEventRunInOrder() throws IOException {
+		EventHandlers handlers = handlers(DIRECT, "user=" + program("sleep 200 record-event first"),
+				"*=" + program("record-event second"), "user:a,user:b=" + program("record-event third"));
+		publish(handlers, "a", "b");
+		eventually().until(() -> recorded().size() == 6);
+		assertThat(recorded()).containsSubsequence("first a", "second a", "third a")
+			.containsSubsequence("first b", "second b", "third b");
 	}
 
 	@Test
 	void theFirstOfSeveralHandlersAnswersAQuery() {
-		EventHandlers handlers = handlers(SHELL, "query=sleep 0.2; echo first", "query=echo second");
+		EventHandlers handlers = handlers(DIRECT, "query=" + program("sleep 200 print first"),
+				"query=" + program("print second"));
 		Question question = new Question("load", bytes(""));
 		handlers.clusterEvent(new SerfEvent.Query(question));
 		assertThat(question.answer()).isEqualTo("first\n");
@@ -272,23 +266,20 @@ class EventHandlersTests {
 
 	@Test
 	void aSlowHandlerDelaysOnlyTheEventsThatItShares() {
-		Path out = this.folder.resolve("out");
-		EventHandlers handlers = handlers(SHELL, "user:slow=sleep 600; :",
-				"user:one,user:two=echo $SERF_USER_EVENT >> " + out);
-		handlers.clusterEvent(user(1, "slow", bytes("")));
-		handlers.clusterEvent(user(2, "one", bytes("")));
-		handlers.clusterEvent(user(3, "two", bytes("")));
-		expect(out, "one\ntwo\n");
+		EventHandlers handlers = handlers(DIRECT, "user:slow=" + program("hang"),
+				"user:one,user:two=" + program("record-event got"));
+		publish(handlers, "slow", "one", "two");
+		expect("got one\ngot two\n");
 	}
 
 	@Test
 	void theOutputOfAProgramIsLoggedUpToALimit() {
-		EventHandlers handlers = handlers(SHELL, "user:hello=echo hello; printf '\\033[31mred\\n'",
-				"user:much=seq 1 1000");
-		handlers.clusterEvent(user(1, "hello", bytes("")));
+		EventHandlers handlers = handlers(DIRECT, "user=" + program("print-input"));
+		handlers.clusterEvent(user(1, "hello", bytes("hello\n\u001b[31mred")));
 		eventually().untilAsserted(() -> assertThat(String.join("\n", lines(Level.DEBUG)))
 			.contains("Event handler wrote: hello (", "Event handler wrote: \\u001b[31mred ("));
-		handlers.clusterEvent(user(2, "much", bytes("")));
+		String numbers = IntStream.rangeClosed(1, 1000).mapToObj((i) -> i + "\n").collect(Collectors.joining());
+		handlers.clusterEvent(user(2, "much", bytes(numbers)));
 		eventually().untilAsserted(() -> assertThat(String.join("\n", lines(Level.DEBUG)))
 			.contains("Event handler wrote: 1000 (", "Event handler wrote 900 lines before these"));
 		assertThat(lines(Level.DEBUG)).noneMatch((line) -> line.startsWith("Event handler wrote: 900 "));
@@ -304,97 +295,86 @@ class EventHandlersTests {
 	}
 
 	@Test
-	void aRunningProgramSeesOnlyTheSelectedVariables() {
-		Path out = this.folder.resolve("out");
-		EventHandlers handlers = handlers(EventHandlerSettings.DEFAULT,
-				"user=/bin/sh -c 'env > " + out + ".part; mv " + out + ".part " + out + "'");
-		handlers.clusterEvent(user(1, "x", bytes("")));
-		eventually().until(() -> Files.exists(out));
-		// the shell itself sets PWD, OLDPWD, SHLVL and _
-		assertThat(read(out).lines())
-			.allMatch((line) -> line.matches("(PATH|HOME|LANG|SERF_\\w+|PWD|OLDPWD|SHLVL|_)=.*"));
+	void aRunningProgramSeesOnlyTheSelectedVariables() throws Exception {
+		// Windows and macOS give some variables to every process
+		Path builtIn = Files.createFile(this.out.resolveSibling("built-in"));
+		ProcessBuilder bare = new ProcessBuilder(
+				JavaCommand.ofProgram(HandlerProgram.class, builtIn.toString(), "record-variables", ""));
+		bare.environment().keySet().retainAll(LOCALE);
+		assertThat(bare.start().waitFor()).isZero();
+		List<String> hidden = new ArrayList<>(System.getenv().keySet());
+		hidden.removeAll(variableNames(builtIn));
+		hidden.removeIf((name) -> name.matches("PATH|Path|HOME|LANG|SERF_\\w+"));
+		publish(handlers(DIRECT, "user=" + program("record-variables '' record end")), "x");
+		eventually().until(() -> recorded().contains("end"));
+		assertThat(hidden).isNotEmpty();
+		assertThat(variableNames(this.out)).containsAnyOf("PATH", "Path").doesNotContainAnyElementsOf(hidden);
 	}
 
 	@Test
 	void noMoreProgramsRunAtATimeThanAllowed() throws IOException {
-		Path script = script("mkdir " + this.folder + "/running.$1; ls -d " + this.folder + "/running.* | wc -l >> "
-				+ this.folder + "/counts; rmdir " + this.folder + "/running.$1; echo >> " + this.folder + "/done");
-		String[] specs = IntStream.range(0, 12)
-			.mapToObj((i) -> "user:e" + i + "=" + script + " " + i)
-			.toArray(String[]::new);
-		EventHandlers handlers = handlers(new EventHandlerSettings(false, Duration.ofMinutes(5), 2, 512, List.of()),
-				specs);
-		for (int i = 0; i < specs.length; i++) {
-			handlers.clusterEvent(user(i, "e" + i, bytes("")));
+		String script = program("record start await-file go sleep 100 record end");
+		EventHandlers handlers = handlers(new EventHandlerSettings(false, TIMEOUT, 2, 512, LOCALE), "user:a=" + script,
+				"user:b=" + script, "user:c=" + script, "user:d=" + script);
+		publish(handlers, "a", "b", "c", "d");
+		eventually().until(() -> recorded().size() >= 2);
+		Files.createFile(this.out.resolveSibling("go"));
+		eventually().until(() -> recorded().size() == 8);
+		int running = 0;
+		for (String line : recorded()) {
+			running += line.equals("start") ? 1 : -1;
+			assertThat(running).isBetween(0, 2);
 		}
-		Path done = this.folder.resolve("done");
-		eventually().until(() -> Files.exists(done) && Files.readAllLines(done).size() == specs.length);
-		assertThat(Files.readAllLines(this.folder.resolve("counts"))).extracting(String::trim)
-			.allMatch((count) -> count.equals("1") || count.equals("2"));
 	}
 
 	@Test
-	void eventsBeyondTheQueueLimitAreDroppedWithOneLogMessage() {
-		Path go = this.folder.resolve("go");
-		Path out = this.folder.resolve("out");
-		EventHandlers handlers = handlers(new EventHandlerSettings(true, Duration.ofMinutes(5), 4, 2, List.of()),
-				"user=echo $SERF_USER_LTIME >> " + out + "; while [ ! -e " + go + " ]; do sleep 0.02; done");
-		handlers.clusterEvent(user(1, "x", bytes("")));
-		expect(out, "1\n");
-		for (int i = 2; i <= 50; i++) {
-			handlers.clusterEvent(user(i, "x", bytes("")));
-		}
-		assertThat(lines(Level.WARN)).singleElement()
-			.asString()
-			.startsWith("Event handler is too slow, dropping an event: echo $SERF_USER_LTIME")
-			.endsWith(": user:x");
-		write(go, "");
-		expect(out, "1\n2\n3\n");
+	void eventsBeyondTheQueueLimitAreDroppedWithOneLogMessage() throws IOException {
+		String script = program("record-event got await-file go");
+		EventHandlers handlers = handlers(new EventHandlerSettings(false, TIMEOUT, 4, 2, LOCALE), "user=" + script);
+		publish(handlers, "a");
+		expect("got a\n");
+		publish(handlers, "b", "c", "d", "e", "f");
+		assertThat(lines(Level.WARN))
+			.containsExactly("Event handler is too slow, dropping an event: " + script + ": user:d");
+		Files.createFile(this.out.resolveSibling("go"));
+		expect("got a\ngot b\ngot c\n");
+		publish(handlers, "g");
+		expect("got a\ngot b\ngot c\ngot g\n");
 	}
 
 	@Test
 	void aProgramThatReadsNothingOrLeavesAProcessRunningBlocksNothing() {
-		Path out = this.folder.resolve("out");
-		Path pid = this.folder.resolve("pid");
-		List<ClusterMember> many = IntStream.range(0, 3000)
-			.mapToObj((i) -> member("member-with-a-long-name-" + i, Map.of("tag", "x".repeat(100))))
-			.toList();
-		EventHandlers handlers = handlers(SHELL, "*=sleep 600 & echo $! > " + pid + "; echo $SERF_EVENT >> " + out);
-		handlers.clusterEvent(new SerfEvent.MembersChanged(MemberChange.JOINED, many));
-		handlers.clusterEvent(user(1, "x", bytes("")));
-		try {
-			expect(out, "member-join\nuser\n");
-		}
-		finally {
-			handlers.close();
-			ProcessHandle.of(Long.parseLong(read(pid).trim())).ifPresent(ProcessHandle::destroyForcibly);
-		}
+		EventHandlers handlers = handlers(DIRECT, "user=" + program("spawn 1"));
+		handlers.clusterEvent(user(1, "large", new byte[500_000]));
+		publish(handlers, "small");
+		eventually().untilAsserted(() -> assertThat(recorded()).hasSize(2).allMatch(EventHandlersTests::isRunning));
+	}
+
+	@Test
+	void aProgramThatReadsNoneOfALargeInputIsKilledWithItsChildProcesses() {
+		EventHandlers handlers = handlers(DIRECT, "user=" + program("record-pid spawn 1 hang"));
+		handlers.clusterEvent(user(1, "large", new byte[500_000]));
+		eventually().until(() -> recorded().size() == 2);
+		result(CompletableFuture.runAsync(handlers::close), "the handlers to close");
+		eventually().until(() -> recorded().stream().noneMatch(EventHandlersTests::isRunning));
 	}
 
 	@Test
 	void aMissingProgramIsLoggedOnceAndDoesNotAffectTheOthers() {
-		Path out = this.folder.resolve("out");
-		EventHandlers handlers = handlers(EventHandlerSettings.DEFAULT, this.folder + "/no-such-program",
-				"user=/bin/sh -c 'echo $SERF_USER_LTIME >> " + out + "'");
-		handlers.clusterEvent(user(1, "x", bytes("")));
-		handlers.clusterEvent(user(2, "x", bytes("")));
-		expect(out, "1\n2\n");
-		eventually().untilAsserted(() -> assertThat(lines(Level.WARN)).hasSize(1)
-			.first()
-			.asString()
-			.startsWith("Event handler cannot be started: "));
+		publish(handlers(DIRECT, "./no-such-program", "user=" + program("record-event got")), "a", "b");
+		expect("got a\ngot b\n");
+		assertThat(lines(Level.WARN)).singleElement().asString().startsWith("Event handler cannot be started: ");
 	}
 
 	@Test
 	void onlyHandlersWithAMatchingFilterRun() {
-		Path out = this.folder.resolve("out");
-		EventHandlers handlers = handlers(SHELL, "member-leave,user:deploy=echo a >> " + out, "query=echo b >> " + out,
-				"member-join=echo c >> " + out);
+		EventHandlers handlers = handlers(DIRECT, "member-leave,user:deploy=" + program("record-event got"),
+				"query=" + program("record query"), "member-join=" + program("record join"));
 		handlers.clusterEvent(user(1, "other", bytes("")));
 		handlers.clusterEvent(members(MemberChange.UPDATED, member("m", Map.of())));
 		handlers.clusterEvent(new SerfEvent.NameConflict("m", new InetSocketAddress("127.0.0.1", 1), 1, 1, false));
 		handlers.clusterEvent(user(1, "deploy", bytes("")));
-		expect(out, "a\n");
+		expect("got deploy\n");
 	}
 
 	private EventHandlers handlers(EventHandlerSettings settings, String... specs) {
@@ -404,20 +384,38 @@ class EventHandlersTests {
 		return handlers;
 	}
 
-	private Path script(String body) throws IOException {
-		Path script = Files.writeString(this.folder.resolve("script.sh"), "#!/bin/sh\n" + body + "\n");
-		assertThat(script.toFile().setExecutable(true)).isTrue();
-		return script;
+	/** Returns the script that runs {@link HandlerProgram} with the given steps. */
+	private String program(String steps) {
+		return JavaCommand.ofProgram(HandlerProgram.class, this.out.toString())
+			.stream()
+			.map(EventHandlersTests::quoted)
+			.collect(Collectors.joining(" ", "", " " + steps));
 	}
 
-	private List<Path> files(String prefix) throws IOException {
-		try (var all = Files.list(this.folder)) {
-			return all.filter((each) -> each.getFileName().toString().startsWith(prefix)).toList();
+	private static String quoted(String argument) {
+		return "'" + argument.replace("'", "'\\''") + "'";
+	}
+
+	private static void publish(EventHandlers handlers, String... names) {
+		for (String name : names) {
+			handlers.clusterEvent(user(1, name, bytes("")));
 		}
 	}
 
-	private static void expect(Path file, String content) {
-		eventually().untilAsserted(() -> assertThat(file).hasContent(content));
+	private List<String> recorded() throws IOException {
+		return Files.readAllLines(this.out);
+	}
+
+	private void expect(String content) {
+		eventually().untilAsserted(() -> assertThat(Files.readString(this.out)).isEqualTo(content));
+	}
+
+	private static List<String> variableNames(Path file) throws IOException {
+		return Files.readAllLines(file).stream().map((line) -> line.replaceFirst("(?<=.)=.*", "")).toList();
+	}
+
+	private static boolean isRunning(String pid) {
+		return ProcessHandle.of(Long.parseLong(pid)).map(TestProcess::isRunning).orElse(false);
 	}
 
 	private List<String> lines(Level level) {
@@ -433,14 +431,6 @@ class EventHandlersTests {
 		return await("the programs").ignoreExceptions();
 	}
 
-	/**
-	 * GNU and BSD differ in the spaces after the offset and at the end of a line of
-	 * {@code od}.
-	 */
-	private static String withoutPadding(String text) {
-		return text.replaceAll("(?m)^(\\d{7}) *(.*?) *$", "$1 $2");
-	}
-
 	private static String serfsOwn() throws IOException {
 		try (InputStream in = Files
 			.newInputStream(Path.of("../../../membership-core/src/test/resources/vectors/files.json"))) {
@@ -451,24 +441,6 @@ class EventHandlersTests {
 				.map((vector) -> (String) Json.object(vector.get("decoded")).get("text"))
 				.findAny()
 				.orElseThrow();
-		}
-	}
-
-	private static String read(Path file) {
-		try {
-			return Files.readString(file);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-	}
-
-	private static void write(Path file, String text) {
-		try {
-			Files.writeString(file, text);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
 		}
 	}
 
