@@ -153,14 +153,14 @@ final class Handler {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
-		catch (RuntimeException ex) {
+		catch (IOException | RuntimeException ex) {
 			this.failures.log(logger, "Event handler failed", this.spec.script(), String.valueOf(ex));
 		}
 		turn.ended().complete(null);
 		next();
 	}
 
-	private void run(Invocation invocation) throws InterruptedException {
+	private void run(Invocation invocation) throws IOException, InterruptedException {
 		logger.debug("Running the event handler {} for {}", this.spec.script(), SafeText.of(invocation.label()));
 		ProgramRun started;
 		try {

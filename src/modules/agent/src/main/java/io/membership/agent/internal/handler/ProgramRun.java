@@ -60,8 +60,8 @@ final class ProgramRun {
 		return new ProgramRun(builder.start());
 	}
 
-	/** Waits for the program to exit, and kills it on timeout. */
-	Result await(byte[] input, Duration timeout) throws InterruptedException {
+	/** Waits for the program to exit, and kills it on timeout or failure. */
+	Result await(byte[] input, Duration timeout) throws IOException, InterruptedException {
 		Tail output = new Tail();
 		Tail errors = new Tail();
 		feed(input);
@@ -81,11 +81,7 @@ final class ProgramRun {
 				}
 			}
 		}
-		catch (IOException ex) {
-			logger.debug("Reading the output of an event handler failed", ex);
-			kill();
-		}
-		catch (InterruptedException ex) {
+		catch (IOException | InterruptedException ex) {
 			kill();
 			throw ex;
 		}

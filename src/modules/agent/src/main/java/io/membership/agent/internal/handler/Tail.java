@@ -3,6 +3,7 @@ package io.membership.agent.internal.handler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /** The last bytes of a program's output. Not thread-safe. */
 final class Tail {
@@ -25,7 +26,9 @@ final class Tail {
 		int left = MAX_READ;
 		int available = in.available();
 		while (available > 0 && left > 0) {
-			byte[] read = in.readNBytes(Math.min(available, left));
+			// JDK 17's readNBytes(int) fails on a pipe on Windows
+			byte[] buffer = new byte[Math.min(available, left)];
+			byte[] read = Arrays.copyOf(buffer, in.readNBytes(buffer, 0, buffer.length));
 			add(read);
 			left -= read.length;
 			available = (read.length > 0) ? in.available() : 0;
