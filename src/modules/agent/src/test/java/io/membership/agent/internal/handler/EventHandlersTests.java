@@ -208,10 +208,11 @@ class EventHandlersTests {
 		}
 		List<String> pids = recorded().subList(0, 3);
 		eventually().until(() -> pids.stream().noneMatch(EventHandlersTests::isRunning));
-		String script = program("record-pid spawn 2 hang");
-		eventually()
-			.until(() -> lines(Level.DEBUG).contains("Running the event handler " + script + " for user:after"));
-		assertThat(lines(Level.WARN)).contains("Event handler killed: " + script + ": it took longer than " + timeout);
+		String killed = "Event handler killed: " + program("record-pid spawn 2 hang") + ": it took longer than "
+				+ timeout;
+		// the next event is handled too, and a repeated warning is logged at DEBUG
+		eventually().until(() -> lines(Level.DEBUG).contains(killed));
+		assertThat(lines(Level.WARN)).contains(killed).allMatch((line) -> line.startsWith("Event handler killed: "));
 	}
 
 	private boolean startsDescendantsWithin(Duration timeout) {
@@ -313,11 +314,12 @@ class EventHandlersTests {
 
 	@Test
 	void noMoreProgramsRunAtATimeThanAllowed() throws IOException {
-		String script = program("record start await-file go sleep 100 record end");
+		String script = program("record start await-file go record end");
 		EventHandlers handlers = handlers(new EventHandlerSettings(false, TIMEOUT, 2, 512, LOCALE), "user:a=" + script,
 				"user:b=" + script, "user:c=" + script, "user:d=" + script);
 		publish(handlers, "a", "b", "c", "d");
 		eventually().until(() -> recorded().size() >= 2);
+		assertThat(lines(Level.DEBUG)).filteredOn((line) -> line.startsWith("Running")).hasSize(2);
 		Files.createFile(this.out.resolveSibling("go"));
 		eventually().until(() -> recorded().size() == 8);
 		int running = 0;
