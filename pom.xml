@@ -92,7 +92,7 @@
 		<!-- Set by JaCoCo; empty here for builds that skip it. -->
 		<argLine/>
 		<test.heap>1g</test.heap>
-		<!-- JVMs that share the test classes of a module. Each pays for its warm-up, so only large modules use two. -->
+		<!-- JVMs that share the test classes of a module. Each pays for its warm-up, so most modules use one. -->
 		<forkCount>1</forkCount>
 		<!-- Most tests end before the optimizing compiler pays off. Long campaigns are faster with -Dtest.jit=4. -->
 		<test.jit>1</test.jit>

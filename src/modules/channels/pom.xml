@@ -16,6 +16,8 @@
 
 	<properties>
 		<module.name>io.membership.channel</module.name>
+		<!-- Most modules wait for this one, so nothing else uses the second core. -->
+		<forkCount>2</forkCount>
 	</properties>
 
 	<dependencies>

@@ -330,7 +330,7 @@ class ClusterTemplateTests {
 	private ClusterTemplate start(String name, String... properties) {
 		SpringApplicationBuilder builder = new SpringApplicationBuilder(Handlers.class).web(WebApplicationType.NONE)
 			.properties("membership.node-name=" + name, "membership.bind-port=0", "membership.bind-address=127.0.0.1",
-					"spring.main.banner-mode=off")
+					"membership.gossip.interval=20ms", "spring.main.banner-mode=off")
 			.properties(properties);
 		if (!this.contexts.isEmpty()) {
 			builder.properties("membership.join="
