@@ -35,8 +35,8 @@ public interface Membership extends AutoCloseable {
 
 	/**
 	 * Returns whether the local member takes part in the cluster.
-	 * @return {@code true} if it is running, has not begun to leave and has not lost its
-	 * name
+	 * @return {@code true} if it is running, has not begun to leave, has not lost its
+	 * name, and has not found that the other members cannot reach it
 	 */
 	boolean isActive();
 

@@ -246,10 +246,14 @@ class DiagnosisTests {
 	@Test
 	void problemsInARunningClusterAreReported() {
 		SimulatedMember a = this.cluster.start("a");
-		ScriptedPeer.joined(this.cluster, "deaf", a).acks = false;
+		ScriptedPeer deaf = ScriptedPeer.joined(this.cluster, "deaf", a);
+		deaf.acks = false;
 		ScriptedPeer.joined(this.cluster, "a", a);
 		a.pause(Duration.ofSeconds(5));
-		this.cluster.advance(Duration.ofSeconds(9));
+		for (int second = 0; second < 5; second++) {
+			deaf.request(a, new Message.Ping(second, "a", null, 0, "deaf"));
+			this.cluster.advance(Duration.ofSeconds(1));
+		}
 		assertThat(problems(a)).hasSize(3)
 			.contains("Another node at 10.0.0.3:7946 claims the name of member a (10.0.0.1:7946).",
 					"10.0.0.2:7946 answers by TCP, but not by UDP.")

@@ -53,6 +53,7 @@ class LostAddressTests {
 		assertThat(InternalMemberlist.of(member).metrics().addressLost()).isFalse();
 		moveTo("192.168.1.7");
 		assertThat(InternalMemberlist.of(member).metrics().addressLost()).isTrue();
+		assertThat(member.isActive()).as("a lone member keeps working").isTrue();
 		assertThat(member.localMember().address().getAddress()).isEqualTo(FakeNetwork.ip("10.0.0.1"));
 		assertThat(this.log.list).singleElement()
 			.extracting(ILoggingEvent::getFormattedMessage)
@@ -74,6 +75,7 @@ class LostAddressTests {
 		moveTo("192.168.1.7");
 		this.cluster.advance(Duration.ofMinutes(3));
 		assertThat(peer.memberEvents("a")).containsOnlyOnce(MemberChange.JOINED, MemberChange.FAILED);
+		assertThat(member.isActive()).isFalse();
 		assertThat(InternalMemberlist.of(peer.memberlist()).metrics().healthScore()).isLessThan(4);
 		assertThat(this.cluster.await(member.diagnose()).findings().get(0).problem())
 			.contains("no longer has the address 10.0.0.1");
@@ -81,6 +83,7 @@ class LostAddressTests {
 		this.cluster.simulation().network().inbound(address, null);
 		moveTo("10.0.0.1");
 		assertThat(peer.alive()).contains("a");
+		assertThat(member.isActive()).isTrue();
 	}
 
 	@Test

@@ -31,6 +31,36 @@ class OutageTests {
 	}
 
 	@ParameterizedTest
+	@ValueSource(ints = { 4, 5 })
+	void twoSurvivorsDoNotWaitForAThirdAccuser(int size) {
+		assertThat(median(size, (outages) -> outages.vanish(size - 2))).isLessThanOrEqualTo(7);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 3, 13, 23 })
+	void aPauseDoesNotExtendASuspicionThatBeganAfterIt(int pause) {
+		assertThat(median(3, (outages) -> {
+			outages.world.member(1).pause(Duration.ofSeconds(pause));
+			outages.world.simulation().network().silent(outages.world.member(2).address(), true);
+			outages.world.member(2).crash();
+			outages.world.advance(Duration.ofSeconds(pause));
+			return outages.secondsUntilAgreement();
+		})).isLessThan(5);
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3, 4, 5, 6, 7, 8 })
+	void starvedMembersDoNotFailEachOther(long seed) {
+		Outages outages = new Outages(10, seed);
+		for (SimulatedMember member : outages.pick(9)) {
+			member.faults().throttle(Duration.ofMillis(25), Duration.ofMillis(100));
+			member.faults().slow(Duration.ofMillis(10));
+		}
+		outages.world.advance(Duration.ofMinutes(5));
+		assertThatNoMemberHasFailed(outages);
+	}
+
+	@ParameterizedTest
 	@CsvSource({ "3, 22", "5, 22", "10, 22", "30, 4" })
 	@Tag("slow")
 	@Tag("ci")

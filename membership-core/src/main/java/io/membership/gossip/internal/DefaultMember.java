@@ -104,4 +104,9 @@ public record DefaultMember(Message.NodeState state, ProtocolVersions versions, 
 				+ incarnation() + "]";
 	}
 
+	/** Describes a member's failure and the evidence for it, for the log. */
+	public static String describeFailure(Member member) {
+		return member.failureConfirmed() ? "has failed: its process has exited" : "has failed: it does not respond";
+	}
+
 }

@@ -236,6 +236,13 @@ public interface MemberlistMetrics {
 	boolean addressLost();
 
 	/**
+	 * Returns whether this member stays out of its cluster because the other members
+	 * cannot reach its advertised address, which may be {@link #addressLost() lost}.
+	 * @return {@code false} for a member that had no peers when it lost its address
+	 */
+	boolean unreachable();
+
+	/**
 	 * Returns the time of the event loop's latest heartbeat.
 	 * @return {@link System#nanoTime()} of that moment
 	 */

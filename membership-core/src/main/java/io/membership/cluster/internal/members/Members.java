@@ -14,6 +14,7 @@ import io.membership.MemberStatus;
 import io.membership.cluster.internal.AnnouncedTags;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.gossip.Member;
+import io.membership.gossip.internal.DefaultMember;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.MemoryBudget;
@@ -255,14 +256,14 @@ public final class Members {
 		}
 		String tags = LoggedTags.of(entry.tags());
 		logger.info("Member {} ({}) {}, tags {}", SafeText.of(entry.name()), Addresses.format(entry.address()),
-				words(type), tags);
+				describeChange(entry, type), tags);
 	}
 
-	private static String words(MemberChange type) {
+	private static String describeChange(MemberEntry entry, MemberChange type) {
 		return switch (type) {
 			case JOINED -> "has joined";
 			case LEFT -> "has left";
-			case FAILED -> "has failed";
+			case FAILED -> DefaultMember.describeFailure(entry.member());
 			case UPDATED -> "has changed";
 			case SUSPECTED -> "is suspected";
 			case RECOVERED -> "has recovered";

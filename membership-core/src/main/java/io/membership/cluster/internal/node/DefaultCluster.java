@@ -136,7 +136,7 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public boolean isActive() {
-		return state() == LifecycleState.ALIVE && memberlist().isRunning();
+		return state() == LifecycleState.ALIVE && memberlist().isActive();
 	}
 
 	@Override

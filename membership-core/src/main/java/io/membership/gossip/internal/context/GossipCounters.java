@@ -62,6 +62,8 @@ public final class GossipCounters implements MemberlistMetrics {
 
 	private volatile boolean addressLost;
 
+	private volatile boolean unreachable;
+
 	private volatile MemoryBudget memory = new MemoryBudget(0);
 
 	public GossipCounters(long nanoTime, MailboxMetrics listeners) {
@@ -167,6 +169,11 @@ public final class GossipCounters implements MemberlistMetrics {
 	}
 
 	@Override
+	public boolean unreachable() {
+		return this.unreachable;
+	}
+
+	@Override
 	public long heartbeatNanoTime() {
 		return this.heartbeatNanoTime;
 	}
@@ -249,6 +256,7 @@ public final class GossipCounters implements MemberlistMetrics {
 		this.backlog = new Backlog();
 		this.stalled = false;
 		this.addressLost = false;
+		this.unreachable = false;
 		this.healthScore = 0;
 	}
 
@@ -271,6 +279,10 @@ public final class GossipCounters implements MemberlistMetrics {
 
 	public void addressLost(boolean value) {
 		this.addressLost = value;
+	}
+
+	public void unreachable(boolean value) {
+		this.unreachable = value;
 	}
 
 	public void pushPullSucceeded(long nanoTime) {

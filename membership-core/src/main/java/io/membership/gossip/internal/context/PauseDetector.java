@@ -55,6 +55,8 @@ public final class PauseDetector {
 
 	private long stalledMark;
 
+	private boolean starved;
+
 	PauseDetector(NodeRuntime runtime, GossipCounters metrics, long probeTimeoutNanos) {
 		this.runtime = runtime;
 		this.metrics = metrics;
@@ -116,6 +118,22 @@ public final class PauseDetector {
 		return this.lastLong;
 	}
 
+	/** Returns whether this member ran for less than half of the latest second. */
+	public boolean isStarved() {
+		return this.starved;
+	}
+
+	/**
+	 * Records a pause that has just ended. The packets that arrived during it are handled
+	 * before the timers that would reveal it.
+	 */
+	public void recordEndedPause() {
+		long due = this.metrics.heartbeatNanoTime() + HEARTBEAT_NANOS;
+		if (this.runtime.nanoTime() - due > this.thresholdNanos) {
+			observe(due);
+		}
+	}
+
 	private void observe(long due) {
 		long now = this.runtime.nanoTime();
 		// timers that became due during the same pause count it only once
@@ -143,6 +161,7 @@ public final class PauseDetector {
 		if (unnoticed > Math.max(this.thresholdNanos, elapsed / 2)) {
 			stalled(unnoticed);
 		}
+		this.starved = heldUp - this.pausedMark > elapsed / 2;
 		this.windowStart = now;
 		this.pausedMark = heldUp;
 		this.stalledMark = this.totalNanos;

@@ -3,8 +3,11 @@ package io.membership.gossip.internal.diagnosis;
 import java.time.Duration;
 import java.util.function.Consumer;
 
+import io.membership.MemberStatus;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.context.NodeContext;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.HostNetwork;
 import io.membership.internal.runtime.NodeRuntime;
 import org.slf4j.Logger;
@@ -28,7 +31,10 @@ public final class AddressMonitor {
 
 	private final Consumer<Boolean> detach;
 
-	public AddressMonitor(NodeContext context, LocalAddress local, Consumer<Boolean> detach) {
+	private final MemberTable table;
+
+	public AddressMonitor(NodeContext context, LocalAddress local, MemberTable table, Consumer<Boolean> detach) {
+		this.table = table;
 		this.detach = detach;
 		this.context = context;
 		this.local = local;
@@ -46,16 +52,17 @@ public final class AddressMonitor {
 			// no interface at all means that the lookup has failed
 			boolean lost = !this.local.network().isOwn(this.local.advertised().getAddress())
 					&& !this.local.network().links().isEmpty();
-			runtime.execute(() -> checked(lost));
+			runtime.execute(() -> onChecked(lost));
 		}));
 	}
 
-	private void checked(boolean lost) {
+	private void onChecked(boolean lost) {
 		scheduleCheck();
 		if (lost == this.context.metrics().addressLost()) {
 			return;
 		}
 		this.context.metrics().addressLost(lost);
+		this.context.metrics().unreachable(lost && this.table.all().stream().anyMatch(this::mayBeRunningPeer));
 		this.detach.accept(lost);
 		String address = this.local.advertised().getAddress().getHostAddress();
 		if (lost) {
@@ -65,6 +72,11 @@ public final class AddressMonitor {
 		else {
 			logger.info("This machine has the address {} again", address);
 		}
+	}
+
+	/** A peer may have failed only because the address was lost. */
+	private boolean mayBeRunningPeer(NodeRecord node) {
+		return !this.context.isSelf(node.name) && node.status() != MemberStatus.LEFT && !node.state().exited();
 	}
 
 }

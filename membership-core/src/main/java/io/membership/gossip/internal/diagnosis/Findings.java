@@ -118,6 +118,9 @@ public final class Findings {
 	}
 
 	void ofSeeds(List<SeedCheck.Seed> seeds) {
+		if (this.context.metrics().unreachable()) {
+			addUnreachable();
+		}
 		if (seeds.isEmpty() && this.context.config().seeds().isEmpty() && this.alone) {
 			add(Rank.SYMPTOM, "No member to join is configured.",
 					"Set membership.join to the address of another member.");
@@ -201,13 +204,10 @@ public final class Findings {
 			add(Rank.CAUSE, "The name of this member is already in use at " + Addresses.format(listedAt) + ".",
 					UNIQUE_NAME);
 		}
-		else if ((target.udp == null && target.answersToSource)
+		else if (this.context.metrics().unreachable() || (target.udp == null && target.answersToSource)
 				|| (target.selfUnreachable && view != null && joined && !view.listsAlive(advertised))
 				|| (target.selfUnreachable && target.udp == null && hasPacketsByTcp())) {
-			add(Rank.CAUSE,
-					"This member cannot be reached at the address that it advertises, " + Addresses.format(advertised)
-							+ ".",
-					"Set membership.advertise-address and membership.advertise-port to an address that other members can reach by TCP and UDP.");
+			addUnreachable();
 		}
 		else if (target.udp == null && hasPacketsByTcp()) {
 			// the first packet waits for a connection, so a late answer is expected
@@ -231,6 +231,13 @@ public final class Findings {
 			add(Rank.SYMPTOM, address + " responds, but this member has not joined it yet.",
 					"If this persists, see the error of the last join in the seeds of this diagnosis.");
 		}
+	}
+
+	private void addUnreachable() {
+		add(Rank.CAUSE,
+				"This member cannot be reached at the address that it advertises, "
+						+ Addresses.format(this.local.advertised()) + ".",
+				"Set membership.advertise-address and membership.advertise-port to an address that other members can reach by TCP and UDP.");
 	}
 
 	/** Reports dropped traffic, unless its sender has since joined or answered. */

@@ -125,7 +125,7 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	@Override
 	public boolean isActive() {
-		return isRunning() && localMember().status().isPresent();
+		return isRunning() && localMember().status().isPresent() && !metrics().unreachable();
 	}
 
 	@Override

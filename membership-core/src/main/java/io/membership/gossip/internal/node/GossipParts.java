@@ -42,6 +42,7 @@ import io.membership.gossip.internal.state.Awareness;
 import io.membership.gossip.internal.state.LocalMember;
 import io.membership.gossip.internal.state.NameClaims;
 import io.membership.gossip.internal.state.NameOwnerCheck;
+import io.membership.gossip.internal.state.Reachability;
 import io.membership.gossip.internal.state.StateMachine;
 import io.membership.gossip.internal.state.SuspicionLimiter;
 import io.membership.gossip.internal.state.Suspicions;
@@ -219,8 +220,9 @@ public final class GossipParts {
 		this.lost = new LostMembers(this.context, this.table);
 		Transitions transitions = new Transitions(this.context, local, this.table, suspicions, this.claims, this.lost,
 				this.delegateDispatcher);
+		Reachability reachability = new Reachability(this.context, local, this.table, this::ask);
 		this.self = new LocalMember(this.context, local, this.table, this.queues.updates(), awareness, suspicions,
-				this.lost, transitions);
+				this.lost, transitions, reachability);
 		MemberCapacity room = new MemberCapacity(this.context, this.table, transitions::evict);
 		AliveValidator aliveValidator = new AliveValidator(this.context, this.table, room, this::ask);
 		this.state = new StateMachine(this.context, local, this.table, this.queues.updates(), suspicions, this.claims,
@@ -250,15 +252,16 @@ public final class GossipParts {
 				suspicionPolicy, this.exits)::changed);
 		this.prober = new Prober(this.context, this.table,
 				(target, observer) -> new ProbeRound(this.context, this.acks, this.pinger, indirectPinger, awareness,
-						suspicionPolicy, this.delegateDispatcher, target, observer)
+						suspicionPolicy, this.delegateDispatcher, target,
+						observer.andThen((outcome) -> reachability.onProbe(target, outcome)))
 					.start());
 		this.pings = new PingResponder(this.context, local, this.sender, this.pinger, this.state);
 		this.gossiper = new Gossiper(this.context, this.table, this.queues, this.sender);
 		this.encryptionMonitor = new EncryptionMonitor(this.context, this.table, EncryptionMonitor.WARN_AT);
 		InboundPackets packets = new InboundPackets(this.context, packetCodec, this.acks, this.pings, this.gate,
-				this.delegateDispatcher, () -> this.extension);
+				this.delegateDispatcher, reachability, () -> this.extension);
 		this.inbound = new Inbound(this.context.refusals(), frames, packets, new InboundRequests(this.context, frames,
-				this.pings, this.pushPull, this.delegateDispatcher, this.exits, () -> this.extension));
+				this.pings, this.pushPull, this.delegateDispatcher, this.exits, reachability, () -> this.extension));
 	}
 
 	/**
@@ -281,7 +284,7 @@ public final class GossipParts {
 		this.pushPull.start();
 		this.reconnector.start();
 		this.diagnoser.start();
-		new AddressMonitor(this.context, this.local, this.transport::addressLost).start();
+		new AddressMonitor(this.context, this.local, this.table, this.transport::addressLost).start();
 		this.encryptionMonitor.start();
 	}
 

@@ -12,6 +12,7 @@ import io.membership.gossip.internal.probe.PingResponder;
 import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.Recipient;
 import io.membership.gossip.internal.state.AliveGate;
+import io.membership.gossip.internal.state.Reachability;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.PacketCodec;
@@ -23,7 +24,7 @@ import io.membership.internal.wire.WireException;
  * counted, never thrown. Confined to the event loop.
  */
 record InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, PingResponder pings, AliveGate gate,
-		DelegateDispatcher delegateDispatcher, Supplier<ExtensionHandler> extension) {
+		DelegateDispatcher delegateDispatcher, Reachability reachability, Supplier<ExtensionHandler> extension) {
 
 	/** Handles all messages of a packet. */
 	void packet(InetSocketAddress from, byte[] packet) {
@@ -32,6 +33,7 @@ record InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, 
 	}
 
 	private void dispatch(InetSocketAddress from, Message message) {
+		this.reachability.onMessage(message);
 		switch (message.type()) {
 			case PING -> this.pings.ping(from, (Message.Ping) message);
 			case INDIRECT_PING -> this.pings.indirectPing(from, (Message.IndirectPing) message);

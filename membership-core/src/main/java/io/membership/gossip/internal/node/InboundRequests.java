@@ -10,6 +10,7 @@ import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.delegate.DelegateDispatcher;
 import io.membership.gossip.internal.probe.PingResponder;
 import io.membership.gossip.internal.probe.SocketFailureDetector;
+import io.membership.gossip.internal.state.Reachability;
 import io.membership.gossip.internal.sync.PushPull;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
@@ -49,6 +50,8 @@ final class InboundRequests {
 
 	private final SocketFailureDetector exits;
 
+	private final Reachability reachability;
+
 	private final Supplier<ExtensionHandler> extension;
 
 	private final MemoryBudget.Share memory;
@@ -60,13 +63,15 @@ final class InboundRequests {
 	private final Executor codecs;
 
 	InboundRequests(NodeContext context, StreamCodec codec, PingResponder pings, PushPull pushPull,
-			DelegateDispatcher delegateDispatcher, SocketFailureDetector exits, Supplier<ExtensionHandler> extension) {
+			DelegateDispatcher delegateDispatcher, SocketFailureDetector exits, Reachability reachability,
+			Supplier<ExtensionHandler> extension) {
 		this.context = context;
 		this.codec = codec;
 		this.pings = pings;
 		this.pushPull = pushPull;
 		this.delegateDispatcher = delegateDispatcher;
 		this.exits = exits;
+		this.reachability = reachability;
 		this.extension = extension;
 		this.memory = context.memory().share(MemoryBudget.Use.STREAMS);
 		this.codecs = new LimitedExecutor(context.runtime().blocking(), CODEC_THREADS);
@@ -95,6 +100,7 @@ final class InboundRequests {
 			Request request = new Request(from, reply, size);
 			try {
 				this.context.metrics().messageReceived(message.type());
+				this.reachability.onMessage(message);
 				request.dispatch(message);
 			}
 			finally {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import io.membership.MemberStatus;
-import io.membership.PacketProtocol;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.send.PacketSender;
@@ -15,10 +14,7 @@ import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.Message;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The second phase of a probe, used when the direct ping is not answered in time (SWIM,
@@ -26,8 +22,6 @@ import org.slf4j.LoggerFactory;
  * the event loop.
  */
 public final class IndirectPinger {
-
-	private static final Logger logger = LoggerFactory.getLogger(IndirectPinger.class);
 
 	/** First protocol version that sends nacks. */
 	private static final int NACK_SINCE = 4;
@@ -41,9 +35,6 @@ public final class IndirectPinger {
 	private final PacketSender sender;
 
 	private final Streams streams;
-
-	/** Shared by all peers, because one blocked port affects the probes of every peer. */
-	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(10));
 
 	public IndirectPinger(NodeContext context, MemberTable table, Pinger pinger, PacketSender sender, Streams streams) {
 		this.context = context;
@@ -119,15 +110,6 @@ public final class IndirectPinger {
 	/** Called if only the second phase got an answer, so the direct path may be stuck. */
 	void reconnect(NodeRecord target) {
 		this.streams.reconnect(target.address());
-	}
-
-	/** Called if only the ping by TCP got an answer. */
-	void warnOfMissingPackets(NodeRecord target) {
-		if (this.warnings.tryAcquire(this.context.now())) {
-			logger.warn((this.context.config().transport().packetProtocol() == PacketProtocol.TCP)
-					? "Member {} answers on a new connection but not on the open ones; check for firewalls that drop connections"
-					: "Member {} answers by TCP but not by UDP; check the network's rules for UDP", target.describe());
-		}
 	}
 
 	/** How far a ping by TCP has come. */

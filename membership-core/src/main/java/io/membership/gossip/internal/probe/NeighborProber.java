@@ -73,7 +73,9 @@ public final class NeighborProber {
 			// on a lossy network, more probes would only cause more false alarms
 			this.notBefore = this.context.now() + ((node.status() == MemberStatus.ALIVE) ? BACKOFF * interval() : 0);
 		}
-		if (node.status() == MemberStatus.SUSPECT && !this.sweeping && isAllowed()) {
+		// more probes would overload starved members and fail live ones
+		if (node.status() == MemberStatus.SUSPECT && !this.sweeping && isAllowed()
+				&& !this.context.pauses().isStarved()) {
 			this.sweeping = true;
 			this.cause = node;
 			this.context.runtime().execute(() -> round(NEIGHBORS));

@@ -91,6 +91,10 @@ public final class PingResponder {
 			this.context.metrics().increment(GossipDrop.WRONG_NODE);
 			return null;
 		}
+		InetSocketAddress source = AddressRules.ofWire(ping.sourceAddr(), ping.sourcePort());
+		if (source != null && !ping.node().isEmpty()) {
+			this.state.heardByTcpFrom(ping.sourceNode(), source);
+		}
 		return new Message.Ack(ping.seqNo(), null);
 	}
 

@@ -12,6 +12,8 @@ import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.state.Awareness;
 import io.membership.gossip.internal.table.NodeRecord;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One probe of one member: a direct ping, then indirect pings and a TCP ping if no ack
@@ -30,6 +32,8 @@ public final class ProbeRound {
 	 * that is throttled every second would never detect a failure.
 	 */
 	private static final int MAX_VOID_PROBES = 3;
+
+	private static final Logger logger = LoggerFactory.getLogger(ProbeRound.class);
 
 	private final NodeContext context;
 
@@ -153,7 +157,6 @@ public final class ProbeRound {
 		if (this.answeredByStream) {
 			this.target.confirmed = true;
 			this.indirectPinger.reconnect(this.target);
-			this.indirectPinger.warnOfMissingPackets(this.target);
 			end(ProbeOutcome.TCP);
 			return;
 		}
@@ -178,7 +181,10 @@ public final class ProbeRound {
 
 	private void end(ProbeOutcome outcome) {
 		this.done = true;
-		this.target.tcpOnlyNanos = (outcome == ProbeOutcome.TCP) ? this.context.now() : 0;
+		if (outcome != ProbeOutcome.DIRECT) {
+			logger.debug("The probe of member {} got no direct ack: outcome {}, {} of {} nacks", this.target.describe(),
+					outcome, this.receivedNacks, this.expectedNacks);
+		}
 		this.context.metrics().increment(outcome);
 		this.observer.accept(outcome);
 	}

@@ -1,5 +1,7 @@
 package io.membership.gossip.internal.probe;
 
+import java.time.Duration;
+
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.state.Awareness;
@@ -9,6 +11,7 @@ import io.membership.gossip.internal.state.Suspicions;
 import io.membership.gossip.internal.sync.PushPull;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.Message;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +44,8 @@ public final class SuspicionPolicy {
 	private final StateMachine state;
 
 	private final PushPull pushPull;
+
+	private final RateLimit suspicionLog = new RateLimit(Duration.ofSeconds(10));
 
 	public SuspicionPolicy(NodeContext context, MemberTable table, Awareness awareness, SuspicionLimiter limiter,
 			Suspicions suspicions, StateMachine state, PushPull pushPull) {
@@ -94,6 +99,10 @@ public final class SuspicionPolicy {
 	 */
 	void suspect(NodeRecord target, long incarnation, boolean refused) {
 		this.state.suspect(new Message.Suspect(incarnation, target.name, this.context.name()));
+		if (target.suspicion() != null && this.suspicionLog.tryAcquire(this.context.now())) {
+			logger.info("Suspecting member {}: no response to a probe{}", target.describe(),
+					refused ? ", and its host refuses the connection" : "");
+		}
 		if (refused) {
 			this.suspicions.corroborate(target);
 		}
@@ -108,8 +117,8 @@ public final class SuspicionPolicy {
 	private void doubt(NodeRecord target) {
 		this.awareness.toWorst();
 		this.context.metrics().increment(Counter.ACCUSATION_BRAKES);
-		logger.warn("Too many members do not answer, the latest is {}; assuming a local fault and "
-				+ "suspending further suspicions", target.describe());
+		logger.warn("Several members do not respond, most recently {}. This member may be cut off from them, "
+				+ "so it delays further suspicions", target.describe());
 	}
 
 }

@@ -106,7 +106,7 @@ public final class StateRepair {
 	public void introduce(String name) {
 		NodeRecord node = this.table.get(name);
 		NodeRecord self = this.table.get(this.context.name());
-		if (node != null && self != null && self.status().isPresent()) {
+		if (node != null && self != null && self.status().isPresent() && !this.context.metrics().unreachable()) {
 			send(node, aliveOf(self));
 		}
 	}

@@ -1,5 +1,6 @@
 package io.membership.gossip.internal.state;
 
+import java.time.Duration;
 import java.util.List;
 
 import io.membership.MemberStatus;
@@ -14,10 +15,15 @@ import io.membership.gossip.internal.send.StateRepair;
 import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Manages the local member's entry: announces it, refutes incorrect claims about it, and
@@ -25,6 +31,10 @@ import org.jspecify.annotations.Nullable;
  * event loop.
  */
 public final class LocalMember {
+
+	private static final Logger logger = LoggerFactory.getLogger(LocalMember.class);
+
+	private final RateLimit refutationWarnings = new RateLimit(Duration.ofSeconds(10));
 
 	private final NodeContext context;
 
@@ -42,6 +52,8 @@ public final class LocalMember {
 
 	private final Transitions transitions;
 
+	private final Reachability reachability;
+
 	private final ProtocolVersions versions;
 
 	private long incarnation;
@@ -51,7 +63,8 @@ public final class LocalMember {
 	private boolean channels;
 
 	public LocalMember(NodeContext context, LocalAddress local, MemberTable table, BroadcastQueue updates,
-			Awareness awareness, Suspicions suspicions, LostMembers lost, Transitions transitions) {
+			Awareness awareness, Suspicions suspicions, LostMembers lost, Transitions transitions,
+			Reachability reachability) {
 		this.context = context;
 		this.local = local;
 		this.table = table;
@@ -60,6 +73,7 @@ public final class LocalMember {
 		this.suspicions = suspicions;
 		this.lost = lost;
 		this.transitions = transitions;
+		this.reachability = reachability;
 		this.versions = VersionRules.announced(context.config());
 	}
 
@@ -76,6 +90,8 @@ public final class LocalMember {
 	 * keep that of the earlier run, or of the settings
 	 */
 	public void begin(byte @Nullable [] metadata) {
+		// a restarted member first refutes the end of its previous run, which is normal
+		this.refutationWarnings.tryAcquire(this.context.now());
 		for (NodeRecord node : List.copyOf(this.table.all())) {
 			if (node.status() == MemberStatus.SUSPECT) {
 				this.suspicions.start(node, this.context.name());
@@ -100,7 +116,9 @@ public final class LocalMember {
 		Message.Alive alive = new Message.Alive(this.incarnation, this.context.name(), this.local.ip(),
 				this.local.port(), (metadata.length > 0) ? metadata : null, VersionRules.toWire(this.versions),
 				extensions(), this.context.runId());
-		this.updates.originate(MessageCodec.encode(alive), self.name, null);
+		if (!this.context.metrics().unreachable()) {
+			this.updates.originate(MessageCodec.encode(alive), self.name, null);
+		}
 		this.transitions.alive(self, alive, this.local.advertised());
 	}
 
@@ -124,7 +142,7 @@ public final class LocalMember {
 	 */
 	public void introduce() {
 		NodeRecord self = this.table.get(this.context.name());
-		if (self != null && !this.leaving) {
+		if (self != null && !this.leaving && !this.context.metrics().unreachable()) {
 			this.updates.originate(MessageCodec.encode(StateRepair.aliveOf(self)), self.name, null);
 		}
 	}
@@ -155,8 +173,20 @@ public final class LocalMember {
 		}
 	}
 
-	/** Refutes a suspicion by announcing a higher incarnation. */
-	void refute(NodeRecord self, long accused) {
+	/**
+	 * Refutes a suspect or dead message about this member, unless it is unreachable.
+	 * @param from the accuser; this member's own name for an entry of a push/pull
+	 */
+	void onAccusation(NodeRecord self, long accused, String from) {
+		if (this.reachability.shouldRefute()) {
+			logger.atLevel(this.refutationWarnings.tryAcquire(this.context.now()) ? Level.WARN : Level.DEBUG)
+				.log("Refuting a report from {} that this member does not respond",
+						this.context.isSelf(from) ? "another member" : SafeText.of(from));
+			refute(self, accused);
+		}
+	}
+
+	private void refute(NodeRecord self, long accused) {
 		this.incarnation = Incarnations.after(Math.max(this.incarnation, accused));
 		self.incarnation(this.incarnation);
 		this.context.metrics().increment(Counter.REFUTATIONS);

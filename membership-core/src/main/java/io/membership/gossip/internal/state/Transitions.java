@@ -9,6 +9,7 @@ import java.util.Map;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.gossip.Member;
+import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.context.NodeContext;
@@ -188,7 +189,7 @@ public final class Transitions {
 		this.table.trimGone();
 		this.claims.gone(node);
 		logger.atLevel(this.delegateDispatcher.changeLevel())
-			.log(left ? "Member {} has left" : "Member {} has failed", node.describe());
+			.log("Member {} {}", node.describe(), left ? "has left" : DefaultMember.describeFailure(node.member()));
 	}
 
 	/**

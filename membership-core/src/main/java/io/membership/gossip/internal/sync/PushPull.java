@@ -165,7 +165,7 @@ public final class PushPull {
 
 	/** Exchanges the state with a node. */
 	public void exchange(InetSocketAddress with, boolean join, Outcome outcome) {
-		this.localState.collect(join, (state) -> this.streams.exchange(with, state,
+		this.localState.collect(join, (state) -> this.streams.exchange(with, withoutUnreachableSelf(state),
 				this.context.config().transport().tcpTimeout(), new Streams.ReplyHandler() {
 
 					@Override
@@ -227,7 +227,8 @@ public final class PushPull {
 			this.inbound--;
 			boolean merging = false;
 			try {
-				answer.accept(state);
+				// a peek only checks who is at this address
+				answer.accept(remote.nodes().isEmpty() ? state : withoutUnreachableSelf(state));
 				this.merger.merge(remote, new StateMerger.Source(from, false, false), remote.join(), new Outcome() {
 
 					@Override
@@ -252,6 +253,12 @@ public final class PushPull {
 				}
 			}
 		});
+	}
+
+	/** Its entry would add this member again once the peer has forgotten its failure. */
+	private Message.PushPull withoutUnreachableSelf(Message.PushPull state) {
+		return !this.context.metrics().unreachable() ? state : new Message.PushPull(state.join(),
+				state.nodes().stream().filter((node) -> !this.context.isSelf(node.name())).toList(), state.userState());
 	}
 
 	/**

@@ -37,7 +37,10 @@ public final class NodeRecord {
 	/** Whether the table counts it as a present member that does not run this library. */
 	boolean foreign;
 
-	/** When it last answered a probe only by TCP; 0 if a later probe ended otherwise. */
+	/** Number of consecutive probes that it has answered only by TCP. */
+	public int tcpOnlyProbes;
+
+	/** When UDP to it last appeared to be blocked; 0 if a later probe ended otherwise. */
 	public long tcpOnlyNanos;
 
 	/** Number of consecutive void probes. */

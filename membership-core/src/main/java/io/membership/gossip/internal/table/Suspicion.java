@@ -101,9 +101,9 @@ public final class Suspicion {
 		return due;
 	}
 
-	/** Requires a fresh probe before the verdict. */
-	public void requireFreshProbe() {
-		this.freshProbeNeeded = true;
+	/** Returns whether a second member shares the suspicion. */
+	public boolean isConfirmed() {
+		return this.confirmations > 0;
 	}
 
 	/** Returns the nanoseconds until the end; zero or negative once it is over. */

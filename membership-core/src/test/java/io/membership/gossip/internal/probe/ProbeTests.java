@@ -183,7 +183,7 @@ class ProbeTests {
 
 	@Test
 	void blockedUdpIsLoggedEveryTenMinutesRegardlessOfTheNumberOfPeers() {
-		Logger logger = (Logger) LoggerFactory.getLogger("io.membership.gossip.internal.probe");
+		Logger logger = (Logger) LoggerFactory.getLogger("io.membership.gossip");
 		ListAppender<ILoggingEvent> log = new ListAppender<>();
 		log.start();
 		logger.addAppender(log);

@@ -22,8 +22,9 @@ import org.springframework.boot.health.contributor.Status;
  * unreachable members are reported but do not change the status: restarting an
  * application, or taking it out of service, because of them would make a network fault
  * worse. The status is down only if the member is not running, its event loop is dead,
- * the machine has lost its address, or another node has its name, until that node is
- * gone. It is out of service after a leave requested by an operator or the application.
+ * its advertised address is lost or no other member can reach it, or another node has its
+ * name, until that node is gone. It is out of service after a leave requested by an
+ * operator or the application.
  * <p>
  * Not included in the liveness or readiness group by default. Reads counters and takes no
  * lock.
@@ -87,11 +88,12 @@ public final class ClusterHealthIndicator extends AbstractHealthIndicator implem
 		LocalNode.Counts counts = node.counts();
 		boolean dead = heartbeatAge > deadAfterNanos(memberlist.config());
 		boolean left = !memberlist.localMember().status().isPresent();
-		builder.status(status(dead || metrics.addressLost(), left))
+		builder.status(status(dead || metrics.addressLost() || metrics.unreachable(), left))
 			.withDetail("clusterState",
 					(left && !dead) ? ClusterCondition.LEFT
 							: condition(dead || metrics.stalled(), metrics.healthScore(), counts, memberlist.config()))
 			.withDetail("addressLost", metrics.addressLost())
+			.withDetail("unreachable", metrics.unreachable())
 			.withDetail("healthScore", metrics.healthScore())
 			.withDetail("alive", counts.unsuspected())
 			.withDetail("suspect", counts.suspect())

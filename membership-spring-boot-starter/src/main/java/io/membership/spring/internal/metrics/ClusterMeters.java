@@ -71,6 +71,9 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 			"Lifeguard's local health score: 0 is healthy, and a higher value means that this member may be "
 					+ "slow.");
 
+	private static final MeterDefinition REACHABLE = MeterDefinition.gauge("membership.reachable", null,
+			"0 while this member stays out of the cluster because the others cannot reach its address, otherwise 1.");
+
 	private static final MeterDefinition PROBES = MeterDefinition.counter("membership.probes", null,
 			"Probes by outcome: answered directly, answered late or through another member, answered over TCP "
 					+ "only (UDP is blocked), or not answered.",
@@ -118,7 +121,7 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 
 	/** The meters of the starter. */
 	public static final List<MeterDefinition> DEFINITIONS = List.of(INFO, MEMBERS, MEMBER_EVENTS, QUEUE_DEPTH,
-			QUEUE_BYTES, MESSAGES_DROPPED, EVENT_QUEUE_DEPTH, LISTENER_ERRORS, HEALTH_SCORE, PROBES,
+			QUEUE_BYTES, MESSAGES_DROPPED, EVENT_QUEUE_DEPTH, LISTENER_ERRORS, HEALTH_SCORE, REACHABLE, PROBES,
 			RoundTripTimer.ROUND_TRIP, REFUTATIONS, STALLS, HEARTBEAT_AGE, TRAFFIC, DROPS, PUSH_PULL_AGE, SEED_FAILURES,
 			NAME_CONFLICTS, MEMORY_USAGE, KEY_USAGE, CERTIFICATE_EXPIRY, SNAPSHOT_ERRORS);
 
@@ -215,6 +218,7 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 
 	private void bindFailureDetection(MeterRegistrar meters) {
 		gauge(meters, HEALTH_SCORE, InternalMemberlist::healthScore);
+		gauge(meters, REACHABLE, (member) -> member.metrics().unreachable() ? 0 : 1);
 		for (ProbeOutcome outcome : EnumSet.complementOf(EnumSet.of(ProbeOutcome.VOID))) {
 			counter(meters, PROBES, Tags.of("outcome", MeterTag.valueOf(outcome)),
 					(metrics) -> metrics.probes(outcome));

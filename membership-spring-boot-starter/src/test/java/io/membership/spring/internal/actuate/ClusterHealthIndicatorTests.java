@@ -14,6 +14,7 @@ import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
 import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.spring.internal.LocalNode;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +52,14 @@ class ClusterHealthIndicatorTests {
 		given(fullDisk.count(ClusterMetrics.Counter.SNAPSHOT_ERRORS)).willReturn(3L);
 		given(cluster.metrics()).willReturn(fullDisk);
 		assertThat(indicator.health().getDetails()).containsEntry("snapshotErrors", 3L);
+	}
+
+	@Test
+	void aMemberThatItsPeersCannotReachIsDown() {
+		InternalMemberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
+		((GossipCounters) memberlist.metrics()).unreachable(true);
+		assertThat(health(memberlist).getStatus()).isEqualTo(Status.DOWN);
+		assertThat(health(memberlist).getDetails()).containsEntry("unreachable", true);
 	}
 
 	@Test

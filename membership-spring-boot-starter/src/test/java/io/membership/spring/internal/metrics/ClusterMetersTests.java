@@ -75,6 +75,7 @@ class ClusterMetersTests {
 			case "info" -> theTagFollowsTheName();
 			case "drops" -> aReasonAppearsOnFirstUse();
 			case "probe.round.trip" -> probesAreTimed();
+			case "reachable" -> aWrongAddressIsUnreachable();
 			case "certificate.expiry" -> theCertificateAges();
 			case "encryption.key.usage" -> encryptedTrafficUsesTheKey();
 			default -> {
@@ -235,6 +236,12 @@ class ClusterMetersTests {
 	}
 
 	/** The simulator has no TLS; {@code MemberTlsTests} reads a real certificate. */
+	private void aWrongAddressIsUnreachable() {
+		SimulatedMember self = this.cluster.start("self", (config) -> config
+			.withMemberlist((gossip) -> gossip.withNetwork((network) -> network.withAdvertisePort(9))));
+		watch(self).assertFall(() -> self.join(this.peer), "reachable");
+	}
+
 	private void theCertificateAges() {
 		Instant expiry = Instant.parse("2030-01-01T00:00:00Z");
 		TlsEngines tls = mock();

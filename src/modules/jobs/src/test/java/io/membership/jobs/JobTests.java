@@ -1,5 +1,7 @@
 package io.membership.jobs;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -8,6 +10,7 @@ import java.util.stream.IntStream;
 
 import ch.qos.logback.classic.Level;
 import io.membership.ClusterMember;
+import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
@@ -106,6 +109,37 @@ class JobTests {
 		start(2, 1);
 		loseHost(this.cluster.member(lost));
 		awaitOwners(this.cluster.running(), 20);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2, 1", "2, 2", "6, 1" })
+	void aMemberWithAWrongAddressRunsNoJobsAndTheOthersRunEachOnce(int peers, int quorum) {
+		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(quorum));
+		start(peers, quorum);
+		List<SimulatedMember> reachable = List.copyOf(this.cluster.members());
+		InetAddress nowhere = new InetSocketAddress("203.0.113.9", 0).getAddress();
+		register(
+				this.cluster.start("x",
+						(config) -> config.withMemberlist((gossip) -> gossip
+							.withNetwork((network) -> network.withAdvertiseAddress(nowhere))
+							.withSeeds((seeds) -> seeds.withAddresses(List.of(reachable.get(0).joinAddress()))))));
+		this.cluster.advance(Duration.ofSeconds(30));
+		for (int second = 0; second < 400; second++) {
+			assertThat(allRunOnce(reachable)).as("after %d s", second).isTrue();
+			this.cluster.advance(Duration.ofSeconds(1));
+		}
+	}
+
+	@Test
+	void aMemberKeepsItsJobsAndItsQuorumIfOnlyUdpIsBlocked() {
+		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(7));
+		start(12, 1);
+		this.cluster.simulation().network().conditions(LinkConditions.GOOD.withPacketsBlocked());
+		for (int second = 0; second < 200; second++) {
+			this.cluster.advance(Duration.ofSeconds(1));
+			assertThat(this.cluster.members()).map(this.coordinations::stateOf).containsOnly(QuorumState.PRESENT);
+		}
+		assertThat(allRunOnce(this.cluster.members())).isTrue();
 	}
 
 	/** As behind a TCP proxy, which hides the exit from the exit watch. */

@@ -1,0 +1,134 @@
+package io.membership.gossip.internal.state;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+import io.membership.Addresses;
+import io.membership.PacketProtocol;
+import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
+import io.membership.gossip.internal.address.LocalAddress;
+import io.membership.gossip.internal.context.NodeContext;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.wire.Message;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Detects that this member can reach its peers, but they cannot reach it. Such a member
+ * would refute each of its failures and consider itself part of the cluster, so it stops
+ * announcing itself until something arrives at its advertised address.
+ * <p>
+ * Silence alone is no evidence: where UDP is blocked, several probe intervals can pass
+ * without inbound traffic. The member must also have refuted an accusation during that
+ * silence, and have been accused again. Confined to the event loop.
+ */
+public final class Reachability {
+
+	/** One-way probes after which this member asks a peer for its view. */
+	private static final int ONE_WAY_PROBES = 4;
+
+	/** A probe or two that only TCP answers also occur at the end of any outage. */
+	private static final int PROBES_BEFORE_UDP_WARNING = 3;
+
+	private static final Logger logger = LoggerFactory.getLogger(Reachability.class);
+
+	private final NodeContext context;
+
+	private final LocalAddress local;
+
+	private final Consumer<InetSocketAddress> exchangeState;
+
+	/** Shared by all peers, because one blocked port affects the probes of every peer. */
+	private final RateLimit udpWarnings = new RateLimit(Duration.ofMinutes(10));
+
+	/** Probes that only TCP has answered since a peer last reached this member. */
+	private long oneWayProbes;
+
+	/** Consecutive probes that only TCP has answered while peers reached this member. */
+	private int tcpOnlyProbes;
+
+	private boolean refutedSinceReached;
+
+	public Reachability(NodeContext context, LocalAddress local, MemberTable table,
+			Consumer<InetSocketAddress> exchangeState) {
+		this.context = context;
+		this.local = local;
+		this.exchangeState = exchangeState;
+		table.onPublished((node) -> {
+			if (table.othersCount() == 0) {
+				assumeReachable();
+			}
+		});
+	}
+
+	/**
+	 * Records an inbound message, if it shows that the advertised address works. Joins
+	 * and diagnoses use the address of a seed instead, and user messages can come from
+	 * this member itself.
+	 */
+	public void onMessage(Message message) {
+		boolean reached = switch (message.type()) {
+			case INDIRECT_PING, NACK, ALIVE, SUSPECT, DEAD -> true;
+			case PING -> !((Message.Ping) message).node().isEmpty();
+			default -> message instanceof Message.PushPull state && !state.join() && !state.nodes().isEmpty();
+		};
+		if (reached) {
+			assumeReachable();
+		}
+	}
+
+	/** Records the outcome of a probe by this member. */
+	public void onProbe(NodeRecord target, ProbeOutcome outcome) {
+		if (outcome != ProbeOutcome.TCP) {
+			this.tcpOnlyProbes = 0;
+			target.tcpOnlyProbes = 0;
+			target.tcpOnlyNanos = 0;
+			if (outcome == ProbeOutcome.DIRECT || outcome == ProbeOutcome.INDIRECT) {
+				assumeReachable();
+			}
+		}
+		else if (++this.oneWayProbes == 1) {
+			warnIfUdpIsBlocked(target);
+		}
+		else if (this.oneWayProbes % ONE_WAY_PROBES == 0 && !this.context.metrics().unreachable()) {
+			this.exchangeState.accept(target.address());
+		}
+	}
+
+	private void warnIfUdpIsBlocked(NodeRecord target) {
+		if (Math.max(++this.tcpOnlyProbes, ++target.tcpOnlyProbes) < PROBES_BEFORE_UDP_WARNING) {
+			return;
+		}
+		target.tcpOnlyNanos = this.context.now();
+		if (this.udpWarnings.tryAcquire(this.context.now())) {
+			logger.warn((this.context.config().transport().packetProtocol() == PacketProtocol.TCP)
+					? "Member {} answers on a new connection but not on the open ones; check for firewalls that drop connections"
+					: "Member {} answers by TCP but not by UDP; check the network's rules for UDP", target.describe());
+		}
+	}
+
+	/** Records an accusation of this member, and returns whether to refute it. */
+	boolean shouldRefute() {
+		if (this.refutedSinceReached && this.oneWayProbes >= ONE_WAY_PROBES && !this.context.metrics().unreachable()) {
+			this.context.metrics().unreachable(true);
+			logger.warn("Other members cannot reach this member at its advertised address {}, although it reaches "
+					+ "them. It stays out of the cluster until they can. Check membership.advertise-address, "
+					+ "membership.advertise-port, and the firewall", Addresses.format(this.local.advertised()));
+		}
+		this.refutedSinceReached = true;
+		return !this.context.metrics().unreachable();
+	}
+
+	private void assumeReachable() {
+		this.oneWayProbes = 0;
+		this.refutedSinceReached = false;
+		if (this.context.metrics().unreachable() && !this.context.metrics().addressLost()) {
+			this.context.metrics().unreachable(false);
+			logger.info("This member takes part in the cluster again");
+		}
+	}
+
+}

@@ -1,0 +1,92 @@
+package io.membership.gossip;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import ch.qos.logback.classic.Level;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What the log says about failures and suspicions. */
+class FailureLogTests {
+
+	private final RecordedLog log = new RecordedLog("io.membership");
+
+	@AfterEach
+	void closeLog() {
+		this.log.close();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aCrashAndALostHostAreLoggedDifferently(boolean serf) {
+		SimulatedCluster cluster = (serf ? SimulatedCluster.of(4) : SimulatedCluster.of(4).memberlist()).start();
+		cluster.advance(Duration.ofSeconds(5));
+		cluster.member(1).crash();
+		cluster.advance(Duration.ofSeconds(5));
+		cluster.simulation().network().silent(cluster.member(2).address(), true);
+		cluster.member(2).crash();
+		cluster.advance(Duration.ofSeconds(15));
+		assertThat(lines(Level.INFO, "(10.0.0.1:7946) has failed: its process has exited")).hasSize(3);
+		assertThat(lines(Level.INFO, "(10.0.0.2:7946) has failed: it does not respond")).hasSize(2);
+		assertThat(lines(Level.INFO, "Suspecting member")).isNotEmpty()
+			.allMatch((line) -> line.contains("(10.0.0.2:7946): no response"));
+	}
+
+	@Test
+	void aFlappingLinkLogsRefutationsAndProbesAndDoesNotBlameUdp() {
+		SimulatedCluster cluster = new Outages(5, 1).world;
+		for (int i = 0; i < 10; i++) {
+			cluster.partition(cluster.member(5));
+			cluster.advance(Duration.ofSeconds(3));
+			cluster.heal();
+			cluster.advance(Duration.ofMillis(12_300));
+		}
+		assertThat(lines(Level.WARN, "Refuting a report from ")).hasSizeGreaterThanOrEqualTo(10)
+			.anyMatch((line) -> line.contains("from " + cluster.member(1).name() + " that"));
+		assertThat(lines(Level.DEBUG, "(10.0.0.5:7946) got no direct ack")).hasSizeGreaterThanOrEqualTo(10);
+		assertThat(lines(Level.WARN, "UDP")).isEmpty();
+	}
+
+	@Test
+	void aRestartIsNoReasonForAWarning() {
+		SimulatedCluster cluster = new Outages(3, 1).world;
+		cluster.member(3).stop();
+		cluster.member(3).start().join(cluster.member(1));
+		cluster.awaitAgreement(Duration.ofSeconds(5));
+		assertThat(lines(Level.DEBUG, "Refuting")).isNotEmpty();
+		assertThat(lines(Level.WARN, "Refuting")).isEmpty();
+	}
+
+	@Test
+	void aLostZoneAddsAtMostOneLinePerSurvivorToTheFailures() {
+		Outages outages = new Outages(30, 1);
+		int before = this.log.at(Level.INFO).size() + this.log.at(Level.WARN).size();
+		outages.vanish(10);
+		assertThat(lines(Level.INFO, "has failed")).hasSize(20 * 10);
+		assertThat(this.log.at(Level.INFO).size() + this.log.at(Level.WARN).size() - before)
+			.isLessThanOrEqualTo(20 * 11);
+	}
+
+	@Test
+	void aFloodOfSuspicionsLogsOneWarning() {
+		SimulatedCluster cluster = new Outages(2, 1).world;
+		SimulatedMember member = cluster.member(1);
+		ScriptedPeer peer = ScriptedPeer.joined(cluster, "peer", member);
+		IntStream.range(1, 100).forEach((incarnation) -> peer.tell(member, peer.suspect(member.name(), incarnation)));
+		assertThat(lines(Level.WARN, "Refuting a report from peer")).hasSize(1);
+	}
+
+	private List<String> lines(Level level, String text) {
+		return this.log.at(level).stream().filter((line) -> line.contains(text)).toList();
+	}
+
+}

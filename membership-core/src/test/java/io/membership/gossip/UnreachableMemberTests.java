@@ -1,0 +1,162 @@
+package io.membership.gossip;
+
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import ch.qos.logback.classic.Level;
+import io.membership.MemberChange;
+import io.membership.MemberStatus;
+import io.membership.PacketProtocol;
+import io.membership.simulation.LinkConditions;
+import io.membership.simulation.Middleboxes;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A member can open connections, but its peers cannot reach it. */
+class UnreachableMemberTests {
+
+	private static final LinkConditions NO_UDP = LinkConditions.GOOD.withPacketsBlocked();
+
+	private static final InetAddress NOWHERE = FakeNetwork.ip("203.0.113.9");
+
+	private final RecordedLog log = new RecordedLog("io.membership.gossip");
+
+	@AfterEach
+	void closeLog() {
+		this.log.close();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, UDP", "2, UDP", "2, TCP", "20, UDP" })
+	void aMemberWithAWrongAddressFailsAtMostTwiceAndLogsWhy(int peers, PacketProtocol packets) {
+		SimulatedCluster cluster = Memberlists.cluster(peers,
+				(config) -> config.withTransport((transport) -> transport.withPackets(packets)));
+		List<SimulatedMember> others = cluster.form(peers);
+		SimulatedMember member = cluster.startMemberlist("x",
+				(config) -> withSeed(withWrongAddress(config), others.get(0)));
+		cluster.advance(Duration.ofMinutes(5));
+		others.forEach((other) -> assertThatHasStayedOut(member, other));
+		assertThat(this.log.at(Level.WARN)).noneMatch((line) -> line.contains("not by UDP"))
+			.filteredOn((line) -> line.contains("cannot reach this member at its advertised address 203.0.113.9:7946"))
+			.hasSize(1);
+		assertThat(cluster.await(member.memberlist().diagnose()).findings()).singleElement()
+			.satisfies((finding) -> assertThat(finding.problem()).contains("cannot be reached at the address"));
+	}
+
+	@Test
+	void aSeedWithAWrongAddressStaysOutAlthoughJoinsAndDiagnosesReachIt() {
+		SimulatedCluster cluster = Memberlists.cluster(1);
+		SimulatedMember seed = cluster.startMemberlist("x", UnreachableMemberTests::withWrongAddress);
+		SimulatedMember a = cluster.startMemberlist("a", (config) -> withSeed(config, seed));
+		for (int i = 0; i < 15; i++) {
+			cluster.advance(Duration.ofSeconds(20));
+			cluster.await(a.memberlist().diagnose());
+		}
+		assertThatHasStayedOut(seed, a);
+	}
+
+	@Test
+	void neitherNewTagsNorNewMembersBringItBack() {
+		SimulatedCluster cluster = SimulatedCluster.of(2).start();
+		SimulatedMember member = cluster.start("x",
+				(config) -> config.withMemberlist(UnreachableMemberTests::withWrongAddress));
+		member.join(cluster.member(1));
+		cluster.advance(Duration.ofMinutes(2));
+		cluster.member(1).clearEvents();
+		member.setTags(Map.of("role", "web"));
+		ScriptedPeer.joined(cluster, "go", cluster.member(1));
+		cluster.start("new").join(cluster.member(1));
+		cluster.advance(Duration.ofMinutes(2));
+		assertThat(cluster.member(1).changesOf("x")).isEmpty();
+		assertThat(member.cluster().isActive()).isFalse();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "25, true", "600, true", "600, false" })
+	void aMemberReturnsWhenTheFirewallOpens(int closedSeconds, boolean opensForUdp) {
+		SimulatedCluster cluster = Memberlists.cluster(closedSeconds);
+		SimulatedMember member = cluster.form(3).get(2);
+		cluster.simulation().network().inbound(member.address(), NO_UDP);
+		Middleboxes firewall = cluster.simulation().network().middleboxes();
+		cluster.members().forEach((other) -> firewall.reject(other.address(), member.address()));
+		cluster.advance(Duration.ofSeconds(closedSeconds));
+		assertThatHasStayedOut(member, cluster.member(1));
+		cluster.simulation().network().inbound(member.address(), opensForUdp ? null : NO_UDP);
+		firewall.clear();
+		cluster.awaitAgreement(Duration.ofSeconds(10));
+		assertThat(member.memberlist().isActive()).isTrue();
+		assertThat(this.log.at(Level.INFO)).containsOnlyOnce("This member takes part in the cluster again");
+	}
+
+	@Test
+	void theLastMemberIsActiveAlthoughNothingReachesIt() {
+		SimulatedCluster cluster = Memberlists.cluster(1);
+		SimulatedMember a = cluster.start("a");
+		SimulatedMember member = cluster.startMemberlist("x", (config) -> withSeed(withWrongAddress(config), a));
+		cluster.await(() -> !member.memberlist().isActive(), Duration.ofSeconds(30));
+		a.stop();
+		cluster.await(member.memberlist()::isActive, Duration.ofSeconds(15));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 2, 3, 20 })
+	void membersKeepTheirPlaceIfOnlyUdpIsBlocked(int size) {
+		SimulatedCluster cluster = new Outages(size, size).world;
+		cluster.simulation().network().conditions(NO_UDP);
+		cluster.start("new").join(cluster.member(1));
+		for (int second = 0; second < 240; second++) {
+			cluster.advance(Duration.ofSeconds(1));
+			assertThat(cluster.members()).allMatch((member) -> member.memberlist().isActive());
+		}
+		assertThat(cluster.members()).flatMap(SimulatedMember::memberEvents)
+			.allMatch((event) -> event.type() == MemberChange.JOINED);
+		assertThat(this.log.at(Level.WARN)).hasSize(size + 1).allMatch((line) -> line.contains("not by UDP"));
+	}
+
+	@Test
+	@Tag("slow")
+	void membersOfALargeClusterKeepTheirPlaceIfOnlyUdpIsBlocked() {
+		membersKeepTheirPlaceIfOnlyUdpIsBlocked(200);
+	}
+
+	/** Like Go members, these peers do not contact a member that has failed. */
+	@Test
+	void aMemberWithoutUdpReturnsFromAPauseByItself() {
+		SimulatedCluster cluster = Memberlists.cluster(1,
+				(config) -> config.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withEnabled(false))));
+		SimulatedMember member = cluster.form(3).get(2);
+		cluster.simulation().network().conditions(NO_UDP);
+		member.pause(Duration.ofSeconds(15));
+		cluster.advance(Duration.ofSeconds(15));
+		assertThat(Memberlists.everyoneSees(cluster, member.name(), MemberStatus.FAILED)).isTrue();
+		cluster.awaitAgreement(Duration.ofMinutes(1));
+		assertThat(this.log.at(Level.WARN)).noneMatch((line) -> line.contains("cannot reach this member"));
+	}
+
+	private static void assertThatHasStayedOut(SimulatedMember member, SimulatedMember observer) {
+		assertThat(observer.memberEvents(member.name())).filteredOn(MemberChange.FAILED::equals).hasSizeBetween(1, 2);
+		assertThat(observer.alive()).doesNotContain(member.name());
+		assertThat(member.memberlist().isActive()).isFalse();
+		assertThat(observer.memberlist().isActive()).isTrue();
+	}
+
+	private static MemberlistConfig withWrongAddress(MemberlistConfig config) {
+		return config.withNetwork((network) -> network.withAdvertiseAddress(NOWHERE));
+	}
+
+	private static MemberlistConfig withSeed(MemberlistConfig config, SimulatedMember seed) {
+		return config.withSeeds((seeds) -> seeds.withAddresses(List.of(seed.joinAddress())));
+	}
+
+}
