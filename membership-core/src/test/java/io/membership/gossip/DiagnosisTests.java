@@ -250,7 +250,7 @@ class DiagnosisTests {
 		deaf.acks = false;
 		ScriptedPeer.joined(this.cluster, "a", a);
 		a.pause(Duration.ofSeconds(5));
-		for (int second = 0; second < 5; second++) {
+		for (int second = 0; second < 9; second++) {
 			deaf.request(a, new Message.Ping(second, "a", null, 0, "deaf"));
 			this.cluster.advance(Duration.ofSeconds(1));
 		}

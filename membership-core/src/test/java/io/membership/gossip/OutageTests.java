@@ -48,12 +48,13 @@ class OutageTests {
 		})).isLessThan(5);
 	}
 
+	/** With these seeds, members fail if starved ones probe their neighbors. */
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3, 4, 5, 6, 7, 8 })
+	@ValueSource(longs = { 12, 13, 20, 22 })
 	void starvedMembersDoNotFailEachOther(long seed) {
 		Outages outages = new Outages(10, seed);
-		for (SimulatedMember member : outages.pick(9)) {
-			member.faults().throttle(Duration.ofMillis(25), Duration.ofMillis(100));
+		for (SimulatedMember member : outages.world.members().subList(1, 10)) {
+			member.faults().throttle(Duration.ofMillis(250), Duration.ofSeconds(1));
 			member.faults().slow(Duration.ofMillis(10));
 		}
 		outages.world.advance(Duration.ofMinutes(5));

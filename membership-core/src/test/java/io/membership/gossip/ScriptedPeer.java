@@ -43,7 +43,7 @@ public final class ScriptedPeer implements TransportHandler {
 
 	private static final Duration MOMENT = Duration.ofMillis(5);
 
-	final String name;
+	public final String name;
 
 	public final InetSocketAddress address;
 

@@ -134,9 +134,9 @@ public final class Suspicion {
 		return true;
 	}
 
-	/** Extends the timeout to the minimum timeout from now. */
-	public void extendByMinimum(long now) {
-		this.extensionNanos += Math.max(0, this.minNanos - remaining(now));
+	/** Extends the timeout so that at least the given time remains. */
+	public void extendToAtLeast(long nanos, long now) {
+		this.extensionNanos += Math.max(0, nanos - remaining(now));
 	}
 
 	/**
@@ -148,7 +148,7 @@ public final class Suspicion {
 		boolean first = !this.reprieved;
 		this.reprieved = true;
 		if (first) {
-			extendByMinimum(now);
+			extendToAtLeast(this.minNanos, now);
 		}
 		return first;
 	}

@@ -10,9 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import ch.qos.logback.classic.Level;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
@@ -26,10 +24,10 @@ import io.membership.internal.wire.Message;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -183,19 +181,13 @@ class ProbeTests {
 
 	@Test
 	void blockedUdpIsLoggedEveryTenMinutesRegardlessOfTheNumberOfPeers() {
-		Logger logger = (Logger) LoggerFactory.getLogger("io.membership.gossip");
-		ListAppender<ILoggingEvent> log = new ListAppender<>();
-		log.start();
-		logger.addAppender(log);
-		try {
-			helpers(3);
-			this.helpers.forEach((helper) -> helper.acks = false);
+		List<SimulatedMember> members = this.cluster.form(4);
+		this.cluster.simulation().network().conditions(LinkConditions.GOOD.withPacketsBlocked());
+		try (RecordedLog log = new RecordedLog("io.membership.gossip")) {
 			this.cluster.advance(Duration.ofMinutes(15));
+			assertThat(log.at(Level.WARN)).filteredOn((line) -> line.contains("not by UDP"))
+				.hasSize(2 * members.size());
 		}
-		finally {
-			logger.detachAppender(log);
-		}
-		assertThat(log.list).filteredOn((event) -> event.getMessage().contains("not by UDP")).hasSize(2);
 	}
 
 	@Test

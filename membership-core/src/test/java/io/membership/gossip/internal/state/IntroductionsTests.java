@@ -5,10 +5,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import io.membership.Addresses;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlists;
+import io.membership.gossip.ScriptedPeer;
+import io.membership.internal.wire.Message;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -158,6 +161,23 @@ class IntroductionsTests {
 		this.cluster.advance(Duration.ofMillis(600));
 
 		assertThat(late.memberEvents("m9")).startsWith(MemberChange.JOINED).endsWith(MemberChange.FAILED);
+	}
+
+	@Test
+	void aMemberThatJoinsThroughAGoMemberDetectsTheExitOfAnother() {
+		SimulatedCluster mixed = Memberlists.cluster(1, Memberlists::unassisted);
+		SimulatedMember old = mixed.start("old");
+		ScriptedPeer go = ScriptedPeer.joined(mixed, "go", old);
+		mixed.advance(Duration.ofSeconds(15));
+		// Go members drop the run and the capabilities of the members that they relay
+		go.state = List.of(go.entry(1, MemberStatus.ALIVE), new Message.NodeState("old",
+				old.address().getAddress().getAddress(), old.address().getPort(), null, 1, 0, ScriptedPeer.VSN));
+		SimulatedMember late = mixed.start("late");
+		mixed.await(late.memberlist().join(List.of(Addresses.format(go.address))));
+		mixed.advance(Duration.ofMillis(700));
+		old.crash();
+		mixed.advance(Duration.ofMillis(200));
+		assertThat(late.statusOf("old")).isEqualTo(MemberStatus.FAILED);
 	}
 
 	private SimulatedMember startOnLoopback(int number) {
