@@ -85,6 +85,14 @@ class FailureLogTests {
 		assertThat(lines(Level.WARN, "Refuting a report from peer")).hasSize(1);
 	}
 
+	@Test
+	void aThrottledMemberLogsItsShortPausesOnceAMinute() {
+		SimulatedCluster cluster = new Outages(2, 1).world;
+		cluster.member(1).faults().throttle(Duration.ofMillis(25), Duration.ofMillis(100));
+		cluster.advance(Duration.ofSeconds(150));
+		assertThat(lines(Level.INFO, "This member was stalled")).hasSize(3);
+	}
+
 	private List<String> lines(Level level, String text) {
 		return this.log.at(level).stream().filter((line) -> line.contains(text)).toList();
 	}

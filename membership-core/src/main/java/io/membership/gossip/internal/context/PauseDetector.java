@@ -1,8 +1,10 @@
 package io.membership.gossip.internal.context;
 
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +27,7 @@ public final class PauseDetector {
 
 	private static final long MIN_THRESHOLD_NANOS = 250_000_000L;
 
-	/** Pauses of this length are logged at INFO. */
+	/** Pauses of this length are always logged at INFO. */
 	private static final long LONG_NANOS = 1_000_000_000L;
 
 	/** Short pauses are added up over this time. */
@@ -40,6 +42,8 @@ public final class PauseDetector {
 	private final GossipCounters metrics;
 
 	private final long thresholdNanos;
+
+	private final RateLimit shortPauseLog = new RateLimit(Duration.ofMinutes(1));
 
 	private long coveredUntil;
 
@@ -175,7 +179,9 @@ public final class PauseDetector {
 		this.cleanBeats = 0;
 		this.metrics.stall(length);
 		this.metrics.stalled(true);
-		logger.atLevel((length >= LONG_NANOS) ? Level.INFO : Level.DEBUG)
+		logger
+			.atLevel((length >= LONG_NANOS || this.shortPauseLog.tryAcquire(this.runtime.nanoTime())) ? Level.INFO
+					: Level.DEBUG)
 			.log("This member was stalled for {} ms; responses missed during the pause do not cause suspicions",
 					length / 1_000_000);
 	}
