@@ -82,6 +82,10 @@ class HostileTrafficTests {
 		ScriptedPeer late = new ScriptedPeer(this.cluster, "late");
 		late.tell(a, new Message.Ping(1, "a", null, 0, ""));
 		assertThat(late.heard(Message.Ack.class)).as("it serves those that it knows").hasSize(1);
+		late.tell(a, late.alive(1));
+		assertThat(a.statusOf("late")).as("it replaces one that has never answered").isEqualTo(MemberStatus.ALIVE);
+		assertThat(a.memberEvents("forged-0")).containsExactly(MemberChange.JOINED, MemberChange.FAILED);
+		assertThat(a.statusOf("forged-0")).isNull();
 	}
 
 	@ParameterizedTest

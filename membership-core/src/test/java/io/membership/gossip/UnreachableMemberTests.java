@@ -67,6 +67,17 @@ class UnreachableMemberTests {
 	}
 
 	@Test
+	void aMemberThatRestartsUnderItsNameWithAWrongAddressStaysOut() {
+		SimulatedCluster cluster = new Outages(3, 1).world;
+		SimulatedMember before = cluster.member(3);
+		before.stop();
+		SimulatedMember member = cluster.startMemberlist(before.name(), before.address(),
+				(config) -> withSeed(withWrongAddress(config), cluster.member(1)), Delegates.none());
+		cluster.advance(Duration.ofMinutes(1));
+		assertThatHasStayedOut(member, cluster.member(1));
+	}
+
+	@Test
 	void neitherNewTagsNorNewMembersBringItBack() {
 		SimulatedCluster cluster = SimulatedCluster.of(2).start();
 		SimulatedMember member = cluster.start("x",

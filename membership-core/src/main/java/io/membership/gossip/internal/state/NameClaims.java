@@ -140,6 +140,13 @@ public final class NameClaims {
 		if (answered) {
 			// a live holder refutes; one that has left will soon be silent
 			this.stateRepair.notifyGoneNode(node);
+			if (claim.run() > node.latestRun) {
+				// without a refutation, the ack came from the claimant: it has restarted
+				// with the same sockets, but advertises another address
+				dispute.claimInCheck = true;
+				this.context.pauses().after(reclaimNanos(), () -> checked(node, false));
+				return;
+			}
 			grantLater(node, reclaimNanos());
 			return;
 		}

@@ -61,6 +61,8 @@ class SuspicionPolicyTests {
 			.isEqualTo(1);
 		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().suspicions(SuspicionOutcome.EXPIRED))
 			.isEqualTo(1);
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().suspicions(SuspicionOutcome.OVERTAKEN))
+			.isZero();
 	}
 
 	@Test
@@ -296,6 +298,25 @@ class SuspicionPolicyTests {
 		this.c.tell(this.a, new Message.Dead(1, "a", "a"));
 		assertThat(this.a.memberlist().localMember().status()).isEqualTo(MemberStatus.ALIVE);
 		assertThat(this.a.memberlist().localMember().incarnation()).isEqualTo(2);
+	}
+
+	@Test
+	void aMemberThatSuspectsANodeThatHasLeftIsSentTheLeave() {
+		this.b.tell(this.a, this.b.dead("b", 5));
+		drain();
+		this.c.heard.clear();
+		this.c.tell(this.a, this.c.suspect("b", 5));
+		assertThat(this.c.heard(Message.Dead.class)).containsExactly(this.b.dead("b", 5));
+	}
+
+	@Test
+	void anExitThatIsConfirmedAfterTheFailureIsGossiped() {
+		this.c.tell(this.a, this.c.dead("b", 5));
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
+		this.c.tell(this.a, this.c.exited("b", 5));
+		drain();
+		assertThat(this.witness.heard(Message.Dead.class)).contains(this.c.exited("b", 5));
 	}
 
 	private void drain() {

@@ -100,6 +100,26 @@ class IncarnationTests {
 		this.cluster.await("m3 is back", this.cluster::agreed, Duration.ofSeconds(30));
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aMemberWithAReservedIncarnationCanRestartAtOne(boolean hasFailed) {
+		SimulatedCluster quiet = Memberlists.cluster(12, Memberlists::quiet);
+		SimulatedMember a = quiet.start("a");
+		ScriptedPeer b = ScriptedPeer.joined(quiet, "b", a);
+		b.tell(a, b.alive(Incarnations.RESERVED - 1), b.alive(Incarnations.RESERVED));
+		if (hasFailed) {
+			b.tell(a, new Message.Dead(Incarnations.RESERVED, "b", "other", 1));
+		}
+		else {
+			b.state = List.of(b.entry(1, MemberStatus.ALIVE));
+		}
+		quiet.advance(Duration.ofSeconds(6));
+		b.tell(a, b.alive(1));
+		quiet.advance(Duration.ofSeconds(1));
+		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(a.memberlist().member("b").orElseThrow().incarnation()).isOne();
+	}
+
 	@Test
 	void incarnationsAreComparedUnsigned() {
 		SimulatedCluster quiet = Memberlists.cluster(12, Memberlists::quiet);

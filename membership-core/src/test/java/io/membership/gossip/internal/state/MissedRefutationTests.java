@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
+import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.internal.wire.Message;
@@ -76,6 +77,59 @@ class MissedRefutationTests {
 		assertThat(this.a.statusOf(suspect.name)).isEqualTo(MemberStatus.SUSPECT);
 		this.cluster.advance(Duration.ofSeconds(2));
 		assertThat(this.a.statusOf(suspect.name)).isEqualTo(MemberStatus.FAILED);
+	}
+
+	@Test
+	void aMemberOfALargeClusterKeepsPingingSuspectsThatAnswerAndOnlyFourSilentOnes() {
+		List<ScriptedPeer> peers = addPeers(40);
+		peers.forEach((peer) -> peer.reachesOthers = true);
+		List<ScriptedPeer> suspects = peers.subList(0, 10);
+		for (int incarnation = 1; incarnation <= 3; incarnation++) {
+			boolean answering = incarnation == 2;
+			for (ScriptedPeer suspect : suspects) {
+				suspect.tell(this.a, suspect.alive(incarnation),
+						new Message.Suspect(incarnation, suspect.name, "other"));
+				suspect.acks = answering;
+				suspect.heard.clear();
+			}
+			this.cluster.advance(Duration.ofSeconds(10));
+			assertThat(suspects).filteredOn((suspect) -> suspect.heard(Message.Ping.class).size() > 8)
+				.hasSize(answering ? 10 : 4);
+		}
+	}
+
+	@Test
+	void aSuspectThatAnswersJustBeforeItsDeadlineGetsTimeToRefute() {
+		List<ScriptedPeer> peers = addPeers(2);
+		peers.get(0).reachesOthers = true;
+		ScriptedPeer suspect = peers.get(1);
+		suspect.acks = false;
+		suspect.tell(this.a, new Message.Suspect(1, suspect.name, "other"));
+		this.cluster.advance(Duration.ofMillis(3200));
+		suspect.acks = true;
+		this.cluster.advance(Duration.ofSeconds(4));
+		assertThat(this.a.statusOf(suspect.name)).isEqualTo(MemberStatus.SUSPECT);
+	}
+
+	@Test
+	void twoRemainingMembersShortenOnlyTheSuspicionsThatTheyShare() {
+		List<ScriptedPeer> peers = addPeers(3);
+		ScriptedPeer witness = peers.get(0);
+		witness.tell(this.a, witness.suspect("p1", 1), witness.suspect("p2", 1), new Message.Suspect(1, "p2", "a"));
+		this.cluster.advance(Duration.ofSeconds(6));
+		assertThat(this.a.statusOf("p1")).isEqualTo(MemberStatus.SUSPECT);
+		assertThat(this.a.statusOf("p2")).isEqualTo(MemberStatus.FAILED);
+	}
+
+	@Test
+	void anIsolatedMemberHoldsItsOwnVerdictsWhileItAssumesALocalFault() {
+		for (ScriptedPeer peer : addPeers(9)) {
+			this.cluster.simulation().network().cut(this.a.address(), peer.address);
+		}
+		this.cluster.advance(Duration.ofSeconds(35));
+		assertThat(this.a.memberEvents()).map(MemberlistEvent::type)
+			.contains(MemberChange.SUSPECTED)
+			.doesNotContain(MemberChange.FAILED);
 	}
 
 	private List<ScriptedPeer> addPeers(int count) {

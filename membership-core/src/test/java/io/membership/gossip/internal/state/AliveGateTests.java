@@ -1,0 +1,84 @@
+package io.membership.gossip.internal.state;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import io.membership.MemberStatus;
+import io.membership.gossip.Delegates;
+import io.membership.gossip.Member;
+import io.membership.gossip.Memberlists;
+import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.runtime.DropReason;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.WireDrop;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The messages that wait for the application's {@link AliveDelegate}. */
+class AliveGateTests {
+
+	private final SimulatedCluster cluster = Memberlists.cluster(1, Memberlists::quiet);
+
+	private final List<Member> asked = new ArrayList<>();
+
+	private final SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextAddress(),
+			(config) -> config, Delegates.none().withAlive((member) -> {
+				this.asked.add(member);
+				return member.name().equals("b") ? null : "unknown";
+			}));
+
+	private final ScriptedPeer b = new ScriptedPeer(this.cluster, "b", new InetSocketAddress("10.0.9.9", 9000), "");
+
+	@Test
+	void anUpdateThatArrivesWhileTheDelegateRunsIsAppliedAfterward() {
+		this.b.tell(this.a, this.b.alive(1), this.b.alive(2, new byte[] { 7 }));
+		assertThat(this.a.memberlist().member("b").orElseThrow().metadata()).containsExactly(7);
+		assertThat(this.asked).map(Member::address).containsExactly(this.b.address, this.b.address);
+	}
+
+	@Test
+	void theMessagesThatWaitForOneDecisionAreLimited() {
+		this.a.faults().stickBlocking(Duration.ofSeconds(1));
+		IntStream.rangeClosed(1, 70).forEach((incarnation) -> this.b.tell(this.a, this.b.alive(incarnation)));
+		assertThat(drops(GossipDrop.APPLICATION_QUEUE_FULL)).isEqualTo(70 - 1 - 64);
+	}
+
+	@Test
+	void aFloodOfNewNamesIsLimitedAndDoesNotBlockLaterMembers() {
+		this.a.faults().stickBlocking(Duration.ofSeconds(1));
+		for (int first = 0; first < 4100; first += 100) {
+			this.b.tell(this.a,
+					IntStream.range(first, first + 100)
+						.mapToObj((i) -> ScriptedPeer.alive("n" + i, 1, this.b.address, new byte[0], ScriptedPeer.VSN))
+						.toArray(Message[]::new));
+		}
+		assertThat(drops(GossipDrop.APPLICATION_QUEUE_FULL)).isEqualTo(4100 - 4096);
+		this.cluster.advance(Duration.ofSeconds(30));
+		this.b.tell(this.a, this.b.alive(1));
+		assertThat(this.a.statusOf("b")).isEqualTo(MemberStatus.ALIVE);
+	}
+
+	@Test
+	void invalidMessagesAreCountedAndDoNotReachTheDelegate() {
+		this.b.tell(this.a, ScriptedPeer.alive("b", 1, this.b.address, new byte[0], new byte[1]),
+				new Message.Alive(1, "b", new byte[4], 1, null, ScriptedPeer.VSN));
+		this.b.exchange(this.a, true, this.b.entry(1, MemberStatus.ALIVE).with(9, 1));
+		assertThat(List.<DropReason>of(WireDrop.VERSION_INVALID, GossipDrop.ADDRESS_NOT_ALLOWED, WireDrop.MALFORMED))
+			.map(this::drops)
+			.containsOnly(1L);
+		assertThat(this.asked).isEmpty();
+	}
+
+	private long drops(DropReason reason) {
+		return InternalMemberlist.of(this.a.memberlist()).metrics().drops(reason);
+	}
+
+}
