@@ -17,14 +17,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Addresses {
 
-	private static final Pattern LITERAL = Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
+	private static final String OCTET = "(25[0-5]|2[0-4]\\d|[01]?\\d?\\d)";
+
+	/**
+	 * The JDK looks up a malformed IPv4 address as a name, but not a malformed IPv6
+	 * address.
+	 */
+	private static final Pattern LITERAL = Pattern.compile(OCTET + "(\\." + OCTET + "){3}|[0-9a-fA-F]*:[0-9a-fA-F:.]*");
 
 	private Addresses() {
 	}
 
 	/**
 	 * Parses an IP address without ever looking up a name.
-	 * @param text an IPv4 or IPv6 address, or anything else
+	 * @param text an IPv4 address with all four parts, an IPv6 address, or anything else
 	 * @return the address; {@code null} if the text is not an IP address
 	 */
 	public static @Nullable InetAddress literal(String text) {
