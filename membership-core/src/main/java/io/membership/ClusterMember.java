@@ -7,6 +7,7 @@ import java.util.Map;
 
 import io.membership.internal.MemberDetails;
 import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * One instance of an application in the cluster, as the local instance saw it at one
@@ -27,6 +28,7 @@ import tools.jackson.databind.annotation.JsonDeserialize;
  * @since 0.1.0
  */
 @JsonDeserialize(as = MemberDetails.class)
+@JsonSerialize(as = MemberDetails.class)
 public interface ClusterMember {
 
 	/**

@@ -103,6 +103,15 @@ class ClusterMemberTests {
 			.withMessageContaining("must be an IP address");
 	}
 
+	/** Schema generators, such as springdoc, see only the declared type. */
+	@Test
+	void theDeclaredTypeAloneDeterminesTheJsonForm() {
+		ClusterMember member = member(MemberStatus.ALIVE);
+		JsonMapper mapper = JsonMapper.shared();
+		assertThat(mapper.writerFor(ClusterMember.class).writeValueAsString(member))
+			.isEqualTo(mapper.writeValueAsString(member));
+	}
+
 	private static Member gossip(MemberStatus status) {
 		return new DefaultMember("a", ADDRESS, status, new byte[0], 1, VERSIONS, LATER);
 	}
