@@ -102,7 +102,7 @@ final class TimerQueue {
 			disarm();
 		}
 		this.armedFor = first.deadline;
-		this.armed = afterReading(first.deadline - System.nanoTime(), this::due);
+		afterReading(first.deadline - System.nanoTime(), this::due);
 	}
 
 	private void disarm() {
@@ -113,7 +113,6 @@ final class TimerQueue {
 	}
 
 	private void due() {
-		this.armed = null;
 		this.repeatedPasses = 0;
 		startPass();
 	}
@@ -167,14 +166,21 @@ final class TimerQueue {
 		}
 	}
 
-	private @Nullable ScheduledFuture<?> afterReading(long delayNanos, Runnable task) {
+	/**
+	 * Runs a task once, but schedules it as periodic. OpenTelemetry's Java agent
+	 * propagates the trace context to one-shot tasks, so each timer would pass it on to
+	 * the next.
+	 */
+	private void afterReading(long delayNanos, Runnable task) {
 		try {
-			// guarded, because Netty would hide an error in the future
-			return this.loop.schedule(() -> run(task), Math.max(0, delayNanos), TimeUnit.NANOSECONDS);
+			this.armed = this.loop.scheduleWithFixedDelay(() -> {
+				disarm();
+				// guarded, because Netty would hide an error in the future
+				run(task);
+			}, Math.max(0, delayNanos), LONGEST_DELAY, TimeUnit.NANOSECONDS);
 		}
 		catch (RejectedExecutionException ex) {
 			// The loop is shutting down, and takes the timers with it.
-			return null;
 		}
 	}
 
