@@ -27,6 +27,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.util.FileSystemUtils;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -120,6 +121,66 @@ class RefreshTests {
 		assertThat(output).contains("membership.encryption.keys", "key 2 of 2")
 			.doesNotContain("sesame")
 			.doesNotContain("Exception");
+	}
+
+	@Test
+	void refreshingAgainCompletesAKeyChangeThatAPeerHeldUp(CapturedOutput output) throws IOException {
+		Path directory = Files.createDirectory(this.folder.resolve("keys"));
+		Cluster one = start("one", "membership.encryption.keys=" + OLD);
+		Cluster two = start("two", "membership.encryption.keys=" + OLD, "membership.join=" + address(one),
+				keyringFile(directory));
+		await("both members").until(() -> one.allMembers().size() == 2 && two.allMembers().size() == 2);
+		// the peer cannot save a key while a file is in place of its directory
+		FileSystemUtils.deleteRecursively(directory);
+		Files.createFile(directory);
+		refresh("one", "membership.encryption.keys=" + NEW);
+		await("the advice").until(() -> output.getOut().contains("Refresh again"));
+		assertThat(keys(one)).containsExactly(OLD, NEW);
+
+		Files.delete(directory);
+		Files.createDirectory(directory);
+		two.memberlist().keyring().use(Base64.getDecoder().decode(NEW));
+		refresh("one", "membership.encryption.keys=" + NEW);
+		await("only the new key").until(() -> keys(one).equals(List.of(NEW)));
+	}
+
+	@Test
+	void aRefreshWithUnchangedKeysDoesNotUndoARotation() throws IOException {
+		Cluster one = start("one", "membership.encryption.keys=" + OLD);
+		assertThat(one.keys().rotate(NEW).join().complete()).isTrue();
+		refresh("one", "membership.encryption.keys=" + OLD, "membership.tags.role=web");
+		assertThat(keys(one)).containsExactly(NEW);
+	}
+
+	@Test
+	void aKeyringFileThatAwaitsARestartDoesNotBlockAKeyChange() throws IOException {
+		Cluster one = start("one", "membership.encryption.keys=" + OLD);
+		refresh("one", "membership.encryption.keys=" + NEW, keyringFile(this.folder));
+		await("the new key").until(() -> keys(one).equals(List.of(NEW)));
+	}
+
+	@Test
+	void correctingAnOversizedTagAlsoAnnouncesTheTagsThatChangedWithIt(CapturedOutput output) throws IOException {
+		Cluster one = start("one", "membership.tags.role=web");
+		refresh("one", "membership.tags.role=db", "membership.tags.note=" + "x".repeat(600));
+		await("the warning").until(() -> output.getOut().contains(" WARN "));
+		refresh("one", "membership.tags.role=db", "membership.tags.note=x");
+		await("both tags").until(() -> tags(one, "one").equals(Map.of("role", "db", "note", "x")));
+	}
+
+	@Test
+	void aChangeWhileTheMemberIsStoppedIsAppliedByTheNextRefresh() throws IOException {
+		Cluster one = start("one", "membership.tags.role=web");
+		this.contexts.getFirst().stop();
+		refresh("one", "membership.tags.role=db");
+		this.contexts.getFirst().start();
+		refresh("one", "membership.tags.role=db");
+		await("the tag").until(() -> tags(one, "one").equals(Map.of("role", "db")));
+	}
+
+	private static String keyringFile(Path directory) {
+		return "membership.encryption.keyring-file="
+				+ directory.resolve("keyring").toString().replace(File.separatorChar, '/');
 	}
 
 	private Cluster start(String name, String... properties) throws IOException {

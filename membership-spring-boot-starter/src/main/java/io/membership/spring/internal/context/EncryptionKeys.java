@@ -29,10 +29,6 @@ public final class EncryptionKeys {
 	private EncryptionKeys() {
 	}
 
-	public static Keyring keyring(EncryptionProperties properties) {
-		return keyring(properties, properties.keys());
-	}
-
 	/**
 	 * Returns the keys. Those of the keyring file take precedence: it holds the current
 	 * keys of the cluster.
@@ -50,7 +46,8 @@ public final class EncryptionKeys {
 			}
 			catch (IOException ex) {
 				throw new ConfigException("encryption.keyring-file", ex.getMessage() + ".",
-						"Repair the file, or remove it to start again with membership.encryption.keys.");
+						"Copy the file from another member, or remove it and set membership.encryption.keys to the "
+								+ "key that the cluster uses now.");
 			}
 		}
 		return configured(configured, properties.required());
@@ -73,7 +70,7 @@ public final class EncryptionKeys {
 		}
 	}
 
-	private static Keyring configured(List<String> texts, boolean required) {
+	static Keyring configured(List<String> texts, boolean required) {
 		if (texts.isEmpty() && required) {
 			throw new ConfigException("encryption.required", "it is on, but no key is configured.",
 					"Set membership.encryption.keys, or switch the option off.");

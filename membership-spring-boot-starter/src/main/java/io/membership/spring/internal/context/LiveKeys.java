@@ -1,5 +1,6 @@
 package io.membership.spring.internal.context;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -28,54 +29,62 @@ final class LiveKeys {
 
 	private final @Nullable KeyManager cluster;
 
-	LiveKeys(LocalNode node) {
+	private final boolean hasKeyringFile;
+
+	/** Keys that are no longer configured, and wait for the change of the primary key. */
+	private final List<byte[]> dropped = new ArrayList<>();
+
+	private List<String> wanted;
+
+	/** Whether the first wanted key has yet to become the primary key. */
+	private boolean pending;
+
+	LiveKeys(LocalNode node, EncryptionProperties initial) {
+		this.hasKeyringFile = initial.keyringFile() != null;
+		this.wanted = initial.keys();
 		this.keyring = node.memberlist().keyring();
 		this.cluster = node.cluster().map((found) -> found.keys()).orElse(null);
 	}
 
 	/**
 	 * Adds the new keys immediately, then makes the first one primary and removes old
-	 * ones.
+	 * ones. Repeats a change that has not completed.
 	 * @throws io.membership.ConfigException if a key is unusable
 	 */
-	void change(EncryptionProperties before, EncryptionProperties after) {
-		if (after.keys().equals(before.keys())) {
+	synchronized void change(EncryptionProperties properties) {
+		List<String> texts = properties.keys();
+		if (!this.pending && texts.equals(this.wanted)) {
 			return;
 		}
-		if (after.keyringFile() != null) {
-			logger.info("The changed membership.encryption.keys are not used: the keyring file has the keys of the "
-					+ "cluster. Rotate them with the endpoint clusterkeys.");
+		if (this.hasKeyringFile) {
+			logger.info("The changed membership.encryption.keys are not applied, because a keyring file is configured. "
+					+ "Rotate the key with the clusterkeys endpoint, which must be exposed with unrestricted access.");
 			return;
 		}
-		List<byte[]> keys = EncryptionKeys.keyring(after).keys();
+		List<byte[]> keys = EncryptionKeys.configured(texts, properties.required()).keys();
 		if (keys.isEmpty() || this.keyring.isEmpty()) {
-			logger.info("The changed membership.encryption.keys take effect after a restart, because they switch "
-					+ "encryption on or off.");
+			logger.info("Switching encryption on or off requires a restart, which splits the cluster unless you change "
+					+ "membership.encryption.verify-incoming and verify-outgoing in steps. See the security guide.");
 			return;
 		}
-		List<byte[]> dropped = EncryptionKeys.keyring(before)
-			.keys()
-			.stream()
-			.filter((key) -> keys.stream().noneMatch((kept) -> Arrays.equals(kept, key)))
-			.toList();
+		this.dropped.addAll(EncryptionKeys.configured(this.wanted, false).keys());
+		this.dropped.removeIf((key) -> keys.stream().anyMatch((kept) -> Arrays.equals(kept, key)));
+		this.wanted = texts;
+		this.pending = true;
 		keys.forEach(this.keyring::add);
 		byte[] first = keys.get(0);
-		if (this.cluster == null) {
-			use(first);
+		KeyManager manager = this.cluster;
+		if (manager == null) {
+			switchPrimary(first, texts);
 			return;
 		}
-		KeyManager manager = this.cluster;
-		installed(manager, first).thenCompose((everywhere) -> {
-			if (!everywhere) {
-				return CompletableFuture.completedFuture(null);
-			}
-			use(first);
-			return dropped.isEmpty() ? CompletableFuture.completedFuture(null)
-					: manager.list().thenAccept((listed) -> removeUnused(listed, dropped));
-		}).exceptionally((failure) -> {
-			logger.warn("Could not ask the other members for their encryption keys: {}", failure.getMessage());
-			return null;
-		});
+		installed(manager, first)
+			.thenCompose((everywhere) -> (everywhere && switchPrimary(first, texts))
+					? manager.list().thenAccept(this::removeUnused) : CompletableFuture.completedFuture(null))
+			.exceptionally((failure) -> {
+				logger.warn("Could not ask the other members for their encryption keys: {}", failure.getMessage());
+				return null;
+			});
 	}
 
 	/** Installs a key on all members. Returns whether each has it. */
@@ -86,27 +95,36 @@ final class LiveKeys {
 		return manager.install(text(key)).thenApply((result) -> {
 			if (result.error() != null) {
 				logger.warn(
-						"The encryption key {} is installed but does not encrypt yet, because not every member has "
-								+ "it: {}. Refresh again when all members answer.",
+						"The encryption key {} does not encrypt yet, because not every member has it: {}. Refresh again "
+								+ "when all members answer, before the next step of the rotation.",
 						Keyring.fingerprint(key), result.error());
 			}
 			return result.error() == null;
 		});
 	}
 
-	private void use(byte[] key) {
+	/**
+	 * Makes a key primary, unless a later refresh has changed the keys again.
+	 * @return whether there are keys to remove now
+	 */
+	private synchronized boolean switchPrimary(byte[] key, List<String> texts) {
+		if (!texts.equals(this.wanted)) {
+			return false;
+		}
 		if (!isPrimary(key)) {
 			this.keyring.use(key);
 			logger.info("This member encrypts with the key {} now", Keyring.fingerprint(key));
 		}
+		this.pending = false;
+		return !this.dropped.isEmpty();
 	}
 
 	private boolean isPrimary(byte[] key) {
 		return Arrays.equals(key, this.keyring.primary());
 	}
 
-	private void removeUnused(KeyResult listed, List<byte[]> dropped) {
-		for (byte[] key : dropped) {
+	private synchronized void removeUnused(KeyResult listed) {
+		for (byte[] key : this.dropped) {
 			if (listed.error() == null && !listed.primaryKeys().containsKey(text(key))) {
 				this.keyring.remove(key);
 				logger.info("The encryption key {} is removed", Keyring.fingerprint(key));
@@ -116,6 +134,7 @@ final class LiveKeys {
 						+ "with it", Keyring.fingerprint(key));
 			}
 		}
+		this.dropped.clear();
 	}
 
 	private static String text(byte[] key) {

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -38,7 +39,14 @@ public final class LiveProperties {
 	/** The values of all properties, as {@link UnresolvedPlaceholders} returns them. */
 	private Map<String, String> values;
 
-	private MembershipProperties applied;
+	private final LiveKeys keys;
+
+	private Map<String, String> tags;
+
+	/**
+	 * The changed tags that the next refresh repeats, because their update has failed.
+	 */
+	private final Set<String> unannounced = new ConcurrentSkipListSet<>();
 
 	/**
 	 * Creates the properties.
@@ -47,7 +55,8 @@ public final class LiveProperties {
 	 * @param node the local member
 	 */
 	public LiveProperties(MembershipProperties applied, Environment environment, LocalNode node) {
-		this.applied = applied;
+		this.keys = new LiveKeys(node, applied.encryption());
+		this.tags = applied.tags();
 		this.environment = environment;
 		this.node = node;
 		this.values = UnresolvedPlaceholders.check(environment);
@@ -62,16 +71,18 @@ public final class LiveProperties {
 	public synchronized void refresh() {
 		try {
 			Map<String, String> now = UnresolvedPlaceholders.check(this.environment);
-			Set<String> changed = differences(this.values, now);
-			String later = changed.stream()
+			String later = differences(this.values, now).stream()
 				.filter((name) -> !LIVE.matcher(name).matches())
 				.map((name) -> PREFIX + name)
 				.collect(Collectors.joining(", "));
 			if (!later.isEmpty()) {
 				logger.info("These changed properties take effect after a restart: {}", later);
 			}
-			if (changed.stream().anyMatch((name) -> LIVE.matcher(name).matches())) {
-				apply(Binder.get(this.environment).bindOrCreate("membership", MembershipProperties.class));
+			if (this.node.memberlist().isRunning()) {
+				MembershipProperties bound = Binder.get(this.environment)
+					.bindOrCreate("membership", MembershipProperties.class);
+				this.keys.change(bound.encryption());
+				this.node.cluster().ifPresent((cluster) -> changeTags(cluster, bound.tags()));
 			}
 			this.values = now;
 		}
@@ -84,18 +95,12 @@ public final class LiveProperties {
 		}
 	}
 
-	private void apply(MembershipProperties now) {
-		MembershipProperties before = this.applied;
-		if (this.node.memberlist().isRunning()) {
-			new LiveKeys(this.node).change(before.encryption(), now.encryption());
-			this.node.cluster().ifPresent((cluster) -> changeTags(cluster, before.tags(), now.tags()));
-		}
-		this.applied = now;
-	}
-
 	/** Changes only the tags that differ: the application may have set others itself. */
-	private static void changeTags(Cluster cluster, Map<String, String> before, Map<String, String> after) {
-		Set<String> names = differences(before, after);
+	private void changeTags(Cluster cluster, Map<String, String> after) {
+		Set<String> names = differences(this.tags, after);
+		names.addAll(this.unannounced);
+		this.unannounced.removeAll(names);
+		this.tags = after;
 		if (names.isEmpty()) {
 			return;
 		}
@@ -103,6 +108,7 @@ public final class LiveProperties {
 		tags.keySet().retainAll(names);
 		cluster.updateTags(tags, names).whenComplete((done, failure) -> {
 			if (failure != null) {
+				this.unannounced.addAll(names);
 				logger.warn("The changed tags are not announced: {}", failure.getMessage());
 			}
 			else {

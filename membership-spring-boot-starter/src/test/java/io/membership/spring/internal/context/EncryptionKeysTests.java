@@ -20,7 +20,7 @@ class EncryptionKeysTests {
 	@Test
 	void theFirstKeyIsThePrimaryOne() {
 		String second = base64(32);
-		Keyring keyring = EncryptionKeys.keyring(encryption(false, " " + SECRET + " ", second));
+		Keyring keyring = createKeyring(encryption(false, " " + SECRET + " ", second));
 		assertThat(keyring.primary()).isEqualTo(Base64.getDecoder().decode(SECRET));
 		assertThat(keyring.keys()).hasSize(2);
 	}
@@ -28,14 +28,14 @@ class EncryptionKeysTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 16, 24, 32 })
 	void everyAesKeySizeIsAccepted(int size) {
-		assertThat(EncryptionKeys.keyring(encryption(true, base64(size))).isEmpty()).isFalse();
+		assertThat(createKeyring(encryption(true, base64(size))).isEmpty()).isFalse();
 	}
 
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 1, 15, 17, 31, 33, 64 })
 	void aKeyOfAnotherSizeIsAnErrorThatNamesItsPositionAndLength(int size) {
 		assertThatExceptionOfType(ConfigException.class)
-			.isThrownBy(() -> EncryptionKeys.keyring(encryption(false, SECRET, base64(size))))
+			.isThrownBy(() -> createKeyring(encryption(false, SECRET, base64(size))))
 			.withMessageContaining("key 2 of 2 has " + size + " bytes")
 			.satisfies((ex) -> assertThat(ex.setting()).isEqualTo("encryption.keys"));
 	}
@@ -43,8 +43,7 @@ class EncryptionKeysTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "not base64 at all!", "c2VjcmV0LXNlY3JldC0xNg=", "sécret" })
 	void invalidBase64IsRejectedWithoutBeingShown(String text) {
-		assertThatExceptionOfType(ConfigException.class)
-			.isThrownBy(() -> EncryptionKeys.keyring(encryption(false, text)))
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> createKeyring(encryption(false, text)))
 			.withMessageContaining("key 1 of 1, of " + text.length() + " characters, is not Base64")
 			.withNoCause()
 			.satisfies((ex) -> assertThat(ex.getMessage()).doesNotContain(text));
@@ -52,21 +51,24 @@ class EncryptionKeysTests {
 
 	@Test
 	void anEmptyKeyIsAnErrorAndNotPlaintext() {
-		assertThatExceptionOfType(ConfigException.class)
-			.isThrownBy(() -> EncryptionKeys.keyring(encryption(false, " ")))
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> createKeyring(encryption(false, " ")))
 			.withMessageContaining("key 1 of 1 has 0 bytes");
 	}
 
 	@Test
 	void aMissingKeyMeansPlaintextUnlessEncryptionIsRequired() {
-		assertThat(EncryptionKeys.keyring(encryption(false)).isEmpty()).isTrue();
-		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> EncryptionKeys.keyring(encryption(true)))
+		assertThat(createKeyring(encryption(false)).isEmpty()).isTrue();
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> createKeyring(encryption(true)))
 			.satisfies((ex) -> assertThat(ex.setting()).isEqualTo("encryption.required"));
 	}
 
 	@Test
 	void thePropertiesDoNotShowTheirKeys() {
 		assertThat(encryption(false, SECRET)).asString().contains("1 hidden").doesNotContain(SECRET);
+	}
+
+	private static Keyring createKeyring(EncryptionProperties properties) {
+		return EncryptionKeys.keyring(properties, properties.keys());
 	}
 
 	private static EncryptionProperties encryption(boolean required, String... keys) {
