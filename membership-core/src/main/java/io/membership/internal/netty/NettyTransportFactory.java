@@ -62,9 +62,9 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 
 	private final MultiThreadIoEventLoopGroup loops;
 
-	private final Executor blocking;
-
-	private final Runnable endBlocking;
+	/** Not virtual threads, which application code that computes would starve. */
+	private final ExecutorService blocking = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_THREAD_SECONDS,
+			TimeUnit.SECONDS, new SynchronousQueue<>(), new DefaultThreadFactory("membership-blocking", true));
 
 	private final Set<NettyTransport> transports = ConcurrentHashMap.newKeySet();
 
@@ -81,30 +81,8 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 		this(eventLoopThreads, Sockets.best());
 	}
 
-	/**
-	 * Creates a factory with one event-loop thread and a custom executor for blocking
-	 * work, such as listener calls.
-	 * @param blocking runs the blocking work, each task on a separate thread, for example
-	 * a virtual one; not closed with the factory
-	 */
-	public NettyTransportFactory(Executor blocking) {
-		this(1, Sockets.best(), blocking, () -> {
-		});
-	}
-
 	NettyTransportFactory(int eventLoopThreads, Sockets sockets) {
-		this(eventLoopThreads, sockets, new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_THREAD_SECONDS,
-				TimeUnit.SECONDS, new SynchronousQueue<>(), new DefaultThreadFactory("membership-blocking", true)));
-	}
-
-	private NettyTransportFactory(int eventLoopThreads, Sockets sockets, ExecutorService own) {
-		this(eventLoopThreads, sockets, own, own::shutdown);
-	}
-
-	private NettyTransportFactory(int eventLoopThreads, Sockets sockets, Executor blocking, Runnable endBlocking) {
 		this.sockets = sockets;
-		this.blocking = blocking;
-		this.endBlocking = endBlocking;
 		this.loops = new MultiThreadIoEventLoopGroup(eventLoopThreads,
 				new DefaultThreadFactory("membership-loop", true), sockets.ioHandler()) {
 
@@ -195,7 +173,7 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 		CompletableFuture<Void> all = CompletableFuture.allOf(closed)
 			.whenComplete((done, ex) -> this.loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS));
 		// a member that ends still completes the pending futures of its callers
-		this.loops.terminationFuture().addListener((terminated) -> this.endBlocking.run());
+		this.loops.terminationFuture().addListener((terminated) -> this.blocking.shutdown());
 		for (EventExecutor loop : this.loops) {
 			if (loop.inEventLoop()) {
 				return;

@@ -46,18 +46,6 @@ class LifecycleTests extends AllSockets {
 	}
 
 	@Test
-	void blockingWorkRunsOnThreadsThatTheApplicationProvides() throws IOException {
-		AtomicReference<String> thread = new AtomicReference<>();
-		try (NettyTransportFactory own = new NettyTransportFactory((task) -> new Thread(task, "own").start())) {
-			own.bind(TestNode.options())
-				.runtime()
-				.blocking()
-				.execute(() -> thread.set(Thread.currentThread().getName()));
-			await("the task").until(() -> "own".equals(thread.get()));
-		}
-	}
-
-	@Test
 	void aPortThatIsTakenForUdpOrTcpIsNamedInTheError() throws IOException {
 		InetSocketAddress taken = new InetSocketAddress(TestNode.LOOPBACK.getAddress(), Ports.reserve());
 		try (ServerSocket tcp = serverOn(taken)) {

@@ -43,10 +43,8 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.env.Environment;
-import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -161,9 +159,7 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 
 	private TransportFactory createTransports() {
 		this.beans.getBean(TransportPreparation.class).await();
-		return Threading.VIRTUAL.isActive(this.environment)
-				? new NettyTransportFactory(new VirtualThreadTaskExecutor("membership-virtual-"))
-				: new NettyTransportFactory();
+		return new NettyTransportFactory();
 	}
 
 	private MemberlistConfig createMemberlistConfig() {

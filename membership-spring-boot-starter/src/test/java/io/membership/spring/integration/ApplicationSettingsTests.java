@@ -12,16 +12,23 @@ import java.net.http.HttpResponse;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executor;
 
+import io.membership.cluster.Cluster;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.event.MemberJoinedEvent;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -57,6 +64,19 @@ class ApplicationSettingsTests {
 				.getProperty("local.management.port", context.getEnvironment().getProperty("local.server.port"));
 			assertThat(get("http://127.0.0.1:" + port + "/actuator/prometheus")).contains("membership_members");
 		}
+	}
+
+	/** Virtual threads are not preempted, so requests that compute would starve them. */
+	@Test
+	void theMemberWorksOnPlatformThreadsEvenIfVirtualThreadsAreEnabled() {
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(MembershipAutoConfiguration.class))
+			.withPropertyValues("spring.threads.virtual.enabled=true", "membership.bind-address=127.0.0.1",
+					"membership.bind-port=0")
+			.run((context) -> {
+				Executor executor = InternalCluster.of(context.getBean(Cluster.class)).runtime().blocking();
+				Thread thread = CompletableFuture.supplyAsync(Thread::currentThread, executor).join();
+				assertThat(thread.getClass().getName()).doesNotContain("Virtual");
+			});
 	}
 
 	private static String get(String address) throws IOException, InterruptedException {
