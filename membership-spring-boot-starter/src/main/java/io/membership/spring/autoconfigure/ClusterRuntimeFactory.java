@@ -38,7 +38,7 @@ import io.membership.spring.internal.properties.MembershipProperties.Protocol;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -58,7 +58,7 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 	private static final List<Class<?>> OCCUPIED_BY_SERF = List.of(UserDelegate.class, EventDelegate.class,
 			MetadataDelegate.class, BroadcastDelegate.class, ConflictDelegate.class, PingDelegate.class);
 
-	private final ListableBeanFactory beans;
+	private final ConfigurableListableBeanFactory beans;
 
 	private final Environment environment;
 
@@ -75,8 +75,8 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 	/** The settings before the customizers, unless the application defines them. */
 	private volatile @Nullable MemberlistConfig derived;
 
-	ClusterRuntimeFactory(ListableBeanFactory beans, Environment environment, ApplicationEventPublisher events,
-			MembershipProperties properties) {
+	ClusterRuntimeFactory(ConfigurableListableBeanFactory beans, Environment environment,
+			ApplicationEventPublisher events, MembershipProperties properties) {
 		this.beans = beans;
 		this.environment = environment;
 		this.events = events;
@@ -88,7 +88,8 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 	}
 
 	private <T> SingletonSupplier<T> once(String name, Class<T> type, Supplier<T> create) {
-		return SingletonSupplier.of(() -> ApplicationBeans.getOrCreate(this.beans, name, type, create));
+		ApplicationBeans application = new ApplicationBeans(this.beans, MemberConfiguration.class);
+		return SingletonSupplier.of(() -> application.getOrCreate(name, type, create));
 	}
 
 	TransportFactory transports() {
@@ -129,10 +130,8 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 		// protocol
 		boolean serf = this.properties.protocol() == Protocol.SERF && (this.beans.containsBean("membershipCluster")
 				|| this.beans.getBeanProvider(Cluster.class).getIfUnique() != null);
-		Membership member = serf
-				? ApplicationBeans.getOrCreate(this.beans, "membershipCluster", Cluster.class, this::createCluster)
-				: ApplicationBeans.getOrCreate(this.beans, "membershipMemberlist", Memberlist.class,
-						this::createMemberlist);
+		Membership member = serf ? once("membershipCluster", Cluster.class, this::createCluster).obtain()
+				: once("membershipMemberlist", Memberlist.class, this::createMemberlist).obtain();
 		return new LocalNode(member);
 	}
 

@@ -11,7 +11,7 @@ import io.membership.spring.internal.handler.IgnoredHandlerMethods;
 import io.membership.spring.internal.properties.MembershipProperties;
 import io.membership.spring.internal.properties.MembershipProperties.Protocol;
 
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
@@ -43,8 +43,8 @@ class MemberConfiguration {
 	}
 
 	@Bean
-	ClusterRuntimeFactory membershipClusterRuntimeFactory(ListableBeanFactory beans, Environment environment,
-			ApplicationEventPublisher events, MembershipProperties properties) {
+	ClusterRuntimeFactory membershipClusterRuntimeFactory(ConfigurableListableBeanFactory beans,
+			Environment environment, ApplicationEventPublisher events, MembershipProperties properties) {
 		return new ClusterRuntimeFactory(beans, environment, events, properties);
 	}
 

@@ -37,6 +37,7 @@ import io.membership.spring.internal.actuate.ClusterHealthIndicator;
 import io.membership.spring.internal.actuate.ClusterInfoContributor;
 import io.membership.spring.internal.actuate.ClusterKeysEndpoint;
 import io.membership.spring.internal.actuate.TagSanitizer;
+import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.spring.internal.event.MembershipEventPublisher;
 import io.membership.spring.internal.lifecycle.MembershipLeaveLifecycle;
 import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
@@ -393,6 +394,33 @@ class MembershipAutoConfigurationTests {
 				assertThat(registry.get("membership.health.score").tag("membership.cluster", "orders").gauges())
 					.hasSize(1);
 			});
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { MemberlistConfig.class, ClusterConfig.class, Memberlist.class, Cluster.class })
+	<T> void anApplicationBeanIsUsedEvenIfItHasTheNameOfTheBeanThatItReplaces(Class<T> type) {
+		this.runner.withPropertyValues("membership.node-name=custom").run((source) -> {
+			ClusterConfig config = source.getBean(ClusterConfig.class);
+			Object bean = switch (type.getSimpleName()) {
+				case "Cluster" -> Cluster.create(config);
+				case "Memberlist" -> Memberlist.create(config.memberlist(), Delegates.none());
+				default -> source.getBean(type);
+			};
+			this.runner.withBean("membership" + type.getSimpleName(), type, () -> type.cast(bean))
+				.run((context) -> assertThat(context.getBean(ClusterRuntime.class).node().memberlist().config().name())
+					.isEqualTo("custom"));
+		});
+	}
+
+	@Test
+	void aRegisteredSingletonIsUsedEvenIfItHasTheNameOfTheBeanThatItReplaces() {
+		TransportFactory transports = (options) -> {
+			throw new IllegalStateException("custom transport");
+		};
+		this.runner
+			.withInitializer(
+					(context) -> context.getBeanFactory().registerSingleton("membershipTransportFactory", transports))
+			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("custom transport"));
 	}
 
 	private static void assertBacksOff(AssertableApplicationContext context, Class<?>... types) {

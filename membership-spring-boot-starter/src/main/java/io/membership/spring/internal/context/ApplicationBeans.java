@@ -2,27 +2,40 @@ package io.membership.spring.internal.context;
 
 import java.util.function.Supplier;
 
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 
-/** Distinguishes the beans that an application defines from mocks in its tests. */
-public final class ApplicationBeans {
-
-	private ApplicationBeans() {
-	}
+/**
+ * Distinguishes the beans that an application defines from mocks in its tests.
+ *
+ * @param beans the bean factory
+ * @param configuration the class that declares the auto-configured beans
+ */
+public record ApplicationBeans(ConfigurableBeanFactory beans, Class<?> configuration) {
 
 	/**
 	 * Returns the application's bean if it made an auto-configured bean back off, and
 	 * otherwise creates the instance. A mock does not count, because it replaces the
-	 * auto-configured bean under the same name.
+	 * instance of the auto-configured bean but keeps its definition.
 	 * @param <T> type of the bean
-	 * @param beans the bean factory
 	 * @param name name of the auto-configured bean
 	 * @param type type of the bean
 	 * @param create creates the instance
 	 * @return the instance to use
 	 */
-	public static <T> T getOrCreate(BeanFactory beans, String name, Class<T> type, Supplier<? extends T> create) {
-		return beans.containsBean(name) ? create.get() : beans.getBean(type);
+	public <T> T getOrCreate(String name, Class<T> type, Supplier<? extends T> create) {
+		return isAutoConfigured(name) ? create.get() : this.beans.getBean(type);
+	}
+
+	/** The name alone does not decide, because the application's bean can have it too. */
+	private boolean isAutoConfigured(String name) {
+		try {
+			String factory = this.beans.getMergedBeanDefinition(name).getFactoryBeanName();
+			return factory != null && this.beans.isTypeMatch(factory, this.configuration);
+		}
+		catch (NoSuchBeanDefinitionException ex) {
+			return false;
+		}
 	}
 
 }

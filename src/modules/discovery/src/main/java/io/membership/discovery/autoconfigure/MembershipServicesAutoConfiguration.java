@@ -12,8 +12,8 @@ import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.context.ApplicationBeans;
 import io.membership.spring.internal.context.ClusterRuntime;
 
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -42,15 +42,14 @@ public final class MembershipServicesAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	CatalogRuntime membershipCatalogRuntime(BeanFactory beans, MembershipServicesProperties properties,
+	CatalogRuntime membershipCatalogRuntime(ConfigurableBeanFactory beans, MembershipServicesProperties properties,
 			ClusterRuntime runtime, ObjectProvider<CatalogConfigCustomizer> customizers) {
-		ServiceDiscovery discovery = ApplicationBeans.getOrCreate(beans, "membershipServiceDiscovery",
-				ServiceDiscovery.class,
-				() -> ServiceDiscovery.create(runtime.cluster(),
-						ApplicationBeans.getOrCreate(beans, "membershipCatalogConfig", CatalogConfig.class,
-								() -> settings(properties, runtime.cluster(), customizers))));
-		return new CatalogRuntime(discovery, () -> ApplicationBeans.getOrCreate(beans, "membershipLocalServices",
-				LocalServices.class, discovery::local));
+		ApplicationBeans application = new ApplicationBeans(beans, MembershipServicesAutoConfiguration.class);
+		ServiceDiscovery discovery = application.getOrCreate("membershipServiceDiscovery", ServiceDiscovery.class,
+				() -> ServiceDiscovery.create(runtime.cluster(), application.getOrCreate("membershipCatalogConfig",
+						CatalogConfig.class, () -> settings(properties, runtime.cluster(), customizers))));
+		return new CatalogRuntime(discovery,
+				() -> application.getOrCreate("membershipLocalServices", LocalServices.class, discovery::local));
 	}
 
 	private static CatalogConfig settings(MembershipServicesProperties properties, Cluster cluster,

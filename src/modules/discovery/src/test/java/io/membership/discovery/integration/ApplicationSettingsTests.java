@@ -1,14 +1,19 @@
 package io.membership.discovery.integration;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.ServiceCatalog;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.discovery.OnServiceChange;
 import io.membership.discovery.ServiceEvent;
+import io.membership.discovery.autoconfigure.MembershipServicesAutoConfiguration;
 import io.membership.discovery.internal.actuate.ClusterServicesDescriptor;
 import io.membership.discovery.internal.properties.MembershipDiscoverySeedsProperties;
 import io.membership.discovery.internal.properties.MembershipServicesProperties;
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,8 +24,10 @@ import org.springframework.aot.generate.DefaultGenerationContext;
 import org.springframework.aot.generate.InMemoryGeneratedFiles;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -64,6 +71,18 @@ class ApplicationSettingsTests {
 			.allMatch((type) -> RuntimeHintsPredicates.reflection().onType(type).test(hints));
 		assertThat(RuntimeHintsPredicates.reflection()
 			.onMethodInvocation(Application.class.getDeclaredMethod("changed", ServiceEvent.class))).accepts(hints);
+	}
+
+	@Test
+	void anApplicationBeanIsUsedEvenIfItHasTheNameOfTheBeanThatItReplaces() {
+		CatalogConfig config = CatalogConfig.DEFAULT.withExchangeInterval(Duration.ofSeconds(77));
+		new ApplicationContextRunner()
+			.withConfiguration(
+					AutoConfigurations.of(MembershipAutoConfiguration.class, MembershipServicesAutoConfiguration.class))
+			.withPropertyValues("membership.bind-address=127.0.0.1", "membership.bind-port=0")
+			.withBean("membershipCatalogConfig", CatalogConfig.class, () -> config)
+			.run((context) -> assertThat(context.getBean(ServiceDiscovery.class)).extracting("config")
+				.isSameAs(config));
 	}
 
 	@Configuration(proxyBeanMethods = false)
