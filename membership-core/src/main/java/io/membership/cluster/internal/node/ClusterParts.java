@@ -172,8 +172,8 @@ final class ClusterParts {
 		this.inbox = new Inbox(context, this.intents, this.events, pending, this.queryReceiver, replies,
 				memberlist.metrics());
 
-		this.exchange = new StateExchange(context.metrics(), this.clocks, this.members, rules, this.events,
-				this.outgoing, gossip::isClaimed);
+		this.exchange = new StateExchange(context.metrics(), this.clocks, this.members, rules, this.events, this.outgoing,
+				gossip::isClaimed);
 		this.arrivals = new Arrivals(context, lifecycle, memberlist, this.exchange, this.intents, calls);
 		this.departures = new Departures(context, lifecycle, gossip, this.intents, this.outgoing, calls);
 		this.reaper = new Reaper(context, this.members);
@@ -200,6 +200,11 @@ final class ClusterParts {
 		this.exchange.newcomer(!this.restarted && !config.events().replayOnJoin()
 				&& this.snapshot.others(this.context.name()).isEmpty());
 		this.snapshot.others(this.context.name()).forEach(this.gossip::lookFor);
+	}
+
+	boolean forgetMember(String name) {
+		this.gossip.stopReconnecting(name);
+		return this.members.forgetGone(name);
 	}
 
 	ClusterContext context() {

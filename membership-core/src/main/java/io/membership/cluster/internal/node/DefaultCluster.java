@@ -207,7 +207,7 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public CompletableFuture<Boolean> forget(String name) {
-		return call((parts, result) -> result.complete(parts.members().forgetGone(name)));
+		return call((parts, result) -> result.complete(parts.forgetMember(name)));
 	}
 
 	@Override

@@ -84,7 +84,19 @@ public final class LayerContext {
 			ChannelSupport support) {
 		this.parts.members = members;
 		this.parts.channelSupport = support;
-		return (member, known) -> this.parts.extension.memberChanged(member, known);
+		return (member, known) -> {
+			// any other member may be on the other side of a partition
+			if (member.hasLeft() || (!known && member.failureConfirmed())) {
+				stopReconnecting(member.name());
+			}
+			this.parts.extension.memberChanged(member, known);
+		};
+	}
+
+	/** Stops the attempts to reach a failed member, unless it is a seed. */
+	public void stopReconnecting(String name) {
+		// deferred, because gossip records a loss after it has notified the layer
+		this.parts.context.runtime().execute(() -> this.parts.lost.forget(name));
 	}
 
 	/**
