@@ -11,6 +11,8 @@ import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.SentMessages;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -26,6 +28,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	@Test
 	void aLeaveIntentThatArrivesBeforeItsMemberIsAppliedWhenTheMemberJoins() {
 		form(2);
+		SentMessages sent = new SentMessages(this.simulation);
 		inject(node(0), new SerfMessage.Leave(50, "late", false));
 		run(10);
 		SimulatedMember late = start("late", (config) -> config);
@@ -34,7 +37,7 @@ class MemberLifecycleTests extends ClusterScenario {
 		expect(() -> node(0).cluster().member("late").isPresent(), 5);
 		assertThat(node(0).statusOf("late")).isEqualTo(MemberStatus.LEAVING);
 		assertThat(MemberDetails.of(node(0).view("late").orElseThrow()).statusTime()).isEqualTo(50);
-		assertThat(InternalCluster.of(node(1).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS)).isPositive();
+		assertThat(sent.serfMessages()).contains(new SerfMessage.Leave(50, "late", false));
 	}
 
 	@Test
@@ -68,14 +71,13 @@ class MemberLifecycleTests extends ClusterScenario {
 	void aStaleIntentIsIgnoredAndNotRebroadcast() {
 		form(3);
 		long known = MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime();
-		long intents = InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS);
+		SentMessages sent = new SentMessages(this.simulation);
 		inject(node(0), new SerfMessage.Leave(known, "n1", false));
 		inject(node(0), new SerfMessage.Join(known, "n1"));
 		run(5);
 		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime()).isEqualTo(known);
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS))
-			.isEqualTo(intents);
+		assertThat(sent.serfMessages()).isEmpty();
 	}
 
 	@Test
@@ -142,13 +144,15 @@ class MemberLifecycleTests extends ClusterScenario {
 		this.simulation.node(node(2).address()).crash();
 		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED && node(1).statusOf("n2") == MemberStatus.FAILED,
 				60);
-		long before = InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS);
+		SentMessages sent = new SentMessages(this.simulation);
 		inject(node(0), new SerfMessage.Leave(101, "n2", false));
 		inject(node(0), new SerfMessage.Leave(100, "n2", false));
 		inject(node(1), new SerfMessage.Leave(100, "n2", false));
 		run(60);
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS) - before)
-			.isEqualTo(1);
+		assertThat(sent.serfMessages()).contains(new SerfMessage.Leave(101, "n2", false));
+		SentMessages later = new SentMessages(this.simulation);
+		run(60);
+		assertThat(later.serfMessages()).isEmpty();
 		for (SimulatedMember node : List.of(node(0), node(1))) {
 			assertThat(node.statusOf("n2")).isEqualTo(MemberStatus.LEFT);
 			assertThat(node.changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.FAILED,
@@ -166,18 +170,18 @@ class MemberLifecycleTests extends ClusterScenario {
 		inject(node(0), new SerfMessage.Leave(-1, "n1", false));
 		assertThat(time(node(0))).isEqualTo(1001);
 		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED))
+		assertThat(InternalCluster.of(node(0).cluster()).memberlist().metrics().drops(GossipDrop.CLOCK_JUMP))
 			.isEqualTo(2);
 	}
 
 	@Test
 	void anIntentWithAnInvalidNameIsIgnored() {
 		form(2);
-		long before = InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS);
+		SentMessages sent = new SentMessages(this.simulation);
 		inject(node(0), new SerfMessage.Join(50, "x".repeat(300)));
 		inject(node(0), new SerfMessage.Join(50, ""));
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.INTENTS))
-			.isEqualTo(before);
+		run(5);
+		assertThat(sent.serfMessages()).isEmpty();
 	}
 
 	@Test

@@ -287,9 +287,6 @@ class QueryTests extends ClusterScenario {
 		assertThat(finish(query.result()).answers())
 			.extracting((answer) -> new String(answer.payload(), StandardCharsets.UTF_8))
 			.containsExactly("right");
-		assertThat(
-				InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES))
-			.isEqualTo(1);
 	}
 
 	@Test

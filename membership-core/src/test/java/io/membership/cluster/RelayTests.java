@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.SentMessages;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -37,36 +38,33 @@ class RelayTests extends ClusterScenario {
 	@Test
 	void anAnswerThatArrivesDirectlyAndThroughARelayCountsOnce() {
 		form(5);
+		SentMessages packets = new SentMessages(this.simulation);
 		this.nodes.forEach(ClusterScenario::answerWithName);
 		QueryResult result = ask(QueryRequest.of("load", bytes("")).withRelayFactor(3));
 		assertThat(result.answers()).extracting(QueryAnswer::from)
 			.containsExactlyInAnyOrder("n0", "n1", "n2", "n3", "n4");
-		assertThat(
-				InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES))
-			.isEqualTo(4 * 3);
+		assertThat(packets.serfMessages()).filteredOn(SerfMessage.Relay.class::isInstance).hasSize(4 * 3);
 	}
 
 	@Test
 	void nothingIsRelayedInAClusterWithTooFewMembers() {
 		form(3);
+		SentMessages packets = new SentMessages(this.simulation);
 		this.nodes.forEach(ClusterScenario::answerWithName);
 		assertThat(ask(QueryRequest.of("load", bytes("")).withRelayFactor(3)).answers()).hasSize(3);
-		assertThat(
-				InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES))
-			.isZero();
+		assertThat(packets.serfMessages()).isNotEmpty().noneMatch(SerfMessage.Relay.class::isInstance);
 	}
 
 	@Test
 	void anAnswerTooLargeToBeWrappedIsOnlySentDirectly() {
 		form(4);
+		SentMessages packets = new SentMessages(this.simulation);
 		AtomicReference<CompletableFuture<Void>> sent = new AtomicReference<>();
 		node(1).onQuery((query) -> sent.set(query.respond(new byte[950])));
 		QueryResult result = ask(QueryRequest.of("load", bytes("")).withRelayFactor(1));
 		assertThat(sent.get()).isCompleted();
 		assertThat(result.answers()).hasSize(1);
-		assertThat(
-				InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES))
-			.isZero();
+		assertThat(packets.serfMessages()).isNotEmpty().noneMatch(SerfMessage.Relay.class::isInstance);
 	}
 
 	@Test
@@ -76,7 +74,7 @@ class RelayTests extends ClusterScenario {
 		inject(node(0), new SerfMessage.Relay(InetAddress.getByName("192.0.2.1").getAddress(), 53, "", "n1", answer));
 		inject(node(0), new SerfMessage.Relay(node(1).address().getAddress().getAddress(), 53, "", "n1", answer));
 		run(1);
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED))
+		assertThat(InternalCluster.of(node(0).cluster()).memberlist().metrics().drops(GossipDrop.REPLY_REFUSED))
 			.isEqualTo(2);
 	}
 
@@ -87,7 +85,7 @@ class RelayTests extends ClusterScenario {
 		inject(node(0), relay(node(1), event));
 		inject(node(0), relay(node(1), SerfCodec.encode(relay(node(1), event))));
 		run(1);
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED))
+		assertThat(InternalCluster.of(node(0).cluster()).memberlist().metrics().drops(GossipDrop.REPLY_REFUSED))
 			.isEqualTo(2);
 		assertThat(node(1).userEvents()).isEmpty();
 	}
@@ -100,7 +98,7 @@ class RelayTests extends ClusterScenario {
 		byte[] answer = SerfCodec.encode(new SerfMessage.QueryResponse(1, 1, "n1", 0, bytes("x")));
 		InetSocketAddress to = node(1).address();
 		inject(node(0), new SerfMessage.Relay(to.getAddress().getAddress(), to.getPort(), "", name, answer));
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.REPLIES_REFUSED))
+		assertThat(InternalCluster.of(node(0).cluster()).memberlist().metrics().drops(GossipDrop.REPLY_REFUSED))
 			.isEqualTo(refused);
 	}
 
@@ -109,7 +107,7 @@ class RelayTests extends ClusterScenario {
 		form(2);
 		finish(node(1).cluster().memberlist().sendReliable(node(0).address(), new byte[] { 3, 0x7f }));
 		inject(node(0), relay(node(1), new byte[] { 5, 0x7f }));
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.UNDECODABLE))
+		assertThat(InternalCluster.of(node(0).cluster()).memberlist().metrics().drops(GossipDrop.SERF_MESSAGE_INVALID))
 			.isEqualTo(2);
 	}
 

@@ -15,6 +15,7 @@ import io.membership.Subscription;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.cluster.internal.base.SerfBroadcastQueue;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.wire.SerfMessage;
@@ -128,7 +129,7 @@ class UserEventTests extends ClusterScenario {
 		inject(node(0), event(1L << 50, "poison", ""));
 		run(2);
 		assertThat(node(0).userEvents()).doesNotContain("poison=");
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED))
+		assertThat(InternalCluster.of(node(0).cluster()).memberlist().metrics().drops(GossipDrop.CLOCK_JUMP))
 			.isEqualTo(1);
 		finish(node(1).cluster().publish("after", bytes(""), false));
 		run(5);
@@ -157,10 +158,8 @@ class UserEventTests extends ClusterScenario {
 		finish(late.join(node(0)));
 		run(5);
 		assertThat(late.userEvents()).contains("after=a");
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.USER_EVENTS))
-			.isEqualTo(1001);
-		assertThat(InternalCluster.of(late.cluster()).metrics().count(ClusterMetrics.Counter.USER_EVENTS))
-			.isBetween(800L, 950L);
+		assertThat(node(0).userEvents().size()).isEqualTo(1001);
+		assertThat(late.userEvents().size()).isBetween(800, 950);
 	}
 
 	@Test

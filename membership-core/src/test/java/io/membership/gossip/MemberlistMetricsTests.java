@@ -38,13 +38,8 @@ class MemberlistMetricsTests {
 		this.cluster.advance(Duration.ofSeconds(10));
 		Traffic sent = this.cluster.simulation().network().traffic(this.a.address());
 		MemberlistMetrics other = InternalMemberlist.of(b.memberlist()).metrics();
-		assertThat(sent.packetsSent()).isEqualTo(this.metrics.packets(Direction.OUT))
-			.isEqualTo(other.packets(Direction.IN));
-		assertThat(sent.packetBytesSent()).isEqualTo(this.metrics.packetBytes(Direction.OUT))
-			.isEqualTo(other.packetBytes(Direction.IN));
-		assertThat(sent.frameBytesSent()).isEqualTo(this.metrics.streamBytes(Direction.OUT))
-			.isEqualTo(other.streamBytes(Direction.IN));
-		assertThat(other.streams(Direction.OUT)).isPositive().isEqualTo(this.metrics.streams(Direction.IN));
+		assertThat(sent.packetBytesSent() + sent.frameBytesSent()).isEqualTo(this.metrics.bytes(Direction.OUT))
+			.isEqualTo(other.bytes(Direction.IN));
 		assertThat(this.metrics.messagesReceived(MessageType.ACK)).isEqualTo(10)
 			.isEqualTo(this.metrics.probes(ProbeOutcome.DIRECT));
 	}

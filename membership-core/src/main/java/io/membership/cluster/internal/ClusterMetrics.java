@@ -12,16 +12,8 @@ public interface ClusterMetrics {
 	/** The available counters. */
 	enum Counter {
 
-		/** User events received for the first time. */
-		USER_EVENTS,
 		/** Queries received for the first time. */
 		QUERIES,
-		/** Answers received more than once. */
-		QUERY_DUPLICATE_RESPONSES,
-		/** New intents to join or to leave. */
-		INTENTS,
-		/** Messages with a Lamport time that is implausibly far ahead. */
-		CLOCK_JUMPS_REFUSED,
 		/** User events that gossip did not deliver before they were too old. */
 		EVENTS_TOO_OLD,
 		/**
@@ -34,13 +26,6 @@ public interface ClusterMetrics {
 		 * waiting.
 		 */
 		QUERIES_SKIPPED,
-		/** Serf messages that could not be decoded. */
-		UNDECODABLE,
-		/**
-		 * Answers and acks not sent because the query's reply address is invalid, or not
-		 * relayed because their destination is not a member.
-		 */
-		REPLIES_REFUSED,
 		/** Snapshot writes that failed. */
 		SNAPSHOT_ERRORS,
 		/** Conflicts about this member's name. */

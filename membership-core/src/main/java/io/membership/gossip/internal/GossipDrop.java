@@ -3,7 +3,8 @@ package io.membership.gossip.internal;
 import io.membership.internal.runtime.DropReason;
 
 /**
- * Reasons for which the protocol drops a successfully decoded message.
+ * Reasons for which the protocol, or a layer above it, drops a message that gossip has
+ * decoded.
  */
 public enum GossipDrop implements DropReason {
 
@@ -32,6 +33,24 @@ public enum GossipDrop implements DropReason {
 
 	/** The connections for watching a live member's process cannot be opened. */
 	WATCH_FAILED,
+
+	/** A Serf message or state cannot be decoded, or a user event is too large. */
+	SERF_MESSAGE_INVALID,
+
+	/** A Lamport time is implausibly far ahead. */
+	CLOCK_JUMP,
+
+	/**
+	 * A query's reply address is invalid, or a relayed message is not a reply to a
+	 * member.
+	 */
+	REPLY_REFUSED,
+
+	/** A message of a state channel cannot be decoded. */
+	CHANNEL_MESSAGE_INVALID,
+
+	/** An update of the service catalog cannot be decoded or is invalid. */
+	CATALOG_UPDATE_INVALID,
 
 	/** The queue for the application's listeners is full. */
 	APPLICATION_QUEUE_FULL

@@ -66,8 +66,6 @@ public interface MemberlistMetrics {
 	/** Counters without a dimension. */
 	enum Counter {
 
-		/** Broadcasts transmitted, each copy counted. */
-		TRANSMITS,
 		/** User broadcasts dropped because the queue was full. */
 		BROADCASTS_DROPPED,
 		/** Suspicions about the local member that it refuted. */
@@ -121,6 +119,12 @@ public interface MemberlistMetrics {
 	long drops(DropReason reason);
 
 	/**
+	 * Counts inbound traffic that was dropped. May be called on any thread.
+	 * @param reason the reason
+	 */
+	void increment(DropReason reason);
+
+	/**
 	 * Registers an action that runs when traffic is dropped for a reason that has not
 	 * occurred before. It runs on the event loop or a transport thread, and must not
 	 * block.
@@ -148,32 +152,12 @@ public interface MemberlistMetrics {
 	long messagesReceived(MessageType type);
 
 	/**
-	 * Returns the number of packets (UDP).
+	 * Returns the number of bytes in packets and stream frames, without IP, UDP and TCP
+	 * headers.
 	 * @param direction received or sent
 	 * @return how many
 	 */
-	long packets(Direction direction);
-
-	/**
-	 * Returns the number of bytes in packets (UDP), without IP and UDP headers.
-	 * @param direction received or sent
-	 * @return how many
-	 */
-	long packetBytes(Direction direction);
-
-	/**
-	 * Returns the number of stream frames (TCP).
-	 * @param direction received or sent
-	 * @return how many
-	 */
-	long streams(Direction direction);
-
-	/**
-	 * Returns the number of bytes in stream frames (TCP).
-	 * @param direction received or sent
-	 * @return how many
-	 */
-	long streamBytes(Direction direction);
+	long bytes(Direction direction);
 
 	/**
 	 * Returns the local health score of Lifeguard: 0 is healthy, and higher values

@@ -3,6 +3,7 @@ package io.membership.cluster.internal.base;
 import java.util.function.LongSupplier;
 
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.gossip.internal.GossipDrop;
 
 /**
  * Serf's three Lamport clocks. Confined to the event loop.
@@ -17,7 +18,7 @@ public record Clocks(LamportClock member, LamportClock event, LamportClock query
 	public static Clocks create(ClusterContext context) {
 		ClusterCounters metrics = context.metrics();
 		LongSupplier wallClock = () -> context.runtime().wallClock().toEpochMilli();
-		Runnable refused = () -> metrics.increment(ClusterMetrics.Counter.CLOCK_JUMPS_REFUSED);
+		Runnable refused = () -> context.drops().accept(GossipDrop.CLOCK_JUMP);
 		Clocks clocks = new Clocks(new LamportClock(wallClock, refused), new LamportClock(wallClock, refused),
 				new LamportClock(wallClock, refused));
 		metrics.observe(ClusterMetrics.Gauge.MEMBER_TIME, clocks.member::time);

@@ -1,8 +1,10 @@
 package io.membership.cluster.internal.base;
 
 import java.time.Duration;
+import java.util.function.Consumer;
 
 import io.membership.cluster.ClusterConfig;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
 
@@ -13,8 +15,10 @@ import io.membership.internal.runtime.NodeRuntime;
  * @param runtime the event loop, the clock and the randomness
  * @param metrics counters and gauges
  * @param memory the memory budget
+ * @param drops counts rejected input
  */
-public record ClusterContext(ClusterConfig config, NodeRuntime runtime, ClusterCounters metrics, MemoryBudget memory) {
+public record ClusterContext(ClusterConfig config, NodeRuntime runtime, ClusterCounters metrics, MemoryBudget memory,
+		Consumer<DropReason> drops) {
 
 	/** Returns the name of this member. */
 	public String name() {

@@ -20,6 +20,7 @@ import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.EventDispatcher;
 import io.membership.cluster.internal.base.LamportBuffer;
 import io.membership.cluster.internal.config.DefaultEventsConfig;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.RateLimit;
@@ -195,13 +196,12 @@ public final class UserEvents {
 		boolean oversized = event.name().length()
 				+ WireBytes.orEmpty(event.payload()).length > DefaultEventsConfig.SANE_SIZE_LIMIT;
 		if (oversized) {
-			this.context.metrics().increment(ClusterMetrics.Counter.UNDECODABLE);
+			this.context.drops().accept(GossipDrop.SERF_MESSAGE_INVALID);
 		}
 		return oversized;
 	}
 
 	private void deliver(SerfMessage.UserEvent event) {
-		this.context.metrics().increment(ClusterMetrics.Counter.USER_EVENTS);
 		this.dispatcher.dispatch(new SerfEvent.User(event.ltime(), event.name(), WireBytes.orEmpty(event.payload()),
 				event.coalesce(), TraceParent.orNull(event.traceParent())));
 	}

@@ -1,7 +1,6 @@
 package io.membership.cluster.internal.members;
 
 import io.membership.MemberStatus;
-import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.Broadcasts;
 import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterContext;
@@ -96,7 +95,7 @@ public final class Intents {
 	 */
 	public void receive(SerfMessage.Join join, byte[] message) {
 		if (this.rules.join(join)) {
-			passOn(message);
+			this.broadcasts.intents().relay(message, null);
 		}
 	}
 
@@ -106,13 +105,8 @@ public final class Intents {
 	 */
 	public void receive(SerfMessage.Leave leave, byte[] message) {
 		if (this.rules.leave(leave)) {
-			passOn(message);
+			this.broadcasts.intents().relay(message, null);
 		}
-	}
-
-	private void passOn(byte[] message) {
-		this.context.metrics().increment(ClusterMetrics.Counter.INTENTS);
-		this.broadcasts.intents().relay(message, null);
 	}
 
 }

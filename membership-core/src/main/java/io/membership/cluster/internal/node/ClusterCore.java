@@ -170,8 +170,11 @@ final class ClusterCore implements ProtocolLayer {
 
 	@Override
 	public void bound(NodeRuntime runtime, LayerContext context) {
-		this.parts = new ClusterParts(new ClusterContext(this.config, runtime, this.metrics, context.memory()), context,
-				context.memberlist(), this.persistent, new LimitedExecutor(runtime.blocking(), LISTENER_THREADS),
+		this.parts = new ClusterParts(
+				new ClusterContext(this.config, runtime, this.metrics, context.memory(),
+						context.memberlist().metrics()::increment),
+				context, context.memberlist(), this.persistent,
+				new LimitedExecutor(runtime.blocking(), LISTENER_THREADS),
 				new LimitedExecutor(runtime.blocking(), REPLY_THREADS), this.parts);
 		this.persistent.calls().open(runtime, new LimitedExecutor(runtime.blocking(), COMPLETION_THREADS));
 		this.persistent.lifecycle().change(LifecycleState.NEW, LifecycleState.ALIVE);

@@ -172,7 +172,7 @@ final class ClusterParts {
 		this.inbox = new Inbox(context, this.intents, this.events, pending, this.queryReceiver, replies,
 				memberlist.metrics());
 
-		this.exchange = new StateExchange(context.metrics(), this.clocks, this.members, rules, this.events, this.outgoing,
+		this.exchange = new StateExchange(context.drops(), this.clocks, this.members, rules, this.events, this.outgoing,
 				gossip::isClaimed);
 		this.arrivals = new Arrivals(context, lifecycle, memberlist, this.exchange, this.intents, calls);
 		this.departures = new Departures(context, lifecycle, gossip, this.intents, this.outgoing, calls);

@@ -1,12 +1,12 @@
 package io.membership.cluster.internal.node;
 
-import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.events.UserEvents;
 import io.membership.cluster.internal.members.Intents;
 import io.membership.cluster.internal.query.PendingQueries;
 import io.membership.cluster.internal.query.QueryReceiver;
 import io.membership.cluster.internal.query.Replies;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.context.PauseDetector;
 import io.membership.internal.wire.SerfCodec;
@@ -41,7 +41,7 @@ record Inbox(ClusterContext context, Intents intents, UserEvents events, Pending
 			}
 		}
 		catch (WireException ex) {
-			this.context.metrics().increment(ClusterMetrics.Counter.UNDECODABLE);
+			this.context.drops().accept(GossipDrop.SERF_MESSAGE_INVALID);
 			logger.debug("A message cannot be decoded: {}", ex.getMessage());
 		}
 	}

@@ -2,17 +2,18 @@ package io.membership.cluster.internal.node;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import io.membership.MemberStatus;
-import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.Clocks;
-import io.membership.cluster.internal.base.ClusterCounters;
 import io.membership.cluster.internal.base.LamportClock;
 import io.membership.cluster.internal.events.OutgoingEvents;
 import io.membership.cluster.internal.events.UserEvents;
 import io.membership.cluster.internal.members.IntentRules;
 import io.membership.cluster.internal.members.Members;
+import io.membership.gossip.internal.GossipDrop;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.internal.wire.WireException;
@@ -28,7 +29,7 @@ final class StateExchange {
 
 	private static final Logger logger = LoggerFactory.getLogger(StateExchange.class);
 
-	private final ClusterCounters metrics;
+	private final Consumer<DropReason> drops;
 
 	private final Clocks clocks;
 
@@ -52,9 +53,9 @@ final class StateExchange {
 	 */
 	private boolean joiningFirst;
 
-	StateExchange(ClusterCounters metrics, Clocks clocks, Members members, IntentRules rules, UserEvents events,
+	StateExchange(Consumer<DropReason> drops, Clocks clocks, Members members, IntentRules rules, UserEvents events,
 			OutgoingEvents outgoing, Predicate<String> isClaimed) {
-		this.metrics = metrics;
+		this.drops = drops;
 		this.clocks = clocks;
 		this.members = members;
 		this.rules = rules;
@@ -98,13 +99,13 @@ final class StateExchange {
 		SerfMessage.PushPull remote;
 		try {
 			if (!(SerfCodec.decode(state) instanceof SerfMessage.PushPull decoded)) {
-				this.metrics.increment(ClusterMetrics.Counter.UNDECODABLE);
+				this.drops.accept(GossipDrop.SERF_MESSAGE_INVALID);
 				return;
 			}
 			remote = decoded;
 		}
 		catch (WireException ex) {
-			this.metrics.increment(ClusterMetrics.Counter.UNDECODABLE);
+			this.drops.accept(GossipDrop.SERF_MESSAGE_INVALID);
 			logger.warn("A state cannot be decoded: {}", ex.getMessage());
 			return;
 		}

@@ -17,9 +17,7 @@ import io.membership.cluster.QueryLimits;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
-import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.ClusterContext;
-import io.membership.cluster.internal.base.ClusterCounters;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.LoopCalls;
 import io.membership.internal.runtime.Mailbox;
@@ -51,8 +49,6 @@ final class OutgoingQuery implements PendingQuery {
 	private final Mailbox<Runnable> mailbox;
 
 	private final Runnable onCancel;
-
-	private final ClusterCounters metrics;
 
 	private final LoopCalls calls;
 
@@ -95,7 +91,6 @@ final class OutgoingQuery implements PendingQuery {
 		this.listener = listener;
 		this.mailbox = new Mailbox<>(listener.getClass().getName(), Runnable::run, listeners, UNLIMITED,
 				Mailbox.Rule.independent(), context.metrics().listeners(), context::now);
-		this.metrics = context.metrics();
 		this.calls = calls;
 		this.limits = context.config().queries();
 		this.memory = context.memory().share(MemoryBudget.Use.ANSWERS);
@@ -169,10 +164,7 @@ final class OutgoingQuery implements PendingQuery {
 		if (large && !this.answered.contains(from) && !reserve(from, payload.length)) {
 			return;
 		}
-		if (this.answered.contains(from)) {
-			this.metrics.increment(ClusterMetrics.Counter.QUERY_DUPLICATE_RESPONSES);
-		}
-		else if (addFirst(this.answered, from)) {
+		if (addFirst(this.answered, from)) {
 			QueryAnswer answer = new QueryAnswer(from, payload);
 			this.answers.add(answer);
 			this.refusals.remove(from);

@@ -12,12 +12,12 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 import io.membership.MemberStatus;
-import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.Members;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.address.AddressRules;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.LoopCalls;
@@ -197,7 +197,7 @@ public final class Replies {
 	}
 
 	private IOException refused(SerfMessage.Query query) {
-		this.context.metrics().increment(ClusterMetrics.Counter.REPLIES_REFUSED);
+		this.context.drops().accept(GossipDrop.REPLY_REFUSED);
 		String why = "The answer to query '" + SafeText.of(query.name()) + "' of '" + SafeText.of(query.sourceNode())
 				+ "' is not sent: the address in the query is invalid";
 		logger.debug("{}", why);
@@ -244,7 +244,7 @@ public final class Replies {
 	/** Relays a reply on behalf of another member. Event loop only. */
 	public void relay(SerfMessage.Relay relay) throws WireException {
 		if (!(SerfCodec.decode(relay.message()) instanceof SerfMessage.QueryResponse)) {
-			this.context.metrics().increment(ClusterMetrics.Counter.REPLIES_REFUSED);
+			this.context.drops().accept(GossipDrop.REPLY_REFUSED);
 			return;
 		}
 		InetSocketAddress address = AddressRules.ofWire(relay.destAddr(), relay.destPort());
@@ -256,7 +256,7 @@ public final class Replies {
 			send(relay.destName(), address, relay.message());
 		}
 		else {
-			this.context.metrics().increment(ClusterMetrics.Counter.REPLIES_REFUSED);
+			this.context.drops().accept(GossipDrop.REPLY_REFUSED);
 		}
 	}
 

@@ -28,13 +28,7 @@ public final class GossipCounters implements MemberlistMetrics {
 
 	private final AtomicLongArray messagesIn = new AtomicLongArray(MessageType.values().length);
 
-	private final AtomicLongArray packets = new AtomicLongArray(2);
-
-	private final AtomicLongArray packetBytes = new AtomicLongArray(2);
-
-	private final AtomicLongArray streams = new AtomicLongArray(2);
-
-	private final AtomicLongArray streamBytes = new AtomicLongArray(2);
+	private final AtomicLongArray bytes = new AtomicLongArray(2);
 
 	private final List<Runnable> newDropReasonActions = new CopyOnWriteArrayList<>();
 
@@ -104,23 +98,8 @@ public final class GossipCounters implements MemberlistMetrics {
 	}
 
 	@Override
-	public long packets(Direction direction) {
-		return this.packets.get(direction.ordinal());
-	}
-
-	@Override
-	public long packetBytes(Direction direction) {
-		return this.packetBytes.get(direction.ordinal());
-	}
-
-	@Override
-	public long streams(Direction direction) {
-		return this.streams.get(direction.ordinal());
-	}
-
-	@Override
-	public long streamBytes(Direction direction) {
-		return this.streamBytes.get(direction.ordinal());
+	public long bytes(Direction direction) {
+		return this.bytes.get(direction.ordinal());
 	}
 
 	@Override
@@ -214,6 +193,7 @@ public final class GossipCounters implements MemberlistMetrics {
 		add(this.suspicions, outcome.ordinal(), 1);
 	}
 
+	@Override
 	public void increment(DropReason reason) {
 		// also from transport threads
 		if (this.drops.computeIfAbsent(reason.name(), (name) -> new AtomicLong()).incrementAndGet() == 1) {
@@ -226,13 +206,11 @@ public final class GossipCounters implements MemberlistMetrics {
 	}
 
 	public void packet(Direction direction, int bytes) {
-		add(this.packets, direction.ordinal(), 1);
-		add(this.packetBytes, direction.ordinal(), bytes);
+		add(this.bytes, direction.ordinal(), bytes);
 	}
 
 	public void stream(Direction direction, int bytes) {
-		add(this.streams, direction.ordinal(), 1);
-		add(this.streamBytes, direction.ordinal(), bytes);
+		add(this.bytes, direction.ordinal(), bytes);
 	}
 
 	public void healthScore(int value) {

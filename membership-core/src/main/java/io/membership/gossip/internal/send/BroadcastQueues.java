@@ -62,8 +62,6 @@ public final class BroadcastQueues {
 
 	private long reportedDrops;
 
-	private long reportedTransmits;
-
 	/**
 	 * Creates empty queues.
 	 * @param config the settings
@@ -278,9 +276,6 @@ public final class BroadcastQueues {
 		long drops = sum(DefaultTransmitLimitedQueue::dropped);
 		this.metrics.add(Counter.BROADCASTS_DROPPED, drops - this.reportedDrops);
 		this.reportedDrops = drops;
-		long transmits = this.membership.transmitted() + sum(DefaultTransmitLimitedQueue::transmitted);
-		this.metrics.add(Counter.TRANSMITS, transmits - this.reportedTransmits);
-		this.reportedTransmits = transmits;
 	}
 
 }

@@ -45,8 +45,6 @@ public final class BroadcastTiers {
 
 	private long dropped;
 
-	private long transmitted;
-
 	/**
 	 * Creates an empty queue.
 	 * @param oldestFirst whether items with equal transmit counts are ordered by age
@@ -118,7 +116,6 @@ public final class BroadcastTiers {
 		for (QueuedBroadcast item : taken) {
 			messages.add(item.message);
 			item.transmits += (transmitLimit == UNCOUNTED) ? 0 : 1;
-			this.transmitted++;
 
 			if (item.transmits >= transmitLimit) {
 				finish(item);
@@ -233,10 +230,6 @@ public final class BroadcastTiers {
 
 	public long dropped() {
 		return this.dropped;
-	}
-
-	public long transmitted() {
-		return this.transmitted;
 	}
 
 	/** Removes an item from the queue. */

@@ -164,10 +164,6 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 		return this.tiers.with((queued) -> queued.isHalfFull(max));
 	}
 
-	public long transmitted() {
-		return this.tiers.with(BroadcastTiers::transmitted);
-	}
-
 	/** Modifies the queue, then runs the callbacks of the removed broadcasts. */
 	private <R> R change(Function<BroadcastTiers, R> change) {
 		List<Runnable> finished = new ArrayList<>(0);

@@ -8,7 +8,6 @@ import java.util.function.UnaryOperator;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.ClusterScenario;
-import io.membership.cluster.internal.ClusterMetrics.Counter;
 import io.membership.cluster.internal.ClusterMetrics.Gauge;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.cluster.internal.base.LamportBuffer;
@@ -16,6 +15,7 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.UserDelegate;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
@@ -68,7 +68,8 @@ class StateExchangeTests extends ClusterScenario {
 	void aMalformedStateIsCounted() {
 		exchange(new SerfMessage.Join(1, "n1"));
 		exchange(new byte[] { 2, 0x7f });
-		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(Counter.UNDECODABLE)).isEqualTo(2);
+		assertThat(InternalCluster.of(node(0).cluster()).memberlist().metrics().drops(GossipDrop.SERF_MESSAGE_INVALID))
+			.isEqualTo(2);
 	}
 
 	@ParameterizedTest
@@ -117,7 +118,6 @@ class StateExchangeTests extends ClusterScenario {
 		SerfMessage.EventSlot slot = new SerfMessage.EventSlot(1, List.of(new SerfMessage.Event("deploy", bytes("7"))));
 		exchange(new SerfMessage.PushPull(1, Map.of(), List.of(), 2, List.of(slot), 1));
 		assertThat(node(1).userEvents()).containsExactly("deploy=7");
-		assertThat(InternalCluster.of(node(1).cluster()).metrics().count(Counter.USER_EVENTS)).isOne();
 	}
 
 	private SerfMessage.PushPull stateOf(String name, int later, boolean left) {

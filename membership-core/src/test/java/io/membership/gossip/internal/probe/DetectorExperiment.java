@@ -13,8 +13,6 @@ import io.membership.gossip.HoldingTransports;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.Memberlists;
-import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.simulation.internal.InternalSimulation;
@@ -213,14 +211,14 @@ final class DetectorExperiment {
 	private long packets() {
 		return this.cluster.members()
 			.stream()
-			.mapToLong((member) -> InternalMemberlist.of(member.memberlist()).metrics().packets(Direction.OUT))
+			.mapToLong((member) -> this.cluster.simulation().network().traffic(member.address()).packetsSent())
 			.sum();
 	}
 
 	private long bytes() {
 		return this.cluster.members()
 			.stream()
-			.mapToLong((member) -> InternalMemberlist.of(member.memberlist()).metrics().packetBytes(Direction.OUT))
+			.mapToLong((member) -> this.cluster.simulation().network().traffic(member.address()).packetBytesSent())
 			.sum();
 	}
 

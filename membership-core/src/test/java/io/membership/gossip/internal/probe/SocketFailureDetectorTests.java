@@ -10,8 +10,6 @@ import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.gossip.internal.MemberlistMetrics;
-import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -29,10 +27,10 @@ class SocketFailureDetectorTests {
 	@Test
 	void eachMemberWatchesAFewOthersAndRenewsTheConnectionsEveryThreeMinutes() {
 		List<SimulatedMember> members = settled(8);
-		MemberlistMetrics metrics = InternalMemberlist.of(members.get(0).memberlist()).metrics();
-		long opened = metrics.streams(Direction.OUT);
+		long opened = this.cluster.simulation().network().traffic(members.get(0).address()).framesSent();
 		this.cluster.advance(Duration.ofSeconds(180));
-		assertThat(metrics.streams(Direction.OUT) - opened).as("two requests and two replies for each neighbor")
+		assertThat(this.cluster.simulation().network().traffic(members.get(0).address()).framesSent() - opened)
+			.as("two requests and two replies for each neighbor")
 			.isEqualTo(4 * SocketFailureDetector.WATCHERS);
 	}
 

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.SentMessages;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
@@ -27,21 +28,25 @@ class BroadcastQueuesTests {
 	void everyMemberGossipsAnUpdateEvenIfAllHaveItsDirectCopy() {
 		List<SimulatedMember> members = this.cluster.form(4);
 		this.cluster.advance(Duration.ofSeconds(5));
-		long before = transmits();
+		SentMessages sent = new SentMessages(this.cluster.simulation());
 		members.get(0).memberlist().updateMetadata(new byte[] { 7 });
 		this.cluster.advance(Duration.ofSeconds(2));
-		assertThat(transmits() - before).isEqualTo(4 * 4);
+		assertThat(sent.ofType(Message.Alive.class)).as("three direct copies, and four transmissions by each member")
+			.hasSize(3 + 4 * 4);
 	}
 
 	@Test
 	void aNewMemberDoesNotGossipTheMembersThatItsSeedSentIt() {
 		List<SimulatedMember> members = this.cluster.form(4);
 		this.cluster.advance(Duration.ofSeconds(5));
-		long before = transmits();
+		SentMessages sent = new SentMessages(this.cluster.simulation());
 		this.cluster.start("late").join(members.get(0));
 		this.cluster.advance(Duration.ofSeconds(3));
 		assertThat(this.cluster.agreed()).isTrue();
-		assertThat(transmits() - before).as("four transmissions of its own arrival by each member").isEqualTo(5 * 4);
+		assertThat(sent.ofType(Message.Alive.class)).as("four direct copies, and four transmissions by each member")
+			.extracting(Message.Alive::node)
+			.containsOnly("late")
+			.hasSize(4 + 5 * 4);
 	}
 
 	@Test
@@ -87,13 +92,6 @@ class BroadcastQueuesTests {
 		}
 		this.cluster.advance(Duration.ofMillis(210));
 		assertThat(peers).allSatisfy((peer) -> assertThat(peer.heard(Message.User.class)).hasSize(10));
-	}
-
-	private long transmits() {
-		return this.cluster.members()
-			.stream()
-			.mapToLong((member) -> InternalMemberlist.of(member.memberlist()).metrics().count(Counter.TRANSMITS))
-			.sum();
 	}
 
 }

@@ -231,7 +231,7 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 	private void bindNetwork(MeterRegistrar meters) {
 		for (Direction direction : Direction.values()) {
 			counter(meters, TRAFFIC, Tags.of("direction", MeterTag.valueOf(direction)),
-					(metrics) -> metrics.packetBytes(direction) + metrics.streamBytes(direction));
+					(metrics) -> metrics.bytes(direction));
 		}
 		gauge(meters, PUSH_PULL_AGE, (member) -> secondsSince(member.metrics().lastPushPullNanoTime()));
 	}

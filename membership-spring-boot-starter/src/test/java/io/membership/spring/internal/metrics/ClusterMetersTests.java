@@ -21,6 +21,8 @@ import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Membership;
 import io.membership.gossip.NetworkConfig;
+import io.membership.internal.wire.SerfCodec;
+import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -303,6 +305,22 @@ class ClusterMetersTests {
 		assertThat(this.registry.getMeters())
 			.hasSize(expected.stream().mapToInt((meter) -> meter.series().size()).sum());
 		assertThat(expected).allSatisfy((meter) -> assertThat(series(meter.prometheusName())).isNotEmpty());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "serf_message_invalid", "clock_jump", "reply_refused" })
+	void aRejectedSerfMessageIsCountedByReason(String reason) {
+		bind(this.peer.cluster());
+		byte[] jump = SerfCodec.encode(new SerfMessage.Join(-2, "other"));
+		byte[] message = switch (reason) {
+			case "clock_jump" -> jump;
+			case "reply_refused" -> SerfCodec.encode(new SerfMessage.Relay(new byte[4], 1, "", "other", jump));
+			default -> new byte[] { 99 };
+		};
+		this.cluster.await(this.cluster.member(1).memberlist().sendReliable(this.peer.address(), message));
+		this.cluster.advance(Duration.ofMillis(100));
+		eventually(() -> assertThat(series("membership_drops"))
+			.containsExactly("membership_drops_total{reason=\"" + reason + "\"} 1.0"));
 	}
 
 	private void bindAll() {

@@ -107,7 +107,6 @@ final class Channel implements StateChannel, Topic.Listener {
 		}
 		boolean fits = message.length <= Topic.MAX_MESSAGE_BYTES;
 		if (fits && open.send(message, null)) {
-			this.metrics.increment(Counter.CHANGES_SENT);
 			this.metrics.add(Counter.BYTES_SENT, (long) message.length * this.members.size());
 			awaitAck(open);
 			return;
@@ -218,7 +217,6 @@ final class Channel implements StateChannel, Topic.Listener {
 
 	@Override
 	public void lost(String sender, long count) {
-		this.metrics.add(Counter.LOST, count);
 		this.exchange.soon(sender);
 	}
 

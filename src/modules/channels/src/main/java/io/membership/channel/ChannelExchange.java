@@ -174,7 +174,6 @@ final class ChannelExchange {
 		else if (message instanceof Digest digest) {
 			if (this.catchUp.includes(digest.exchange(), digest.sender()) ? this.catchUp.beginTransfer()
 					: this.begun.take(digest.exchange(), digest.sender()) != null) {
-				this.channel.metrics().increment(Counter.EXCHANGES_DIFFERENT);
 				notifyDifference(digest);
 			}
 		}

@@ -20,17 +20,13 @@ public final class ChannelMetrics {
 		BYTES_SENT,
 		/** Bytes of changes and exchanges received. */
 		BYTES_RECEIVED,
-		/** Changes broadcast by this member. */
-		CHANGES_SENT,
 		/** Changes received from other members. */
 		CHANGES_RECEIVED,
 		/** Exchanges initiated by this member. */
 		EXCHANGES,
-		/** Exchanges initiated by this member that found a difference. */
-		EXCHANGES_DIFFERENT,
 		/** Exchanges that failed because the other member was not reached. */
 		EXCHANGES_FAILED,
-		/** Messages that could not be decoded, or belonged to no current exchange. */
+		/** Messages that were invalid, or belonged to no current exchange. */
 		REFUSED,
 		/** Messages dropped because the state was stuck; an exchange recovers them. */
 		OVERFLOWED,
@@ -38,11 +34,7 @@ public final class ChannelMetrics {
 		 * Changes that were too large or found the send queue full; the other members
 		 * fetch them by an exchange.
 		 */
-		DEFERRED,
-		/** Changes of other members that did not arrive; an exchange recovers them. */
-		LOST,
-		/** Exceptions thrown by the state. */
-		STATE_ERRORS
+		DEFERRED
 
 	}
 

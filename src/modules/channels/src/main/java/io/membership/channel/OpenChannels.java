@@ -11,6 +11,7 @@ import io.membership.MemberStatus;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.TopicNetwork;
 import io.membership.channel.internal.topic.Topics;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.node.ChannelSupport;
 import io.membership.gossip.internal.node.ExtensionHandler;
 import io.membership.gossip.internal.node.ExtensionHost;
@@ -176,7 +177,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 			}
 		}
 		catch (WireException ex) {
-			this.open.values().forEach((channel) -> channel.metrics().increment(ChannelMetrics.Counter.REFUSED));
+			this.network.node().metrics().increment(GossipDrop.CHANNEL_MESSAGE_INVALID);
 			logger.debug("A channel message cannot be decoded: {}", ex.getMessage());
 		}
 	}

@@ -153,7 +153,6 @@ final class StateCalls {
 			call.work().accept(this.state);
 		}
 		catch (RuntimeException ex) {
-			this.metrics.increment(Counter.STATE_ERRORS);
 			logger.warn("The state of channel {} threw an exception", this.channel, ex);
 		}
 	}

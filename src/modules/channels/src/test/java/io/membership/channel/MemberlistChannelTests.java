@@ -14,6 +14,7 @@ import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -45,7 +46,6 @@ class MemberlistChannelTests {
 		first.add(large);
 		this.cluster.await("all members have both words",
 				() -> this.all.stream().allMatch((words) -> words.words.size() == 2), Duration.ofSeconds(5));
-		assertThat(first.channel.metrics().count(Counter.CHANGES_SENT)).isEqualTo(2);
 		assertThat(this.cluster.members()).as("the application gets its own messages only")
 			.allMatch((member) -> member.messages().isEmpty());
 	}
@@ -89,6 +89,8 @@ class MemberlistChannelTests {
 			.hasSizeBetween(512, route.equals("broadcast") ? Integer.MAX_VALUE : 512);
 		assertThat(this.all.get(1).words).isEmpty();
 		assertThat(this.all.get(1).channel.metrics().count(Counter.REFUSED)).isZero();
+		assertThat(InternalMemberlist.of(receiver.memberlist()).metrics().drops(GossipDrop.CHANNEL_MESSAGE_INVALID))
+			.isZero();
 	}
 
 	@Test

@@ -19,6 +19,8 @@ import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.Transport;
@@ -59,9 +61,7 @@ class StateChannelTests {
 		this.world.await(this.nodes.get(3).channel.flush());
 		this.world.advance(Duration.ofMillis(5));
 		assertThat(all(word)).isTrue();
-		assertThat(count(3, Counter.CHANGES_SENT)).isOne();
 		assertThat(count(3, Counter.BYTES_SENT)).isGreaterThan(4L * size);
-		assertThat(count(1, Counter.CHANGES_SENT)).isZero();
 		assertThat(count(1, Counter.CHANGES_RECEIVED)).isOne();
 	}
 
@@ -223,7 +223,7 @@ class StateChannelTests {
 		this.nodes.get(0).add("hello");
 		expect(() -> this.nodes.get(2).words.contains("hello"), 3);
 		run(1);
-		assertThat(this.nodes.get(1).channel.metrics().count(Counter.STATE_ERRORS)).isPositive();
+		assertThat(this.nodes.get(1).words).doesNotContain("hello");
 		this.nodes.get(1).throwing = false;
 		expect(() -> all("hello"), 200);
 	}
@@ -331,7 +331,9 @@ class StateChannelTests {
 		forge(victim, new byte[] { 9 });
 		run(60);
 		assertThat(this.nodes).allMatch((node) -> node.words.isEmpty());
-		assertThat(this.nodes.get(0).channel.metrics().count(Counter.REFUSED)).isEqualTo(4);
+		assertThat(this.nodes.get(0).channel.metrics().count(Counter.REFUSED)).isEqualTo(3);
+		assertThat(InternalMemberlist.of(victim.memberlist()).metrics().drops(GossipDrop.CHANNEL_MESSAGE_INVALID))
+			.isOne();
 	}
 
 	@Test

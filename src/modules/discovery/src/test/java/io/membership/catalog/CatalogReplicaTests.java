@@ -11,6 +11,7 @@ import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecordTests;
 import io.membership.catalog.internal.replica.OwnerUpdate;
 import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.simulation.LinkConditions;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -43,8 +44,6 @@ class CatalogReplicaTests {
 		ServiceCatalog catalog = this.reader.services.catalog();
 		assertThat(catalog.instances("web").get(0).service().address()).isEqualTo("10.0.0.2");
 		assertThat(catalog.instances("db").get(0).service().address()).isEqualTo("db.example");
-		assertThat(count(Counter.UPDATES_APPLIED)).isPositive();
-		assertThat(this.owner.services.metrics().count(Counter.OWN_SUPERSEDED)).isZero();
 	}
 
 	@Test
@@ -60,14 +59,15 @@ class CatalogReplicaTests {
 		merge(OwnerRecordTests.update("", 1, 1));
 		onLoop(this.reader, (replica) -> replica.merge(new byte[] { 9 }));
 		onLoop(this.reader, (replica) -> replica.difference(new byte[] { 9 }));
-		assertThat(count(Counter.UPDATES_MALFORMED)).isEqualTo(4);
+		assertThat(
+				InternalCluster.of(this.reader.cluster).memberlist().metrics().drops(GossipDrop.CATALOG_UPDATE_INVALID))
+			.isEqualTo(4);
 	}
 
 	@Test
 	void aMemberSupersedesAForgedUpdateOfItsServicesImmediately() {
 		long forged = epochOf(this.reader) + 5;
 		merge(OwnerRecordTests.update("n0", forged, 1));
-		assertThat(count(Counter.OWN_SUPERSEDED)).isOne();
 		assertThat(this.owner.services.parts().replica().record("n0").epoch()).isGreaterThan(forged);
 	}
 

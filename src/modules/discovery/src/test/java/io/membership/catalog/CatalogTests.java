@@ -9,11 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.ClusterMember;
 import io.membership.Subscription;
 import io.membership.catalog.CatalogCluster.Node;
-import io.membership.catalog.internal.CatalogMetrics;
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.channel.StateChannel;
-import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.internal.MemberDetails;
 import io.membership.simulation.LinkConditions;
 import org.junit.jupiter.api.Test;
@@ -202,7 +201,6 @@ class CatalogTests {
 					.filter((node) -> node.services != null)
 					.allMatch((node) -> node.passing("old").isEmpty() && node.passing("new").equals(List.of("n1"))),
 				60);
-		assertThat(services.metrics().count(CatalogMetrics.Counter.OWN_SUPERSEDED)).isPositive();
 		assertThat(services.catalog().services()).containsExactly("new");
 	}
 
@@ -237,7 +235,8 @@ class CatalogTests {
 			assertThat(MemberDetails.of(member).channels()).isTrue();
 			assertThat(member.tags()).isEqualTo(Map.of("role", "app"));
 		});
-		assertThat(InternalCluster.of(plain.cluster).metrics().count(ClusterMetrics.Counter.UNDECODABLE)).isZero();
+		assertThat(InternalCluster.of(plain.cluster).memberlist().metrics().drops(GossipDrop.SERF_MESSAGE_INVALID))
+			.isZero();
 	}
 
 	@Test

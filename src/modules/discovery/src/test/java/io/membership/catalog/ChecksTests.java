@@ -21,7 +21,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import com.sun.net.httpserver.HttpServer;
 import io.membership.catalog.CatalogCluster.Node;
-import io.membership.catalog.internal.CatalogMetrics;
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.catalog.internal.local.CheckProbe;
 import io.membership.catalog.internal.local.CheckProbe.Finding;
@@ -212,7 +211,6 @@ class ChecksTests {
 		int before = run.size();
 		cluster.world.advance(Duration.ofMinutes(1));
 		assertThat(run).hasSize(before);
-		assertThat(services.metrics().count(CatalogMetrics.Counter.CHECKS_RUN)).isEqualTo(before);
 	}
 
 	@EnabledOnOs(OS.LINUX)

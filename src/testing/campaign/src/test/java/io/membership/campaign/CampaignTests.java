@@ -41,9 +41,8 @@ class CampaignTests {
 	private static final int MANY_SEEDS = 1000;
 
 	/** Branches that only many seeds take reliably. */
-	private static final List<String> VERY_RARE = List.of("ClusterMetrics EVENTS_TOO_OLD",
-			"ClusterMetrics CLOCK_JUMPS_REFUSED", "dropped INCARNATION_RESERVED", "dropped VERSION_INVALID",
-			"dropped LABEL_MISMATCH");
+	private static final List<String> VERY_RARE = List.of("ClusterMetrics EVENTS_TOO_OLD", "dropped CLOCK_JUMP",
+			"dropped INCARNATION_RESERVED", "dropped VERSION_INVALID", "dropped LABEL_MISMATCH");
 
 	private static final Path MODULE = Path.of(System.getProperty("basedir", ""));
 

@@ -22,19 +22,10 @@ public final class CatalogMetrics {
 
 		/** Updates of other members' services that changed the catalog. */
 		UPDATES_APPLIED,
-		/** Updates that could not be decoded or were invalid. */
-		UPDATES_MALFORMED,
 		/** Updates about members that have left, or from an earlier run of a member. */
 		UPDATES_REFUSED,
 		/** Updates with a service that exceeded a limit. */
-		UPDATES_OVER_LIMIT,
-		/**
-		 * Times the local member republished its services with a higher epoch, because
-		 * peers held a conflicting record or its clock was set back.
-		 */
-		OWN_SUPERSEDED,
-		/** Checks run. */
-		CHECKS_RUN
+		UPDATES_OVER_LIMIT
 
 	}
 

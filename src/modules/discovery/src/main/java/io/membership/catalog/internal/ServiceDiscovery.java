@@ -110,7 +110,8 @@ public final class ServiceDiscovery implements AutoCloseable {
 		BooleanSupplier stalled = () -> this.cluster.memberlist().metrics().stalled();
 		CatalogView view = new CatalogView(runtime, this.config.preservation(), self, stalled);
 		CatalogReplica replica = new CatalogReplica(self, runtime, this.config.limits(),
-				this.cluster.memory().share(MemoryBudget.Use.SERVICES), this.metrics::increment, view);
+				this.cluster.memory().share(MemoryBudget.Use.SERVICES), this.metrics::increment,
+				this.cluster.memberlist().metrics()::increment, view);
 		LocalServiceState local = new LocalServiceState(runtime, this.config.limits());
 		Path snapshot = this.cluster.config().snapshot().path();
 		MaintenanceFile file = (snapshot != null) ? new MaintenanceFile(snapshot) : null;
@@ -141,7 +142,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 				(this.probe != null) ? this.probe
 						: new SocketCheckProbe(runtime.blocking(),
 								(delay, task) -> runtime.schedule(delay.toNanos(), task)),
-				this.metrics::increment, this.cluster.memberlist().metrics()::totalStallNanos);
+				this.cluster.memberlist().metrics()::totalStallNanos);
 		// Must run before the channel calls the replica
 		runtime.execute(() -> {
 			replica.begin((before != null) ? before.replica() : null);

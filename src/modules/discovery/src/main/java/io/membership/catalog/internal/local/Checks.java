@@ -10,7 +10,6 @@ import java.util.function.LongSupplier;
 import io.membership.catalog.CheckDefinition;
 import io.membership.catalog.CheckResult;
 import io.membership.catalog.HealthStatus;
-import io.membership.catalog.internal.CatalogMetrics.Counter;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.LimitedExecutor;
 import io.membership.internal.runtime.NodeRuntime;
@@ -53,8 +52,6 @@ public final class Checks {
 
 	private final CheckProbe probe;
 
-	private final Consumer<Counter> counters;
-
 	/** Returns the total time the local member has been paused. */
 	private final LongSupplier stalls;
 
@@ -62,12 +59,10 @@ public final class Checks {
 
 	private boolean stopped;
 
-	public Checks(LocalServiceState services, NodeRuntime runtime, CheckProbe probe, Consumer<Counter> counters,
-			LongSupplier stalls) {
+	public Checks(LocalServiceState services, NodeRuntime runtime, CheckProbe probe, LongSupplier stalls) {
 		this.services = services;
 		this.runtime = runtime;
 		this.probe = probe;
-		this.counters = counters;
 		this.stalls = stalls;
 		this.executor = new LimitedExecutor(runtime.blocking(), THREADS);
 	}
@@ -162,7 +157,6 @@ public final class Checks {
 		if (current(serviceId, check) == null) {
 			return;
 		}
-		this.counters.accept(Counter.CHECKS_RUN);
 		PauseTimer timer = new PauseTimer(timeout);
 		this.executor.execute(() -> probe(check.definition(), (found) -> this.runtime.execute(() -> {
 			LocalServiceState.Local service = current(serviceId, check);

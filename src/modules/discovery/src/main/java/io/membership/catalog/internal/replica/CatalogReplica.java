@@ -19,8 +19,10 @@ import io.membership.catalog.ServiceEntry;
 import io.membership.catalog.internal.CatalogMetrics.Counter;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.wire.WireDrop;
@@ -73,6 +75,8 @@ public final class CatalogReplica implements ReplicatedState {
 
 	private final Consumer<Counter> counters;
 
+	private final Consumer<DropReason> drops;
+
 	private OwnerRecord own;
 
 	private final OwnerRecords records;
@@ -89,7 +93,7 @@ public final class CatalogReplica implements ReplicatedState {
 	private @Nullable StateChannel channel;
 
 	public CatalogReplica(String self, NodeRuntime runtime, CatalogConfig.Limits limits, MemoryBudget.Share memory,
-			Consumer<Counter> counters, CatalogView view) {
+			Consumer<Counter> counters, Consumer<DropReason> drops, CatalogView view) {
 		this.view = view;
 		this.self = self;
 		this.runtime = runtime;
@@ -97,6 +101,7 @@ public final class CatalogReplica implements ReplicatedState {
 		this.records = new OwnerRecords(self, memory, view);
 		this.overflow = new CatalogOverflow(runtime, this.records, this.peers::contains, counters);
 		this.counters = counters;
+		this.drops = drops;
 		this.own = new OwnerRecord(self, NO_EPOCH);
 	}
 
@@ -169,7 +174,7 @@ public final class CatalogReplica implements ReplicatedState {
 			this.overflow.report(String.valueOf(problem.getMessage()));
 			return;
 		}
-		this.counters.accept(Counter.UPDATES_MALFORMED);
+		this.drops.accept(GossipDrop.CATALOG_UPDATE_INVALID);
 		logger.debug("Rejected a catalog update: {}", problem.getMessage());
 	}
 
@@ -242,7 +247,6 @@ public final class CatalogReplica implements ReplicatedState {
 		if (!this.own.isContradictedBy(update)) {
 			return;
 		}
-		this.counters.accept(Counter.OWN_SUPERSEDED);
 		logger.info("Other members hold services from an earlier run of this member; publishing the current ones");
 		this.own.supersede(update.epoch());
 		broadcast(this.own.whole());
@@ -329,7 +333,6 @@ public final class CatalogReplica implements ReplicatedState {
 	private void selfChanged(ClusterMember member) {
 		if (!member.hasLeft() && isFromEarlierRun(this.own.epoch(), member)) {
 			// the clock was set back after the start
-			this.counters.accept(Counter.OWN_SUPERSEDED);
 			this.own.supersede(MemberDetails.of(member).runId() << EPOCH_SHIFT);
 			broadcast(this.own.whole());
 		}
