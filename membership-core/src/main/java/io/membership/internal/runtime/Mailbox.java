@@ -181,6 +181,8 @@ public final class Mailbox<E> {
 
 	private final RateLimit warnings = new RateLimit(WARN_INTERVAL);
 
+	private final RateLimit blockedWarnings = new RateLimit(WARN_INTERVAL);
+
 	/** The waiting events. Also the monitor. */
 	private final MergingQueue<E> queue;
 
@@ -198,6 +200,9 @@ public final class Mailbox<E> {
 	private boolean progressed;
 
 	private long progressNanos;
+
+	/** When the current delivery was scheduled or began. */
+	private long deliveryNanos;
 
 	/**
 	 * Creates an empty mailbox that is not paused.
@@ -226,15 +231,22 @@ public final class Mailbox<E> {
 	public void put(E event) {
 		int dropped;
 		boolean start;
+		long busyNanos;
 		synchronized (this.queue) {
 			if (this.closed) {
 				return;
 			}
 			dropped = this.queue.add(event);
+			busyNanos = this.scheduled ? this.clock.getAsLong() - this.deliveryNanos : 0;
 			start = isToBeScheduled();
 		}
 		if (dropped > 0) {
 			dropped(dropped);
+		}
+		else if (busyNanos > WARN_INTERVAL.toNanos() && this.blockedWarnings.tryAcquire(this.clock.getAsLong())) {
+			logger.warn(
+					"The listener {} has not finished an event for {} s, and {} more are waiting. Take a thread dump.",
+					this.name, Duration.ofNanos(busyNanos).toSeconds(), depth());
 		}
 		if (start) {
 			start();
@@ -304,6 +316,7 @@ public final class Mailbox<E> {
 			return false;
 		}
 		this.scheduled = true;
+		this.deliveryNanos = this.clock.getAsLong();
 		return true;
 	}
 
@@ -344,6 +357,7 @@ public final class Mailbox<E> {
 			E next = this.paused ? null : this.queue.poll();
 			this.scheduled = next != null;
 			this.progressed |= next != null;
+			this.deliveryNanos = this.clock.getAsLong();
 			return next;
 		}
 	}

@@ -13,9 +13,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
+import ch.qos.logback.classic.Level;
 import io.membership.internal.runtime.Mailbox.Limits;
 import io.membership.testing.Eventually;
+import io.membership.testing.RecordedLog;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +100,24 @@ class MailboxTests {
 		assertThat(this.received).containsExactly("x", "k:0>1", "y");
 		assertThat(this.figures.delivered()).isEqualTo(3);
 		assertThat(this.figures.depth()).isZero();
+	}
+
+	@Test
+	void aBlockedListenerIsReportedBeforeItsQueueIsFullButAnIdleOneIsNot() {
+		AtomicLong seconds = new AtomicLong();
+		Mailbox<Event> timed = new Mailbox<>("prices", (event) -> this.received.add(event.toString()), this.work::add,
+				Limits.of(100), new ByKey(), this.figures, () -> TimeUnit.SECONDS.toNanos(seconds.get()));
+		try (RecordedLog log = new RecordedLog(Mailbox.class.getName())) {
+			timed.put(Event.of("x"));
+			catchUp();
+			for (int time : List.of(600, 629, 631, 632)) {
+				seconds.set(time);
+				timed.put(Event.of("x"));
+			}
+			assertThat(log.at(Level.WARN)).singleElement()
+				.asString()
+				.startsWith("The listener prices has not finished an event for 31 s");
+		}
 	}
 
 	@Test
