@@ -193,6 +193,11 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	}
 
 	@Override
+	public boolean isUnreachable() {
+		return this.network.node().metrics().unreachable();
+	}
+
+	@Override
 	public Backlog backlog() {
 		return this.network.node().backlog();
 	}

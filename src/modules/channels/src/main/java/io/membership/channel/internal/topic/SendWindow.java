@@ -210,7 +210,8 @@ final class SendWindow {
 	}
 
 	private void warnIfStuck(long now) {
-		if (!this.warned && this.peer.status == MemberStatus.ALIVE && now - this.progressed >= WARN_NANOS) {
+		if (!this.warned && this.peer.status == MemberStatus.ALIVE && now - this.progressed >= WARN_NANOS
+				&& !this.peers.network.isUnreachable()) {
 			this.warned = true;
 			logger.warn(
 					"Member {} is alive, but has accepted no message on topic {} for {} s. Either its listener is blocked, or the network drops UDP packets to it. If only large packets are dropped, lower membership.gossip.udp-buffer-size",

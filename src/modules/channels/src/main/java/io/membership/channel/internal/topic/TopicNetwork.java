@@ -29,6 +29,9 @@ public interface TopicNetwork {
 	 */
 	void introduce(String name);
 
+	/** Returns whether the other members are unable to reach the local member. */
+	boolean isUnreachable();
+
 	/** Returns the tally of the messages that wait to be sent. Any thread. */
 	Backlog backlog();
 

@@ -275,6 +275,11 @@ class TopicFuzzTests {
 		}
 
 		@Override
+		public boolean isUnreachable() {
+			return false;
+		}
+
+		@Override
 		public Backlog backlog() {
 			return new Backlog();
 		}
