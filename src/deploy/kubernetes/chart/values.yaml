@@ -48,6 +48,12 @@ networkPolicy:
   # Members outside this namespace or this chart, as entries of a NetworkPolicy's "from".
   additionalPeers: []
 
+# Requires the Prometheus Operator, and an application that exposes /actuator/prometheus.
+podMonitor:
+  enabled: false
+  # Labels that your Prometheus selects PodMonitors by, such as {release: kube-prometheus-stack}.
+  labels: {}
+
 podDisruptionBudget:
   enabled: true
 

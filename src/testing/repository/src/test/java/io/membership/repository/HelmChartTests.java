@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -188,6 +189,23 @@ class HelmChartTests {
 		assertThat(properties.join()).containsExactly("orders-gossip:" + gossip);
 		assertThat(policy.path(0).findValues("port")).map(JsonNode::asInt).containsOnly(gossip);
 		assertThat(policy.path(1).findValues("port")).map(JsonNode::asInt).containsOnly(http, probed);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "port=9090, 9090", "env.MANAGEMENT_SERVER_PORT=9092, 9092" })
+	void thePodMonitorSelectsMembersAndVotersAtTheActuatorPort(String setting, int actuatorPort) {
+		String values = "replicas=1,leadership.enabled=true,leadership.voters=1," + setting;
+		install("orders", values);
+		JsonNode monitor = JsonMapper.shared()
+			.valueToTree(new Yaml()
+				.load(kubernetes.helm("template", "orders", CHART, "--show-only", "templates/podmonitor.yaml", "--set",
+						"image=orders:1,podMonitor.enabled=true,podMonitor.labels.release=metrics," + values)));
+		assertThat(monitor.at("/metadata/labels/release").asString()).isEqualTo("metrics");
+		assertThat(pods("orders", 2)).allSatisfy((pod) -> {
+			assertThat(monitor.at("/spec/selector/matchLabels").properties()).isNotEmpty()
+				.isSubsetOf(pod.at("/metadata/labels").properties());
+			assertThat(port(pod, monitor.at("/spec/podMetricsEndpoints/0/port").asString())).isEqualTo(actuatorPort);
+		});
 	}
 
 	@Test

@@ -1,0 +1,18 @@
+{{- if .Values.podMonitor.enabled }}
+{{- $ports := include "membership.ports" . | fromJson -}}
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: {{ .Release.Name | quote }}
+  {{- with .Values.podMonitor.labels }}
+  labels: {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  selector:
+    matchLabels: {{- include "membership.releaseSelector" . | nindent 6 }}
+  jobLabel: app.kubernetes.io/name
+  podMetricsEndpoints:
+    - port: {{ hasKey $ports "management" | ternary "management" "http" }}
+      path: /actuator/prometheus
+      interval: 30s
+{{- end }}
