@@ -1,5 +1,10 @@
-# Three members in containers, from the jar that ./mvnw package has built:  docker compose -f sample-app/compose.yaml up
-# Not run by the build. Here the members have addresses of their own, so the port is the same for all, and there is a key: make your own.
+# Three members, Prometheus with the alert rules, and Grafana with the dashboards. After ./mvnw package -DskipTests:
+#
+#   export GOSSIP_KEY=$(openssl rand -base64 32)
+#   docker compose -f sample-app/compose.yaml up
+#
+# Grafana is at http://localhost:3000, and the alerts are at http://localhost:9090/alerts.
+# Nothing requires a login, so all ports are bound to localhost.
 x-member: &member
   image: eclipse-temurin:17-jre
   command:
@@ -8,6 +13,7 @@ x-member: &member
     - /sample-app.jar
     - --server.address=0.0.0.0
     - --membership.bind-address=0.0.0.0
+    - --membership.cluster-name=sample
     - --membership.profile=lan
     - --membership.join=node-1,node-2
   volumes:
@@ -28,3 +34,21 @@ services:
     <<: *member
     environment: {<<: *environment, MEMBERSHIP_NODE_NAME: node-3}
     ports: ["127.0.0.1:8083:8080"]
+  prometheus:
+    image: prom/prometheus:v3.5.0
+    volumes:
+      - ./monitoring/prometheus.yml:/etc/prometheus/prometheus.yml:ro
+      - ../src/deploy/grafana/alerts.yml:/etc/prometheus/alerts.yml:ro
+    ports: ["127.0.0.1:9090:9090"]
+  grafana:
+    image: grafana/grafana:12.1.0
+    environment:
+      GF_AUTH_ANONYMOUS_ENABLED: "true"
+      GF_AUTH_DISABLE_LOGIN_FORM: "true"
+      GF_AUTH_BASIC_ENABLED: "false"
+      GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/dashboards/dashboard.json
+    volumes:
+      - ./monitoring/grafana-datasource.yml:/etc/grafana/provisioning/datasources/membership.yml:ro
+      - ./monitoring/grafana-dashboards.yml:/etc/grafana/provisioning/dashboards/membership.yml:ro
+      - ../src/deploy/grafana:/etc/dashboards:ro
+    ports: ["127.0.0.1:3000:3000"]
