@@ -1,4 +1,4 @@
-# When each alert fires, and when it does not: promtool test rules alerts-test.yml
+# Situations that IncidentDrillTests does not simulate: promtool test rules alerts-test.yml
 rule_files:
   - alerts.yml
 
@@ -44,6 +44,8 @@ tests:
         values: '0x80'
       - series: 'membership_leadership_voter_expected{job="app",instance="a",membership_cluster="shop"}'
         values: '1x80'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="b",membership_cluster="shop"}'
+        values: '0x80'
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 2m
@@ -67,26 +69,15 @@ tests:
         values: '1x80'
       - series: 'membership_health_score{job="app",instance="c",membership_cluster="billing",cluster="prod-eu"}'
         values: '0x80'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x80'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="b",membership_cluster="shop"}'
+        values: '0x80'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="c",membership_cluster="billing"}'
+        values: '0x80'
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 19m
-        exp_samples: []
-
-  - name: A member fails and returns
-    interval: 15s
-    input_series:
-      - series: 'membership_members{job="app",instance="a",membership_cluster="shop",status="failed"}'
-        values: '0x7 1x20 0x20'
-    promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate="firing"})
-        eval_time: 2m30s
-        exp_samples: []
-      - expr: count by (alertname) (ALERTS{alertstate="firing"})
-        eval_time: 5m
-        exp_samples:
-          - {labels: '{alertname="MembershipMemberFailed"}', value: 1}
-      - expr: count by (alertname) (ALERTS{alertstate="firing"})
-        eval_time: 10m
         exp_samples: []
 
   - name: Five restarts between two scrapes
@@ -98,6 +89,8 @@ tests:
         values: '0x19 5x100'
       - series: 'membership_member_events_total{job="app",instance="a",membership_cluster="shop",event="joined"}'
         values: '2x19 7x100'
+      - series: 'membership_members{job="app",instance="a",membership_cluster="shop",status="alive"}'
+        values: '2x120'
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 4m
@@ -105,7 +98,7 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 7m
         exp_samples:
-          - {labels: '{alertname="MembershipCrashLoop"}', value: 1}
+          - {labels: '{alertname="MembershipFlapping"}', value: 1}
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 25m
         exp_samples: []
@@ -127,13 +120,19 @@ tests:
         eval_time: 19m
         exp_samples: []
 
-  - name: A partition
+  - name: A partition in which most members have no metrics
     interval: 15s
     input_series:
       - series: 'membership_members{job="app",instance="a",membership_cluster="shop",status="alive"}'
         values: '5x7 3x40'
       - series: 'membership_members{job="app",instance="b",membership_cluster="shop",status="alive"}'
         values: '5x7 2x40'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x80'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="b",membership_cluster="shop"}'
+        values: '0x80'
+      - series: 'membership_member_events_total{job="app",instance="a",membership_cluster="shop",event="joined"}'
+        values: '4x48'
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 4m
@@ -154,6 +153,10 @@ tests:
         values: '1x40'
       - series: 'membership_health_score{job="app",instance="b",membership_cluster="shop"}'
         values: '0x40'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x80'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="b",membership_cluster="shop"}'
+        values: '0x80'
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 1m
@@ -168,6 +171,10 @@ tests:
     input_series:
       - series: 'membership_health_score{job="app",instance="a",membership_cluster="shop"}'
         values: '5x40'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x80'
+      - series: 'membership_members{job="app",instance="a",membership_cluster="shop",status="alive"}'
+        values: '2x120'
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 4m
@@ -176,20 +183,6 @@ tests:
         eval_time: 7m
         exp_samples:
           - {labels: '{alertname="MembershipUnhealthy"}', value: 1}
-
-  - name: The event loop stalls
-    interval: 15s
-    input_series:
-      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
-        values: '0x7 15+15x20'
-    promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate="firing"})
-        eval_time: 1m
-        exp_samples: []
-      - expr: count by (alertname) (ALERTS{alertstate="firing"})
-        eval_time: 3m
-        exp_samples:
-          - {labels: '{alertname="MembershipLoopStalled"}', value: 1}
 
   - name: User events and remote events are lost
     interval: 15s
@@ -215,6 +208,8 @@ tests:
     input_series:
       - series: 'membership_encryption_key_usage_ratio{job="app",instance="a",membership_cluster="shop"}'
         values: '0.4x7 0.6x20'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x80'
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 1m
@@ -229,6 +224,8 @@ tests:
     input_series:
       - series: 'membership_certificate_expiry_seconds{job="app",instance="a",membership_cluster="shop"}'
         values: '500000x39 7000000x20'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x80'
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 4m
@@ -248,6 +245,10 @@ tests:
         values: 'NaN+0x80'
       - series: 'membership_services_full_sync_age_seconds{job="app",instance="b",membership_cluster="shop"}'
         values: '0+15x80'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x80'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="b",membership_cluster="shop"}'
+        values: '0x80'
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 4m
@@ -261,22 +262,6 @@ tests:
         exp_samples:
           - {labels: '{alertname="MembershipServicesNotSynced"}', value: 2}
 
-  - name: A job loses its owner
-    interval: 15s
-    input_series:
-      - series: 'membership_job_owner{job="app",instance="a",membership_cluster="shop",membership_job="billing"}'
-        values: '1x7 0x40'
-      - series: 'membership_job_owner{job="app",instance="b",membership_cluster="shop",membership_job="billing"}'
-        values: '0x48'
-    promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate="firing"})
-        eval_time: 3m
-        exp_samples: []
-      - expr: count by (alertname) (ALERTS{alertstate="firing"})
-        eval_time: 6m
-        exp_samples:
-          - {labels: '{alertname="MembershipJobWithoutOwner"}', value: 1}
-
   - name: The voters lose their majority
     interval: 15s
     input_series:
@@ -286,6 +271,8 @@ tests:
         values: '1x68'
       - series: 'membership_leadership_voter_expected{job="app",instance="a",membership_cluster="shop"}'
         values: '3x68'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x80'
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 3m
@@ -295,3 +282,43 @@ tests:
         exp_samples:
           - {labels: '{alertname="MembershipNoLeadingVoter"}', value: 1}
           - {labels: '{alertname="MembershipVotersMissing"}', value: 1}
+
+  - name: Voters that two jobs scrape count once
+    interval: 15s
+    input_series:
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x40'
+      - series: 'membership_leadership_voter_running{job="app",instance="a",membership_cluster="shop"}'
+        values: '1x40'
+      - series: 'membership_leadership_voter_running{job="pods",instance="a",membership_cluster="shop"}'
+        values: '1x40'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="b",membership_cluster="shop"}'
+        values: '0x40'
+      - series: 'membership_leadership_voter_running{job="app",instance="b",membership_cluster="shop"}'
+        values: '1x40'
+      - series: 'membership_leadership_voter_running{job="pods",instance="b",membership_cluster="shop"}'
+        values: '1x40'
+      - series: 'membership_leadership_voter_expected{job="app",instance="a",membership_cluster="shop"}'
+        values: '3x40'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="MembershipVotersMissing"}', value: 1}
+
+  - name: The last pushed sample of a leading voter does not hide its loss
+    interval: 15s
+    input_series:
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x4'
+      - series: 'membership_leadership_voter_leading{job="app",instance="a",membership_cluster="shop"}'
+        values: '1x4'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="b",membership_cluster="shop"}'
+        values: '0x40'
+      - series: 'membership_leadership_voter_leading{job="app",instance="b",membership_cluster="shop"}'
+        values: '0x40'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="MembershipNoLeadingVoter"}', value: 1}

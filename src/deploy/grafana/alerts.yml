@@ -1,67 +1,154 @@
-# Prometheus alert rules. Load them with rule_files. They support scrape intervals of up to 60 seconds.
-# Members with the same membership_cluster label (membership.cluster-name) form one cluster, regardless of their job label.
+# Prometheus alert rules. Load them with rule_files. They support scrape and push intervals of up to 60 seconds.
+# Members with the same membership_cluster label (membership.cluster-name) form one cluster, and the instance label identifies a member.
 # Keep spaces around comparison operators: the tests rely on them.
 groups:
   - name: membership
     rules:
+      # One series for each running member, even if several jobs scrape it. Prometheus shows a pushed sample for five minutes,
+      # so this omits old samples, and those of a stopped member, whose heartbeat age is NaN.
+      - record: instance:membership_heartbeat_age_seconds:running
+        expr: >-
+          max by (membership_cluster, instance) (
+            membership_heartbeat_age_seconds and last_over_time(membership_heartbeat_age_seconds[100s]) >= 0)
+
+      # The number of members that each member sees. Stalled and unreachable members have their own alerts.
+      - record: instance:membership_members:present
+        expr: >-
+          max by (membership_cluster, instance) (sum without (status) (membership_members{status=~"alive|suspect|leaving"}))
+          and instance:membership_heartbeat_age_seconds:running <= 10
+          unless on (membership_cluster, instance) membership_reachable == 0
+
+      # How far the smallest view falls short of the number of members, or of the largest view, which includes members without metrics.
+      # The halves of an even split have views of the same size. Members that are alone have their own alert.
+      - record: cluster:membership_members:missing
+        expr: >-
+          (count by (membership_cluster) (instance:membership_members:present > 1) > max by (membership_cluster) (instance:membership_members:present)
+            or max by (membership_cluster) (instance:membership_members:present))
+          - min by (membership_cluster) (instance:membership_members:present > 1)
+
       - alert: MembershipMemberFailed
-        expr: max by (membership_cluster) (membership_members{status="failed"}) > 0
+        expr: >-
+          max by (membership_cluster) (membership_members{status="failed"}
+            and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running) > 0
         for: 1m
         labels:
           severity: warning
         annotations:
           summary: "{{ $value }} member(s) of {{ or $labels.membership_cluster `the cluster` }} failed"
-          description: "Find the member in /actuator/cluster?status=failed and restart it. If it is gone for good, remove it with DELETE /actuator/cluster/{name}."
+          description: "Search the log of another member for 'has failed'. If the process has exited, start it. If it does not respond, check its host and network. If it is gone for good, remove it with DELETE /actuator/cluster/{name}."
 
-      # At least four of each. increase() extrapolates, so the threshold is not a whole number.
-      - alert: MembershipCrashLoop
+      # One partition fails many members at once, so this takes four separate failures, or more than two for each member.
+      # The alert then lasts until ten minutes pass without a failure, because the restarts of a crash loop slow down.
+      - alert: MembershipFlapping
         expr: >-
-          max by (membership_cluster) (increase(membership_member_events_total{event="failed"}[15m])) > 3.5
-          and max by (membership_cluster) (increase(membership_member_events_total{event="joined"}[15m])) > 3.5
+          max by (membership_cluster) (increase(membership_member_events_total{event="failed"}[10m])) > 0
+          and on (membership_cluster) (
+            (changes(membership_member_events_total{event="failed"}[15m]) > 3
+              or increase(membership_member_events_total{event="failed"}[15m]) > 3.5 > ignoring (event, status) 2 * max_over_time(membership_members{status="alive"}[15m]))
+            and ignoring (event) increase(membership_member_events_total{event="joined"}[15m]) > 3.5
+            or ALERTS{alertname="MembershipFlapping", alertstate="firing"})
         labels:
           severity: critical
         annotations:
           summary: "Members of {{ or $labels.membership_cluster `the cluster` }} keep failing and rejoining"
-          description: "Find the member in the log of any other member, and check why it exits or becomes unreachable."
+          description: "Search the logs for 'has failed' to find the member that most others report. If its process has exited, fix the crash. If it does not respond, replace the instance or repair its network."
 
+      # Members are sampled at different times, so recent joins and leaves explain some difference. They do not end a firing alert.
       - alert: MembershipViewsDiffer
         expr: >-
-          max by (membership_cluster) (membership_members{status="alive"})
-          - min by (membership_cluster) (membership_members{status="alive"}) > 0
+          cluster:membership_members:missing
+          > max by (membership_cluster) (sum without (event) (increase(membership_member_events_total{event=~"joined|left"}[150s])))
+          or cluster:membership_members:missing > 0 and on (membership_cluster) ALERTS{alertname="MembershipViewsDiffer", alertstate="firing"}
         for: 3m
         labels:
           severity: critical
         annotations:
-          summary: "Members of {{ or $labels.membership_cluster `the cluster` }} disagree on who is alive"
-          description: "The network is probably partitioned. Compare the members' views in the dashboard, and check the network between the groups."
+          summary: "Some members of {{ or $labels.membership_cluster `the cluster` }} do not see {{ $value }} of the others"
+          description: "The cluster is split, and each part may run the same jobs. Find the parts in the logs or in /actuator/cluster, and repair the network between them. If it works, compare their seeds and keys."
 
       - alert: MembershipAlone
         expr: >-
-          sum by (membership_cluster, job, instance) (membership_members{status=~"alive|suspect"}) <= 1
-          and on (membership_cluster) count by (membership_cluster) (membership_health_score) > 1
+          instance:membership_members:present <= 1
+          and on (membership_cluster) count by (membership_cluster) (instance:membership_members:present) > 1
         for: 2m
         labels:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} sees no other member"
-          description: "Check its seeds, cluster name and keys. /actuator/clusterdiagnosis reports the likely cause."
+          description: "Check its network, seeds, names and keys. Its log and /actuator/clusterdiagnosis report the likely cause."
+
+      - alert: MembershipUnreachable
+        expr: >-
+          membership_reachable == 0
+          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Other members cannot reach {{ $labels.instance }} at its advertised address"
+          description: "It runs no jobs, and its log shows the address. Correct membership.advertise-address and restart it, or allow inbound TCP and UDP to that address."
+
+      # NaN is the only value that differs from itself.
+      - alert: MembershipStopped
+        expr: last_over_time(membership_heartbeat_age_seconds[100s]) != membership_heartbeat_age_seconds
+        for: 3m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The application on {{ $labels.instance }} is running, but its member has stopped"
+          description: "Find the reason in its log, and restart the application."
+
+      # A poorly connected member causes failed probes and refutations on all members, but it has the most of both.
+      - record: instance:membership_refutations_total:weighted
+        expr: >-
+          (increase(membership_refutations_total[5m]) > 3.5)
+          * ignoring (outcome) increase(membership_probes_total{outcome="failed"}[5m])
 
       - alert: MembershipUnhealthy
-        expr: membership_health_score > 3
+        expr: >-
+          (membership_health_score > 3
+            or instance:membership_refutations_total:weighted
+              > on (membership_cluster) group_left 0.75 * max by (membership_cluster) (instance:membership_refutations_total:weighted))
+          and on (membership_cluster, instance) max_over_time(instance:membership_members:present[3m]) > 1
+          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} is too slow or too poorly connected to detect failures"
-          description: "Check its garbage collection, CPU limit and packet loss."
+          summary: "Probes to or from {{ $labels.instance }} keep failing"
+          description: "Check its network for packet loss and short outages, and its log for stalls. Replace the instance if you cannot fix the cause."
+
+      - alert: MembershipStarved
+        expr: >-
+          increase(membership_stalls_total[3m]) > 5
+          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} is paused frequently"
+          description: "Raise or remove its CPU limit, and check its garbage collection."
 
       - alert: MembershipLoopStalled
-        expr: membership_heartbeat_age_seconds > 10
+        expr: >-
+          membership_heartbeat_age_seconds > 10
+          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
         labels:
           severity: critical
         annotations:
           summary: "The event loop of {{ $labels.instance }} has been stalled for {{ $value | humanizeDuration }}"
           description: "Take a thread dump, and restart the application."
+
+      - alert: MembershipListenerBlocked
+        expr: >-
+          membership_event_queue_depth > 0
+          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} events are waiting for a listener on {{ $labels.instance }}"
+          description: "A listener of the application is blocked or too slow. Take a thread dump to find it, and restart the application."
 
       - alert: MembershipMessagesDropped
         expr: >-
@@ -74,7 +161,9 @@ groups:
           description: "Publish less, or fix the slow listener or unreachable member. The log has the details."
 
       - alert: MembershipKeyUsageHigh
-        expr: max by (membership_cluster) (membership_encryption_key_usage_ratio) > 0.5
+        expr: >-
+          max by (membership_cluster) (membership_encryption_key_usage_ratio
+            and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running) > 0.5
         labels:
           severity: warning
         annotations:
@@ -82,7 +171,9 @@ groups:
           description: "Rotate the encryption key."
 
       - alert: MembershipCertificateExpiring
-        expr: membership_certificate_expiry_seconds < 604800
+        expr: >-
+          membership_certificate_expiry_seconds < 604800
+          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
         for: 5m
         labels:
           severity: warning
@@ -90,14 +181,14 @@ groups:
           summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
           description: "Renew the certificate, and check that the SSL bundle is reloaded. Other members reject an expired one."
 
-  # These stay silent without the optional modules.
-  - name: membership-modules
-    rules:
-      # Before the first full sync, the age is NaN, the only value that differs from itself.
+      # The remaining rules stay silent without the optional modules.
+
+      # Before the first full sync, the age is NaN.
       - alert: MembershipServicesNotSynced
         expr: >-
-          membership_services_full_sync_age_seconds > 300
-          or membership_services_full_sync_age_seconds != membership_services_full_sync_age_seconds
+          (membership_services_full_sync_age_seconds > 300
+            or membership_services_full_sync_age_seconds != membership_services_full_sync_age_seconds)
+          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
         for: 5m
         labels:
           severity: warning
@@ -106,7 +197,9 @@ groups:
           description: "Find the catalog in the log or /actuator/clusterservices/local, and check its address and token."
 
       - alert: MembershipJobWithoutOwner
-        expr: max by (membership_cluster, membership_job) (membership_job_owner) < 1
+        expr: >-
+          max by (membership_cluster, membership_job) (membership_job_owner
+            and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running) < 1
         for: 2m
         labels:
           severity: critical
@@ -116,7 +209,9 @@ groups:
 
       # A normal election can look like a whole scrape interval without a leading voter.
       - alert: MembershipNoLeadingVoter
-        expr: sum by (membership_cluster) (membership_leadership_voter_leading) == 0
+        expr: >-
+          max by (membership_cluster) (membership_leadership_voter_leading
+            and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running) == 0
         for: 2m
         labels:
           severity: critical
@@ -126,8 +221,10 @@ groups:
 
       - alert: MembershipVotersMissing
         expr: >-
-          sum by (membership_cluster) (membership_leadership_voter_running)
-          < max by (membership_cluster) (membership_leadership_voter_expected)
+          sum by (membership_cluster) (max by (membership_cluster, instance) (membership_leadership_voter_running)
+            and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running)
+          < max by (membership_cluster) (membership_leadership_voter_expected
+            and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running)
         for: 5m
         labels:
           severity: warning

@@ -89,8 +89,10 @@ public record PrometheusQuery(String where, String expression) {
 		List<PrometheusQuery> queries = new ArrayList<>();
 		for (JsonNode group : yaml("alerts.yml").path("groups")) {
 			for (JsonNode rule : group.path("rules")) {
-				queries.add(new PrometheusQuery("rule " + rule.path("alert").asString(),
-						rule.path("expr").asString().strip()));
+				if (rule.has("alert")) {
+					queries.add(new PrometheusQuery("rule " + rule.path("alert").asString(),
+							rule.path("expr").asString().strip()));
+				}
 			}
 		}
 		return queries;
@@ -124,7 +126,7 @@ public record PrometheusQuery(String where, String expression) {
 	 * @return the changed query
 	 */
 	public PrometheusQuery whetherOrNotItFires() {
-		return new PrometheusQuery(this.where, this.expression.replaceAll(" (==|!=|<=|>=|<|>) ", " $1 bool "));
+		return new PrometheusQuery(this.where, this.expression.replaceAll("\\s(==|!=|<=|>=|<|>) ", " $1 bool "));
 	}
 
 	/**

@@ -114,13 +114,14 @@ public final class PrometheusServer extends ServerProcess {
 	}
 
 	/**
-	 * Returns the rules that Prometheus has evaluated without an error.
+	 * Returns the alert rules that Prometheus has evaluated without an error.
 	 * @return their names, as {@link PrometheusQuery#where()} has them
 	 */
 	public List<String> healthyRules() {
 		return api("rules").path("groups")
 			.valueStream()
 			.flatMap((group) -> group.path("rules").valueStream())
+			.filter((rule) -> "alerting".equals(rule.path("type").asString()))
 			.filter((rule) -> "ok".equals(rule.path("health").asString()))
 			.map((rule) -> "rule " + rule.path("name").asString())
 			.toList();

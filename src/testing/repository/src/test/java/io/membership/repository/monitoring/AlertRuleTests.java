@@ -53,10 +53,23 @@ class AlertRuleTests {
 
 	@Test
 	void everyAlertHasATestInWhichItFires() throws IOException {
-		String tests = Files.readString(PrometheusQuery.FOLDER.resolve("alerts-test.yml"));
+		String tests = Files.readString(PrometheusQuery.FOLDER.resolve("alerts-test.yml"))
+				+ IncidentDrillTests.incidents().map((incident) -> incident.lastingAlerts).toList();
 		for (PrometheusQuery rule : PrometheusQuery.ofAlertRules()) {
 			assertThat(tests).contains(rule.where().replace("rule ", ""));
 		}
+	}
+
+	@Test
+	void theReferenceGivesTheSameAdviceAsTheAlerts() throws IOException {
+		List<String> advice = Pattern.compile("description: \"(.*)\"")
+			.matcher(Files.readString(PrometheusQuery.FOLDER.resolve("alerts.yml")))
+			.results()
+			.map((match) -> match.group(1))
+			.toList();
+		assertThat(advice).hasSameSizeAs(PrometheusQuery.ofAlertRules());
+		assertThat(Files.readString(Path.of("../../docs/reference/observability.md")).replace("`", ""))
+			.contains(advice);
 	}
 
 	/**

@@ -127,7 +127,7 @@ class DashboardMeterTests {
 	private static List<PrometheusQuery> queries() throws IOException {
 		return Stream.of(PrometheusQuery.ofDashboards(), PrometheusQuery.ofAlertRules(), PrometheusQuery.ofAlertTests())
 			.flatMap(List::stream)
-			.filter((query) -> !query.expression().contains("ALERTS{"))
+			.filter((query) -> !query.expression().contains("(ALERTS{"))
 			.toList();
 	}
 

@@ -95,13 +95,8 @@ class DashboardTests {
 	}
 
 	@Test
-	void theFailureShowsInThePanelsAndRaisesItsAlert() throws Exception {
+	void theFailureIsCountedAndRaisesItsAlert() {
 		eventually(() -> assertThat(this.prometheus.alerts()).contains("MembershipMemberFailed"));
-		awaitPanel("Alive", 2.0);
-		awaitPanel("Failed", 1.0);
-		awaitPanel("Members without a quorum", 0.0);
-		awaitPanel("Job owners", 1.0, 1.0);
-		awaitPanel("Members", 2.0, 2.0);
 		awaitValues(2, "membership_member_events_total{event=\"failed\"} == 1");
 		awaitValues(2, "membership_info{membership_cluster=\"shop\", membership_member=~\"node-[12]\"}");
 	}
@@ -140,15 +135,6 @@ class DashboardTests {
 		SampleProcess member = new SampleProcess(logs, name, all);
 		this.members.add(member);
 		return member;
-	}
-
-	private void awaitPanel(String title, Double... values) throws Exception {
-		PrometheusQuery query = PrometheusQuery.ofDashboards()
-			.stream()
-			.filter((candidate) -> candidate.where().equals("panel '" + title + "'"))
-			.findFirst()
-			.orElseThrow();
-		eventually(() -> assertThat(this.prometheus.values(query.expression())).as(title).containsExactly(values));
 	}
 
 	private void awaitValues(int count, String expression) {

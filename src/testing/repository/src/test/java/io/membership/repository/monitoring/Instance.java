@@ -1,0 +1,90 @@
+package io.membership.repository.monitoring;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+import io.membership.channel.Channels;
+import io.membership.channel.internal.InternalChannels;
+import io.membership.channel.internal.metrics.TopicMeters;
+import io.membership.jobs.Coordination;
+import io.membership.jobs.OnOwner;
+import io.membership.jobs.QuorumConfig;
+import io.membership.jobs.internal.actuate.JobMeters;
+import io.membership.jobs.internal.guard.GuardPostProcessor;
+import io.membership.jobs.internal.guard.JobLease;
+import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.metrics.ClusterMeters;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+
+import org.springframework.context.support.GenericApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * One run of an application in the simulator: a member, a job, and their meters.
+ */
+final class Instance {
+
+	private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+
+	private final SimulatedMember member;
+
+	private final Coordination coordination;
+
+	/** Retained because a registry refers to the sources of its meters weakly. */
+	private final List<MeterBinder> binders;
+
+	Instance(SimulatedMember member, int quorumSize) {
+		LocalNode node = new LocalNode(member.cluster());
+		this.member = member;
+		this.coordination = Coordination.of(member.cluster(), QuorumConfig.DEFAULT.withSize(quorumSize));
+		GuardPostProcessor guard = new GuardPostProcessor(OnOwner.class, new GenericApplicationContext(),
+				(method, attributes) -> new JobLease(attributes.apply("value"), this.coordination, node));
+		guard.postProcessAfterInitialization(new Billing(), "billing");
+		guard.afterSingletonsInstantiated();
+		this.binders = List.of(new ClusterMeters(node, Tags.empty()),
+				new TopicMeters(InternalChannels.of(Channels.of(member.cluster())).metrics(), Tags.empty()),
+				new JobMeters(this.coordination.quorum(), List.of(guard), Tags.empty()));
+		this.binders.forEach((binder) -> binder.bindTo(this.registry));
+	}
+
+	void start() {
+		this.member.start();
+		this.coordination.start();
+	}
+
+	SimulatedMember member() {
+		return this.member;
+	}
+
+	boolean hasQuorum() {
+		return this.coordination.quorum().isPresent();
+	}
+
+	/** Returns the values by series, as Prometheus' text format writes them. */
+	Map<String, String> scrape() {
+		// a new reason for drops is registered on the common pool
+		assertThat(ForkJoinPool.commonPool().awaitQuiescence(1, TimeUnit.MINUTES)).isTrue();
+		return this.registry.scrape()
+			.lines()
+			.filter((line) -> !line.startsWith("#"))
+			.collect(Collectors.toMap((line) -> line.substring(0, line.lastIndexOf(' ')),
+					(line) -> line.substring(line.lastIndexOf(' ') + 1)));
+	}
+
+	static class Billing {
+
+		@OnOwner("billing")
+		public void bill() {
+		}
+
+	}
+
+}
