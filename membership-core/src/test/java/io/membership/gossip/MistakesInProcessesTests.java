@@ -98,13 +98,20 @@ class MistakesInProcessesTests {
 					server-only certificate | key=1 keystore=good truststore=ours | key=1 keystore=server truststore=ours | lacks clientAuth | ssl.bundle
 					expired certificate | key=1 keystore=good truststore=ours | key=1 keystore=expired truststore=ours | expired at | ssl.bundle
 					""")
-	void theFirstFindingNamesTheMistake(String name, @Nullable String seed, String member, String mistake,
-			String property) {
+	void theFirstFindingNamesTheMistakeUntilItIsCorrected(String name, @Nullable String seed, String member,
+			String mistake, String property) {
 		int port = Ports.reserve();
 		if (seed != null) {
 			awaitStart(start(command("name=seed port=" + port + " " + seed)));
 		}
-		assertFinding(join(port, member), mistake, property);
+		TestProcess misconfigured = join(port, member);
+		assertFinding(misconfigured, mistake, property);
+		misconfigured.close();
+		if (seed == null) {
+			awaitStart(start(command("name=seed port=" + port)));
+		}
+		TestProcess corrected = join(port, ((seed != null) ? seed : "label=") + " name=member");
+		Eventually.await("no finding").until(() -> corrected.log().contains(DiagnosedProcess.FINDING + "none"));
 	}
 
 	@Test
