@@ -182,7 +182,8 @@ public final class PauseDetector {
 		logger
 			.atLevel((length >= LONG_NANOS || this.shortPauseLog.tryAcquire(this.runtime.nanoTime())) ? Level.INFO
 					: Level.DEBUG)
-			.log("This member was stalled for {} ms; responses missed during the pause do not cause suspicions",
+			.log("This member was stalled for {} ms; responses missed during the pause do not cause suspicions"
+					+ ((length >= LONG_NANOS) ? "" : ". Pauses under a second are reported at most once a minute"),
 					length / 1_000_000);
 	}
 
