@@ -41,7 +41,7 @@ class DocumentationTests {
 		.of("join", "cluster-name", "bind-port", "node-name", "tags", "encryption.keys", "encryption.required",
 				"advertise-address", "bind-address", "seeds.dns", "seeds.jdbc.enabled", "profile", "enabled",
 				"wait-for-join", "quorum.size", "ssl.bundle", "remote-events.enabled", "remote-events.caches",
-				"leadership.voter", "leadership.storage")
+				"leadership.voters", "leadership.storage")
 		.map((name) -> "membership." + name)
 		.toList();
 

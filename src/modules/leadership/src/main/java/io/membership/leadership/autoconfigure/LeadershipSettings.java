@@ -5,6 +5,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 
 import io.membership.ConfigException;
 import io.membership.leadership.internal.properties.MembershipLeadershipProperties;
@@ -36,18 +38,18 @@ final class LeadershipSettings {
 
 	/** Returns the settings of a voter, with a port that is free. */
 	VoterSettings voter() {
-		int expect = this.properties.expect();
-		if (expect < 1 || expect > MAX_VOTERS) {
-			throw new ConfigException("leadership.expect", "it is " + expect + ".",
-					"Use 3 or 5, the same on all voters, or 1 for development.");
+		List<String> voters = this.properties.voters().stream().sorted().toList();
+		if (voters.size() > MAX_VOTERS || Set.copyOf(voters).size() < voters.size() || voters.contains("")) {
+			throw new ConfigException("leadership.voters", "it is " + voters + ".",
+					"List up to seven different member names: three or five, or one for development.");
 		}
 		if (this.properties.storage() == null) {
 			throw new ConfigException("leadership.storage", "it is not set, and this member is a voter.",
-					"Set it to a directory that survives restarts, because a voter must never forget its vote, or set membership.leadership.voter=false.");
+					"Set it to a directory that survives restarts, because a voter must never forget its vote, or name other members in membership.leadership.voters.");
 		}
 		InetAddress address = bindAddress();
 		boolean any = address.isAnyLocalAddress();
-		return new VoterSettings(expect, address.getHostAddress(), any ? "" : address.getHostAddress(),
+		return new VoterSettings(voters, address.getHostAddress(), any ? "" : address.getHostAddress(),
 				freePort(address), this.properties.storage());
 	}
 

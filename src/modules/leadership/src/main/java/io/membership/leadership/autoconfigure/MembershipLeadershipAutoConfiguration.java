@@ -27,7 +27,6 @@ import io.membership.leadership.internal.spring.CandidacyLifecycle;
 import io.membership.leadership.internal.spring.ElectedBeanPostProcessor;
 import io.membership.leadership.internal.spring.LeaderNotifier;
 import io.membership.leadership.internal.spring.RoleLease;
-import io.membership.leadership.internal.spring.SeatHandoverLifecycle;
 import io.membership.leadership.internal.spring.SessionLifecycle;
 import io.membership.leadership.internal.voter.GossipedVoters;
 import io.membership.leadership.internal.voter.LeaderMonitor;
@@ -35,11 +34,10 @@ import io.membership.leadership.internal.voter.StandaloneVoter;
 import io.membership.leadership.internal.voter.VoterRunner;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.context.ClusterRuntime;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.autoconfigure.context.LifecycleProperties;
@@ -51,8 +49,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 
 /**
- * Auto-configuration of {@link Leadership}: the session of this member, its roles, and
- * with {@code membership.leadership.voter=true} a voter. A single instance grants its
+ * Auto-configuration of {@link Leadership}: the session of this member, its roles, and a
+ * voter if {@code membership.leadership.voters} names it. A single instance grants its
  * roles itself.
  *
  * @since 0.1.0
@@ -95,7 +93,7 @@ public final class MembershipLeadershipAutoConfiguration {
 		return this.cluster.map(Cluster::allMembers).orElseGet(List::of);
 	}
 
-	/** Voting and certificates show that the member belongs to a larger cluster. */
+	/** Voters and certificates show that the member belongs to a larger cluster. */
 	@Bean
 	@ConditionalOnMissingBean
 	StandaloneVoter membershipStandaloneVoter(ObjectProvider<SessionKeeper> sessions) {
@@ -104,9 +102,9 @@ public final class MembershipLeadershipAutoConfiguration {
 		if (this.cluster.isEmpty()) {
 			standalone.activate("membership is disabled");
 		}
-		else if (this.cluster.get().config().memberlist().seeds().isEmpty() && !this.properties.voter()
+		else if (this.cluster.get().config().memberlist().seeds().isEmpty() && this.properties.voters().isEmpty()
 				&& this.properties.ssl().bundle() == null) {
-			standalone.activate("it has no seeds and is not a voter");
+			standalone.activate("it has no seeds and no voters");
 		}
 		return standalone;
 	}
@@ -159,21 +157,15 @@ public final class MembershipLeadershipAutoConfiguration {
 		return new SessionKeeper(connection, clock, this::name, this.properties.lease(), this.properties.lockDelay());
 	}
 
+	/** Not a condition, because the member's name is known only at run time. */
 	@Bean
 	@ConditionalOnMissingBean
-	@ConditionalOnBean(ClusterRuntime.class)
-	@ConditionalOnBooleanProperty("membership.leadership.voter")
-	VoterRunner membershipVoterRunner(ConsensusEngine engine, GossipedVoters voters, VoterConnection connection) {
+	@Nullable VoterRunner membershipVoterRunner(ConsensusEngine engine, GossipedVoters voters, VoterConnection connection) {
+		if (this.cluster.isEmpty() || !this.properties.voters().contains(name())) {
+			return null;
+		}
 		return new VoterRunner(engine, voters, connection, new LeadershipSettings(this.properties).voter(), name(),
 				this::announce);
-	}
-
-	@Bean
-	@ConditionalOnMissingBean
-	@ConditionalOnBean(ClusterRuntime.class)
-	@ConditionalOnBooleanProperty("membership.leadership.voter")
-	SeatHandoverLifecycle membershipSeatHandoverLifecycle(VoterRunner voter) {
-		return new SeatHandoverLifecycle(voter);
 	}
 
 	private String name() {

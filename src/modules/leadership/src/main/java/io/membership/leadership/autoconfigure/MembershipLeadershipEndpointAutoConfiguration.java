@@ -5,8 +5,6 @@ import java.util.Optional;
 import io.membership.leadership.Leadership;
 import io.membership.leadership.internal.actuate.ClusterLeadershipEndpoint;
 import io.membership.leadership.internal.session.VoterConnection;
-import io.membership.leadership.internal.voter.GossipedVoters;
-import io.membership.leadership.internal.voter.VoterOperations;
 import io.membership.leadership.internal.voter.VoterRunner;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -32,9 +30,9 @@ public final class MembershipLeadershipEndpointAutoConfiguration {
 	@ConditionalOnMissingBean
 	@ConditionalOnAvailableEndpoint
 	ClusterLeadershipEndpoint membershipClusterLeadershipEndpoint(LeadershipRuntime runtime, VoterConnection connection,
-			ObjectProvider<VoterRunner> voter, GossipedVoters gossip) {
+			ObjectProvider<VoterRunner> voter) {
 		return new ClusterLeadershipEndpoint(runtime.candidacies(), connection,
-				Optional.ofNullable(voter.getIfAvailable()).map((runner) -> new VoterOperations(runner, gossip)));
+				Optional.ofNullable(voter.getIfAvailable()));
 	}
 
 }

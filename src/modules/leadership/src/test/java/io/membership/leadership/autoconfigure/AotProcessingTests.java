@@ -58,7 +58,7 @@ class AotProcessingTests {
 	private RuntimeHints process() {
 		AnnotationConfigServletWebServerApplicationContext context = new AnnotationConfigServletWebServerApplicationContext();
 		TestPropertyValues
-			.of("management.endpoints.web.exposure.include=*", "membership.leadership.voter=true",
+			.of("management.endpoints.web.exposure.include=*", "membership.leadership.voters=a",
 					"membership.leadership.storage=unused")
 			.applyTo(context);
 		context.register(Application.class);

@@ -22,7 +22,7 @@ import org.springframework.context.annotation.Configuration;
 /** Applications in this JVM that compete for one role. Each joins those that run. */
 final class Applications implements AutoCloseable {
 
-	static final String VOTER = "membership.leadership.voter=true";
+	static final String VOTERS = "membership.leadership.voters=one,two,three";
 
 	final List<ConfigurableApplicationContext> running = new CopyOnWriteArrayList<>();
 

@@ -32,23 +32,22 @@ class CertificateRenewalTests {
 		Path renewed = store("renewed");
 		Path mounted = Files.copy(old, Files.createDirectory(this.directory.resolve("mount")).resolve("tls.p12"));
 		try (Applications applications = new Applications(this.directory)) {
-			start(applications, "voter", mounted, true);
+			start(applications, "voter", mounted);
 			await("a leader").until(() -> applications.token() > 0);
 			Files.copy(renewed, mounted, StandardCopyOption.REPLACE_EXISTING);
 			await("the reload").until(() -> output.getAll().contains("Reloaded the certificates for connections"));
-			SessionKeeper sessions = start(applications, "new", renewed, false).getBean(SessionKeeper.class);
+			SessionKeeper sessions = start(applications, "new", renewed).getBean(SessionKeeper.class);
 			await("a lock").ignoreExceptionsInstanceOf(IOException.class)
 				.until(() -> sessions.tryLock("free").isPresent());
-			ConfigurableApplicationContext outdated = start(applications, "outdated", old, false);
+			ConfigurableApplicationContext outdated = start(applications, "outdated", old);
 			await("the problem").untilAsserted(
 					() -> assertThat(Applications.health(outdated).getDetails().toString()).contains("certificates"));
 		}
 	}
 
-	private static ConfigurableApplicationContext start(Applications applications, String name, Path store,
-			boolean voter) {
+	private static ConfigurableApplicationContext start(Applications applications, String name, Path store) {
 		String bundle = "spring.ssl.bundle.jks.cluster.";
-		return applications.start(name, "membership.leadership.voter=" + voter, "membership.leadership.expect=1",
+		return applications.start(name, "membership.leadership.voters=voter",
 				"membership.leadership.bind-address=127.0.0.1", "membership.leadership.ssl.bundle=cluster",
 				"spring.ssl.bundle.watch.file.quiet-period=200ms", bundle + "reload-on-update=true",
 				bundle + "keystore.location=file:" + store, bundle + "keystore.password=secret",

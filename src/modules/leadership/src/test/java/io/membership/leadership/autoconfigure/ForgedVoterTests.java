@@ -40,7 +40,7 @@ class ForgedVoterTests {
 			ConfigurableApplicationContext application = applications.start("a");
 			GossipedVoters voters = application.getBean(GossipedVoters.class);
 			ClusterTemplate cluster = application.getBean(ClusterTemplate.class);
-			String rest = ":1/0000000000000001/" + new UUID(0, 1) + "+";
+			String rest = ":1/0000000000000001/00000000/" + new UUID(0, 1);
 			cluster.updateTags(Map.of("leadership", "127.0.0.1" + rest));
 			String voter = voters.group().orElseThrow().voters().get(0);
 			assertThat(voters.find(voter)).isEqualTo(new InetSocketAddress("127.0.0.1", 1));

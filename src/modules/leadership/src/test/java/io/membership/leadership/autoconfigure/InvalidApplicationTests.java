@@ -25,7 +25,8 @@ class InvalidApplicationTests {
 
 	@Test
 	void aVoterWithoutADirectoryIsRefused(CapturedOutput output) {
-		assertRefused(Application.class, "--membership.leadership.voter=true");
+		assertRefused(Application.class, "--membership.leadership.voters=${membership.node-name}",
+				"--membership.node-name=one");
 		assertThat(output).contains("The property membership.leadership.storage is invalid");
 	}
 

@@ -2,6 +2,7 @@ package io.membership.leadership.autoconfigure;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -11,8 +12,8 @@ import io.membership.leadership.Consistency;
 import io.membership.leadership.LeaderElected;
 import io.membership.leadership.Leadership;
 import io.membership.leadership.LeadershipEvent;
-import io.membership.leadership.internal.voter.GossipedVoters;
-import io.membership.leadership.internal.voter.VoterOperations;
+import io.membership.leadership.internal.session.VoterConnection;
+import io.membership.leadership.internal.table.Command;
 import io.membership.leadership.internal.voter.VoterRunner;
 import io.membership.spring.internal.context.ClusterRuntime;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +34,6 @@ import org.springframework.util.FileSystemUtils;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /** Three applications that vote, and one that does not. */
 class LeadershipApplicationTests {
@@ -46,10 +46,10 @@ class LeadershipApplicationTests {
 	void oneApplicationLeadsAndAnotherTakesOverWhenItStops() {
 		List<ConfigurableApplicationContext> running = new ArrayList<>();
 		try {
-			running.add(run("one", "--membership.leadership.voter=true"));
+			running.add(run("one", "--" + Applications.VOTERS));
 			String join = "--membership.join=127.0.0.1:" + port(running.get(0));
-			running.add(run("two", join, "--membership.leadership.voter=true"));
-			running.add(run("three", join, "--membership.leadership.voter=true"));
+			running.add(run("two", join, "--" + Applications.VOTERS));
+			running.add(run("three", join, "--" + Applications.VOTERS));
 			running.add(run("client", join));
 			ConfigurableApplicationContext first = leader(running);
 			await("its work").until(() -> first.getBean(Work.class).runs() > 0
@@ -82,7 +82,7 @@ class LeadershipApplicationTests {
 	@Tag("ci")
 	@Test
 	void aChildContextIsACandidateForTheRolesOfItsBeansWhileItRuns() {
-		String[] arguments = arguments("one", "--membership.leadership.voter=true", "--membership.leadership.expect=1");
+		String[] arguments = arguments("one", "--membership.leadership.voters=one");
 		try (ConfigurableApplicationContext parent = new SpringApplicationBuilder(Plain.class)
 			.web(WebApplicationType.NONE)
 			.run(arguments)) {
@@ -107,17 +107,17 @@ class LeadershipApplicationTests {
 	void aVoterThatHasLostItsDirectoryIsReplaced() throws IOException {
 		List<ConfigurableApplicationContext> running = new ArrayList<>();
 		try {
-			running.add(run("one", "--membership.leadership.voter=true"));
+			running.add(run("one", "--" + Applications.VOTERS));
 			String join = "--membership.join=127.0.0.1:" + port(running.get(0));
-			running.add(run("two", join, "--membership.leadership.voter=true"));
-			ConfigurableApplicationContext lost = run("three", join, "--membership.leadership.voter=true");
+			running.add(run("two", join, "--" + Applications.VOTERS));
+			ConfigurableApplicationContext lost = run("three", join, "--" + Applications.VOTERS);
 			running.add(lost);
 			leader(running);
 			await("three voters").until(() -> voters(running.get(0)).contains(lost.getBean(VoterRunner.class).id()));
 			running.remove(lost);
 			lost.close();
 			FileSystemUtils.deleteRecursively(this.directory.resolve("three"));
-			ConfigurableApplicationContext again = run("three", join, "--membership.leadership.voter=true");
+			ConfigurableApplicationContext again = run("three", join, "--" + Applications.VOTERS);
 			running.add(again);
 			String id = again.getBean(VoterRunner.class).id();
 			await("the new voter").until(() -> voters(running.get(0)).contains(id) && voters(again).contains(id));
@@ -133,29 +133,47 @@ class LeadershipApplicationTests {
 		await("a leading voter").until(() -> running.stream().anyMatch(LeadershipApplicationTests::leadsVoters));
 		ConfigurableApplicationContext target = running.get(leadsVoters(running.get(0)) ? 1 : 0);
 		String id = target.getBean(VoterRunner.class).id();
-		running.forEach(
-				(context) -> assertThatIllegalArgumentException().isThrownBy(() -> operations(context).remove(id)));
 		// A transfer fails while the voters change, or if a third voter wins the election
 		await("the transfer").ignoreExceptionsInstanceOf(IOException.class).until(() -> {
 			for (ConfigurableApplicationContext context : running) {
 				if (context != target && leadsVoters(context)) {
-					operations(context).transfer(id);
+					context.getBean(VoterRunner.class).transferLead(id);
 				}
 			}
 			return leadsVoters(target);
 		});
 	}
 
-	private static VoterOperations operations(ConfigurableApplicationContext context) {
-		return new VoterOperations(context.getBean(VoterRunner.class), context.getBean(GossipedVoters.class));
+	@Test
+	@Tag("slow")
+	void tokensRiseInANewGroupWhileAMemberRemembersOne() throws IOException {
+		try (Applications applications = new Applications(this.directory)) {
+			ConfigurableApplicationContext first = applications.start("first", "membership.leadership.voters=first");
+			await("the voter").until(() -> leadsVoters(first));
+			// as if the clock of this voter were a year ahead
+			long ahead = System.currentTimeMillis() + Duration.ofDays(365).toMillis();
+			first.getBean(VoterConnection.class).send(new Command.Floor(ahead));
+			ConfigurableApplicationContext client = applications.start("client");
+			long token = await("a leader").until(applications::token, (value) -> value > ahead);
+			assertThat(client.getBean(VoterConnection.class).read(Consistency.CONSISTENT).lastNumber())
+				.isGreaterThanOrEqualTo(token);
+			applications.stop(first);
+			VoterConnection second = applications.start("second", "membership.leadership.voters=second")
+				.getBean(VoterConnection.class);
+			await("a higher token").ignoreExceptionsInstanceOf(IOException.class)
+				.until(() -> second.read(Consistency.CONSISTENT)
+					.locks()
+					.stream()
+					.anyMatch((lock) -> lock.token() > token));
+		}
 	}
 
 	private static boolean leadsVoters(ConfigurableApplicationContext context) {
-		return context.getBean(VoterRunner.class).voter().filter((voter) -> voter.status().leading()).isPresent();
+		return context.getBean(VoterRunner.class).status().leading();
 	}
 
 	private static List<String> voters(ConfigurableApplicationContext context) {
-		return context.getBean(VoterRunner.class).voter().map((voter) -> voter.status().voters()).orElseGet(List::of);
+		return context.getBean(VoterRunner.class).status().voters();
 	}
 
 	private static ConfigurableApplicationContext leader(List<ConfigurableApplicationContext> running) {

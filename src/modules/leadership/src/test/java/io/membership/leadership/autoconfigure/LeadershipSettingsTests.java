@@ -59,8 +59,8 @@ class LeadershipSettingsTests {
 
 	@Test
 	void numbersOutOfRangeAreReported() {
-		this.properties.put("expect", "0");
-		assertInvalid("leadership.expect", "3 or 5");
+		this.properties.put("voters", "a,b,a");
+		assertInvalid("leadership.voters", "different member names");
 		this.properties.put("lease", "1s");
 		assertInvalid("leadership.lease", "2 seconds");
 		this.properties.put("lease", "5s");

@@ -50,13 +50,13 @@ class SingleInstanceTests {
 		this.applications.stop(second);
 		await("the problem").until(() -> Applications.health(first).getStatus().equals(Status.UNKNOWN));
 		assertThat(Applications.health(first).getDetails().get("problem")).asString()
-			.contains("set membership.leadership.voter=true");
+			.contains("membership.leadership.voters");
 		assertThat(this.applications.token()).isZero();
 	}
 
 	@Test
 	void withMembershipDisabledAnInstanceLeadsRegardlessOfItsOtherSettings(CapturedOutput output) throws IOException {
-		assertLeadsAndLocks(this.applications.start("one", "membership.enabled=false", Applications.VOTER,
+		assertLeadsAndLocks(this.applications.start("one", "membership.enabled=false", Applications.VOTERS,
 				"membership.join=127.0.0.1:1", "membership.leadership.ssl.bundle=missing"));
 		assertThat(output).contains("leads all roles, because membership is disabled");
 	}
@@ -64,10 +64,10 @@ class SingleInstanceTests {
 	@Test
 	@Tag("slow")
 	void tooFewVotersAreReportedInHealthAndLog(CapturedOutput output) {
-		ConfigurableApplicationContext context = this.applications.start("one", Applications.VOTER,
+		ConfigurableApplicationContext context = this.applications.start("one", Applications.VOTERS,
 				"membership.leadership.lease=2s");
 		await("the warning")
-			.until(() -> output.getAll().contains("can get no role or lock: 1 of 3 voters are present"));
+			.until(() -> output.getAll().contains("can get no role or lock: waiting for the voters [three, two]"));
 		assertThat(Applications.health(context).getStatus()).isEqualTo(Status.UNKNOWN);
 		assertThat(this.applications.token()).isZero();
 	}

@@ -1,6 +1,7 @@
 package io.membership.leadership.history;
 
 import java.io.IOException;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
@@ -9,9 +10,11 @@ import io.membership.leadership.Leadership;
 import io.membership.leadership.VotersUnavailableException;
 import io.membership.leadership.autoconfigure.RatisPropertiesCustomizer;
 import io.membership.leadership.history.LeaseHistory.Tenure;
+import io.membership.leadership.internal.actuate.LeadershipHealthIndicator;
 import io.membership.leadership.internal.session.VoterConnection;
 import io.membership.leadership.internal.table.Command;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
 import org.springframework.beans.factory.annotation.Value;
@@ -34,6 +37,8 @@ class LeaderProgram {
 
 	static final String ROLE = "reports";
 
+	static final String VOTER_STATE = "VOTER ";
+
 	private static final long PRINT_NANOS = 50_000_000;
 
 	private static final long LOOK_MILLIS = 5;
@@ -45,11 +50,12 @@ class LeaderProgram {
 	}
 
 	@Bean
-	CommandLineRunner watch(Leadership leadership, VoterConnection voters) {
+	CommandLineRunner watch(Leadership leadership, VoterConnection voters, LeadershipHealthIndicator health) {
 		leadership.stand(ROLE);
 		return (arguments) -> {
 			new Thread(() -> watchAlways(leadership)).start();
 			new Thread(() -> writeAlways(voters)).start();
+			new Thread(() -> printVoterState(health)).start();
 		};
 	}
 
@@ -63,6 +69,16 @@ class LeaderProgram {
 				RaftServerConfigKeys.LeaderElection.setPreVote(properties, false);
 				RaftServerConfigKeys.setSleepDeviationThreshold(properties, TimeDuration.valueOf(1, TimeUnit.HOURS));
 			}
+		};
+	}
+
+	/** Compacts the log within seconds instead of hours. */
+	@Bean
+	RatisPropertiesCustomizer earlySnapshots() {
+		return (properties) -> {
+			RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, 200);
+			RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("16KB"));
+			RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
 		};
 	}
 
@@ -96,6 +112,18 @@ class LeaderProgram {
 				}
 			}
 			pause(LOOK_MILLIS);
+		}
+	}
+
+	private static void printVoterState(LeadershipHealthIndicator health) {
+		Object printed = null;
+		while (true) {
+			Object state = health.health().getDetails().get("voter");
+			if (!Objects.equals(state, printed)) {
+				System.out.println(VOTER_STATE + state);
+				printed = state;
+			}
+			pause(WRITE_MILLIS);
 		}
 	}
 

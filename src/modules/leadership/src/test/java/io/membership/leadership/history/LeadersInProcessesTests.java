@@ -56,9 +56,9 @@ class LeadersInProcessesTests {
 	@Test
 	void twoMembersNeverLeadAtTheSameTime() throws InterruptedException {
 		for (int i = 0; i < 3; i++) {
-			this.members.add(start("voter-" + i, true));
+			this.members.add(start("voter-" + i));
 		}
-		this.members.add(start("client", false));
+		this.members.add(start("client"));
 		Tenure leader = awaitLeaderAfter(0);
 		Random random = new Random(1);
 		for (int round = 0; round < ROUNDS; round++) {
@@ -106,7 +106,7 @@ class LeadersInProcessesTests {
 	@Test
 	void aVoterThatIsStoppedMostOfTheTimeDoesNotUnseatTheLeader() throws InterruptedException {
 		for (int i = 0; i < 3; i++) {
-			this.members.add(start("voter-" + i, true));
+			this.members.add(start("voter-" + i));
 		}
 		awaitLeaderAfter(0);
 		ApplicationProcess leading = leaderOfVoters();
@@ -126,24 +126,16 @@ class LeadersInProcessesTests {
 		assertThat(changes).isZero();
 	}
 
+	/** Plants a fault, to show that the history of real processes reveals one. */
 	@Test
-	void votersThatGetSigtermHandTheirSeatsToTheirReplacements() {
-		for (int i = 0; i < 3; i++) {
-			this.members.add(start("old-" + i, true));
+	void twoStandaloneInstancesAreDetectedAsOverlappingLeaders() {
+		for (String name : List.of("one", "two")) {
+			ApplicationProcess member = new ApplicationProcess(this.directory, name, LeaderProgram.class.getName(),
+					System.getProperty("java.class.path"), Map.of("membership.node-name", name));
+			this.members.add(member);
+			member.start();
 		}
-		awaitLeaderAfter(0);
-		for (int i = 0; i < 3; i++) {
-			this.members.add(start("new-" + i, true));
-			ApplicationProcess old = this.members.get(i);
-			old.process().terminate();
-			old.process().awaitEnd();
-			assertThat(old.log()).doesNotContain("before it has handed over its seat");
-		}
-		await("a new leader")
-			.until(() -> history().tenures().stream().anyMatch((tenure) -> tenure.member().startsWith("new")));
-		await("their seats")
-			.until(() -> this.members.stream().allMatch((member) -> member.log().contains("This member votes as ")));
-		assertThat(history().contradictions()).isEmpty();
+		await("the overlap").until(() -> !history().contradictions().isEmpty());
 	}
 
 	private ApplicationProcess leaderOfVoters() {
@@ -176,12 +168,12 @@ class LeadersInProcessesTests {
 		return this.members.stream().filter((member) -> member.name().equals(name)).findFirst().orElseThrow();
 	}
 
-	private ApplicationProcess start(String name, boolean voter) {
+	private ApplicationProcess start(String name) {
 		Map<String, Object> properties = new HashMap<>(
 				Map.of("membership.node-name", name, "membership.leadership.lease", LEASE.toMillis() + "ms",
-						"membership.leadership.voter", voter, "membership.leadership.port", Ports.reserve(),
-						"membership.leadership.storage", this.directory.resolve("log-" + name), "test.protected",
-						System.getProperty("leadership.protected", "true")));
+						"membership.leadership.voters", "voter-0,voter-1,voter-2", "membership.leadership.port",
+						Ports.reserve(), "membership.leadership.storage", this.directory.resolve("log-" + name),
+						"test.protected", System.getProperty("leadership.protected", "true")));
 		if (!this.members.isEmpty()) {
 			properties.put("membership.join", this.members.get(this.members.size() - 1).address());
 		}

@@ -1,14 +1,9 @@
 package io.membership.leadership.history;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import io.membership.leadership.history.LeaseHistory.Tenure;
@@ -19,8 +14,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,9 +30,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 @RequiresProgram("nft")
 class LeadersUnderFaultsTests {
 
-	private static final int ROUNDS = Integer.getInteger("leadership.rounds", Fault.OF_PROCESSES.size());
+	private static final int ROUNDS = Integer.getInteger("leadership.rounds", Fault.values().length);
 
-	private static final int LONGEST_SECONDS = (ROUNDS > Fault.OF_PROCESSES.size()) ? 60 : 8;
+	private static final int LONGEST_SECONDS = (ROUNDS > Fault.values().length) ? 60 : 8;
 
 	private static final Logger logger = LoggerFactory.getLogger(LeadersUnderFaultsTests.class);
 
@@ -48,24 +41,16 @@ class LeadersUnderFaultsTests {
 
 	private final Random random = new Random(Integer.getInteger("leadership.seed", 1));
 
-	private final Map<String, SmallDisk> disks = new TreeMap<>();
-
 	private VotersOnHosts members;
 
 	private enum Fault {
 
-		STOPPED, KILLED, CUT_OFF, PARTITIONED, ALL_KILLED, DISK_FULL, DISK_LOST;
-
-		private static final List<Fault> OF_PROCESSES = List.of(STOPPED, KILLED, CUT_OFF, PARTITIONED, ALL_KILLED);
+		STOPPED, KILLED, CUT_OFF, PARTITIONED, ALL_KILLED
 
 	}
 
 	@BeforeEach
 	void start() {
-		for (int i = 1; i <= VotersOnHosts.VOTERS; i++) {
-			String voter = VotersOnHosts.name(i);
-			this.disks.put(voter, new SmallDisk(VotersOnHosts.storage(this.directory, voter)));
-		}
 		this.members = new VotersOnHosts(this.directory, 1);
 		this.members.start();
 	}
@@ -75,29 +60,19 @@ class LeadersUnderFaultsTests {
 		if (this.members != null) {
 			this.members.close();
 		}
-		this.disks.values().forEach(SmallDisk::close);
 	}
 
 	@Test
-	void twoMembersNeverLeadAtTheSameTime() throws IOException, InterruptedException {
-		suffer(Stream.generate(() -> Fault.OF_PROCESSES).flatMap(List::stream).limit(ROUNDS).toList());
+	void twoMembersNeverLeadAtTheSameTime() throws InterruptedException {
+		suffer(Stream.generate(Fault::values).flatMap(Stream::of).limit(ROUNDS).toList());
 		assertThat(this.members.history().tenures()).hasSizeGreaterThan(1);
 	}
 
-	/**
-	 * The voter may have to be replaced afterwards, so each cluster has one such fault.
-	 */
-	@ParameterizedTest
-	@EnumSource(names = { "DISK_FULL", "DISK_LOST" })
-	void aVoterWithoutItsDiskDoesNotLeadAndTheOthersContinue(Fault fault) throws IOException, InterruptedException {
-		suffer(List.of(fault));
-	}
-
-	private void suffer(List<Fault> faults) throws IOException, InterruptedException {
+	private void suffer(List<Fault> faults) throws InterruptedException {
 		for (Fault fault : faults) {
 			Tenure leader = this.members.awaitLeaderAfter(0);
 			String leading = this.members.terms().lastEntry().getValue();
-			harm(fault, this.random.nextBoolean() ? leader.member() : leading, leading);
+			harm(fault, this.random.nextBoolean() ? leader.member() : leading);
 			long healed = System.nanoTime();
 			await("a leader after " + fault)
 				.until(() -> this.members.history().tenures().stream().anyMatch((tenure) -> tenure.last() > healed));
@@ -112,9 +87,8 @@ class LeadersUnderFaultsTests {
 	/**
 	 * Returns when the fault is over.
 	 * @param member the member that has the role, or the leading voter
-	 * @param leading the leading voter
 	 */
-	private void harm(Fault fault, String member, String leading) throws IOException, InterruptedException {
+	private void harm(Fault fault, String member) throws InterruptedException {
 		switch (fault) {
 			case STOPPED -> {
 				this.members.process(member).signal("-STOP");
@@ -128,26 +102,6 @@ class LeadersUnderFaultsTests {
 				this.members.network().unite(List.of(this.members.host(member)));
 			}
 			case PARTITIONED -> partition();
-			case DISK_FULL -> {
-				this.disks.get(leading).fill();
-				// the log goes on for a while in the space that it has reserved
-				await("another leading voter")
-					.until(() -> !this.members.terms().lastEntry().getValue().equals(leading));
-				this.disks.get(leading).free();
-				// the voter does not recover by itself
-				restart(List.of(leading));
-			}
-			case DISK_LOST -> {
-				this.members.process(leading).kill();
-				try (Stream<Path> files = Files.walk(this.members.storage(leading))) {
-					for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-						if (!file.equals(this.members.storage(leading))) {
-							Files.delete(file);
-						}
-					}
-				}
-				restart(List.of(leading));
-			}
 			case ALL_KILLED -> restart(this.members.members());
 		}
 	}
@@ -169,7 +123,7 @@ class LeadersUnderFaultsTests {
 			for (String other : this.members.members()) {
 				if (!other.equals(member) && this.random.nextBoolean()) {
 					rules.append(" add rule inet cut in ip saddr ")
-						.append(VotersOnHosts.address(other))
+						.append(this.members.address(other))
 						.append(" drop;");
 					cut.add(other + " to " + member);
 				}

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,6 +12,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.membership.leadership.history.LeaseHistory.Tenure;
 import io.membership.testing.JavaCommand;
@@ -31,6 +34,8 @@ final class VotersOnHosts implements AutoCloseable {
 
 	static final int VOTERS = 3;
 
+	private static final Duration POLL = Duration.ofMillis(250);
+
 	private static final String ADDRESS = "10.20.30.";
 
 	private static final String WATCHED_ADDRESS = "10.20.40.";
@@ -48,6 +53,12 @@ final class VotersOnHosts implements AutoCloseable {
 	private final Map<String, TestProcess> processes = new TreeMap<>();
 
 	private final List<String> arguments;
+
+	private final Map<String, String> changedAddresses = new TreeMap<>();
+
+	private List<String> voters = List.of(name(1), name(2), name(3));
+
+	private int nextAddress = 100;
 
 	/**
 	 * Creates the hosts.
@@ -84,8 +95,26 @@ final class VotersOnHosts implements AutoCloseable {
 		return Integer.parseInt(member.substring(name(0).length() - 1));
 	}
 
-	static String address(String member) {
-		return ADDRESS + number(member);
+	String address(String member) {
+		return this.changedAddresses.getOrDefault(member, ADDRESS + number(member));
+	}
+
+	/** Gives a host a new address. Nothing responds at the old one. */
+	void changeAddress(String member) {
+		host(member).ip("address", "del", address(member) + "/24", "dev", "eth0");
+		this.changedAddresses.put(member, ADDRESS + this.nextAddress++);
+		host(member).ip("address", "add", address(member) + "/24", "dev", "eth0");
+	}
+
+	/** Changes the list for the members that start from now on. */
+	void setVoters(List<String> names) {
+		this.voters = names;
+	}
+
+	/** Shuts members down gracefully, all at the same time. */
+	void stop(List<String> some) {
+		some.forEach((member) -> process(member).terminate());
+		some.forEach((member) -> process(member).awaitEnd());
 	}
 
 	private void createCertificate() {
@@ -106,7 +135,6 @@ final class VotersOnHosts implements AutoCloseable {
 	}
 
 	private void launch(String member) {
-		int number = number(member);
 		String bundle = "--spring.ssl.bundle.jks.cluster.";
 		String store = "store.location=file:" + this.directory.resolve("cluster.p12");
 		List<String> command = JavaCommand.ofApplication();
@@ -114,21 +142,18 @@ final class VotersOnHosts implements AutoCloseable {
 				"--management.endpoint.health.probes.enabled=true",
 				"--management.endpoint.health.group.naive.include=leader", "--membership.node-name=" + member,
 				"--membership.bind-address=" + address(member),
-				"--membership.join=" + ADDRESS + "1," + ADDRESS + "2," + ADDRESS + "3",
-				"--membership.leadership.voter=" + (number <= VOTERS), "--membership.leadership.ssl.bundle=cluster",
-				"--membership.leadership.storage=" + storage(member), bundle + "key" + store,
-				bundle + "keystore.password=secret", bundle + "trust" + store, bundle + "truststore.password=secret"));
+				"--membership.join=" + members().stream().map(this::address).collect(Collectors.joining(",")),
+				"--membership.leadership.voters=" + String.join(",", this.voters),
+				"--membership.leadership.ssl.bundle=cluster", "--membership.leadership.storage=" + storage(member),
+				bundle + "key" + store, bundle + "keystore.password=secret", bundle + "trust" + store,
+				bundle + "truststore.password=secret"));
 		command.addAll(this.arguments);
 		this.processes.put(member, this.hosts.get(member).start(log(member), command));
 	}
 
-	static Path storage(Path directory, String member) {
-		return directory.resolve("log-" + member);
-	}
-
 	/** Returns the directory in which a voter keeps its log. */
 	Path storage(String member) {
-		return storage(this.directory, member);
+		return this.directory.resolve("log-" + member);
 	}
 
 	private Path log(String member) {
@@ -151,7 +176,7 @@ final class VotersOnHosts implements AutoCloseable {
 	}
 
 	List<String> voters() {
-		return members().subList(0, VOTERS);
+		return this.voters;
 	}
 
 	VirtualNetwork network() {
@@ -201,6 +226,69 @@ final class VotersOnHosts implements AutoCloseable {
 		await("a leader").until(() -> history().tenures().stream().anyMatch((tenure) -> tenure.token() > token));
 		List<Tenure> tenures = history().tenures();
 		return tenures.get(tenures.size() - 1);
+	}
+
+	/** Waits until a member holds the role at a time after this call. */
+	void awaitLeader() {
+		long now = System.nanoTime();
+		await("a leader").pollInterval(POLL)
+			.until(() -> history().tenures().stream().anyMatch((tenure) -> tenure.last() > now));
+	}
+
+	/** Waits until the voters have accepted a new command of a member. */
+	void awaitWrite(String member) {
+		long before = Writes.read(process(member).log()).confirmed();
+		await("a write by " + member).pollInterval(POLL)
+			.until(() -> Writes.read(process(member).log()).confirmed() > before + 1);
+	}
+
+	void awaitRunningVoters() {
+		voters().forEach((voter) -> awaitVoterState(voter, LeaderProgram.VOTER_STATE + "running"));
+	}
+
+	/** Waits until the {@code voter} detail of a member's health contains a text. */
+	void awaitVoterState(String member, String text) {
+		await("the voter of " + member).pollInterval(POLL)
+			.untilAsserted(() -> assertThat(
+					process(member).log().lines().filter((line) -> line.startsWith(LeaderProgram.VOTER_STATE)))
+				.last()
+				.asString()
+				.contains(text));
+	}
+
+	String leadingVoter() {
+		return await("agreement on the leading voter").pollInterval(POLL)
+			.until(() -> voters().stream()
+				.map((voter) -> LEADING_VOTER.matcher(process(voter).log())
+					.results()
+					.map((found) -> found.group(1))
+					.reduce("", (earlier, later) -> later))
+				.distinct()
+				.toList(), (names) -> names.size() == 1)
+			.get(0);
+	}
+
+	void awaitSnapshots() {
+		for (String voter : voters()) {
+			// files are renamed while they are listed
+			await("a snapshot of " + voter).pollInterval(POLL)
+				.ignoreException(UncheckedIOException.class)
+				.until(() -> !files(voter, ".*\\.md5").isEmpty());
+		}
+	}
+
+	List<Path> files(String voter, String namePattern) throws IOException {
+		try (Stream<Path> files = Files.walk(storage(voter))) {
+			return files.filter((file) -> file.getFileName().toString().matches(namePattern)).toList();
+		}
+	}
+
+	/** Returns the matching log lines of all runs of all members. */
+	List<String> linesWith(String part) {
+		return members().stream()
+			.flatMap((member) -> text(member).lines())
+			.filter((line) -> line.contains(part))
+			.toList();
 	}
 
 	@Override

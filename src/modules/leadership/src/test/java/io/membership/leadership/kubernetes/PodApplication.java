@@ -73,7 +73,7 @@ class PodApplication {
 
 	@GetMapping("/seated")
 	boolean seated() {
-		return this.voter.getObject().isSeated() && this.voter.getObject().problem().isEmpty();
+		return this.voter.getObject().problem().isEmpty();
 	}
 
 	@EventListener

@@ -15,7 +15,7 @@ import io.membership.leadership.internal.session.VoterConnection;
 import io.membership.leadership.internal.table.Lock;
 import io.membership.leadership.internal.table.LockTable;
 import io.membership.leadership.internal.table.Session;
-import io.membership.leadership.internal.voter.VoterOperations;
+import io.membership.leadership.internal.voter.VoterRunner;
 import io.membership.leadership.internal.voter.VoterRunner;
 import io.membership.spring.internal.actuate.ErrorDescriptor;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 
 	private final VoterConnection connection;
 
-	private final Optional<VoterOperations> voter;
+	private final Optional<VoterRunner> voter;
 
 	/**
 	 * Creates the endpoint.
@@ -49,8 +49,7 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 	 * @param connection to the voters
 	 * @param voter the voter of this member, if it has one
 	 */
-	public ClusterLeadershipEndpoint(Candidacies candidacies, VoterConnection connection,
-			Optional<VoterOperations> voter) {
+	public ClusterLeadershipEndpoint(Candidacies candidacies, VoterConnection connection, Optional<VoterRunner> voter) {
 		this.candidacies = candidacies;
 		this.connection = connection;
 		this.voter = voter;
@@ -80,11 +79,9 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 	}
 
 	/**
-	 * Changes the leadership. All operations except {@code yield} must be sent to the
-	 * member whose voter leads.
-	 * @param operation {@code yield} relinquishes a role of this member, {@code transfer}
-	 * lets another voter lead the voters, and {@code remove} removes a voter that is
-	 * permanently gone
+	 * Changes the leadership.
+	 * @param operation {@code yield} relinquishes a role of this member, and
+	 * {@code transfer}, sent to the leading voter, makes another voter the leading one
 	 * @param name name of the role, or id of the voter
 	 * @return 200 with the new state; 400 with the reason if that is not possible; 503 if
 	 * the voters did not confirm it
@@ -94,10 +91,9 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 		try {
 			switch (operation) {
 				case "yield" -> this.candidacies.yield(name);
-				case "transfer" -> voter().transfer(name);
-				case "remove" -> voter().remove(name);
+				case "transfer" -> voter().transferLead(name);
 				default -> {
-					return refused("Unknown operation.", "yield", "transfer", "remove");
+					return refused("Unknown operation.", "yield", "transfer");
 				}
 			}
 			return leadership(null);
@@ -110,7 +106,7 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 		}
 	}
 
-	private VoterOperations voter() {
+	private VoterRunner voter() {
 		return this.voter.orElseThrow(() -> new IllegalArgumentException("This member is not a voter."));
 	}
 
@@ -130,8 +126,7 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 			.collect(Collectors.toMap(Session::id, Function.identity()));
 		List<Held> roles = table.locks().stream().map((lock) -> Held.of(lock, sessions.get(lock.session()))).toList();
 		List<String> members = table.sessions().stream().map(Session::member).sorted().toList();
-		return new Description(this.voter.map(VoterOperations::runner).map(VoterState::of).orElse(null), members,
-				roles);
+		return new Description(this.voter.map(VoterState::of).orElse(null), members, roles);
 	}
 
 	/**
@@ -161,9 +156,7 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 			long applied, List<String> voters) {
 
 		static VoterState of(VoterRunner runner) {
-			ConsensusVoter.Status status = runner.voter()
-				.map(ConsensusVoter::status)
-				.orElseGet(() -> new ConsensusVoter.Status(false, false, null, 0, 0, List.of()));
+			ConsensusVoter.Status status = runner.status();
 			return new VoterState(runner.id(), runner.problem(), status.leading(), status.leader(), status.term(),
 					status.applied(), status.voters());
 		}
@@ -172,7 +165,7 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 
 	/**
 	 * A role that is taken.
-	 * 
+	 *
 	 * @param name its name
 	 * @param member name of the member that holds it; {@code null} during the lock delay
 	 * @param token fencing token of the latest holder

@@ -13,8 +13,9 @@ import org.springframework.boot.health.contributor.Health;
 
 /**
  * Reports this member's roles and the state of its voter. {@code UNKNOWN} while no
- * leading voter answers, and never {@code DOWN}, because a restart helps neither a member
- * without a role nor a voter without a majority. Never blocks.
+ * leading voter answers or the local voter is not running, and never {@code DOWN},
+ * because a restart helps neither a member without a role nor a voter without a majority.
+ * Never blocks.
  */
 public final class LeadershipHealthIndicator extends AbstractHealthIndicator implements AopInfrastructureBean {
 
@@ -49,6 +50,7 @@ public final class LeadershipHealthIndicator extends AbstractHealthIndicator imp
 		else if (!problem.isEmpty()) {
 			builder.unknown().withDetail("problem", problem);
 		}
+		this.voter.filter((runner) -> !runner.problem().isEmpty()).ifPresent((runner) -> builder.unknown());
 		this.voter.ifPresent(
 				(runner) -> builder.withDetail("voter", runner.problem().isEmpty() ? "running" : runner.problem()));
 	}

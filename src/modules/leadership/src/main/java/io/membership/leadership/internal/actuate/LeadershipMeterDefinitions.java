@@ -14,7 +14,7 @@ final class LeadershipMeterDefinitions {
 			"Roles that this member has lost because the voters did not renew its lease.");
 
 	static final MeterDefinition RUNNING = define("voter.running", Type.GAUGE,
-			"1 while the voter of this member is in the group, otherwise 0.");
+			"1 while the voter of this member is the leading voter or has caught up with it, otherwise 0.");
 
 	static final MeterDefinition LEADING = define("voter.leading", Type.GAUGE,
 			"1 while the voter of this member leads the voters, otherwise 0.");

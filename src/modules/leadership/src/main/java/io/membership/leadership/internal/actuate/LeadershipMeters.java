@@ -46,17 +46,16 @@ public final class LeadershipMeters implements MeterBinder, AopInfrastructureBea
 				(now) -> (double) now.roles().values().stream().filter(OptionalLong::isPresent).count());
 		meters.counter(LeadershipMeterDefinitions.LOST, Tags.empty(), this.candidacies, Candidacies::lost);
 		this.voter.ifPresent((runner) -> {
-			gauge(meters, runner, LeadershipMeterDefinitions.RUNNING, (status) -> runner.isSeated() ? 1 : 0);
+			gauge(meters, runner, LeadershipMeterDefinitions.RUNNING, (status) -> runner.problem().isEmpty() ? 1 : 0);
 			gauge(meters, runner, LeadershipMeterDefinitions.LEADING, (status) -> status.leading() ? 1 : 0);
 			gauge(meters, runner, LeadershipMeterDefinitions.TERM, ConsensusVoter.Status::term);
-			meters.gauge(LeadershipMeterDefinitions.EXPECTED, Tags.empty(), runner, VoterRunner::expected);
+			meters.gauge(LeadershipMeterDefinitions.EXPECTED, Tags.empty(), runner, VoterRunner::groupSize);
 		});
 	}
 
 	private static void gauge(MeterRegistrar meters, VoterRunner runner, MeterDefinition meter,
 			ToDoubleFunction<ConsensusVoter.Status> value) {
-		meters.gauge(meter, Tags.empty(), runner,
-				(now) -> now.voter().map(ConsensusVoter::status).map(value::applyAsDouble).orElse(0.0));
+		meters.gauge(meter, Tags.empty(), runner, (now) -> value.applyAsDouble(now.status()));
 	}
 
 }

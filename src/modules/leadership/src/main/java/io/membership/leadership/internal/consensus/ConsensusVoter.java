@@ -22,15 +22,15 @@ public interface ConsensusVoter extends AutoCloseable {
 	 * @param voters ids of all voters from now on
 	 * @throws IOException if this voter does not lead, or the change fails
 	 */
-	void change(List<String> voters) throws IOException;
+	void changeVoters(List<String> voters) throws IOException;
 
 	/**
-	 * Asks another voter to lead.
-	 * @param id id of the voter
+	 * Transfers the lead to the candidate whose log is the most complete.
+	 * @param candidates IDs of other voters
 	 * @param timeout longest time to wait
 	 * @throws IOException if it does not lead after that time
 	 */
-	void transfer(String id, Duration timeout) throws IOException;
+	void transferLead(List<String> candidates, Duration timeout) throws IOException;
 
 	/**
 	 * Reconnects to the other voters, which the engine's backoff can otherwise delay for
@@ -39,13 +39,17 @@ public interface ConsensusVoter extends AutoCloseable {
 	void reconnect();
 
 	/**
-	 * Returns whether the voter has stopped because the group no longer includes it. Can
-	 * take a few seconds.
-	 * @return whether it was removed; the removal may not be committed yet
+	 * Waits until this voter has applied everything that the leader has committed, for at
+	 * most a few seconds.
+	 * @return {@code false} if it has not, or if no leader with a majority responds
 	 */
-	default boolean wasRemoved() {
-		return false;
-	}
+	boolean awaitCaughtUp();
+
+	/**
+	 * Returns why the voter has stopped.
+	 * @return the failure to write its log, or {@code null}
+	 */
+	@Nullable Throwable failure();
 
 	/** Stops the voter and keeps its log. */
 	@Override
@@ -53,7 +57,7 @@ public interface ConsensusVoter extends AutoCloseable {
 
 	/**
 	 * Status of a voter.
-	 * 
+	 *
 	 * @param running whether it is running; {@code false} after a fault, such as a full
 	 * disk
 	 * @param leading whether it leads and accepts commands
@@ -64,6 +68,9 @@ public interface ConsensusVoter extends AutoCloseable {
 	 */
 	record Status(boolean running, boolean leading, @Nullable String leader, long term, long applied,
 			List<String> voters) {
+
+		/** The status of a voter that does not run. */
+		public static final Status STOPPED = new Status(false, false, null, 0, 0, List.of());
 
 		/** Copies the voters. */
 		public Status {

@@ -2,6 +2,7 @@ package io.membership.leadership.internal.properties;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,10 +14,8 @@ import org.springframework.util.StringUtils;
  * The {@code membership.leadership.*} properties: leader election by consensus of a few
  * members.
  *
- * @param voter Whether this member is one of the voters. Use three or five voters; all
- * other members are their clients.
- * @param expect Number of voters that form the first group, the same on all of them: 3 or
- * 5, or 1 for development.
+ * @param voters Names of the members that vote: three or five, or one for development.
+ * Use the same list on all members.
  * @param port TCP port of the voter; 0 for any free one.
  * @param bindAddress Address of the voter to bind to. Without certificates it is a
  * loopback address, and by default 127.0.0.1; with certificates the default is all
@@ -31,9 +30,9 @@ import org.springframework.util.StringUtils;
  * @param ssl Certificates of the voters and their clients.
  */
 @ConfigurationProperties("membership.leadership")
-public record MembershipLeadershipProperties(@DefaultValue("false") boolean voter, @DefaultValue("3") int expect,
-		@DefaultValue("7947") int port, @Nullable String bindAddress, @Nullable Path storage,
-		@DefaultValue("5s") Duration lease, @DefaultValue("1s") Duration lockDelay, @DefaultValue Ssl ssl) {
+public record MembershipLeadershipProperties(@DefaultValue List<String> voters, @DefaultValue("7947") int port,
+		@Nullable String bindAddress, @Nullable Path storage, @DefaultValue("5s") Duration lease,
+		@DefaultValue("1s") Duration lockDelay, @DefaultValue Ssl ssl) {
 
 	/**
 	 * Certificates of the voters and their clients.

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 import io.membership.leadership.internal.consensus.ConsensusClient;
 import io.membership.leadership.internal.consensus.ConsensusEngine;
@@ -85,17 +84,16 @@ public final class RatisEngine implements ConsensusEngine {
 		boolean exists = hasLog(start.storage().resolve(start.group().id().toString()));
 		if (!exists && !start.fresh()) {
 			// Ratis would begin again with an empty log
-			throw new IOException("The log of this voter is missing in " + start.storage()
-					+ ". Empty the directory of this one voter: the member then becomes a new voter");
+			throw new IOException("The log of this voter is missing in " + start.storage());
 		}
 		RaftProperties properties = RatisProperties.forVoter(this.settings, start.bindHost(), start.port(),
 				start.storage());
-		CompletableFuture<Boolean> removed = new CompletableFuture<>();
+		RatisStateMachine stateMachine = new RatisStateMachine(machine);
 		RaftServer server = RaftServer.newBuilder()
 			.setServerId(RaftPeerId.valueOf(start.id()))
 			.setGroup(group)
 			.setOption(exists ? StartupOption.RECOVER : StartupOption.FORMAT)
-			.setStateMachineRegistry((id) -> new RatisStateMachine(machine, () -> removed.complete(true)))
+			.setStateMachine(stateMachine)
 			.setProperties(properties)
 			.setParameters(parameters())
 			.build();
@@ -106,7 +104,7 @@ public final class RatisEngine implements ConsensusEngine {
 			server.close();
 			throw unwrapped(start.id(), ex);
 		}
-		return new RatisVoter(server, group.getGroupId(), removed);
+		return new RatisVoter(server, group.getGroupId(), stateMachine);
 	}
 
 	private static boolean hasLog(Path directory) {

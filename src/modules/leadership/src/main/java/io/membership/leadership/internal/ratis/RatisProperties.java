@@ -74,6 +74,8 @@ final class RatisProperties {
 		RaftServerConfigKeys.Log.setPreallocatedSize(properties, PREALLOCATED);
 		RaftServerConfigKeys.Log.setWriteBufferSize(properties, SEGMENT);
 		RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, BUFFER);
+		// by default, the leader backs off for longer than a returning voter waits for it
+		RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,10, 200ms,1000000000");
 		RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
 		RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
 		RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, SNAPSHOT_ENTRIES);

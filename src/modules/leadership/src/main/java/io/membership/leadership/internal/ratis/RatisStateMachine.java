@@ -6,18 +6,19 @@ import java.io.DataOutputStream;
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.leadership.internal.consensus.ReplicatedMachine;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -42,10 +43,9 @@ final class RatisStateMachine extends BaseStateMachine {
 
 	private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
 
-	private final Runnable removed;
+	private volatile @Nullable Throwable logFailure;
 
-	RatisStateMachine(ReplicatedMachine machine, Runnable removed) {
-		this.removed = removed;
+	RatisStateMachine(ReplicatedMachine machine) {
 		this.machine = machine;
 	}
 
@@ -53,7 +53,21 @@ final class RatisStateMachine extends BaseStateMachine {
 	public void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage) throws IOException {
 		super.initialize(server, group, raftStorage);
 		this.storage.init(raftStorage);
-		load(this.storage.getLatestSnapshot());
+		SingleFileSnapshotInfo snapshot = this.storage.getLatestSnapshot();
+		if (snapshot == null) {
+			requireNoSnapshot(raftStorage.getStorageDir().getStateMachineDir().toPath());
+		}
+		// Ratis installs the leader's snapshot only in a machine that it can pause
+		getLifeCycle().startAndTransition(() -> load(snapshot), IOException.class);
+	}
+
+	/** Ratis ignores all snapshots if it cannot read a checksum file. */
+	private static void requireNoSnapshot(Path directory) throws IOException {
+		try (DirectoryStream<Path> checksums = Files.newDirectoryStream(directory, "*.md5")) {
+			if (checksums.iterator().hasNext()) {
+				throw new IOException("A snapshot or its MD5 file is damaged in " + directory);
+			}
+		}
 	}
 
 	/** Called after the leader has sent a snapshot. */
@@ -132,12 +146,14 @@ final class RatisStateMachine extends BaseStateMachine {
 		this.machine.following();
 	}
 
-	/** Ratis stops a single group of a server when the voter is no longer part of it. */
+	/** Ratis closes the log, but keeps the server running. */
 	@Override
-	public void notifyServerShutdown(RoleInfoProto role, boolean allGroups) {
-		if (!allGroups) {
-			this.removed.run();
-		}
+	public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
+		this.logFailure = Objects.requireNonNullElse(this.logFailure, cause);
+	}
+
+	@Nullable Throwable logFailure() {
+		return this.logFailure;
 	}
 
 	@Override

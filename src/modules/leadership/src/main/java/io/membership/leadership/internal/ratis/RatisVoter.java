@@ -2,13 +2,15 @@ package io.membership.leadership.internal.ratis;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
-import io.membership.internal.runtime.Futures;
 import io.membership.leadership.internal.consensus.ConsensusVoter;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
@@ -24,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /** A server of Ratis with one group. */
 final class RatisVoter implements ConsensusVoter {
 
-	private static final long REMOVAL_REPORT_SECONDS = 5;
+	private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
 	private static final Logger logger = LoggerFactory.getLogger(RatisVoter.class);
 
@@ -34,10 +36,10 @@ final class RatisVoter implements ConsensusVoter {
 
 	private final ClientId client = ClientId.randomId();
 
-	private final CompletableFuture<Boolean> removed;
+	private final RatisStateMachine machine;
 
-	RatisVoter(RaftServer server, RaftGroupId group, CompletableFuture<Boolean> removed) {
-		this.removed = removed;
+	RatisVoter(RaftServer server, RaftGroupId group, RatisStateMachine machine) {
+		this.machine = machine;
 		this.server = server;
 		this.group = group;
 	}
@@ -53,12 +55,12 @@ final class RatisVoter implements ConsensusVoter {
 				.map((peer) -> peer.getId().toString())
 				.sorted()
 				.toList();
-			return new Status(info.isAlive(), info.isLeader() && info.isLeaderReady(), text(info.getLeaderId()),
-					info.getCurrentTerm(), info.getLastAppliedIndex(), voters);
+			return new Status(info.isAlive() && failure() == null, info.isLeader() && info.isLeaderReady(),
+					text(info.getLeaderId()), info.getCurrentTerm(), info.getLastAppliedIndex(), voters);
 		}
 		catch (IOException ex) {
 			logger.debug("The voter does not run", ex);
-			return new Status(false, false, null, 0, 0, List.of());
+			return Status.STOPPED;
 		}
 	}
 
@@ -67,7 +69,7 @@ final class RatisVoter implements ConsensusVoter {
 	}
 
 	@Override
-	public void change(List<String> voters) throws IOException {
+	public void changeVoters(List<String> voters) throws IOException {
 		check(this.server.setConfiguration(
 				new SetConfigurationRequest(this.client, this.server.getId(), this.group, CallId.getAndIncrement(),
 						SetConfigurationRequest.Arguments.newBuilder()
@@ -76,7 +78,15 @@ final class RatisVoter implements ConsensusVoter {
 	}
 
 	@Override
-	public void transfer(String id, Duration timeout) throws IOException {
+	public void transferLead(List<String> candidates, Duration timeout) throws IOException {
+		String id = this.server.getDivision(this.group)
+			.getCommitInfos()
+			.stream()
+			.sorted(Comparator.comparingLong((commit) -> -commit.getCommitIndex()))
+			.map((commit) -> commit.getServer().getId().toStringUtf8())
+			.filter(candidates::contains)
+			.findFirst()
+			.orElse(candidates.get(0));
 		check(this.server.transferLeadership(new TransferLeadershipRequest(this.client, this.server.getId(), this.group,
 				CallId.getAndIncrement(), RaftPeerId.valueOf(id), timeout.toMillis())));
 	}
@@ -92,11 +102,31 @@ final class RatisVoter implements ConsensusVoter {
 			.forEach((voter) -> this.server.getServerRpc().handleException(voter, cause, true));
 	}
 
-	/** Ratis reports a removal only after it has stopped the group, which takes time. */
+	/** A linearizable read on a follower waits for exactly that (Raft's ReadIndex). */
 	@Override
-	public boolean wasRemoved() {
-		Futures.await(this.removed, Duration.ofSeconds(REMOVAL_REPORT_SECONDS));
-		return this.removed.getNow(false);
+	public boolean awaitCaughtUp() {
+		RaftClientRequest read = RaftClientRequest.newBuilder()
+			.setClientId(this.client)
+			.setServerId(this.server.getId())
+			.setGroupId(this.group)
+			.setCallId(CallId.getAndIncrement())
+			.setMessage(Message.valueOf("any role"))
+			.setType(RaftClientRequest.readRequestType())
+			.build();
+		try {
+			return this.server.submitClientRequestAsync(read)
+				.handle((reply, failure) -> reply != null && reply.isSuccess())
+				.completeOnTimeout(false, CATCH_UP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+				.join();
+		}
+		catch (IOException ex) {
+			return false;
+		}
+	}
+
+	@Override
+	public @Nullable Throwable failure() {
+		return this.machine.logFailure();
 	}
 
 	private static void check(RaftClientReply reply) throws IOException {

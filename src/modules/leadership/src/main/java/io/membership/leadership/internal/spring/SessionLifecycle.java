@@ -3,20 +3,17 @@ package io.membership.leadership.internal.spring;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.MemberChange;
-import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.leadership.internal.session.SessionKeeper;
 import io.membership.leadership.internal.session.VoterConnection;
 import io.membership.leadership.internal.voter.LeaderMonitor;
 import io.membership.leadership.internal.voter.VoterRunner;
+import io.membership.spring.internal.lifecycle.LeaveCompletionLifecycle;
 import io.membership.spring.internal.lifecycle.MembershipLifecycle;
-import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Starts the voter and the session of this member after the member itself, and stops them
- * before it.
+ * before it leaves, because they need a current view of the cluster.
  */
 public final class SessionLifecycle extends MembershipLifecycle {
 
@@ -30,8 +27,6 @@ public final class SessionLifecycle extends MembershipLifecycle {
 
 	private final VoterConnection connection;
 
-	private @Nullable Subscription subscription;
-
 	private volatile boolean running;
 
 	/**
@@ -44,7 +39,7 @@ public final class SessionLifecycle extends MembershipLifecycle {
 	 */
 	public SessionLifecycle(Optional<Cluster> cluster, LeaderMonitor monitor, Optional<VoterRunner> voter,
 			SessionKeeper sessions, VoterConnection connection) {
-		super(MembershipTransportLifecycle.PHASE + 3);
+		super(LeaveCompletionLifecycle.PHASE + 1);
 		this.cluster = cluster;
 		this.monitor = monitor;
 		this.voter = voter;
@@ -54,15 +49,7 @@ public final class SessionLifecycle extends MembershipLifecycle {
 
 	@Override
 	public void start() {
-		this.cluster.ifPresent((member) -> this.voter.ifPresent((runner) -> runner.checkMember(member.name())));
-		this.voter.ifPresent((runner) -> {
-			this.subscription = this.cluster.orElseThrow().subscribeToMembers((change, member) -> {
-				if (change == MemberChange.REAPED) {
-					runner.forgotten(member.name());
-				}
-			});
-			runner.start();
-		});
+		this.cluster.ifPresent((member) -> this.voter.ifPresent((runner) -> runner.start(member.name())));
 		this.sessions.start();
 		this.monitor.start();
 		this.running = true;
@@ -71,10 +58,6 @@ public final class SessionLifecycle extends MembershipLifecycle {
 	@Override
 	protected CompletableFuture<?> end() {
 		this.running = false;
-		Subscription ended = this.subscription;
-		if (ended != null) {
-			ended.close();
-		}
 		this.monitor.stop();
 		this.sessions.close();
 		this.voter.ifPresent(VoterRunner::close);

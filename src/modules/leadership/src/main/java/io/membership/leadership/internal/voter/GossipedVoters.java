@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.membership.ClusterMember;
 import io.membership.internal.SafeText;
@@ -20,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Discovers the voters from the tags of gossip members. Thread-safe. */
+/**
+ * Reads the addresses and groups of the voters from the tags of gossip members.
+ * Thread-safe.
+ */
 public final class GossipedVoters implements AddressBook {
 
 	private static final Logger logger = LoggerFactory.getLogger(GossipedVoters.class);
@@ -29,11 +33,7 @@ public final class GossipedVoters implements AddressBook {
 
 	private final boolean tls;
 
-	/** The group that this member uses; {@code null} until it has seen one. */
-	private @Nullable UUID followed;
-
-	/** The groups that were visible at the last check. */
-	private Set<UUID> visible = Set.of();
+	private Set<UUID> reportedGroups = Set.of();
 
 	/**
 	 * Creates the view.
@@ -49,16 +49,16 @@ public final class GossipedVoters implements AddressBook {
 	 * Returns the voters.
 	 * @return all known voters, also failed ones, sorted by member
 	 */
-	List<Seen> all() {
+	List<Voter> all() {
 		return this.members.get()
 			.stream()
-			.flatMap((member) -> VoterTag.of(member).map((tag) -> new Seen(member, tag)).stream())
-			.sorted(Comparator.comparing(Seen::id))
+			.flatMap((member) -> VoterTag.of(member).map((tag) -> new Voter(member, tag)).stream())
+			.sorted(Comparator.comparing(Voter::id))
 			.toList();
 	}
 
-	boolean isPresent(String voter) {
-		return all().stream().anyMatch((seen) -> seen.id().equals(voter) && seen.member().isPresent());
+	List<Voter> present() {
+		return all().stream().filter((voter) -> voter.member().isPresent()).toList();
 	}
 
 	/**
@@ -70,29 +70,23 @@ public final class GossipedVoters implements AddressBook {
 	}
 
 	/**
-	 * Returns the group that this member uses. There is only one, unless voters have
-	 * founded groups in networks that could not reach each other. A member stays with its
-	 * group as long as any voter of it remains, because the other one does not know its
-	 * locks. Failed voters count as well: the failure may be one between this member and
-	 * the others.
-	 * @return the group with the voters that have not left; empty if no group has begun
+	 * Returns the group that this member uses. After the voters were reset, some of the
+	 * old group can still be listed, so all members choose the one with the most present
+	 * voters. It includes failed voters, which this member may still reach.
+	 * @return empty if no group has formed
 	 */
 	public synchronized Optional<VoterGroup> group() {
-		Map<UUID, List<String>> groups = all().stream()
-			.filter((voter) -> voter.tag().begun() && !voter.member().hasLeft())
-			.collect(Collectors.groupingBy((voter) -> voter.tag().group(), TreeMap::new,
-					Collectors.mapping(Seen::id, Collectors.toList())));
-		report(groups);
-		if (this.followed == null || !groups.containsKey(this.followed)) {
-			this.followed = groups.entrySet()
-				.stream()
-				.max(Comparator.comparingInt((group) -> group.getValue().size()))
-				.map(Map.Entry::getKey)
-				.orElse(this.followed);
-		}
-		UUID id = this.followed;
-		List<String> voters = (id != null) ? groups.get(id) : null;
-		return (id != null && voters != null) ? Optional.of(new VoterGroup(id, voters)) : Optional.empty();
+		Map<UUID, List<Voter>> present = byGroup(present().stream());
+		reportSeveralGroups(present);
+		return byGroup(all().stream().filter((voter) -> !voter.member().hasLeft())).entrySet()
+			.stream()
+			.max(Comparator.comparingInt((group) -> present.getOrDefault(group.getKey(), List.of()).size()))
+			.map((group) -> new VoterGroup(group.getKey(), group.getValue().stream().map(Voter::id).toList()));
+	}
+
+	private static Map<UUID, List<Voter>> byGroup(Stream<Voter> voters) {
+		return voters.filter((voter) -> voter.tag().group() != null)
+			.collect(Collectors.groupingBy((voter) -> voter.tag().group(), TreeMap::new, Collectors.toList()));
 	}
 
 	/**
@@ -101,9 +95,10 @@ public final class GossipedVoters implements AddressBook {
 	 * @return the reason; empty if there is none
 	 */
 	Optional<String> obstacle(String self) {
-		List<Seen> present = all().stream().filter((voter) -> voter.member().isPresent()).toList();
+		List<Voter> present = present();
 		if (present.isEmpty()) {
-			return Optional.of("no voter is present; set membership.leadership.voter=true on three members");
+			return Optional
+				.of("no voter is present; check that membership.leadership.voters lists the names of running members");
 		}
 		if (!present.stream().allMatch((voter) -> mayCall(voter.tag().address(voter.member())))) {
 			return Optional.of("voters beyond the loopback interface are not called without TLS; "
@@ -122,22 +117,25 @@ public final class GossipedVoters implements AddressBook {
 					+ " listens on loopback only; set membership.leadership.ssl.bundle on all members");
 	}
 
-	private void report(Map<UUID, List<String>> groups) {
-		if (groups.size() > 1 && !groups.keySet().equals(this.visible)) {
+	private void reportSeveralGroups(Map<UUID, List<Voter>> groups) {
+		if (groups.size() > 1 && !groups.keySet().equals(this.reportedGroups)) {
 			logger.error(
 					"There are several groups of voters, so several members can lead at the same time: {}. "
-							+ "Stop the voters of all groups but one, empty their directories, and start them again",
-					SafeText.of(groups.toString()));
+							+ "Stop the voters of all groups but one, and empty their directories",
+					groups.values()
+						.stream()
+						.map((group) -> group.stream().map((voter) -> SafeText.of(voter.name())).toList())
+						.toList());
 		}
-		this.visible = Set.copyOf(groups.keySet());
+		this.reportedGroups = Set.copyOf(groups.keySet());
 	}
 
 	@Override
 	public @Nullable InetSocketAddress find(String voter) {
 		return all().stream()
-			.filter((seen) -> seen.id().equals(voter))
+			.filter((known) -> known.id().equals(voter) && !known.member().hasLeft())
 			.findFirst()
-			.map((seen) -> seen.tag().address(seen.member()))
+			.map((known) -> known.tag().address(known.member()))
 			.filter(this::mayCall)
 			.orElse(null);
 	}
@@ -155,20 +153,14 @@ public final class GossipedVoters implements AddressBook {
 	 * @param member the member
 	 * @param tag its tag
 	 */
-	record Seen(ClusterMember member, VoterTag tag) {
+	record Voter(ClusterMember member, VoterTag tag) {
 
 		String id() {
 			return VoterFile.id(this.member.name(), this.tag.storage());
 		}
 
-		/** Whether the member is present and not leaving. */
-		boolean isStaying() {
-			return this.member.status().isEligibleForWork();
-		}
-
-		/** Whether the member is shutting down or has left. */
-		boolean isDeparting() {
-			return !isStaying() && !this.member.hasFailed();
+		String name() {
+			return this.member.name();
 		}
 
 	}

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-import io.membership.internal.SafeText;
 import io.membership.leadership.internal.session.VoterConnection;
 import io.membership.leadership.internal.session.Worker;
 import org.slf4j.Logger;
@@ -108,11 +107,10 @@ public final class LeaderMonitor {
 
 	private String explain(IOException failure) {
 		return this.gossip.obstacle(this.self.get())
-			.or(() -> this.voter.filter((runner) -> runner.voter().isEmpty())
-				.map((runner) -> SafeText.of(runner.problem())))
+			.or(() -> this.voter.filter((runner) -> !runner.status().running()).map(VoterRunner::problem))
 			.filter((reason) -> !reason.isEmpty())
 			.orElseGet(() -> this.gossip.group().isEmpty()
-					? "the voters have not formed a group; their number must reach membership.leadership.expect"
+					? "the voters have not formed a group; their logs and health details say why"
 					: "no leading voter answers; check that a majority of the voters runs, their port, and all certificates ("
 							+ failure.getClass().getSimpleName() + ")");
 	}

@@ -81,8 +81,8 @@ public final class StandaloneVoter implements ConsensusClient {
 		if (this.active.compareAndSet(true, false)) {
 			this.revoke.run();
 			logger.error("This member led as a single instance, but has met the member {}. It gives up its roles; "
-					+ "from now on only voters grant them. Set membership.leadership.voter=true on three "
-					+ "members, and membership.join on all", SafeText.of(other.name()));
+					+ "from now on only voters grant them. Set membership.leadership.voters and "
+					+ "membership.join on all members", SafeText.of(other.name()));
 		}
 	}
 

@@ -19,9 +19,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.membership.ConfigException;
+import io.membership.leadership.internal.consensus.VoterGroup;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.FileSystemUtils;
 
 /**
  * Identity that a voter keeps beside its log, in the file {@code voter.properties} of its
@@ -29,13 +28,14 @@ import org.springframework.util.FileSystemUtils;
  *
  * @param member name of the member that has created the directory
  * @param storage random number of the directory
- * @param group the group that the voter founds or joins; {@code null} if it knows none.
- * It never changes for one storage number, so two groups cannot begin with the same
- * voters
- * @param founders ids of the voters that found the group; empty if it existed before
- * @param started whether the log was created
+ * @param voters the configured names of all voters, sorted
+ * @param group the group that the voter has entered, or {@code null}. It never changes
+ * @param initialVoters IDs of the voters that formed the group; empty if it existed
+ * before this voter
+ * @param hasLog whether the log was created
  */
-record VoterFile(String member, String storage, @Nullable UUID group, List<String> founders, boolean started) {
+record VoterFile(String member, String storage, List<String> voters, @Nullable UUID group, List<String> initialVoters,
+		boolean hasLog) {
 
 	private static final String NAME = "voter.properties";
 
@@ -43,9 +43,14 @@ record VoterFile(String member, String storage, @Nullable UUID group, List<Strin
 
 	private static final int RANDOM_BYTES = 8;
 
-	/** Copies the founders. */
-	VoterFile {
-		founders = List.copyOf(founders);
+	/** Derives an ID from a sorted list of names or voter IDs. */
+	static UUID hashOf(List<String> voters) {
+		return UUID.nameUUIDFromBytes(String.join("\n", voters).getBytes(StandardCharsets.UTF_8));
+	}
+
+	/** Returns a short hash by which voters compare their configured lists. */
+	String listHash() {
+		return hashOf(this.voters).toString().substring(0, 8);
 	}
 
 	/** The id of a voter, which its engine and the log use. */
@@ -66,22 +71,23 @@ record VoterFile(String member, String storage, @Nullable UUID group, List<Strin
 	 * Opens the storage directory, and creates it if it is missing.
 	 * @param directory the directory
 	 * @param member name of this member
+	 * @param voters the configured names of all voters, sorted
 	 * @return the contents of the file; a new identity if there is no file
 	 * @throws ConfigException if the directory cannot be used
 	 */
-	static VoterFile open(Path directory, String member) {
+	static VoterFile open(Path directory, String member, List<String> voters) {
 		Path file = directory.resolve(NAME);
 		try {
 			Files.createDirectories(directory);
 			if (Files.exists(file)) {
-				return read(file, member);
+				return read(file, member, voters);
 			}
-			if (!logs(directory).isEmpty()) {
+			if (containsLog(directory)) {
 				throw new ConfigException("leadership.storage",
 						"the directory " + directory + " contains a log, but no file " + NAME + ".",
-						"Empty the directory of this one voter, or use another one: the member then becomes a new voter.");
+						"Empty the directory of this one voter, or use another one. The other voters then send it their log.");
 			}
-			VoterFile created = create(member);
+			VoterFile created = create(member, voters);
 			created.write(directory);
 			return created;
 		}
@@ -93,26 +99,19 @@ record VoterFile(String member, String storage, @Nullable UUID group, List<Strin
 	}
 
 	/** A log is named after its group. Other entries, such as lost+found, are ignored. */
-	private static List<Path> logs(Path directory) throws IOException {
+	private static boolean containsLog(Path directory) throws IOException {
 		try (Stream<Path> entries = Files.list(directory)) {
-			return entries.filter((entry) -> LOG.matcher(entry.getFileName().toString()).matches()).toList();
+			return entries.anyMatch((entry) -> LOG.matcher(entry.getFileName().toString()).matches());
 		}
 	}
 
-	/** Deletes the log. The voter must continue {@linkplain #again() under a new id}. */
-	static void deleteLog(Path directory) throws IOException {
-		for (Path log : logs(directory)) {
-			FileSystemUtils.deleteRecursively(log);
-		}
-	}
-
-	private static VoterFile create(String member) {
+	private static VoterFile create(String member, List<String> voters) {
 		byte[] random = new byte[RANDOM_BYTES];
 		new SecureRandom().nextBytes(random);
-		return new VoterFile(member, HexFormat.of().formatHex(random), null, List.of(), false);
+		return new VoterFile(member, HexFormat.of().formatHex(random), voters, null, List.of(), false);
 	}
 
-	private static VoterFile read(Path file, String member) throws IOException {
+	private static VoterFile read(Path file, String member, List<String> voters) throws IOException {
 		Properties properties = new Properties();
 		try (Reader in = Files.newBufferedReader(file)) {
 			properties.load(in);
@@ -121,7 +120,7 @@ record VoterFile(String member, String storage, @Nullable UUID group, List<Strin
 		String storage = properties.getProperty("storage", "");
 		if (owner.isEmpty() || storage.isEmpty()) {
 			throw new ConfigException("leadership.storage", "the file " + file + " is damaged.",
-					"Empty the directory of this one voter: the member then becomes a new voter.");
+					"Empty the directory of this one voter. The other voters then send it their log.");
 		}
 		if (!owner.equals(member)) {
 			throw new ConfigException("leadership.storage",
@@ -130,10 +129,15 @@ record VoterFile(String member, String storage, @Nullable UUID group, List<Strin
 					"Give each member a separate directory and a unique name that survive restarts.");
 		}
 		String group = properties.getProperty("group", "");
-		String founders = properties.getProperty("founders", "");
-		return new VoterFile(owner, storage, group.isEmpty() ? null : UUID.fromString(group),
-				founders.isEmpty() ? List.of() : List.of(founders.split("\n")),
-				Boolean.parseBoolean(properties.getProperty("started")));
+		List<String> before = properties.getProperty("voters", "").lines().toList();
+		if (!group.isEmpty() && !before.equals(voters)) {
+			throw new ConfigException("leadership.voters",
+					"it is " + voters + ", but the log in " + file.getParent() + " belongs to " + before + ".",
+					"Restore the list. To change it, stop all voters, empty their directories, and start them with the new list.");
+		}
+		return new VoterFile(owner, storage, voters, group.isEmpty() ? null : UUID.fromString(group),
+				properties.getProperty("initialVoters", "").lines().toList(),
+				Boolean.parseBoolean(properties.getProperty("hasLog")));
 	}
 
 	/** Writes the file atomically and durably. */
@@ -142,8 +146,9 @@ record VoterFile(String member, String storage, @Nullable UUID group, List<Strin
 		properties.setProperty("member", this.member);
 		properties.setProperty("storage", this.storage);
 		properties.setProperty("group", (this.group != null) ? this.group.toString() : "");
-		properties.setProperty("founders", String.join("\n", this.founders));
-		properties.setProperty("started", Boolean.toString(this.started));
+		properties.setProperty("voters", String.join("\n", this.voters));
+		properties.setProperty("initialVoters", String.join("\n", this.initialVoters));
+		properties.setProperty("hasLog", Boolean.toString(this.hasLog));
 		StringWriter text = new StringWriter();
 		properties.store(text,
 				"Identity of this voter. Never restore this directory from a copy: the voter would forget its vote.");
@@ -160,20 +165,12 @@ record VoterFile(String member, String storage, @Nullable UUID group, List<Strin
 				StandardCopyOption.REPLACE_EXISTING);
 	}
 
-	VoterFile founding(UUID value, List<String> voters) {
-		return new VoterFile(this.member, this.storage, value, voters, false);
+	VoterFile withGroup(VoterGroup entered) {
+		return new VoterFile(this.member, this.storage, this.voters, entered.id(), entered.voters(), false);
 	}
 
-	/**
-	 * Creates a new identity that can agree to another group. Valid only while there is
-	 * no log.
-	 */
-	VoterFile again() {
-		return create(this.member);
-	}
-
-	VoterFile begun() {
-		return new VoterFile(this.member, this.storage, this.group, this.founders, true);
+	VoterFile withLog() {
+		return new VoterFile(this.member, this.storage, this.voters, this.group, this.initialVoters, true);
 	}
 
 }

@@ -1,10 +1,11 @@
 package io.membership.leadership.internal.voter;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 import io.membership.ConfigException;
@@ -15,27 +16,33 @@ import io.membership.leadership.internal.consensus.ConsensusVoter;
 import io.membership.leadership.internal.consensus.VoterGroup;
 import io.membership.leadership.internal.session.VoterConnection;
 import io.membership.leadership.internal.session.Worker;
-import io.membership.leadership.internal.table.Command;
+import io.membership.leadership.internal.voter.GossipedVoters.Voter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
- * Runs the voter of this member: waits for the first group, starts the engine, and
- * restarts it after a fault. If the voter cannot start, that is reported and the member
- * keeps running without it. Thread-safe.
+ * Runs the voter of this member: enters a group, starts the engine, and checks that it
+ * follows the log. After a fault, the member keeps running without its voter. The start
+ * is not retried, because a damaged log does not heal and Ratis leaks memory in each
+ * attempt. Thread-safe.
  */
 public final class VoterRunner implements AutoCloseable {
 
 	/** Name of the tag by which a voter announces itself. */
 	public static final String TAG = VoterTag.NAME;
 
-	private static final Duration LOOK = Duration.ofMillis(250);
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-	private static final Duration CARE = Duration.ofSeconds(2);
+	private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-	/** Delay between attempts, for example while the disk is full. */
-	private static final Duration AFTER_FAULT = Duration.ofSeconds(10);
+	/** Writes are refused during a transfer, so it must be well below the lease. */
+	private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(2);
+
+	private static final int FAILED_CHECKS_BEFORE_WARNING = 10;
+
+	private static final String RECOVERY = "stop this member, empty its voter's directory, and start it again";
 
 	private static final Logger logger = LoggerFactory.getLogger(VoterRunner.class);
 
@@ -47,332 +54,270 @@ public final class VoterRunner implements AutoCloseable {
 
 	private final VoterSettings settings;
 
-	private final Consumer<String> announce;
+	private final Consumer<String> announceTag;
 
-	private final Founding founding;
+	private final Worker poller = new Worker("membership-voter", this::poll);
 
-	private final Worker worker = new Worker("membership-voter", this::step);
-
-	private final Worker care = new Worker("membership-voter-care", this::careForOthers);
+	/** Does what can block for seconds. */
+	private final Worker checker = new Worker("membership-voter-check", this::checkGroup);
 
 	private volatile VoterFile file;
 
 	private volatile @Nullable ConsensusVoter voter;
 
-	private volatile @Nullable Custodian custodian;
-
-	/** The leader at the last check; confined to the worker. */
-	private String leader = "";
-
-	/** Whether the voter had a seat at the last check; confined to the worker. */
-	private boolean seated;
-
 	private volatile String problem = "it has not started yet";
 
+	private volatile boolean failed;
+
+	private @Nullable SessionExpiry sessionExpiry;
+
+	private @Nullable String loggedLeader;
+
+	private int failedChecks;
+
 	/**
-	 * Creates the runner.
-	 * @param engine runs the voter
-	 * @param gossip the voters of the cluster
-	 * @param connection to the leader
-	 * @param settings the settings
+	 * Opens the storage directory.
 	 * @param member name of this member
-	 * @param announce receives the value of this member's tag {@link #TAG}, repeatedly
-	 * @throws io.membership.ConfigException if the storage directory cannot be used
+	 * @param announceTag receives the value of this member's {@link #TAG}, repeatedly
+	 * @throws ConfigException if the directory cannot be used
 	 */
 	public VoterRunner(ConsensusEngine engine, GossipedVoters gossip, VoterConnection connection,
-			VoterSettings settings, String member, Consumer<String> announce) {
+			VoterSettings settings, String member, Consumer<String> announceTag) {
 		this.engine = engine;
 		this.gossip = gossip;
 		this.connection = connection;
 		this.settings = settings;
-		this.announce = announce;
-		this.founding = new Founding(settings.expect());
-		this.file = VoterFile.open(settings.storage(), member);
+		this.announceTag = announceTag;
+		this.file = VoterFile.open(settings.storage(), member, settings.voters());
 	}
 
 	/**
-	 * Rejects a copy of a checkpoint, which would share the id and the vote of another.
+	 * Starts the voter in the background.
 	 * @param member the current name of this member
-	 * @throws ConfigException if the storage directory belongs to another name
+	 * @throws ConfigException for a copy of a checkpoint, which would share the ID and
+	 * the vote of another
 	 */
-	public void checkMember(String member) {
+	public void start(String member) {
 		if (!this.file.member().equals(member)) {
-			throw new ConfigException("leadership.voter",
+			throw new ConfigException("leadership.voters",
 					"the voter belongs to the member '" + this.file.member() + "', which is now called '" + member
 							+ "'.",
 					"Do not restore a voter from a checkpoint, or set a membership.node-name that does not change.");
 		}
+		this.failed = false;
+		this.poller.start();
+		this.checker.start();
 	}
 
-	/** Starts looking for the other voters. */
-	public void start() {
-		this.worker.start();
-		this.care.start();
+	/** Returns the engine's status, which is not running until there is a group. */
+	public ConsensusVoter.Status status() {
+		ConsensusVoter current = this.voter;
+		return (current != null) ? current.status() : ConsensusVoter.Status.STOPPED;
 	}
 
-	/**
-	 * Returns the voter.
-	 * @return the voter, or empty if it does not run
-	 */
-	public Optional<ConsensusVoter> voter() {
-		return Optional.ofNullable(this.voter);
-	}
-
-	/**
-	 * Returns the id of this voter.
-	 * @return the id
-	 */
+	/** Returns the member's name and the random ID of its directory. */
 	public String id() {
 		return this.file.id();
 	}
 
-	/**
-	 * Returns how many voters the group should have.
-	 * @return the number
-	 */
-	public int expected() {
-		return this.settings.expect();
+	/** Returns the number of configured voters. */
+	public int groupSize() {
+		return this.settings.voters().size();
 	}
 
-	/**
-	 * Returns whether the voter runs and has a seat in the group.
-	 * @return {@code false} for a spare
-	 */
-	public boolean isSeated() {
-		return voter().map(ConsensusVoter::status)
-			.filter((status) -> status.running() && status.voters().contains(id()))
-			.isPresent();
-	}
-
-	/**
-	 * Returns why the voter does not take part in decisions.
-	 * @return the reason; empty if it has a seat in a group with a leader
-	 */
+	/** Returns why the voter neither leads nor follows; empty if it does. */
 	public String problem() {
 		return this.problem;
 	}
 
-	/**
-	 * Records that the cluster has reaped a member, so that the leader may replace it.
-	 * @param member name of the member
-	 */
-	public void forgotten(String member) {
-		Custodian current = this.custodian;
-		if (current != null) {
-			current.forgotten(member);
-		}
-	}
-
-	private Duration step() {
-		VoterFile current = this.file;
-		this.announce.accept(new VoterTag(this.settings.announcedHost(), this.settings.port(), current.storage(),
-				current.group(), current.started())
+	private Duration poll() {
+		this.announceTag.accept(new VoterTag(this.settings.announcedHost(), this.settings.port(), this.file.storage(),
+				this.file.listHash(), this.file.group())
 			.text());
-		ConsensusVoter running = this.voter;
-		try {
-			if (running == null) {
-				return current.started() ? start(current) : found(current);
+		ConsensusVoter current = this.voter;
+		if (current != null) {
+			pollVoter(current);
+		}
+		else if (!this.failed) {
+			try {
+				startInGroup();
 			}
-			return watch(running);
+			catch (IOException | RuntimeException ex) {
+				reportFailure("it could not start", ex);
+			}
 		}
-		catch (IOException ex) {
-			report(String.valueOf(ex.getMessage()), ex);
-			return (running == null) ? AFTER_FAULT : LOOK;
+		return POLL_INTERVAL;
+	}
+
+	private void startInGroup() throws IOException {
+		UUID group = this.file.group();
+		if (group != null) {
+			startEngine(new VoterGroup(group, this.file.initialVoters()));
+			return;
+		}
+		Bootstrap.Decision decision = Bootstrap.decide(this.file, this.gossip.present());
+		if (decision instanceof Bootstrap.Enter enter) {
+			saveFile(this.file.withGroup(enter.group()));
+		}
+		else if (decision instanceof Bootstrap.Wait wait) {
+			reportProblem(Level.INFO, wait.reason());
+		}
+		else if (decision instanceof Bootstrap.Refuse refuse) {
+			reportProblem(Level.ERROR, refuse.reason());
 		}
 	}
 
-	private Duration found(VoterFile current) throws IOException {
-		Founding.Decision decision = this.founding.decide(current, this.gossip.all());
-		if (decision instanceof Founding.Decision.Wait wait) {
-			report(wait.reason(), null);
-			return LOOK;
+	private void startEngine(VoterGroup group) throws IOException {
+		ReplicatedTable table = new ReplicatedTable(System::nanoTime, System::currentTimeMillis);
+		this.sessionExpiry = new SessionExpiry(this.gossip, this.connection, table);
+		this.voter = this.engine.startVoter(new VoterStart(id(), group, this.settings.bindHost(), this.settings.port(),
+				this.settings.storage(), !this.file.hasLog()), table);
+		if (!this.file.hasLog()) {
+			saveFile(this.file.withLog());
 		}
-		if (decision instanceof Founding.Decision.Agree agree) {
-			remember(current.founding(agree.group(), agree.founders()));
-			return Duration.ZERO;
-		}
-		if (decision instanceof Founding.Decision.GiveUp) {
-			logger.info(
-					"The group {} cannot begin, because one of its voters belongs to another or has lost its storage",
-					current.group());
-			remember(current.again());
-			return Duration.ZERO;
-		}
-		if (decision instanceof Founding.Decision.Join join) {
-			remember(current.founding(join.group(), List.of()));
-		}
-		return start(this.file);
 	}
 
-	private void remember(VoterFile changed) throws IOException {
+	private void saveFile(VoterFile changed) throws IOException {
 		changed.write(this.settings.storage());
 		this.file = changed;
 	}
 
-	private Duration start(VoterFile current) throws IOException {
-		VoterGroup group = new VoterGroup(Objects.requireNonNull(current.group()), current.founders());
-		ReplicatedTable table = new ReplicatedTable(System::nanoTime, System::currentTimeMillis);
-		this.custodian = new Custodian(this.gossip, this.connection, table, group.id(), this.settings.expect());
-		this.voter = this.engine.startVoter(new VoterStart(current.id(), group, this.settings.bindHost(),
-				this.settings.port(), this.settings.storage(), !current.started()), table);
-		if (!current.started() && !current.founders().isEmpty()) {
-			remember(current.begun());
-		}
-		this.seated = false;
-		return LOOK;
-	}
-
-	private Duration watch(ConsensusVoter running) throws IOException {
-		ConsensusVoter.Status status = running.status();
-		if (!status.running() || isUnseated(status)) {
-			return leaveGroup(running);
-		}
-		boolean seated = status.voters().contains(id());
-		if (seated && !this.seated) {
-			logger.info("This member votes as {} in the group {}", id(), this.file.group());
-		}
-		this.seated = seated;
-		if (!seated) {
-			report("it is a spare without a seat in the group", null);
-		}
-		else {
-			this.problem = (status.leader() != null) ? "" : "it is in the group, but knows no leading voter";
-		}
-		if (!this.file.started() && seated) {
-			// the leader has added it
-			remember(this.file.begun());
-		}
-		if (!this.file.started() && Founding.hasEnded(this.file.group(), this.gossip.all())) {
-			logger.info("All voters of the group {} have left", this.file.group());
-			return startOver(running, this.file.again());
-		}
-		String leader = (status.leader() != null) ? status.leader() : "";
-		if (!leader.equals(this.leader)) {
-			this.leader = leader;
-			logger.info("The leading voter is {} (term {})", leader.isEmpty() ? "unknown" : SafeText.of(leader),
-					status.term());
-		}
-		Custodian current = this.custodian;
-		if (status.leading() && current != null) {
-			current.endSessions();
-		}
-		return LOOK;
-	}
-
-	/** Whether the log shows that this voter has lost the seat that it had. */
-	private boolean isUnseated(ConsensusVoter.Status status) {
-		return this.file.started() && !status.voters().isEmpty() && !status.voters().contains(id());
-	}
-
-	/** Handles a voter that has stopped or lost its seat. */
-	private Duration leaveGroup(ConsensusVoter previous) throws IOException {
-		if (new SeatHandover(this.gossip, previous, id()).isDeparting()) {
-			this.problem = "its member is leaving";
-			return LOOK;
-		}
-		boolean stopped = !previous.status().running();
-		boolean failed = stopped && !previous.wasRemoved();
-		if (stopped) {
-			previous.close();
+	private void pollVoter(ConsensusVoter current) {
+		ConsensusVoter.Status status = current.status();
+		if (!status.running() || this.failed) {
+			reportFailure("it has stopped", current.failure());
 			this.voter = null;
-		}
-		if (failed) {
-			report("it has stopped after a fault, and restarts", null);
-			return AFTER_FAULT;
-		}
-		report("it has lost its seat in the group", null);
-		try {
-			this.connection.send(new Command.Tick());
-		}
-		catch (IOException ex) {
-			// the removal may be incomplete, and then the group needs this log
-			logger.debug("No leading voter confirms that the group works without this voter", ex);
-			return LOOK;
-		}
-		return (stopped || isUnseated(previous.status()))
-				? startOver(previous, this.file.again().founding(Objects.requireNonNull(this.file.group()), List.of()))
-				: LOOK;
-	}
-
-	private Duration startOver(ConsensusVoter previous, VoterFile identity) throws IOException {
-		previous.close();
-		this.voter = null;
-		VoterFile.deleteLog(this.settings.storage());
-		remember(identity);
-		return Duration.ZERO;
-	}
-
-	/**
-	 * Performs the slow tasks: reconnecting when there is no leader, and replacing a
-	 * voter.
-	 */
-	private Duration careForOthers() {
-		ConsensusVoter running = this.voter;
-		Custodian current = this.custodian;
-		if (running == null || current == null) {
-			return LOOK;
-		}
-		ConsensusVoter.Status status = running.status();
-		if (status.leader() == null) {
-			running.reconnect();
-			return CARE;
-		}
-		SeatHandover handover = new SeatHandover(this.gossip, running, id());
-		if (status.leading() && !(handover.isDeparting() && handover.transfer())) {
-			try {
-				current.replaceVoter(running);
-			}
-			catch (IOException ex) {
-				logger.warn("A voter could not be replaced; the leading voter tries again: {}",
-						SafeText.of(ex.getMessage()));
-				return CARE;
-			}
-		}
-		return LOOK;
-	}
-
-	/**
-	 * Waits at most ten seconds until the voter of a leaving member has lost its seat.
-	 */
-	public void handOver() {
-		ConsensusVoter running = this.voter;
-		try {
-			if (running != null) {
-				new SeatHandover(this.gossip, running, id()).await();
-			}
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-	}
-
-	private void report(String reason, @Nullable Exception failure) {
-		if (!reason.equals(this.problem)) {
-			this.problem = reason;
-			if (failure != null) {
-				logger.warn("The voter of this member has a problem: {}", SafeText.of(reason), failure);
-			}
-			else {
-				logger.info("The voter of this member waits: {}", SafeText.of(reason));
-			}
-		}
-	}
-
-	/**
-	 * Stops the voter. A leader hands over first, so that the others need no election.
-	 */
-	@Override
-	public void close() {
-		Runnable cared = this.care.end();
-		this.worker.stop();
-		ConsensusVoter running = this.voter;
-		if (running == null) {
+			current.close();
 			return;
 		}
+		if (!Objects.equals(status.leader(), this.loggedLeader)) {
+			this.loggedLeader = status.leader();
+			logger.info("The leading voter is {} (term {})",
+					(status.leader() != null) ? SafeText.of(status.leader()) : "unknown", status.term());
+		}
+		try {
+			if (status.leading() && this.sessionExpiry != null) {
+				this.sessionExpiry.endDueSessions();
+			}
+		}
+		catch (IOException ex) {
+			logger.debug("Could not end the due sessions; retrying", ex);
+		}
+	}
+
+	private Duration checkGroup() {
+		ConsensusVoter current = this.voter;
+		if (current == null) {
+			return POLL_INTERVAL;
+		}
+		boolean caughtUp = current.awaitCaughtUp();
+		ConsensusVoter.Status status = current.status();
+		reportCheck(status, caughtUp);
+		if (status.leading()) {
+			readmitEmptyVoter(current, status.voters());
+		}
+		else if (!caughtUp && this.checker.isRunning()) {
+			current.reconnect();
+		}
+		return CHECK_INTERVAL;
+	}
+
+	/** Replaces the ID of a voter that has returned with an empty directory. */
+	private void readmitEmptyVoter(ConsensusVoter leader, List<String> ids) {
+		for (Voter other : this.gossip.present()) {
+			List<String> changed = ids.stream()
+				.map((id) -> VoterFile.member(id).equals(other.name()) ? other.id() : id)
+				.toList();
+			if (!changed.equals(ids) && Objects.equals(other.tag().group(), this.file.group())) {
+				try {
+					leader.changeVoters(changed);
+					logger.warn("A voter has lost its directory, and has returned as {}", SafeText.of(other.id()));
+				}
+				catch (IOException ex) {
+					logger.debug("Could not readmit the voter {}; retrying", SafeText.of(other.id()), ex);
+				}
+				return;
+			}
+		}
+	}
+
+	private synchronized void reportCheck(ConsensusVoter.Status status, boolean caughtUp) {
+		if (this.failed || !this.checker.isRunning()) {
+			return;
+		}
+		String found = problemOf(status, caughtUp);
+		if (found.isEmpty() && !this.problem.isEmpty()) {
+			logger.info("This member votes as {} in the group {}", id(), this.file.group());
+		}
+		this.problem = found;
+		this.failedChecks = found.isEmpty() ? 0 : this.failedChecks + 1;
+		if (this.failedChecks == FAILED_CHECKS_BEFORE_WARNING) {
+			logger.warn("The voter of this member is not running: {}", found);
+		}
+	}
+
+	private String problemOf(ConsensusVoter.Status status, boolean caughtUp) {
+		if (!status.voters().contains(id())) {
+			return "waiting for the leading voter to add it to the group";
+		}
+		if (status.leader() == null || (status.leading() && !caughtUp)) {
+			return "it reaches no majority of the voters";
+		}
+		return caughtUp ? "" : "it does not follow the leading voter. Check its network and CPU. "
+				+ "If this persists while the other voters are running, " + RECOVERY;
+	}
+
+	private void reportProblem(Level level, String reason) {
+		if (!reason.equals(this.problem)) {
+			this.problem = reason;
+			logger.atLevel(level).log("The voter of this member is not running: {}", reason);
+		}
+	}
+
+	private synchronized void reportFailure(String outcome, @Nullable Throwable cause) {
+		this.failed = true;
+		this.problem = outcome + ((cause instanceof BindException) ? ". Free its port, and restart this member"
+				: ". If its log is damaged or its disk was full, " + RECOVERY);
+		logger.error("The voter of this member is not running: {}", this.problem, cause);
+	}
+
+	/**
+	 * Makes another voter the leading one.
+	 * @throws IOException if it does not take over
+	 * @throws IllegalArgumentException if this voter does not lead
+	 */
+	public void transferLead(String id) throws IOException {
+		ConsensusVoter current = this.voter;
+		if (current == null || !current.status().leading()) {
+			throw new IllegalArgumentException("This member is not the leading voter. Send the request to that member");
+		}
+		current.transferLead(List.of(id), TRANSFER_TIMEOUT);
+	}
+
+	/** Stops the voter. The leading one first transfers its lead, to avoid a timeout. */
+	@Override
+	public void close() {
+		this.checker.end();
+		this.poller.stop();
+		ConsensusVoter current = this.voter;
 		this.voter = null;
-		new SeatHandover(this.gossip, running, id()).transfer();
-		running.close();
-		cared.run();
+		this.problem = "its member has stopped";
+		if (current == null) {
+			return;
+		}
+		List<String> successors = this.gossip.present()
+			.stream()
+			.filter((other) -> other.member().status().isEligibleForWork() && !other.id().equals(id()))
+			.map(Voter::id)
+			.toList();
+		try (current) {
+			if (current.status().leading() && !successors.isEmpty()) {
+				current.transferLead(successors, TRANSFER_TIMEOUT);
+			}
+		}
+		catch (IOException ex) {
+			logger.info("No other voter took over the lead: {}", SafeText.of(ex.getMessage()));
+		}
 	}
 
 }

@@ -13,23 +13,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The tag by which a voter announces itself, such as
- * {@code :7947/1f0c3b9a52d7e684/9c5e...+}. The plus sign is there once the group has
- * begun.
+ * {@code :7947/1f0c3b9a52d7e684/5d41402a/9c5e...}.
  *
  * @param host its address if it is not the address of the member; otherwise empty
  * @param port its port
  * @param storage random number of its storage directory
- * @param group the group to which it belongs or wants to belong; {@code null} if it looks
- * for one
- * @param begun whether the group has begun, as far as the log of this voter shows
+ * @param listHash hash of its configured list of voters
+ * @param group the group that it has entered, or {@code null}
  */
-record VoterTag(String host, int port, String storage, @Nullable UUID group, boolean begun) {
+record VoterTag(String host, int port, String storage, String listHash, @Nullable UUID group) {
 
 	/** Name of the tag. */
 	static final String NAME = "leadership";
 
 	private static final Pattern FORMAT = Pattern.compile(
-			"([0-9a-fA-F:.]*):([0-9]{1,5})/([0-9a-f]{16})/(?:([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})(\\+)?)?");
+			"([0-9a-fA-F:.]*):([0-9]{1,5})/([0-9a-f]{16})/([0-9a-f]{8})/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})?");
 
 	private static final int MAX_PORT = 65535;
 
@@ -44,9 +42,9 @@ record VoterTag(String host, int port, String storage, @Nullable UUID group, boo
 		if (matcher == null || !matcher.matches() || Integer.parseInt(matcher.group(2)) > MAX_PORT) {
 			return Optional.empty();
 		}
-		String group = matcher.group(4);
+		String group = matcher.group(5);
 		return Optional.of(new VoterTag(matcher.group(1), Integer.parseInt(matcher.group(2)), matcher.group(3),
-				(group != null) ? UUID.fromString(group) : null, matcher.group(5) != null));
+				matcher.group(4), (group != null) ? UUID.fromString(group) : null));
 	}
 
 	/** Returns the voter's address without a DNS lookup. */
@@ -56,8 +54,8 @@ record VoterTag(String host, int port, String storage, @Nullable UUID group, boo
 	}
 
 	String text() {
-		return this.host + ":" + this.port + "/" + this.storage + "/" + ((this.group != null) ? this.group : "")
-				+ (this.begun ? "+" : "");
+		return this.host + ":" + this.port + "/" + this.storage + "/" + this.listHash + "/"
+				+ ((this.group != null) ? this.group : "");
 	}
 
 }

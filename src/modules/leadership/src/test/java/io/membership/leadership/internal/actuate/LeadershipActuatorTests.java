@@ -64,7 +64,7 @@ class LeadershipActuatorTests {
 	void theEndpointReportsTheReasonForARefusal() {
 		assertThat(body(this.endpoint.leadership("perfect"), 400)).asString().contains("consistent");
 		assertThat(body(this.endpoint.change("explode", "a"), 400)).asString().contains("transfer");
-		assertThat(body(this.endpoint.change("remove", "a"), 400)).asString().contains("not a voter");
+		assertThat(body(this.endpoint.change("transfer", "a"), 400)).asString().contains("not a voter");
 		this.voter.reachable = false;
 		assertThat(body(this.endpoint.leadership("consistent"), 503)).isInstanceOf(ErrorDescriptor.class);
 		this.voter.reachable = true;

@@ -50,9 +50,9 @@ class LeadershipDashboardTests {
 		assertThat(rules).isNotEmpty();
 		try (ServletWebServerApplicationContext voter = (ServletWebServerApplicationContext) SpringApplication.run(
 				Voter.class, "--server.port=0", "--management.endpoints.web.exposure.include=prometheus",
-				"--membership.bind-address=127.0.0.1", "--membership.bind-port=0", "--membership.leadership.voter=true",
-				"--membership.leadership.expect=1", "--membership.leadership.port=0",
-				"--membership.leadership.lease=2s", "--membership.leadership.storage=" + this.folder.resolve("voter"));
+				"--membership.bind-address=127.0.0.1", "--membership.bind-port=0", "--membership.leadership.voters=one",
+				"--membership.node-name=one", "--membership.leadership.port=0", "--membership.leadership.lease=2s",
+				"--membership.leadership.storage=" + this.folder.resolve("voter"));
 				PrometheusServer prometheus = new PrometheusServer(this.folder,
 						List.of(voter.getWebServer().getPort()))) {
 			voter.getBean(Leadership.class).stand("reports");

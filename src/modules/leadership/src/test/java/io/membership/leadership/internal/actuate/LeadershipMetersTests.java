@@ -42,11 +42,11 @@ class LeadershipMetersTests {
 	@org.junit.jupiter.api.Tag("slow")
 	void eachSeriesFollowsItsCondition() {
 		WatchedSeries series = watch();
-		series.assertRise(() -> start("one", true), "leadership.voter.expected");
+		series.assertRise(() -> start("one"), "leadership.voter.expected");
 		assertThat(series.value("leadership.voter.expected")).isEqualTo(3);
-		series.assertRise(() -> List.of("two", "three").forEach((name) -> start(name, true)),
-				"leadership.voter.running", "leadership.voter.term", "leadership.voter.leading");
-		start("worker", false);
+		series.assertRise(() -> List.of("two", "three").forEach(this::start), "leadership.voter.running",
+				"leadership.voter.term", "leadership.voter.leading");
+		start("worker");
 		series.assertRise(() -> this.applications.get(3).getBean(Leadership.class).stand("reports"),
 				"leadership.roles");
 
@@ -56,15 +56,16 @@ class LeadershipMetersTests {
 		series.assertAllMoved();
 	}
 
-	private void start(String name, boolean voter) {
+	private void start(String name) {
 		String seeds = this.applications.stream()
 			.map((other) -> "127.0.0.1:" + other.getBean(Memberlist.class).localMember().address().getPort())
 			.collect(Collectors.joining(","));
 		this.applications.add(new SpringApplicationBuilder(Voter.class).web(WebApplicationType.NONE)
 			.properties("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.bind-port=0",
-					"membership.profile=local", "membership.join=" + seeds, "membership.leadership.voter=" + voter,
-					"membership.leadership.port=0", "membership.leadership.lease=2s",
-					"membership.leadership.storage=" + this.folder.resolve(name), "spring.main.banner-mode=off")
+					"membership.profile=local", "membership.join=" + seeds,
+					"membership.leadership.voters=one,two,three", "membership.leadership.port=0",
+					"membership.leadership.lease=2s", "membership.leadership.storage=" + this.folder.resolve(name),
+					"spring.main.banner-mode=off")
 			.run());
 	}
 

@@ -98,7 +98,7 @@ class RatisEngineTests {
 			String second = members.get(0);
 			try (ConsensusClient client = voters.connect()) {
 				open(client, "one");
-				voters.get(first).transfer(second, Duration.ofSeconds(20));
+				voters.get(first).transferLead(List.of(second), Duration.ofSeconds(20));
 				await("the new leader").until(() -> voters.get(second).status().leading());
 				voters.stop(first);
 				String added = "new";
@@ -106,7 +106,7 @@ class RatisEngineTests {
 				voters.stop(added);
 				voters.start(added, new VoterGroup(voters.group().id(), List.of()), true);
 				members.add(added);
-				voters.get(second).change(members);
+				voters.get(second).changeVoters(members);
 				await("the state of the new voter").until(() -> voters.get(added).status().voters().contains(added));
 				assertThat(read(client, Consistency.CONSISTENT).sessions()).hasSize(1);
 			}
@@ -136,7 +136,7 @@ class RatisEngineTests {
 			Path log = voters.storage(voter).resolve(voters.group().id().toString());
 			Files.move(log, this.directory.resolve("elsewhere"));
 			assertThatIOException().isThrownBy(() -> voters.restart(voter))
-				.withMessageContaining("Empty the directory of this one voter");
+				.withMessageContaining("The log of this voter is missing");
 		}
 	}
 
@@ -171,6 +171,41 @@ class RatisEngineTests {
 				}
 			}
 			assertThatException().isThrownBy(() -> voters.restart(voter)).withStackTraceContaining("MD5");
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	@Tag("ci")
+	void aVoterThatJoinsInstallsTheSnapshotAndRestartsFromItUnlessItsChecksumIsUnreadable() throws IOException {
+		try (Voters voters = new Voters(this.directory, 1)) {
+			voters.startAll();
+			String first = voters.leader();
+			try (ConsensusClient client = voters.connect()) {
+				await("a session").ignoreExceptionsInstanceOf(IOException.class).until(() -> open(client, "one") > 0);
+			}
+			// a voter takes a snapshot when it stops
+			voters.stop(first);
+			voters.restart(first);
+			VoterGroup existing = new VoterGroup(voters.group().id(), List.of());
+			voters.start("new", existing, true);
+			assertThat(voters.get("new").awaitCaughtUp()).isFalse();
+			await("the change").ignoreExceptionsInstanceOf(IOException.class)
+				.untilAsserted(() -> voters.get(voters.leader()).changeVoters(List.of(first, "new")));
+			await("the snapshot").until(voters.get("new")::awaitCaughtUp);
+			Path snapshots = voters.storage("new").resolve(voters.group().id().toString()).resolve("sm");
+			assertThat(snapshots).isDirectoryContaining("glob:**.md5");
+			voters.stop("new");
+			voters.start("new", existing, false);
+			await("the restart").until(voters.get("new")::awaitCaughtUp);
+			voters.stop("new");
+			try (DirectoryStream<Path> checksums = Files.newDirectoryStream(snapshots, "*.md5")) {
+				for (Path checksum : checksums) {
+					Files.writeString(checksum, "?");
+				}
+			}
+			assertThatIOException().isThrownBy(() -> voters.start("new", existing, false))
+				.withStackTraceContaining("MD5");
 		}
 	}
 

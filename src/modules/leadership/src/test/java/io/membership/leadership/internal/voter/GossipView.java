@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** What gossip shows in a test. */
 final class GossipView {
 
+	static final List<String> NAMES = List.of("a", "b", "c");
+
 	private final Map<String, ClusterMember> members = new ConcurrentSkipListMap<>();
 
 	GossipedVoters voters() {
@@ -33,7 +35,7 @@ final class GossipView {
 	}
 
 	void put(VoterFile voter, MemberStatus state) {
-		put(voter.member(), state, new VoterTag("", 7947, voter.storage(), voter.group(), voter.started()).text());
+		put(voter.member(), state, new VoterTag("", 7947, voter.storage(), voter.listHash(), voter.group()).text());
 	}
 
 	void put(String name, MemberStatus state, String tag) {
@@ -42,20 +44,9 @@ final class GossipView {
 				1, new ProtocolVersions(1, 5, 2, 2, 5, 5), null, false, 0, false));
 	}
 
-	void crash(VoterFile voter) {
-		put(voter, MemberStatus.FAILED);
-		ClusterMember failed = this.members.get(voter.member());
-		this.members.put(failed.name(), new MemberDetails(failed.name(), failed.address(), failed.tags(),
-				failed.status(), false, failed.since(), 1, MemberDetails.of(failed).versions(), null, true, 0, true));
-	}
-
-	void remove(String name) {
-		this.members.remove(name);
-	}
-
 	/** A voter whose number is the last digit of its directory's. */
 	static VoterFile voter(String name, int number, @Nullable UUID group) {
-		return new VoterFile(name, "000000000000000" + number, group, List.of(), group != null);
+		return new VoterFile(name, "000000000000000" + number, NAMES, group, List.of(), group != null);
 	}
 
 }

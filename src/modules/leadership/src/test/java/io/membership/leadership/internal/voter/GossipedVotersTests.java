@@ -19,7 +19,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What a member does that sees two groups, founded in networks that were separate. */
+/** Which group and addresses a member uses. */
 @ExtendWith(OutputCaptureExtension.class)
 class GossipedVotersTests {
 
@@ -33,7 +33,7 @@ class GossipedVotersTests {
 
 	@Test
 	void aVoterOnAnotherHostRequiresTlsAndTheObstacleSaysSo() {
-		this.gossip.put("b", MemberStatus.ALIVE, "192.0.2.1:7947/0000000000000001/");
+		this.gossip.put("b", MemberStatus.ALIVE, "192.0.2.1:7947/0000000000000001/00000000/");
 		String voter = this.voters.all().get(0).id();
 		assertThat(this.voters.find(voter)).isNull();
 		assertThat(this.voters.obstacle("a").orElseThrow()).contains("without TLS", "membership.leadership.ssl.bundle");
@@ -51,19 +51,17 @@ class GossipedVotersTests {
 
 	private static ClusterMember onHost(String name, String host) {
 		return new MemberDetails(name, new InetSocketAddress(host, 7946),
-				Map.of(VoterTag.NAME, "127.0.0.1:7947/0000000000000001/"), MemberStatus.ALIVE, false, Instant.EPOCH, 1,
-				new ProtocolVersions(1, 5, 2, 2, 5, 5), null, false, 0, false);
+				Map.of(VoterTag.NAME, "127.0.0.1:7947/0000000000000001/00000000/"), MemberStatus.ALIVE, false,
+				Instant.EPOCH, 1, new ProtocolVersions(1, 5, 2, 2, 5, 5), null, false, 0, false);
 	}
 
 	@Test
-	@ExpectedError("several groups of voters")
-	void aMemberStaysWithItsGroupWhenAnotherIsLarger() {
+	void aMemberFollowsANewGroupWhileItStillListsFailedVotersOfTheOldOne() {
 		put(ONE, "a", "b", "c");
+		List.of("a", "b", "c").forEach((name) -> this.gossip.put(GossipView.voter(name, 0, ONE), MemberStatus.FAILED));
 		assertThat(group()).isEqualTo(ONE);
-		put(TWO, "d", "e", "f", "g");
-		this.gossip.put(GossipView.voter("a", 0, ONE), MemberStatus.LEFT);
-		this.gossip.put(GossipView.voter("b", 0, ONE), MemberStatus.FAILED);
-		assertThat(group()).isEqualTo(ONE);
+		put(TWO, "c");
+		assertThat(group()).isEqualTo(TWO);
 	}
 
 	@Test
@@ -76,8 +74,8 @@ class GossipedVotersTests {
 	}
 
 	@Test
-	void aGroupThatHasNotStartedIsIgnored() {
-		this.gossip.put(GossipView.voter("a", 0, null).founding(ONE, List.of()));
+	void aVoterWithoutAGroupIsIgnored() {
+		this.gossip.put(GossipView.voter("a", 0, null));
 		assertThat(this.voters.group()).isEmpty();
 	}
 
@@ -91,7 +89,7 @@ class GossipedVotersTests {
 		group();
 		group();
 		assertThat(output.toString().split("several groups", -1)).hasSize(2);
-		assertThat(output).contains(ONE.toString()).contains(TWO.toString());
+		assertThat(output).contains("[[a], [b]]");
 	}
 
 	private void put(UUID group, String... names) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.UUID;
 
 import io.membership.ConfigException;
+import io.membership.leadership.internal.consensus.VoterGroup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,29 +19,42 @@ class VoterFileTests {
 	/** Never to restore a copy, in which the voter has forgotten its vote. */
 	private static final String ADVICE = "Empty the directory of this one voter";
 
+	private static final List<String> NAMES = List.of("one", "two");
+
 	@TempDir
 	Path directory;
 
 	@Test
 	void isTheSameAfterARestart() throws IOException {
-		VoterFile first = VoterFile.open(this.directory, "one");
-		assertThat(VoterFile.open(this.directory, "one")).isEqualTo(first);
-		VoterFile changed = first.founding(UUID.randomUUID(), List.of("a/1", "b/2")).begun();
+		VoterFile first = VoterFile.open(this.directory, "one", NAMES);
+		assertThat(VoterFile.open(this.directory, "one", NAMES)).isEqualTo(first);
+		VoterFile changed = first.withGroup(new VoterGroup(UUID.randomUUID(), List.of("a/1", "b/2"))).withLog();
 		changed.write(this.directory);
-		assertThat(VoterFile.open(this.directory, "one")).isEqualTo(changed);
+		assertThat(VoterFile.open(this.directory, "one", NAMES)).isEqualTo(changed);
 	}
 
 	@Test
 	void refusesTheDirectoryOfAnotherMember() {
-		VoterFile.open(this.directory, "one");
-		assertThatThrownBy(() -> VoterFile.open(this.directory, "two")).isInstanceOf(ConfigException.class)
+		VoterFile.open(this.directory, "one", NAMES);
+		assertThatThrownBy(() -> VoterFile.open(this.directory, "two", NAMES)).isInstanceOf(ConfigException.class)
 			.hasMessageContaining("belongs to the member 'one'");
+	}
+
+	@Test
+	void refusesAnotherListOnceItHasEnteredAGroup() throws IOException {
+		VoterFile.open(this.directory, "one", List.of("one", "typo"));
+		VoterFile.open(this.directory, "one", NAMES)
+			.withGroup(new VoterGroup(UUID.randomUUID(), List.of()))
+			.write(this.directory);
+		assertThatThrownBy(() -> VoterFile.open(this.directory, "one", List.of("one")))
+			.isInstanceOf(ConfigException.class)
+			.hasMessageContainingAll("it is [one]", "belongs to [one, two]", "stop all voters");
 	}
 
 	@Test
 	void refusesALogWithoutItsFile() throws IOException {
 		Files.createDirectory(this.directory.resolve(UUID.randomUUID().toString()));
-		assertThatThrownBy(() -> VoterFile.open(this.directory, "one")).isInstanceOf(ConfigException.class)
+		assertThatThrownBy(() -> VoterFile.open(this.directory, "one", NAMES)).isInstanceOf(ConfigException.class)
 			.hasMessageContaining("contains a log")
 			.hasMessageContaining(ADVICE);
 	}
@@ -50,15 +64,14 @@ class VoterFileTests {
 		Files.createDirectory(this.directory.resolve("lost+found"));
 		Files.createDirectory(this.directory.resolve(".snapshot"));
 		Files.writeString(this.directory.resolve("voter.properties.tmp"), "mem");
-		assertThat(VoterFile.open(this.directory, "one").started()).isFalse();
-		VoterFile.deleteLog(this.directory);
+		assertThat(VoterFile.open(this.directory, "one", NAMES).hasLog()).isFalse();
 		assertThat(this.directory.resolve("lost+found")).exists();
 	}
 
 	@Test
 	void refusesADamagedFile() throws IOException {
 		Files.writeString(this.directory.resolve("voter.properties"), "mem");
-		assertThatThrownBy(() -> VoterFile.open(this.directory, "one")).isInstanceOf(ConfigException.class)
+		assertThatThrownBy(() -> VoterFile.open(this.directory, "one", NAMES)).isInstanceOf(ConfigException.class)
 			.hasMessageContaining("is damaged")
 			.hasMessageContaining(ADVICE);
 	}

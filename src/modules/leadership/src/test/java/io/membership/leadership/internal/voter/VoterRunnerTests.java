@@ -1,152 +1,109 @@
 package io.membership.leadership.internal.voter;
 
+import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.ConfigException;
 import io.membership.MemberStatus;
-import io.membership.leadership.internal.consensus.ConsensusClient;
 import io.membership.leadership.internal.consensus.ConsensusEngine;
 import io.membership.leadership.internal.consensus.ConsensusVoter;
-import io.membership.leadership.internal.consensus.ReplicatedMachine;
-import io.membership.leadership.internal.consensus.VoterGroup;
 import io.membership.leadership.internal.session.VoterConnection;
+import io.membership.testing.ExpectedError;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.atLeastOnce;
+import static org.mockito.Mockito.mock;
 
 class VoterRunnerTests {
 
+	private static final UUID GROUP = new UUID(0, 1);
+
+	private final VoterFile a = GossipView.voter("a", 1, GROUP);
+
+	private final VoterFile b = GossipView.voter("b", 2, GROUP);
+
 	private final GossipView gossip = new GossipView();
 
-	/** Voters in the log of this voter. */
-	private volatile List<String> voters = List.of();
+	private final ConsensusEngine engine = mock();
 
-	private volatile boolean reconnected;
+	private final ConsensusVoter voter = mock();
 
-	@TempDir
-	Path storage;
+	private final AtomicInteger polls = new AtomicInteger();
+
+	private volatile boolean caughtUp;
 
 	private VoterRunner runner;
 
+	@BeforeEach
+	void createRunner(@TempDir Path storage) throws IOException {
+		List.of(this.a, this.b).forEach(this.gossip::put);
+		given(this.engine.startVoter(any(), any())).willReturn(this.voter);
+		given(this.voter.awaitCaughtUp()).will((call) -> this.caughtUp);
+		this.runner = new VoterRunner(this.engine, this.gossip.voters(),
+				new VoterConnection(this.engine, Optional::empty),
+				new VoterSettings(GossipView.NAMES, "127.0.0.1", "", 1, storage), "c",
+				(tag) -> this.polls.incrementAndGet());
+	}
+
 	@AfterEach
-	void stop() {
+	void closeRunner() {
 		this.runner.close();
 	}
 
 	@Test
 	void aVoterWhoseMemberHasANewNameIsRejected() {
-		this.runner = new VoterRunner(new Engine(), null, null, new VoterSettings(3, "127.0.0.1", "", 1, this.storage),
-				"c", (tag) -> {
-				});
-		this.runner.checkMember("c");
-		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> this.runner.checkMember("d"))
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> this.runner.start("d"))
 			.withMessageContaining("checkpoint");
 	}
 
 	@Test
-	void aJoiningVoterHasStartedOnceTheLeaderHasAddedIt() {
-		UUID group = UUID.randomUUID();
-		this.gossip.put(GossipView.voter("a", 0, group));
-		this.gossip.put(GossipView.voter("b", 1, group));
-		start();
-		await("its start").until(() -> this.runner.voter().isPresent());
-		assertThat(file().started()).isFalse();
-		this.voters = List.of("a", "b");
-		await("its state").until(() -> this.runner.problem().contains("spare"));
-		assertThat(this.runner.isSeated()).isFalse();
-		this.voters = List.of("a", "b", this.runner.id());
-		await("the beginning").until(() -> file().started());
-		assertThat(file().group()).isEqualTo(group);
-		assertThat(this.runner.isSeated()).isTrue();
-		assertThat(this.runner.problem()).contains("knows no leading voter");
+	void aVoterIsRunningOnlyWhenItHasCaughtUp() {
+		startWithLeader(this.a.id());
+		await("the problem").until(() -> this.runner.problem().contains("does not follow the leading voter"));
+		this.caughtUp = true;
+		await("the recovery").until(() -> this.runner.problem().isEmpty());
+		then(this.voter).should(atLeastOnce()).reconnect();
 	}
 
 	@Test
-	void aVoterWhoseGroupCannotStartTakesANewIdentity() {
-		this.gossip.put(GossipView.voter("d", 3, null));
-		this.gossip.put(GossipView.voter("e", 4, null));
-		start();
-		await("its agreement").until(() -> file().group() != null);
-		String before = this.runner.id();
-		this.gossip.put(GossipView.voter("d", 3, null).founding(UUID.randomUUID(), List.of()));
-		await("another storage number").until(() -> !this.runner.id().equals(before));
-		await("its file").until(() -> file().id().equals(this.runner.id()));
-		assertThat(file().group()).isNull();
+	void theLeadingVoterReplacesOnlyTheIdOfAVoterThatReturnsEmpty() {
+		VoterFile emptied = GossipView.voter("b", 9, GROUP);
+		startWithLeader(this.runner.id());
+		await("its start").until(() -> this.runner.status().running());
+		this.gossip.put(this.a, MemberStatus.LEFT);
+		this.gossip.put(GossipView.voter("another", 8, GROUP));
+		this.gossip.put(emptied);
+		await("the change").untilAsserted(() -> then(this.voter).should(atLeastOnce())
+			.changeVoters(List.of(this.a.id(), emptied.id(), this.runner.id())));
 	}
 
 	@Test
-	void aVoterWithoutALeaderLooksForTheOthers() {
-		UUID group = UUID.randomUUID();
-		this.gossip.put(GossipView.voter("a", 0, group));
-		this.gossip.put(GossipView.voter("b", 1, group));
-		start();
-		await("another attempt").until(() -> this.reconnected);
+	@ExpectedError("it could not start")
+	void aFailedStartIsNotRepeated() throws IOException {
+		given(this.engine.startVoter(any(), any())).willThrow(new IOException("checksum"));
+		this.runner.start("c");
+		await("further polls").until(() -> this.polls.get() > 4);
+		then(this.engine).should().startVoter(any(), any());
+		assertThat(this.runner.problem()).contains("empty its voter's directory");
 	}
 
-	private VoterFile file() {
-		return VoterFile.open(this.storage, "c");
-	}
-
-	private void start() {
-		GossipedVoters view = this.gossip.voters();
-		Engine engine = new Engine();
-		this.runner = new VoterRunner(engine, view, new VoterConnection(engine, Optional::empty),
-				new VoterSettings(3, "127.0.0.1", "", 1, this.storage), "c",
-				(tag) -> this.gossip.put("c", MemberStatus.ALIVE, tag));
-		this.runner.start();
-	}
-
-	/** Starts voters that only report. */
-	private final class Engine implements ConsensusEngine {
-
-		@Override
-		public ConsensusVoter startVoter(VoterStart start, ReplicatedMachine machine) {
-			return new ConsensusVoter() {
-
-				@Override
-				public Status status() {
-					return new Status(true, false, null, 1, 1, VoterRunnerTests.this.voters);
-				}
-
-				@Override
-				public void change(List<String> changed) {
-					throw new UnsupportedOperationException();
-				}
-
-				@Override
-				public void transfer(String id, Duration timeout) {
-					throw new UnsupportedOperationException();
-				}
-
-				@Override
-				public void reconnect() {
-					VoterRunnerTests.this.reconnected = true;
-				}
-
-				@Override
-				public void close() {
-				}
-
-			};
-		}
-
-		@Override
-		public ConsensusClient connect(VoterGroup group) {
-			throw new UnsupportedOperationException();
-		}
-
-		@Override
-		public void close() {
-		}
-
+	private void startWithLeader(String leader) {
+		given(this.voter.status()).willReturn(new ConsensusVoter.Status(true, leader.equals(this.runner.id()), leader,
+				1, 1, List.of(this.a.id(), this.b.id(), this.runner.id())));
+		this.runner.start("c");
 	}
 
 }

@@ -18,18 +18,19 @@ class VoterTagTests {
 
 	@Test
 	void theMembersAddressIsUsedUnlessTheTagHasAnother() throws Exception {
-		this.gossip.put("one", MemberStatus.ALIVE, new VoterTag("", 7, "0123456789abcdef", null, false).text());
+		this.gossip.put("one", MemberStatus.ALIVE, new VoterTag("", 7, "0123456789abcdef", "00000000", null).text());
 		assertThat(this.gossip.voters().find(ID).getAddress()).isEqualTo(InetAddress.getLoopbackAddress());
 		assertThat(this.gossip.voters().find(ID).getPort()).isEqualTo(7);
 		this.gossip.put("one", MemberStatus.ALIVE,
-				new VoterTag("::1", 7, "0123456789abcdef", new UUID(1, 2), true).text());
+				new VoterTag("::1", 7, "0123456789abcdef", "00000000", new UUID(1, 2)).text());
 		assertThat(this.gossip.voters().find(ID).getAddress()).isEqualTo(InetAddress.getByName("::1"));
 		assertThat(this.gossip.voters().group().orElseThrow().id()).isEqualTo(new UUID(1, 2));
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "", "x", ":99999/0123456789abcdef/", "evil.example:1/0123456789abcdef/",
-			":1/0123456789ABCDEF/", ":1/0123456789abcdef/no-uuid", ":1/../../etc/", ":1/0123456789abcdef/+" })
+	@ValueSource(strings = { "", "x", ":99999/0123456789abcdef/00000000/", "evil.example:1/0123456789abcdef/00000000/",
+			":1/0123456789ABCDEF/00000000/", ":1/0123456789abcdef/00000000/no-uuid", ":1/../../etc/",
+			":1/0123456789abcdef/00000000/+" })
 	void aMemberWithAnInvalidTagIsNotAVoter(String tag) {
 		this.gossip.put("one", MemberStatus.ALIVE, tag);
 		assertThat(this.gossip.voters().all()).isEmpty();
@@ -37,7 +38,7 @@ class VoterTagTests {
 
 	@Test
 	void anInvalidAddressFallsBackToTheMembersAddress() {
-		this.gossip.put("one", MemberStatus.ALIVE, ":::::::::::1:7/0123456789abcdef/");
+		this.gossip.put("one", MemberStatus.ALIVE, ":::::::::::1:7/0123456789abcdef/00000000/");
 		assertThat(this.gossip.voters().find(ID).getAddress()).isEqualTo(InetAddress.getLoopbackAddress());
 	}
 
