@@ -5,7 +5,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -202,8 +201,6 @@ class VoterRecoveryTests {
 			bytes[40] ^= 1;
 			return bytes;
 		}),
-
-		TRUNCATED_LOG(OPEN_SEGMENT, (bytes) -> Arrays.copyOf(bytes, usedBytes(bytes) - 300)),
 
 		UNREADABLE_CHECKSUM(".*\\.md5", (bytes) -> new byte[] { '?' });
 

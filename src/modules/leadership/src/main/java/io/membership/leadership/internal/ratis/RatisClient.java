@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 import io.membership.leadership.Consistency;
 import io.membership.leadership.internal.consensus.ConsensusClient;
@@ -14,6 +15,7 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
@@ -25,7 +27,7 @@ final class RatisClient implements ConsensusClient {
 
 	private static final int ATTEMPTS = 5;
 
-	private static final TimeDuration PAUSE = TimeDuration.valueOf(200, TimeUnit.MILLISECONDS);
+	private static final TimeDuration PAUSE = TimeDuration.valueOf(100, TimeUnit.MILLISECONDS);
 
 	private static final Logger logger = LoggerFactory.getLogger(RatisClient.class);
 
@@ -48,7 +50,18 @@ final class RatisClient implements ConsensusClient {
 
 	@Override
 	public byte[] submit(byte[] command) throws IOException {
-		return content(this.client.io().send(Message.valueOf(ByteString.copyFrom(command))));
+		for (int attempt = 1;; attempt++) {
+			try {
+				return content(this.client.io().send(Message.valueOf(ByteString.copyFrom(command))));
+			}
+			catch (LeaderSteppingDownException ex) {
+				// Ratis does not retry this, although a transfer takes only milliseconds
+				if (attempt == ATTEMPTS) {
+					throw ex;
+				}
+				LockSupport.parkNanos(PAUSE.toLong(TimeUnit.NANOSECONDS));
+			}
+		}
 	}
 
 	@Override

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -206,6 +207,34 @@ class RatisEngineTests {
 			}
 			assertThatIOException().isThrownBy(() -> voters.start("new", existing, false))
 				.withStackTraceContaining("MD5");
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void aVoterWithATruncatedLogHasNotCaughtUpUntilItReturnsEmpty() throws IOException {
+		try (Voters voters = new Voters(this.directory, 3, null,
+				(properties) -> RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false));
+				ConsensusClient client = voters.connect()) {
+			voters.startAll();
+			for (int i = 0; i < 20; i++) {
+				open(client, "one");
+			}
+			List<String> ids = new ArrayList<>(voters.group().voters());
+			String damaged = ids.remove(ids.get(0).equals(voters.leader()) ? 1 : 0);
+			await("all entries").until(voters.get(damaged)::awaitCaughtUp);
+			voters.stop(damaged);
+			Path segment = voters.storage(damaged).resolve(voters.group().id() + "/current/log_inprogress_0");
+			Files.write(segment, Arrays.copyOf(Files.readAllBytes(segment), (int) Files.size(segment) - 300));
+			voters.restart(damaged);
+			await("its leader").until(() -> voters.get(damaged).status().leader() != null);
+			open(client, "two");
+			assertThat(voters.get(damaged).awaitCaughtUp()).isFalse();
+			voters.stop(damaged);
+			voters.start("emptied", new VoterGroup(voters.group().id(), List.of()), true);
+			ids.add("emptied");
+			voters.get(voters.leader()).changeVoters(ids);
+			await("the log").until(voters.get("emptied")::awaitCaughtUp);
 		}
 	}
 
