@@ -217,7 +217,7 @@ groups:
           severity: critical
         annotations:
           summary: "There is no leading voter in {{ or $labels.membership_cluster `the cluster` }}"
-          description: "Make sure that a majority of the voters run and can reach each other. /actuator/clusterleadership shows what each one waits for."
+          description: "Make sure that a majority of the voters run and can reach each other. The log and the health details of each voter say what it waits for."
 
       - alert: MembershipVotersMissing
         expr: >-
@@ -230,4 +230,4 @@ groups:
           severity: warning
         annotations:
           summary: "Only {{ $value }} voters of {{ or $labels.membership_cluster `the cluster` }} are running"
-          description: "Start the missing voters before the majority is lost."
+          description: "Start the missing voters under their configured names before the majority is lost. If all are up, follow the advice in their health details."
