@@ -1,5 +1,6 @@
 package io.membership.channel;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -12,6 +13,7 @@ import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.Sha256;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,6 +44,8 @@ final class StateCalls {
 
 	/** The size of the parts that wait to be merged. */
 	private final AtomicLong splitBytes = new AtomicLong();
+
+	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(1));
 
 	private final NodeRuntime runtime;
 
@@ -153,7 +157,9 @@ final class StateCalls {
 			call.work().accept(this.state);
 		}
 		catch (RuntimeException ex) {
-			logger.warn("The state of channel {} threw an exception", this.channel, ex);
+			if (this.warnings.tryAcquire(this.runtime.nanoTime())) {
+				logger.warn("The state of channel {} threw an exception", this.channel, ex);
+			}
 		}
 	}
 

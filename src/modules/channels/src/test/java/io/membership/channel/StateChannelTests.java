@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import ch.qos.logback.classic.Level;
 import io.membership.MemberChange;
 import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.channel.internal.InternalChannels;
@@ -30,6 +31,7 @@ import io.membership.internal.wire.WireException;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.simulation.internal.InternalSimulation;
+import io.membership.testing.RecordedLog;
 import io.membership.testing.Variations;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -226,6 +228,19 @@ class StateChannelTests {
 		assertThat(this.nodes.get(1).words).doesNotContain("hello");
 		this.nodes.get(1).throwing = false;
 		expect(() -> all("hello"), 200);
+	}
+
+	@Test
+	void changesThatTheStateRejectsAreLoggedOnceAMinute() {
+		form(2);
+		this.nodes.get(1).throwing = true;
+		try (RecordedLog log = new RecordedLog(StateCalls.class.getName())) {
+			for (int i = 0; i < 90; i++) {
+				this.nodes.get(0).add("word" + i);
+				run(1);
+			}
+			assertThat(log.at(Level.WARN)).hasSize(2);
+		}
 	}
 
 	@Test

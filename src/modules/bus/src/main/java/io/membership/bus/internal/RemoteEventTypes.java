@@ -2,10 +2,19 @@ package io.membership.bus.internal;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.membership.bus.RemoteEvent;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
+import org.springframework.core.NativeDetector;
+import org.springframework.core.io.DefaultResourceLoader;
+import org.springframework.core.type.filter.AnnotationTypeFilter;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Allowlist of the event types that other members may send: those annotated with
@@ -14,11 +23,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RemoteEventTypes {
 
+	/** A class loader keeps a lock for every name that it was ever asked for. */
+	private static final int MAX_UNKNOWN = 1000;
+
 	private final ClassLoader classes;
 
 	private final List<String> packages;
 
 	private final Map<String, Class<?>> known = new ConcurrentHashMap<>();
+
+	private final Set<String> unknown = ConcurrentHashMap.newKeySet();
+
+	/** The only names that are loaded after too many unknown ones. */
+	private final SingletonSupplier<Set<String>> scanned;
 
 	/**
 	 * Creates the allowlist.
@@ -29,6 +46,28 @@ public final class RemoteEventTypes {
 	public RemoteEventTypes(ClassLoader classes, List<String> packages) {
 		this.classes = classes;
 		this.packages = List.copyOf(packages);
+		this.scanned = SingletonSupplier.of(() -> scan(this.packages, classes));
+	}
+
+	/**
+	 * Scans the class path for event types.
+	 * @param packages the names of packages or of individual types
+	 * @param classes the class loader, or {@code null} for the default one
+	 * @return the class names
+	 */
+	public static Set<String> scan(List<String> packages, @Nullable ClassLoader classes) {
+		ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
+		scanner.setResourceLoader(new DefaultResourceLoader(classes));
+		scanner.addIncludeFilter(new AnnotationTypeFilter(RemoteEvent.class));
+		Set<String> names = new TreeSet<>();
+		for (String name : packages) {
+			if (ClassUtils.isPresent(name, classes)) {
+				names.add(name);
+			}
+			scanner.findCandidateComponents(name)
+				.forEach((found) -> names.add(String.valueOf(found.getBeanClassName())));
+		}
+		return names;
 	}
 
 	/**
@@ -39,9 +78,17 @@ public final class RemoteEventTypes {
 	@Nullable Class<?> find(String name) {
 		Class<?> type = this.known.get(name);
 		if (type == null && this.packages.stream().anyMatch((it) -> name.equals(it) || name.startsWith(it + "."))) {
+			boolean full = this.unknown.size() >= MAX_UNKNOWN;
+			// a native image has no class path to scan
+			if (full && !NativeDetector.inNativeImage() && !this.scanned.obtain().contains(name)) {
+				return null;
+			}
 			type = load(name);
 			if (type != null) {
 				this.known.put(name, type);
+			}
+			else if (!full) {
+				this.unknown.add(name);
 			}
 		}
 		return type;

@@ -11,8 +11,10 @@ import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEvent;
 import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.cluster.Cluster;
+import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.Futures;
+import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.WireException;
 import io.membership.spring.internal.Payloads;
 import io.membership.spring.internal.lifecycle.MembershipLifecycle;
@@ -278,6 +280,12 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	private final class Receiver implements MessageChannel.Receiver {
 
+		private final InternalCluster local = InternalCluster.of(RemoteEvents.this.cluster);
+
+		private final RateLimit decodeWarnings = new RateLimit(Duration.ofMinutes(1));
+
+		private final RateLimit lossWarnings = new RateLimit(Duration.ofMinutes(1));
+
 		@Override
 		public void received(String member, byte[] content) {
 			EventFormat.Decoded decoded;
@@ -286,16 +294,22 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 			}
 			catch (WireException | RuntimeException | LinkageError ex) {
 				lost(member, 1);
-				// the mailbox logs and counts it
-				throw new IllegalArgumentException("Cannot decode a remote event from '" + SafeText.of(member) + "'",
-						ex);
+				this.local.metrics().listeners().failed(ex);
+				if (this.decodeWarnings.tryAcquire(this.local.runtime().nanoTime())) {
+					logger.warn("Cannot decode a remote event from '{}' ({} similar warnings suppressed)",
+							SafeText.of(member), this.decodeWarnings.takeSuppressed(), ex);
+				}
+				return;
 			}
 			publish(member, decoded);
 		}
 
 		@Override
 		public void lost(String member, long count) {
-			logger.warn("Lost {} remote events from '{}'", count, SafeText.of(member));
+			if (this.lossWarnings.tryAcquire(this.local.runtime().nanoTime())) {
+				logger.warn("Lost {} remote events from '{}' ({} similar warnings suppressed)", count,
+						SafeText.of(member), this.lossWarnings.takeSuppressed());
+			}
 			RemoteEvents.this.context.publishEvent(new RemoteEventsLostEvent(RemoteEvents.this, member, count));
 		}
 
