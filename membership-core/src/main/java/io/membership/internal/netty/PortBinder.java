@@ -90,13 +90,16 @@ final class PortBinder {
 			}
 			catch (IOException ex) {
 				Channel taken = tcp;
-				if (wanted.getPort() != 0 || attempt == ATTEMPTS) {
-					close(taken);
-					throw ex;
+				try {
+					if (wanted.getPort() != 0 || attempt == ATTEMPTS) {
+						throw ex;
+					}
+					// Kept open meanwhile, so that the next attempt gets another port.
+					tcp = bindTcp(wanted, acceptor, streams);
 				}
-				// Kept open meanwhile, so that the next attempt gets another port.
-				tcp = bindTcp(wanted, acceptor, streams);
-				close(taken);
+				finally {
+					close(taken);
+				}
 			}
 		}
 	}
