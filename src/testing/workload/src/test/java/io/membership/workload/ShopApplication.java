@@ -1,6 +1,7 @@
 package io.membership.workload;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 
 import io.membership.ClusterMember;
 import io.membership.bus.RemoteEvent;
+import io.membership.channel.Channels;
 import io.membership.jobs.OnOwner;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
@@ -57,8 +59,17 @@ public class ShopApplication {
 
 	private static final Map<String, String> READY = Map.of("ready", "true");
 
+	/** A class from each artifact of the library that the application uses. */
+	static final List<Class<?>> LIBRARY = List.of(ClusterMember.class, ClusterTemplate.class, Channels.class,
+			RemoteEvent.class, OnOwner.class);
+
 	public static void main(String[] arguments) {
+		LIBRARY.forEach((type) -> print("LOADED", locationOf(type).toString()));
 		SpringApplication.run(ShopApplication.class, arguments);
+	}
+
+	static Path locationOf(Class<?> type) {
+		return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
 	}
 
 	private static void print(String... words) {

@@ -1,6 +1,8 @@
 package io.membership.workload;
 
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,6 +10,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.membership.testing.ApplicationProcess;
@@ -20,9 +24,18 @@ import org.junit.jupiter.api.io.TempDir;
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Replaces three busy instances of {@link ShopApplication} with its next version. */
+/**
+ * Replaces three busy instances of {@link ShopApplication} with its next version. With
+ * {@code -Dworkload.previous=DIRECTORY}, the first version uses the library's jars from
+ * that directory, and the update is then rolled back.
+ */
 @Tag("slow")
 class WorkloadTests {
+
+	private static final Pattern LIBRARY_JAR = Pattern
+		.compile("membership-(core|spring-boot-starter|channels|bus|jobs)-\\d.*(?<!-sources|-javadoc|-tests)\\.jar");
+
+	private final List<Path> previousJars = findPreviousJars();
 
 	private final List<ApplicationProcess> all = new ArrayList<>();
 
@@ -47,9 +60,9 @@ class WorkloadTests {
 		for (int i = 0; i < 3; i++) {
 			start("v1");
 		}
-		for (int i = 0; i < 3; i++) {
-			start("v2");
-			stopOldest();
+		replaceAll("v2");
+		if (!this.previousJars.isEmpty()) {
+			replaceAll("v1");
 		}
 		while (!this.running.isEmpty()) {
 			stopOldest();
@@ -58,6 +71,36 @@ class WorkloadTests {
 		Set<String> ran = new HashSet<>();
 		assertThat(lines("RAN ").filter((work) -> !ran.add(work))).as("double runs").isEmpty();
 		assertThat(lines("EXPECT ").filter((work) -> !ran.contains(work))).as("lost work").isEmpty();
+	}
+
+	private static List<Path> findPreviousJars() throws IOException {
+		String directory = System.getProperty("workload.previous");
+		if (directory == null) {
+			return List.of();
+		}
+		try (Stream<Path> files = Files.walk(Path.of(directory).toRealPath())) {
+			List<Path> jars = files.filter((file) -> LIBRARY_JAR.matcher(file.getFileName().toString()).matches())
+				.toList();
+			assertThat(jars).as("one jar each of the core, starter, channels, bus, and jobs in %s", directory)
+				.hasSameSizeAs(ShopApplication.LIBRARY);
+			return jars;
+		}
+	}
+
+	private String replaceLibraryIn(String classPath) {
+		List<Path> entries = new ArrayList<>(Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList());
+		List<Path> current = ShopApplication.LIBRARY.stream().map(ShopApplication::locationOf).toList();
+		assertThat(entries).containsAll(current);
+		entries.removeAll(current);
+		entries.addAll(this.previousJars);
+		return entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+	}
+
+	private void replaceAll(String version) {
+		for (int i = 0; i < 3; i++) {
+			start(version);
+			stopOldest();
+		}
 	}
 
 	private void start(String version) {
@@ -74,11 +117,16 @@ class WorkloadTests {
 			properties.put("spring.task.scheduling.shutdown.await-termination", true);
 			properties.put("spring.task.scheduling.shutdown.await-termination-period", "1m");
 		}
+		boolean previous = version.equals("v1") && !this.previousJars.isEmpty();
+		String classPath = System.getProperty("java.class.path");
 		ApplicationProcess application = new ApplicationProcess(this.logs, name, ShopApplication.class.getName(),
-				System.getProperty("java.class.path"), properties);
+				previous ? replaceLibraryIn(classPath) : classPath, properties);
 		this.all.add(application);
 		this.running.add(application);
 		application.start();
+		for (Path jar : this.previousJars) {
+			assertThat(application.log().contains("LOADED " + jar)).as("%s uses %s", name, jar).isEqualTo(previous);
+		}
 		awaitWork();
 	}
 
