@@ -114,6 +114,9 @@ abstract class AbstractJdbcSeedsTests {
 		awaitCluster(List.of(first, second));
 		eventually(() -> assertThat(rows()).containsExactlyInAnyOrder(address(first), address(second)));
 		eventually(() -> assertThat(expiryOf(address(first))).isGreaterThan(expiry));
+
+		second.close();
+		awaitCluster(List.of(first, this.members.start(this.pool, ALWAYS)));
 	}
 
 	@Test

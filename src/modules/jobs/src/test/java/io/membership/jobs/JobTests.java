@@ -295,6 +295,34 @@ class JobTests {
 	}
 
 	@Test
+	void aReapedMemberAndANewOneGetJobsAndAFullTableOfLastRuns() {
+		this.cluster = SimulatedCluster.of(2)
+			.settings((config) -> config.withMembers((members) -> members.withReconnectTimeout(MINUTE)))
+			.start();
+		this.cluster.members().forEach(this::register);
+		awaitOwners(this.cluster.members(), 5);
+		SimulatedMember old = this.cluster.member(1);
+		SimulatedMember reaped = this.cluster.member(2);
+		loseHost(reaped);
+		this.cluster.advance(MINUTE.multipliedBy(15));
+		assertThat(old.view(reaped.name())).isEmpty();
+		IntStream.rangeClosed(0, LastRuns.CAPACITY)
+			.forEach((i) -> this.coordinations.of(old).recordRun("task-" + i, Instant.ofEpochMilli(i)));
+
+		this.cluster.simulation().network().silent(reaped.address(), false);
+		reaped.restart();
+		register(reaped);
+		add("new");
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(allRunOnce(this.cluster.members())).isTrue();
+		assertThat(KEYS).flatMap(this::runners).containsAll(this.cluster.members());
+		assertThat(this.cluster.members()).map(this.coordinations::of).allSatisfy((coordination) -> {
+			assertThat(coordination.lastRun("task-0")).isEmpty();
+			assertThat(coordination.lastRun("task-1")).contains(Instant.ofEpochMilli(1));
+		});
+	}
+
+	@Test
 	void theLeastRecentOfTooManyTasksIsDropped() {
 		LastRuns runs = new LastRuns();
 		IntStream.rangeClosed(0, LastRuns.CAPACITY).forEach((task) -> runs.record(task, task));

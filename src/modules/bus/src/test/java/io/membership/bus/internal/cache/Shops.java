@@ -47,7 +47,11 @@ final class Shops implements AutoCloseable {
 	private final List<AnnotationConfigApplicationContext> contexts = new ArrayList<>();
 
 	Shops(int members, long seed) {
-		this.world = SimulatedCluster.of(members).seed(seed).start();
+		this(SimulatedCluster.of(members).seed(seed).start());
+	}
+
+	Shops(SimulatedCluster world) {
+		this.world = world;
 		Prices.createTable(this.keepAlive);
 	}
 
