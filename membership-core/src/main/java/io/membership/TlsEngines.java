@@ -42,7 +42,9 @@ public interface TlsEngines {
 	}
 
 	/**
-	 * Returns when the certificate chain of this member expires.
+	 * Returns when the certificate chain of this member expires. After the time has
+	 * changed, the transport gradually replaces the connections that use the old chain.
+	 * Called on the event loop; must not block.
 	 * @return the time, or empty if it is unknown
 	 */
 	default Optional<Instant> expiry() {

@@ -4,6 +4,8 @@ import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -27,7 +29,12 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 	/** The longest time between two checks of an open connection. */
 	private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);
 
+	/** How far a peer's clock may be ahead when it checks this member's certificate. */
+	private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+
 	private final TlsEngines engines;
+
+	private final Optional<Instant> localExpiry;
 
 	private final long generation;
 
@@ -48,6 +55,7 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 		this.engines = engines;
 		// read first, so that a concurrent reload cannot make an old engine look current
 		this.generation = engines.generation();
+		this.localExpiry = engines.expiry();
 		this.engine = engines.create(peer);
 		this.peer = peer;
 		this.streams = streams;
@@ -86,13 +94,25 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 	void checkLater(Channel connection) {
 		long interval = Math.min(MAX_INTERVAL.toNanos(), this.streams.options().streamTimeout().toNanos());
 		this.timer = this.streams.timers().schedule(interval, () -> {
-			if (this.generation == this.engines.generation() && !isExpired()) {
+			if (this.generation == this.engines.generation() && !isExpired() && !isDueForRenewal(interval)) {
 				checkLater(connection);
 			}
 			else {
 				close(connection);
 			}
 		});
+	}
+
+	/**
+	 * Spreads the reconnections after a renewal evenly over the remaining lifetime of the
+	 * old certificate. Otherwise, all peers would refuse it at the same moment.
+	 */
+	private boolean isDueForRenewal(long intervalNanos) {
+		if (this.localExpiry.isEmpty() || this.localExpiry.equals(this.engines.expiry())) {
+			return false;
+		}
+		Duration remaining = Duration.between(this.engines.clock().instant(), this.localExpiry.get()).minus(CLOCK_SKEW);
+		return this.streams.runtime().random().nextDouble() * remaining.toMillis() < intervalNanos / 1e6;
 	}
 
 	@Override

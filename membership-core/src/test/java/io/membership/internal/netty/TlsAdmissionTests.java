@@ -5,7 +5,9 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -137,6 +139,21 @@ class TlsAdmissionTests {
 		assertThat(result(reset, "the end of the stream")).isFalse();
 	}
 
+	@Test
+	void aRenewalClosesAConnectionBeforeThePeerWouldRefuseTheOldCertificate() throws IOException {
+		Engines engines = new Engines();
+		engines.expiry = Instant.now().plus(Duration.ofDays(1));
+		TestNode member = node(engines, Duration.ofSeconds(1));
+		TestNode peer = node(new Engines());
+		member.onFrame = (frame, reply) -> reply.hold(frame.bytes(), true);
+		CompletableFuture<Boolean> reset = new CompletableFuture<>();
+		await("an open stream").until(() -> hold(peer, member, reset));
+		engines.expiry = Instant.now().plus(Duration.ofDays(2));
+		engines.clock.shift(Duration.ofDays(1).minusMinutes(1));
+		assertThat(result(reset, "the end of the stream")).isFalse();
+		assertThat(member.drops).doesNotContain(TransportDrop.TLS_REFUSED);
+	}
+
 	private static boolean hold(TestNode from, TestNode to, CompletableFuture<Boolean> wasReset) {
 		CompletableFuture<Boolean> held = new CompletableFuture<>();
 		from.onLoop(() -> from.transport.exchange(to.address(), TestFrames.frame(1), TestNode.TIMEOUT,
@@ -200,6 +217,8 @@ class TlsAdmissionTests {
 
 		private volatile SSLContext context;
 
+		private volatile Instant expiry = Instant.EPOCH;
+
 		Engines() throws IOException {
 			this.context = TestTls.context(TestCertificates.MEMBER);
 		}
@@ -217,6 +236,11 @@ class TlsAdmissionTests {
 		@Override
 		public long generation() {
 			return this.generation.get();
+		}
+
+		@Override
+		public Optional<Instant> expiry() {
+			return Optional.of(this.expiry);
 		}
 
 		@Override

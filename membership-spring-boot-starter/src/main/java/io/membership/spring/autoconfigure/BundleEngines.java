@@ -7,14 +7,17 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.X509TrustManager;
 
 import io.membership.ConfigException;
 import io.membership.TlsEngines;
@@ -26,14 +29,16 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundleKey;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.ssl.SslManagerBundle;
 import org.springframework.boot.ssl.SslOptions;
 import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.util.StringUtils;
 
 /**
- * Protects the connections of a member with an SSL bundle. After the bundle has been
- * reloaded, every peer needs a new handshake with its certificates and authorities.
+ * Protects the connections of a member with an SSL bundle. After a reload that changes
+ * whom the bundle trusts, every peer needs a new handshake.
  */
 final class BundleEngines implements TlsEngines {
 
@@ -97,7 +102,21 @@ final class BundleEngines implements TlsEngines {
 			check(stores.getKeyStore(), "has no certificate for this member", "keystore");
 			check(stores.getTrustStore(), "does not say which authorities to trust", "truststore");
 		}
-		return new Loaded(bundle.createSslContext(), bundle.getOptions(), generation, chainsOf(bundle));
+		return new Loaded(bundle.createSslContext(), bundle.getOptions(), generation, chainsOf(bundle),
+				trustOf(bundle));
+	}
+
+	/** Returns a value that is equal only for bundles that admit the same peers. */
+	private static Object trustOf(SslBundle bundle) {
+		SslManagerBundle managers = bundle.getManagers();
+		// custom managers can depend on more than the truststore, such as a CRL
+		if (managers.getClass() == SslManagerBundle.from(SslStoreBundle.NONE, SslBundleKey.NONE).getClass()
+				&& managers.getTrustManagers()[0] instanceof X509TrustManager trust) {
+			SslOptions options = bundle.getOptions();
+			return List.of(Set.copyOf(List.of(trust.getAcceptedIssuers())), bundle.getProtocol(),
+					Arrays.toString(options.getEnabledProtocols()), Arrays.toString(options.getCiphers()));
+		}
+		return new Object();
 	}
 
 	/** Returns the certificate chains that the bundle may present. */
@@ -130,7 +149,8 @@ final class BundleEngines implements TlsEngines {
 
 	private synchronized void reload(SslBundle bundle) {
 		try {
-			this.loaded = load(bundle, this.loaded.generation + 1);
+			boolean sameTrust = trustOf(bundle).equals(this.loaded.trust);
+			this.loaded = load(bundle, this.loaded.generation + (sameTrust ? 0 : 1));
 			logger.info("New connections to members use the reloaded SSL bundle {}", this.name);
 		}
 		catch (RuntimeException ex) {
@@ -176,7 +196,8 @@ final class BundleEngines implements TlsEngines {
 	}
 
 	/** One version of the bundle. */
-	private record Loaded(SSLContext context, SslOptions options, long generation, List<List<X509Certificate>> chains) {
+	private record Loaded(SSLContext context, SslOptions options, long generation, List<List<X509Certificate>> chains,
+			Object trust) {
 	}
 
 }
