@@ -21,6 +21,7 @@ encryption:
 leadership:
   enabled: false
   # Pods of the StatefulSet RELEASE-voter, in addition to replicas. Use 0 if another release of the cluster has the voters.
+  # To change the number, first upgrade to 0, as the guide describes.
   voters: 3
   # Secret with tls.crt, tls.key and ca.crt. By default, the first release of a cluster generates CLUSTER-leadership.
   existingSecret: ""
@@ -35,7 +36,7 @@ envFrom: []
 
 # Time for load balancers and kube-proxy to stop routing to a pod before it receives SIGTERM.
 preStopSeconds: 5
-# Time from SIGTERM to SIGKILL. It covers the web server's graceful shutdown (30 s), a voter's handover (10 s) and the leave.
+# Time from SIGTERM to SIGKILL. It covers the web server's graceful shutdown (30 s), the handover of roles and the leave.
 shutdownSeconds: 55
 
 # No CPU limit: a throttled member looks as if it had failed.

@@ -64,7 +64,6 @@ app.kubernetes.io/component: {{ last . }}
   "MEMBERSHIP_ENCRYPTION_KEYS" (dict "secretKeyRef" (dict "name" (include "membership.keySecret" $root) "key" "key")) }}
 {{- if $values.leadership.enabled }}
   {{- $_ := merge $defaults (dict
-    "MEMBERSHIP_LEADERSHIP_VOTER" (eq (last .) "voter" | toString)
     "MEMBERSHIP_LEADERSHIP_SSL_BUNDLE" "leadership"
     "SPRING_SSL_BUNDLE_PEM_LEADERSHIP_KEYSTORE_CERTIFICATE" "file:/etc/leadership/tls.crt"
     "SPRING_SSL_BUNDLE_PEM_LEADERSHIP_KEYSTORE_PRIVATEKEY" "file:/etc/leadership/tls.key"
@@ -72,8 +71,18 @@ app.kubernetes.io/component: {{ last . }}
     "SPRING_SSL_BUNDLE_PEM_LEADERSHIP_RELOADONUPDATE" true) }}
 {{- end }}
 {{- if eq (last .) "voter" }}
+  {{- $voters := list }}
+  {{- range until (int $values.leadership.voters) }}
+    {{- $voters = append $voters (printf "%s-voter-%d" $root.Release.Name .) }}
+  {{- end }}
   {{- $_ := merge $defaults (dict
-    "MEMBERSHIP_LEADERSHIP_EXPECT" $values.leadership.voters
+    "MANAGEMENT_HEALTH_CLUSTERLEADERSHIP_ENABLED" true
+    "MANAGEMENT_ENDPOINT_HEALTH_GROUP_VOTER_INCLUDE" "livenessState,clusterLeadership"
+    "MANAGEMENT_ENDPOINT_HEALTH_GROUP_VOTER_STATUS_ORDER" "DOWN,UNKNOWN,UP"
+    "MANAGEMENT_ENDPOINT_HEALTH_GROUP_VOTER_STATUS_HTTPMAPPING_DOWN" 503
+    "MANAGEMENT_ENDPOINT_HEALTH_GROUP_VOTER_STATUS_HTTPMAPPING_UNKNOWN" 503
+    "MEMBERSHIP_NODENAME" (dict "fieldRef" (dict "fieldPath" "metadata.name"))
+    "MEMBERSHIP_LEADERSHIP_VOTERS" (join "," $voters)
     "MEMBERSHIP_LEADERSHIP_PORT" $ports.voter
     "MEMBERSHIP_LEADERSHIP_STORAGE" "/var/lib/voter") }}
 {{- end }}

@@ -55,9 +55,16 @@ spec:
       envFrom: {{- toYaml . | nindent 8 }}
       {{- end }}
       startupProbe:
+        {{- if $voter }}
+        # Holds an update until this voter has caught up. It never gives up, because a restart cannot restore a majority.
+        httpGet: {path: /actuator/health/voter, port: {{ $probed }}}
+        periodSeconds: 2
+        failureThreshold: 1000000000
+        {{- else }}
         httpGet: {path: /actuator/health/liveness, port: {{ $probed }}}
         periodSeconds: 2
         failureThreshold: 60
+        {{- end }}
       livenessProbe:
         httpGet: {path: /actuator/health/liveness, port: {{ $probed }}}
       readinessProbe:

@@ -9,13 +9,12 @@ spec:
   serviceName: {{ .Release.Name }}-gossip
   # The first group forms only when all voters are running. Updates still replace one pod at a time.
   podManagementPolicy: Parallel
-  # Time for a restarted voter to regain its seat before the next one stops.
-  minReadySeconds: 10
   selector:
     matchLabels: {{- include "membership.selector" $voters | nindent 6 }}
   template: {{- include "membership.pod" $voters | nindent 4 }}
   # The log holds only leases, and a new installation must not find a part of the old group.
-  persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete, whenScaled: Delete}
+  # Scaling does not change the group, so a voter needs its log when it returns.
+  persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete, whenScaled: Retain}
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim

@@ -223,11 +223,11 @@ class HelmChartTests {
 	}
 
 	@Test
-	void votersHaveVolumesAPortAndCertificates() throws Exception {
+	void votersHaveStableNamesVolumesAPortAndCertificates() throws Exception {
 		install("orders", "replicas=1", "leadership.enabled=true");
 		List<JsonNode> pods = pods("orders", 4);
 		List<JsonNode> voters = pods.stream()
-			.filter((pod) -> binder(pod).bind("membership.leadership.voter", Boolean.class).get())
+			.filter((pod) -> binder(pod).bind("membership.leadership.voters", String[].class).isBound())
 			.toList();
 		JsonNode voter = voters.get(0);
 		Binder binder = binder(voter);
@@ -247,7 +247,8 @@ class HelmChartTests {
 		assertThat(PemContent.of(key).getPrivateKey().getAlgorithm()).isEqualTo("EC");
 		assertThat(names(voters)).containsExactly("orders-voter-0", "orders-voter-1", "orders-voter-2")
 			.isEqualTo(selected("pdb/orders-voter", "/spec/selector/matchLabels"));
-		assertThat(binder.bind("membership.leadership.expect", Integer.class).get()).isEqualTo(3);
+		assertThat(voters).map((pod) -> properties(pod).nodeName())
+			.containsExactly(binder.bind("membership.leadership.voters", String[].class).get());
 		assertThat(volume(voter, binder.bind("membership.leadership.storage", String.class).get())
 			.at("/persistentVolumeClaim/claimName")
 			.asString()).isEqualTo("voter-orders-voter-0");
@@ -359,6 +360,9 @@ class HelmChartTests {
 			JsonNode source = variable.at("/valueFrom/secretKeyRef");
 			String value = source.isMissingNode() ? variable.path("value").asString("")
 					: secret(source.path("name").asString(), source.path("key").asString());
+			if (variable.at("/valueFrom/fieldRef/fieldPath").asString("").equals("metadata.name")) {
+				value = pod.at("/metadata/name").asString();
+			}
 			assertThat(variables.put(variable.path("name").asString(), value)).as("a duplicate of %s", variable)
 				.isNull();
 		}

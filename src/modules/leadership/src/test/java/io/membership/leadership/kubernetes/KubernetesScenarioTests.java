@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.membership.testing.Eventually;
 import io.membership.testing.Patience;
@@ -113,10 +114,16 @@ class KubernetesScenarioTests {
 
 	@Test
 	@Order(2)
-	void aRollingUpdateLosesNoCallAndKeepsOwnersAndALeader() {
-		List<String> values = new ArrayList<>(ORDERS);
-		values.add("image=orders:2");
-		this.cluster.helm("upgrade", "orders", values);
+	void aRollingUpdateWaitsForADamagedVoterLosesNoCallAndKeepsOwnersAndALeader() throws IOException {
+		List<Pod> nextVoters = List.of(running("orders-voter-0").get(0), running("orders-voter-1").get(0));
+		damageLog(running("orders-voter-2").get(0));
+		upgradeOrders("image=orders:2");
+		await("an updated application whose voter cannot start", () -> running("orders-voter-2").stream()
+			.anyMatch((pod) -> pod.log().contains("it could not start") && isUp(pod, "readiness")));
+		Eventually.await("the update to wait")
+			.during(Duration.ofSeconds(25))
+			.until(() -> nextVoters.stream().allMatch(Pod::isReady) && !running("orders-voter-2").get(0).isReady());
+		this.cluster.kubectl("delete", "pvc/voter-orders-voter-2", "pod/orders-voter-2");
 		awaitSteadyState("orders:2", 4);
 		assertThat(seen("lost")).isEmpty();
 		assertWorkPausedLessThan(Duration.ofSeconds(5));
@@ -124,14 +131,18 @@ class KubernetesScenarioTests {
 
 	@Test
 	@Order(3)
-	void scalingToOnePodAndBackLosesNoCallAndKeepsOwnersAndALeader() {
+	void aVoterWithoutAMajorityKeepsServingAndALeaderReturnsWithTheOtherVoters() {
 		String image = running("orders").get(0).image();
 		scale(0, 1);
-		awaitSteadyState(image, 1);
+		Pod remaining = running("orders-voter-0").get(0);
+		await("the loss of the majority",
+				() -> running("orders").size() == 1 && this.cluster.get(remaining, "/caught-up").equals("false"));
+		assertThat(List.of("voter", "liveness", "readiness")).filteredOn((group) -> isUp(remaining, group))
+			.containsExactly("liveness", "readiness");
 		scale(1, 3);
 		awaitSteadyState(image, 4);
 		assertThat(seen("lost")).isEmpty();
-		assertWorkPausedLessThan(Duration.ofSeconds(5));
+		assertJobsPausedLessThan(Duration.ofSeconds(5));
 	}
 
 	@Test
@@ -185,6 +196,40 @@ class KubernetesScenarioTests {
 		assertWorkPausedLessThan(Duration.ofSeconds(30));
 	}
 
+	@Test
+	@Order(6)
+	void afterAChangeOfTheNumberOfVotersTheOtherPodsFollowTheNewGroup() {
+		List<Pod> members = running("orders").stream().filter((pod) -> !pod.name().contains("voter")).toList();
+		String image = members.get(0).image();
+		upgradeOrders("image=" + image, "leadership.voters=0");
+		this.cluster.kubectl("wait", "--for=delete", "pod,pvc", "--timeout=5m", "-l",
+				"app.kubernetes.io/instance=orders,app.kubernetes.io/component=voter");
+		upgradeOrders("image=" + image, "leadership.voters=1");
+		awaitSteadyState(image, 2);
+		assertThat(members).allMatch(Pod::isReady);
+		await("the other pod to reach the new group", () -> {
+			String log = members.get(0).log();
+			return log.lastIndexOf("A leading voter answers") > log.lastIndexOf("can get no role or lock");
+		});
+	}
+
+	private void upgradeOrders(String... values) {
+		this.cluster.helm("upgrade", "orders", Stream.concat(ORDERS.stream(), Stream.of(values)).toList());
+	}
+
+	/** Overwrites the header of each segment, which a voter reads when it starts. */
+	private static void damageLog(Pod voter) throws IOException {
+		try (Stream<Path> files = Files.walk(voter.voterDirectory())) {
+			for (Path segment : files.filter((file) -> file.getFileName().toString().startsWith("log_")).toList()) {
+				Files.writeString(segment, "damaged!", StandardOpenOption.WRITE);
+			}
+		}
+	}
+
+	private boolean isUp(Pod pod, String healthGroup) {
+		return this.cluster.get(pod, "/actuator/health/" + healthGroup).contains("UP");
+	}
+
 	private void scale(int members, int voters) {
 		this.cluster.kubectl("scale", "deployment/orders", "--replicas=" + members);
 		this.cluster.kubectl("scale", "statefulset/orders-voter", "--replicas=" + voters);
@@ -206,7 +251,7 @@ class KubernetesScenarioTests {
 			});
 		}
 		for (Pod pod : running("orders-voter")) {
-			await("a seat for " + pod, () -> this.cluster.get(pod, "/seated").equals("true"));
+			await(pod + " to catch up", () -> this.cluster.get(pod, "/caught-up").equals("true"));
 		}
 		long now = System.currentTimeMillis();
 		await("an answer from each pod through the Service", () -> details("service", now).containsAll(names));
@@ -215,10 +260,14 @@ class KubernetesScenarioTests {
 		}
 	}
 
-	private void assertWorkPausedLessThan(Duration limit) {
+	private void assertJobsPausedLessThan(Duration limit) {
 		for (String work : JOBS) {
 			assertThat(longestPause(work)).as("longest pause of %s", work).isLessThan(Patience.of(limit));
 		}
+	}
+
+	private void assertWorkPausedLessThan(Duration limit) {
+		assertJobsPausedLessThan(limit);
 		assertThat(longestPause("leader")).as("longest time without a leader")
 			.isLessThan(Patience.of(limit.plusSeconds(15)));
 	}

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.testing.JavaCommand;
@@ -37,6 +38,8 @@ final class Pod {
 
 	private final VirtualHost host;
 
+	private final Map<String, String> variables;
+
 	private final TestProcess process;
 
 	private volatile boolean deleted;
@@ -53,7 +56,8 @@ final class Pod {
 		this.folder = folder;
 		this.address = network.nextAddress();
 		this.host = network.add(name(), object.at("/metadata/namespace").asString(), this.address);
-		new PodEnvironment(object, this.address, api, folder).variables().forEach(this.host::variable);
+		this.variables = new PodEnvironment(object, this.address, api, folder).variables();
+		this.variables.forEach(this.host::variable);
 		// starting JVMs must not starve the control plane
 		List<String> command = new ArrayList<>(List.of("nice", "-n", "5"));
 		command.addAll(JavaCommand.ofApplication());
@@ -67,10 +71,15 @@ final class Pod {
 	}
 
 	/**
-	 * The default name of its member. Each release here is named after its application.
+	 * The name of its member. Each release here is named after its application.
 	 */
 	String member() {
-		return this.object.at("/metadata/labels").path("app.kubernetes.io/name").asString() + "-" + name() + "-7946";
+		return this.variables.getOrDefault("MEMBERSHIP_NODENAME",
+				this.object.at("/metadata/labels").path("app.kubernetes.io/name").asString() + "-" + name() + "-7946");
+	}
+
+	Path voterDirectory() {
+		return Path.of(this.variables.get("MEMBERSHIP_LEADERSHIP_STORAGE"));
 	}
 
 	String node() {

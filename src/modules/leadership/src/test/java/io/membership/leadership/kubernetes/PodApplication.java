@@ -54,7 +54,8 @@ class PodApplication {
 	public static void main(String[] args) {
 		SpringApplication application = new SpringApplication(PodApplication.class);
 		application.setDefaultProperties(Map.of("spring.task.scheduling.pool.size", 4, "spring.cloud.refresh.enabled",
-				false, "management.prometheus.metrics.export.enabled", false));
+				false, "management.prometheus.metrics.export.enabled", false, "management.health.defaults.enabled",
+				false));
 		application.run(args);
 	}
 
@@ -71,8 +72,8 @@ class PodApplication {
 			.collect(Collectors.joining(" "));
 	}
 
-	@GetMapping("/seated")
-	boolean seated() {
+	@GetMapping("/caught-up")
+	boolean isCaughtUp() {
 		return this.voter.getObject().problem().isEmpty();
 	}
 
