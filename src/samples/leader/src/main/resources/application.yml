@@ -9,15 +9,15 @@ server:
   port: 8100
 
 membership:
-  node-name: instance-${server.port}
+  # run.sh gives each instance its own name and ports.
+  node-name: instance-1
   bind-address: 127.0.0.1
   bind-port: 7970
   # Members on one machine hear of each other within a fraction of a second.
   profile: local
   leadership:
     # All three instances vote.
-    voter: true
-    expect: 3
+    voters: instance-1, instance-2, instance-3
     port: 7980
     # Where an instance must find its log again after a restart.
     storage: target/voters/${membership.node-name}

@@ -46,7 +46,7 @@ class PropertyCheckTests {
 					membership.services.registration.name=orders | services.registration.name | discovery
 					membership.seeds.discovery-client=orders | seeds.discovery-client | discovery
 					management.endpoints.web.exposure.include=clusterservices | management.endpoints.web.exposure.include | discovery
-					membership.leadership.voter=true | leadership.voter | leadership
+					membership.leadership.voters=one | leadership.voters | leadership
 					""")
 	void aPropertyOfAMissingModuleNamesTheArtifact(String property, String setting, String module) {
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(property)).satisfies((ex) -> {

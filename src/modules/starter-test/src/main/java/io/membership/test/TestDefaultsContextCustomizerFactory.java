@@ -87,7 +87,7 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 			defaults.put("membership.quorum.size", "1");
 		}
 		if (ClassUtils.isPresent("io.membership.leadership.Leadership", null)) {
-			defaults.put("membership.leadership.voter", "false");
+			defaults.put("membership.leadership.voters", "");
 			defaults.put("membership.leadership.ssl.bundle", "");
 		}
 		return defaults;

@@ -84,7 +84,7 @@ class TestDefaultsTests {
 
 		@Test
 		void doesNotVote() {
-			assertThat(this.environment.getProperty("membership.leadership.voter")).isEqualTo("false");
+			assertThat(this.environment.getProperty("membership.leadership.voters")).isEmpty();
 		}
 
 		@Test

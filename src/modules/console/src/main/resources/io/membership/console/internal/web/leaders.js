@@ -61,7 +61,7 @@ function describe(voter, sessions) {
   if (!voter.leadingVoter) {
     return `There is no leading voter. ${members}`;
   }
-  const where = can('clusterleadership', 'POST') && !voter.leading && ' Its console can change the voters.';
+  const where = can('clusterleadership', 'POST') && !voter.leading && ' Its console can transfer the lead.';
   return `${memberOf(voter.leadingVoter)} leads the voters (election ${voter.term}).${where || ''} ${members}`;
 }
 
@@ -81,9 +81,7 @@ function voterRow(id, status, {leading, leadingVoter}) {
   const present = status === 'alive' || status === 'suspect';
   return el('tr', {}, el('th', {scope: 'row'}, memberLink(memberOf(id)), id === leadingVoter && el('span', {class: 'tag'}, 'leads')), el('td', {}, badge(status)),
     el('td', {class: 'actions'}, operable && present && button('Let it lead\u2026', 'transfer', id,
-      {title: `Let ${memberOf(id)} lead the voters?`, text: 'Roles stay with their members.', action: 'Transfer'}),
-    operable && !present && button('Remove\u2026', 'remove', id, {title: `Remove ${memberOf(id)} from the voters?`, danger: true, action: 'Remove',
-      text: 'Do this only if the member does not come back. Another member with membership.leadership.voter=true then takes its place.'})));
+      {title: `Let ${memberOf(id)} lead the voters?`, text: 'Roles stay with their members.', action: 'Transfer'})));
 }
 
 function roleRow({name, member, token}) {

@@ -235,19 +235,17 @@ class ConsolePageTests {
 	}
 
 	@Test
-	void anOperatorRemovesAVoterThatHasFailedAndMovesTheLeadershipToAnother() {
+	void anOperatorTransfersTheLeadToALiveVoterAndGivesUpARole() {
 		this.stub.showMembers(3);
 		try (BrowserTab page = browser.open(this.stub.address() + "#leaders", 1280, 900, "light")) {
-			page.await("document.querySelectorAll('td.actions button').length === 3");
+			page.await("document.querySelectorAll('td.actions button').length === 2");
 			String confirm = "document.querySelector('#dialog-yes').click();";
 			page.evaluate(clickOn("Let it lead"));
 			// the browser has not reported yet that the dialog was closed
-			page.evaluate(confirm + clickOn("Remove"));
 			page.evaluate(confirm + clickOn("Give up"));
 			page.evaluate(confirm);
-			eventually(() -> assertThat(this.stub.changes).hasSize(3)
+			eventually(() -> assertThat(this.stub.changes).hasSize(2)
 				.anyMatch((change) -> change.matches("POST clusterleadership/transfer .*\"name\":\"shop-2/.*"))
-				.anyMatch((change) -> change.matches("POST clusterleadership/remove .*\"name\":\"shop-3/.*"))
 				.anyMatch((change) -> change.matches("POST clusterleadership/yield .*\"name\":\"reports\".*")));
 		}
 	}
