@@ -14,8 +14,8 @@ import org.springframework.util.StringUtils;
  * The {@code membership.leadership.*} properties: leader election by consensus of a few
  * members.
  *
- * @param voters Names of the members that vote: three or five, or one for development.
- * Use the same list on all members.
+ * @param voters Comma-separated list of the names of the members that vote: three or
+ * five, or one for development. Use the same list on all members.
  * @param port TCP port of the voter; 0 for any free one.
  * @param bindAddress Address of the voter to bind to. Without certificates it is a
  * loopback address, and by default 127.0.0.1; with certificates the default is all
