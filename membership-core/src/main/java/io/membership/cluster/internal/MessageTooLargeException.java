@@ -5,11 +5,6 @@ public final class MessageTooLargeException extends IllegalArgumentException {
 
 	private final String serfMessage;
 
-	/**
-	 * Creates an exception.
-	 * @param serfMessage the error as Serf words it
-	 * @param advice names the message, its size, and what to do
-	 */
 	public MessageTooLargeException(String serfMessage, String advice) {
 		super(serfMessage + ": " + advice);
 		this.serfMessage = serfMessage;

@@ -27,11 +27,6 @@ final class Connector {
 
 	private final boolean framed;
 
-	/**
-	 * Creates a connector.
-	 * @param sockets creates a socket of a family
-	 * @param framed whether peers expect the frame that begins a stream
-	 */
 	Connector(EventLoop loop, Function<SocketProtocolFamily, ChannelFactory<Channel>> sockets, StreamTls tls,
 			boolean framed) {
 		this.loop = loop;

@@ -91,12 +91,6 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 
 	private @Nullable Channel channel;
 
-	/**
-	 * Creates a connection.
-	 * @param peer the peer
-	 * @param bound the address that this member is bound to
-	 * @param whenClosed called when it takes no more packets
-	 */
 	PacketConnection(InetSocketAddress peer, InetSocketAddress bound, StreamContext streams,
 			Consumer<PacketConnection> whenClosed) {
 		this.peer = peer;

@@ -12,11 +12,6 @@ public class FrameRefusedException extends IOException {
 
 	private final DropReason reason;
 
-	/**
-	 * Creates the exception.
-	 * @param reason the reason for refusing the frame
-	 * @param message details, without secrets
-	 */
 	public FrameRefusedException(DropReason reason, String message) {
 		super(message);
 		this.reason = reason;

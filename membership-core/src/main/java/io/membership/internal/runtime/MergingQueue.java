@@ -51,12 +51,6 @@ final class MergingQueue<E> {
 
 	private long bytes;
 
-	/**
-	 * Creates an empty queue.
-	 * @param limits limits for waiting events
-	 * @param rule merges or drops events when the queue is full
-	 * @param metrics counts waiting and merged events
-	 */
 	MergingQueue(Mailbox.Limits limits, Mailbox.Rule<E> rule, MailboxMetrics metrics) {
 		this.limits = limits;
 		this.rule = rule;

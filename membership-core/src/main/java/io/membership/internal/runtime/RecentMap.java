@@ -15,10 +15,6 @@ public final class RecentMap<K, V> extends LinkedHashMap<K, V> {
 
 	private final int capacity;
 
-	/**
-	 * Creates an empty map.
-	 * @param capacity the maximum number of entries
-	 */
 	public RecentMap(int capacity) {
 		super(16, 0.75f, true);
 		this.capacity = capacity;

@@ -15,7 +15,6 @@ public final class ByteWriter {
 
 	private int size;
 
-	/** Creates an empty writer. */
 	public ByteWriter() {
 	}
 

@@ -26,10 +26,6 @@ public final class PacketCodec {
 
 	private final PacketDecoder decoder;
 
-	/**
-	 * Creates a codec.
-	 * @param settings the settings of the member
-	 */
 	public PacketCodec(CodecSettings settings) {
 		this(settings, Nonces.random(NONCES_PER_DRAW));
 	}

@@ -31,10 +31,6 @@ public final class StreamCodec {
 
 	private final Supplier<Nonces> nonces;
 
-	/**
-	 * Creates a codec.
-	 * @param settings the settings of the member
-	 */
 	public StreamCodec(CodecSettings settings) {
 		this(settings, () -> Nonces.random(1));
 	}

@@ -35,10 +35,6 @@ public final class CompositeSeedProvider implements SeedProvider {
 
 	private final List<Part> parts;
 
-	/**
-	 * Creates a provider.
-	 * @param providers the providers to query
-	 */
 	public CompositeSeedProvider(List<? extends SeedProvider> providers) {
 		this.parts = providers.stream().map(Part::new).toList();
 	}

@@ -24,10 +24,6 @@ public final class Payloads implements AopInfrastructureBean {
 
 	private final @Nullable PayloadCodec codec;
 
-	/**
-	 * Creates the converter.
-	 * @param codec converts objects other than byte arrays and strings, if available
-	 */
 	public Payloads(@Nullable PayloadCodec codec) {
 		this.codec = codec;
 	}

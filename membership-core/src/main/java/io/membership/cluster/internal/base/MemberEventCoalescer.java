@@ -88,12 +88,6 @@ final class MemberEventCoalescer<M> {
 	/** The state known to the application; only JOIN, LEAVE and FAILED occur. */
 	private final Map<String, Reported<M>> reported = new HashMap<>();
 
-	/**
-	 * Creates a coalescer.
-	 * @param periodNanos longest delay of an event
-	 * @param quiescentNanos length of a pause that ends the window earlier
-	 * @param status returns the status of a member
-	 */
 	MemberEventCoalescer(long periodNanos, long quiescentNanos, Function<M, ?> status) {
 		this.status = status;
 		this.window = new CoalesceWindow(periodNanos, quiescentNanos);

@@ -28,11 +28,6 @@ final class UserEventCoalescer<E> {
 
 	private int held;
 
-	/**
-	 * Creates a coalescer.
-	 * @param periodNanos longest delay of an event
-	 * @param quiescentNanos length of a pause that ends the window earlier
-	 */
 	UserEventCoalescer(long periodNanos, long quiescentNanos) {
 		this.window = new CoalesceWindow(periodNanos, quiescentNanos);
 	}

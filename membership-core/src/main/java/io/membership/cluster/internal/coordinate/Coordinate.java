@@ -36,13 +36,6 @@ public final class Coordinate {
 
 	private final double height;
 
-	/**
-	 * Creates a coordinate.
-	 * @param vector the position in the space
-	 * @param error the error estimate of its member: 0 is certain
-	 * @param adjustment a correction added to every distance
-	 * @param height the distance of its member from the space
-	 */
 	public Coordinate(double[] vector, double error, double adjustment, double height) {
 		this.vector = vector.clone();
 		this.error = error;

@@ -76,14 +76,6 @@ final class KeyRotator {
 
 	private List<String> culprits = List.of();
 
-	/**
-	 * Creates a rotation.
-	 * @param queries asks the members
-	 * @param present supplies the names of the present members
-	 * @param failed supplies the names of the failed members that may return
-	 * @param gone tests whether a member has left or was forgotten
-	 * @param key the new key
-	 */
 	KeyRotator(KeyQueries queries, Supplier<Set<String>> present, Supplier<Set<String>> failed, Predicate<String> gone,
 			byte[] key) {
 		this.queries = queries;

@@ -44,10 +44,6 @@ public final class IntentBuffer {
 	/** Intents by member name, in the order of arrival. */
 	private final Map<String, Intent> intents = new LinkedHashMap<>();
 
-	/**
-	 * Creates an empty buffer.
-	 * @param memory the memory for the intents
-	 */
 	public IntentBuffer(MemoryBudget.Share memory) {
 		this.memory = memory;
 	}

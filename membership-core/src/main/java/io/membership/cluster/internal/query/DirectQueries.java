@@ -53,11 +53,6 @@ final class DirectQueries {
 
 	private final long run;
 
-	/**
-	 * Creates an empty table.
-	 * @param memory senders and windows use up to a quarter each, and replies the rest
-	 * @param run the run ID of this member
-	 */
 	DirectQueries(MemoryBudget.Share memory, long run) {
 		this.memory = memory;
 		this.run = run;

@@ -29,11 +29,6 @@ public final class KeyRounds implements KeyTransport {
 
 	private final BiFunction<QueryRequest, QueryListener, PendingQuery> queries;
 
-	/**
-	 * Creates the transport.
-	 * @param queries sends a query as {@link Cluster#query} does
-	 * @param encryption the settings of this member
-	 */
 	public KeyRounds(BiFunction<QueryRequest, QueryListener, PendingQuery> queries, EncryptionConfig encryption) {
 		this.queries = queries;
 		this.encryption = encryption;

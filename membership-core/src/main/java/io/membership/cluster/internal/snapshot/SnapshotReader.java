@@ -46,10 +46,6 @@ final class SnapshotReader {
 
 	private int skipped;
 
-	/**
-	 * Creates a reader.
-	 * @param rejoinAfterLeave whether entries before a {@code leave} are kept
-	 */
 	SnapshotReader(boolean rejoinAfterLeave) {
 		this.rejoinAfterLeave = rejoinAfterLeave;
 	}

@@ -37,14 +37,6 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 		}
 	}
 
-	/**
-	 * Creates an empty queue.
-	 * @param members returns the size of the cluster
-	 * @param retransmitMultiplier factor for how often a broadcast is transmitted
-	 * @param capacity returns the maximum number of queued broadcasts
-	 * @param maxBytes their memory limit
-	 * @param callbacks runs the callbacks of removed broadcasts
-	 */
 	public DefaultTransmitLimitedQueue(IntSupplier members, int retransmitMultiplier, IntSupplier capacity,
 			long maxBytes, Executor callbacks) {
 		this(members, retransmitMultiplier, capacity, maxBytes, callbacks, false);

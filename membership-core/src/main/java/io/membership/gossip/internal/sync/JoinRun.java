@@ -77,12 +77,6 @@ final class JoinRun {
 
 	private boolean reused;
 
-	/**
-	 * Creates a run.
-	 * @param enough number of reached members after which no more exchanges start
-	 * @param wanted selects among the addresses of the seeds
-	 * @param done receives the result, once
-	 */
 	JoinRun(Joiner joiner, NodeContext context, int enough, Predicate<InetSocketAddress> wanted,
 			Consumer<Joiner.Attempt> done) {
 		this.joiner = joiner;

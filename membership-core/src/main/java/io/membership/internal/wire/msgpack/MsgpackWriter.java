@@ -23,7 +23,6 @@ public final class MsgpackWriter {
 
 	private int length;
 
-	/** Creates an empty writer. */
 	public MsgpackWriter() {
 	}
 

@@ -10,11 +10,6 @@ public final class BadRequestException extends InvalidEndpointRequestException {
 
 	private final List<String> known;
 
-	/**
-	 * Creates the exception.
-	 * @param reason why the request is invalid
-	 * @param known the valid values, which the response lists
-	 */
 	public BadRequestException(String reason, Collection<String> known) {
 		super(reason, reason);
 		this.known = List.copyOf(known);

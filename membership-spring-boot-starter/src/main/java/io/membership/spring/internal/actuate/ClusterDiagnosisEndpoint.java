@@ -22,10 +22,6 @@ public final class ClusterDiagnosisEndpoint implements AopInfrastructureBean {
 
 	private final LocalNode node;
 
-	/**
-	 * Creates the endpoint.
-	 * @param node the local member
-	 */
 	public ClusterDiagnosisEndpoint(LocalNode node) {
 		this.node = node;
 	}

@@ -42,12 +42,6 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 
 	private final List<ClusterEndpointContributor> contributors;
 
-	/**
-	 * Creates the endpoint.
-	 * @param node the local member
-	 * @param sanitizer hides values of tags
-	 * @param contributors add sections to the response
-	 */
 	public ClusterEndpoint(LocalNode node, TagSanitizer sanitizer, List<ClusterEndpointContributor> contributors) {
 		this.node = node;
 		this.sanitizer = sanitizer;

@@ -44,10 +44,6 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 
 	private final ClusterEndpoint endpoint;
 
-	/**
-	 * Creates the extension.
-	 * @param endpoint the endpoint
-	 */
 	public ClusterEndpointWebExtension(ClusterEndpoint endpoint) {
 		this.endpoint = endpoint;
 	}

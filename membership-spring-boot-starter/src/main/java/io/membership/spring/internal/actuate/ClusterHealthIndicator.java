@@ -41,10 +41,6 @@ public final class ClusterHealthIndicator extends AbstractHealthIndicator implem
 
 	private final LongSupplier nanoTime;
 
-	/**
-	 * Creates the indicator.
-	 * @param node the local member
-	 */
 	public ClusterHealthIndicator(LocalNode node) {
 		this(node, System::nanoTime);
 	}

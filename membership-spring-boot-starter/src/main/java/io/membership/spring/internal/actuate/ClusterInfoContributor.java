@@ -18,10 +18,6 @@ public final class ClusterInfoContributor implements InfoContributor, AopInfrast
 
 	private final LocalNode node;
 
-	/**
-	 * Creates the contributor.
-	 * @param node the local member
-	 */
 	public ClusterInfoContributor(LocalNode node) {
 		this.node = node;
 	}

@@ -40,10 +40,6 @@ public final class ClusterKeysEndpoint implements AopInfrastructureBean {
 
 	private final Cluster cluster;
 
-	/**
-	 * Creates the endpoint.
-	 * @param cluster the local member
-	 */
 	public ClusterKeysEndpoint(Cluster cluster) {
 		this.cluster = cluster;
 	}

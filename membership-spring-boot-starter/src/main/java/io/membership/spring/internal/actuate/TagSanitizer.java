@@ -19,10 +19,6 @@ public final class TagSanitizer {
 
 	private final Sanitizer sanitizer;
 
-	/**
-	 * Creates the sanitizer.
-	 * @param functions the application's functions
-	 */
 	public TagSanitizer(List<SanitizingFunction> functions) {
 		List<SanitizingFunction> all = new ArrayList<>(functions);
 		all.add(SanitizingFunction.sanitizeValue().ifLikelySensitive());

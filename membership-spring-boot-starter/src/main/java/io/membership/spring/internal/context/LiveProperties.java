@@ -48,12 +48,6 @@ public final class LiveProperties {
 	 */
 	private final Set<String> unannounced = new ConcurrentSkipListSet<>();
 
-	/**
-	 * Creates the properties.
-	 * @param applied the properties with which the member started
-	 * @param environment holds them, and later the changed ones
-	 * @param node the local member
-	 */
 	public LiveProperties(MembershipProperties applied, Environment environment, LocalNode node) {
 		this.keys = new LiveKeys(node, applied.encryption());
 		this.tags = applied.tags();

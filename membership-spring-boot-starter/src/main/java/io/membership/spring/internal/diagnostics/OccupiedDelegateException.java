@@ -11,11 +11,6 @@ public final class OccupiedDelegateException extends RuntimeException {
 
 	private final Class<?> kind;
 
-	/**
-	 * Creates the exception.
-	 * @param beanName name of the delegate bean
-	 * @param kind type of the delegate
-	 */
 	public OccupiedDelegateException(String beanName, Class<?> kind) {
 		super("The bean '" + beanName + "' is a " + kind.getSimpleName()
 				+ ", which Serf's protocol implements itself.");

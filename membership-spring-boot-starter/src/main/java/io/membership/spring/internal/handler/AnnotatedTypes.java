@@ -26,10 +26,6 @@ public final class AnnotatedTypes {
 
 	private final List<Class<? extends Annotation>> annotations;
 
-	/**
-	 * Creates the search.
-	 * @param annotations the annotations to look for
-	 */
 	public AnnotatedTypes(List<Class<? extends Annotation>> annotations) {
 		this.annotations = annotations;
 	}

@@ -22,10 +22,6 @@ public final class IgnoredHandlerMethods implements SmartInitializingSingleton, 
 
 	private final ConfigurableListableBeanFactory beans;
 
-	/**
-	 * Creates the check.
-	 * @param beans the beans to inspect
-	 */
 	public IgnoredHandlerMethods(ConfigurableListableBeanFactory beans) {
 		this.beans = beans;
 	}

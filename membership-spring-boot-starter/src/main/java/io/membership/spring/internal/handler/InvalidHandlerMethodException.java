@@ -7,13 +7,6 @@ public final class InvalidHandlerMethodException extends RuntimeException {
 
 	private final String action;
 
-	/**
-	 * Creates the exception.
-	 * @param method the method
-	 * @param annotation its annotation
-	 * @param problem the rest of a sentence about the method
-	 * @param action how to fix the problem
-	 */
 	public InvalidHandlerMethodException(Method method, Class<?> annotation, String problem, String action) {
 		super("The method " + method.getDeclaringClass().getName() + "." + method.getName() + " is annotated with @"
 				+ annotation.getSimpleName() + " and " + problem);

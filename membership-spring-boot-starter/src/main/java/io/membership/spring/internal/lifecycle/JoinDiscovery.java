@@ -21,11 +21,6 @@ public final class JoinDiscovery implements SeedProvider, AutoCloseable {
 
 	private final List<AnnouncingSeedProvider> announcing;
 
-	/**
-	 * Creates the discovery.
-	 * @param providers the providers that only look for members
-	 * @param announcing the providers that also announce the local member
-	 */
 	public JoinDiscovery(List<? extends SeedProvider> providers, List<AnnouncingSeedProvider> announcing) {
 		List<SeedProvider> parts = new ArrayList<>(providers);
 		parts.addAll(announcing);

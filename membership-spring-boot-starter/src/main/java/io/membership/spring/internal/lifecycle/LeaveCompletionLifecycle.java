@@ -15,10 +15,6 @@ public final class LeaveCompletionLifecycle extends MembershipLifecycle {
 
 	private final MemberLeave leave;
 
-	/**
-	 * Creates the lifecycle.
-	 * @param leave the leave of the local member
-	 */
 	public LeaveCompletionLifecycle(MemberLeave leave) {
 		super(PHASE);
 		this.leave = leave;

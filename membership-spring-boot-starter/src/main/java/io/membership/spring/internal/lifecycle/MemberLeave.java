@@ -34,11 +34,6 @@ public final class MemberLeave implements AopInfrastructureBean {
 
 	private volatile BooleanSupplier postponed = () -> false;
 
-	/**
-	 * Creates the leave.
-	 * @param node the local member
-	 * @param timeout longest time until the leave has been gossiped
-	 */
 	public MemberLeave(LocalNode node, Duration timeout) {
 		this.node = node;
 		this.timeout = timeout;

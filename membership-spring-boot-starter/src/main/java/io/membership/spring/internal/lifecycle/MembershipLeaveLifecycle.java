@@ -32,10 +32,6 @@ public final class MembershipLeaveLifecycle extends MembershipLifecycle
 
 	private volatile boolean started;
 
-	/**
-	 * Creates the lifecycle.
-	 * @param leave the leave of the local member
-	 */
 	public MembershipLeaveLifecycle(MemberLeave leave) {
 		super(PHASE);
 		this.leave = leave;

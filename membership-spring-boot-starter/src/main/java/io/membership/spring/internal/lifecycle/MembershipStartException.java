@@ -15,12 +15,6 @@ public final class MembershipStartException extends RuntimeException {
 
 	private final boolean usedByThisJvm;
 
-	/**
-	 * Creates the exception.
-	 * @param config the member's settings
-	 * @param usedByThisJvm whether another member of this JVM has the port
-	 * @param cause the error of the operating system
-	 */
 	public MembershipStartException(MemberlistConfig config, boolean usedByThisJvm, IOException cause) {
 		super("The cluster member cannot bind UDP and TCP to "
 				+ Addresses.format(new InetSocketAddress(config.network().bindAddress(), config.network().bindPort()))

@@ -27,10 +27,6 @@ public final class PendingWorkLifecycle extends MembershipLifecycle {
 
 	private volatile boolean running;
 
-	/**
-	 * Creates the lifecycle.
-	 * @param context contains the executors and the query handlers
-	 */
 	public PendingWorkLifecycle(ConfigurableApplicationContext context) {
 		super(LeaveCompletionLifecycle.PHASE + 16);
 		this.context = context;

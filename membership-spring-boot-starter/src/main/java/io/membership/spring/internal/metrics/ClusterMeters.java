@@ -136,11 +136,6 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 
 	private final Tags commonTags;
 
-	/**
-	 * Creates the binder.
-	 * @param node the local member
-	 * @param commonTags tags of every meter
-	 */
 	public ClusterMeters(LocalNode node, Tags commonTags) {
 		this.node = node;
 		this.memberlist = node.memberlist();

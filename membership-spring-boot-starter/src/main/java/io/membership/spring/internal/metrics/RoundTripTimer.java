@@ -31,10 +31,6 @@ public final class RoundTripTimer implements GossipObserver, MeterBinder, AopInf
 
 	private final List<Timer> timers = new CopyOnWriteArrayList<>();
 
-	/**
-	 * Creates the binder.
-	 * @param commonTags tags of every meter
-	 */
 	public RoundTripTimer(Tags commonTags) {
 		this.commonTags = commonTags;
 	}

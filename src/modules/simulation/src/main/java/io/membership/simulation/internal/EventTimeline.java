@@ -29,11 +29,6 @@ public final class EventTimeline {
 
 	}
 
-	/**
-	 * Creates an empty timeline.
-	 * @param clock provides the virtual time
-	 * @param maxLines how many of the latest lines to keep
-	 */
 	public EventTimeline(Supplier<Duration> clock, int maxLines) {
 		this.clock = clock;
 		this.maxLines = maxLines;

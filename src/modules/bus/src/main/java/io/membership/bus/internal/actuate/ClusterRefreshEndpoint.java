@@ -17,10 +17,6 @@ public final class ClusterRefreshEndpoint implements AopInfrastructureBean {
 
 	private final ApplicationEventPublisher events;
 
-	/**
-	 * Creates the endpoint.
-	 * @param events publishes the {@link ClusterRefreshEvent}
-	 */
 	public ClusterRefreshEndpoint(ApplicationEventPublisher events) {
 		this.events = events;
 	}

@@ -26,11 +26,6 @@ public final class CacheMeters implements MeterBinder, AopInfrastructureBean {
 
 	private final Tags commonTags;
 
-	/**
-	 * Creates the binder.
-	 * @param caches the caches of the member
-	 * @param commonTags tags of every meter
-	 */
 	public CacheMeters(DefaultClusterCaches caches, Tags commonTags) {
 		this.caches = caches;
 		this.commonTags = commonTags;

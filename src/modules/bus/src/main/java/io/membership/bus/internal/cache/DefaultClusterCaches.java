@@ -59,12 +59,6 @@ public final class DefaultClusterCaches
 	/** Whether the caches were used since they were last cleared. */
 	private volatile boolean used;
 
-	/**
-	 * Creates an instance.
-	 * @param scope evictions apply only to members with the same scope
-	 * @param names the local caches to which remote evictions apply
-	 * @param events sends an event to all other members, after the commit
-	 */
 	public DefaultClusterCaches(String scope, Set<String> names, Consumer<Object> events) {
 		this.scope = scope;
 		this.events = events;

@@ -21,10 +21,6 @@ public final class ListedCacheMeterBinderProvider implements CacheMeterBinderPro
 
 	private final Supplier<List<CacheMeterBinderProvider<?>>> providers;
 
-	/**
-	 * Creates the provider.
-	 * @param providers supplies the providers of the application
-	 */
 	public ListedCacheMeterBinderProvider(Supplier<List<CacheMeterBinderProvider<?>>> providers) {
 		this.providers = providers;
 	}

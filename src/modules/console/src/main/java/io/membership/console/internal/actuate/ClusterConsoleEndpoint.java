@@ -34,11 +34,6 @@ public final class ClusterConsoleEndpoint implements AopInfrastructureBean {
 
 	private final Supplier<WebEndpointsSupplier> endpoints;
 
-	/**
-	 * Creates the endpoint.
-	 * @param node the local member
-	 * @param endpoints supplies all endpoints, after they have been created
-	 */
 	public ClusterConsoleEndpoint(LocalNode node, Supplier<WebEndpointsSupplier> endpoints) {
 		this.node = node;
 		this.endpoints = endpoints;

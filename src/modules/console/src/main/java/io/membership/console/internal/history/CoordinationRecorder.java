@@ -22,10 +22,6 @@ public final class CoordinationRecorder
 
 	private final ClusterHistory history;
 
-	/**
-	 * Creates the recorder.
-	 * @param history receives the entries
-	 */
 	public CoordinationRecorder(ClusterHistory history) {
 		this.history = history;
 	}

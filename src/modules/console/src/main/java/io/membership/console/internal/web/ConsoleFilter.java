@@ -29,10 +29,6 @@ public final class ConsoleFilter implements Filter, AopInfrastructureBean {
 
 	private final EndpointPath path;
 
-	/**
-	 * Creates the filter.
-	 * @param path path of the console
-	 */
 	public ConsoleFilter(EndpointPath path) {
 		this.path = path;
 	}

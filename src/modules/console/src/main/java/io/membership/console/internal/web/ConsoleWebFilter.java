@@ -24,10 +24,6 @@ public final class ConsoleWebFilter implements WebFilter, AopInfrastructureBean 
 
 	private final EndpointPath path;
 
-	/**
-	 * Creates the filter.
-	 * @param path path of the console
-	 */
 	public ConsoleWebFilter(EndpointPath path) {
 		this.path = path;
 	}

@@ -33,11 +33,6 @@ public final class EventStreamFilter implements Filter, AopInfrastructureBean {
 
 	private final Supplier<ClusterHistory> history;
 
-	/**
-	 * Creates the filter.
-	 * @param path path of the console
-	 * @param history supplies the history
-	 */
 	public EventStreamFilter(EndpointPath path, Supplier<ClusterHistory> history) {
 		this.path = path;
 		this.history = history;

@@ -23,11 +23,6 @@ public final class EventStreamWebFilter implements WebFilter, AopInfrastructureB
 
 	private final Supplier<ClusterHistory> history;
 
-	/**
-	 * Creates the filter.
-	 * @param path path of the console
-	 * @param history supplies the history
-	 */
 	public EventStreamWebFilter(EndpointPath path, Supplier<ClusterHistory> history) {
 		this.path = path;
 		this.history = history;

@@ -45,11 +45,6 @@ public final class SocketCheckProbe implements CheckProbe {
 
 	private volatile @Nullable HttpClient client;
 
-	/**
-	 * Creates the probe.
-	 * @param blocking looks up host names, and runs the callbacks of connections
-	 * @param timer runs a task after a delay
-	 */
 	public SocketCheckProbe(Executor blocking, BiConsumer<Duration, Runnable> timer) {
 		this(blocking, timer, InetAddress::getByName);
 	}

@@ -55,10 +55,6 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 
 	private final ServiceDiscovery services;
 
-	/**
-	 * Creates the endpoint.
-	 * @param services the service discovery of the local member
-	 */
 	public ClusterServicesEndpoint(ServiceDiscovery services) {
 		this.services = services;
 	}

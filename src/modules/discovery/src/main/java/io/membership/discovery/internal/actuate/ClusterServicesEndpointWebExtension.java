@@ -37,10 +37,6 @@ public final class ClusterServicesEndpointWebExtension
 
 	private @Nullable ApplicationContext context;
 
-	/**
-	 * Creates the extension.
-	 * @param endpoint the endpoint
-	 */
 	public ClusterServicesEndpointWebExtension(ClusterServicesEndpoint endpoint) {
 		this.endpoint = endpoint;
 	}

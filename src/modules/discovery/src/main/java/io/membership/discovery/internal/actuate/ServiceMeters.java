@@ -49,11 +49,6 @@ public final class ServiceMeters implements MeterBinder, AopInfrastructureBean {
 
 	private final Tags commonTags;
 
-	/**
-	 * Creates the binder.
-	 * @param metrics the counters of the catalog
-	 * @param commonTags tags of every meter
-	 */
 	public ServiceMeters(CatalogMetrics metrics, Tags commonTags) {
 		this.metrics = metrics;
 		this.commonTags = commonTags;

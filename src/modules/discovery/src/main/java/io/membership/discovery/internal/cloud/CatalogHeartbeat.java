@@ -42,10 +42,6 @@ public final class CatalogHeartbeat
 	/** Whether a batch is being collected or published, or the pause is not over. */
 	private boolean busy;
 
-	/**
-	 * Creates the heartbeat.
-	 * @param events where to publish
-	 */
 	public CatalogHeartbeat(ApplicationEventPublisher events) {
 		this(events, new ScheduledThreadPoolExecutor(1, (task) -> {
 			Thread thread = new Thread(task, "membership-heartbeat");

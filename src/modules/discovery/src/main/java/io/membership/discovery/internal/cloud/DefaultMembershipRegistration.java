@@ -23,11 +23,6 @@ public final class DefaultMembershipRegistration implements MembershipRegistrati
 
 	private final LocalNode node;
 
-	/**
-	 * Creates the registration.
-	 * @param registration supplies the current registration
-	 * @param node the local member, whose address is used for a service without one
-	 */
 	public DefaultMembershipRegistration(Supplier<ServiceRegistration> registration, LocalNode node) {
 		this(registration, new MetadataOverrides(), node);
 	}

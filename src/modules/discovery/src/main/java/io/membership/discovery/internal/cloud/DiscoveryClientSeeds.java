@@ -34,11 +34,6 @@ public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
 
 	private volatile @Nullable String address;
 
-	/**
-	 * Creates the provider.
-	 * @param registries the registries of the application
-	 * @param services the IDs of the services whose instances are members
-	 */
 	public DiscoveryClientSeeds(OtherRegistries registries, List<String> services) {
 		this.registries = registries;
 		this.services = services;

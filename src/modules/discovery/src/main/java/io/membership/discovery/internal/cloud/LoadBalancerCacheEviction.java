@@ -21,10 +21,6 @@ public final class LoadBalancerCacheEviction implements ApplicationListener<Appl
 
 	private final ObjectProvider<LoadBalancerCacheManager> managers;
 
-	/**
-	 * Creates the listener.
-	 * @param managers the caches of the load balancer, if there are any
-	 */
 	public LoadBalancerCacheEviction(ObjectProvider<LoadBalancerCacheManager> managers) {
 		this.managers = managers;
 	}

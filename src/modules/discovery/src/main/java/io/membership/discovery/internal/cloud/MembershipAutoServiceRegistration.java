@@ -29,13 +29,6 @@ public final class MembershipAutoServiceRegistration
 
 	private final ApplicationEventPublisher events;
 
-	/**
-	 * Creates the auto-registration.
-	 * @param registry registers the application
-	 * @param registration the application
-	 * @param lifecycles called around the registration
-	 * @param events where to publish Spring Cloud's events
-	 */
 	public MembershipAutoServiceRegistration(ServiceRegistry<MembershipRegistration> registry,
 			MembershipRegistration registration, List<RegistrationLifecycle<MembershipRegistration>> lifecycles,
 			ApplicationEventPublisher events) {

@@ -47,11 +47,6 @@ public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfr
 	/** Number of snapshots above which the outdated ones are removed. */
 	private volatile int purgeSize = MIN_PURGE_SIZE;
 
-	/**
-	 * Creates the client.
-	 * @param catalog the catalog of this member
-	 * @param order its place among several discovery clients
-	 */
 	public MembershipDiscoveryClient(ServiceCatalog catalog, int order) {
 		this(catalog, order, Map.of());
 	}

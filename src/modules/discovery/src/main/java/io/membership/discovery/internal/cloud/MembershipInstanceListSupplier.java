@@ -63,11 +63,6 @@ public final class MembershipInstanceListSupplier extends DelegatingServiceInsta
 
 	private final boolean avoidsPrevious;
 
-	/**
-	 * Creates the supplier.
-	 * @param delegate the supplier that the load balancer would otherwise use
-	 * @param beans the beans of the load balancer's context
-	 */
 	public MembershipInstanceListSupplier(ServiceInstanceListSupplier delegate, BeanFactory beans) {
 		super(delegate);
 		this.clients = beans.getBean(LoadBalancerClientFactory.class);

@@ -11,10 +11,6 @@ public final class MembershipReactiveDiscoveryClient implements ReactiveDiscover
 
 	private final MembershipDiscoveryClient client;
 
-	/**
-	 * Creates the client.
-	 * @param client finds the instances
-	 */
 	public MembershipReactiveDiscoveryClient(MembershipDiscoveryClient client) {
 		this.client = client;
 	}

@@ -12,10 +12,6 @@ public final class RegistrationRefresher implements ApplicationListener<Environm
 
 	private final ListableBeanFactory beans;
 
-	/**
-	 * Creates the listener.
-	 * @param beans the beans of the application
-	 */
 	public RegistrationRefresher(ListableBeanFactory beans) {
 		this.beans = beans;
 	}

@@ -19,10 +19,6 @@ public final class ServiceRegistryEndpointWebExtension implements AopInfrastruct
 
 	private final ServiceRegistryEndpoint endpoint;
 
-	/**
-	 * Creates the extension.
-	 * @param endpoint the endpoint
-	 */
 	public ServiceRegistryEndpointWebExtension(ServiceRegistryEndpoint endpoint) {
 		this.endpoint = endpoint;
 	}

@@ -81,10 +81,6 @@ public final class ApplicationService
 
 	private volatile @Nullable Listener listener;
 
-	/**
-	 * Creates the service.
-	 * @param settings the configured settings
-	 */
 	public ApplicationService(RegistrationSettings settings) {
 		this(settings, () -> settings);
 	}

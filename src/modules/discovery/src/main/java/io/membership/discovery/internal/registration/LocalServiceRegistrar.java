@@ -14,10 +14,6 @@ public final class LocalServiceRegistrar implements ServiceRegistrar {
 
 	private final LocalServices services;
 
-	/**
-	 * Creates the registrar.
-	 * @param services the services of this member
-	 */
 	public LocalServiceRegistrar(LocalServices services) {
 		this.services = services;
 	}

@@ -62,13 +62,6 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 
 	private @Nullable HealthGroupMonitor monitor;
 
-	/**
-	 * Creates the lifecycle.
-	 * @param service the service to register
-	 * @param registrar registers and deregisters it
-	 * @param services notified when the health of the application changes
-	 * @param memberlist indicates whether there are other members
-	 */
 	public ServiceRegistrationLifecycle(ApplicationService service, ServiceRegistrar registrar, LocalServices services,
 			Memberlist memberlist) {
 		super(PHASE);

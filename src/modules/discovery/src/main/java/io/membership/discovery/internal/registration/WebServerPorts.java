@@ -33,10 +33,6 @@ public final class WebServerPorts
 
 	private @Nullable ApplicationContext context;
 
-	/**
-	 * Creates the listener.
-	 * @param service the service
-	 */
 	public WebServerPorts(ApplicationService service) {
 		this.service = service;
 	}

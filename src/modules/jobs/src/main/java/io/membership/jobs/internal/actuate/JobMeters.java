@@ -41,12 +41,6 @@ public final class JobMeters implements MeterBinder, AopInfrastructureBean {
 
 	private final Tags commonTags;
 
-	/**
-	 * Creates the binder.
-	 * @param quorum the quorum of the local member
-	 * @param guards have the jobs
-	 * @param commonTags tags of every meter
-	 */
 	public JobMeters(Quorum quorum, List<GuardPostProcessor> guards, Tags commonTags) {
 		this.quorum = quorum;
 		this.guards = guards;

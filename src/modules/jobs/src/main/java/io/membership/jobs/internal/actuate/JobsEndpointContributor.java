@@ -18,10 +18,6 @@ public final class JobsEndpointContributor implements ClusterEndpointContributor
 
 	private final Coordination coordination;
 
-	/**
-	 * Creates the contributor.
-	 * @param coordination the coordination of the local member
-	 */
 	public JobsEndpointContributor(Coordination coordination) {
 		this.coordination = coordination;
 	}

@@ -16,10 +16,6 @@ public final class QuorumHealthIndicator extends AbstractHealthIndicator impleme
 
 	private final Quorum quorum;
 
-	/**
-	 * Creates the indicator.
-	 * @param quorum the quorum of the local member
-	 */
 	public QuorumHealthIndicator(Quorum quorum) {
 		super("The quorum of the cluster member could not be read");
 		this.quorum = quorum;

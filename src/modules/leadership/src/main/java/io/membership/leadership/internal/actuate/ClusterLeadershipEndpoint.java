@@ -43,12 +43,6 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 
 	private final Optional<VoterRunner> voter;
 
-	/**
-	 * Creates the endpoint.
-	 * @param candidacies the roles of this member
-	 * @param connection to the voters
-	 * @param voter the voter of this member, if it has one
-	 */
 	public ClusterLeadershipEndpoint(Candidacies candidacies, VoterConnection connection, Optional<VoterRunner> voter) {
 		this.candidacies = candidacies;
 		this.connection = connection;

@@ -25,12 +25,6 @@ public final class LeadershipHealthIndicator extends AbstractHealthIndicator imp
 
 	private final LeaderMonitor monitor;
 
-	/**
-	 * Creates the indicator.
-	 * @param candidacies the roles of this member
-	 * @param voter the voter of this member, if it has one
-	 * @param monitor explains why no leading voter answers
-	 */
 	public LeadershipHealthIndicator(Candidacies candidacies, Optional<VoterRunner> voter, LeaderMonitor monitor) {
 		super("The leadership of the cluster member could not be read");
 		this.candidacies = candidacies;

@@ -27,12 +27,6 @@ public final class LeadershipMeters implements MeterBinder, AopInfrastructureBea
 
 	private final Tags tags;
 
-	/**
-	 * Creates the binder.
-	 * @param candidacies the roles of this member
-	 * @param voter the voter of this member, if it has one
-	 * @param tags tags of all meters
-	 */
 	public LeadershipMeters(Candidacies candidacies, Optional<VoterRunner> voter, Tags tags) {
 		this.candidacies = candidacies;
 		this.voter = voter;

@@ -42,10 +42,6 @@ public final class RatisEngine implements ConsensusEngine {
 
 	private final @Nullable Certificates certificates;
 
-	/**
-	 * Creates the engine.
-	 * @param settings its settings
-	 */
 	public RatisEngine(RatisSettings settings) {
 		this(settings, Clock.systemUTC(), RECHECK_INTERVAL);
 	}

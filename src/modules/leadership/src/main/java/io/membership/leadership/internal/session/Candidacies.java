@@ -33,13 +33,6 @@ public final class Candidacies implements Leadership {
 
 	private boolean running;
 
-	/**
-	 * Creates the roles.
-	 * @param sessions takes the locks
-	 * @param voters answers questions
-	 * @param listener is called when this member gets or loses a role
-	 * @param lease time for which this member stays out of the election after yielding
-	 */
 	public Candidacies(SessionKeeper sessions, VoterConnection voters, RoleListener listener, Duration lease) {
 		this.sessions = sessions;
 		this.voters = voters;

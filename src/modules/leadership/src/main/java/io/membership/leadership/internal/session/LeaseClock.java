@@ -27,12 +27,6 @@ public final class LeaseClock {
 
 	private long suspendedNanos;
 
-	/**
-	 * Creates the clock.
-	 * @param nanoTime the monotonic clock of this process
-	 * @param wallMillis the wall clock
-	 * @param stalledNanos total time for which this member was stalled
-	 */
 	public LeaseClock(LongSupplier nanoTime, LongSupplier wallMillis, LongSupplier stalledNanos) {
 		this.nanoTime = nanoTime;
 		this.wallMillis = wallMillis;

@@ -21,13 +21,6 @@ final class MemberSession {
 
 	private volatile boolean over;
 
-	/**
-	 * Creates the session.
-	 * @param id its id
-	 * @param lease how long it lives after each renewal
-	 * @param clock the clock
-	 * @param sent time of the clock before the request that opened the session
-	 */
 	MemberSession(long id, Duration lease, LeaseClock clock, long sent) {
 		this.id = id;
 		this.clock = clock;

@@ -62,14 +62,6 @@ public final class SessionKeeper implements AutoCloseable {
 	/** Renewals since there was a lock; confined to the worker. */
 	private int idle;
 
-	/**
-	 * Creates the keeper.
-	 * @param voters the connection to the voters
-	 * @param clock counts the lease
-	 * @param member name of this member
-	 * @param lease how long the session lives after each renewal
-	 * @param lockDelay how long its locks stay taken after it has ended without a release
-	 */
 	public SessionKeeper(VoterConnection voters, LeaseClock clock, Supplier<String> member, Duration lease,
 			Duration lockDelay) {
 		this.voters = voters;

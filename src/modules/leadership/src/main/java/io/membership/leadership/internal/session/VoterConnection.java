@@ -45,20 +45,10 @@ public final class VoterConnection implements AutoCloseable {
 
 	private @Nullable ConsensusClient client;
 
-	/**
-	 * Creates the connection.
-	 * @param engine creates the clients
-	 * @param voters finds the voters
-	 */
 	public VoterConnection(ConsensusEngine engine, Supplier<Optional<VoterGroup>> voters) {
 		this(engine::connect, voters);
 	}
 
-	/**
-	 * Creates the connection.
-	 * @param clients creates the client of a group
-	 * @param voters finds the voters
-	 */
 	public VoterConnection(Function<VoterGroup, ConsensusClient> clients, Supplier<Optional<VoterGroup>> voters) {
 		this(clients, voters, new AtomicLong(), new AtomicBoolean());
 	}

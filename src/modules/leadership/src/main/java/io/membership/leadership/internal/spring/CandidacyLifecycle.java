@@ -17,11 +17,6 @@ public final class CandidacyLifecycle extends MembershipLifecycle {
 
 	private volatile boolean running;
 
-	/**
-	 * Creates the lifecycle.
-	 * @param candidacies the roles
-	 * @param beans the roles of annotated beans
-	 */
 	public CandidacyLifecycle(Candidacies candidacies, ElectedBeans beans) {
 		super(DEFAULT_PHASE);
 		this.candidacies = candidacies;

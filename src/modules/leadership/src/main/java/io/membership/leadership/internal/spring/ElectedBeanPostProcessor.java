@@ -39,10 +39,6 @@ public final class ElectedBeanPostProcessor extends AbstractBeanFactoryAwareAdvi
 	private final NameMatchMethodPointcutAdvisor manualStartup = new NameMatchMethodPointcutAdvisor(
 			(MethodInterceptor) (invocation) -> false);
 
-	/**
-	 * Creates the post-processor.
-	 * @param context the context of the beans
-	 */
 	public ElectedBeanPostProcessor(ConfigurableApplicationContext context) {
 		this.context = context;
 		this.manualStartup.setMappedName("isAutoStartup");

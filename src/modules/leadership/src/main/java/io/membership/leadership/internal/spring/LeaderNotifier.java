@@ -26,12 +26,6 @@ public final class LeaderNotifier implements RoleListener {
 
 	private final Supplier<Leadership> leadership;
 
-	/**
-	 * Creates the notifier.
-	 * @param context has the beans, and publishes the events
-	 * @param beans the beans of each role
-	 * @param leadership the source of the events
-	 */
 	public LeaderNotifier(ApplicationContext context, ElectedBeans beans, Supplier<Leadership> leadership) {
 		this.context = context;
 		this.beans = beans;

@@ -29,14 +29,6 @@ public final class SessionLifecycle extends MembershipLifecycle {
 
 	private volatile boolean running;
 
-	/**
-	 * Creates the lifecycle.
-	 * @param cluster the member, unless membership is disabled
-	 * @param monitor checks the connection
-	 * @param voter the voter, if this member votes
-	 * @param sessions the session of the member
-	 * @param connection the connection of the session
-	 */
 	public SessionLifecycle(Optional<Cluster> cluster, LeaderMonitor monitor, Optional<VoterRunner> voter,
 			SessionKeeper sessions, VoterConnection connection) {
 		super(LeaveCompletionLifecycle.PHASE + 1);

@@ -38,7 +38,6 @@ public final class LockTable {
 	/** Time of the first command; 0 before it. */
 	private long begin;
 
-	/** Creates an empty table. */
 	public LockTable() {
 	}
 

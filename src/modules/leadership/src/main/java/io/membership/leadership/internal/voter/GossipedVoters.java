@@ -35,11 +35,6 @@ public final class GossipedVoters implements AddressBook {
 
 	private Set<UUID> reportedGroups = Set.of();
 
-	/**
-	 * Creates the view.
-	 * @param members returns all known members, also failed ones
-	 * @param tls whether voters are authenticated by their certificates
-	 */
 	public GossipedVoters(Supplier<List<ClusterMember>> members, boolean tls) {
 		this.tls = tls;
 		this.members = members;

@@ -44,15 +44,6 @@ public final class LeaderMonitor {
 
 	private boolean logged;
 
-	/**
-	 * Creates the monitor.
-	 * @param connection to the voters
-	 * @param gossip the voters of the cluster
-	 * @param standalone the voter of a single instance
-	 * @param voter the voter of this member, if it has one
-	 * @param self name of this member
-	 * @param patience how long a problem must last before it is logged
-	 */
 	public LeaderMonitor(VoterConnection connection, GossipedVoters gossip, StandaloneVoter standalone,
 			Optional<VoterRunner> voter, Supplier<String> self, Duration patience) {
 		this.connection = connection;

@@ -40,11 +40,6 @@ public final class ReplicatedTable implements ReplicatedMachine {
 
 	private LockTable table = new LockTable();
 
-	/**
-	 * Creates an empty table.
-	 * @param nanoTime the monotonic clock of this process
-	 * @param wallMillis the wall clock, at which the time of a new table begins
-	 */
 	public ReplicatedTable(LongSupplier nanoTime, LongSupplier wallMillis) {
 		this.nanoTime = nanoTime;
 		this.wallMillis = wallMillis;

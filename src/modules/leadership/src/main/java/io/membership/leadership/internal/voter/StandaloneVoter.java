@@ -39,12 +39,6 @@ public final class StandaloneVoter implements ConsensusClient {
 
 	private final Runnable revoke;
 
-	/**
-	 * Creates an inactive voter.
-	 * @param self name of this member
-	 * @param members returns all known members
-	 * @param revoke invalidates the roles and locks of this member
-	 */
 	public StandaloneVoter(Supplier<String> self, Supplier<List<ClusterMember>> members, Runnable revoke) {
 		this.self = self;
 		this.members = members;
