@@ -72,6 +72,7 @@
 		<!-- Consensus, for membership-leadership. -->
 		<ratis.version>3.3.0</ratis.version>
 		<msgpack.version>0.9.12</msgpack.version>
+		<immutables.version>2.12.2</immutables.version>
 		<re2j.version>1.8</re2j.version>
 		<jmdns.version>3.6.5</jmdns.version>
 		<jazzer.version>0.30.0</jazzer.version>
@@ -455,6 +456,8 @@
 										<compilerArgs>
 											<arg>-Xlint:all,-processing,-serial</arg>
 											<arg>-Xdoclint:all,-missing</arg>
+											<!-- Immutables copies Javadoc into these packages without the imports that its links need. -->
+											<arg>-Xdoclint/package:-io.membership.gossip.internal.config,-io.membership.cluster.internal.config</arg>
 											<arg>-XDcompilePolicy=simple</arg>
 											<arg>--should-stop=ifError=FLOW</arg>
 											<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -550,7 +553,7 @@
 						</dependencies>
 						<configuration>
 							<targetClasses>io.membership.${mutation}.*</targetClasses>
-							<targetTests>io.membership.${mutation}.*,io.membership.cluster.*,io.membership.channel.*,io.membership.ConfigRecordTests</targetTests>
+							<targetTests>io.membership.${mutation}.*,io.membership.cluster.*,io.membership.channel.*,io.membership.ConfigGroupTests</targetTests>
 							<!-- Only one module of the build contains the package. -->
 							<failWhenNoMutations>false</failWhenNoMutations>
 							<excludedGroups>interop,slow</excludedGroups>

@@ -53,6 +53,13 @@
 			<artifactId>netty-handler</artifactId>
 			<optional>true</optional>
 		</dependency>
+		<!-- For the compiler only: the implementations of the settings are generated. -->
+		<dependency>
+			<groupId>org.immutables</groupId>
+			<artifactId>value-annotations</artifactId>
+			<version>${immutables.version}</version>
+			<scope>provided</scope>
+		</dependency>
 		<!-- The tests of the transport run on both epoll and NIO. -->
 		<dependency>
 			<groupId>io.netty</groupId>
@@ -112,6 +119,24 @@
 
 	<build>
 		<plugins>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-compiler-plugin</artifactId>
+				<executions>
+					<execution>
+						<id>default-compile</id>
+						<configuration>
+							<annotationProcessorPaths combine.children="append">
+								<path>
+									<groupId>org.immutables</groupId>
+									<artifactId>value</artifactId>
+									<version>${immutables.version}</version>
+								</path>
+							</annotationProcessorPaths>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
 			<!-- The protocol is tested in the simulator, which depends on this module. Maven does not allow that cycle,
 				so the simulator's sources are compiled with the tests. -->
 			<plugin>

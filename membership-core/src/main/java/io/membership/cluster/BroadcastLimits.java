@@ -2,8 +2,6 @@ package io.membership.cluster;
 
 import java.time.Duration;
 
-import io.membership.cluster.internal.config.DefaultBroadcastLimits;
-
 /**
  * Limits of each of the three broadcast queues: joins and leaves, user events, queries.
  * <p>
@@ -41,23 +39,15 @@ public interface BroadcastLimits {
 	int minDepth();
 
 	/** Returns a copy with another {@link #checkInterval()}. */
-	default BroadcastLimits withCheckInterval(Duration value) {
-		return new DefaultBroadcastLimits(value, depthWarning(), maxDepth(), minDepth());
-	}
+	BroadcastLimits withCheckInterval(Duration value);
 
 	/** Returns a copy with another {@link #depthWarning()}. */
-	default BroadcastLimits withDepthWarning(int value) {
-		return new DefaultBroadcastLimits(checkInterval(), value, maxDepth(), minDepth());
-	}
+	BroadcastLimits withDepthWarning(int value);
 
 	/** Returns a copy with another {@link #maxDepth()}. */
-	default BroadcastLimits withMaxDepth(int value) {
-		return new DefaultBroadcastLimits(checkInterval(), depthWarning(), value, minDepth());
-	}
+	BroadcastLimits withMaxDepth(int value);
 
 	/** Returns a copy with another {@link #minDepth()}. */
-	default BroadcastLimits withMinDepth(int value) {
-		return new DefaultBroadcastLimits(checkInterval(), depthWarning(), maxDepth(), value);
-	}
+	BroadcastLimits withMinDepth(int value);
 
 }

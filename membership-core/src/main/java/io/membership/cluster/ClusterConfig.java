@@ -15,6 +15,7 @@ import io.membership.cluster.internal.config.DefaultLeaveConfig;
 import io.membership.cluster.internal.config.DefaultQueryLimits;
 import io.membership.cluster.internal.config.DefaultRetentionConfig;
 import io.membership.cluster.internal.config.DefaultSnapshotConfig;
+import io.membership.cluster.internal.config.ImmutableClusterConfig;
 import io.membership.cluster.internal.keys.KeyringFile;
 import io.membership.gossip.MemberlistConfig;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +38,18 @@ public interface ClusterConfig {
 	 * @return the settings
 	 */
 	static ClusterConfig of(MemberlistConfig memberlist) {
-		return new DefaultClusterConfig(memberlist, Map.of(), DefaultClusterConfig.PROTOCOL_MAX,
-				DefaultRetentionConfig.DEFAULT, DefaultEventsConfig.DEFAULT, DefaultQueryLimits.DEFAULT,
-				DefaultBroadcastLimits.DEFAULT, DefaultLeaveConfig.DEFAULT, DefaultSnapshotConfig.DEFAULT, null, true);
+		return ImmutableClusterConfig.builder()
+			.memberlist(memberlist)
+			.tags(Map.of())
+			.protocolVersion(DefaultClusterConfig.PROTOCOL_MAX)
+			.members(DefaultRetentionConfig.defaults())
+			.events(DefaultEventsConfig.defaults())
+			.queries(DefaultQueryLimits.defaults())
+			.broadcasts(DefaultBroadcastLimits.defaults())
+			.leave(DefaultLeaveConfig.defaults())
+			.snapshot(DefaultSnapshotConfig.defaults())
+			.coordinates(true)
+			.build();
 	}
 
 	/**
@@ -104,69 +114,50 @@ public interface ClusterConfig {
 
 	/** Returns a copy with the {@link #memberlist()} changed. */
 	default ClusterConfig withMemberlist(UnaryOperator<MemberlistConfig> change) {
-		return new DefaultClusterConfig(change.apply(memberlist()), tags(), protocolVersion(), members(), events(),
-				queries(), broadcasts(), leave(), snapshot(), keyringFile(), coordinates());
+		return ((ImmutableClusterConfig) this).withMemberlist(change.apply(memberlist()));
 	}
 
 	/** Returns a copy with another {@link #tags()}. */
-	default ClusterConfig withTags(Map<String, String> value) {
-		return new DefaultClusterConfig(memberlist(), value, protocolVersion(), members(), events(), queries(),
-				broadcasts(), leave(), snapshot(), keyringFile(), coordinates());
-	}
+	ClusterConfig withTags(Map<String, String> value);
 
 	/** Returns a copy with another {@link #protocolVersion()}. */
-	default ClusterConfig withProtocolVersion(int value) {
-		return new DefaultClusterConfig(memberlist(), tags(), value, members(), events(), queries(), broadcasts(),
-				leave(), snapshot(), keyringFile(), coordinates());
-	}
+	ClusterConfig withProtocolVersion(int value);
 
 	/** Returns a copy with the {@link #members()} changed. */
 	default ClusterConfig withMembers(UnaryOperator<RetentionConfig> change) {
-		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), change.apply(members()), events(),
-				queries(), broadcasts(), leave(), snapshot(), keyringFile(), coordinates());
+		return ((ImmutableClusterConfig) this).withMembers(change.apply(members()));
 	}
 
 	/** Returns a copy with the {@link #events()} changed. */
 	default ClusterConfig withEvents(UnaryOperator<EventsConfig> change) {
-		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), change.apply(events()),
-				queries(), broadcasts(), leave(), snapshot(), keyringFile(), coordinates());
+		return ((ImmutableClusterConfig) this).withEvents(change.apply(events()));
 	}
 
 	/** Returns a copy with the {@link #queries()} changed. */
 	default ClusterConfig withQueries(UnaryOperator<QueryLimits> change) {
-		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(),
-				change.apply(queries()), broadcasts(), leave(), snapshot(), keyringFile(), coordinates());
+		return ((ImmutableClusterConfig) this).withQueries(change.apply(queries()));
 	}
 
 	/** Returns a copy with the {@link #broadcasts()} changed. */
 	default ClusterConfig withBroadcasts(UnaryOperator<BroadcastLimits> change) {
-		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(), queries(),
-				change.apply(broadcasts()), leave(), snapshot(), keyringFile(), coordinates());
+		return ((ImmutableClusterConfig) this).withBroadcasts(change.apply(broadcasts()));
 	}
 
 	/** Returns a copy with the {@link #leave()} changed. */
 	default ClusterConfig withLeave(UnaryOperator<LeaveConfig> change) {
-		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(), queries(),
-				broadcasts(), change.apply(leave()), snapshot(), keyringFile(), coordinates());
+		return ((ImmutableClusterConfig) this).withLeave(change.apply(leave()));
 	}
 
 	/** Returns a copy with the {@link #snapshot()} changed. */
 	default ClusterConfig withSnapshot(UnaryOperator<SnapshotConfig> change) {
-		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(), queries(),
-				broadcasts(), leave(), change.apply(snapshot()), keyringFile(), coordinates());
+		return ((ImmutableClusterConfig) this).withSnapshot(change.apply(snapshot()));
 	}
 
 	/** Returns a copy with another {@link #keyringFile()}. */
-	default ClusterConfig withKeyringFile(@Nullable Path value) {
-		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(), queries(),
-				broadcasts(), leave(), snapshot(), value, coordinates());
-	}
+	ClusterConfig withKeyringFile(@Nullable Path value);
 
 	/** Returns a copy with another {@link #coordinates()}. */
-	default ClusterConfig withCoordinates(boolean value) {
-		return new DefaultClusterConfig(memberlist(), tags(), protocolVersion(), members(), events(), queries(),
-				broadcasts(), leave(), snapshot(), keyringFile(), value);
-	}
+	ClusterConfig withCoordinates(boolean value);
 
 	/**
 	 * Checks all settings of this layer. {@link Cluster#create Cluster.create} calls this

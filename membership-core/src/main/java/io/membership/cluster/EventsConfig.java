@@ -3,8 +3,7 @@ package io.membership.cluster;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 
-import io.membership.cluster.internal.config.DefaultCoalescing;
-import io.membership.cluster.internal.config.DefaultEventsConfig;
+import io.membership.cluster.internal.config.ImmutableEventsConfig;
 
 /**
  * User events, and how events reach the listeners.
@@ -48,29 +47,20 @@ public interface EventsConfig {
 	Coalescing coalescing();
 
 	/** Returns a copy with another {@link #sizeLimit()}. */
-	default EventsConfig withSizeLimit(int value) {
-		return new DefaultEventsConfig(value, buffer(), replayOnJoin(), queueCapacity(), coalescing());
-	}
+	EventsConfig withSizeLimit(int value);
 
 	/** Returns a copy with another {@link #buffer()}. */
-	default EventsConfig withBuffer(int value) {
-		return new DefaultEventsConfig(sizeLimit(), value, replayOnJoin(), queueCapacity(), coalescing());
-	}
+	EventsConfig withBuffer(int value);
 
 	/** Returns a copy with another {@link #replayOnJoin()}. */
-	default EventsConfig withReplayOnJoin(boolean value) {
-		return new DefaultEventsConfig(sizeLimit(), buffer(), value, queueCapacity(), coalescing());
-	}
+	EventsConfig withReplayOnJoin(boolean value);
 
 	/** Returns a copy with another {@link #queueCapacity()}. */
-	default EventsConfig withQueueCapacity(int value) {
-		return new DefaultEventsConfig(sizeLimit(), buffer(), replayOnJoin(), value, coalescing());
-	}
+	EventsConfig withQueueCapacity(int value);
 
 	/** Returns a copy with the {@link #coalescing()} changed. */
 	default EventsConfig withCoalescing(UnaryOperator<Coalescing> change) {
-		return new DefaultEventsConfig(sizeLimit(), buffer(), replayOnJoin(), queueCapacity(),
-				change.apply(coalescing()));
+		return ((ImmutableEventsConfig) this).withCoalescing(change.apply(coalescing()));
 	}
 
 	/**
@@ -108,24 +98,16 @@ public interface EventsConfig {
 		Duration userQuiescentPeriod();
 
 		/** Returns a copy with another {@link #memberPeriod()}. */
-		default Coalescing withMemberPeriod(Duration value) {
-			return new DefaultCoalescing(value, memberQuiescentPeriod(), userPeriod(), userQuiescentPeriod());
-		}
+		Coalescing withMemberPeriod(Duration value);
 
 		/** Returns a copy with another {@link #memberQuiescentPeriod()}. */
-		default Coalescing withMemberQuiescentPeriod(Duration value) {
-			return new DefaultCoalescing(memberPeriod(), value, userPeriod(), userQuiescentPeriod());
-		}
+		Coalescing withMemberQuiescentPeriod(Duration value);
 
 		/** Returns a copy with another {@link #userPeriod()}. */
-		default Coalescing withUserPeriod(Duration value) {
-			return new DefaultCoalescing(memberPeriod(), memberQuiescentPeriod(), value, userQuiescentPeriod());
-		}
+		Coalescing withUserPeriod(Duration value);
 
 		/** Returns a copy with another {@link #userQuiescentPeriod()}. */
-		default Coalescing withUserQuiescentPeriod(Duration value) {
-			return new DefaultCoalescing(memberPeriod(), memberQuiescentPeriod(), userPeriod(), value);
-		}
+		Coalescing withUserQuiescentPeriod(Duration value);
 
 	}
 

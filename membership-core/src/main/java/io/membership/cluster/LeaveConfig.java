@@ -2,8 +2,6 @@ package io.membership.cluster;
 
 import java.time.Duration;
 
-import io.membership.cluster.internal.config.DefaultLeaveConfig;
-
 /**
  * Settings for leaving the cluster.
  * <p>
@@ -28,13 +26,9 @@ public interface LeaveConfig {
 	Duration propagateDelay();
 
 	/** Returns a copy with another {@link #broadcastTimeout()}. */
-	default LeaveConfig withBroadcastTimeout(Duration value) {
-		return new DefaultLeaveConfig(value, propagateDelay());
-	}
+	LeaveConfig withBroadcastTimeout(Duration value);
 
 	/** Returns a copy with another {@link #propagateDelay()}. */
-	default LeaveConfig withPropagateDelay(Duration value) {
-		return new DefaultLeaveConfig(broadcastTimeout(), value);
-	}
+	LeaveConfig withPropagateDelay(Duration value);
 
 }

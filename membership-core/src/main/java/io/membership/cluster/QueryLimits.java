@@ -1,7 +1,5 @@
 package io.membership.cluster;
 
-import io.membership.cluster.internal.config.DefaultQueryLimits;
-
 /**
  * Limits and timeouts of queries.
  * <p>
@@ -46,30 +44,18 @@ public interface QueryLimits {
 	int buffer();
 
 	/** Returns a copy with another {@link #sizeLimit()}. */
-	default QueryLimits withSizeLimit(int value) {
-		return new DefaultQueryLimits(value, responseSizeLimit(), streamResponseSizeLimit(), timeoutMultiplier(),
-				buffer());
-	}
+	QueryLimits withSizeLimit(int value);
 
 	/** Returns a copy with another {@link #responseSizeLimit()}. */
-	default QueryLimits withResponseSizeLimit(int value) {
-		return new DefaultQueryLimits(sizeLimit(), value, streamResponseSizeLimit(), timeoutMultiplier(), buffer());
-	}
+	QueryLimits withResponseSizeLimit(int value);
 
 	/** Returns a copy with another {@link #streamResponseSizeLimit()}. */
-	default QueryLimits withStreamResponseSizeLimit(int value) {
-		return new DefaultQueryLimits(sizeLimit(), responseSizeLimit(), value, timeoutMultiplier(), buffer());
-	}
+	QueryLimits withStreamResponseSizeLimit(int value);
 
 	/** Returns a copy with another {@link #timeoutMultiplier()}. */
-	default QueryLimits withTimeoutMultiplier(int value) {
-		return new DefaultQueryLimits(sizeLimit(), responseSizeLimit(), streamResponseSizeLimit(), value, buffer());
-	}
+	QueryLimits withTimeoutMultiplier(int value);
 
 	/** Returns a copy with another {@link #buffer()}. */
-	default QueryLimits withBuffer(int value) {
-		return new DefaultQueryLimits(sizeLimit(), responseSizeLimit(), streamResponseSizeLimit(), timeoutMultiplier(),
-				value);
-	}
+	QueryLimits withBuffer(int value);
 
 }

@@ -1,10 +1,11 @@
 package io.membership.cluster;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.cluster.internal.config.DefaultQueryRequest;
+import io.membership.cluster.internal.config.ImmutableQueryRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,14 @@ public interface QueryRequest {
 	 * @return the query
 	 */
 	static QueryRequest of(String name, byte[] payload) {
-		return new DefaultQueryRequest(name, payload.clone(), List.of(), Map.of(), false, 0, null, null);
+		return ImmutableQueryRequest.builder()
+			.name(name)
+			.payloadBuffer(ByteBuffer.wrap(payload.clone()))
+			.nodes(List.of())
+			.tags(Map.of())
+			.ack(false)
+			.relayFactor(0)
+			.build();
 	}
 
 	/**
@@ -70,8 +78,7 @@ public interface QueryRequest {
 	 * @return the copy
 	 */
 	default QueryRequest toNodes(List<String> names) {
-		return new DefaultQueryRequest(name(), payload(), names, tags(), ack(), relayFactor(), timeout(),
-				traceParent());
+		return ((ImmutableQueryRequest) this).withNodes(names);
 	}
 
 	/**
@@ -80,8 +87,7 @@ public interface QueryRequest {
 	 * @return the copy
 	 */
 	default QueryRequest toTags(Map<String, String> expressions) {
-		return new DefaultQueryRequest(name(), payload(), nodes(), expressions, ack(), relayFactor(), timeout(),
-				traceParent());
+		return ((ImmutableQueryRequest) this).withTags(expressions);
 	}
 
 	/**
@@ -89,28 +95,21 @@ public interface QueryRequest {
 	 * @param wanted whether members acknowledge the query
 	 * @return the copy
 	 */
-	default QueryRequest withAck(boolean wanted) {
-		return new DefaultQueryRequest(name(), payload(), nodes(), tags(), wanted, relayFactor(), timeout(),
-				traceParent());
-	}
+	QueryRequest withAck(boolean wanted);
 
 	/**
 	 * Returns a copy with relayed answers.
 	 * @param factor number of other members that also relay each answer
 	 * @return the copy
 	 */
-	default QueryRequest withRelayFactor(int factor) {
-		return new DefaultQueryRequest(name(), payload(), nodes(), tags(), ack(), factor, timeout(), traceParent());
-	}
+	QueryRequest withRelayFactor(int factor);
 
 	/**
 	 * Returns a copy with a different timeout.
 	 * @param limit how long answers are accepted; {@code null} for the default
 	 * @return the copy
 	 */
-	default QueryRequest withTimeout(@Nullable Duration limit) {
-		return new DefaultQueryRequest(name(), payload(), nodes(), tags(), ack(), relayFactor(), limit, traceParent());
-	}
+	QueryRequest withTimeout(@Nullable Duration limit);
 
 	/**
 	 * Returns a copy with a trace context. Members that use this library receive it if it
@@ -118,9 +117,7 @@ public interface QueryRequest {
 	 * @param span the W3C traceparent header of the querying span; {@code null} for none
 	 * @return the copy
 	 */
-	default QueryRequest withTraceParent(@Nullable String span) {
-		return new DefaultQueryRequest(name(), payload(), nodes(), tags(), ack(), relayFactor(), timeout(), span);
-	}
+	QueryRequest withTraceParent(@Nullable String span);
 
 	/**
 	 * Returns whether the query is for exactly one member. Such a query is not gossiped:

@@ -2,8 +2,6 @@ package io.membership.cluster;
 
 import java.time.Duration;
 
-import io.membership.cluster.internal.config.DefaultRetentionConfig;
-
 /**
  * Retention of members that failed or left.
  * <p>
@@ -50,39 +48,21 @@ public interface RetentionConfig {
 	ReconnectTimeoutOverride reconnectTimeoutOverride();
 
 	/** Returns a copy with another {@link #reapInterval()}. */
-	default RetentionConfig withReapInterval(Duration value) {
-		return new DefaultRetentionConfig(value, reconnectTimeout(), tombstoneTimeout(), recentIntentTimeout(),
-				nameConflictResolution(), reconnectTimeoutOverride());
-	}
+	RetentionConfig withReapInterval(Duration value);
 
 	/** Returns a copy with another {@link #reconnectTimeout()}. */
-	default RetentionConfig withReconnectTimeout(Duration value) {
-		return new DefaultRetentionConfig(reapInterval(), value, tombstoneTimeout(), recentIntentTimeout(),
-				nameConflictResolution(), reconnectTimeoutOverride());
-	}
+	RetentionConfig withReconnectTimeout(Duration value);
 
 	/** Returns a copy with another {@link #tombstoneTimeout()}. */
-	default RetentionConfig withTombstoneTimeout(Duration value) {
-		return new DefaultRetentionConfig(reapInterval(), reconnectTimeout(), value, recentIntentTimeout(),
-				nameConflictResolution(), reconnectTimeoutOverride());
-	}
+	RetentionConfig withTombstoneTimeout(Duration value);
 
 	/** Returns a copy with another {@link #recentIntentTimeout()}. */
-	default RetentionConfig withRecentIntentTimeout(Duration value) {
-		return new DefaultRetentionConfig(reapInterval(), reconnectTimeout(), tombstoneTimeout(), value,
-				nameConflictResolution(), reconnectTimeoutOverride());
-	}
+	RetentionConfig withRecentIntentTimeout(Duration value);
 
 	/** Returns a copy with another {@link #nameConflictResolution()}. */
-	default RetentionConfig withNameConflictResolution(boolean value) {
-		return new DefaultRetentionConfig(reapInterval(), reconnectTimeout(), tombstoneTimeout(), recentIntentTimeout(),
-				value, reconnectTimeoutOverride());
-	}
+	RetentionConfig withNameConflictResolution(boolean value);
 
 	/** Returns a copy with another {@link #reconnectTimeoutOverride()}. */
-	default RetentionConfig withReconnectTimeoutOverride(ReconnectTimeoutOverride value) {
-		return new DefaultRetentionConfig(reapInterval(), reconnectTimeout(), tombstoneTimeout(), recentIntentTimeout(),
-				nameConflictResolution(), value);
-	}
+	RetentionConfig withReconnectTimeoutOverride(ReconnectTimeoutOverride value);
 
 }

@@ -2,7 +2,6 @@ package io.membership.cluster;
 
 import java.nio.file.Path;
 
-import io.membership.cluster.internal.config.DefaultSnapshotConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,13 +28,9 @@ public interface SnapshotConfig {
 	boolean rejoinAfterLeave();
 
 	/** Returns a copy with another {@link #path()}. */
-	default SnapshotConfig withPath(@Nullable Path value) {
-		return new DefaultSnapshotConfig(value, rejoinAfterLeave());
-	}
+	SnapshotConfig withPath(@Nullable Path value);
 
 	/** Returns a copy with another {@link #rejoinAfterLeave()}. */
-	default SnapshotConfig withRejoinAfterLeave(boolean value) {
-		return new DefaultSnapshotConfig(path(), value);
-	}
+	SnapshotConfig withRejoinAfterLeave(boolean value);
 
 }

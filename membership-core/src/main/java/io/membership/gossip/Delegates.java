@@ -1,6 +1,6 @@
 package io.membership.gossip;
 
-import io.membership.gossip.internal.config.DefaultDelegates;
+import io.membership.gossip.internal.config.ImmutableDelegates;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +17,7 @@ public interface Delegates {
 	 * @return empty delegates
 	 */
 	static Delegates none() {
-		return new DefaultDelegates(null, null, null, null, null, null, null, null, null);
+		return ImmutableDelegates.builder().build();
 	}
 
 	/** Receives membership changes. */
@@ -52,89 +52,62 @@ public interface Delegates {
 	 * @param delegate the event delegate
 	 * @return a copy
 	 */
-	default Delegates withEvents(@Nullable EventDelegate delegate) {
-		return new DefaultDelegates(delegate, user(), metadata(), broadcasts(), conflict(), merge(), alive(), ping(),
-				observer());
-	}
+	Delegates withEvents(@Nullable EventDelegate delegate);
 
 	/**
 	 * These delegates with another user delegate.
 	 * @param delegate the user delegate
 	 * @return a copy
 	 */
-	default Delegates withUser(@Nullable UserDelegate delegate) {
-		return new DefaultDelegates(events(), delegate, metadata(), broadcasts(), conflict(), merge(), alive(), ping(),
-				observer());
-	}
+	Delegates withUser(@Nullable UserDelegate delegate);
 
 	/**
 	 * These delegates with another metadata delegate.
 	 * @param delegate the metadata delegate
 	 * @return a copy
 	 */
-	default Delegates withMetadata(@Nullable MetadataDelegate delegate) {
-		return new DefaultDelegates(events(), user(), delegate, broadcasts(), conflict(), merge(), alive(), ping(),
-				observer());
-	}
+	Delegates withMetadata(@Nullable MetadataDelegate delegate);
 
 	/**
 	 * These delegates with another broadcast delegate.
 	 * @param delegate the broadcast delegate
 	 * @return a copy
 	 */
-	default Delegates withBroadcasts(@Nullable BroadcastDelegate delegate) {
-		return new DefaultDelegates(events(), user(), metadata(), delegate, conflict(), merge(), alive(), ping(),
-				observer());
-	}
+	Delegates withBroadcasts(@Nullable BroadcastDelegate delegate);
 
 	/**
 	 * These delegates with another conflict delegate.
 	 * @param delegate the conflict delegate
 	 * @return a copy
 	 */
-	default Delegates withConflict(@Nullable ConflictDelegate delegate) {
-		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), delegate, merge(), alive(), ping(),
-				observer());
-	}
+	Delegates withConflict(@Nullable ConflictDelegate delegate);
 
 	/**
 	 * These delegates with another merge delegate.
 	 * @param delegate the merge delegate
 	 * @return a copy
 	 */
-	default Delegates withMerge(@Nullable MergeDelegate delegate) {
-		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), conflict(), delegate, alive(), ping(),
-				observer());
-	}
+	Delegates withMerge(@Nullable MergeDelegate delegate);
 
 	/**
 	 * These delegates with another alive delegate.
 	 * @param delegate the alive delegate
 	 * @return a copy
 	 */
-	default Delegates withAlive(@Nullable AliveDelegate delegate) {
-		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), conflict(), merge(), delegate, ping(),
-				observer());
-	}
+	Delegates withAlive(@Nullable AliveDelegate delegate);
 
 	/**
 	 * These delegates with another ping delegate.
 	 * @param delegate the ping delegate
 	 * @return a copy
 	 */
-	default Delegates withPing(@Nullable PingDelegate delegate) {
-		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), conflict(), merge(), alive(), delegate,
-				observer());
-	}
+	Delegates withPing(@Nullable PingDelegate delegate);
 
 	/**
 	 * These delegates with another observer.
 	 * @param delegate the observer
 	 * @return a copy
 	 */
-	default Delegates withObserver(@Nullable GossipObserver delegate) {
-		return new DefaultDelegates(events(), user(), metadata(), broadcasts(), conflict(), merge(), alive(), ping(),
-				delegate);
-	}
+	Delegates withObserver(@Nullable GossipObserver delegate);
 
 }

@@ -1,7 +1,6 @@
 package io.membership.gossip;
 
 import io.membership.Keyring;
-import io.membership.gossip.internal.config.DefaultEncryptionConfig;
 
 /**
  * Settings for encrypting the member's traffic.
@@ -38,18 +37,12 @@ public interface EncryptionConfig {
 	}
 
 	/** Returns a copy with another {@link #keyring()}. */
-	default EncryptionConfig withKeyring(Keyring value) {
-		return new DefaultEncryptionConfig(value, verifyIncoming(), verifyOutgoing());
-	}
+	EncryptionConfig withKeyring(Keyring value);
 
 	/** Returns a copy with another {@link #verifyIncoming()}. */
-	default EncryptionConfig withVerifyIncoming(boolean value) {
-		return new DefaultEncryptionConfig(keyring(), value, verifyOutgoing());
-	}
+	EncryptionConfig withVerifyIncoming(boolean value);
 
 	/** Returns a copy with another {@link #verifyOutgoing()}. */
-	default EncryptionConfig withVerifyOutgoing(boolean value) {
-		return new DefaultEncryptionConfig(keyring(), verifyIncoming(), value);
-	}
+	EncryptionConfig withVerifyOutgoing(boolean value);
 
 }

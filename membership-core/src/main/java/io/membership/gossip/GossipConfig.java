@@ -2,7 +2,6 @@ package io.membership.gossip;
 
 import java.time.Duration;
 
-import io.membership.gossip.internal.config.DefaultGossipConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,63 +88,33 @@ public interface GossipConfig {
 	@Nullable Long bandwidth();
 
 	/** Returns a copy with another {@link #interval()}. */
-	default GossipConfig withInterval(Duration value) {
-		return new DefaultGossipConfig(value, nodes(), toTheDeadTime(), retransmitMultiplier(), immediate(),
-				udpBufferSize(), userBroadcastShare(), maxBroadcasts(), direct(), bandwidth());
-	}
+	GossipConfig withInterval(Duration value);
 
 	/** Returns a copy with another {@link #nodes()}. */
-	default GossipConfig withNodes(int value) {
-		return new DefaultGossipConfig(interval(), value, toTheDeadTime(), retransmitMultiplier(), immediate(),
-				udpBufferSize(), userBroadcastShare(), maxBroadcasts(), direct(), bandwidth());
-	}
+	GossipConfig withNodes(int value);
 
 	/** Returns a copy with another {@link #toTheDeadTime()}. */
-	default GossipConfig withToTheDeadTime(Duration value) {
-		return new DefaultGossipConfig(interval(), nodes(), value, retransmitMultiplier(), immediate(), udpBufferSize(),
-				userBroadcastShare(), maxBroadcasts(), direct(), bandwidth());
-	}
+	GossipConfig withToTheDeadTime(Duration value);
 
 	/** Returns a copy with another {@link #retransmitMultiplier()}. */
-	default GossipConfig withRetransmitMultiplier(int value) {
-		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), value, immediate(), udpBufferSize(),
-				userBroadcastShare(), maxBroadcasts(), direct(), bandwidth());
-	}
+	GossipConfig withRetransmitMultiplier(int value);
 
 	/** Returns a copy with another {@link #immediate()}. */
-	default GossipConfig withImmediate(boolean value) {
-		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), retransmitMultiplier(), value,
-				udpBufferSize(), userBroadcastShare(), maxBroadcasts(), direct(), bandwidth());
-	}
+	GossipConfig withImmediate(boolean value);
 
 	/** Returns a copy with another {@link #udpBufferSize()}. */
-	default GossipConfig withUdpBufferSize(int value) {
-		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), retransmitMultiplier(), immediate(), value,
-				userBroadcastShare(), maxBroadcasts(), direct(), bandwidth());
-	}
+	GossipConfig withUdpBufferSize(int value);
 
 	/** Returns a copy with another {@link #userBroadcastShare()}. */
-	default GossipConfig withUserBroadcastShare(int value) {
-		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), retransmitMultiplier(), immediate(),
-				udpBufferSize(), value, maxBroadcasts(), direct(), bandwidth());
-	}
+	GossipConfig withUserBroadcastShare(int value);
 
 	/** Returns a copy with another {@link #maxBroadcasts()}. */
-	default GossipConfig withMaxBroadcasts(int value) {
-		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), retransmitMultiplier(), immediate(),
-				udpBufferSize(), userBroadcastShare(), value, direct(), bandwidth());
-	}
+	GossipConfig withMaxBroadcasts(int value);
 
 	/** Returns a copy with another {@link #direct()}. */
-	default GossipConfig withDirect(boolean value) {
-		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), retransmitMultiplier(), immediate(),
-				udpBufferSize(), userBroadcastShare(), maxBroadcasts(), value, bandwidth());
-	}
+	GossipConfig withDirect(boolean value);
 
 	/** Returns a copy with another {@link #bandwidth()}. */
-	default GossipConfig withBandwidth(@Nullable Long value) {
-		return new DefaultGossipConfig(interval(), nodes(), toTheDeadTime(), retransmitMultiplier(), immediate(),
-				udpBufferSize(), userBroadcastShare(), maxBroadcasts(), direct(), value);
-	}
+	GossipConfig withBandwidth(@Nullable Long value);
 
 }

@@ -1,7 +1,5 @@
 package io.membership.gossip;
 
-import io.membership.gossip.internal.config.DefaultLimitsConfig;
-
 /**
  * Limits the memory that remote nodes can cause a member to use.
  * <p>
@@ -21,8 +19,6 @@ public interface LimitsConfig {
 	long memory();
 
 	/** Returns a copy with another {@link #memory()}. */
-	default LimitsConfig withMemory(long value) {
-		return new DefaultLimitsConfig(value);
-	}
+	LimitsConfig withMemory(long value);
 
 }

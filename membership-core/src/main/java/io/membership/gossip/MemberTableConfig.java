@@ -2,8 +2,6 @@ package io.membership.gossip;
 
 import java.time.Duration;
 
-import io.membership.gossip.internal.config.DefaultMemberTableConfig;
-
 /**
  * Limits of the member table.
  * <p>
@@ -37,18 +35,12 @@ public interface MemberTableConfig {
 	Duration deadMemberRetention();
 
 	/** Returns a copy with another {@link #max()}. */
-	default MemberTableConfig withMax(int value) {
-		return new DefaultMemberTableConfig(value, deadNodeReclaimTime(), deadMemberRetention());
-	}
+	MemberTableConfig withMax(int value);
 
 	/** Returns a copy with another {@link #deadNodeReclaimTime()}. */
-	default MemberTableConfig withDeadNodeReclaimTime(Duration value) {
-		return new DefaultMemberTableConfig(max(), value, deadMemberRetention());
-	}
+	MemberTableConfig withDeadNodeReclaimTime(Duration value);
 
 	/** Returns a copy with another {@link #deadMemberRetention()}. */
-	default MemberTableConfig withDeadMemberRetention(Duration value) {
-		return new DefaultMemberTableConfig(max(), deadNodeReclaimTime(), value);
-	}
+	MemberTableConfig withDeadMemberRetention(Duration value);
 
 }

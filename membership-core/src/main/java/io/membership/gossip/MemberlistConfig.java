@@ -1,5 +1,6 @@
 package io.membership.gossip;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 
@@ -8,7 +9,6 @@ import io.membership.gossip.internal.config.DefaultEncryptionConfig;
 import io.membership.gossip.internal.config.DefaultGossipConfig;
 import io.membership.gossip.internal.config.DefaultLimitsConfig;
 import io.membership.gossip.internal.config.DefaultMemberTableConfig;
-import io.membership.gossip.internal.config.DefaultMemberlistConfig;
 import io.membership.gossip.internal.config.DefaultNetworkConfig;
 import io.membership.gossip.internal.config.DefaultProbeConfig;
 import io.membership.gossip.internal.config.DefaultPushPullConfig;
@@ -16,6 +16,7 @@ import io.membership.gossip.internal.config.DefaultSeedsConfig;
 import io.membership.gossip.internal.config.DefaultSuspicionConfig;
 import io.membership.gossip.internal.config.DefaultTransportConfig;
 import io.membership.gossip.internal.config.DefaultVersionsConfig;
+import io.membership.gossip.internal.config.ImmutableMemberlistConfig;
 
 /**
  * Settings of a {@link Memberlist}. Immutable. Start from one of the presets
@@ -37,11 +38,23 @@ public interface MemberlistConfig {
 	 * @return the preset
 	 */
 	static MemberlistConfig lan(String name) {
-		return new DefaultMemberlistConfig(name, "", new byte[0], 16384, DefaultNetworkConfig.DEFAULT,
-				DefaultSeedsConfig.DEFAULT, DefaultEncryptionConfig.defaults(), DefaultGossipConfig.DEFAULT,
-				DefaultProbeConfig.DEFAULT, DefaultSuspicionConfig.DEFAULT, DefaultPushPullConfig.DEFAULT,
-				DefaultTransportConfig.DEFAULT, DefaultMemberTableConfig.DEFAULT, DefaultVersionsConfig.DEFAULT,
-				DefaultLimitsConfig.DEFAULT);
+		return ImmutableMemberlistConfig.builder()
+			.name(name)
+			.label("")
+			.metadataBuffer(ByteBuffer.allocate(0))
+			.eventQueueCapacity(16384)
+			.network(DefaultNetworkConfig.defaults())
+			.seeds(DefaultSeedsConfig.defaults())
+			.encryption(DefaultEncryptionConfig.defaults())
+			.gossip(DefaultGossipConfig.defaults())
+			.probe(DefaultProbeConfig.defaults())
+			.suspicion(DefaultSuspicionConfig.defaults())
+			.pushPull(DefaultPushPullConfig.defaults())
+			.transport(DefaultTransportConfig.defaults())
+			.members(DefaultMemberTableConfig.defaults())
+			.versions(DefaultVersionsConfig.defaults())
+			.limits(DefaultLimitsConfig.defaults())
+			.build();
 	}
 
 	/**
@@ -138,104 +151,70 @@ public interface MemberlistConfig {
 	}
 
 	/** Returns a copy with another {@link #name()}. */
-	default MemberlistConfig withName(String value) {
-		return new DefaultMemberlistConfig(value, label(), metadata(), eventQueueCapacity(), network(), seeds(),
-				encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(), versions(), limits());
-	}
+	MemberlistConfig withName(String value);
 
 	/** Returns a copy with another {@link #label()}. */
-	default MemberlistConfig withLabel(String value) {
-		return new DefaultMemberlistConfig(name(), value, metadata(), eventQueueCapacity(), network(), seeds(),
-				encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(), versions(), limits());
-	}
+	MemberlistConfig withLabel(String value);
 
 	/** Returns a copy with another {@link #metadata()}. */
-	default MemberlistConfig withMetadata(byte[] value) {
-		return new DefaultMemberlistConfig(name(), label(), value, eventQueueCapacity(), network(), seeds(),
-				encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(), versions(), limits());
-	}
+	MemberlistConfig withMetadata(byte[] value);
 
 	/** Returns a copy with another {@link #eventQueueCapacity()}. */
-	default MemberlistConfig withEventQueueCapacity(int value) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), value, network(), seeds(), encryption(),
-				gossip(), probe(), suspicion(), pushPull(), transport(), members(), versions(), limits());
-	}
+	MemberlistConfig withEventQueueCapacity(int value);
 
 	/** Returns a copy with the {@link #network()} changed. */
 	default MemberlistConfig withNetwork(UnaryOperator<NetworkConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), change.apply(network()),
-				seeds(), encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(), versions(),
-				limits());
+		return ((ImmutableMemberlistConfig) this).withNetwork(change.apply(network()));
 	}
 
 	/** Returns a copy with the {@link #seeds()} changed. */
 	default MemberlistConfig withSeeds(UnaryOperator<SeedsConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(),
-				change.apply(seeds()), encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(),
-				versions(), limits());
+		return ((ImmutableMemberlistConfig) this).withSeeds(change.apply(seeds()));
 	}
 
 	/** Returns a copy with the {@link #encryption()} changed. */
 	default MemberlistConfig withEncryption(UnaryOperator<EncryptionConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
-				change.apply(encryption()), gossip(), probe(), suspicion(), pushPull(), transport(), members(),
-				versions(), limits());
+		return ((ImmutableMemberlistConfig) this).withEncryption(change.apply(encryption()));
 	}
 
 	/** Returns a copy with the {@link #gossip()} changed. */
 	default MemberlistConfig withGossip(UnaryOperator<GossipConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
-				encryption(), change.apply(gossip()), probe(), suspicion(), pushPull(), transport(), members(),
-				versions(), limits());
+		return ((ImmutableMemberlistConfig) this).withGossip(change.apply(gossip()));
 	}
 
 	/** Returns a copy with the {@link #probe()} changed. */
 	default MemberlistConfig withProbe(UnaryOperator<ProbeConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
-				encryption(), gossip(), change.apply(probe()), suspicion(), pushPull(), transport(), members(),
-				versions(), limits());
+		return ((ImmutableMemberlistConfig) this).withProbe(change.apply(probe()));
 	}
 
 	/** Returns a copy with the {@link #suspicion()} changed. */
 	default MemberlistConfig withSuspicion(UnaryOperator<SuspicionConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
-				encryption(), gossip(), probe(), change.apply(suspicion()), pushPull(), transport(), members(),
-				versions(), limits());
+		return ((ImmutableMemberlistConfig) this).withSuspicion(change.apply(suspicion()));
 	}
 
 	/** Returns a copy with the {@link #pushPull()} changed. */
 	default MemberlistConfig withPushPull(UnaryOperator<PushPullConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
-				encryption(), gossip(), probe(), suspicion(), change.apply(pushPull()), transport(), members(),
-				versions(), limits());
+		return ((ImmutableMemberlistConfig) this).withPushPull(change.apply(pushPull()));
 	}
 
 	/** Returns a copy with the {@link #transport()} changed. */
 	default MemberlistConfig withTransport(UnaryOperator<TransportConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
-				encryption(), gossip(), probe(), suspicion(), pushPull(), change.apply(transport()), members(),
-				versions(), limits());
+		return ((ImmutableMemberlistConfig) this).withTransport(change.apply(transport()));
 	}
 
 	/** Returns a copy with the {@link #members()} changed. */
 	default MemberlistConfig withMembers(UnaryOperator<MemberTableConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
-				encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), change.apply(members()),
-				versions(), limits());
+		return ((ImmutableMemberlistConfig) this).withMembers(change.apply(members()));
 	}
 
 	/** Returns a copy with the {@link #versions()} changed. */
 	default MemberlistConfig withVersions(UnaryOperator<VersionsConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
-				encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(),
-				change.apply(versions()), limits());
+		return ((ImmutableMemberlistConfig) this).withVersions(change.apply(versions()));
 	}
 
 	/** Returns a copy with the {@link #limits()} changed. */
 	default MemberlistConfig withLimits(UnaryOperator<LimitsConfig> change) {
-		return new DefaultMemberlistConfig(name(), label(), metadata(), eventQueueCapacity(), network(), seeds(),
-				encryption(), gossip(), probe(), suspicion(), pushPull(), transport(), members(), versions(),
-				change.apply(limits()));
+		return ((ImmutableMemberlistConfig) this).withLimits(change.apply(limits()));
 	}
 
 	/**

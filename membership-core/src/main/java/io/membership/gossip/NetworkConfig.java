@@ -34,24 +34,16 @@ public interface NetworkConfig {
 	int advertisePort();
 
 	/** Returns a copy with another {@link #bindAddress()}. */
-	default NetworkConfig withBindAddress(InetAddress value) {
-		return new DefaultNetworkConfig(value, bindPort(), advertiseAddress(), advertisePort());
-	}
+	NetworkConfig withBindAddress(InetAddress value);
 
 	/** Returns a copy with another {@link #bindPort()}. */
-	default NetworkConfig withBindPort(int value) {
-		return new DefaultNetworkConfig(bindAddress(), value, advertiseAddress(), advertisePort());
-	}
+	NetworkConfig withBindPort(int value);
 
 	/** Returns a copy with another {@link #advertiseAddress()}. */
-	default NetworkConfig withAdvertiseAddress(@Nullable InetAddress value) {
-		return new DefaultNetworkConfig(bindAddress(), bindPort(), value, advertisePort());
-	}
+	NetworkConfig withAdvertiseAddress(@Nullable InetAddress value);
 
 	/** Returns a copy with another {@link #advertisePort()}. */
-	default NetworkConfig withAdvertisePort(int value) {
-		return new DefaultNetworkConfig(bindAddress(), bindPort(), advertiseAddress(), value);
-	}
+	NetworkConfig withAdvertisePort(int value);
 
 	/**
 	 * Returns the default port for seeds. It is never an ephemeral port.

@@ -3,8 +3,6 @@ package io.membership.gossip;
 import java.time.Duration;
 import java.util.Set;
 
-import io.membership.gossip.internal.config.DefaultProbeConfig;
-
 /**
  * Failure detection (SWIM, with the local health of Lifeguard).
  * <p>
@@ -65,45 +63,24 @@ public interface ProbeConfig {
 	boolean exitWatch();
 
 	/** Returns a copy with another {@link #interval()}. */
-	default ProbeConfig withInterval(Duration value) {
-		return new DefaultProbeConfig(value, timeout(), indirectChecks(), tcpFallback(), tcpFallbackDisabledFor(),
-				awarenessMaxMultiplier(), exitWatch());
-	}
+	ProbeConfig withInterval(Duration value);
 
 	/** Returns a copy with another {@link #timeout()}. */
-	default ProbeConfig withTimeout(Duration value) {
-		return new DefaultProbeConfig(interval(), value, indirectChecks(), tcpFallback(), tcpFallbackDisabledFor(),
-				awarenessMaxMultiplier(), exitWatch());
-	}
+	ProbeConfig withTimeout(Duration value);
 
 	/** Returns a copy with another {@link #indirectChecks()}. */
-	default ProbeConfig withIndirectChecks(int value) {
-		return new DefaultProbeConfig(interval(), timeout(), value, tcpFallback(), tcpFallbackDisabledFor(),
-				awarenessMaxMultiplier(), exitWatch());
-	}
+	ProbeConfig withIndirectChecks(int value);
 
 	/** Returns a copy with another {@link #tcpFallback()}. */
-	default ProbeConfig withTcpFallback(boolean value) {
-		return new DefaultProbeConfig(interval(), timeout(), indirectChecks(), value, tcpFallbackDisabledFor(),
-				awarenessMaxMultiplier(), exitWatch());
-	}
+	ProbeConfig withTcpFallback(boolean value);
 
 	/** Returns a copy with another {@link #tcpFallbackDisabledFor()}. */
-	default ProbeConfig withTcpFallbackDisabledFor(Set<String> value) {
-		return new DefaultProbeConfig(interval(), timeout(), indirectChecks(), tcpFallback(), value,
-				awarenessMaxMultiplier(), exitWatch());
-	}
+	ProbeConfig withTcpFallbackDisabledFor(Set<String> value);
 
 	/** Returns a copy with another {@link #awarenessMaxMultiplier()}. */
-	default ProbeConfig withAwarenessMaxMultiplier(int value) {
-		return new DefaultProbeConfig(interval(), timeout(), indirectChecks(), tcpFallback(), tcpFallbackDisabledFor(),
-				value, exitWatch());
-	}
+	ProbeConfig withAwarenessMaxMultiplier(int value);
 
 	/** Returns a copy with another {@link #exitWatch()}. */
-	default ProbeConfig withExitWatch(boolean value) {
-		return new DefaultProbeConfig(interval(), timeout(), indirectChecks(), tcpFallback(), tcpFallbackDisabledFor(),
-				awarenessMaxMultiplier(), value);
-	}
+	ProbeConfig withExitWatch(boolean value);
 
 }

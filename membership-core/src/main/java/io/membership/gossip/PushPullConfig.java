@@ -2,8 +2,6 @@ package io.membership.gossip;
 
 import java.time.Duration;
 
-import io.membership.gossip.internal.config.DefaultPushPullConfig;
-
 /**
  * Exchange of the full state with a random member, which repairs what gossip missed.
  * <p>
@@ -29,13 +27,9 @@ public interface PushPullConfig {
 	Duration userStateTimeout();
 
 	/** Returns a copy with another {@link #interval()}. */
-	default PushPullConfig withInterval(Duration value) {
-		return new DefaultPushPullConfig(value, userStateTimeout());
-	}
+	PushPullConfig withInterval(Duration value);
 
 	/** Returns a copy with another {@link #userStateTimeout()}. */
-	default PushPullConfig withUserStateTimeout(Duration value) {
-		return new DefaultPushPullConfig(interval(), value);
-	}
+	PushPullConfig withUserStateTimeout(Duration value);
 
 }

@@ -4,8 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-import io.membership.gossip.internal.config.DefaultRetry;
-import io.membership.gossip.internal.config.DefaultSeedsConfig;
+import io.membership.gossip.internal.config.ImmutableSeedsConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,18 +38,14 @@ public interface SeedsConfig {
 	}
 
 	/** Returns a copy with another {@link #addresses()}. */
-	default SeedsConfig withAddresses(List<String> value) {
-		return new DefaultSeedsConfig(value, provider(), retry());
-	}
+	SeedsConfig withAddresses(List<String> value);
 
 	/** Returns a copy with another {@link #provider()}. */
-	default SeedsConfig withProvider(@Nullable SeedProvider value) {
-		return new DefaultSeedsConfig(addresses(), value, retry());
-	}
+	SeedsConfig withProvider(@Nullable SeedProvider value);
 
 	/** Returns a copy with the {@link #retry()} changed. */
 	default SeedsConfig withRetry(UnaryOperator<Retry> change) {
-		return new DefaultSeedsConfig(addresses(), provider(), change.apply(retry()));
+		return ((ImmutableSeedsConfig) this).withRetry(change.apply(retry()));
 	}
 
 	/**
@@ -89,24 +84,16 @@ public interface SeedsConfig {
 		Duration interval();
 
 		/** Returns a copy with another {@link #enabled()}. */
-		default Retry withEnabled(boolean value) {
-			return new DefaultRetry(value, initialDelay(), maxDelay(), interval());
-		}
+		Retry withEnabled(boolean value);
 
 		/** Returns a copy with another {@link #initialDelay()}. */
-		default Retry withInitialDelay(Duration value) {
-			return new DefaultRetry(enabled(), value, maxDelay(), interval());
-		}
+		Retry withInitialDelay(Duration value);
 
 		/** Returns a copy with another {@link #maxDelay()}. */
-		default Retry withMaxDelay(Duration value) {
-			return new DefaultRetry(enabled(), initialDelay(), value, interval());
-		}
+		Retry withMaxDelay(Duration value);
 
 		/** Returns a copy with another {@link #interval()}. */
-		default Retry withInterval(Duration value) {
-			return new DefaultRetry(enabled(), initialDelay(), maxDelay(), value);
-		}
+		Retry withInterval(Duration value);
 
 	}
 

@@ -1,7 +1,5 @@
 package io.membership.gossip;
 
-import io.membership.gossip.internal.config.DefaultSuspicionConfig;
-
 /**
  * Time that a suspected member has to refute before it counts as failed.
  * <p>
@@ -42,23 +40,15 @@ public interface SuspicionConfig {
 	int accusationShare();
 
 	/** Returns a copy with another {@link #multiplier()}. */
-	default SuspicionConfig withMultiplier(int value) {
-		return new DefaultSuspicionConfig(value, maxTimeoutMultiplier(), stallGuard(), accusationShare());
-	}
+	SuspicionConfig withMultiplier(int value);
 
 	/** Returns a copy with another {@link #maxTimeoutMultiplier()}. */
-	default SuspicionConfig withMaxTimeoutMultiplier(int value) {
-		return new DefaultSuspicionConfig(multiplier(), value, stallGuard(), accusationShare());
-	}
+	SuspicionConfig withMaxTimeoutMultiplier(int value);
 
 	/** Returns a copy with another {@link #stallGuard()}. */
-	default SuspicionConfig withStallGuard(boolean value) {
-		return new DefaultSuspicionConfig(multiplier(), maxTimeoutMultiplier(), value, accusationShare());
-	}
+	SuspicionConfig withStallGuard(boolean value);
 
 	/** Returns a copy with another {@link #accusationShare()}. */
-	default SuspicionConfig withAccusationShare(int value) {
-		return new DefaultSuspicionConfig(multiplier(), maxTimeoutMultiplier(), stallGuard(), value);
-	}
+	SuspicionConfig withAccusationShare(int value);
 
 }

@@ -7,7 +7,6 @@ import java.util.Objects;
 
 import io.membership.PacketProtocol;
 import io.membership.TlsEngines;
-import io.membership.gossip.internal.config.DefaultTransportConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,58 +80,31 @@ public interface TransportConfig {
 	@Nullable PacketProtocol packets();
 
 	/** Returns a copy with another {@link #tcpTimeout()}. */
-	default TransportConfig withTcpTimeout(Duration value) {
-		return new DefaultTransportConfig(value, compression(), cidrsAllowed(), skipInboundLabelCheck(),
-				maxInboundStreams(), maxInboundStreamsPerAddress(), inboundByteBudget(), tls(), packets());
-	}
+	TransportConfig withTcpTimeout(Duration value);
 
 	/** Returns a copy with another {@link #compression()}. */
-	default TransportConfig withCompression(boolean value) {
-		return new DefaultTransportConfig(tcpTimeout(), value, cidrsAllowed(), skipInboundLabelCheck(),
-				maxInboundStreams(), maxInboundStreamsPerAddress(), inboundByteBudget(), tls(), packets());
-	}
+	TransportConfig withCompression(boolean value);
 
 	/** Returns a copy with another {@link #cidrsAllowed()}. */
-	default TransportConfig withCidrsAllowed(List<CidrBlock> value) {
-		return new DefaultTransportConfig(tcpTimeout(), compression(), value, skipInboundLabelCheck(),
-				maxInboundStreams(), maxInboundStreamsPerAddress(), inboundByteBudget(), tls(), packets());
-	}
+	TransportConfig withCidrsAllowed(List<CidrBlock> value);
 
 	/** Returns a copy with another {@link #skipInboundLabelCheck()}. */
-	default TransportConfig withSkipInboundLabelCheck(boolean value) {
-		return new DefaultTransportConfig(tcpTimeout(), compression(), cidrsAllowed(), value, maxInboundStreams(),
-				maxInboundStreamsPerAddress(), inboundByteBudget(), tls(), packets());
-	}
+	TransportConfig withSkipInboundLabelCheck(boolean value);
 
 	/** Returns a copy with another {@link #maxInboundStreams()}. */
-	default TransportConfig withMaxInboundStreams(int value) {
-		return new DefaultTransportConfig(tcpTimeout(), compression(), cidrsAllowed(), skipInboundLabelCheck(), value,
-				maxInboundStreamsPerAddress(), inboundByteBudget(), tls(), packets());
-	}
+	TransportConfig withMaxInboundStreams(int value);
 
 	/** Returns a copy with another {@link #maxInboundStreamsPerAddress()}. */
-	default TransportConfig withMaxInboundStreamsPerAddress(int value) {
-		return new DefaultTransportConfig(tcpTimeout(), compression(), cidrsAllowed(), skipInboundLabelCheck(),
-				maxInboundStreams(), value, inboundByteBudget(), tls(), packets());
-	}
+	TransportConfig withMaxInboundStreamsPerAddress(int value);
 
 	/** Returns a copy with another {@link #inboundByteBudget()}. */
-	default TransportConfig withInboundByteBudget(long value) {
-		return new DefaultTransportConfig(tcpTimeout(), compression(), cidrsAllowed(), skipInboundLabelCheck(),
-				maxInboundStreams(), maxInboundStreamsPerAddress(), value, tls(), packets());
-	}
+	TransportConfig withInboundByteBudget(long value);
 
 	/** Returns a copy with another {@link #tls()}. */
-	default TransportConfig withTls(@Nullable TlsEngines value) {
-		return new DefaultTransportConfig(tcpTimeout(), compression(), cidrsAllowed(), skipInboundLabelCheck(),
-				maxInboundStreams(), maxInboundStreamsPerAddress(), inboundByteBudget(), value, packets());
-	}
+	TransportConfig withTls(@Nullable TlsEngines value);
 
 	/** Returns a copy with other {@link #packets()}. */
-	default TransportConfig withPackets(@Nullable PacketProtocol value) {
-		return new DefaultTransportConfig(tcpTimeout(), compression(), cidrsAllowed(), skipInboundLabelCheck(),
-				maxInboundStreams(), maxInboundStreamsPerAddress(), inboundByteBudget(), tls(), value);
-	}
+	TransportConfig withPackets(@Nullable PacketProtocol value);
 
 	/** Returns whether {@link #cidrsAllowed()} lets a member have an address. */
 	default boolean allows(InetAddress address) {

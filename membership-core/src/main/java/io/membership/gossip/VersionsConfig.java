@@ -1,7 +1,5 @@
 package io.membership.gossip;
 
-import io.membership.gossip.internal.config.DefaultVersionsConfig;
-
 /**
  * Protocol versions that the member speaks. Change them only for a cluster with old
  * members.
@@ -34,23 +32,15 @@ public interface VersionsConfig {
 	int delegateCurrent();
 
 	/** Returns a copy with another {@link #gossip()}. */
-	default VersionsConfig withGossip(int value) {
-		return new DefaultVersionsConfig(value, delegateMin(), delegateMax(), delegateCurrent());
-	}
+	VersionsConfig withGossip(int value);
 
 	/** Returns a copy with another {@link #delegateMin()}. */
-	default VersionsConfig withDelegateMin(int value) {
-		return new DefaultVersionsConfig(gossip(), value, delegateMax(), delegateCurrent());
-	}
+	VersionsConfig withDelegateMin(int value);
 
 	/** Returns a copy with another {@link #delegateMax()}. */
-	default VersionsConfig withDelegateMax(int value) {
-		return new DefaultVersionsConfig(gossip(), delegateMin(), value, delegateCurrent());
-	}
+	VersionsConfig withDelegateMax(int value);
 
 	/** Returns a copy with another {@link #delegateCurrent()}. */
-	default VersionsConfig withDelegateCurrent(int value) {
-		return new DefaultVersionsConfig(gossip(), delegateMin(), delegateMax(), value);
-	}
+	VersionsConfig withDelegateCurrent(int value);
 
 }

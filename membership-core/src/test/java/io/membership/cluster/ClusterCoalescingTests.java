@@ -17,8 +17,8 @@ class ClusterCoalescingTests {
 
 	private final SimulatedCluster world = SimulatedCluster.of(0).seed(22).start();
 
-	private final SimulatedMember patient = this.world.start("patient",
-			(config) -> config.withEvents((events) -> events.withCoalescing((coalescing) -> DefaultCoalescing.AGENT)));
+	private final SimulatedMember patient = this.world.start("patient", (config) -> config
+		.withEvents((events) -> events.withCoalescing((coalescing) -> DefaultCoalescing.agent())));
 
 	@Test
 	void membersThatJoinTogetherProduceOneEventAndNothingIsReportedTwice() {

@@ -6,8 +6,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.membership.ConfigException;
-import io.membership.cluster.internal.config.DefaultBroadcastLimits;
-import io.membership.cluster.internal.config.DefaultQueryLimits;
+import io.membership.cluster.internal.config.ImmutableBroadcastLimits;
+import io.membership.cluster.internal.config.ImmutableQueryLimits;
 import io.membership.gossip.MemberlistConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,8 +26,19 @@ class ClusterConfigTests {
 	@Test
 	void theDefaultsMatchSerf() {
 		ClusterConfig config = config();
-		assertThat(config.queries()).isEqualTo(new DefaultQueryLimits(1024, 1024, 1024 * 1024, 16, 512));
-		assertThat(config.broadcasts()).isEqualTo(new DefaultBroadcastLimits(Duration.ofSeconds(30), 128, 4096, 0));
+		assertThat(config.queries()).isEqualTo(ImmutableQueryLimits.builder()
+			.sizeLimit(1024)
+			.responseSizeLimit(1024)
+			.streamResponseSizeLimit(1024 * 1024)
+			.timeoutMultiplier(16)
+			.buffer(512)
+			.build());
+		assertThat(config.broadcasts()).isEqualTo(ImmutableBroadcastLimits.builder()
+			.checkInterval(Duration.ofSeconds(30))
+			.depthWarning(128)
+			.maxDepth(4096)
+			.minDepth(0)
+			.build());
 		assertThat(config.members().reconnectTimeout()).isEqualTo(Duration.ofHours(24));
 		assertThat(config.members().tombstoneTimeout()).isEqualTo(Duration.ofHours(24));
 		assertThat(config.members().nameConflictResolution()).isTrue();

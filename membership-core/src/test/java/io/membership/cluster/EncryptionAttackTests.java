@@ -10,7 +10,7 @@ import io.membership.Keyring;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.gossip.EncryptionConfig;
 import io.membership.gossip.StreamPeer;
-import io.membership.gossip.internal.config.DefaultEncryptionConfig;
+import io.membership.gossip.internal.config.ImmutableEncryptionConfig;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.SerfCodec;
@@ -127,8 +127,17 @@ class EncryptionAttackTests extends ClusterScenario {
 
 	/** Compression is off, so that a search of the packets finds plaintext. */
 	private SimulatedMember startAtStep(String name, int step) {
-		EncryptionConfig encryption = (step == 0) ? new DefaultEncryptionConfig(Keyring.empty(), true, true)
-				: new DefaultEncryptionConfig(Keyring.of(List.of(bytes(KEY))), step >= 3, step >= 2);
+		EncryptionConfig encryption = (step == 0)
+				? ImmutableEncryptionConfig.builder()
+					.keyring(Keyring.empty())
+					.verifyIncoming(true)
+					.verifyOutgoing(true)
+					.build()
+				: ImmutableEncryptionConfig.builder()
+					.keyring(Keyring.of(List.of(bytes(KEY))))
+					.verifyIncoming(step >= 3)
+					.verifyOutgoing(step >= 2)
+					.build();
 		return start(name, (config) -> config, (gossip) -> gossip.withEncryption((defaults) -> encryption)
 			.withTransport((transport) -> transport.withCompression(false)));
 	}

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** How long a leave takes, and what the other members see of it. */
 class LeaveTests extends ClusterScenario {
 
-	private static final Duration LIMIT = DefaultLeaveConfig.DEFAULT.propagateDelay();
+	private static final Duration LIMIT = DefaultLeaveConfig.defaults().propagateDelay();
 
 	@Test
 	void aLoneMemberLeavesImmediately() {

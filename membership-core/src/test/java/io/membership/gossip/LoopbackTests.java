@@ -73,7 +73,7 @@ class LoopbackTests {
 		InetAddress advertised = InetAddress.getByName("127.0.0.2");
 		Memberlist b = start("b",
 				(config) -> config
-					.withNetwork((network) -> network.withBindAddress(DefaultNetworkConfig.DEFAULT.bindAddress())
+					.withNetwork((network) -> network.withBindAddress(DefaultNetworkConfig.defaults().bindAddress())
 						.withAdvertiseAddress(advertised)));
 		join(b, "127.0.0.1:" + a.localMember().address().getPort());
 		assertThat(a.member("b").orElseThrow().address().getAddress()).isEqualTo(advertised);

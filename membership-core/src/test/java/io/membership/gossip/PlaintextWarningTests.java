@@ -41,7 +41,7 @@ class PlaintextWarningTests {
 
 	@Test
 	void anExternallyReachablePortCausesAWarningEvenIfOnlyLoopbackIsAdvertised() throws IOException {
-		assertThat(warnings(DefaultNetworkConfig.DEFAULT.bindAddress(), (config) -> config)).singleElement()
+		assertThat(warnings(DefaultNetworkConfig.defaults().bindAddress(), (config) -> config)).singleElement()
 			.asString()
 			.contains("Gossip is not encrypted")
 			.contains("membership.encryption.keys");
@@ -54,7 +54,7 @@ class PlaintextWarningTests {
 
 	@Test
 	void encryptedTrafficCausesNoWarning() throws IOException {
-		assertThat(warnings(DefaultNetworkConfig.DEFAULT.bindAddress(),
+		assertThat(warnings(DefaultNetworkConfig.defaults().bindAddress(),
 				(config) -> config
 					.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(new byte[16]))))))
 			.isEmpty();

@@ -6,27 +6,13 @@ import java.nio.charset.StandardCharsets;
 import io.membership.gossip.CidrBlock;
 import io.membership.gossip.EncryptionConfig;
 import io.membership.gossip.GossipConfig;
-import io.membership.gossip.LimitsConfig;
 import io.membership.gossip.MemberTableConfig;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.ProbeConfig;
-import io.membership.gossip.PushPullConfig;
 import io.membership.gossip.SeedsConfig;
 import io.membership.gossip.SuspicionConfig;
 import io.membership.gossip.TransportConfig;
-import io.membership.gossip.internal.config.DefaultEncryptionConfig;
-import io.membership.gossip.internal.config.DefaultGossipConfig;
-import io.membership.gossip.internal.config.DefaultLimitsConfig;
-import io.membership.gossip.internal.config.DefaultMemberTableConfig;
-import io.membership.gossip.internal.config.DefaultMemberlistConfig;
-import io.membership.gossip.internal.config.DefaultNetworkConfig;
-import io.membership.gossip.internal.config.DefaultProbeConfig;
-import io.membership.gossip.internal.config.DefaultPushPullConfig;
-import io.membership.gossip.internal.config.DefaultRetry;
-import io.membership.gossip.internal.config.DefaultSeedsConfig;
-import io.membership.gossip.internal.config.DefaultSuspicionConfig;
-import io.membership.gossip.internal.config.DefaultTransportConfig;
 import io.membership.spring.internal.context.AddressProperty;
 import io.membership.spring.internal.context.EncryptionKeys;
 import io.membership.spring.internal.context.PropertyValues;
@@ -35,7 +21,6 @@ import io.membership.spring.internal.properties.GossipProperties;
 import io.membership.spring.internal.properties.MembersProperties;
 import io.membership.spring.internal.properties.MembershipProperties;
 import io.membership.spring.internal.properties.ProbeProperties;
-import io.membership.spring.internal.properties.PushPullProperties;
 import io.membership.spring.internal.properties.SeedsProperties;
 import io.membership.spring.internal.properties.SuspicionProperties;
 import io.membership.spring.internal.properties.TransportProperties;
@@ -47,19 +32,10 @@ import org.springframework.util.StringUtils;
  * Maps the properties to the core's settings. An unset property has the profile's
  * default.
  */
-final class MembershipConfigMapper {
-
-	private final MembershipProperties properties;
-
-	private final MembershipConnectionDetails connection;
+record MembershipConfigMapper(MembershipProperties properties, MembershipConnectionDetails connection) {
 
 	MembershipConfigMapper(MembershipProperties properties) {
 		this(properties, new PropertiesMembershipConnectionDetails(properties));
-	}
-
-	MembershipConfigMapper(MembershipProperties properties, MembershipConnectionDetails connection) {
-		this.properties = properties;
-		this.connection = connection;
 	}
 
 	MemberlistConfig map(String nodeName) {
@@ -69,12 +45,20 @@ final class MembershipConfigMapper {
 			case WAN -> MemberlistConfig.wan(nodeName);
 			case LOCAL -> MemberlistConfig.local(nodeName);
 		};
-		return new DefaultMemberlistConfig(nodeName, or(from.clusterName(), "").strip(),
-				or(from.metadata(), "").getBytes(StandardCharsets.UTF_8), from.events().queueCapacity(),
-				network(preset.network()), seeds(preset.seeds()), encryption(), gossip(preset.gossip()),
-				probe(preset.probe()), suspicion(preset.suspicion()), pushPull(preset.pushPull()),
-				transport(preset.transport()), members(preset.members()),
-				preset.versions().withGossip(from.versions().gossip()), limits());
+		return preset.withLabel(or(from.clusterName(), "").strip())
+			.withMetadata(or(from.metadata(), "").getBytes(StandardCharsets.UTF_8))
+			.withEventQueueCapacity(from.events().queueCapacity())
+			.withNetwork(this::network)
+			.withSeeds(this::seeds)
+			.withEncryption(this::encryption)
+			.withGossip(this::gossip)
+			.withProbe(this::probe)
+			.withSuspicion(this::suspicion)
+			.withPushPull((pushPull) -> pushPull.withInterval(or(from.pushPull().interval(), pushPull.interval())))
+			.withTransport(this::transport)
+			.withMembers(this::members)
+			.withVersions((versions) -> versions.withGossip(from.versions().gossip()))
+			.withLimits((limits) -> limits.withMemory(from.limits().memory().toBytes()));
 	}
 
 	/** Maps only the addresses; the other settings have their defaults. */
@@ -85,10 +69,11 @@ final class MembershipConfigMapper {
 	private NetworkConfig network(NetworkConfig preset) {
 		MembershipProperties from = this.properties;
 		String advertise = from.advertiseAddress();
-		return new DefaultNetworkConfig(
-				or(bindAddress(), preset.bindAddress()), from.bindPort(), StringUtils.hasText(advertise)
-						? AddressProperty.resolveReachable("advertise-address", advertise) : preset.advertiseAddress(),
-				from.advertisePort());
+		return preset.withBindAddress(or(bindAddress(), preset.bindAddress()))
+			.withBindPort(from.bindPort())
+			.withAdvertiseAddress(StringUtils.hasText(advertise)
+					? AddressProperty.resolveReachable("advertise-address", advertise) : preset.advertiseAddress())
+			.withAdvertisePort(from.advertisePort());
 	}
 
 	private @Nullable InetAddress bindAddress() {
@@ -100,60 +85,66 @@ final class MembershipConfigMapper {
 
 	private SeedsConfig seeds(SeedsConfig preset) {
 		SeedsProperties.Retry from = this.properties.seeds().retry();
-		return new DefaultSeedsConfig(PropertyValues.withText(this.connection.getJoin()), preset.provider(),
-				new DefaultRetry(from.enabled(), from.initialDelay(), from.maxDelay(),
-						or(from.interval(), preset.retry().interval())));
+		return preset.withAddresses(PropertyValues.withText(this.connection.getJoin()))
+			.withRetry((retry) -> retry.withEnabled(from.enabled())
+				.withInitialDelay(from.initialDelay())
+				.withMaxDelay(from.maxDelay())
+				.withInterval(or(from.interval(), retry.interval())));
 	}
 
-	private EncryptionConfig encryption() {
+	private EncryptionConfig encryption(EncryptionConfig preset) {
 		EncryptionProperties from = this.properties.encryption();
-		return new DefaultEncryptionConfig(EncryptionKeys.keyring(from, this.connection.getEncryptionKeys()),
-				from.verifyIncoming(), from.verifyOutgoing());
+		return preset.withKeyring(EncryptionKeys.keyring(from, this.connection.getEncryptionKeys()))
+			.withVerifyIncoming(from.verifyIncoming())
+			.withVerifyOutgoing(from.verifyOutgoing());
 	}
 
 	private GossipConfig gossip(GossipConfig preset) {
 		GossipProperties from = this.properties.gossip();
-		return new DefaultGossipConfig(or(from.interval(), preset.interval()), or(from.nodes(), preset.nodes()),
-				or(from.toTheDeadTime(), preset.toTheDeadTime()),
-				or(from.retransmitMultiplier(), preset.retransmitMultiplier()), preset.immediate(),
-				PacketSizes.bytes("gossip.udp-buffer-size", from.udpBufferSize()), preset.userBroadcastShare(),
-				from.maxBroadcasts(), from.direct(), (from.bandwidth() != null) ? from.bandwidth().toBytes() : null);
+		return preset.withInterval(or(from.interval(), preset.interval()))
+			.withNodes(or(from.nodes(), preset.nodes()))
+			.withToTheDeadTime(or(from.toTheDeadTime(), preset.toTheDeadTime()))
+			.withRetransmitMultiplier(or(from.retransmitMultiplier(), preset.retransmitMultiplier()))
+			.withUdpBufferSize(PacketSizes.bytes("gossip.udp-buffer-size", from.udpBufferSize()))
+			.withMaxBroadcasts(from.maxBroadcasts())
+			.withDirect(from.direct())
+			.withBandwidth((from.bandwidth() != null) ? from.bandwidth().toBytes() : null);
 	}
 
 	private ProbeConfig probe(ProbeConfig preset) {
 		ProbeProperties from = this.properties.probe();
-		return new DefaultProbeConfig(or(from.interval(), preset.interval()), or(from.timeout(), preset.timeout()),
-				or(from.indirectChecks(), preset.indirectChecks()), from.tcpFallback(), from.tcpFallbackDisabledFor(),
-				from.awarenessMaxMultiplier(), from.exitWatch());
+		return preset.withInterval(or(from.interval(), preset.interval()))
+			.withTimeout(or(from.timeout(), preset.timeout()))
+			.withIndirectChecks(or(from.indirectChecks(), preset.indirectChecks()))
+			.withTcpFallback(from.tcpFallback())
+			.withTcpFallbackDisabledFor(from.tcpFallbackDisabledFor())
+			.withAwarenessMaxMultiplier(from.awarenessMaxMultiplier())
+			.withExitWatch(from.exitWatch());
 	}
 
 	private SuspicionConfig suspicion(SuspicionConfig preset) {
 		SuspicionProperties from = this.properties.suspicion();
-		return new DefaultSuspicionConfig(or(from.multiplier(), preset.multiplier()), from.maxTimeoutMultiplier(),
-				from.stallGuard(), preset.accusationShare());
-	}
-
-	private PushPullConfig pushPull(PushPullConfig preset) {
-		PushPullProperties from = this.properties.pushPull();
-		return new DefaultPushPullConfig(or(from.interval(), preset.interval()), preset.userStateTimeout());
+		return preset.withMultiplier(or(from.multiplier(), preset.multiplier()))
+			.withMaxTimeoutMultiplier(from.maxTimeoutMultiplier())
+			.withStallGuard(from.stallGuard());
 	}
 
 	private TransportConfig transport(TransportConfig preset) {
 		TransportProperties from = this.properties.transport();
-		return new DefaultTransportConfig(or(from.tcpTimeout(), preset.tcpTimeout()), from.compression(),
-				PropertyValues.withText(from.cidrsAllowed()).stream().map(CidrBlock::parse).toList(),
-				from.skipInboundLabelCheck(), from.maxInboundStreams(), from.maxInboundStreamsPerAddress(),
-				preset.inboundByteBudget(), preset.tls(), from.packets());
+		return preset.withTcpTimeout(or(from.tcpTimeout(), preset.tcpTimeout()))
+			.withCompression(from.compression())
+			.withCidrsAllowed(PropertyValues.withText(from.cidrsAllowed()).stream().map(CidrBlock::parse).toList())
+			.withSkipInboundLabelCheck(from.skipInboundLabelCheck())
+			.withMaxInboundStreams(from.maxInboundStreams())
+			.withMaxInboundStreamsPerAddress(from.maxInboundStreamsPerAddress())
+			.withPackets(from.packets());
 	}
 
 	private MemberTableConfig members(MemberTableConfig preset) {
 		MembersProperties from = this.properties.members();
-		return new DefaultMemberTableConfig(from.max(), or(from.deadNodeReclaimTime(), preset.deadNodeReclaimTime()),
-				from.deadMemberRetention());
-	}
-
-	private LimitsConfig limits() {
-		return new DefaultLimitsConfig(this.properties.limits().memory().toBytes());
+		return preset.withMax(from.max())
+			.withDeadNodeReclaimTime(or(from.deadNodeReclaimTime(), preset.deadNodeReclaimTime()))
+			.withDeadMemberRetention(from.deadMemberRetention());
 	}
 
 	private static <T> T or(@Nullable T value, T preset) {

@@ -11,8 +11,8 @@ import java.util.Map;
 import io.membership.ConfigException;
 import io.membership.Keyring;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.internal.config.DefaultCoalescing;
-import io.membership.cluster.internal.config.DefaultQueryLimits;
+import io.membership.cluster.internal.config.ImmutableCoalescing;
+import io.membership.cluster.internal.config.ImmutableQueryLimits;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.spring.internal.properties.MembershipProperties;
 import org.junit.jupiter.api.Test;
@@ -41,9 +41,19 @@ class ClusterPropertiesTests {
 	void everyPropertyReachesItsSetting() {
 		ClusterConfig config = map(everySetting());
 		assertThat(config.tags()).isEqualTo(Map.of("role", "web", "Zone-1", "a b"));
-		assertThat(config.queries()).isEqualTo(new DefaultQueryLimits(2048, 512, 4096, 7, 8));
-		assertThat(config.events().coalescing()).isEqualTo(new DefaultCoalescing(Duration.ofSeconds(1),
-				Duration.ofSeconds(2), Duration.ofSeconds(3), Duration.ofSeconds(4)));
+		assertThat(config.queries()).isEqualTo(ImmutableQueryLimits.builder()
+			.sizeLimit(2048)
+			.responseSizeLimit(512)
+			.streamResponseSizeLimit(4096)
+			.timeoutMultiplier(7)
+			.buffer(8)
+			.build());
+		assertThat(config.events().coalescing()).isEqualTo(ImmutableCoalescing.builder()
+			.memberPeriod(Duration.ofSeconds(1))
+			.memberQuiescentPeriod(Duration.ofSeconds(2))
+			.userPeriod(Duration.ofSeconds(3))
+			.userQuiescentPeriod(Duration.ofSeconds(4))
+			.build());
 		assertThat(config.snapshot().path()).isEqualTo(Path.of("some", "snapshot"));
 		assertThat(config.events().sizeLimit()).isEqualTo(9216);
 		// only customizers reach these

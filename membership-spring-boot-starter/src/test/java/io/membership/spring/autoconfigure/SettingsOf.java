@@ -1,11 +1,14 @@
 package io.membership.spring.autoconfigure;
 
-import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
-/** The settings of records of records, by their dotted names. */
+/** The settings of nested groups, by their dotted names. */
 final class SettingsOf {
 
 	private SettingsOf() {
@@ -14,17 +17,17 @@ final class SettingsOf {
 	/** Names the settings that have the same value in both. */
 	static List<String> leftAt(Object defaults, Object config) {
 		List<String> same = new ArrayList<>();
-		compare("", (Record) defaults, (Record) config, same);
+		compare("", defaults, config, same);
 		return same;
 	}
 
-	private static void compare(String prefix, Record defaults, Record config, List<String> same) {
-		for (RecordComponent component : defaults.getClass().getRecordComponents()) {
-			String name = prefix + component.getName();
-			Object before = value(component, defaults);
-			Object after = value(component, config);
-			if (before instanceof Record group && after instanceof Record changed) {
-				compare(name + ".", group, changed, same);
+	private static void compare(String prefix, Object defaults, Object config, List<String> same) {
+		for (Method setting : settings(defaults)) {
+			String name = prefix + setting.getName();
+			Object before = value(setting, defaults);
+			Object after = value(setting, config);
+			if (isGroup(before)) {
+				compare(name + ".", before, after, same);
 			}
 			else if (Objects.deepEquals(before, after)) {
 				same.add(name);
@@ -32,9 +35,22 @@ final class SettingsOf {
 		}
 	}
 
-	private static Object value(RecordComponent component, Record of) {
+	private static boolean isGroup(Object value) {
+		return value != null && value.getClass().getPackageName().endsWith(".internal.config");
+	}
+
+	/** Returns the accessors that the API declares for a group. */
+	private static List<Method> settings(Object group) {
+		return Stream.of(group.getClass().getSuperclass().getInterfaces()[0].getMethods())
+			.filter((method) -> Modifier.isAbstract(method.getModifiers()) && method.getParameterCount() == 0
+					&& method.getReturnType() != void.class)
+			.sorted(Comparator.comparing(Method::getName))
+			.toList();
+	}
+
+	private static Object value(Method setting, Object of) {
 		try {
-			return component.getAccessor().invoke(of);
+			return setting.invoke(of);
 		}
 		catch (ReflectiveOperationException ex) {
 			throw new IllegalStateException(ex);

@@ -4,20 +4,28 @@ import java.time.Duration;
 
 import io.membership.cluster.BroadcastLimits;
 import io.membership.internal.SettingRules;
+import org.immutables.value.Value;
 
 /** The values of {@link BroadcastLimits}. */
-public record DefaultBroadcastLimits(Duration checkInterval, int depthWarning, int maxDepth,
-		int minDepth) implements BroadcastLimits, SettingRules.Group {
+@Value.Immutable
+public abstract class DefaultBroadcastLimits implements BroadcastLimits, SettingRules.Group {
 
 	/** The limits of Serf. */
-	public static final BroadcastLimits DEFAULT = new DefaultBroadcastLimits(Duration.ofSeconds(30), 128, 4096, 0);
+	public static BroadcastLimits defaults() {
+		return ImmutableBroadcastLimits.builder()
+			.checkInterval(Duration.ofSeconds(30))
+			.depthWarning(128)
+			.maxDepth(4096)
+			.minDepth(0)
+			.build();
+	}
 
 	@Override
 	public void check() {
-		SettingRules.positive("BroadcastLimits.checkInterval", this.checkInterval);
-		SettingRules.between("BroadcastLimits.depthWarning", this.depthWarning, 1, Integer.MAX_VALUE);
-		SettingRules.between("BroadcastLimits.maxDepth", this.maxDepth, 1, Integer.MAX_VALUE);
-		SettingRules.between("BroadcastLimits.minDepth", this.minDepth, 0, Integer.MAX_VALUE);
+		SettingRules.positive("BroadcastLimits.checkInterval", checkInterval());
+		SettingRules.between("BroadcastLimits.depthWarning", depthWarning(), 1, Integer.MAX_VALUE);
+		SettingRules.between("BroadcastLimits.maxDepth", maxDepth(), 1, Integer.MAX_VALUE);
+		SettingRules.between("BroadcastLimits.minDepth", minDepth(), 0, Integer.MAX_VALUE);
 	}
 
 }

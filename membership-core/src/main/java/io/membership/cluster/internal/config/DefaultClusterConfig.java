@@ -1,26 +1,16 @@
 package io.membership.cluster.internal.config;
 
-import java.nio.file.Path;
 import java.util.Map;
 
 import io.membership.ConfigException;
-import io.membership.cluster.BroadcastLimits;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.EventsConfig;
-import io.membership.cluster.LeaveConfig;
-import io.membership.cluster.QueryLimits;
-import io.membership.cluster.RetentionConfig;
-import io.membership.cluster.SnapshotConfig;
-import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.SettingRules;
 import io.membership.internal.wire.Tags;
-import org.jspecify.annotations.Nullable;
+import org.immutables.value.Value;
 
 /** The values of {@link ClusterConfig}. */
-public record DefaultClusterConfig(MemberlistConfig memberlist, Map<String, String> tags, int protocolVersion,
-		RetentionConfig members, EventsConfig events, QueryLimits queries, BroadcastLimits broadcasts,
-		LeaveConfig leave, SnapshotConfig snapshot, @Nullable Path keyringFile,
-		boolean coordinates) implements ClusterConfig {
+@Value.Immutable
+public abstract class DefaultClusterConfig implements ClusterConfig {
 
 	/** Lowest Serf protocol version understood. */
 	public static final int PROTOCOL_MIN = 2;
@@ -28,15 +18,16 @@ public record DefaultClusterConfig(MemberlistConfig memberlist, Map<String, Stri
 	/** Highest Serf protocol version understood. */
 	public static final int PROTOCOL_MAX = 5;
 
-	public DefaultClusterConfig {
-		tags = Map.copyOf(tags);
+	@Value.Check
+	DefaultClusterConfig copyCollections() {
+		return ImmutableClusterConfig.copyOf(this).withTags(Map.copyOf(tags()));
 	}
 
 	@Override
 	public void check() {
-		SettingRules.between("versions.serf", this.protocolVersion, PROTOCOL_MIN, PROTOCOL_MAX);
-		SettingRules.check(this.members, this.events, this.queries, this.broadcasts, this.leave);
-		encodeTags(this.tags, this.protocolVersion);
+		SettingRules.between("versions.serf", protocolVersion(), PROTOCOL_MIN, PROTOCOL_MAX);
+		SettingRules.check(members(), events(), queries(), broadcasts(), leave());
+		encodeTags(tags(), protocolVersion());
 	}
 
 	public static byte[] encodeTags(Map<String, String> tags, int protocol) {

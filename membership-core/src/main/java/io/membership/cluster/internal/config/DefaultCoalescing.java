@@ -4,25 +4,38 @@ import java.time.Duration;
 
 import io.membership.cluster.EventsConfig.Coalescing;
 import io.membership.internal.SettingRules;
+import org.immutables.value.Value;
 
 /** The values of {@link Coalescing}. */
-public record DefaultCoalescing(Duration memberPeriod, Duration memberQuiescentPeriod, Duration userPeriod,
-		Duration userQuiescentPeriod) implements Coalescing, SettingRules.Group {
+@Value.Immutable
+public abstract class DefaultCoalescing implements Coalescing, SettingRules.Group {
 
 	/** Delivers each event immediately: the default of Serf's library. */
-	public static final Coalescing OFF = new DefaultCoalescing(Duration.ZERO, Duration.ZERO, Duration.ZERO,
-			Duration.ZERO);
+	public static Coalescing off() {
+		return ImmutableCoalescing.builder()
+			.memberPeriod(Duration.ZERO)
+			.memberQuiescentPeriod(Duration.ZERO)
+			.userPeriod(Duration.ZERO)
+			.userQuiescentPeriod(Duration.ZERO)
+			.build();
+	}
 
 	/** The periods that the {@code serf} agent uses. */
-	public static final Coalescing AGENT = new DefaultCoalescing(Duration.ofSeconds(3), Duration.ofSeconds(1),
-			Duration.ofSeconds(3), Duration.ofSeconds(1));
+	public static Coalescing agent() {
+		return ImmutableCoalescing.builder()
+			.memberPeriod(Duration.ofSeconds(3))
+			.memberQuiescentPeriod(Duration.ofSeconds(1))
+			.userPeriod(Duration.ofSeconds(3))
+			.userQuiescentPeriod(Duration.ofSeconds(1))
+			.build();
+	}
 
 	@Override
 	public void check() {
-		SettingRules.notNegative("events.coalesce.member-period", this.memberPeriod);
-		SettingRules.notNegative("events.coalesce.member-quiescent-period", this.memberQuiescentPeriod);
-		SettingRules.notNegative("events.coalesce.user-period", this.userPeriod);
-		SettingRules.notNegative("events.coalesce.user-quiescent-period", this.userQuiescentPeriod);
+		SettingRules.notNegative("events.coalesce.member-period", memberPeriod());
+		SettingRules.notNegative("events.coalesce.member-quiescent-period", memberQuiescentPeriod());
+		SettingRules.notNegative("events.coalesce.user-period", userPeriod());
+		SettingRules.notNegative("events.coalesce.user-quiescent-period", userQuiescentPeriod());
 	}
 
 }

@@ -4,17 +4,23 @@ import java.time.Duration;
 
 import io.membership.cluster.LeaveConfig;
 import io.membership.internal.SettingRules;
+import org.immutables.value.Value;
 
 /** The values of {@link LeaveConfig}. */
-public record DefaultLeaveConfig(Duration broadcastTimeout,
-		Duration propagateDelay) implements LeaveConfig, SettingRules.Group {
+@Value.Immutable
+public abstract class DefaultLeaveConfig implements LeaveConfig, SettingRules.Group {
 
-	public static final LeaveConfig DEFAULT = new DefaultLeaveConfig(Duration.ofSeconds(5), Duration.ofSeconds(1));
+	public static LeaveConfig defaults() {
+		return ImmutableLeaveConfig.builder()
+			.broadcastTimeout(Duration.ofSeconds(5))
+			.propagateDelay(Duration.ofSeconds(1))
+			.build();
+	}
 
 	@Override
 	public void check() {
-		SettingRules.positive("LeaveConfig.broadcastTimeout", this.broadcastTimeout);
-		SettingRules.notNegative("LeaveConfig.propagateDelay", this.propagateDelay);
+		SettingRules.positive("LeaveConfig.broadcastTimeout", broadcastTimeout());
+		SettingRules.notNegative("LeaveConfig.propagateDelay", propagateDelay());
 	}
 
 }

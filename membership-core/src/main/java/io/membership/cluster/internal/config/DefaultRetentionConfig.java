@@ -5,21 +5,29 @@ import java.time.Duration;
 import io.membership.cluster.ReconnectTimeoutOverride;
 import io.membership.cluster.RetentionConfig;
 import io.membership.internal.SettingRules;
+import org.immutables.value.Value;
 
 /** The values of {@link RetentionConfig}. */
-public record DefaultRetentionConfig(Duration reapInterval, Duration reconnectTimeout, Duration tombstoneTimeout,
-		Duration recentIntentTimeout, boolean nameConflictResolution,
-		ReconnectTimeoutOverride reconnectTimeoutOverride) implements RetentionConfig, SettingRules.Group {
+@Value.Immutable
+public abstract class DefaultRetentionConfig implements RetentionConfig, SettingRules.Group {
 
-	public static final RetentionConfig DEFAULT = new DefaultRetentionConfig(Duration.ofSeconds(15),
-			Duration.ofHours(24), Duration.ofHours(24), Duration.ofMinutes(5), true, ReconnectTimeoutOverride.NONE);
+	public static RetentionConfig defaults() {
+		return ImmutableRetentionConfig.builder()
+			.reapInterval(Duration.ofSeconds(15))
+			.reconnectTimeout(Duration.ofHours(24))
+			.tombstoneTimeout(Duration.ofHours(24))
+			.recentIntentTimeout(Duration.ofMinutes(5))
+			.nameConflictResolution(true)
+			.reconnectTimeoutOverride(ReconnectTimeoutOverride.NONE)
+			.build();
+	}
 
 	@Override
 	public void check() {
-		SettingRules.positive("RetentionConfig.reapInterval", this.reapInterval);
-		SettingRules.positive("members.reconnect-timeout", this.reconnectTimeout);
-		SettingRules.positive("members.tombstone-timeout", this.tombstoneTimeout);
-		SettingRules.positive("RetentionConfig.recentIntentTimeout", this.recentIntentTimeout);
+		SettingRules.positive("RetentionConfig.reapInterval", reapInterval());
+		SettingRules.positive("members.reconnect-timeout", reconnectTimeout());
+		SettingRules.positive("members.tombstone-timeout", tombstoneTimeout());
+		SettingRules.positive("RetentionConfig.recentIntentTimeout", recentIntentTimeout());
 	}
 
 }

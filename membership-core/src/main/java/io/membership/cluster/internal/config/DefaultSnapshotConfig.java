@@ -1,13 +1,14 @@
 package io.membership.cluster.internal.config;
 
-import java.nio.file.Path;
-
 import io.membership.cluster.SnapshotConfig;
-import org.jspecify.annotations.Nullable;
+import org.immutables.value.Value;
 
 /** The values of {@link SnapshotConfig}. */
-public record DefaultSnapshotConfig(@Nullable Path path, boolean rejoinAfterLeave) implements SnapshotConfig {
+@Value.Immutable
+public abstract class DefaultSnapshotConfig implements SnapshotConfig {
 
-	public static final SnapshotConfig DEFAULT = new DefaultSnapshotConfig(null, false);
+	public static SnapshotConfig defaults() {
+		return ImmutableSnapshotConfig.builder().rejoinAfterLeave(false).build();
+	}
 
 }

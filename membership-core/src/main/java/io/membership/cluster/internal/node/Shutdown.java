@@ -47,7 +47,7 @@ final class Shutdown {
 	 */
 	CompletableFuture<Void> begin() {
 		boolean nothingToKeep = this.context.config().snapshot().path() == null
-				&& this.context.config().events().coalescing().equals(DefaultCoalescing.OFF);
+				&& this.context.config().events().coalescing().equals(DefaultCoalescing.off());
 		this.context.runtime().execute(this::drain);
 		this.context.runtime().failure().thenRun(() -> this.drained.complete(null));
 		if (nothingToKeep) {

@@ -4,19 +4,25 @@ import java.time.Duration;
 
 import io.membership.gossip.MemberTableConfig;
 import io.membership.internal.SettingRules;
+import org.immutables.value.Value;
 
 /** The values of {@link MemberTableConfig}. */
-public record DefaultMemberTableConfig(int max, Duration deadNodeReclaimTime,
-		Duration deadMemberRetention) implements MemberTableConfig, SettingRules.Group {
+@Value.Immutable
+public abstract class DefaultMemberTableConfig implements MemberTableConfig, SettingRules.Group {
 
-	public static final MemberTableConfig DEFAULT = new DefaultMemberTableConfig(65536, Duration.ofSeconds(5),
-			Duration.ofMinutes(10));
+	public static MemberTableConfig defaults() {
+		return ImmutableMemberTableConfig.builder()
+			.max(65536)
+			.deadNodeReclaimTime(Duration.ofSeconds(5))
+			.deadMemberRetention(Duration.ofMinutes(10))
+			.build();
+	}
 
 	@Override
 	public void check() {
-		SettingRules.between("members.max", this.max, 2, 10_000_000);
-		SettingRules.notNegative("members.dead-node-reclaim-time", this.deadNodeReclaimTime);
-		SettingRules.notNegative("members.dead-member-retention", this.deadMemberRetention);
+		SettingRules.between("members.max", max(), 2, 10_000_000);
+		SettingRules.notNegative("members.dead-node-reclaim-time", deadNodeReclaimTime());
+		SettingRules.notNegative("members.dead-member-retention", deadMemberRetention());
 	}
 
 }

@@ -7,25 +7,27 @@ import java.net.UnknownHostException;
 import io.membership.ConfigException;
 import io.membership.gossip.NetworkConfig;
 import io.membership.internal.SettingRules;
-import org.jspecify.annotations.Nullable;
+import org.immutables.value.Value;
 
 /** The values of {@link NetworkConfig}. */
-public record DefaultNetworkConfig(InetAddress bindAddress, int bindPort, @Nullable InetAddress advertiseAddress,
-		int advertisePort) implements NetworkConfig, SettingRules.Group {
+@Value.Immutable
+public abstract class DefaultNetworkConfig implements NetworkConfig, SettingRules.Group {
 
 	public static final int DEFAULT_PORT = 7946;
 
-	public static final NetworkConfig DEFAULT = new DefaultNetworkConfig(wildcard(), DEFAULT_PORT, null, 0);
+	public static NetworkConfig defaults() {
+		return ImmutableNetworkConfig.builder().bindAddress(wildcard()).bindPort(DEFAULT_PORT).advertisePort(0).build();
+	}
 
 	@Override
 	public void check() {
-		SettingRules.between("bind-port", this.bindPort, 0, 65535);
-		SettingRules.between("advertise-port", this.advertisePort, 0, 65535);
-		InetAddress advertised = this.advertiseAddress;
-		if (advertised != null && !takes(this.bindAddress, advertised)) {
+		SettingRules.between("bind-port", bindPort(), 0, 65535);
+		SettingRules.between("advertise-port", advertisePort(), 0, 65535);
+		InetAddress advertised = advertiseAddress();
+		if (advertised != null && !takes(bindAddress(), advertised)) {
 			throw new ConfigException("advertise-address",
 					advertised.getHostAddress() + " is " + family(advertised) + ", but bind-address "
-							+ this.bindAddress.getHostAddress() + " takes only " + family(this.bindAddress) + ".",
+							+ bindAddress().getHostAddress() + " takes only " + family(bindAddress()) + ".",
 					"Use addresses of one family, or remove bind-address to take both.");
 		}
 	}

@@ -6,35 +6,44 @@ import java.util.Set;
 import io.membership.ConfigException;
 import io.membership.gossip.ProbeConfig;
 import io.membership.internal.SettingRules;
+import org.immutables.value.Value;
 
 /** The values of {@link ProbeConfig}. */
-public record DefaultProbeConfig(Duration interval, Duration timeout, int indirectChecks, boolean tcpFallback,
-		Set<String> tcpFallbackDisabledFor, int awarenessMaxMultiplier,
-		boolean exitWatch) implements ProbeConfig, SettingRules.Group {
+@Value.Immutable
+public abstract class DefaultProbeConfig implements ProbeConfig, SettingRules.Group {
 
-	public static final ProbeConfig DEFAULT = new DefaultProbeConfig(Duration.ofSeconds(1), Duration.ofMillis(500), 3,
-			true, Set.of(), 8, true);
+	public static ProbeConfig defaults() {
+		return ImmutableProbeConfig.builder()
+			.interval(Duration.ofSeconds(1))
+			.timeout(Duration.ofMillis(500))
+			.indirectChecks(3)
+			.tcpFallback(true)
+			.tcpFallbackDisabledFor(Set.of())
+			.awarenessMaxMultiplier(8)
+			.exitWatch(true)
+			.build();
+	}
 
-	public DefaultProbeConfig {
-		tcpFallbackDisabledFor = Set.copyOf(tcpFallbackDisabledFor);
+	@Value.Check
+	DefaultProbeConfig copyCollections() {
+		return ImmutableProbeConfig.copyOf(this).withTcpFallbackDisabledFor(Set.copyOf(tcpFallbackDisabledFor()));
 	}
 
 	@Override
 	public void check() {
-		SettingRules.positive("probe.interval", this.interval);
-		if (this.interval.compareTo(Duration.ofDays(1)) > 0) {
-			throw new ConfigException("probe.interval", this.interval + " is out of range.",
-					"Probe at least once a day.");
+		SettingRules.positive("probe.interval", interval());
+		if (interval().compareTo(Duration.ofDays(1)) > 0) {
+			throw new ConfigException("probe.interval", interval() + " is out of range.", "Probe at least once a day.");
 		}
-		SettingRules.positive("probe.timeout", this.timeout);
-		if (this.timeout.compareTo(this.interval) >= 0) {
+		SettingRules.positive("probe.timeout", timeout());
+		if (timeout().compareTo(interval()) >= 0) {
 			throw new ConfigException("probe.timeout",
-					this.timeout + " is not shorter than probe.interval " + this.interval + ".",
+					timeout() + " is not shorter than probe.interval " + interval() + ".",
 					"Shorten the timeout or lengthen the interval, so that indirect probes have time to answer. "
 							+ "A number without a unit is in milliseconds.");
 		}
-		SettingRules.between("probe.indirect-checks", this.indirectChecks, 0, 100);
-		SettingRules.between("probe.awareness-max-multiplier", this.awarenessMaxMultiplier, 1, 1000);
+		SettingRules.between("probe.indirect-checks", indirectChecks(), 0, 100);
+		SettingRules.between("probe.awareness-max-multiplier", awarenessMaxMultiplier(), 1, 1000);
 	}
 
 }

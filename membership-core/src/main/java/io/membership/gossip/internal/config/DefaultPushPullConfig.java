@@ -4,18 +4,23 @@ import java.time.Duration;
 
 import io.membership.gossip.PushPullConfig;
 import io.membership.internal.SettingRules;
+import org.immutables.value.Value;
 
 /** The values of {@link PushPullConfig}. */
-public record DefaultPushPullConfig(Duration interval,
-		Duration userStateTimeout) implements PushPullConfig, SettingRules.Group {
+@Value.Immutable
+public abstract class DefaultPushPullConfig implements PushPullConfig, SettingRules.Group {
 
-	public static final PushPullConfig DEFAULT = new DefaultPushPullConfig(Duration.ofSeconds(30),
-			Duration.ofSeconds(1));
+	public static PushPullConfig defaults() {
+		return ImmutablePushPullConfig.builder()
+			.interval(Duration.ofSeconds(30))
+			.userStateTimeout(Duration.ofSeconds(1))
+			.build();
+	}
 
 	@Override
 	public void check() {
-		SettingRules.notNegative("push-pull.interval", this.interval);
-		SettingRules.positive("PushPullConfig.userStateTimeout", this.userStateTimeout);
+		SettingRules.notNegative("push-pull.interval", interval());
+		SettingRules.positive("PushPullConfig.userStateTimeout", userStateTimeout());
 	}
 
 }

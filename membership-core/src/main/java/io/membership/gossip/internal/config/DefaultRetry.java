@@ -5,21 +5,28 @@ import java.time.Duration;
 import io.membership.ConfigException;
 import io.membership.gossip.SeedsConfig.Retry;
 import io.membership.internal.SettingRules;
+import org.immutables.value.Value;
 
 /** The values of {@link Retry}. */
-public record DefaultRetry(boolean enabled, Duration initialDelay, Duration maxDelay,
-		Duration interval) implements Retry, SettingRules.Group {
+@Value.Immutable
+public abstract class DefaultRetry implements Retry, SettingRules.Group {
 
-	public static final Retry DEFAULT = new DefaultRetry(true, Duration.ofSeconds(1), Duration.ofSeconds(60),
-			Duration.ofSeconds(60));
+	public static Retry defaults() {
+		return ImmutableRetry.builder()
+			.enabled(true)
+			.initialDelay(Duration.ofSeconds(1))
+			.maxDelay(Duration.ofSeconds(60))
+			.interval(Duration.ofSeconds(60))
+			.build();
+	}
 
 	@Override
 	public void check() {
-		SettingRules.positive("seeds.retry.initial-delay", this.initialDelay);
-		SettingRules.positive("seeds.retry.interval", this.interval);
-		if (this.maxDelay.compareTo(this.initialDelay) < 0) {
+		SettingRules.positive("seeds.retry.initial-delay", initialDelay());
+		SettingRules.positive("seeds.retry.interval", interval());
+		if (maxDelay().compareTo(initialDelay()) < 0) {
 			throw new ConfigException("seeds.retry.max-delay",
-					this.maxDelay + " is shorter than seeds.retry.initial-delay " + this.initialDelay + ".",
+					maxDelay() + " is shorter than seeds.retry.initial-delay " + initialDelay() + ".",
 					"Set it to the same or a longer time.");
 		}
 	}

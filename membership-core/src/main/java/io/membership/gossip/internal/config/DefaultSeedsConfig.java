@@ -3,25 +3,27 @@ package io.membership.gossip.internal.config;
 import java.util.List;
 
 import io.membership.ConfigException;
-import io.membership.gossip.SeedProvider;
 import io.membership.gossip.SeedsConfig;
 import io.membership.gossip.internal.JoinAddress;
 import io.membership.internal.SettingRules;
-import org.jspecify.annotations.Nullable;
+import org.immutables.value.Value;
 
 /** The values of {@link SeedsConfig}. */
-public record DefaultSeedsConfig(List<String> addresses, @Nullable SeedProvider provider,
-		Retry retry) implements SeedsConfig, SettingRules.Group {
+@Value.Immutable
+public abstract class DefaultSeedsConfig implements SeedsConfig, SettingRules.Group {
 
-	public static final SeedsConfig DEFAULT = new DefaultSeedsConfig(List.of(), null, DefaultRetry.DEFAULT);
+	public static SeedsConfig defaults() {
+		return ImmutableSeedsConfig.builder().addresses(List.of()).retry(DefaultRetry.defaults()).build();
+	}
 
-	public DefaultSeedsConfig {
-		addresses = List.copyOf(addresses);
+	@Value.Check
+	DefaultSeedsConfig copyCollections() {
+		return ImmutableSeedsConfig.copyOf(this).withAddresses(List.copyOf(addresses()));
 	}
 
 	@Override
 	public void check() {
-		for (String address : this.addresses) {
+		for (String address : addresses()) {
 			try {
 				JoinAddress.parse(address, 1);
 			}
@@ -29,7 +31,7 @@ public record DefaultSeedsConfig(List<String> addresses, @Nullable SeedProvider 
 				throw new ConfigException("join", ex.getMessage() + ".", "Correct or remove the address.");
 			}
 		}
-		SettingRules.check(this.retry);
+		SettingRules.check(retry());
 	}
 
 }

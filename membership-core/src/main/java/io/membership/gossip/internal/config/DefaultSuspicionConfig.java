@@ -2,18 +2,26 @@ package io.membership.gossip.internal.config;
 
 import io.membership.gossip.SuspicionConfig;
 import io.membership.internal.SettingRules;
+import org.immutables.value.Value;
 
 /** The values of {@link SuspicionConfig}. */
-public record DefaultSuspicionConfig(int multiplier, int maxTimeoutMultiplier, boolean stallGuard,
-		int accusationShare) implements SuspicionConfig, SettingRules.Group {
+@Value.Immutable
+public abstract class DefaultSuspicionConfig implements SuspicionConfig, SettingRules.Group {
 
-	public static final SuspicionConfig DEFAULT = new DefaultSuspicionConfig(4, 6, true, 10);
+	public static SuspicionConfig defaults() {
+		return ImmutableSuspicionConfig.builder()
+			.multiplier(4)
+			.maxTimeoutMultiplier(6)
+			.stallGuard(true)
+			.accusationShare(10)
+			.build();
+	}
 
 	@Override
 	public void check() {
-		SettingRules.between("suspicion.multiplier", this.multiplier, 1, 100);
-		SettingRules.between("suspicion.max-timeout-multiplier", this.maxTimeoutMultiplier, 1, 100);
-		SettingRules.between("SuspicionConfig.accusationShare", this.accusationShare, 1, 100);
+		SettingRules.between("suspicion.multiplier", multiplier(), 1, 100);
+		SettingRules.between("suspicion.max-timeout-multiplier", maxTimeoutMultiplier(), 1, 100);
+		SettingRules.between("SuspicionConfig.accusationShare", accusationShare(), 1, 100);
 	}
 
 }

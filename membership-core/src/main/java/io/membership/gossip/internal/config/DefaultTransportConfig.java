@@ -5,36 +5,43 @@ import java.util.List;
 
 import io.membership.ConfigException;
 import io.membership.PacketProtocol;
-import io.membership.TlsEngines;
-import io.membership.gossip.CidrBlock;
 import io.membership.gossip.TransportConfig;
 import io.membership.internal.SettingRules;
-import org.jspecify.annotations.Nullable;
+import org.immutables.value.Value;
 
 /** The values of {@link TransportConfig}. */
-public record DefaultTransportConfig(Duration tcpTimeout, boolean compression, List<CidrBlock> cidrsAllowed,
-		boolean skipInboundLabelCheck, int maxInboundStreams, int maxInboundStreamsPerAddress, long inboundByteBudget,
-		@Nullable TlsEngines tls, @Nullable PacketProtocol packets) implements TransportConfig, SettingRules.Group {
+@Value.Immutable
+public abstract class DefaultTransportConfig implements TransportConfig, SettingRules.Group {
 
-	public static final TransportConfig DEFAULT = new DefaultTransportConfig(Duration.ofSeconds(10), true, List.of(),
-			false, 512, 64, 64L * 1024 * 1024, null, null);
+	public static TransportConfig defaults() {
+		return ImmutableTransportConfig.builder()
+			.tcpTimeout(Duration.ofSeconds(10))
+			.compression(true)
+			.cidrsAllowed(List.of())
+			.skipInboundLabelCheck(false)
+			.maxInboundStreams(512)
+			.maxInboundStreamsPerAddress(64)
+			.inboundByteBudget(64L * 1024 * 1024)
+			.build();
+	}
 
-	public DefaultTransportConfig {
-		cidrsAllowed = List.copyOf(cidrsAllowed);
+	@Value.Check
+	DefaultTransportConfig copyCollections() {
+		return ImmutableTransportConfig.copyOf(this).withCidrsAllowed(List.copyOf(cidrsAllowed()));
 	}
 
 	@Override
 	public void check() {
-		SettingRules.positive("transport.tcp-timeout", this.tcpTimeout);
-		SettingRules.between("transport.max-inbound-streams", this.maxInboundStreams, 1, 65535);
-		SettingRules.between("transport.max-inbound-streams-per-address", this.maxInboundStreamsPerAddress, 1, 65535);
-		if (this.tls != null && this.packets == PacketProtocol.UDP) {
+		SettingRules.positive("transport.tcp-timeout", tcpTimeout());
+		SettingRules.between("transport.max-inbound-streams", maxInboundStreams(), 1, 65535);
+		SettingRules.between("transport.max-inbound-streams-per-address", maxInboundStreamsPerAddress(), 1, 65535);
+		if (tls() != null && packets() == PacketProtocol.UDP) {
 			throw new ConfigException("transport.packets", "it is udp, but TLS cannot protect UDP packets.",
 					"Remove it: with TLS, packets travel by TCP.");
 		}
-		if (this.inboundByteBudget < 1024 * 1024) {
+		if (inboundByteBudget() < 1024 * 1024) {
 			throw new ConfigException("TransportConfig.inboundByteBudget",
-					this.inboundByteBudget + " bytes is too little.", "Set at least 1 MiB.");
+					inboundByteBudget() + " bytes is too little.", "Set at least 1 MiB.");
 		}
 	}
 

@@ -4,22 +4,30 @@ import io.membership.ConfigException;
 import io.membership.ProtocolVersions;
 import io.membership.gossip.VersionsConfig;
 import io.membership.internal.SettingRules;
+import org.immutables.value.Value;
 
 /** The values of {@link VersionsConfig}. */
-public record DefaultVersionsConfig(int gossip, int delegateMin, int delegateMax,
-		int delegateCurrent) implements VersionsConfig, SettingRules.Group {
+@Value.Immutable
+public abstract class DefaultVersionsConfig implements VersionsConfig, SettingRules.Group {
 
-	public static final VersionsConfig DEFAULT = new DefaultVersionsConfig(ProtocolVersions.DEFAULT, 0, 0, 0);
+	public static VersionsConfig defaults() {
+		return ImmutableVersionsConfig.builder()
+			.gossip(ProtocolVersions.DEFAULT)
+			.delegateMin(0)
+			.delegateMax(0)
+			.delegateCurrent(0)
+			.build();
+	}
 
 	@Override
 	public void check() {
-		SettingRules.between("versions.gossip", this.gossip, ProtocolVersions.MIN, ProtocolVersions.MAX);
-		SettingRules.between("VersionsConfig.delegateMin", this.delegateMin, 0, 255);
-		SettingRules.between("VersionsConfig.delegateMax", this.delegateMax, this.delegateMin, 255);
-		if (this.delegateCurrent < this.delegateMin || this.delegateCurrent > this.delegateMax) {
+		SettingRules.between("versions.gossip", gossip(), ProtocolVersions.MIN, ProtocolVersions.MAX);
+		SettingRules.between("VersionsConfig.delegateMin", delegateMin(), 0, 255);
+		SettingRules.between("VersionsConfig.delegateMax", delegateMax(), delegateMin(), 255);
+		if (delegateCurrent() < delegateMin() || delegateCurrent() > delegateMax()) {
 			throw new ConfigException("VersionsConfig.delegateCurrent",
-					this.delegateCurrent + " is not among the versions that this member understands, "
-							+ this.delegateMin + " to " + this.delegateMax + ".",
+					delegateCurrent() + " is not among the versions that this member understands, " + delegateMin()
+							+ " to " + delegateMax() + ".",
 					"Set VersionsConfig.delegateMin and VersionsConfig.delegateMax so that they include it.");
 		}
 	}

@@ -15,6 +15,7 @@ import io.membership.ProtocolVersions;
 import io.membership.cluster.EventsConfig.Coalescing;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.config.DefaultCoalescing;
+import io.membership.cluster.internal.config.ImmutableCoalescing;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.ManualRuntime;
 import org.junit.jupiter.api.Test;
@@ -28,11 +29,11 @@ class EventCoalescingTests {
 
 	private final List<String> passed = new ArrayList<>();
 
-	private EventCoalescing stage = stage(DefaultCoalescing.AGENT);
+	private EventCoalescing stage = stage(DefaultCoalescing.agent());
 
 	@Test
 	void withoutAPeriodEveryEventIsDeliveredImmediately() {
-		this.stage = stage(DefaultCoalescing.OFF);
+		this.stage = stage(DefaultCoalescing.off());
 		member(MemberChange.JOINED, "a", 1);
 		user("deploy", 1, true);
 		assertThat(this.passed).containsExactly("JOINED a", "deploy@1");
@@ -40,8 +41,12 @@ class EventCoalescingTests {
 
 	@Test
 	void eachKindOfEventHasASeparatePeriod() {
-		this.stage = stage(
-				new DefaultCoalescing(Duration.ZERO, Duration.ZERO, Duration.ofSeconds(3), Duration.ofSeconds(1)));
+		this.stage = stage(ImmutableCoalescing.builder()
+			.memberPeriod(Duration.ZERO)
+			.memberQuiescentPeriod(Duration.ZERO)
+			.userPeriod(Duration.ofSeconds(3))
+			.userQuiescentPeriod(Duration.ofSeconds(1))
+			.build());
 		member(MemberChange.JOINED, "a", 1);
 		user("deploy", 1, true);
 		assertThat(this.passed).containsExactly("JOINED a");

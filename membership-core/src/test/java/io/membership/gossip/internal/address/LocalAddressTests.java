@@ -20,7 +20,7 @@ class LocalAddressTests {
 
 	@Test
 	void aMemberBoundToAllAddressesIsReachableAtEachOfThem() throws UnknownHostException {
-		LocalAddress local = choose(DefaultNetworkConfig.DEFAULT, "0.0.0.0");
+		LocalAddress local = choose(DefaultNetworkConfig.defaults(), "0.0.0.0");
 		assertThat(local.isReachedBy(new InetSocketAddress("127.0.0.1", 7946))).isTrue();
 		assertThat(local.isReachedBy(new InetSocketAddress("127.0.1.1", 7946))).isTrue();
 		assertThat(local.isReachedBy(local.advertised())).isTrue();
@@ -31,7 +31,8 @@ class LocalAddressTests {
 
 	@Test
 	void aMemberBoundToOneAddressIsReachableThereAndAtItsAdvertisedAddress() throws UnknownHostException {
-		LocalAddress local = choose(DefaultNetworkConfig.DEFAULT.withBindAddress(ip("127.0.0.3"))
+		LocalAddress local = choose(DefaultNetworkConfig.defaults()
+			.withBindAddress(ip("127.0.0.3"))
 			.withAdvertiseAddress(ip("192.0.2.1"))
 			.withAdvertisePort(17946), "127.0.0.3");
 		assertThat(local.isReachedBy(new InetSocketAddress("127.0.0.3", 7946))).isTrue();
@@ -41,7 +42,7 @@ class LocalAddressTests {
 
 	@Test
 	void theAdvertisedAddressHasAFamilyThatTheSocketSupports() throws UnknownHostException {
-		NetworkConfig config = DefaultNetworkConfig.DEFAULT.withBindAddress(ip("0.0.0.0"));
+		NetworkConfig config = DefaultNetworkConfig.defaults().withBindAddress(ip("0.0.0.0"));
 		assertThatExceptionOfType(ConfigException.class)
 			.isThrownBy(() -> SettingRules.check(config.withAdvertiseAddress(ip("fd00::1"))))
 			.withMessageContaining("advertise-address")

@@ -101,7 +101,7 @@ class JoinTests {
 	@ParameterizedTest
 	@CsvSource({ "7946, 7946", "8000, 8000", "0, 7946" })
 	void aSeedWithoutAPortUsesTheConfiguredPortAndNeverAnEphemeralOne(int bindPort, int port) {
-		assertThat(DefaultNetworkConfig.DEFAULT.withBindPort(bindPort).seedPort()).isEqualTo(port);
+		assertThat(DefaultNetworkConfig.defaults().withBindPort(bindPort).seedPort()).isEqualTo(port);
 	}
 
 	@Test

@@ -109,7 +109,7 @@ class SelfJoinTests {
 	void anotherAddressOfThisMachineIsRecognizedAsTheMemberItself() throws IOException {
 		try (NettyTransportFactory transports = new NettyTransportFactory()) {
 			MemberlistConfig config = Memberlists.onLoopback("alone")
-				.withNetwork((network) -> network.withBindAddress(DefaultNetworkConfig.DEFAULT.bindAddress()));
+				.withNetwork((network) -> network.withBindAddress(DefaultNetworkConfig.defaults().bindAddress()));
 			try (Memberlist alone = InternalMemberlist.create(config, Delegates.none(), transports)) {
 				alone.start();
 				int port = alone.localMember().address().getPort();

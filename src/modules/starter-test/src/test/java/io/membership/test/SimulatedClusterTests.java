@@ -67,8 +67,8 @@ class SimulatedClusterTests {
 	@Test
 	void coalescedEventsHaveArrivedWhenTheMembersAgree() {
 		SimulatedCluster cluster = SimulatedCluster.of(3)
-			.settings(
-					(config) -> config.withEvents((events) -> events.withCoalescing((off) -> DefaultCoalescing.AGENT)))
+			.settings((config) -> config
+				.withEvents((events) -> events.withCoalescing((off) -> DefaultCoalescing.agent())))
 			.start();
 		cluster.member(3).crash();
 		cluster.awaitAgreement(MINUTE);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class EventLists implements Checker {
 
 	/** How long coalescing may hold an event back, with room for a drifting clock. */
-	private static final long HELD_BACK = 2 * DefaultCoalescing.AGENT.memberPeriod().toNanos();
+	private static final long HELD_BACK = 2 * DefaultCoalescing.agent().memberPeriod().toNanos();
 
 	private final Swarm swarm;
 

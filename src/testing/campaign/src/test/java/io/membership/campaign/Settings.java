@@ -73,7 +73,7 @@ record Settings(Preset preset, String label, boolean compression, boolean immedi
 				.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withInterval(this.seedsEvery))))
 			.withEvents((events) -> events.withReplayOnJoin(this.replay)
 				.withQueueCapacity(this.queueCapacity)
-				.withCoalescing((none) -> this.coalescing ? DefaultCoalescing.AGENT : none));
+				.withCoalescing((none) -> this.coalescing ? DefaultCoalescing.agent() : none));
 	}
 
 }

@@ -55,9 +55,12 @@ final class RpcQueries {
 	private static QueryRequest request(IpcFields body) throws IOException {
 		long nanos = body.signed("Timeout", Long.MIN_VALUE, Long.MAX_VALUE);
 		Duration timeout = (nanos > 0) ? Duration.ofNanos(nanos) : null;
-		return new DefaultQueryRequest(body.text("Name"), body.bytes("Payload"), body.texts("FilterNodes"),
-				body.textMap("FilterTags"), body.bool("RequestAck"), (int) body.signed("RelayFactor", 0, MAX_RELAYS),
-				timeout, null);
+		return QueryRequest.of(body.text("Name"), body.bytes("Payload"))
+			.toNodes(body.texts("FilterNodes"))
+			.toTags(body.textMap("FilterTags"))
+			.withAck(body.bool("RequestAck"))
+			.withRelayFactor((int) body.signed("RelayFactor", 0, MAX_RELAYS))
+			.withTimeout(timeout);
 	}
 
 	void close() {

@@ -19,7 +19,6 @@ import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.SerfEvent;
-import io.membership.cluster.internal.config.DefaultQueryRequest;
 import io.membership.cluster.keys.KeyResult;
 import io.membership.gossip.JoinResult;
 import io.membership.internal.MemberDetails;
@@ -135,8 +134,12 @@ class RpcCommandTests {
 		this.session.send("query", 2,
 				Map.of("FilterNodes", List.of("a"), "FilterTags", Map.of("role", "web"), "RequestAck", true,
 						"RelayFactor", 3, "Timeout", 2_000_000_000L, "Name", "load", "Payload", new byte[] { 7 }));
-		assertThat(this.target.queries).containsExactly(new DefaultQueryRequest("load", new byte[] { 7 }, List.of("a"),
-				Map.of("role", "web"), true, 3, Duration.ofSeconds(2), null));
+		assertThat(this.target.queries).containsExactly(QueryRequest.of("load", new byte[] { 7 })
+			.toNodes(List.of("a"))
+			.toTags(Map.of("role", "web"))
+			.withAck(true)
+			.withRelayFactor(3)
+			.withTimeout(Duration.ofSeconds(2)));
 		this.session.send("query", 3, Map.of("Name", "load", "Timeout", 0));
 		assertThat(this.target.queries.get(1)).isEqualTo(QueryRequest.of("load", new byte[0]));
 	}

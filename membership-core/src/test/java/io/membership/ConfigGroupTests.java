@@ -1,10 +1,14 @@
 package io.membership;
 
 import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Modifier;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Rules that hold for every setting. */
-class ConfigRecordTests {
+class ConfigGroupTests {
 
 	private static final Map<Class<?>, Object> NEGATIVE = Map.of(int.class, -7, long.class, -7L, Duration.class,
 			Duration.ofSeconds(-7));
@@ -42,15 +46,40 @@ class ConfigRecordTests {
 
 	@ParameterizedTest
 	@MethodSource
-	void aWitherChangesOnlyItsOwnSetting(Record config) throws ReflectiveOperationException {
-		for (RecordComponent component : config.getClass().getRecordComponents()) {
-			Record changed = with(config, component);
-			for (RecordComponent other : config.getClass().getRecordComponents()) {
+	void aWitherChangesOnlyItsOwnSetting(Object config) {
+		for (Method setting : settings(config)) {
+			Object changed = withAnother(config, setting);
+			for (Method other : settings(config)) {
 				boolean same = Objects.deepEquals(value(other, changed), value(other, config));
-				assertThat(same).as("%s after a change of %s", other, component.getName())
-					.isEqualTo(!other.getName().equals(component.getName()));
+				assertThat(same).as("%s after a change of %s", other, setting.getName())
+					.isEqualTo(!other.getName().equals(setting.getName()));
 			}
 		}
+	}
+
+	@Test
+	void everyCollectionAndArrayIsCopied() {
+		List<String> list = new ArrayList<>(List.of("a"));
+		Set<String> set = new HashSet<>(list);
+		Map<String, String> map = new HashMap<>(Map.of("a", "b"));
+		Map<Class<?>, Object> mutable = Map.of(List.class, list, Set.class, set, Map.class, map, byte[].class,
+				new byte[] { 1 });
+		assertThat(groups(ClusterConfig.of(MemberlistConfig.lan("a")))).hasSizeGreaterThan(1).allSatisfy((group) -> {
+			for (Method setting : settings(group)) {
+				Object given = mutable.get(setting.getReturnType());
+				if (given != null) {
+					assertThat(value(setting, with(group, setting, (before) -> given))).as("%s", setting)
+						.isEqualTo(given)
+						.isNotSameAs(given);
+				}
+			}
+		});
+	}
+
+	@Test
+	void toStringOmitsTheMetadata() {
+		MemberlistConfig config = MemberlistConfig.lan("a");
+		assertThat(config.withMetadata(new byte[] { 1 })).hasToString(config.withMetadata(new byte[] { 2 }).toString());
 	}
 
 	@Test
@@ -61,9 +90,9 @@ class ConfigRecordTests {
 
 	@ParameterizedTest
 	@MethodSource
-	void aNegativeNumberOrDurationIsRejectedWithTheNameOfItsSetting(List<RecordComponent> path) {
-		RecordComponent setting = path.get(path.size() - 1);
-		Object negative = NEGATIVE.get(setting.getType());
+	void aNegativeNumberOrDurationIsRejectedWithTheNameOfItsSetting(List<Method> path) {
+		Method setting = path.get(path.size() - 1);
+		Object negative = NEGATIVE.get(setting.getReturnType());
 		ClusterConfig config = (ClusterConfig) replace(ClusterConfig.of(MemberlistConfig.lan("a")), path, negative);
 		TransportFactory transports = InternalSimulation.of(Simulation.create(1)).transportFactory();
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> {
@@ -75,71 +104,58 @@ class ConfigRecordTests {
 				.endsWithIgnoringCase(RENAMED.getOrDefault(setting.getName(), setting.getName())));
 	}
 
-	static Stream<List<RecordComponent>> aNegativeNumberOrDurationIsRejectedWithTheNameOfItsSetting() {
+	static Stream<List<Method>> aNegativeNumberOrDurationIsRejectedWithTheNameOfItsSetting() {
 		return numbers(ClusterConfig.of(MemberlistConfig.lan("a")), ClusterConfig.class, List.of());
 	}
 
 	/** Returns the paths to all settings that are numbers or times. */
-	private static Stream<List<RecordComponent>> numbers(Object value, Class<?> type, List<RecordComponent> path) {
-		if (!(value instanceof Record group)) {
+	private static Stream<List<Method>> numbers(Object value, Class<?> type, List<Method> path) {
+		if (!isGroup(value)) {
 			return NEGATIVE.containsKey(type) ? Stream.of(path) : Stream.empty();
 		}
-		return Stream.of(group.getClass().getRecordComponents())
-			.flatMap((next) -> numbers(value(next, group), next.getType(),
+		return settings(value).stream()
+			.flatMap((next) -> numbers(value(next, value), next.getReturnType(),
 					Stream.concat(path.stream(), Stream.of(next)).toList()));
 	}
 
-	private static Object replace(Object config, List<RecordComponent> path, Object replacement) {
-		if (path.isEmpty()) {
-			return replacement;
-		}
-		Object[] values = Stream.of(config.getClass().getRecordComponents()).map((component) -> {
-			Object value = value(component, (Record) config);
-			return component.getName().equals(path.get(0).getName())
-					? replace(value, path.subList(1, path.size()), replacement) : value;
-		}).toArray();
+	private static Object replace(Object config, List<Method> path, Object replacement) {
+		return path.isEmpty() ? replacement
+				: with(config, path.get(0), (value) -> replace(value, path.subList(1, path.size()), replacement));
+	}
+
+	static Stream<Object> aWitherChangesOnlyItsOwnSetting() {
+		return Stream.concat(groups(MemberlistConfig.lan("a")), groups(ClusterConfig.of(MemberlistConfig.lan("a"))))
+			.distinct();
+	}
+
+	private static Stream<Object> groups(Object config) {
+		Stream<Object> nested = settings(config).stream()
+			.map((setting) -> value(setting, config))
+			.filter(ConfigGroupTests::isGroup)
+			.flatMap((value) -> groups(value));
+		return Stream.concat(Stream.of(config), nested);
+	}
+
+	private static Object withAnother(Object config, Method setting) {
+		return with(config, setting, (value) -> isGroup(value) ? withAnother(value, settings(value).get(0))
+				: another(setting.getReturnType(), value));
+	}
+
+	private static Object with(Object config, Method setting, UnaryOperator<Object> change) {
+		String name = setting.getName();
+		String wither = "with" + Character.toUpperCase(name.charAt(0)) + name.substring(1);
+		Class<?> api = setting.getDeclaringClass();
+		Object value = value(setting, config);
 		try {
-			return config.getClass().getConstructors()[0].newInstance(values);
+			return isGroup(value) ? api.getMethod(wither, UnaryOperator.class).invoke(config, change)
+					: api.getMethod(wither, setting.getReturnType()).invoke(config, change.apply(value));
 		}
 		catch (ReflectiveOperationException ex) {
 			throw new IllegalStateException(ex);
 		}
 	}
 
-	static Stream<Record> aWitherChangesOnlyItsOwnSetting() {
-		return Stream
-			.concat(groups((Record) MemberlistConfig.lan("a")),
-					groups((Record) ClusterConfig.of(MemberlistConfig.lan("a"))))
-			.distinct();
-	}
-
-	private static Stream<Record> groups(Record config) {
-		Stream<Record> nested = Stream.of(config.getClass().getRecordComponents())
-			.map((component) -> value(component, config))
-			.filter((value) -> value instanceof Record)
-			.flatMap((value) -> groups((Record) value));
-		return Stream.concat(Stream.of(config), nested);
-	}
-
-	private static Record with(Record config, RecordComponent component) throws ReflectiveOperationException {
-		String name = component.getName();
-		String wither = "with" + Character.toUpperCase(name.charAt(0)) + name.substring(1);
-		if (value(component, config) instanceof Record) {
-			UnaryOperator<Record> change = (group) -> {
-				try {
-					return with(group, group.getClass().getRecordComponents()[0]);
-				}
-				catch (ReflectiveOperationException ex) {
-					throw new IllegalStateException(ex);
-				}
-			};
-			return (Record) config.getClass().getMethod(wither, UnaryOperator.class).invoke(config, change);
-		}
-		Method method = config.getClass().getMethod(wither, component.getType());
-		return (Record) method.invoke(config, another(component.getType(), value(component, config)));
-	}
-
-	private static Object another(Class<?> type, Object value) throws ReflectiveOperationException {
+	private static Object another(Class<?> type, Object value) {
 		if (type == boolean.class) {
 			return !((Boolean) value);
 		}
@@ -168,9 +184,22 @@ class ConfigRecordTests {
 		return Objects.requireNonNull(others.get(type), () -> "no other value of " + type);
 	}
 
-	private static Object value(RecordComponent component, Record config) {
+	private static boolean isGroup(Object value) {
+		return value != null && value.getClass().getPackageName().endsWith(".internal.config");
+	}
+
+	/** Returns the accessors that the API declares for a group. */
+	private static List<Method> settings(Object group) {
+		return Stream.of(group.getClass().getSuperclass().getInterfaces()[0].getMethods())
+			.filter((method) -> Modifier.isAbstract(method.getModifiers()) && method.getParameterCount() == 0
+					&& method.getReturnType() != void.class)
+			.sorted(Comparator.comparing(Method::getName))
+			.toList();
+	}
+
+	private static Object value(Method setting, Object config) {
 		try {
-			return component.getAccessor().invoke(config);
+			return setting.invoke(config);
 		}
 		catch (ReflectiveOperationException ex) {
 			throw new IllegalStateException(ex);
