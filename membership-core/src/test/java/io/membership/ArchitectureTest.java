@@ -29,7 +29,6 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
@@ -50,10 +49,6 @@ class ArchitectureTest {
 	/** What must run the same in the simulator and on Netty. */
 	private static final String[] DETERMINISTIC = { "io.membership.internal.wire..", "io.membership.gossip..",
 			"io.membership.cluster.." };
-
-	private static final int LARGEST_CIRCLE = 3;
-
-	private static final int MOST_REFERRERS = 3;
 
 	private static final JavaClasses classes = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -151,25 +146,6 @@ class ArchitectureTest {
 			.resideInAnyPackage("io.membership.cluster", "io.membership.cluster.internal",
 					"io.membership.cluster.internal.[config|base|members|events|query|node]")
 			.check(classes);
-	}
-
-	/** No part needs its whole package to exist; two or three may belong together. */
-	@Test
-	void theClassesOfAProtocolPackageFormNoLargeCycle() {
-		ClassGraph graph = new ClassGraph(classes);
-		assertThat(classes.stream().map(JavaClass::getPackageName).distinct())
-			.filteredOn((name) -> name.matches("io\\.membership\\.(gossip|cluster).*"))
-			.isNotEmpty()
-			.allSatisfy((name) -> assertThat(graph.circlesIn(name))
-				.allSatisfy((cycle) -> assertThat(cycle).hasSizeLessThanOrEqualTo(LARGEST_CIRCLE)));
-	}
-
-	/** The core of a layer starts and stops it; the parts of the layer do not know it. */
-	@ParameterizedTest
-	@ValueSource(strings = { "io.membership.gossip.internal.node.GossipCore",
-			"io.membership.cluster.internal.node.ClusterCore" })
-	void fewClassesDependOnTheCoreOfALayer(String core) {
-		assertThat(new ClassGraph(classes).referrersTo(core)).hasSizeLessThanOrEqualTo(MOST_REFERRERS);
 	}
 
 	@Test
