@@ -44,7 +44,7 @@
 					</execution>
 				</executions>
 			</plugin>
-			<!-- Requires Javadoc on each package and each public type and method, but for getters, setters and overrides.
+			<!-- Requires Javadoc on each package and each API type and method, except getters, setters and overrides.
 				The compiler's doclint checks its content. -->
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
@@ -76,9 +76,9 @@
 							<checkstyleRules>
 								<module name="Checker">
 									<module name="JavadocPackage"/>
-									<!-- Methods in internal packages are public only to cross a package boundary. -->
+									<!-- Types and methods in internal packages are public only to cross a package boundary. -->
 									<module name="SuppressionSingleFilter">
-										<property name="checks" value="MissingJavadocMethod"/>
+										<property name="checks" value="MissingJavadoc(Type|Method)"/>
 										<property name="files" value="[/\\]internal[/\\]"/>
 									</module>
 									<module name="TreeWalker">
