@@ -59,10 +59,10 @@ class LifecycleConfiguration {
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnBean(ClusterRuntime.class)
 	@ConditionalOnBooleanProperty(name = "membership.leave.on-shutdown", matchIfMissing = true)
+	@ConditionalOnMissingBean(MemberLeave.class)
 	static class Leave {
 
 		@Bean
-		@ConditionalOnMissingBean
 		MemberLeave membershipMemberLeave(ClusterRuntime runtime) {
 			Duration timeout = runtime.properties().leave().timeout();
 			SettingRules.notNegative("leave.timeout", timeout);
@@ -70,13 +70,11 @@ class LifecycleConfiguration {
 		}
 
 		@Bean
-		@ConditionalOnMissingBean
 		MembershipLeaveLifecycle membershipLeaveLifecycle(MemberLeave leave) {
 			return new MembershipLeaveLifecycle(leave);
 		}
 
 		@Bean
-		@ConditionalOnMissingBean
 		LeaveCompletionLifecycle membershipLeaveCompletionLifecycle(MemberLeave leave) {
 			return new LeaveCompletionLifecycle(leave);
 		}

@@ -10,7 +10,6 @@ import io.membership.spring.internal.properties.MembershipProperties;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -37,7 +36,6 @@ class LocalNodeConfiguration {
 
 	/** Defined in every context, because a child does not receive its parent's events. */
 	@Bean
-	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	ParentEvents membershipParentEvents(ConfigurableApplicationContext context) {
 		return new ParentEvents(context);
 	}

@@ -14,7 +14,6 @@ import io.membership.spring.internal.properties.MembershipProperties.Protocol;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -98,7 +97,6 @@ class MemberConfiguration {
 	/** Defined in every context, because a parent does not see the methods of a child. */
 	@Bean
 	@ConditionalOnProtocol(Protocol.MEMBERLIST)
-	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	IgnoredHandlerMethods membershipIgnoredHandlerMethods(ConfigurableApplicationContext context) {
 		return new IgnoredHandlerMethods(context.getBeanFactory());
 	}

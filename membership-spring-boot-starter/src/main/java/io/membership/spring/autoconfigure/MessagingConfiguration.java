@@ -18,7 +18,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -50,7 +49,6 @@ class MessagingConfiguration {
 	 */
 	@Bean
 	@ConditionalOnSingleCandidate(Cluster.class)
-	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	HandlerMethodDispatcher membershipHandlerMethodDispatcher(ConfigurableApplicationContext context,
 			ObjectProvider<ClusterRuntime> runtime, Payloads payloads, ObjectProvider<MessageObserver> observer,
 			MembershipProperties properties) {

@@ -42,18 +42,18 @@ import org.springframework.core.env.Environment;
 @Conditional(OnRemoteEventsCondition.class)
 @ConditionalOnSingleCandidate(Cluster.class)
 @ConditionalOnBean(ClusterRuntime.class)
+// a child context uses its parent's beans
+@ConditionalOnMissingBean(RemoteEvents.class)
 @EnableConfigurationProperties(RemoteEventsProperties.class)
 public final class MembershipRemoteEventsAutoConfiguration {
 
 	@Bean
-	@ConditionalOnMissingBean
 	@ConditionalOnClass(name = "org.springframework.transaction.TransactionManager")
 	static TransactionManagerPostProcessor membershipTransactionManagerPostProcessor() {
 		return new TransactionManagerPostProcessor();
 	}
 
 	@Bean
-	@ConditionalOnMissingBean
 	RemoteEvents membershipRemoteEvents(ConfigurableApplicationContext context, ClusterRuntime runtime,
 			ObjectProvider<MessageObserver> observer, RemoteEventsProperties properties, Payloads payloads) {
 		ClassLoader classes = Objects.requireNonNullElse(context.getBeanFactory().getBeanClassLoader(),
@@ -63,7 +63,6 @@ public final class MembershipRemoteEventsAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnMissingBean
 	DefaultClusterCaches membershipClusterCaches(RemoteEventsProperties properties, Environment environment,
 			ObjectProvider<RemoteEvents> events) {
 		String scope = Objects.requireNonNullElse(properties.cacheScope(),
@@ -72,19 +71,16 @@ public final class MembershipRemoteEventsAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnMissingBean
 	MissedEvictionDetector membershipMissedEvictionDetector(ClusterRuntime runtime, DefaultClusterCaches caches) {
 		return new MissedEvictionDetector(runtime.cluster(), caches);
 	}
 
 	@Bean
-	@ConditionalOnMissingBean
 	CacheMeters membershipCacheMeters(DefaultClusterCaches caches, MembershipProperties properties) {
 		return new CacheMeters(caches, ClusterNameTag.of(properties));
 	}
 
 	@Bean
-	@ConditionalOnMissingBean
 	static CacheManagerPostProcessor membershipCacheManagerPostProcessor(ObjectProvider<DefaultClusterCaches> caches) {
 		return new CacheManagerPostProcessor(caches::getObject);
 	}
@@ -94,7 +90,6 @@ public final class MembershipRemoteEventsAutoConfiguration {
 	static class ListedCacheMetersConfiguration {
 
 		@Bean
-		@ConditionalOnMissingBean
 		ListedCacheMeterBinderProvider membershipListedCacheMeterBinderProvider(
 				ObjectProvider<CacheMeterBinderProvider<?>> providers) {
 			return new ListedCacheMeterBinderProvider(() -> providers.orderedStream().toList());

@@ -33,12 +33,13 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration(after = MembershipServicesAutoConfiguration.class)
 @ConditionalOnSingleCandidate(LocalServices.class)
 @ConditionalOnBean(Cluster.class)
+// a child context uses its parent's beans
+@ConditionalOnMissingBean(ApplicationService.class)
 @ConditionalOnBooleanProperty(name = "membership.services.registration.enabled", matchIfMissing = true)
 @ConditionalOnBooleanProperty(name = "spring.cloud.service-registry.auto-registration.enabled", matchIfMissing = true)
 public final class MembershipRegistrationAutoConfiguration {
 
 	@Bean
-	@ConditionalOnMissingBean
 	ApplicationService membershipApplicationService(MembershipServicesProperties properties, Environment environment,
 			ClusterRuntime runtime) {
 		return new ApplicationService(
@@ -49,7 +50,6 @@ public final class MembershipRegistrationAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnMissingBean
 	ServiceRegistrationLifecycle membershipServiceRegistrationLifecycle(ApplicationService service,
 			CatalogRuntime catalog, ClusterRuntime runtime, ObjectProvider<ServiceRegistrar> registrar) {
 		LocalServices services = catalog.local().get();
@@ -64,7 +64,6 @@ public final class MembershipRegistrationAutoConfiguration {
 	static class WebServerConfiguration {
 
 		@Bean
-		@ConditionalOnMissingBean
 		WebServerPorts membershipWebServerPorts(ApplicationService service) {
 			return new WebServerPorts(service);
 		}

@@ -225,7 +225,6 @@ public final class MembershipLeadershipAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	CandidacyLifecycle membershipCandidacyLifecycle(LeadershipRuntime runtime, ElectedBeanPostProcessor elected,
 			ObjectProvider<LifecycleProperties> lifecycle) {
 		lifecycle
