@@ -23,7 +23,6 @@ import java.util.stream.Collectors;
  * <pre>
  * java sample-app/RunCluster.java
  * java sample-app/RunCluster.java --membership.profile=lan
- * java sample-app/RunCluster.java --membership.protocol=memberlist
  * </pre>
  *
  * The environment variables {@code HTTP_PORT} (8081) and {@code GOSSIP_PORT} (7946) set
@@ -209,11 +208,9 @@ public final class RunCluster {
 		lines.add("  kill node-2            " + kill + " " + this.members.get(1).process().pid());
 		lines.add("  bring it back          " + commandLine(2));
 		lines.add("  ask for the members    " + (WINDOWS ? "curl.exe " : "curl ") + endpoint());
-		// memberlist's protocol has neither queries nor user events.
-		if (!this.options.contains("--membership.protocol=memberlist")) {
-			lines.add("  ask all for their load " + post("queries", "load"));
-			lines.add("  say hello to all       " + post("events", "hello"));
-		}
+		lines.add("  ask all for their load " + post("queries", "load"));
+		lines.add("  say hello to all       " + post("events", "hello"));
+		lines.add("                         each console shows the event under Messages");
 		lines.addAll(List.of("", "Press Ctrl-C to stop all three. Their output follows:", ""));
 		System.out.println(String.join(System.lineSeparator(), lines));
 	}

@@ -11,7 +11,7 @@
 
 	<artifactId>sample-app</artifactId>
 	<name>Membership Sample Application</name>
-	<description>A node one can run: web page, events in the log, Prometheus endpoint</description>
+	<description>A cluster member with the web console and a Prometheus endpoint</description>
 
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
@@ -26,17 +26,10 @@
 			<groupId>io.membership</groupId>
 			<artifactId>membership-spring-boot-starter</artifactId>
 		</dependency>
+		<!-- Optional: the console, and the modules that add services and the quorum to it. -->
 		<dependency>
 			<groupId>io.membership</groupId>
 			<artifactId>membership-discovery</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>io.membership</groupId>
-			<artifactId>membership-agent</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>io.membership</groupId>
-			<artifactId>membership-bus</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>
@@ -69,11 +62,6 @@
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-test</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.boot</groupId>
-			<artifactId>spring-boot-starter-webmvc-test</artifactId>
 			<scope>test</scope>
 		</dependency>
 	</dependencies>

@@ -37,6 +37,16 @@
 		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>
+			<artifactId>membership-agent</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-bus</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
 			<artifactId>membership-test-support</artifactId>
 			<scope>test</scope>
 		</dependency>
@@ -48,6 +58,11 @@
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-test</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-webmvc-test</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

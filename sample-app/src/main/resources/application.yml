@@ -10,8 +10,11 @@ server:
 membership:
   bind-address: 127.0.0.1
   bind-port: 7946
-  # Members on one machine hear of each other within a fraction of a second.
+  # Shorter intervals and timeouts, for members on one machine.
   profile: local
+  # Other members see these tags, and can filter queries by them.
+  tags:
+    role: sample
 
 management:
   endpoints:

@@ -1,13 +1,7 @@
 package io.membership.sample;
 
-import java.util.HashMap;
-import java.util.Map;
-
-import io.membership.spring.autoconfigure.ClusterConfigCustomizer;
-
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.context.annotation.Bean;
 import org.springframework.web.servlet.config.annotation.ViewControllerRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
@@ -29,19 +23,6 @@ public class SampleApplication implements WebMvcConfigurer {
 	@Override
 	public void addViewControllers(ViewControllerRegistry registry) {
 		registry.addRedirectViewController("/", "/actuator/clusterconsole/");
-	}
-
-	/**
-	 * Sets a tag that the others see and that queries can ask for, unless a property sets
-	 * it. Called with Serf's protocol only, because memberlist's has no tags.
-	 */
-	@Bean
-	ClusterConfigCustomizer roleTag() {
-		return (config) -> {
-			Map<String, String> tags = new HashMap<>(config.tags());
-			tags.putIfAbsent("role", "sample");
-			return config.withTags(tags);
-		};
 	}
 
 }

@@ -1,4 +1,4 @@
-/** A sample application that uses only the starter: a member with a web page. */
+/** A sample cluster member that logs events, answers a query, and serves the console. */
 @NullMarked
 package io.membership.sample;
 

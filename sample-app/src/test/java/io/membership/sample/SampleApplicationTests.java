@@ -37,7 +37,7 @@ class SampleApplicationTests {
 
 	@Test
 	void showsTheClusterToOperators() throws Exception {
-		assertThat(get("/actuator/cluster").body()).contains("\"alive\":1");
+		assertThat(get("/actuator/cluster").body()).contains("\"alive\":1", "\"role\":\"sample\"");
 		// The state is STALLED for a moment after a pause of the JVM
 		eventually(() -> assertThat(get("/actuator/health").body()).contains("\"clusterState\":\"OK\""));
 		assertThat(get("/actuator/prometheus").body()).contains("membership_members{status=\"alive\"} 1.0");

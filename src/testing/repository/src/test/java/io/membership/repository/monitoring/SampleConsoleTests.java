@@ -64,7 +64,8 @@ class SampleConsoleTests {
 
 	@Test
 	void theConsoleHidesSerfOnlyFeatures(@TempDir Path folder) throws Exception {
-		try (SampleProcess sample = new SampleProcess(folder, "node-1", Map.of("membership.protocol", "memberlist"));
+		try (SampleProcess sample = new SampleProcess(folder, "node-1",
+				Map.of("membership.protocol", "memberlist", "membership.tags.role", ""));
 				Memberlist other = InternalMemberlist.create(MemberlistConfig.local("node-2")
 					.withNetwork(
 							(network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0)),

@@ -1,4 +1,4 @@
-package io.membership.sample;
+package io.membership.repository;
 
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -15,10 +15,12 @@ import io.membership.test.TestMember;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.webmvc.test.autoconfigure.WebMvcTest;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
@@ -32,7 +34,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 @WebMvcTest(properties = "membership.remote-events.enabled=true")
 @AutoConfigureMembership(members = 1)
 @DirtiesContext
-@Import(WebSliceTests.SelfController.class)
 class WebSliceTests {
 
 	@Autowired
@@ -76,6 +77,13 @@ class WebSliceTests {
 			.containsEntry("tags", self.tags())
 			.containsEntry("status", "ALIVE")
 			.containsEntry("since", self.since().toString());
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@AutoConfigurationPackage
+	@Import(SelfController.class)
+	static class Application {
+
 	}
 
 	@RestController

@@ -1,5 +1,7 @@
 package io.membership.sample;
 
+import java.util.Map;
+
 import io.membership.test.ClusterEvents;
 import io.membership.test.MembershipTest;
 import io.membership.test.TestCluster;
@@ -13,10 +15,9 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What the log of the sample tells of real members. */
 @MembershipTest(members = 2)
 @ExtendWith(OutputCaptureExtension.class)
-class MembershipLogTests {
+class MemberEventLoggerTests {
 
 	@Autowired
 	private TestCluster cluster;
@@ -28,20 +29,28 @@ class MembershipLogTests {
 	void theLogReportsAMemberThatFallsSilent(CapturedOutput output) {
 		this.cluster.partition("member-1");
 		assertThat(this.events).containsInOrder("member-1 suspected", "member-1 failed");
-		assertThat(output).contains("member-1 suspected | alive: ").contains("member-1 failed | alive: ");
+		assertThat(output).contains("Failed: member-1@");
 	}
 
 	@Test
 	void theLogReportsAMemberThatLeft(CapturedOutput output) {
 		this.cluster.member("member-2").stop();
 		assertThat(this.events).containsLeft("member-2");
-		assertThat(output).contains("member-2 left | alive: ").contains("left: member-2");
+		assertThat(output).contains("Left: member-2@");
 	}
 
 	@Test
-	void theLogReportsUserEvents(CapturedOutput output) {
-		this.cluster.member("member-1").sendEvent("deploy", "v7");
-		Eventually.eventually(() -> assertThat(output).contains("Event deploy: v7"));
+	void theLogReportsAMemberThatRejoins(CapturedOutput output) {
+		this.cluster.member("member-2").stop();
+		assertThat(this.events).containsLeft("member-2");
+		this.cluster.member("member-2").restart();
+		Eventually.eventually(() -> assertThat(output).containsSubsequence("Left: member-2@", "Joined: member-2@"));
+	}
+
+	@Test
+	void theLogReportsAMemberThatChangesItsTags(CapturedOutput output) {
+		this.cluster.member("member-1").setTags(Map.of("zone", "eu-1"));
+		Eventually.eventually(() -> assertThat(output).contains("Updated: member-1@"));
 	}
 
 }
