@@ -343,6 +343,18 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@Test
+	void aChildContextNeitherStartsNorStopsTheMemberOfItsParent() {
+		this.runner.run((parent) -> {
+			this.runner.withParent(parent).run((child) -> {
+				assertThat(child.getBean(Cluster.class)).isSameAs(parent.getBean(Cluster.class));
+				assertThat(child.getBeanNamesForType(MembershipTransportLifecycle.class)).isEmpty();
+				assertThat(child.getBeanNamesForType(MembershipLeaveLifecycle.class)).isEmpty();
+			});
+			assertThat(parent.getBean(Memberlist.class).isRunning()).isTrue();
+		});
+	}
+
+	@Test
 	void healthCanBeDisabled() {
 		this.runner.run((context) -> assertThat(context).hasSingleBean(ClusterHealthIndicator.class)
 			.hasBean("clusterHealthIndicator"));

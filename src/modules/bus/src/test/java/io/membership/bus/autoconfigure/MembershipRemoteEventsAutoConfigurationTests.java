@@ -56,6 +56,15 @@ class MembershipRemoteEventsAutoConfigurationTests {
 	}
 
 	@Test
+	void aChildContextUsesTheCachesOfItsParent() {
+		String enabled = "--membership.remote-events.enabled=true";
+		try (ConfigurableApplicationContext parent = application().run(enabled);
+				ConfigurableApplicationContext child = application().parent(parent).run(enabled)) {
+			assertThat(child.getBean(ClusterCaches.class)).isSameAs(parent.getBean(ClusterCaches.class));
+		}
+	}
+
+	@Test
 	void missingClusterCachesNameTheProperty(CapturedOutput output) {
 		assertThatThrownBy(() -> application()
 			.initializers((context) -> ((GenericApplicationContext) context).registerBean("needy", Object.class,
