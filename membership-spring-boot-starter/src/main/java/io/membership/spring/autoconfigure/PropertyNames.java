@@ -22,8 +22,8 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 final class PropertyNames {
 
 	/**
-	 * The start of a property or group, as the annotation processor writes it. The
-	 * starter cannot rely on a JSON library.
+	 * The start of a property or group, as the annotation processor writes it. Jackson is
+	 * not used, because applications can exclude it and it would slow down startup.
 	 */
 	private static final Pattern ITEM = Pattern
 		.compile("\"name\": \"membership\\.([^\"]+)\",\\s*\"type\": \"([^\"]+)\"");

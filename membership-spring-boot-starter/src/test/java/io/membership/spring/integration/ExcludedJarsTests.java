@@ -22,6 +22,8 @@ class ExcludedJarsTests {
 
 	private static final String MICROMETER = "(micrometer-(core|registry)|spring-boot-(starter-)?micrometer-metrics|prometheus).*";
 
+	private static final String JACKSON = "(spring-boot-(starter-)?)?jackson.*";
+
 	/** What only applications have that add it. */
 	private static final String OPTIONAL = "(netty-handler|netty-codec).*";
 
@@ -70,7 +72,7 @@ class ExcludedJarsTests {
 
 	@Test
 	void theMemberRunsWithoutAnyOptionalJar() throws Exception {
-		assertThat(beansWithout(String.join("|", ACTUATOR, HEALTH, MICROMETER)))
+		assertThat(beansWithout(String.join("|", ACTUATOR, HEALTH, MICROMETER, JACKSON)))
 			.contains("DefaultMemberlist", "DefaultCluster", "MembershipEventPublisher")
 			.noneMatch((bean) -> bean.matches("Cluster.*(Endpoint|Indicator|Contributor|Meters|Timers).*"));
 	}
