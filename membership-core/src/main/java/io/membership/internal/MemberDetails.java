@@ -57,6 +57,11 @@ public record MemberDetails(@JsonKey String name, InetSocketAddress address, Map
 		return (MemberDetails) member;
 	}
 
+	/** Go members and Serf agents have no run ID, and drop those that they relay. */
+	public boolean hasRunId() {
+		return this.runId != 0;
+	}
+
 	@Override
 	public ClusterMember withStatus(MemberStatus status) {
 		return new MemberDetails(this.name, this.address, this.tags, status, false, this.since, this.statusTime,

@@ -143,6 +143,10 @@ public sealed interface Message {
 			this(incarnation, node, from, 0);
 		}
 
+		public boolean confirmsExit() {
+			return this.exited != 0;
+		}
+
 		@Override
 		public MessageType type() {
 			return MessageType.DEAD;
@@ -192,6 +196,11 @@ public sealed interface Message {
 		public Alive(long incarnation, String node, byte @Nullable [] addr, int port, byte @Nullable [] meta,
 				byte @Nullable [] vsn) {
 			this(incarnation, node, addr, port, meta, vsn, 0, 0);
+		}
+
+		/** Go members and Serf agents have no run ID, and drop those that they relay. */
+		public boolean hasRunId() {
+			return this.run != 0;
 		}
 
 		@Override
@@ -353,6 +362,11 @@ public sealed interface Message {
 		}
 
 		/** Compares the contents of the arrays. */
+		/** Go members and Serf agents have no run ID, and drop those that they relay. */
+		public boolean hasRunId() {
+			return this.run != 0;
+		}
+
 		@Override
 		public boolean equals(Object other) {
 			return other instanceof NodeState that && this.incarnation == that.incarnation && this.state == that.state

@@ -288,6 +288,14 @@ public sealed interface SerfMessage {
 			return (this.flags & FLAG_ON_STREAM) != 0;
 		}
 
+		public boolean isSequencedDirectQuery() {
+			return noBroadcast() && this.run != 0;
+		}
+
+		public boolean isForSpecificRun() {
+			return this.toRun != 0;
+		}
+
 	}
 
 	/**
@@ -337,6 +345,10 @@ public sealed interface SerfMessage {
 		 */
 		public boolean refused() {
 			return (this.flags & FLAG_REFUSED) != 0;
+		}
+
+		public boolean isForOtherRunThan(long localRun) {
+			return this.toRun != 0 && this.toRun != localRun;
 		}
 
 	}

@@ -75,7 +75,7 @@ final class DirectQueries {
 		if (window.contains(query.id())) {
 			return Verdict.DUPLICATE;
 		}
-		if (query.toRun() != 0 && query.toRun() != this.run) {
+		if (query.isForSpecificRun() && query.toRun() != this.run) {
 			return Verdict.OTHER_RUN;
 		}
 		window.add(query.id());

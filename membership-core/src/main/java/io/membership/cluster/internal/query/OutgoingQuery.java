@@ -133,7 +133,7 @@ final class OutgoingQuery implements PendingQuery {
 	/** Handles a reply with the ID of this query. */
 	void received(SerfMessage.QueryResponse response) {
 		String from = response.from();
-		if (this.closed || response.ltime() != this.time || (response.toRun() != 0 && response.toRun() != this.run)
+		if (this.closed || response.ltime() != this.time || response.isForOtherRunThan(this.run)
 				|| (this.request.isDirect() && !this.request.nodes().contains(from))) {
 			return;
 		}

@@ -104,7 +104,7 @@ public final class QueryReceiver {
 	 */
 	boolean accept(SerfMessage.Query query, long ageNanos) {
 		Key key = new Key(query.sourceNode(), query.id());
-		boolean isNew = (query.noBroadcast() && query.run() != 0) ? this.replies.admit(query)
+		boolean isNew = query.isSequencedDirectQuery() ? this.replies.admit(query)
 				: this.seen.offer(query.ltime(), key, key) == LamportBuffer.Verdict.NEW;
 		if (!isNew) {
 			return false;

@@ -225,7 +225,7 @@ public final class QuerySender {
 		}
 		this.memberlist.sendBestEffort(target, encoded);
 		// a process that may be new, or may have forgotten this sender, must not start it
-		long startBy = this.context.now() + ((message.toRun() != 0) ? DirectQueries.START_PERIOD.toNanos() : 0);
+		long startBy = this.context.now() + (message.isForSpecificRun() ? DirectQueries.START_PERIOD.toNanos() : 0);
 		repeat(query.id(), delay,
 				() -> (this.context.now() - startBy < 0) ? encoded : SerfCodec.encode(message.forNoRun()));
 	}

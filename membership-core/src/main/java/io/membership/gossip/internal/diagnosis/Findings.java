@@ -253,7 +253,7 @@ public final class Findings {
 	private boolean hasJoinedSince(Refusals.Drop drop) {
 		return this.table.all()
 			.stream()
-			.anyMatch((node) -> node.status() == MemberStatus.ALIVE && node.statusChangedNanos - drop.nanos() > 0
+			.anyMatch((node) -> node.status() == MemberStatus.ALIVE && node.statusChangedNanos() - drop.nanos() > 0
 					&& drop.isFrom(node.address()));
 	}
 
@@ -271,17 +271,17 @@ public final class Findings {
 			if (reported >= MAX_MEMBERS || !node.status().isPresent()) {
 				continue;
 			}
-			NameDispute dispute = node.dispute();
-			if (dispute != null && dispute.rival != null && !node.isAt(dispute.rival) && !hasOtherName(dispute.rival)) {
-				reported += addRecent(
-						Rank.REFUSAL, new Advice("Another node at " + Addresses.format(dispute.rival)
+			NameDispute.Conflict conflict = node.latestConflict();
+			if (conflict != null && !node.isAt(conflict.claimant()) && !hasOtherName(conflict.claimant())) {
+				reported += addRecent(Rank.REFUSAL,
+						new Advice("Another node at " + Addresses.format(conflict.claimant())
 								+ " claims the name of member " + node.describe() + ".", UNIQUE_NAME),
-						dispute.rivalNanos);
+						conflict.atNanos());
 			}
-			if (node.tcpOnlyNanos != 0 && !hasPacketsByTcp()) {
+			if (node.udpBlockedAtNanos() != 0 && !hasPacketsByTcp()) {
 				reported += addRecent(Rank.SYMPTOM,
 						new Advice(Addresses.format(node.address()) + " answers by TCP, but not by UDP.", ALLOW_UDP),
-						node.tcpOnlyNanos);
+						node.udpBlockedAtNanos());
 			}
 		}
 	}

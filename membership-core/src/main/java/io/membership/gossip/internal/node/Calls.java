@@ -166,7 +166,7 @@ public final class Calls {
 	CompletableFuture<Boolean> forget(String name) {
 		return this.calls.call((result) -> {
 			NodeRecord node = parts().table.get(name);
-			boolean forgotten = node != null && !node.status().isPresent() && !node.hidden
+			boolean forgotten = node != null && !node.status().isPresent() && !node.isHidden()
 					&& !parts().context.isSelf(name);
 			if (forgotten && node != null) {
 				parts().table.hide(node);

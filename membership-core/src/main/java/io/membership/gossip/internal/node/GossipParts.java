@@ -39,9 +39,11 @@ import io.membership.gossip.internal.send.SuppliedBroadcasts;
 import io.membership.gossip.internal.state.AliveGate;
 import io.membership.gossip.internal.state.AliveValidator;
 import io.membership.gossip.internal.state.Awareness;
+import io.membership.gossip.internal.state.FailureDeclarer;
 import io.membership.gossip.internal.state.LocalMember;
 import io.membership.gossip.internal.state.NameClaims;
 import io.membership.gossip.internal.state.NameOwnerCheck;
+import io.membership.gossip.internal.state.PushPullRequests;
 import io.membership.gossip.internal.state.Reachability;
 import io.membership.gossip.internal.state.StateMachine;
 import io.membership.gossip.internal.state.SuspicionLimiter;
@@ -74,10 +76,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The composition root of the gossip layer: builds the parts of one member from the
  * sockets up and wires them together. Where two parts depend on each other, the earlier
- * one gets a callback, implemented by the private methods at the end. Parts exist only
+ * one gets a small interface, which this class implements by forwarding. Parts exist only
  * while the sockets are bound.
  */
-public final class GossipParts {
+public final class GossipParts implements FailureDeclarer, PushPullRequests, NameClaims.ClaimHandler {
 
 	private static final int VETO_THREADS = 2;
 
@@ -212,29 +214,27 @@ public final class GossipParts {
 				new Streams(transport.network(), frames, metrics));
 		Awareness awareness = new Awareness(config.probe().awarenessMaxMultiplier(), metrics);
 		SuspicionLimiter limiter = new SuspicionLimiter(config.suspicion().accusationShare());
-		Suspicions suspicions = new Suspicions(this.context, this.table, limiter, this.pinger, this::catchUp, this::ask,
-				this::declareDead);
+		Suspicions suspicions = new Suspicions(this.context, this.table, limiter, this.pinger, this, this);
 		this.stateRepair = new StateRepair(this.context, this.table, this.sender);
 		this.claims = new NameClaims(this.context, this.table, this.pinger, this.stateRepair, this.delegateDispatcher,
-				this.nameOwnerCheck, this::declareDead, this::retryClaim);
+				this.nameOwnerCheck, this, this);
 		this.lost = new LostMembers(this.context, this.table);
 		Transitions transitions = new Transitions(this.context, local, this.table, suspicions, this.claims, this.lost,
 				this.delegateDispatcher);
-		Reachability reachability = new Reachability(this.context, local, this.table, this::ask);
+		Reachability reachability = new Reachability(this.context, local, this.table, this);
 		this.self = new LocalMember(this.context, local, this.table, this.queues.updates(), awareness, suspicions,
 				this.lost, transitions, reachability);
-		MemberCapacity room = new MemberCapacity(this.context, this.table, transitions::evict);
-		AliveValidator aliveValidator = new AliveValidator(this.context, this.table, room, this::ask);
+		MemberCapacity capacity = new MemberCapacity(this.context, this.table, transitions::evict);
+		AliveValidator aliveValidator = new AliveValidator(this.context, this.table, capacity, this);
 		this.state = new StateMachine(this.context, local, this.table, this.queues.updates(), suspicions, this.claims,
-				this.stateRepair, room, aliveValidator, transitions, this.self);
+				this.stateRepair, capacity, aliveValidator, transitions, this.self);
 		this.gate = new AliveGate(this.context, local, this.table, vetoes, delegates.alive(), this.state);
 
 		// full state synchronization
 		LocalState localState = new LocalState(this.context, this.table, this.claims, delegates.user(), layered);
 		this.pushPull = new PushPull(this.context, this.table, this.streams, localState, new StateMerger(this.context,
 				this.table, this.gate, aliveValidator, this.queues, this.delegateDispatcher));
-		this.joiner = new Joiner(this.context, local, this.table, resolver, this.pushPull, this.lost, joins,
-				this.self::introduce);
+		this.joiner = new Joiner(this.context, local, this.table, resolver, this.pushPull, this.lost, joins, this.self);
 		this.leaving = new LeaveAnnouncement(this.context, joins, this.self, this.table);
 		SeedSource seeds = new SeedSource(this.context, resolver);
 		this.reconnector = new Reconnector(this.context, this.table, joins, seeds, this.joiner, this.lost,
@@ -247,7 +247,7 @@ public final class GossipParts {
 				this.streams);
 		SuspicionPolicy suspicionPolicy = new SuspicionPolicy(this.context, this.table, awareness, limiter, suspicions,
 				this.state, this.pushPull);
-		this.exits = new SocketFailureDetector(this.context, this.table, this.pinger, this.streams, this::declareDead);
+		this.exits = new SocketFailureDetector(this.context, this.table, this.pinger, this.streams, this);
 		this.table.onPublished(new NeighborProber(this.context, this.table, this.acks, this.pinger, indirectPinger,
 				suspicionPolicy, this.exits)::changed);
 		this.prober = new Prober(this.context, this.table,
@@ -323,19 +323,23 @@ public final class GossipParts {
 		this.extension.nodeChanged(node.state(), node.address(), status);
 	}
 
-	private void catchUp() {
+	@Override
+	public void exchangeStateWithRandomPeer() {
 		this.pushPull.now(1);
 	}
 
-	private void ask(InetSocketAddress address) {
+	@Override
+	public void exchangeStateWith(InetSocketAddress address) {
 		this.pushPull.ask(address);
 	}
 
-	private void declareDead(Message.Dead dead) {
+	@Override
+	public void declareDead(Message.Dead dead) {
 		this.state.declareDead(dead);
 	}
 
-	private void retryClaim(Message.Alive alive) {
+	@Override
+	public void retryClaim(Message.Alive alive) {
 		this.state.alive(alive);
 	}
 

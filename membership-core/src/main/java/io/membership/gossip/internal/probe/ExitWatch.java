@@ -98,13 +98,14 @@ final class ExitWatch {
 
 	private void evaluate() {
 		long run = this.orderly.run;
-		if (run != 0 && run == this.abortive.run && this.orderly.end == End.CLOSED && this.abortive.end == End.RESET) {
+		if (this.orderly.isAcknowledged() && run == this.abortive.run && this.orderly.end == End.CLOSED
+				&& this.abortive.end == End.RESET) {
 			end(() -> this.listener.exited(run));
 		}
 	}
 
 	private void fail() {
-		boolean stable = this.orderly.run != 0 && this.abortive.run != 0
+		boolean stable = this.orderly.isAcknowledged() && this.abortive.isAcknowledged()
 				&& this.context.now() - this.opened > this.context.config().probe().interval().toNanos();
 		end(() -> this.listener.failed(stable));
 	}
@@ -161,6 +162,10 @@ final class ExitWatch {
 		@Override
 		public void failed(IOException cause) {
 			fail();
+		}
+
+		boolean isAcknowledged() {
+			return this.run != 0;
 		}
 
 	}

@@ -87,7 +87,7 @@ public final class NeighborProber {
 		List<Probe> probes = this.table.all()
 			.stream()
 			.filter((node) -> node.status().isPresent() && !this.context.isSelf(node.name)
-					&& (node.suspicion() == null || !node.suspicion().probedAsNeighbor))
+					&& (node.suspicion() == null || !node.suspicion().wasProbedAsNeighbor()))
 			.sorted(this.ring)
 			.limit(count)
 			.map(Probe::new)
@@ -156,7 +156,7 @@ public final class NeighborProber {
 						this.contact == Contact.REFUSED);
 			}
 			if (this.node.suspicion() != null) {
-				this.node.suspicion().probedAsNeighbor = true;
+				this.node.suspicion().onProbedAsNeighbor();
 			}
 		}
 

@@ -109,8 +109,8 @@ public final class ProbeRound {
 			return;
 		}
 		this.suspicionPolicy.answered();
-		this.target.confirmed = true;
-		this.target.voidProbes = 0;
+		this.target.onProbeAnswered();
+		this.target.resetDiscardedProbes();
 		if (this.indirect) {
 			this.indirectPinger.reconnect(this.target);
 			end(ProbeOutcome.INDIRECT);
@@ -155,20 +155,19 @@ public final class ProbeRound {
 			return;
 		}
 		if (this.answeredByStream) {
-			this.target.confirmed = true;
+			this.target.onProbeAnswered();
 			this.indirectPinger.reconnect(this.target);
 			end(ProbeOutcome.TCP);
 			return;
 		}
 		if (this.context.config().suspicion().stallGuard() && this.context.pauses().totalNanos() != this.stallMark
-				&& this.target.voidProbes < MAX_VOID_PROBES) {
+				&& this.target.tryDiscardProbe(MAX_VOID_PROBES)) {
 			// this member was paused and may have missed the ack
-			this.target.voidProbes++;
 			this.suspicionPolicy.stalled();
 			end(ProbeOutcome.VOID);
 			return;
 		}
-		this.target.voidProbes = 0;
+		this.target.resetDiscardedProbes();
 		end(ProbeOutcome.FAILED);
 		if (this.refused) {
 			this.suspicionPolicy.suspect(this.target, this.incarnation, true);

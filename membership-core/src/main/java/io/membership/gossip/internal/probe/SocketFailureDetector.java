@@ -10,7 +10,6 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.internal.GossipDrop;
@@ -18,6 +17,7 @@ import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.Streams;
+import io.membership.gossip.internal.state.FailureDeclarer;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.TransportHandler.FrameReply;
@@ -65,7 +65,7 @@ public final class SocketFailureDetector {
 
 	private final Streams streams;
 
-	private final Consumer<Message.Dead> verdict;
+	private final FailureDeclarer failures;
 
 	/** The members that this one watches, by name. */
 	private final Map<String, Neighbor> neighbors = new LinkedHashMap<>();
@@ -81,12 +81,12 @@ public final class SocketFailureDetector {
 	private boolean left;
 
 	public SocketFailureDetector(NodeContext context, MemberTable table, Pinger pinger, Streams streams,
-			Consumer<Message.Dead> verdict) {
+			FailureDeclarer failures) {
 		this.context = context;
 		this.table = table;
 		this.pinger = pinger;
 		this.streams = streams;
-		this.verdict = verdict;
+		this.failures = failures;
 		if (context.config().probe().exitWatch()) {
 			table.onPublished(this::changed);
 		}
@@ -264,8 +264,8 @@ public final class SocketFailureDetector {
 			SocketFailureDetector.this.pinger.ping(this.node, (acked) -> this.answered |= acked);
 			context.pauses().after(context.config().probe().timeout().toNanos() / 25 * (5 + this.rank), () -> {
 				if (!this.answered && isCurrent() && exitedRun == this.run) {
-					SocketFailureDetector.this.verdict
-						.accept(new Message.Dead(this.node.incarnation(), this.node.name, context.name(), exitedRun));
+					SocketFailureDetector.this.failures.declareDead(
+							new Message.Dead(this.node.incarnation(), this.node.name, context.name(), exitedRun));
 				}
 				failed(true);
 			});

@@ -191,7 +191,7 @@ public final class Gossiper {
 		return switch (node.status()) {
 			case ALIVE, SUSPECT, LEAVING -> true;
 			case FAILED -> this.context.now()
-					- node.statusChangedNanos <= this.context.config().gossip().toTheDeadTime().toNanos();
+					- node.statusChangedNanos() <= this.context.config().gossip().toTheDeadTime().toNanos();
 			case LEFT -> false;
 		};
 	}

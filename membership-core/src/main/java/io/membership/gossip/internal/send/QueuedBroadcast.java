@@ -19,7 +19,7 @@ public final class QueuedBroadcast {
 	final @Nullable Runnable finished;
 
 	/** Grows with each broadcast, or falls if the oldest goes first. */
-	public long id;
+	long id;
 
 	/** Whether the message is no longer worth sending; {@code null} if it always is. */
 	@Nullable BooleanSupplier expired;

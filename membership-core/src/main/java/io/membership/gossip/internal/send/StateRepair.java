@@ -94,7 +94,7 @@ public final class StateRepair {
 	 * Until it does, this member ignores suspicions about it, even valid ones.
 	 */
 	public void notifyNewOwner(NodeRecord node) {
-		long former = (node.dispute() != null) ? node.dispute().formerIncarnation : -1;
+		long former = (node.formerHolder() != null) ? node.formerHolder().incarnation() : -1;
 		if (node.incarnation() <= former && !Incarnations.isReserved(former)) {
 			send(node, new Message.Suspect(former, node.name, this.context.name()));
 		}

@@ -1,7 +1,6 @@
 package io.membership.gossip.internal.state;
 
 import java.net.InetSocketAddress;
-import java.util.function.Consumer;
 
 import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.context.NodeContext;
@@ -27,17 +26,16 @@ public final class AliveValidator {
 
 	private final MemberTable table;
 
-	private final Consumer<InetSocketAddress> asking;
+	private final PushPullRequests pushPull;
 
 	/** The latest unknown node that reported its own incarnation. */
 	private Message.@Nullable NodeState introduced;
 
-	public AliveValidator(NodeContext context, MemberTable table, MemberCapacity room,
-			Consumer<InetSocketAddress> asking) {
+	public AliveValidator(NodeContext context, MemberTable table, MemberCapacity room, PushPullRequests pushPull) {
 		this.context = context;
 		this.table = table;
 		this.room = room;
-		this.asking = asking;
+		this.pushPull = pushPull;
 	}
 
 	/**
@@ -68,7 +66,7 @@ public final class AliveValidator {
 
 	/** Contacts the node at an address to verify a doubtful third-party report. */
 	void ask(InetSocketAddress address) {
-		this.asking.accept(address);
+		this.pushPull.exchangeStateWith(address);
 	}
 
 	/** Returns why an alive message is rejected, or {@code null} if it is accepted. */

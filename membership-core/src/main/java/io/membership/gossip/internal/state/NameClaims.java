@@ -1,9 +1,8 @@
 package io.membership.gossip.internal.state;
 
 import java.net.InetSocketAddress;
-import java.time.Duration;
-import java.util.Arrays;
-import java.util.function.Consumer;
+import java.util.HashSet;
+import java.util.Set;
 
 import io.membership.Addresses;
 import io.membership.MemberStatus;
@@ -16,7 +15,6 @@ import io.membership.gossip.internal.send.StateRepair;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NameDispute;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,13 +38,6 @@ public final class NameClaims {
 
 	private static final Logger logger = LoggerFactory.getLogger(NameClaims.class);
 
-	private static final long REPORT_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
-
-	/** Minimum time between warnings about the same conflict. */
-	private static final Duration WARN_INTERVAL = Duration.ofMinutes(10);
-
-	private static final long CLAIM_LIFETIME_NANOS = Duration.ofMinutes(2).toNanos();
-
 	private final NodeContext context;
 
 	private final MemberTable table;
@@ -59,31 +50,37 @@ public final class NameClaims {
 
 	private final NameOwnerCheck ownerCheck;
 
-	private final Consumer<Message.Dead> verdict;
+	private final FailureDeclarer failures;
 
-	private final Consumer<Message.Alive> retry;
+	private final ClaimHandler claimHandler;
+
+	private final Set<NodeRecord> pendingHolderPings = new HashSet<>();
+
+	private final Set<NodeRecord> pendingOwnerChecks = new HashSet<>();
+
+	private final Set<NodeRecord> scheduledGrants = new HashSet<>();
 
 	/** The node whose claim is being granted after its known address did not respond. */
 	private @Nullable NodeRecord silent;
 
 	public NameClaims(NodeContext context, MemberTable table, Pinger pinger, StateRepair stateRepair,
-			DelegateDispatcher delegateDispatcher, NameOwnerCheck ownerCheck, Consumer<Message.Dead> verdict,
-			Consumer<Message.Alive> retry) {
+			DelegateDispatcher delegateDispatcher, NameOwnerCheck ownerCheck, FailureDeclarer failures,
+			ClaimHandler claimHandler) {
 		this.context = context;
 		this.table = table;
 		this.pinger = pinger;
 		this.stateRepair = stateRepair;
 		this.delegateDispatcher = delegateDispatcher;
 		this.ownerCheck = ownerCheck;
-		this.verdict = verdict;
-		this.retry = retry;
+		this.failures = failures;
+		this.claimHandler = claimHandler;
 	}
 
 	/** Whether another address may take the name of a node. */
 	boolean isReclaimable(NodeRecord node) {
 		long reclaim = reclaimNanos();
 		return node.status() == MemberStatus.LEFT || (reclaim > 0 && !node.status().isPresent()
-				&& (node.isVacant() || this.context.now() - node.statusChangedNanos > reclaim));
+				&& (node.isVacant() || this.context.now() - node.statusChangedNanos() > reclaim));
 	}
 
 	/**
@@ -91,8 +88,8 @@ public final class NameClaims {
 	 * is then not shared, because peers could apply it to the new holder.
 	 */
 	public boolean isClaimed(NodeRecord node) {
-		return !node.status().isPresent() && node.claim() != null
-				&& this.context.now() - node.openDispute().claimNanos <= CLAIM_LIFETIME_NANOS;
+		return !node.status().isPresent() && node.dispute() != null
+				&& node.dispute().hasRecentClaim(this.context.now());
 	}
 
 	/**
@@ -107,10 +104,8 @@ public final class NameClaims {
 		if (reclaimNanos() == 0 || this.silent == node || node.isVacant()) {
 			return true;
 		}
-		remember(node, alive);
-		NameDispute dispute = node.openDispute();
-		if (!dispute.claimInCheck) {
-			dispute.claimInCheck = true;
+		node.openDispute().recordClaim(alive, this.context.now());
+		if (this.pendingHolderPings.add(node)) {
 			this.pinger.ping(node, (answered) -> checked(node, answered));
 		}
 		return false;
@@ -122,17 +117,15 @@ public final class NameClaims {
 	 */
 	void left(Message.Dead dead) {
 		NodeRecord node = this.table.get(dead.node());
-		NameDispute dispute = (node != null && !node.status().isPresent()) ? node.dispute() : null;
-		if (dispute != null && dispute.claim != null && dead.from().equals(dead.node())
-				&& dead.incarnation() >= dispute.claim.incarnation()) {
-			dispute.claim = null;
-			dispute.claimWithdrawn = true;
+		if (node != null && !node.status().isPresent() && node.claim() != null && dead.from().equals(dead.node())
+				&& dead.incarnation() >= node.claim().incarnation()) {
+			node.openDispute().onClaimantLeft();
 		}
 	}
 
 	private void checked(NodeRecord node, boolean answered) {
 		NameDispute dispute = node.openDispute();
-		dispute.claimInCheck = false;
+		this.pendingHolderPings.remove(node);
 		Message.Alive claim = node.claim();
 		if (claim == null || this.table.get(node.name) != node || !isReclaimable(node)) {
 			return;
@@ -140,25 +133,25 @@ public final class NameClaims {
 		if (answered) {
 			// a live holder refutes; one that has left will soon be silent
 			this.stateRepair.notifyGoneNode(node);
-			if (claim.run() > node.latestRun) {
+			if (claim.run() > node.latestRun()) {
 				// without a refutation, the ack came from the claimant: it has restarted
 				// with the same sockets, but advertises another address
-				dispute.claimInCheck = true;
+				this.pendingHolderPings.add(node);
 				this.context.pauses().after(reclaimNanos(), () -> checked(node, false));
 				return;
 			}
 			grantLater(node, reclaimNanos());
 			return;
 		}
-		if (dispute.claimWithdrawn) {
+		if (dispute.hasClaimantLeft()) {
 			// the leave may have overtaken this claim, so the claimant has to answer
 			grant(node);
 			return;
 		}
-		dispute.claim = null;
+		dispute.dropClaim();
 		this.silent = node;
 		try {
-			this.retry.accept(claim);
+			this.claimHandler.retryClaim(claim);
 		}
 		finally {
 			this.silent = null;
@@ -169,19 +162,13 @@ public final class NameClaims {
 		long now = this.context.now();
 		this.context.metrics().increment(Counter.NAME_CONFLICTS);
 		if (!this.context.isSelf(node.name)) {
-			remember(node, alive);
+			node.openDispute().recordClaim(alive, this.context.now());
 			gone(node);
 			inquire(node);
 		}
 		NameDispute dispute = node.openDispute();
-		dispute.rival = address;
-		dispute.rivalNanos = now;
-		if (!dispute.conflictReported || now - dispute.conflictNanos >= REPORT_INTERVAL_NANOS) {
-			dispute.conflictReported = true;
-			dispute.conflictNanos = now;
-			if (dispute.conflictWarnings == null) {
-				dispute.conflictWarnings = new RateLimit(WARN_INTERVAL);
-			}
+		dispute.recordConflict(address, now);
+		if (dispute.conflictReports.tryAcquire(now)) {
 			logger.atLevel(dispute.conflictWarnings.tryAcquire(now) ? Level.WARN : Level.DEBUG)
 				.log("Another node at {} claims the name of member {}; the known member is kept. Give each member a "
 						+ "unique membership.node-name", Addresses.format(address), node.describe());
@@ -190,19 +177,17 @@ public final class NameClaims {
 	}
 
 	private void inquire(NodeRecord node) {
-		NameDispute dispute = node.openDispute();
-		if (dispute.ownerCheckPending || reclaimNanos() == 0 || !node.supportsTcpPing()) {
+		if (reclaimNanos() == 0 || !node.supportsTcpPing() || !this.pendingOwnerChecks.add(node)) {
 			return;
 		}
-		dispute.ownerCheckPending = true;
 		InetSocketAddress known = node.address();
 		this.pinger.ping(node, (answered) -> {
 			if (answered) {
-				dispute.ownerCheckPending = false;
+				this.pendingOwnerChecks.remove(node);
 				return;
 			}
 			this.ownerCheck.ask(node.name, known, (answer) -> {
-				dispute.ownerCheckPending = false;
+				this.pendingOwnerChecks.remove(node);
 				if (answer == NameOwnerCheck.Answer.NO && this.table.get(node.name) == node && node.isAt(known)) {
 					vacate(node);
 				}
@@ -211,9 +196,9 @@ public final class NameClaims {
 	}
 
 	private void vacate(NodeRecord node) {
-		node.openDispute().vacant = true;
+		node.openDispute().onAddressVacated();
 		if (node.status().isPresent()) {
-			this.verdict.accept(new Message.Dead(node.incarnation(), node.name, this.context.name()));
+			this.failures.declareDead(new Message.Dead(node.incarnation(), node.name, this.context.name()));
 		}
 		grant(node);
 	}
@@ -221,29 +206,15 @@ public final class NameClaims {
 	/** Schedules granting a pending claim to the name of a departed node. */
 	void gone(NodeRecord node) {
 		if (node.claim() != null && !node.status().isPresent() && reclaimNanos() > 0) {
-			long since = this.context.now() - node.statusChangedNanos;
+			long since = this.context.now() - node.statusChangedNanos();
 			grantLater(node, isReclaimable(node) ? 0 : reclaimNanos() - since + 1_000_000);
 		}
 	}
 
-	/** Remembers the newest claim of a name. */
-	private void remember(NodeRecord node, Message.Alive alive) {
-		Message.Alive known = node.claim();
-		boolean outdated = known != null && alive.incarnation() < known.incarnation() && alive.port() == known.port()
-				&& Arrays.equals(alive.addr(), known.addr());
-		NameDispute dispute = node.openDispute();
-		if (!alive.equals(known) && !outdated) {
-			dispute.claim = alive;
-			dispute.claimNanos = this.context.now();
-		}
-	}
-
 	private void grantLater(NodeRecord node, long delayNanos) {
-		NameDispute dispute = node.openDispute();
-		if (!dispute.claimWaits) {
-			dispute.claimWaits = true;
+		if (this.scheduledGrants.add(node)) {
 			this.context.pauses().after(delayNanos, () -> {
-				dispute.claimWaits = false;
+				this.scheduledGrants.remove(node);
 				grant(node);
 			});
 		}
@@ -257,20 +228,27 @@ public final class NameClaims {
 		InetSocketAddress claimant = AddressRules.ofWire(claim.addr(), claim.port());
 		NameDispute dispute = node.openDispute();
 		if (claimant == null || !isClaimed(node)) {
-			dispute.claim = null;
+			dispute.dropClaim();
 			return;
 		}
 		// the claim may be an old message about a former address of the name
 		this.pinger.ping(node.name, claimant, (roundTrip) -> {
 			if (claim.equals(node.claim()) && this.table.get(node.name) == node && isReclaimable(node)) {
-				dispute.claimWithdrawn = false;
-				this.retry.accept(claim);
+				dispute.onClaimantAnswered();
+				this.claimHandler.retryClaim(claim);
 			}
 		}, (silence) -> grantLater(node, reclaimNanos()));
 	}
 
 	private long reclaimNanos() {
 		return this.context.config().members().deadNodeReclaimTime().toNanos();
+	}
+
+	/** Passes a claim to the state machine again, once the name may move. */
+	public interface ClaimHandler {
+
+		void retryClaim(Message.Alive claim);
+
 	}
 
 }

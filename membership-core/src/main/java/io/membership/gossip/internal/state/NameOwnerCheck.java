@@ -42,12 +42,6 @@ public final class NameOwnerCheck {
 		this.streams = streams;
 	}
 
-	/**
-	 * Asks the node at an address.
-	 * @param name the name
-	 * @param address its address
-	 * @param answer receives the answer
-	 */
 	public void ask(String name, InetSocketAddress address, Consumer<Answer> answer) {
 		Message.Ping ping = this.pinger.newPing(0, name);
 		this.streams.exchange(address, ping, this.context.config().transport().tcpTimeout(),

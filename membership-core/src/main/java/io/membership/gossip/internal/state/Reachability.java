@@ -1,8 +1,6 @@
 package io.membership.gossip.internal.state;
 
-import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.function.Consumer;
 
 import io.membership.Addresses;
 import io.membership.PacketProtocol;
@@ -39,7 +37,7 @@ public final class Reachability {
 
 	private final LocalAddress local;
 
-	private final Consumer<InetSocketAddress> exchangeState;
+	private final PushPullRequests pushPull;
 
 	/** Shared by all peers, because one blocked port affects the probes of every peer. */
 	private final RateLimit udpWarnings = new RateLimit(Duration.ofMinutes(10));
@@ -52,11 +50,10 @@ public final class Reachability {
 
 	private boolean refutedSinceReached;
 
-	public Reachability(NodeContext context, LocalAddress local, MemberTable table,
-			Consumer<InetSocketAddress> exchangeState) {
+	public Reachability(NodeContext context, LocalAddress local, MemberTable table, PushPullRequests pushPull) {
 		this.context = context;
 		this.local = local;
-		this.exchangeState = exchangeState;
+		this.pushPull = pushPull;
 		table.onPublished((node) -> {
 			if (table.othersCount() == 0) {
 				assumeReachable();
@@ -84,8 +81,7 @@ public final class Reachability {
 	public void onProbe(NodeRecord target, ProbeOutcome outcome) {
 		if (outcome != ProbeOutcome.TCP) {
 			this.tcpOnlyProbes = 0;
-			target.tcpOnlyProbes = 0;
-			target.tcpOnlyNanos = 0;
+			target.resetTcpOnlyProbes();
 			if (outcome == ProbeOutcome.DIRECT || outcome == ProbeOutcome.INDIRECT) {
 				assumeReachable();
 			}
@@ -94,15 +90,15 @@ public final class Reachability {
 			warnIfUdpIsBlocked(target);
 		}
 		else if (this.oneWayProbes % ONE_WAY_PROBES == 0 && !this.context.metrics().unreachable()) {
-			this.exchangeState.accept(target.address());
+			this.pushPull.exchangeStateWith(target.address());
 		}
 	}
 
 	private void warnIfUdpIsBlocked(NodeRecord target) {
-		if (Math.max(++this.tcpOnlyProbes, ++target.tcpOnlyProbes) < PROBES_BEFORE_UDP_WARNING) {
+		if (Math.max(++this.tcpOnlyProbes, target.countTcpOnlyProbe()) < PROBES_BEFORE_UDP_WARNING) {
 			return;
 		}
-		target.tcpOnlyNanos = this.context.now();
+		target.onUdpBlocked(this.context.now());
 		if (this.udpWarnings.tryAcquire(this.context.now())) {
 			logger.warn((this.context.config().transport().packetProtocol() == PacketProtocol.TCP)
 					? "Member {} answers on a new connection but not on the open ones; check for firewalls that drop connections"

@@ -40,7 +40,6 @@ public final class SuspicionLimiter {
 		this.sharePercent = sharePercent;
 	}
 
-	/** Records an answered probe. */
 	public void answered(int nodes) {
 		this.unansweredInARow = 0;
 		this.used = Math.max(0, this.used - allowance(nodes) / Math.max(1, nodes));

@@ -17,7 +17,6 @@ import io.membership.gossip.internal.delegate.DelegateDispatcher;
 import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberTable;
-import io.membership.gossip.internal.table.NameDispute;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.RecentMap;
@@ -81,10 +80,10 @@ public final class Transitions {
 	void alive(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
 		if (hasRestarted(node, alive)) {
 			// not gossiped: every member draws this conclusion from the same message
-			gone(node, new Message.Dead(node.incarnation(), node.name, this.context.name(), node.latestRun));
+			gone(node, new Message.Dead(node.incarnation(), node.name, this.context.name(), node.latestRun()));
 		}
 		MemberStatus before = node.status();
-		node.latestRun = before.isPresent() ? Math.max(node.latestRun, alive.run()) : alive.run();
+		node.recordRun(alive.run());
 		if (node.suspicion() != null) {
 			node.endSuspicion();
 			this.context.metrics().increment(SuspicionOutcome.REFUTED);
@@ -95,13 +94,10 @@ public final class Transitions {
 		boolean changed = moved || !Arrays.equals(WireBytes.orEmpty(known.meta()), WireBytes.orEmpty(next.meta()))
 				|| (known.vsn() != null && !Arrays.equals(known.vsn(), next.vsn()));
 		if (moved) {
-			NameDispute dispute = node.openDispute();
-			dispute.formerIncarnation = known.incarnation();
-			dispute.movedNanos = this.context.now();
+			node.onNameMoving(this.context.now());
 		}
 		if (node.dispute() != null) {
-			node.dispute().claim = null;
-			node.dispute().vacant = false;
+			node.dispute().onHolderAlive();
 		}
 		change(node, next);
 		if (!before.isPresent()) {
@@ -134,8 +130,7 @@ public final class Transitions {
 	 * higher incarnation, until the node has refuted it.
 	 */
 	private boolean hasRestarted(NodeRecord node, Message.Alive alive) {
-		return node.status().isPresent() && !this.context.isSelf(node.name) && node.latestRun != 0
-				&& alive.run() > node.latestRun;
+		return !this.context.isSelf(node.name) && node.isPresentInEarlierRunThan(alive);
 	}
 
 	private Message.NodeState stateOf(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
@@ -158,7 +153,7 @@ public final class Transitions {
 			alive(node, alive, node.address());
 			return;
 		}
-		node.latestRun = Math.max(node.latestRun, alive.run());
+		node.recordRun(alive.run());
 		Message.NodeState known = node.state();
 		change(node, new Message.NodeState(known.name(), known.addr(), known.port(), known.meta(), known.incarnation(),
 				known.state(), known.vsn(), alive.extensions(), alive.run()));

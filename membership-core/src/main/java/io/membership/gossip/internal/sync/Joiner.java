@@ -22,6 +22,7 @@ import io.membership.gossip.internal.advice.ForeignAgents;
 import io.membership.gossip.internal.advice.RefusalAdvice;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.send.Streams;
+import io.membership.gossip.internal.state.LocalMember;
 import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
@@ -70,14 +71,14 @@ public final class Joiner {
 
 	private final OpenJoins joins;
 
-	private final Runnable introduction;
+	private final LocalMember self;
 
 	private final Map<InetSocketAddress, Diagnosis.Attempt> attempts = new RecentMap<>(MAX_ATTEMPTS);
 
 	private boolean reachedMember;
 
 	public Joiner(NodeContext context, LocalAddress local, MemberTable table, SeedResolver resolver, PushPull pushPull,
-			LostMembers lost, OpenJoins joins, Runnable introduction) {
+			LostMembers lost, OpenJoins joins, LocalMember self) {
 		this.context = context;
 		this.local = local;
 		this.table = table;
@@ -85,7 +86,7 @@ public final class Joiner {
 		this.pushPull = pushPull;
 		this.lost = lost;
 		this.joins = joins;
-		this.introduction = introduction;
+		this.self = self;
 	}
 
 	/**
@@ -147,7 +148,7 @@ public final class Joiner {
 	/** Says what a successful exchange with a seed has achieved, for the log. */
 	String describeJoin(InetSocketAddress seed) {
 		NodeRecord self = this.table.get(this.context.name());
-		if (self != null && self.dispute() != null && self.dispute().conflictReported) {
+		if (self != null && self.latestConflict() != null) {
 			return "Reached a cluster that knows a member of the same name at another address,";
 		}
 		for (NodeRecord node : this.table.all()) {
@@ -215,7 +216,7 @@ public final class Joiner {
 				remember(address, null);
 				Joiner.this.reachedMember |= !merged.onlySelf();
 				if (merged.news() || merged.disagreement()) {
-					Joiner.this.introduction.run();
+					Joiner.this.self.introduce();
 				}
 				close();
 				run.succeeded(address, merged);

@@ -75,7 +75,6 @@ public final class MemberCapacity {
 		return full;
 	}
 
-	/** Records that a node was added. */
 	public void added(NodeRecord node) {
 		if (this.unconfirmed.size() > 2 * this.table.size()) {
 			this.unconfirmed.removeIf((other) -> !isUnconfirmed(other));
@@ -92,7 +91,7 @@ public final class MemberCapacity {
 	}
 
 	private boolean isUnconfirmed(NodeRecord node) {
-		return !node.confirmed && node.status().isPresent() && this.table.get(node.name) == node;
+		return !node.hasEverAnswered && node.status().isPresent() && this.table.get(node.name) == node;
 	}
 
 }

@@ -245,7 +245,7 @@ public final class MemberTable {
 			return;
 		}
 		this.onChanged.accept(node, status);
-		boolean isForeign = status.isPresent() && node.state().run() == 0;
+		boolean isForeign = status.isPresent() && !node.state().hasRunId();
 		if (isForeign != node.foreign) {
 			node.foreign = isForeign;
 			this.foreign += isForeign ? 1 : -1;
@@ -315,7 +315,6 @@ public final class MemberTable {
 		this.gone.removeIf((node) -> node.status().isPresent() || this.byName.get(node.name) != node);
 	}
 
-	/** Shuffles the probe order. */
 	public void shuffle() {
 		for (int i = this.order.size() - 1; i > 0; i--) {
 			swap(i, this.context.runtime().random().nextInt(i + 1));

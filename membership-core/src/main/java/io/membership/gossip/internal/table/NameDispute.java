@@ -1,6 +1,8 @@
 package io.membership.gossip.internal.table;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Arrays;
 
 import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.Message;
@@ -13,46 +15,80 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NameDispute {
 
-	/**
-	 * Latest claim of this name by another address, to be granted once that is allowed.
-	 */
-	public Message.@Nullable Alive claim;
+	private static final long CLAIM_LIFETIME_NANOS = Duration.ofMinutes(2).toNanos();
 
-	public long claimNanos;
+	/** Limits the calls to the application's conflict delegate. */
+	public final RateLimit conflictReports = new RateLimit(Duration.ofSeconds(10));
+
+	public final RateLimit conflictWarnings = new RateLimit(Duration.ofMinutes(10));
+
+	/** The latest claim, to be granted once that is allowed. */
+	Message.@Nullable Alive claim;
+
+	/** Whether it is proven that the node is no longer at its known address. */
+	boolean addressVacated;
+
+	@Nullable Conflict latestConflict;
+
+	@Nullable FormerHolder formerHolder;
+
+	private long claimedAtNanos;
+
+	private boolean claimantLeft;
+
+	/** Keeps a claim, unless the same address has made a newer one. */
+	public void recordClaim(Message.Alive alive, long now) {
+		boolean outdated = this.claim != null && alive.incarnation() < this.claim.incarnation()
+				&& alive.port() == this.claim.port() && Arrays.equals(alive.addr(), this.claim.addr());
+		if (!alive.equals(this.claim) && !outdated) {
+			this.claim = alive;
+			this.claimedAtNanos = now;
+		}
+	}
+
+	public boolean hasRecentClaim(long now) {
+		return this.claim != null && now - this.claimedAtNanos <= CLAIM_LIFETIME_NANOS;
+	}
+
+	public void dropClaim() {
+		this.claim = null;
+	}
+
+	public void onClaimantLeft() {
+		this.claim = null;
+		this.claimantLeft = true;
+	}
+
+	public void onClaimantAnswered() {
+		this.claimantLeft = false;
+	}
 
 	/**
 	 * Whether a claimant has left before it got the name, and none has answered since.
 	 */
-	public boolean claimWithdrawn;
+	public boolean hasClaimantLeft() {
+		return this.claimantLeft;
+	}
 
-	/** Whether the known address is being pinged before the name moves. */
-	public boolean claimInCheck;
+	public void onAddressVacated() {
+		this.addressVacated = true;
+	}
 
-	/** Whether the known address is being asked for the name. */
-	public boolean ownerCheckPending;
+	public void onHolderAlive() {
+		this.claim = null;
+		this.addressVacated = false;
+	}
 
-	/** Whether it is proven that the node is not at the known address any more. */
-	public boolean vacant;
+	public void recordConflict(InetSocketAddress claimant, long now) {
+		this.latestConflict = new Conflict(claimant, now);
+	}
 
-	/** Whether a timer runs after which the claim is considered again. */
-	public boolean claimWaits;
+	/** A claim that was refused because the name had a holder. */
+	public record Conflict(InetSocketAddress claimant, long atNanos) {
+	}
 
-	/** The incarnation of the former holder of the name; -1 if there was none. */
-	public long formerIncarnation = -1;
-
-	/** When the name moved to the current address. */
-	public long movedNanos;
-
-	/** The address that last claimed the name in vain, and when. */
-	public @Nullable InetSocketAddress rival;
-
-	public long rivalNanos;
-
-	public long conflictNanos;
-
-	public boolean conflictReported;
-
-	/** Exists once another node has claimed the name. */
-	public @Nullable RateLimit conflictWarnings;
+	/** The holder of the name before it moved to the current address. */
+	public record FormerHolder(long incarnation, long movedAtNanos) {
+	}
 
 }

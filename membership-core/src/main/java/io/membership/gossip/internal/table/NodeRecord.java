@@ -26,25 +26,25 @@ public final class NodeRecord {
 
 	private DefaultMember member;
 
-	public long statusChangedNanos;
+	long statusChangedNanos;
 
 	/**
 	 * The latest run announced since the node joined, or 0. The run in its state is 0
 	 * again after each message that a Go peer has relayed.
 	 */
-	public long latestRun;
+	private long latestRun;
 
 	/** Whether the table counts it as a present member that does not run this library. */
 	boolean foreign;
 
 	/** Number of consecutive probes that it has answered only by TCP. */
-	public int tcpOnlyProbes;
+	private int tcpOnlyProbes;
 
 	/** When UDP to it last appeared to be blocked; 0 if a later probe ended otherwise. */
-	public long tcpOnlyNanos;
+	private long udpBlockedAtNanos;
 
-	/** Number of consecutive void probes. */
-	public byte voidProbes;
+	/** Number of consecutive probes that were discarded because of a local pause. */
+	private byte discardedProbes;
 
 	private @Nullable Suspicion suspicion;
 
@@ -54,10 +54,9 @@ public final class NodeRecord {
 	private @Nullable RateLimit corrections;
 
 	/** Whether a user has forgotten this node; readers do not see it any more. */
-	public boolean hidden;
+	boolean hidden;
 
-	/** Whether the node has ever answered this member. */
-	public boolean confirmed;
+	boolean hasEverAnswered;
 
 	/** Position in the probe order of the table. */
 	int index;
@@ -140,7 +139,58 @@ public final class NodeRecord {
 		return this.corrections.tryAcquire(context.now());
 	}
 
-	/** Returns the running suspicion of the node, if there is one. */
+	public long statusChangedNanos() {
+		return this.statusChangedNanos;
+	}
+
+	public boolean isHidden() {
+		return this.hidden;
+	}
+
+	public long latestRun() {
+		return this.latestRun;
+	}
+
+	/** Records the run of an alive message, before that message changes the status. */
+	public void recordRun(long run) {
+		this.latestRun = status().isPresent() ? Math.max(this.latestRun, run) : run;
+	}
+
+	public boolean isPresentInEarlierRunThan(Message.Alive alive) {
+		return status().isPresent() && this.latestRun != 0 && alive.run() > this.latestRun;
+	}
+
+	public void onProbeAnswered() {
+		this.hasEverAnswered = true;
+	}
+
+	/** Counts a probe as discarded, unless that many in a row have been. */
+	public boolean tryDiscardProbe(int limit) {
+		return this.discardedProbes++ < limit;
+	}
+
+	public void resetDiscardedProbes() {
+		this.discardedProbes = 0;
+	}
+
+	/** Returns the number of such probes in a row. */
+	public int countTcpOnlyProbe() {
+		return ++this.tcpOnlyProbes;
+	}
+
+	public void onUdpBlocked(long now) {
+		this.udpBlockedAtNanos = now;
+	}
+
+	public void resetTcpOnlyProbes() {
+		this.tcpOnlyProbes = 0;
+		this.udpBlockedAtNanos = 0;
+	}
+
+	public long udpBlockedAtNanos() {
+		return this.udpBlockedAtNanos;
+	}
+
 	public @Nullable Suspicion suspicion() {
 		return this.suspicion;
 	}
@@ -157,12 +207,11 @@ public final class NodeRecord {
 	void forgetRun() {
 		this.foreign = false;
 		endSuspicion();
-		this.voidProbes = 0;
-		this.tcpOnlyNanos = 0;
+		this.discardedProbes = 0;
+		this.udpBlockedAtNanos = 0;
 
 		if (this.dispute != null) {
-			this.dispute.claim = null;
-			this.dispute.claimInCheck = false;
+			this.dispute.dropClaim();
 		}
 	}
 
@@ -179,6 +228,19 @@ public final class NodeRecord {
 		return this.dispute;
 	}
 
+	/** Records that the name is about to move to another address. */
+	public void onNameMoving(long now) {
+		openDispute().formerHolder = new NameDispute.FormerHolder(incarnation(), now);
+	}
+
+	public NameDispute.@Nullable FormerHolder formerHolder() {
+		return (this.dispute != null) ? this.dispute.formerHolder : null;
+	}
+
+	public NameDispute.@Nullable Conflict latestConflict() {
+		return (this.dispute != null) ? this.dispute.latestConflict : null;
+	}
+
 	/** Returns the claim of another address that waits for the name. */
 	public Message.@Nullable Alive claim() {
 		return (this.dispute != null) ? this.dispute.claim : null;
@@ -186,7 +248,7 @@ public final class NodeRecord {
 
 	/** Returns whether it is proven that the node is not at its address any more. */
 	public boolean isVacant() {
-		return this.dispute != null && this.dispute.vacant;
+		return this.dispute != null && this.dispute.addressVacated;
 	}
 
 	/**
@@ -196,7 +258,7 @@ public final class NodeRecord {
 	public boolean isDescribedBy(Message.Alive alive) {
 		return Arrays.equals(WireBytes.orEmpty(alive.meta()), WireBytes.orEmpty(state().meta()))
 				&& Arrays.equals(alive.vsn(), state().vsn())
-				&& (alive.run() == state().run() || alive.run() == 0 || state().run() == 0);
+				&& (alive.run() == state().run() || !alive.hasRunId() || !state().hasRunId());
 	}
 
 	/**
@@ -208,7 +270,7 @@ public final class NodeRecord {
 
 	/** Returns whether a message confirms an exit, unless it is that of another run. */
 	public boolean hasExitIn(Message.Dead dead) {
-		return dead.exited() != 0 && (state().run() == 0 || state().run() == dead.exited());
+		return dead.confirmsExit() && (!state().hasRunId() || state().run() == dead.exited());
 	}
 
 	/** Returns name and address, safe to log. */

@@ -42,7 +42,7 @@ public final class Suspicion {
 	private int questions;
 
 	/** Whether a sweep of the ring has found the suspect silent, and has moved on. */
-	public boolean probedAsNeighbor;
+	private boolean probedAsNeighbor;
 
 	public Suspicion(String from, int wanted, long minNanos, long maxNanos, long now, long stallMark) {
 		this.wanted = wanted;
@@ -99,6 +99,14 @@ public final class Suspicion {
 			this.questions++;
 		}
 		return due;
+	}
+
+	public void onProbedAsNeighbor() {
+		this.probedAsNeighbor = true;
+	}
+
+	public boolean wasProbedAsNeighbor() {
+		return this.probedAsNeighbor;
 	}
 
 	/** Returns whether a second member shares the suspicion. */

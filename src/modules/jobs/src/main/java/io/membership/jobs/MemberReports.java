@@ -89,7 +89,7 @@ final class MemberReports implements ReplicatedState {
 		Report report = this.reports.get(member.name());
 		// memberlist's protocol does not announce run ids
 		boolean current = report != null && MemberDetails.of(member).channels()
-				&& (MemberDetails.of(member).runId() == 0 || MemberDetails.of(member).runId() == report.runId());
+				&& (!MemberDetails.of(member).hasRunId() || MemberDetails.of(member).runId() == report.runId());
 		return current ? report : null;
 	}
 

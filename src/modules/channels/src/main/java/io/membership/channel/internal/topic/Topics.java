@@ -104,7 +104,7 @@ public final class Topics {
 	 */
 	public void update(Message.NodeState state, InetSocketAddress address, MemberStatus status) {
 		Peer known = this.peers.latest(state.name());
-		if (state.run() == 0 || (state.extensions() & Message.Alive.CHANNELS) == 0) {
+		if (!state.hasRunId() || (state.extensions() & Message.Alive.CHANNELS) == 0) {
 			if (known != null && known.status.isPresent()) {
 				change(known, MemberStatus.FAILED);
 			}

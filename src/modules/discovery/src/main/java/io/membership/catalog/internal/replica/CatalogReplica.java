@@ -192,7 +192,7 @@ public final class CatalogReplica implements ReplicatedState {
 			this.counters.accept(Counter.UPDATES_REFUSED);
 			return;
 		}
-		if (owner == null || MemberDetails.of(owner).runId() == 0) {
+		if (owner == null || !MemberDetails.of(owner).hasRunId()) {
 			return;
 		}
 		OwnerRecord record = Objects.requireNonNullElseGet(this.records.get(update.owner()),
@@ -310,7 +310,7 @@ public final class CatalogReplica implements ReplicatedState {
 		else if (!known || member.hasLeft()) {
 			this.records.remove(name);
 		}
-		else if (MemberDetails.of(member).runId() == 0 || hasRestarted(before, member)) {
+		else if (!MemberDetails.of(member).hasRunId() || hasRestarted(before, member)) {
 			this.records.suspend(name, (before != null) ? MemberDetails.of(before).runId() : 0);
 		}
 		else {
