@@ -183,7 +183,7 @@ public final class Keyring {
 			return HexFormat.of().formatHex(mac.doFinal(FINGERPRINT_OF), 0, 4);
 		}
 		catch (GeneralSecurityException ex) {
-			throw new IllegalStateException("Every Java platform has HmacSHA256", ex);
+			throw new IllegalStateException("HmacSHA256 is not available in this JVM", ex);
 		}
 	}
 

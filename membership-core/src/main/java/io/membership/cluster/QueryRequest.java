@@ -9,7 +9,7 @@ import io.membership.cluster.internal.config.ImmutableQueryRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query to the cluster. Immutable.
+ * A query to the cluster.
  * <p>
  * Immutable, and not intended to be implemented by applications.
  *

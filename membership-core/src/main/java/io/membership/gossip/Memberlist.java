@@ -186,7 +186,7 @@ public interface Memberlist extends Membership {
 	 * @param message the bytes, at most 20 MiB
 	 * @return completes when the peer has closed the connection, which it does after
 	 * reading; fails with an {@link IOException}, or with an
-	 * {@link IllegalArgumentException} if there are too many
+	 * {@link IllegalArgumentException} if the message is too large
 	 */
 	CompletableFuture<Void> sendReliable(Member to, byte[] message);
 
@@ -196,7 +196,7 @@ public interface Memberlist extends Membership {
 	 * @param message the bytes, at most 20 MiB
 	 * @return completes when the peer has closed the connection, which it does after
 	 * reading; fails with an {@link IOException}, or with an
-	 * {@link IllegalArgumentException} if there are too many
+	 * {@link IllegalArgumentException} if the message is too large
 	 */
 	CompletableFuture<Void> sendReliable(InetSocketAddress to, byte[] message);
 

@@ -18,7 +18,6 @@ public final class FileProblem {
 
 	/**
 	 * Returns the reason for a failure, without the path.
-	 * @param failure the failure
 	 * @return the reason in words, safe to display
 	 */
 	public static String of(IOException failure) {

@@ -21,7 +21,6 @@ public final class RegexCost {
 
 	private final Deque<Long> groups = new ArrayDeque<>();
 
-	/** Size of the current group. */
 	private long sum;
 
 	/** Size of the atom that a repetition would repeat. */

@@ -75,7 +75,7 @@ final class JndiDns implements DnsLookup {
 	/** Logs once that one address family is missing from the response. */
 	private void log(String host, List<String> addresses, IOException failure) {
 		logger.atLevel(this.logged.getAndSet(true) ? Level.DEBUG : Level.INFO)
-			.log("The name server has {} addresses of {}, but does not answer in full: {}", addresses.size(),
+			.log("DNS returned {} addresses for {}, but either the A or the AAAA query failed: {}", addresses.size(),
 					SafeText.of(host), SafeText.of(failure.getMessage()));
 	}
 
@@ -91,7 +91,7 @@ final class JndiDns implements DnsLookup {
 				}
 			}
 			catch (NumberFormatException | ArrayIndexOutOfBoundsException ex) {
-				throw new IOException("No service record: " + SafeText.of(text), ex);
+				throw new IOException("Malformed SRV record: " + SafeText.of(text), ex);
 			}
 		}
 		return services;

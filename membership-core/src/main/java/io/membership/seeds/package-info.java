@@ -1,5 +1,5 @@
 /**
- * Ways to find members to join: a file, DNS, or several providers combined.
+ * Ways to find members to join: a file or DNS.
  */
 @NullMarked
 package io.membership.seeds;

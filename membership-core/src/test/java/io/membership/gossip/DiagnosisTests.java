@@ -240,7 +240,7 @@ class DiagnosisTests {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withSeeds((seeds) -> seeds.withProvider(List::of)));
 		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(problems(a)).singleElement().asString().endsWith("knows no address.");
+		assertThat(problems(a)).singleElement().asString().endsWith("returned no addresses.");
 	}
 
 	@Test

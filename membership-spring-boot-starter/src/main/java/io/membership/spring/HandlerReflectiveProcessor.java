@@ -36,7 +36,7 @@ final class HandlerReflectiveProcessor implements ReflectiveProcessor {
 		register(hints, valueOf(ResolvableType.forMethodReturnType(method)));
 	}
 
-	/** The type of the value that a promise or a Mono has. */
+	/** Unwraps a CompletionStage or a reactive type such as Mono, recursively. */
 	private static ResolvableType valueOf(ResolvableType result) {
 		ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.toClass());
 		ResolvableType stage = result.as((adapter != null) ? adapter.getReactiveType() : CompletionStage.class);

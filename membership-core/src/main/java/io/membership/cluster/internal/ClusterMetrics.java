@@ -55,26 +55,12 @@ public interface ClusterMetrics {
 
 	}
 
-	/**
-	 * Returns the value of a counter.
-	 * @param counter the counter
-	 * @return the count since the start
-	 */
 	long count(Counter counter);
 
-	/**
-	 * Returns the current value of a gauge.
-	 * @param gauge the gauge
-	 * @return the value; Lamport times are unsigned
-	 */
+	/** Lamport times are unsigned. */
 	long value(Gauge gauge);
 
-	/**
-	 * Returns the number of known members in a state. As in Serf, suspected members count
-	 * as alive.
-	 * @param state the state
-	 * @return the number of members
-	 */
+	/** As in Serf, suspected members count as alive. */
 	int members(MemberStatus state);
 
 	/**

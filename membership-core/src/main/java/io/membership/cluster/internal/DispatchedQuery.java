@@ -17,7 +17,6 @@ public interface DispatchedQuery extends ReceivedQuery {
 		refuse(reason);
 	}
 
-	/** Returns whether a listener has responded. */
 	boolean isAnswered();
 
 	/** Returns the size of the member's memory budget in bytes. */

@@ -24,7 +24,6 @@ public interface InternalCluster extends Cluster, InternalMembership {
 		return (InternalCluster) InternalMembership.of(member);
 	}
 
-	/** Creates a member on the given transport. */
 	static InternalCluster create(ClusterConfig config, TransportFactory transports) {
 		return create(config, GossipHooks.none(), transports);
 	}
@@ -49,10 +48,6 @@ public interface InternalCluster extends Cluster, InternalMembership {
 	 */
 	Subscription subscribePaused(SerfListener listener, Set<Class<? extends SerfEvent>> kinds);
 
-	/**
-	 * Returns the counters and gauges of this member.
-	 * @return a live view of the metrics
-	 */
 	ClusterMetrics metrics();
 
 	/**

@@ -16,7 +16,7 @@ public final class TraceParent {
 	private TraceParent() {
 	}
 
-	/** Returns the text, or {@code null} if it is not a span. */
+	/** Returns the text, or {@code null} if it is not a valid header. */
 	public static @Nullable String orNull(@Nullable String text) {
 		return (text != null && FORMAT.matcher(text).matches()) ? text : null;
 	}

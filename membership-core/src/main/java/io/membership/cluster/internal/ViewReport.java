@@ -61,7 +61,6 @@ public record ViewReport(long hash, int members, String console) {
 		return Optional.of(new ViewReport(in.getLong(), in.getInt(), StandardCharsets.UTF_8.decode(in).toString()));
 	}
 
-	/** Encodes this report as an answer. */
 	public byte[] encode() {
 		byte[] text = this.console.getBytes(StandardCharsets.UTF_8);
 		return ByteBuffer.allocate(HEADER_BYTES + text.length)

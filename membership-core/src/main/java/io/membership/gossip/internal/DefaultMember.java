@@ -26,13 +26,10 @@ public record DefaultMember(Message.NodeState state, ProtocolVersions versions, 
 	/**
 	 * Creates a description of a member, for a layer that remembers members for longer
 	 * than gossip does.
-	 * @param name the name
 	 * @param address the address of its UDP and TCP sockets; a host name or an IPv6 scope
 	 * is not kept
-	 * @param status the status
 	 * @param metadata the metadata that it advertises; not copied
 	 * @param incarnation its incarnation, 0 if that is no longer known
-	 * @param versions its protocol versions
 	 * @param since when its status last changed
 	 * @throws IllegalArgumentException if the address is unresolved
 	 */
@@ -61,7 +58,7 @@ public record DefaultMember(Message.NodeState state, ProtocolVersions versions, 
 			return new InetSocketAddress(InetAddress.getByAddress(this.state.addr()), this.state.port());
 		}
 		catch (UnknownHostException ex) {
-			throw new IllegalStateException("An address has 4 or 16 bytes", ex);
+			throw new IllegalStateException("The IP address of a member must have 4 or 16 bytes", ex);
 		}
 	}
 

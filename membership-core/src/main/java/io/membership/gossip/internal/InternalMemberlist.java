@@ -46,10 +46,6 @@ public interface InternalMemberlist extends Memberlist, InternalMembership {
 	 */
 	Subscription subscribePaused(MemberlistListener listener);
 
-	/**
-	 * Returns the counters and gauges of this member.
-	 * @return the live metrics
-	 */
 	MemberlistMetrics metrics();
 
 }

@@ -26,8 +26,6 @@ public interface InternalMembership extends Membership {
 	/**
 	 * Changes the name and the addresses for the next start, as each copy of a process
 	 * that is restored from a checkpoint must. Listeners and tags are retained.
-	 * @param name the name
-	 * @param network the addresses
 	 * @throws IllegalStateException if it is running, or its shutdown has not ended
 	 * @throws ConfigException if the name or an address is invalid
 	 */
@@ -36,7 +34,6 @@ public interface InternalMembership extends Membership {
 	/**
 	 * Returns the event loop, the clock and the randomness of this member, for layers
 	 * built on it.
-	 * @return the runtime
 	 * @throws IllegalStateException if this member was not started
 	 */
 	NodeRuntime runtime();

@@ -15,16 +15,14 @@ import io.membership.internal.wire.WireDrop;
 /**
  * The counters and gauges of one member. Counters are monotonic; gauges are at most a
  * fraction of a second old. Every method is lock-free, takes constant time and may be
- * called from any thread. Written by the event loop only.
+ * called from any thread. Most values are written by the event loop.
  */
 public interface MemberlistMetrics {
 
 	/** The direction of traffic. */
 	enum Direction {
 
-		/** Received. */
 		IN,
-		/** Sent. */
 		OUT
 
 	}
@@ -50,7 +48,6 @@ public interface MemberlistMetrics {
 	/** The start or outcome of a suspicion. */
 	enum SuspicionOutcome {
 
-		/** A suspicion has started. */
 		STARTED,
 		/** The suspected member refuted. */
 		REFUTED,
@@ -90,37 +87,26 @@ public interface MemberlistMetrics {
 
 	}
 
-	/**
-	 * Returns the value of a counter without a dimension.
-	 * @param counter the counter
-	 * @return its value
-	 */
 	long count(Counter counter);
 
 	/**
 	 * Returns how many probes ended with an outcome.
-	 * @param outcome the outcome
-	 * @return how many
 	 */
 	long probes(ProbeOutcome outcome);
 
 	/**
 	 * Returns how many suspicions had an outcome.
-	 * @param outcome the outcome
-	 * @return how many
 	 */
 	long suspicions(SuspicionOutcome outcome);
 
 	/**
 	 * Returns how much inbound traffic was dropped for a reason.
-	 * @param reason the reason
 	 * @return how many packets, messages or streams
 	 */
 	long drops(DropReason reason);
 
 	/**
 	 * Counts inbound traffic that was dropped. May be called on any thread.
-	 * @param reason the reason
 	 */
 	void increment(DropReason reason);
 
@@ -128,13 +114,11 @@ public interface MemberlistMetrics {
 	 * Registers an action that runs when traffic is dropped for a reason that has not
 	 * occurred before. It runs on the event loop or a transport thread, and must not
 	 * block.
-	 * @param action the action
 	 */
 	void onNewDropReason(Runnable action);
 
 	/**
 	 * Returns the reasons of all layers, each name once.
-	 * @return the reasons
 	 */
 	static List<DropReason> dropReasons() {
 		Map<String, DropReason> reasons = new LinkedHashMap<>();
@@ -146,23 +130,18 @@ public interface MemberlistMetrics {
 
 	/**
 	 * Returns how many messages were received, in packets and on streams.
-	 * @param type their type
-	 * @return how many
 	 */
 	long messagesReceived(MessageType type);
 
 	/**
 	 * Returns the number of bytes in packets and stream frames, without IP, UDP and TCP
 	 * headers.
-	 * @param direction received or sent
-	 * @return how many
 	 */
 	long bytes(Direction direction);
 
 	/**
 	 * Returns the local health score of Lifeguard: 0 is healthy, and higher values
 	 * indicate local problems.
-	 * @return the score
 	 */
 	int healthScore();
 
@@ -171,7 +150,6 @@ public interface MemberlistMetrics {
 	 * sending. It includes membership updates, user events and queries that are being
 	 * gossiped, user events that are throttled, and the messages in the send queues of
 	 * optional modules, such as remote events.
-	 * @return the queue depth
 	 */
 	int broadcastQueueDepth();
 
@@ -184,7 +162,6 @@ public interface MemberlistMetrics {
 	/**
 	 * Returns the metrics of the mailboxes of the application's listeners and delegates.
 	 * Underneath Serf's layer, these are the metrics of that layer.
-	 * @return the live metrics
 	 */
 	MailboxMetrics listeners();
 

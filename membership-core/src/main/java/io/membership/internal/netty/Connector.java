@@ -77,7 +77,7 @@ final class Connector {
 		return connecting;
 	}
 
-	/** Sets how a connection closes: with a reset for 0, and in order for -1. */
+	/** Sets how a connection closes: with a reset for 0, and gracefully for -1. */
 	static void setLinger(Channel connection, int seconds) {
 		try {
 			connection.config().setOption(ChannelOption.SO_LINGER, seconds);

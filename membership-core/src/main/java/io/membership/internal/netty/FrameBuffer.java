@@ -103,7 +103,7 @@ final class FrameBuffer {
 	}
 
 	private void makeRoom(int count) throws FrameRefusedException {
-		// An int is enough: the frame limit is one, and a read is much smaller.
+		// An int is enough: the frame limit is an int, and a read is much smaller.
 		int needed = Math.addExact(this.length, count);
 		if (needed <= this.bytes.length) {
 			return;
@@ -113,7 +113,7 @@ final class FrameBuffer {
 			capacity = needed;
 			if (!this.budget.take(capacity - this.taken)) {
 				throw new FrameRefusedException(TransportDrop.BYTE_BUDGET,
-						"no room for " + needed + " bytes: the unfinished frames of all streams hold too much");
+						"cannot buffer " + needed + " bytes: the memory budget for streams is exhausted");
 			}
 		}
 		this.taken = capacity;

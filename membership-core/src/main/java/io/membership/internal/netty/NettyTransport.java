@@ -133,7 +133,7 @@ final class NettyTransport implements Transport {
 	private void accept(Channel stream) {
 		this.inbound.add(stream);
 		stream.closeFuture().addListener((future) -> this.inbound.remove(stream));
-		TransportHandler receiver = Objects.requireNonNull(this.handler, "accepting before start");
+		TransportHandler receiver = Objects.requireNonNull(this.handler, "the transport has not been started");
 		this.tls.accept(stream);
 		if (this.streams.options().packets() == PacketProtocol.TCP) {
 			PacketFrameDecoder decoder = new PacketFrameDecoder();

@@ -97,7 +97,6 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 	/**
 	 * Returns the shared factory, which is the right one for most applications. Its
 	 * single event-loop thread starts with the first member and ends with the last.
-	 * @return the shared factory
 	 */
 	public static TransportFactory shared() {
 		return SHARED;

@@ -59,7 +59,7 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 	/**
 	 * Creates a stream; the timeout starts now.
 	 * @param replyScanner finds the end of the reply, or {@code null} if none is wanted
-	 * @param whenEnded called when nothing is left of the stream
+	 * @param whenEnded called after the stream has released its resources
 	 */
 	OutboundStream(StreamContext streams, InetSocketAddress to, byte[] request, Duration timeout,
 			@Nullable FrameScanner replyScanner, ExchangeCallback callback, Consumer<OutboundStream> whenEnded) {
@@ -99,7 +99,7 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 			return;
 		}
 		if (!isStillWanted()) {
-			fail(new IOException("given up when connected to " + Addresses.format(this.to)));
+			fail(new IOException("the request was canceled after connecting to " + Addresses.format(this.to)));
 			return;
 		}
 		this.state = State.WRITING;
@@ -199,7 +199,6 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		return this.to;
 	}
 
-	/** Returns whether the stream has ended because the host of the peer is silent. */
 	boolean isUnanswered() {
 		return this.unanswered;
 	}
@@ -211,14 +210,14 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 
 	private void ended() {
 		fail(Failures.ended(this.to, (this.reply == null) ? "the whole frame was written"
-				: "a complete reply had arrived (" + this.reply.length() + " bytes had)"));
+				: "a complete reply had arrived (" + this.reply.length() + " bytes received)"));
 	}
 
 	private void timedOut() {
 		this.unanswered = this.channel != null && !this.channel.isActive();
 		fail(Failures.timeout(this.to, this.timeout, switch (this.state) {
 			case CONNECTING -> "not connected";
-			case WRITING -> "connected, but the peer did not take the whole frame";
+			case WRITING -> "connected, but the peer did not read the whole frame";
 			default -> (this.reply != null) ? "connected, but no complete reply arrived"
 					: "connected, but the peer did not read the frame";
 		}));

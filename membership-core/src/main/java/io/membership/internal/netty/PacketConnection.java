@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class PacketConnection extends ChannelInboundHandlerAdapter {
 
-	/** Maximum total size of queued packets. */
 	static final int MAX_WAITING_BYTES = 64 * 1024;
 
 	/** Connect timeout; the next packet then retries. */
@@ -49,7 +48,6 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 
 	private static final long ACK_TIMEOUT = TimeUnit.SECONDS.toNanos(2);
 
-	/** How long an unused connection stays open. */
 	private static final long UNUSED = TimeUnit.MINUTES.toNanos(10);
 
 	/** Maximum connection age, so that renewed certificates take effect. */
@@ -100,7 +98,7 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 		this.opened = streams.runtime().nanoTime();
 		this.ackRequested = this.opened - ACK_INTERVAL;
 		this.timer = streams.timers()
-			.schedule(CONNECT, () -> close(new IOException("no connection to " + Addresses.format(peer) + " in time")));
+			.schedule(CONNECT, () -> close(new IOException("timed out connecting to " + Addresses.format(peer))));
 	}
 
 	InetSocketAddress peer() {
@@ -151,7 +149,7 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 		this.waiting.add(added);
 		this.waitingBytes += packet.length;
 		while (this.waitingBytes > MAX_WAITING_BYTES && this.waiting.size() > 1) {
-			fail(take(), new IOException("too many packets wait for " + Addresses.format(this.peer)));
+			fail(take(), new IOException("too many packets are queued for " + Addresses.format(this.peer)));
 		}
 		if (this.ready && this.channel != null) {
 			writeWaiting(this.channel);
@@ -201,7 +199,7 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 
 	private void stalled() {
 		if (this.ready) {
-			close(new IOException("the connection to " + Addresses.format(this.peer) + " makes no progress"));
+			close(new IOException("the connection to " + Addresses.format(this.peer) + " has stalled"));
 			this.streams.boundary().dropped(TransportDrop.CONNECTION_STALLED, this.peer);
 		}
 	}
@@ -214,7 +212,7 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 
 	private void closeWhenUnused() {
 		if (!this.used || this.streams.runtime().nanoTime() - this.opened > LONGEST) {
-			close(new IOException("unused"));
+			close(new IOException("the connection was idle or has reached its maximum age"));
 			return;
 		}
 		this.used = false;
@@ -303,7 +301,6 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 		}
 	}
 
-	/** A packet that has not been written yet. */
 	private record Waiting(byte[] packet, @Nullable FailureCallback onFailure) {
 	}
 

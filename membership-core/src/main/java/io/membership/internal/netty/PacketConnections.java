@@ -62,7 +62,7 @@ final class PacketConnections implements PacketOutput {
 			Iterator<PacketConnection> oldest = this.open.values().iterator();
 			PacketConnection unused = oldest.next();
 			oldest.remove();
-			unused.close(new IOException("other connections need the room"));
+			unused.close(new IOException("the connection was evicted because too many are open"));
 		}
 	}
 
@@ -88,7 +88,7 @@ final class PacketConnections implements PacketOutput {
 
 	@Override
 	public void close() {
-		List.copyOf(this.open.values()).forEach((connection) -> connection.close(new IOException("closed")));
+		List.copyOf(this.open.values()).forEach((connection) -> connection.close(new IOException("the transport has been closed")));
 	}
 
 }

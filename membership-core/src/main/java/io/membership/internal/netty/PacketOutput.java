@@ -28,7 +28,6 @@ interface PacketOutput {
 	default void reconnect(InetSocketAddress peer) {
 	}
 
-	/** Closes the connections that it has opened. */
 	void close();
 
 }

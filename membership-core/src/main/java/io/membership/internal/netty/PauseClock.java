@@ -66,7 +66,6 @@ final class PauseClock {
 		this.waited = waited();
 	}
 
-	/** Returns the total of the calling thread in nanoseconds. */
 	static long ofThisThread() {
 		return OF_THREAD.get().total(System.nanoTime());
 	}
@@ -144,11 +143,11 @@ final class PauseClock {
 			if (parts.length < 3) {
 				continue;
 			}
-			boolean second = parts[1].isEmpty();
-			if (!second && !List.of(parts[1].split(",", -1)).contains("cpu")) {
+			boolean cgroupV2 = parts[1].isEmpty();
+			if (!cgroupV2 && !List.of(parts[1].split(",", -1)).contains("cpu")) {
 				continue;
 			}
-			Path mount = second ? groups : groups.resolve(parts[1]);
+			Path mount = cgroupV2 ? groups : groups.resolve(parts[1]);
 			for (Path group : List.of(mount.resolve(parts[2].substring(1)), mount)) {
 				Path file = group.resolve("cpu.stat");
 				if (read(file).contains("throttled")) {

@@ -28,7 +28,7 @@ final class StreamAcceptor extends ChannelInboundHandlerAdapter {
 
 	private static final Logger logger = LoggerFactory.getLogger(StreamAcceptor.class);
 
-	/** Connections that carry packets; a cluster needs one for each member. */
+	/** Connections that carry packets or watch for a process exit. */
 	private static final int MAX_KEPT = 8192;
 
 	static final int MAX_KEPT_PER_ADDRESS = 1024;
@@ -37,7 +37,7 @@ final class StreamAcceptor extends ChannelInboundHandlerAdapter {
 
 	private final StreamLimits kept = new StreamLimits(MAX_KEPT, MAX_KEPT_PER_ADDRESS);
 
-	/** The limits that open connections count for. */
+	/** The limit that each open connection counts against. */
 	private final Map<Channel, StreamLimits> counted = new HashMap<>();
 
 	private final Boundary boundary;
@@ -81,7 +81,7 @@ final class StreamAcceptor extends ChannelInboundHandlerAdapter {
 	/**
 	 * Stops counting a connection as a stream, because it carries packets or is held, and
 	 * stays open.
-	 * @return whether there is room for it
+	 * @return whether the limit for persistent connections allows it
 	 */
 	boolean keep(Channel connection) {
 		InetAddress from = AddressFamilies.normalize((InetSocketAddress) connection.remoteAddress()).getAddress();

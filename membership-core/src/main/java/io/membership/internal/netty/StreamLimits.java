@@ -32,7 +32,6 @@ final class StreamLimits {
 		return true;
 	}
 
-	/** Releases an admitted stream. */
 	void ended(InetAddress from) {
 		this.total--;
 		this.byAddress.computeIfPresent(from, (address, count) -> (count == 1) ? null : count - 1);

@@ -71,7 +71,7 @@ final class SystemNetwork implements HostNetwork {
 		return new Link(nic.getName(), nic.getIndex(), nic.inetAddresses().toList());
 	}
 
-	/** Returns whether the kernel and the JVM have sockets of IPv6. */
+	/** Returns whether the kernel and the JVM support IPv6. */
 	static boolean hasIpv6() {
 		try (DatagramChannel channel = DatagramChannel.open(StandardProtocolFamily.INET6)) {
 			channel.bind(new InetSocketAddress("::", 0));

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * waiting in the socket. A due timer therefore does not run immediately. It first lets
  * the loop read:
  * <ol>
- * <li>The one armed Netty timer fires at the earliest deadline. It only records the time
+ * <li>A single Netty timer fires at the earliest deadline. It only records the time
  * and asks Netty for a second timer without delay, which Netty runs in the next
  * iteration, after a whole read pass over all sockets.
  * <li>After that pass, every timer whose deadline lies before the recorded time runs: the
@@ -62,7 +62,7 @@ final class TimerQueue {
 	}
 
 	/**
-	 * Runs a task after a delay and after the packets that wait by then.
+	 * Runs a task after a delay and after the packets that have arrived by then.
 	 * @return a handle for canceling it
 	 */
 	Timer schedule(long delayNanos, Runnable task) {
@@ -184,7 +184,6 @@ final class TimerQueue {
 		}
 	}
 
-	/** One timer. */
 	static final class Timer implements Comparable<Timer> {
 
 		private final long deadline;

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TrustMonitor extends ChannelInboundHandlerAdapter {
 
-	/** The longest time between two checks of an open connection. */
 	private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);
 
 	/** How far a peer's clock may be ahead when it checks this member's certificate. */

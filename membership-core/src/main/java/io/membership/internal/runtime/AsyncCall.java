@@ -39,34 +39,34 @@ public final class AsyncCall {
 
 	/**
 	 * Starts a call.
-	 * @param question runs on the executor
-	 * @param answer receives the result on the event loop; {@code null} if the call threw
+	 * @param call runs on the executor
+	 * @param resultHandler receives the result on the event loop; {@code null} if the call threw
 	 * an exception
 	 * @param <T> type of the result
 	 * @throws IllegalStateException if another call {@linkplain #isOpen() is in progress}
 	 */
-	public <T> void ask(Supplier<? extends @Nullable T> question, Consumer<? super @Nullable T> answer) {
+	public <T> void ask(Supplier<? extends @Nullable T> call, Consumer<? super @Nullable T> resultHandler) {
 		if (this.open) {
-			throw new IllegalStateException("a call is in progress");
+			throw new IllegalStateException("The previous call is still in progress");
 		}
-		this.executor.execute(() -> run(question, answer));
+		this.executor.execute(() -> run(call, resultHandler));
 		this.open = true;
 	}
 
-	private <T> void run(Supplier<? extends @Nullable T> question, Consumer<? super @Nullable T> answer) {
+	private <T> void run(Supplier<? extends @Nullable T> call, Consumer<? super @Nullable T> resultHandler) {
 		T result = null;
 		try {
-			result = question.get();
+			result = call.get();
 		}
 		finally {
-			deliver(result, answer);
+			deliver(result, resultHandler);
 		}
 	}
 
-	private <T> void deliver(@Nullable T result, Consumer<? super @Nullable T> answer) {
+	private <T> void deliver(@Nullable T result, Consumer<? super @Nullable T> resultHandler) {
 		this.runtime.execute(() -> {
 			this.open = false;
-			answer.accept(result);
+			resultHandler.accept(result);
 		});
 	}
 

@@ -14,13 +14,11 @@ public final class Backlog {
 
 	private final AtomicLong bytes = new AtomicLong();
 
-	/** Counts a message of the given size. */
 	public void add(int size) {
 		this.depth.incrementAndGet();
 		this.bytes.addAndGet(size);
 	}
 
-	/** Stops counting a message of the given size. */
 	public void remove(int size) {
 		this.depth.decrementAndGet();
 		this.bytes.addAndGet(-size);
@@ -31,7 +29,6 @@ public final class Backlog {
 		return this.depth.get();
 	}
 
-	/** Returns the total size of the messages. */
 	public long bytes() {
 		return this.bytes.get();
 	}

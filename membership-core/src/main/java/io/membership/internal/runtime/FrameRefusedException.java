@@ -17,10 +17,6 @@ public class FrameRefusedException extends IOException {
 		this.reason = reason;
 	}
 
-	/**
-	 * Returns the reason for refusing the frame.
-	 * @return the reason
-	 */
 	public DropReason reason() {
 		return this.reason;
 	}

@@ -22,8 +22,6 @@ public final class Futures {
 	/**
 	 * Calls a method that returns a future and turns a thrown exception into a failed
 	 * future, so that callers handle all errors in one place.
-	 * @param method the method
-	 * @param <T> type of the result
 	 * @return its future, or one that fails with the exception that the method has thrown
 	 */
 	public static <T extends @Nullable Object> CompletableFuture<T> attempt(Supplier<CompletableFuture<T>> method) {
@@ -83,7 +81,7 @@ public final class Futures {
 		if (!future.isDone()) {
 			Thread watch = new Thread(() -> {
 				if (!await(future, limit)) {
-					limited.completeExceptionally(new TimeoutException("not done within " + limit));
+					limited.completeExceptionally(new TimeoutException("Timed out after " + limit));
 				}
 			}, "membership-time-limit");
 			watch.setDaemon(true);

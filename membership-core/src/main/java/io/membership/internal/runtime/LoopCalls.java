@@ -32,18 +32,12 @@ public final class LoopCalls {
 			this.completions = completions;
 		}
 
-		/**
-		 * Completes the future of the caller.
-		 * @param value the result
-		 */
+		/** Completes the future of the caller. */
 		public void complete(@Nullable T value) {
 			set(() -> this.future.complete(value));
 		}
 
-		/**
-		 * Fails the future of the caller.
-		 * @param cause the cause
-		 */
+		/** Fails the future of the caller. */
 		public void fail(Throwable cause) {
 			set(() -> this.future.completeExceptionally(cause));
 		}

@@ -55,7 +55,6 @@ public final class Mailbox<E> {
 
 		/**
 		 * Returns the key of an event.
-		 * @param event the event
 		 * @return the key by which events are merged; {@code null} if the event may be
 		 * dropped
 		 */
@@ -63,7 +62,6 @@ public final class Mailbox<E> {
 
 		/**
 		 * Returns the size of an event without a key.
-		 * @param event the event
 		 * @return the number of bytes
 		 */
 		default long bytes(E event) {
@@ -83,7 +81,6 @@ public final class Mailbox<E> {
 
 		/**
 		 * Splits an event about several keys. Called only when the mailbox is full.
-		 * @param event the event
 		 * @return events with one key each, or the event itself
 		 */
 		default Collection<E> parts(E event) {
@@ -114,7 +111,6 @@ public final class Mailbox<E> {
 		 * Returns the rule for independent events of negligible size: they are dropped
 		 * when the mailbox is full.
 		 * @param <E> type of the events
-		 * @return the rule
 		 */
 		static <E> Rule<E> independent() {
 			return new Rule<>() {
@@ -161,7 +157,6 @@ public final class Mailbox<E> {
 		/**
 		 * Returns limits with the default number of bytes, 64 MiB.
 		 * @param events number of events
-		 * @return the limits
 		 */
 		public static Limits of(int events) {
 			return new Limits(events, DEFAULT_BYTES);
@@ -224,10 +219,7 @@ public final class Mailbox<E> {
 		this.queue = new MergingQueue<>(limits, rule, metrics);
 	}
 
-	/**
-	 * Adds an event. Events put by one thread are delivered in that order.
-	 * @param event the event
-	 */
+	/** Adds an event. Events put by one thread are delivered in that order. */
 	public void put(E event) {
 		int dropped;
 		boolean start;
@@ -283,10 +275,7 @@ public final class Mailbox<E> {
 		}
 	}
 
-	/**
-	 * Returns the number of waiting events; merged ones count once.
-	 * @return the number of events
-	 */
+	/** Returns the number of waiting events; merged ones count once. */
 	public int depth() {
 		synchronized (this.queue) {
 			return this.queue.size();

@@ -23,14 +23,12 @@ public final class MailboxMetrics {
 
 	private volatile @Nullable Throwable lastFailure;
 
-	/** Creates metrics with all values at zero. */
 	public MailboxMetrics() {
 	}
 
 	/**
 	 * Returns the number of events that wait for a receiver. An event that waits for two
 	 * receivers counts twice.
-	 * @return the number of events
 	 */
 	public int depth() {
 		return this.depth.get();
@@ -39,7 +37,6 @@ public final class MailboxMetrics {
 	/**
 	 * Returns the number of events delivered to receivers, including those for which the
 	 * receiver threw an exception.
-	 * @return the number of events
 	 */
 	public long delivered() {
 		return this.delivered.get();
@@ -48,24 +45,17 @@ public final class MailboxMetrics {
 	/**
 	 * Returns the number of events not delivered because they were merged into another
 	 * one of the same key, or had no net effect.
-	 * @return the number of events
 	 */
 	public long merged() {
 		return this.merged.get();
 	}
 
-	/**
-	 * Returns the number of events dropped because a mailbox was full.
-	 * @return the number of events
-	 */
+	/** Returns the number of events dropped because a mailbox was full. */
 	public long dropped() {
 		return this.dropped.get();
 	}
 
-	/**
-	 * Returns the number of exceptions that receivers have thrown.
-	 * @return the number of exceptions
-	 */
+	/** Returns the number of exceptions that receivers have thrown. */
 	public long errors() {
 		return this.errors.get();
 	}

@@ -68,7 +68,6 @@ public final class MemoryBudget {
 
 	}
 
-	/** The part of the heap that the budget takes by default. */
 	private static final int PART_OF_HEAP = 4;
 
 	private final long limit;
@@ -90,7 +89,6 @@ public final class MemoryBudget {
 	 * Creates the budget of a member.
 	 * @param configured its size in bytes; 0 for a quarter of the heap
 	 * @param heap the maximum size of the heap
-	 * @return the budget
 	 */
 	public static MemoryBudget of(long configured, long heap) {
 		return new MemoryBudget((configured > 0) ? configured : heap / PART_OF_HEAP);
@@ -98,7 +96,6 @@ public final class MemoryBudget {
 
 	/**
 	 * Returns the share for a use.
-	 * @param use the use
 	 * @return its share, always the same
 	 */
 	public Share share(Use use) {

@@ -59,7 +59,6 @@ final class MergingQueue<E> {
 
 	/**
 	 * Adds an event, or merges it with others of its key if the queue is full.
-	 * @param event the event
 	 * @return how many events had to be dropped
 	 */
 	int add(E event) {

@@ -26,8 +26,7 @@ public interface NodeRuntime {
 	long nanoTime();
 
 	/**
-	 * Returns the wall-clock time, for display only. No protocol decision may depend on
-	 * it.
+	 * Returns the wall-clock time, for timestamps and for values that must increase across restarts, such as run IDs and catalog epochs. It can jump, so measure durations with {@link #nanoTime()}.
 	 * @return the current wall-clock time
 	 */
 	Instant wallClock();
@@ -49,7 +48,6 @@ public interface NodeRuntime {
 	 * Runs a task on the event loop, after all tasks queued before it. Never runs it in
 	 * the calling frame, even when called on the event loop. After the transport has been
 	 * closed, the task is silently dropped.
-	 * @param task the task
 	 */
 	void execute(Runnable task);
 

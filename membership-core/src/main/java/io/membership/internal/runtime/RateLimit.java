@@ -41,7 +41,6 @@ public final class RateLimit {
 
 	/**
 	 * Returns how many events were suppressed since the last call, and resets the count.
-	 * @return the number of events
 	 */
 	public synchronized long takeSuppressed() {
 		long count = this.suppressed;

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
  */
 public final class StableHash {
 
-	/** Start and factor of FNV-1a with 64 bits. */
+	/** The constants of 64-bit FNV-1a. */
 	private static final long OFFSET = 0xcbf29ce484222325L;
 
 	private static final long PRIME = 0x100000001b3L;
@@ -20,7 +20,6 @@ public final class StableHash {
 
 	/**
 	 * Returns the hash of a text. Allocates nothing if the text is ASCII.
-	 * @param text the text
 	 * @return any number
 	 */
 	public static long of(String text) {

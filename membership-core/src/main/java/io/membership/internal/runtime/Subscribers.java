@@ -94,7 +94,6 @@ public final class Subscribers<E> {
 
 	/**
 	 * Delivers an event to all listeners that want it.
-	 * @param event the event
 	 * @return the number of those listeners
 	 */
 	public int publish(E event) {

@@ -24,10 +24,7 @@ public interface Transport {
 	 */
 	NodeRuntime runtime();
 
-	/**
-	 * Returns the address that UDP and TCP are bound to; its port is never zero.
-	 * @return the bound address
-	 */
+	/** Returns the address that UDP and TCP are bound to; its port is never zero. */
 	InetSocketAddress boundAddress();
 
 	/**
@@ -58,7 +55,6 @@ public interface Transport {
 	 * Reports that a peer is alive but did not answer a packet. A transport that sends
 	 * packets on a connection replaces it, unless it knows that the connection makes
 	 * progress.
-	 * @param peer the peer
 	 */
 	default void reconnect(InetSocketAddress peer) {
 	}
@@ -93,10 +89,7 @@ public interface Transport {
 	@FunctionalInterface
 	interface FailureCallback {
 
-		/**
-		 * The packet could not be written.
-		 * @param cause the cause
-		 */
+		/** The packet could not be written. */
 		void failed(Throwable cause);
 
 	}
@@ -143,7 +136,6 @@ public interface Transport {
 		 * which no other failure is) or reset, timeout, reply refused by the scanner, or
 		 * the peer closed before a complete reply had arrived
 		 * ({@link java.io.EOFException}).
-		 * @param cause the cause
 		 */
 		void failed(Throwable cause);
 

@@ -44,7 +44,6 @@ public record TransportOptions(InetSocketAddress bind, Duration streamTimeout, i
 	 * Returns options with default limits.
 	 * @param bind the address and port to bind
 	 * @param streamTimeout limit for the whole life of an inbound stream
-	 * @return the options
 	 */
 	public static TransportOptions of(InetSocketAddress bind, Duration streamTimeout) {
 		return new TransportOptions(bind, streamTimeout, DEFAULT_MAX_FRAME_BYTES, 256, 64, 64L * 1024 * 1024,

@@ -61,7 +61,6 @@ public final class ByteReader {
 	/**
 	 * Reads a bounded number, such as a count of elements that follow.
 	 * @param max largest accepted number
-	 * @return the number
 	 * @throws WireException if it is missing, or larger
 	 */
 	public int count(int max) throws WireException {
@@ -76,7 +75,6 @@ public final class ByteReader {
 	/**
 	 * Reads bytes.
 	 * @param max largest accepted number of bytes
-	 * @return the bytes
 	 * @throws WireException if they are missing, or more
 	 */
 	public byte[] bytes(int max) throws WireException {
@@ -86,7 +84,6 @@ public final class ByteReader {
 	/**
 	 * Reads bytes that are not preceded by their number.
 	 * @param length the number of bytes
-	 * @return the bytes
 	 * @throws WireException if they are missing
 	 */
 	public byte[] raw(int length) throws WireException {
@@ -118,10 +115,7 @@ public final class ByteReader {
 		return value;
 	}
 
-	/**
-	 * Returns how many bytes are left.
-	 * @return the number
-	 */
+	/** Returns how many bytes are left. */
 	public int remaining() {
 		return this.buf.length - this.position;
 	}

@@ -21,7 +21,6 @@ public final class ByteWriter {
 	/**
 	 * Writes one byte.
 	 * @param value the byte; only its lowest eight bits count
-	 * @return this
 	 */
 	public ByteWriter u8(int value) {
 		reserve(1);
@@ -32,7 +31,6 @@ public final class ByteWriter {
 	/**
 	 * Writes a number.
 	 * @param value all 64 bits, unsigned
-	 * @return this
 	 */
 	public ByteWriter number(long value) {
 		long left = value;
@@ -46,7 +44,6 @@ public final class ByteWriter {
 	/**
 	 * Writes bytes, preceded by their number.
 	 * @param value the bytes
-	 * @return this
 	 */
 	public ByteWriter bytes(byte[] value) {
 		number(value.length);
@@ -56,7 +53,6 @@ public final class ByteWriter {
 	/**
 	 * Writes bytes without their number.
 	 * @param value the bytes
-	 * @return this
 	 */
 	public ByteWriter raw(byte[] value) {
 		reserve(value.length);
@@ -68,16 +64,11 @@ public final class ByteWriter {
 	/**
 	 * Writes text.
 	 * @param value the text
-	 * @return this
 	 */
 	public ByteWriter text(String value) {
 		return bytes(value.getBytes(StandardCharsets.UTF_8));
 	}
 
-	/**
-	 * Returns the number of bytes written.
-	 * @return the number of bytes
-	 */
 	public int size() {
 		return this.size;
 	}

@@ -43,7 +43,6 @@ public record CoordinatePayload(double[] vec, double error, double adjustment, d
 
 	/**
 	 * Decodes the payload of an ack.
-	 * @param payload the payload
 	 * @return the coordinate, or {@code null} if the payload is missing or has another
 	 * version
 	 * @throws WireException if it is malformed

@@ -26,7 +26,7 @@ final class Lzw {
 	}
 
 	/**
-	 * Compresses.
+	 * Compresses a range of bytes.
 	 * @param in holds the input
 	 * @param off offset of the input
 	 * @param len length of the input

@@ -37,7 +37,6 @@ final class LzwEncoder {
 
 	private int width;
 
-	/** The code that was assigned last. */
 	private int last;
 
 	/**

@@ -13,10 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Message {
 
-	/**
-	 * Returns the type of this message.
-	 * @return the type
-	 */
 	MessageType type();
 
 	/**
@@ -331,12 +327,7 @@ public sealed interface Message {
 			this(name, addr, port, meta, incarnation, state, vsn, 0, 0);
 		}
 
-		/**
-		 * Returns a copy with another state and incarnation.
-		 * @param newState the state
-		 * @param newIncarnation the incarnation
-		 * @return the copy
-		 */
+		/** Returns a copy with another state and incarnation. */
 		public NodeState with(int newState, long newIncarnation) {
 			return new NodeState(this.name, this.addr, this.port, this.meta, newIncarnation, newState, this.vsn,
 					this.extensions, this.run, false);
@@ -345,7 +336,6 @@ public sealed interface Message {
 		/**
 		 * Returns a copy whose process is known to have exited.
 		 * @param exitedRun the run of that process
-		 * @return the copy
 		 */
 		public NodeState withExit(long exitedRun) {
 			return new NodeState(this.name, this.addr, this.port, this.meta, this.incarnation, this.state, this.vsn,

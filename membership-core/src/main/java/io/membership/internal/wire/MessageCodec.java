@@ -21,7 +21,6 @@ public final class MessageCodec {
 
 	/**
 	 * Encodes a message in its packet form.
-	 * @param message the message
 	 * @return type byte and body
 	 * @throws IllegalArgumentException if the message has no packet form, or a number is
 	 * out of range
@@ -50,7 +49,6 @@ public final class MessageCodec {
 	 * @param buf holds the message
 	 * @param off offset of the type byte
 	 * @param len number of bytes of type byte and body
-	 * @return the message
 	 * @throws WireException if the type has no packet form or is a layer, or the body is
 	 * malformed
 	 */
@@ -73,7 +71,6 @@ public final class MessageCodec {
 
 	/**
 	 * Encodes a message in its stream form, without any layer.
-	 * @param message the message
 	 * @return type byte and body
 	 * @throws IllegalArgumentException if the message has no stream form, or exceeds a
 	 * limit of the receiver
@@ -99,7 +96,6 @@ public final class MessageCodec {
 	 * @param buf holds the message
 	 * @param off offset of the type byte
 	 * @param len number of bytes of type byte and body
-	 * @return the message
 	 * @throws WireException if the type has no stream form or is a layer, a limit is
 	 * exceeded, or the body is malformed
 	 */

@@ -16,28 +16,28 @@ interface Nonces {
 	/**
 	 * Returns random nonces, the only kind for use outside of tests. Confined to one
 	 * thread.
-	 * @param perDraw number of nonces to draw from the generator at a time: each draw has
+	 * @param batchSize number of nonces to draw from the generator at a time: each draw has
 	 * a fixed cost
 	 */
-	static Nonces random(int perDraw) {
+	static Nonces random(int batchSize) {
 		SecureRandom random = new SecureRandom();
 		return new Nonces() {
 
 			/** Stays empty in a member that encrypts nothing. */
-			private byte[] drawn = {};
+			private byte[] batch = {};
 
-			private int at;
+			private int position;
 
 			@Override
 			public void next(byte[] out, int off) {
-				if (this.at == this.drawn.length) {
-					byte[] next = (this.at == 0) ? new byte[perDraw * AesGcm.NONCE] : this.drawn;
+				if (this.position == this.batch.length) {
+					byte[] next = (this.position == 0) ? new byte[batchSize * AesGcm.NONCE] : this.batch;
 					random.nextBytes(next);
-					this.drawn = next;
-					this.at = 0;
+					this.batch = next;
+					this.position = 0;
 				}
-				System.arraycopy(this.drawn, this.at, out, off, AesGcm.NONCE);
-				this.at += AesGcm.NONCE;
+				System.arraycopy(this.batch, this.position, out, off, AesGcm.NONCE);
+				this.position += AesGcm.NONCE;
 			}
 		};
 	}

@@ -64,7 +64,6 @@ public final class PacketCodec {
 	/**
 	 * Encodes one message into a packet with a CRC, without compression.
 	 * @param message the encoded message: type byte and body
-	 * @return the packet
 	 */
 	public byte[] encodeUncompressed(byte[] message) {
 		return this.encoder.wrap(message, true);
@@ -92,7 +91,6 @@ public final class PacketCodec {
 		/**
 		 * Called when something was dropped: the packet, a message in it, or the rest of
 		 * a truncated compound.
-		 * @param reason the reason
 		 */
 		void dropped(DropReason reason);
 

@@ -24,7 +24,6 @@ public final class SerfCodec {
 	/**
 	 * Encodes a message. Empty lists that Serf encodes as nil (filters, keys) become nil;
 	 * all others stay empty.
-	 * @param message the message
 	 * @return type byte and body
 	 * @throws IllegalArgumentException if a number is out of range, or a relay has no
 	 * message
@@ -50,7 +49,6 @@ public final class SerfCodec {
 	/**
 	 * Decodes a message.
 	 * @param bytes type byte and body
-	 * @return the message
 	 * @throws WireException if it is empty, of unknown type, or malformed
 	 */
 	public static SerfMessage decode(byte[] bytes) throws WireException {
@@ -62,7 +60,6 @@ public final class SerfCodec {
 	 * @param buf holds the message
 	 * @param off offset of the type byte
 	 * @param len number of bytes of type byte and body
-	 * @return the message
 	 * @throws WireException if it is empty, of unknown type, or malformed
 	 */
 	public static SerfMessage decode(byte[] buf, int off, int len) throws WireException {
@@ -84,7 +81,6 @@ public final class SerfCodec {
 
 	/**
 	 * Encodes a filter of a query.
-	 * @param filter the filter
 	 * @return kind and body
 	 * @throws IllegalArgumentException if the kind of an unknown filter is a known one or
 	 * not a byte
@@ -107,7 +103,6 @@ public final class SerfCodec {
 	/**
 	 * Decodes a filter of a query. A filter of unknown kind is kept unchanged.
 	 * @param bytes kind and body
-	 * @return the filter
 	 * @throws WireException if it is malformed or empty; an empty filter makes Serf
 	 * itself fail
 	 */

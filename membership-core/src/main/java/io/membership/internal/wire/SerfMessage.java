@@ -19,10 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface SerfMessage {
 
-	/**
-	 * Returns the type of this message.
-	 * @return the type
-	 */
 	SerfMessageType type();
 
 	/**
@@ -206,10 +202,7 @@ public sealed interface SerfMessage {
 			return SerfMessageType.QUERY;
 		}
 
-		/**
-		 * Returns a copy that belongs to no trace.
-		 * @return the copy
-		 */
+		/** Returns a copy that belongs to no trace. */
 		public Query withoutTrace() {
 			return copy(this.toRun);
 		}
@@ -242,7 +235,6 @@ public sealed interface SerfMessage {
 		 * @param from name of the node that replies
 		 * @param replyFlags the flags of the reply
 		 * @param content its payload
-		 * @return the reply
 		 */
 		public QueryResponse reply(String from, long replyFlags, byte @Nullable [] content) {
 			return new QueryResponse(this.ltime, this.id, from, replyFlags, content, this.run);

@@ -11,7 +11,6 @@ public final class Sha256 {
 
 	/**
 	 * Hashes bytes.
-	 * @param bytes the bytes
 	 * @return their hash, 32 bytes
 	 */
 	public static byte[] of(byte[] bytes) {

@@ -18,7 +18,6 @@ public final class StatusCodes {
 	/**
 	 * Returns memberlist's number of a status.
 	 * @param status the status; memberlist considers a leaving member alive
-	 * @return the number
 	 */
 	public static int memberlist(MemberStatus status) {
 		return (status != MemberStatus.LEAVING) ? MEMBERLIST.indexOf(status) : 0;
@@ -36,7 +35,6 @@ public final class StatusCodes {
 	/**
 	 * Returns the status for one of memberlist's numbers.
 	 * @param code the number
-	 * @return the status
 	 */
 	public static MemberStatus ofMemberlist(int code) {
 		return MEMBERLIST.get(code);
@@ -45,7 +43,6 @@ public final class StatusCodes {
 	/**
 	 * Returns Serf's number of a status.
 	 * @param status the status; Serf considers a suspected member alive
-	 * @return the number
 	 */
 	public static int serf(MemberStatus status) {
 		return switch (status) {

@@ -20,7 +20,7 @@ final class StreamScanner implements FrameScanner {
 
 	private Part part = Part.LABEL;
 
-	/** Offset of the part; for the tail, the end of the frame. */
+	/** Offset of the current part; after the last part, the end of the frame. */
 	private int at;
 
 	private int nodes;

@@ -11,7 +11,7 @@ public final class WireBytes {
 	}
 
 	/**
-	 * Returns the bytes of a field; the wire does not distinguish absent from empty.
+	 * Returns the bytes of a field; treats an absent field as empty.
 	 * @param bytes the field, {@code null} if it is absent
 	 * @return the same array, or an empty one
 	 */

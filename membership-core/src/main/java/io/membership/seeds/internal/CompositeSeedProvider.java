@@ -148,7 +148,7 @@ public final class CompositeSeedProvider implements SeedProvider {
 			String name = this.provider.description();
 			if (problem == null) {
 				if (this.failing) {
-					logger.info("The seed provider '{}' answers again", name);
+					logger.info("The seed provider '{}' has recovered", name);
 				}
 			}
 			else if (!this.failing) {

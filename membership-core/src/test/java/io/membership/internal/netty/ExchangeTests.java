@@ -133,7 +133,7 @@ class ExchangeTests extends AllSockets {
 			}
 			assertThat(outcome.failure()).isInstanceOf(EOFException.class)
 				.hasMessage("127.0.0.1:" + server.getLocalPort()
-						+ " closed the connection before a complete reply had arrived (9 bytes had)");
+						+ " closed the connection before a complete reply had arrived (9 bytes received)");
 		}
 	}
 
@@ -227,7 +227,7 @@ class ExchangeTests extends AllSockets {
 		try (ServerSocket mute = listener()) {
 			assertThat(a.sendFrame(address(mute), TestFrames.frame(20_000_000), SHORT).failure())
 				.isInstanceOf(SocketTimeoutException.class)
-				.hasMessageEndingWith("connected, but the peer did not take the whole frame");
+				.hasMessageEndingWith("connected, but the peer did not read the whole frame");
 		}
 	}
 

@@ -106,7 +106,7 @@ class PacketsByTcpTests extends AllSockets {
 				}
 				return !failures.isEmpty();
 			});
-			assertThat(failures.get(0)).hasMessageStartingWith("too many packets wait for 127.0.0.1");
+			assertThat(failures.get(0)).hasMessageStartingWith("too many packets are queued for 127.0.0.1");
 		}
 	}
 

@@ -3,8 +3,7 @@ package io.membership.spring.actuate;
 import java.util.Map;
 
 /**
- * Adds top-level sections to the response of the {@code ClusterEndpoint cluster
- * endpoint}. Beans of this type are called in order for each request, possibly
+ * Adds top-level sections to the response of the {@code cluster} endpoint. Beans of this type are called in order for each request, possibly
  * concurrently, and should not block.
  *
  * @since 0.1.0
@@ -13,7 +12,7 @@ import java.util.Map;
 public interface ClusterEndpointContributor {
 
 	/**
-	 * Adds sections. A name must differ from the components of {@code ClusterDescriptor}.
+	 * Adds sections. A name must differ from the built-in fields of the response.
 	 * Values are serialized as JSON and are not sanitized; in a native image, their types
 	 * need reflection hints.
 	 * @param sections the sections by name, including those of earlier contributors

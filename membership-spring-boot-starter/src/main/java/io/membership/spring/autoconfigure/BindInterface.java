@@ -13,7 +13,7 @@ import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the address to bind of a network interface, as the option {@code -iface} of the
+ * Selects the bind address from a network interface, as the option {@code -iface} of the
  * serf agent does.
  */
 final class BindInterface {
@@ -26,8 +26,7 @@ final class BindInterface {
 	/**
 	 * Finds the address of an interface.
 	 * @param name name of the interface, such as {@code eth0}
-	 * @param configured the configured address to bind, which must be one of the
-	 * interface; {@code null} or a wildcard for the first IPv4 address, or else the first
+	 * @param configured the configured address to bind, which must belong to the interface; {@code null} or a wildcard for the first IPv4 address, or else the first
 	 * IPv6 address that is not link-local
 	 */
 	static InetAddress address(String name, @Nullable InetAddress configured) {
@@ -36,8 +35,8 @@ final class BindInterface {
 			if (!addresses.contains(configured)) {
 				throw new ConfigException(SETTING,
 						"'" + SafeText.of(name) + "' has the addresses " + texts(addresses)
-								+ ", and membership.bind-address " + configured.getHostAddress() + " is none of them.",
-						"Remove one of the two, or make them agree.");
+								+ ", and membership.bind-address " + configured.getHostAddress() + " is not among them.",
+						"Remove one of the two properties, or set bind-address to an address of the interface.");
 			}
 			return configured;
 		}

@@ -63,10 +63,7 @@ final class BundleEngines implements TlsEngines {
 	}
 
 	/**
-	 * Creates the engines of a member.
-	 * @param properties the properties of the member
-	 * @param bundles the bundles of the application
-	 * @return the engines; {@code null} if the member has no bundle
+	 * Returns {@code null} if no SSL bundle is configured.
 	 * @throws ConfigException if the properties or the bundle cannot be used
 	 */
 	static @Nullable TlsEngines of(SslProperties properties, ObjectProvider<SslBundles> bundles) {
@@ -89,7 +86,7 @@ final class BundleEngines implements TlsEngines {
 			}
 		}
 		catch (NoSuchSslBundleException ex) {
-			// as without any bundles
+			// reported below
 		}
 		throw new ConfigException(SETTING, "there is no SSL bundle '" + bundle.strip() + "'.",
 				"Define it by spring.ssl.bundle.pem." + bundle.strip() + " or spring.ssl.bundle.jks." + bundle.strip()
@@ -100,7 +97,7 @@ final class BundleEngines implements TlsEngines {
 		SslStoreBundle stores = bundle.getStores();
 		if (stores != null && stores != SslStoreBundle.NONE) {
 			check(stores.getKeyStore(), "has no certificate for this member", "keystore");
-			check(stores.getTrustStore(), "does not say which authorities to trust", "truststore");
+			check(stores.getTrustStore(), "has no trusted certificate authorities", "truststore");
 		}
 		return new Loaded(bundle.createSslContext(), bundle.getOptions(), generation, chainsOf(bundle),
 				trustOf(bundle));
@@ -143,7 +140,7 @@ final class BundleEngines implements TlsEngines {
 	private void check(@Nullable KeyStore store, String problem, String part) {
 		if (store == null) {
 			throw new ConfigException(SETTING, "the SSL bundle '" + this.name + "' " + problem + ".",
-					"Add its " + part + ": members show each other certificates.");
+					"Add its " + part + ": members authenticate each other with mutual TLS.");
 		}
 	}
 

@@ -24,7 +24,7 @@ import org.springframework.beans.factory.BeanFactory;
 
 /**
  * Combines any number of beans into one delegate of each kind. Calls all of them in
- * order; an exception of one does not prevent the calls of the others. If delegates may
+ * order; an exception from one does not prevent calls to the others. If delegates may
  * veto, the first reason counts. A kind without a bean stays absent, because the core
  * does less work without a delegate.
  */

@@ -15,7 +15,6 @@ import org.springframework.context.annotation.Conditional;
 @Conditional(OnProtocolCondition.class)
 @interface ConditionalOnProtocol {
 
-	/** The protocol. */
 	Protocol value();
 
 }

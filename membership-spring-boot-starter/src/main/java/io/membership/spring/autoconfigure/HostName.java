@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  */
 final class HostName {
 
-	/** Names that very many hosts have, or that stand for none. */
+	/** Default host names, and placeholders for a missing one. */
 	private static final Pattern COMMON = Pattern.compile("(?i)|\\(none\\)|localhost[46]?(\\..*)?");
 
 	private static final long PATIENCE_MILLIS = 1000;
@@ -29,14 +29,13 @@ final class HostName {
 
 	/**
 	 * Finds the name of this host. Blocks for a second at most.
-	 * @return the name, or an empty text if the host has no unique one
+	 * @return the name, or an empty string if the host has no unique one
 	 */
 	static String find() {
 		return firstOf(List.of(() -> read(Path.of("/proc/sys/kernel/hostname")), () -> environment("HOSTNAME"),
 				() -> environment("COMPUTERNAME"), () -> read(Path.of("/etc/hostname")), HostName::ask));
 	}
 
-	/** Returns the first unique name. */
 	static String firstOf(List<Supplier<String>> sources) {
 		for (Supplier<String> source : sources) {
 			String name = source.get().strip();
@@ -72,12 +71,12 @@ final class HostName {
 	}
 
 	private static String ask() {
-		FutureTask<String> question = new FutureTask<>(HostName::resolve);
-		Thread thread = new Thread(question, "membership-host-name");
+		FutureTask<String> lookup = new FutureTask<>(HostName::resolve);
+		Thread thread = new Thread(lookup, "membership-host-name");
 		thread.setDaemon(true);
 		thread.start();
 		try {
-			return question.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+			return lookup.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

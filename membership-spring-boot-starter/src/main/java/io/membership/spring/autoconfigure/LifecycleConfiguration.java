@@ -36,14 +36,14 @@ class LifecycleConfiguration {
 		SettingRules.notNegative("wait-for-join", waitForJoin);
 		if (properties.failFast() && waitForJoin.isZero()) {
 			throw new ConfigException("fail-fast",
-					"it is true, but wait-for-join is 0s or not set, so no member is waited for.",
+					"it is true, but wait-for-join is 0s or not set, so startup does not wait for other members.",
 					"Set membership.wait-for-join to the longest time that joining may take, or membership.fail-fast to false.");
 		}
 		int minMembers = properties.start().minMembers();
 		SettingRules.between("start.min-members", minMembers, 1, Integer.MAX_VALUE);
 		if (minMembers > 2 && waitForJoin.isZero()) {
 			throw new ConfigException("start.min-members",
-					"it is " + minMembers + ", but wait-for-join is 0s or not set, so the start waits for no member.",
+					"it is " + minMembers + ", but wait-for-join is 0s or not set, so startup does not wait for other members.",
 					"Set membership.wait-for-join to the longest time that the start may wait.");
 		}
 		return new MembershipTransportLifecycle(runtime.node(), properties.waitForJoin(), minMembers,

@@ -28,7 +28,7 @@ final class MemberIdentity implements Runnable {
 		.getProperty(DefaultLifecycleProcessor.CHECKPOINT_PROPERTY_NAME) != null;
 
 	/**
-	 * Creates the identity.
+	 * Records which parts of the identity come from the properties.
 	 * @param derived what the source returned when the member was created
 	 * @param source maps the current properties on the current host
 	 */

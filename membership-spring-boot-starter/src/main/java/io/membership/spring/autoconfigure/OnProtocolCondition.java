@@ -19,11 +19,11 @@ final class OnProtocolCondition extends SpringBootCondition {
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
 		Protocol wanted = metadata.getAnnotations().get(ConditionalOnProtocol.class).getEnum("value", Protocol.class);
-		Protocol spoken = Binder.get(context.getEnvironment())
+		Protocol configured = Binder.get(context.getEnvironment())
 			.bind("membership.protocol", Protocol.class)
 			.orElse(Protocol.SERF);
-		return new ConditionOutcome(spoken == wanted,
-				ConditionMessage.forCondition(ConditionalOnProtocol.class, wanted).found("protocol").items(spoken));
+		return new ConditionOutcome(configured == wanted,
+				ConditionMessage.forCondition(ConditionalOnProtocol.class, wanted).found("protocol").items(configured));
 	}
 
 }

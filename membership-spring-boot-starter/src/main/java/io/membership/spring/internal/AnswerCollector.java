@@ -41,7 +41,7 @@ final class AnswerCollector implements QueryListener {
 		}
 	}
 
-	/** Sets the query to end. Replies may arrive before it is known. */
+	/** Replies may arrive before this method is called. */
 	void end(PendingQuery pending) {
 		this.complete.thenRun(pending::cancel);
 	}
@@ -60,7 +60,7 @@ final class AnswerCollector implements QueryListener {
 	@Override
 	public void refused(String from, String reason) {
 		if (!reason.isEmpty()) {
-			logger.warn("Member '{}' has no answer to the query '{}': {}", SafeText.of(from), this.query, reason);
+			logger.warn("Member '{}' could not answer the query '{}': {}", SafeText.of(from), this.query, reason);
 		}
 		replied(from);
 	}

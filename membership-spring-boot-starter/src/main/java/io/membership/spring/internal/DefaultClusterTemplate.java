@@ -211,7 +211,7 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 
 	}
 
-	/** A call if it has a node, and otherwise a query. */
+	/** A call to one member if it has a target, and otherwise a query to all. */
 	private record Spec(DefaultClusterTemplate template, List<String> nodes, String name, Map<String, String> tags,
 			@Nullable Object payload, @Nullable Duration timeout) implements AskSpec, QuerySpec {
 

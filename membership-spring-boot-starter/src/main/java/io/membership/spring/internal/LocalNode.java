@@ -26,36 +26,21 @@ public record LocalNode(InternalMembership membership) {
 		this(InternalMembership.of(membership));
 	}
 
-	/**
-	 * Returns the gossip layer of the member, which is present with both protocols.
-	 * @return the member of the gossip cluster
-	 */
+	/** Returns the gossip layer, which is present with both protocols. */
 	public InternalMemberlist memberlist() {
 		return this.membership.memberlist();
 	}
 
-	/**
-	 * Returns the cluster if the member speaks Serf's protocol.
-	 * @return the cluster; empty with memberlist's protocol
-	 */
+	/** Returns Serf's layer; empty with memberlist's protocol. */
 	public Optional<InternalCluster> cluster() {
 		return (this.membership instanceof InternalCluster cluster) ? Optional.of(cluster) : Optional.empty();
 	}
 
-	/**
-	 * Looks up a member.
-	 * @param name its name
-	 * @return the member, or empty if it is unknown
-	 */
 	public Optional<ClusterMember> member(String name) {
 		return (this.membership instanceof InternalCluster cluster) ? cluster.member(name)
 				: memberlist().member(name).map(Member::toClusterMember);
 	}
 
-	/**
-	 * Counts the known members.
-	 * @return the number of members by status
-	 */
 	public Counts counts() {
 		int suspect = memberlist().count(MemberStatus.SUSPECT);
 		// Serf's count of alive members includes the suspected ones
@@ -124,18 +109,10 @@ public record LocalNode(InternalMembership membership) {
 	 */
 	public record Counts(int alive, int suspect, int leaving, int left, int failed) {
 
-		/**
-		 * Returns the number of members that are alive and answer probes.
-		 * @return the number of members that are alive and not suspected
-		 */
 		public int unsuspected() {
 			return Math.max(0, this.alive - this.suspect);
 		}
 
-		/**
-		 * Returns the number of present members.
-		 * @return the number of members that are alive or leaving
-		 */
 		public int present() {
 			return this.alive + this.leaving;
 		}

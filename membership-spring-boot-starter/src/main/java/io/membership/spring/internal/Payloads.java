@@ -28,11 +28,7 @@ public final class Payloads implements AopInfrastructureBean {
 		this.codec = codec;
 	}
 
-	/**
-	 * Returns whether a type can be converted.
-	 * @param type the type of a parameter or of a result
-	 * @return whether it is a byte array or a string, or there is a codec
-	 */
+	/** Byte arrays and strings are always supported; other types require a codec. */
 	public boolean supports(Type type) {
 		return this.codec != null || isBytesOrText(type);
 	}

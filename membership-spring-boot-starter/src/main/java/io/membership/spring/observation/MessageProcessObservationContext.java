@@ -7,8 +7,7 @@ import io.micrometer.observation.transport.ReceiverContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of an annotated method for a message. The carrier has the span of the sender if
- * the message brought one, under the name of W3C's header traceparent.
+ * A call of an annotated method for a message. The carrier holds the sender's W3C traceparent header, if the message has one.
  *
  * @since 0.1.0
  */

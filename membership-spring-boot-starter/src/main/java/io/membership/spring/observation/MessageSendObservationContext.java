@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A message that the application sends. A tracer puts the span into the carrier, under
- * the names of HTTP headers; the message takes only {@value #TRACE_PARENT} with it.
+ * the names of HTTP headers; only {@value #TRACE_PARENT} is sent with the message.
  *
  * @since 0.1.0
  */
 public final class MessageSendObservationContext extends SenderContext<Map<String, String>> {
 
-	/** Name of W3C's header for the span. */
+	/** Name of the W3C trace context header. */
 	static final String TRACE_PARENT = "traceparent";
 
 	private final ObservedMessageType type;

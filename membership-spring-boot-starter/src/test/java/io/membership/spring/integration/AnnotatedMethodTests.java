@@ -81,7 +81,7 @@ class AnnotatedMethodTests {
 			assertThat(methods.next("bad")).isEqualTo("second");
 			template.publish("deploy", "no json").join();
 			assertThat(methods.next("event")).isNotNull();
-			eventually(() -> assertThat(output).contains("EventMethods.bad has failed for 'bad'")
+			eventually(() -> assertThat(output).contains("EventMethods.bad failed to process the event or query 'bad'")
 				.contains("The payload of 7 bytes is not JSON for a")
 				.doesNotContain("no json"));
 		});
@@ -127,8 +127,8 @@ class AnnotatedMethodTests {
 			});
 			assertThat(template.query("failed").timeout(DEADLINE).answers(String.class)).isEmpty();
 			assertThat(template.query("undeclared-flux").timeout(DEADLINE).answers(String.class)).isEmpty();
-			eventually(() -> assertThat(output).contains("ReactiveMethods.failed has failed for 'failed'")
-				.contains("ReactiveMethods.undeclaredFlux has failed for 'undeclared-flux'"));
+			eventually(() -> assertThat(output).contains("ReactiveMethods.failed failed to process the event or query 'failed'")
+				.contains("ReactiveMethods.undeclaredFlux failed to process the event or query 'undeclared-flux'"));
 		});
 	}
 
@@ -158,8 +158,8 @@ class AnnotatedMethodTests {
 			assertThat(template.query("broken").timeout(DEADLINE).answers(String.class)).isEmpty();
 			assertThat(template.query("broken-later").timeout(DEADLINE).answers(String.class)).isEmpty();
 			eventually(() -> assertThat(output).contains("exceeds limit of 1048576 bytes")
-				.contains("QueryMethods.broken has failed for 'broken'")
-				.contains("QueryMethods.brokenLater has failed for 'broken-later'"));
+				.contains("QueryMethods.broken failed to process the event or query 'broken'")
+				.contains("QueryMethods.brokenLater failed to process the event or query 'broken-later'"));
 		});
 	}
 
@@ -168,7 +168,7 @@ class AnnotatedMethodTests {
 	void theSenderOfAQueryLearnsThatAMethodHasFailedAndDoesNotWait(String name, CapturedOutput output) {
 		with(QueryMethods.class, (template, methods) -> {
 			assertThat(template.query(name).timeout(Duration.ofMinutes(10)).answers(String.class)).isEmpty();
-			assertThat(output).contains("has no answer to the query '" + name + "': its handler has failed");
+			assertThat(output).contains("could not answer the query '" + name + "': its handler has failed");
 		});
 	}
 

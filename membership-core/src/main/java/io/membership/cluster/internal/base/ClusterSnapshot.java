@@ -36,11 +36,7 @@ public final class ClusterSnapshot {
 
 	private @Nullable SnapshotWriter writer;
 
-	/**
-	 * Creates the snapshot of a member.
-	 * @param path the file, or {@code null} for none
-	 * @param rejoinAfterLeave whether a leave keeps the recorded members
-	 */
+	/** The path is {@code null} if the member keeps no snapshot. */
 	public ClusterSnapshot(@Nullable Path path, boolean rejoinAfterLeave) {
 		this.file = (path != null) ? new SnapshotFile(path) : null;
 		this.rejoinAfterLeave = rejoinAfterLeave;
@@ -111,10 +107,6 @@ public final class ClusterSnapshot {
 		}
 	}
 
-	/**
-	 * Records an event.
-	 * @param event the event
-	 */
 	void event(SerfEvent event) {
 		SnapshotWriter to = this.writer;
 		if (to == null) {

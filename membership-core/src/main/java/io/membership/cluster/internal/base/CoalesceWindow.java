@@ -22,7 +22,6 @@ final class CoalesceWindow {
 		this.quiescentNanos = quiescentNanos;
 	}
 
-	/** Called for each event. */
 	void event(long now) {
 		if (!this.open) {
 			this.open = true;

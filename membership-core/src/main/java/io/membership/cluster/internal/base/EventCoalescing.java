@@ -71,10 +71,6 @@ public final class EventCoalescing {
 		}) : new Window(forUsers::isWaiting, forUsers::remaining, () -> forUsers.flush().forEach(this.next));
 	}
 
-	/**
-	 * Accepts an event.
-	 * @param event the event
-	 */
 	void put(SerfEvent event) {
 		if (!this.closed && this.members != null && event instanceof SerfEvent.MembersChanged change) {
 			if (change.statusOnly()) {

@@ -38,12 +38,11 @@ public final class LamportBuffer<K, E> {
 	static final int MAX_PER_SLOT = 1024;
 
 	/**
-	 * Budget in bytes for all entries. Far more than a cluster sends within 512 times,
+	 * Budget in bytes for all entries. Far more than a cluster sends within 512 Lamport times,
 	 * and, as a push/pull carries all of it, far below the limit of a push/pull.
 	 */
 	static final long MAX_BYTES = 8 * 1024 * 1024;
 
-	/** Estimated overhead of an entry in bytes. */
 	private static final int ENTRY_BYTES = 256;
 
 	/** How to handle an entry. */
@@ -204,10 +203,7 @@ public final class LamportBuffer<K, E> {
 		}
 	}
 
-	/**
-	 * Returns the first time whose entries are still accepted.
-	 * @return the time, unsigned
-	 */
+	/** Returns an unsigned Lamport time. */
 	public long floor() {
 		long now = this.clock.time();
 		long first = (Long.compareUnsigned(now, this.size) > 0) ? now - this.size : 0;
@@ -235,10 +231,7 @@ public final class LamportBuffer<K, E> {
 		return this.minTime;
 	}
 
-	/**
-	 * Returns the remembered entries, for a push/pull.
-	 * @return the slots that hold entries, the earliest first
-	 */
+	/** Returns the slots that hold entries, earliest first, for a push/pull. */
 	public List<Slot<E>> slots() {
 		List<Slot<E>> filled = new ArrayList<>();
 		for (Seen<K, E> seen : this.slots) {

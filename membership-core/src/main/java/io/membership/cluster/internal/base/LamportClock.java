@@ -34,28 +34,17 @@ public final class LamportClock {
 
 	private boolean started;
 
-	/**
-	 * Creates a clock.
-	 * @param wallClockMillis the milliseconds since 1970
-	 * @param onRefused called when a time is refused
-	 */
 	LamportClock(LongSupplier wallClockMillis, Runnable onRefused) {
 		this.wallClockMillis = wallClockMillis;
 		this.onRefused = onRefused;
 	}
 
-	/**
-	 * Returns the current time.
-	 * @return the time, unsigned
-	 */
+	/** Returns the current time, unsigned. */
 	public long time() {
 		return this.time;
 	}
 
-	/**
-	 * Advances the time by one.
-	 * @return the new time, unsigned
-	 */
+	/** Returns the new time, unsigned. */
 	public long increment() {
 		correct();
 		long next = this.time + 1;

@@ -85,7 +85,7 @@ final class MemberEventCoalescer<M> {
 
 	private final Map<String, Pending<M>> pending = new LinkedHashMap<>();
 
-	/** The state known to the application; only JOIN, LEAVE and FAILED occur. */
+	/** The state known to the application; only JOINED, LEFT and FAILED occur. */
 	private final Map<String, Reported<M>> reported = new HashMap<>();
 
 	MemberEventCoalescer(long periodNanos, long quiescentNanos, Function<M, ?> status) {
@@ -93,13 +93,7 @@ final class MemberEventCoalescer<M> {
 		this.window = new CoalesceWindow(periodNanos, quiescentNanos);
 	}
 
-	/**
-	 * Collects an event.
-	 * @param type its type
-	 * @param name the member's name
-	 * @param member the member as it is now
-	 * @param now the time in nanoseconds
-	 */
+	/** Collects an event; {@code now} is in nanoseconds. */
 	void add(MemberChange type, String name, M member, long now) {
 		Pending<M> changes = this.pending.remove(name);
 		if (changes == null) {
@@ -110,7 +104,6 @@ final class MemberEventCoalescer<M> {
 		this.window.event(now);
 	}
 
-	/** Returns whether events of a member are pending. */
 	boolean isWaiting(String name) {
 		return this.pending.containsKey(name);
 	}
@@ -120,19 +113,11 @@ final class MemberEventCoalescer<M> {
 		this.reported.replace(name, new Reported<>(MemberChange.JOINED, member));
 	}
 
-	/**
-	 * Returns whether events are pending.
-	 * @return whether there are such events
-	 */
 	boolean isWaiting() {
 		return this.window.isOpen();
 	}
 
-	/**
-	 * Returns the time until the next flush; call only if events are pending.
-	 * @param now the time in nanoseconds
-	 * @return nanoseconds; zero or negative if a flush is due
-	 */
+	/** Zero or negative if a flush is due. Call only if events are pending. */
 	long remaining(long now) {
 		return this.window.remaining(now);
 	}

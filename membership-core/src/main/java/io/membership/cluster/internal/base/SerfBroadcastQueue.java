@@ -35,7 +35,6 @@ public final class SerfBroadcastQueue {
 
 	private final ClusterContext context;
 
-	/** Whether the removal of expired messages is scheduled. */
 	private boolean expiring;
 
 	SerfBroadcastQueue(String name, BroadcastQueue queue, IntSupplier limit, IntSupplier maxBytes,
@@ -68,7 +67,6 @@ public final class SerfBroadcastQueue {
 		return this.queue.isBacklogged() || this.queue.size() > this.limit.getAsInt() / 2;
 	}
 
-	/** Returns whether a message fits into a packet. */
 	public boolean fits(byte[] encoded) {
 		return encoded.length <= this.maxBytes.getAsInt();
 	}

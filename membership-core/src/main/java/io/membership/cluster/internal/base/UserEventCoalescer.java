@@ -55,19 +55,11 @@ final class UserEventCoalescer<E> {
 		this.held++;
 	}
 
-	/**
-	 * Returns whether events are pending.
-	 * @return whether there are such events
-	 */
 	boolean isWaiting() {
 		return this.window.isOpen();
 	}
 
-	/**
-	 * Returns the time until the next flush; call only if events are pending.
-	 * @param now the time in nanoseconds
-	 * @return nanoseconds; zero or negative if a flush is due
-	 */
+	/** Zero or negative if a flush is due. Call only if events are pending. */
 	long remaining(long now) {
 		return (this.held >= MAX_HELD) ? 0 : this.window.remaining(now);
 	}

@@ -52,51 +52,31 @@ public final class Coordinate {
 		return new Coordinate(new double[config.dimensions()], config.errorMax(), 0, config.heightMin());
 	}
 
-	/**
-	 * Returns the position in the space.
-	 * @return a copy of the vector
-	 */
+	/** Returns a copy of the position. */
 	public double[] vector() {
 		return this.vector.clone();
 	}
 
-	/**
-	 * Returns the number of dimensions of the space.
-	 * @return the number
-	 */
 	public int dimensions() {
 		return this.vector.length;
 	}
 
-	/**
-	 * Returns the error estimate of the member.
-	 * @return the error estimate; 0 is certain
-	 */
+	/** Returns the error estimate; 0 means certain. */
 	public double error() {
 		return this.error;
 	}
 
-	/**
-	 * Returns the correction that is added to every distance.
-	 * @return the adjustment in seconds, may be negative
-	 */
+	/** Returns the correction in seconds, possibly negative, added to every distance. */
 	public double adjustment() {
 		return this.adjustment;
 	}
 
-	/**
-	 * Returns the distance of the member from the space.
-	 * @return the height in seconds
-	 */
+	/** Returns the height in seconds. */
 	public double height() {
 		return this.height;
 	}
 
-	/**
-	 * Returns whether all numbers are finite, so that the coordinate can be used in
-	 * calculations.
-	 * @return whether it is valid
-	 */
+	/** Returns whether all numbers are finite. */
 	public boolean isValid() {
 		for (double component : this.vector) {
 			if (!Double.isFinite(component)) {

@@ -59,10 +59,6 @@ public final class CoordinateClient {
 		this.coordinate = this.origin;
 	}
 
-	/**
-	 * Returns the coordinate of this member.
-	 * @return the current coordinate
-	 */
 	public Coordinate coordinate() {
 		return this.coordinate;
 	}
@@ -157,23 +153,15 @@ public final class CoordinateClient {
 		return (other.isValid() && other.isPlausible()) ? null : "coordinate is invalid";
 	}
 
-	/**
-	 * Forgets the measurements of a member that is gone.
-	 * @param node the member
-	 */
 	public void forget(String node) {
 		this.latencies.forget(node);
 	}
 
-	/**
-	 * Returns how often the coordinate was reset because it was no longer finite.
-	 * @return the number
-	 */
+	/** Returns how often the coordinate was reset because it was no longer finite. */
 	public long resets() {
 		return this.resets;
 	}
 
-	/** Returns the number of members whose latencies are kept. */
 	int measuredNodes() {
 		return this.latencies.nodes();
 	}

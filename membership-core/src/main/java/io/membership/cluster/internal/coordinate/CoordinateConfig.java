@@ -18,9 +18,6 @@ package io.membership.cluster.internal.coordinate;
 public record CoordinateConfig(int dimensions, double errorMax, double errorWeight, double positionWeight,
 		int adjustmentWindow, double heightMin, int latencyFilterSize, double gravityRho) {
 
-	/**
-	 * Checks the parameters.
-	 */
 	public CoordinateConfig {
 		if (dimensions < 1 || adjustmentWindow < 0 || latencyFilterSize < 1) {
 			throw new IllegalArgumentException(
@@ -33,7 +30,6 @@ public record CoordinateConfig(int dimensions, double errorMax, double errorWeig
 	 * Returns Serf's parameters: 8 dimensions, largest error 1.5, both weights 0.25, a
 	 * window of 20, heights from 10 microseconds, the median of 3, and gravity of rho
 	 * 150.
-	 * @return the parameters
 	 */
 	public static CoordinateConfig defaults() {
 		return new CoordinateConfig(8, 1.5, 0.25, 0.25, 20, 1.0e-5, 3, 150.0);

@@ -24,14 +24,14 @@ import org.slf4j.LoggerFactory;
  * <p>
  * An event gets its Lamport time when it is released, and only a few released events may
  * wait for the end of their gossip. That keeps a burst within the Lamport buffers of the
- * receivers, which reject an event that is 512 times old.
+ * receivers, which reject an event that is 512 Lamport times old.
  */
 public final class OutgoingEvents {
 
 	private static final Logger logger = LoggerFactory.getLogger(OutgoingEvents.class);
 
 	/**
-	 * Fraction of the receivers' buffer that this member's events may occupy, leaving
+	 * This member's events may occupy a quarter of the receivers' buffer, leaving
 	 * room for other publishers.
 	 */
 	private static final int SHARE = 4;
@@ -50,7 +50,6 @@ public final class OutgoingEvents {
 	/** Counts the events in {@link #waiting} and {@link #unsent}. */
 	private final Backlog backlog;
 
-	/** Maximum number of events in flight. */
 	private final int window;
 
 	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(1));

@@ -92,16 +92,16 @@ public final class UserEvents {
 
 	/**
 	 * Gives an event of this member its time, and sends it to the others.
-	 * @param here whether to deliver it to this member, too
+	 * @param includeSelf whether to deliver it to this member, too
 	 * @param finished called when it has been sent and gossiped
 	 * @throws IllegalArgumentException if it is too large
 	 */
-	void send(EventContent content, boolean here, Runnable finished) {
+	void send(EventContent content, boolean includeSelf, Runnable finished) {
 		SerfMessage.UserEvent event = next(content);
-		this.broadcasts.events().originate(here ? encode(event) : encoded(event), finished, expiry());
+		this.broadcasts.events().originate(includeSelf ? encode(event) : encoded(event), finished, expiry());
 		this.clocks.event().increment();
 		remember(event);
-		if (here) {
+		if (includeSelf) {
 			deliver(event);
 		}
 	}

@@ -56,26 +56,13 @@ public final class DurableFile {
 		syncDirectoryOf(target);
 	}
 
-	/**
-	 * Opens a file.
-	 * @param path the file
-	 * @param mode the permissions if the file is created
-	 * @param options how to open it
-	 * @return the open file
-	 * @throws IOException if that fails
-	 */
+	/** Opens a file. The permissions apply only if it is created. */
 	public static FileChannel open(Path path, Set<PosixFilePermission> mode, OpenOption... options) throws IOException {
 		FileAttribute<?>[] attributes = isPosix(path)
 				? new FileAttribute<?>[] { PosixFilePermissions.asFileAttribute(mode) } : new FileAttribute<?>[0];
 		return FileChannel.open(path, Set.of(options), attributes);
 	}
 
-	/**
-	 * Writes all bytes.
-	 * @param channel the open file
-	 * @param content the bytes
-	 * @throws IOException if that fails
-	 */
 	public static void write(FileChannel channel, byte[] content) throws IOException {
 		ByteBuffer buffer = ByteBuffer.wrap(content);
 		while (buffer.hasRemaining()) {
@@ -83,11 +70,7 @@ public final class DurableFile {
 		}
 	}
 
-	/**
-	 * Makes the creation or renaming of a file durable.
-	 * @param file the file
-	 * @throws IOException if that fails
-	 */
+	/** Makes the creation or renaming of a file durable. */
 	public static void syncDirectoryOf(Path file) throws IOException {
 		Path directory = file.toAbsolutePath().getParent();
 		// Other systems cannot open a directory; durability of the rename is up to them.
@@ -98,11 +81,6 @@ public final class DurableFile {
 		}
 	}
 
-	/**
-	 * Returns whether the file system has POSIX permissions.
-	 * @param file a file on it
-	 * @return whether it has
-	 */
 	public static boolean isPosix(Path file) {
 		return file.getFileSystem().supportedFileAttributeViews().contains("posix");
 	}

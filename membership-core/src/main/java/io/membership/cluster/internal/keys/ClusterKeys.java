@@ -27,14 +27,7 @@ public final class ClusterKeys implements KeyManager {
 
 	private final AtomicBoolean rotating = new AtomicBoolean();
 
-	/**
-	 * Creates the manager.
-	 * @param transport sends requests to the members
-	 * @param present supplies the names of the members that are present, this one
-	 * included
-	 * @param failed supplies the names of the members that have failed
-	 * @param gone tests whether the member of a name has left or was forgotten
-	 */
+	/** The present members include the local one. */
 	public ClusterKeys(KeyTransport transport, Supplier<Set<String>> present, Supplier<Set<String>> failed,
 			Predicate<String> gone) {
 		this.queries = new KeyQueries(transport);

@@ -53,11 +53,7 @@ final class JsonStrings {
 		return strings;
 	}
 
-	/**
-	 * Writes an array of strings.
-	 * @param strings the strings
-	 * @return the JSON, without a line feed at the end
-	 */
+	/** Returns the JSON without a trailing newline. */
 	static String write(List<String> strings) {
 		return mapper.writeValueAsString(strings);
 	}

@@ -64,7 +64,6 @@ record KeyAnswers(Set<String> expected, Map<String, SerfMessage.KeyResponse> res
 		return this.expected.stream().filter((name) -> !this.responses.containsKey(name)).toList();
 	}
 
-	/** Returns the names of the members that reported a failure. */
 	List<String> failed() {
 		List<String> failed = new ArrayList<>();
 		this.responses.forEach((name, response) -> {

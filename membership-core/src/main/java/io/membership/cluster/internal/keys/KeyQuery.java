@@ -7,24 +7,12 @@ import org.jspecify.annotations.Nullable;
 /** A received request for the keys of this member. */
 public interface KeyQuery {
 
-	/**
-	 * Returns the encoded request.
-	 * @return a copy, untrusted bytes
-	 */
+	/** Returns a copy of the encoded request, which is untrusted. */
 	byte[] payload();
 
-	/**
-	 * Returns whether an answer is within the limit for answers.
-	 * @param answer the answer
-	 * @return whether it fits
-	 */
 	boolean fits(byte[] answer);
 
-	/**
-	 * Answers the request.
-	 * @param answer the answer
-	 * @return completes when the answer was sent
-	 */
+	/** The future completes when the answer has been sent. */
 	CompletableFuture<@Nullable Void> respond(byte[] answer);
 
 }

@@ -41,23 +41,12 @@ public final class KeyRequests {
 
 	private final @Nullable KeyringSaver saver;
 
-	/**
-	 * Creates the receiver.
-	 * @param keyring the keys of this member
-	 * @param saver writes them to a file, or {@code null}
-	 */
 	KeyRequests(Keyring keyring, @Nullable KeyringSaver saver) {
 		this.keyring = keyring;
 		this.saver = saver;
 	}
 
-	/**
-	 * Creates the receiver of a member.
-	 * @param keyring the keys of the member
-	 * @param file the keyring file, or {@code null} for none
-	 * @param blocking executor that writes the file
-	 * @return the receiver
-	 */
+	/** The keyring file, if any, is written on the given executor. */
 	public static KeyRequests create(Keyring keyring, @Nullable Path file, Executor blocking) {
 		return new KeyRequests(keyring, (file != null) ? new KeyringSaver(keyring, file, blocking) : null);
 	}
@@ -102,10 +91,10 @@ public final class KeyRequests {
 			change(operation, key);
 		}
 		catch (IllegalArgumentException ex) {
-			logger.info("Keys are unchanged after {} of {}: {}", operation, Keyring.fingerprint(key), ex.getMessage());
+			logger.info("Rejected {} request (key fingerprint {}): {}", operation, Keyring.fingerprint(key), ex.getMessage());
 			return CompletableFuture.completedFuture(refused(String.valueOf(ex.getMessage())));
 		}
-		logger.info("Keys changed: {} of {}", operation, Keyring.fingerprint(key));
+		logger.info("Applied {} to the keyring (key fingerprint {})", operation, Keyring.fingerprint(key));
 		return saved().thenApply((problem) -> (problem == null) ? done() : refused(problem));
 	}
 
@@ -113,7 +102,7 @@ public final class KeyRequests {
 		handle(operation, query.payload()).thenAccept((response) -> {
 			byte[] payload = encode(response, limit, query::fits);
 			if (payload == null) {
-				logger.debug("No answer to a key request ({}) fits into the limit", operation);
+				logger.debug("The answer to a key request ({}) exceeds the response size limit and is not sent", operation);
 				return;
 			}
 			query.respond(payload).exceptionally((failure) -> {
@@ -128,7 +117,7 @@ public final class KeyRequests {
 			case INSTALL -> this.keyring.add(key);
 			case USE -> this.keyring.use(key);
 			case REMOVE -> this.keyring.remove(key);
-			case LIST -> throw new IllegalStateException("Nothing to change");
+			case LIST -> throw new IllegalStateException("The list-keys operation does not modify the keyring");
 		}
 	}
 

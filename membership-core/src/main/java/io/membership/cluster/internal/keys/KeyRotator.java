@@ -119,24 +119,24 @@ final class KeyRotator {
 	}
 
 	/** Executes one step; the result is {@code null} if the rotation stops. */
-	private CompletableFuture<@Nullable KeyAnswers> step(Phase next, KeyOperation operation, byte[] with) {
+	private CompletableFuture<@Nullable KeyAnswers> step(Phase next, KeyOperation operation, byte[] requestKey) {
 		this.phase = next;
 		this.seen.addAll(this.present.get());
 		this.seen.removeIf(this.gone);
 		Set<String> expected = Set.copyOf(this.seen);
-		return this.queries.ask(operation, with, expected)
-			.thenCompose((answers) -> again(answers, operation, with, ATTEMPTS - 1))
+		return this.queries.ask(operation, requestKey, expected)
+			.thenCompose((answers) -> again(answers, operation, requestKey, ATTEMPTS - 1))
 			.thenApply(this::judge);
 	}
 
-	private CompletableFuture<KeyAnswers> again(KeyAnswers answers, KeyOperation operation, byte[] with, int left) {
+	private CompletableFuture<KeyAnswers> again(KeyAnswers answers, KeyOperation operation, byte[] requestKey, int left) {
 		List<String> missing = missing(answers);
 		if (left == 0 || missing.isEmpty()) {
 			return CompletableFuture.completedFuture(answers);
 		}
 		boolean fits = missing.stream().mapToInt(String::length).sum() <= MAX_FILTER_CHARACTERS;
-		return this.queries.ask(operation, with, missing, fits ? missing : List.of(), RELAYS)
-			.thenCompose((later) -> again(answers.and(later), operation, with, left - 1));
+		return this.queries.ask(operation, requestKey, missing, fits ? missing : List.of(), RELAYS)
+			.thenCompose((later) -> again(answers.and(later), operation, requestKey, left - 1));
 	}
 
 	private @Nullable KeyAnswers judge(KeyAnswers answers) {
@@ -212,7 +212,7 @@ final class KeyRotator {
 			}
 			catch (IllegalArgumentException ex) {
 				// a member that lists an invalid key does not stop the rotation
-				logger.debug("A member lists a value that is not a key");
+				logger.debug("Ignoring an invalid key in a member's key list");
 			}
 		}
 		if (truncated && roundsLeft == 0) {

@@ -37,18 +37,11 @@ public final class KeyringFile {
 
 	private final Path path;
 
-	/**
-	 * Creates the keyring file of a path; does not access the file system.
-	 * @param path the path of the file
-	 */
+	/** Does not access the file system. */
 	public KeyringFile(Path path) {
 		this.path = path;
 	}
 
-	/**
-	 * Returns whether the file exists.
-	 * @return whether it exists
-	 */
 	public boolean exists() {
 		return Files.exists(this.path);
 	}

@@ -31,8 +31,7 @@ public final class ClusterView {
 	}
 
 	/**
-	 * Shows the local member as soon as it has started, unless the event loop has shown
-	 * it already. It keeps the status time of its previous run.
+	 * Adds the local member as soon as it has started, unless the event loop has added it already. It keeps the status time of its previous run.
 	 */
 	public void started(Member self, Map<String, String> tags) {
 		this.members.compute(self.name(), (name, before) -> (before != null && before.isPresent()) ? before
@@ -69,7 +68,6 @@ public final class ClusterView {
 		return this.members.size();
 	}
 
-	/** Returns the members sorted by name. */
 	public List<MemberEntry> sorted() {
 		return all().stream().sorted(Comparator.comparing(MemberEntry::name)).toList();
 	}

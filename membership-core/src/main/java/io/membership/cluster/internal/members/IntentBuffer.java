@@ -72,19 +72,11 @@ public final class IntentBuffer {
 		return true;
 	}
 
-	/**
-	 * Returns the latest intent of a member.
-	 * @param node the member's name
-	 * @return the intent, or {@code null} if none is known
-	 */
+	/** Returns the latest intent of a member, or {@code null} if none is known. */
 	public @Nullable Intent get(String node) {
 		return this.intents.get(node);
 	}
 
-	/**
-	 * Forgets the intent of a member.
-	 * @param node the member's name
-	 */
 	void remove(String node) {
 		if (this.intents.remove(node) != null) {
 			this.memory.add(-costOf(node));
@@ -112,10 +104,6 @@ public final class IntentBuffer {
 		return before - this.intents.size();
 	}
 
-	/**
-	 * Returns the number of members whose intents are kept.
-	 * @return the number
-	 */
 	int size() {
 		return this.intents.size();
 	}

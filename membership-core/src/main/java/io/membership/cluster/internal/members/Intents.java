@@ -45,7 +45,6 @@ public final class Intents {
 		this.broadcasts.intents().relay(joinIntent(), null);
 	}
 
-	/** Contradicts the announcement that this member leaves. */
 	public void refute() {
 		this.broadcasts.intents().originate(joinIntent(), null, null);
 	}

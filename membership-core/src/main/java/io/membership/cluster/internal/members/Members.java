@@ -96,7 +96,6 @@ public final class Members {
 		this.entries.all().stream().filter((entry) -> !entry.isPresent()).forEach(this.former::add);
 	}
 
-	/** Applies a join reported by gossip. */
 	public void joined(Member member) {
 		MemberEntry before = this.entries.get(member.name());
 		MemberEntry entry = MemberEntry.alive(member, tagsOf(member), (before != null) ? before.statusTime() : 0);
@@ -125,7 +124,6 @@ public final class Members {
 		return leave ? leaving(timed) : timed;
 	}
 
-	/** Applies a leave or failure reported by gossip. */
 	public void gone(Member member) {
 		MemberEntry entry = this.entries.get(member.name());
 		if (entry == null) {

@@ -1,5 +1,5 @@
 /**
- * Serf's member table: tags, join and leave intents, reconnecting and reaping.
+ * Serf's member table: tags, join and leave intents, coordinates and reaping.
  */
 @NullMarked
 package io.membership.cluster.internal.members;

@@ -84,7 +84,6 @@ final class ClusterCore implements ProtocolLayer {
 				new LoopCalls("Member '" + config.memberlist().name() + "' is not running"), new AtomicReference<>(""));
 	}
 
-	/** Sets the gossip layer below, before the start. */
 	void memberlist(InternalMemberlist created) {
 		this.memberlist = created;
 	}
@@ -210,11 +209,11 @@ final class ClusterCore implements ProtocolLayer {
 	}
 
 	private ClusterParts running() {
-		return Objects.requireNonNull(this.parts, "not started");
+		return Objects.requireNonNull(this.parts, "The member is not started");
 	}
 
 	private InternalMemberlist memberlist() {
-		return Objects.requireNonNull(this.memberlist, "not created");
+		return Objects.requireNonNull(this.memberlist, "The gossip layer has not been created");
 	}
 
 	/** Receives messages and states that other members send through gossip. */

@@ -25,7 +25,6 @@ record Inbox(ClusterContext context, Intents intents, UserEvents events, Pending
 
 	private static final Logger logger = LoggerFactory.getLogger(Inbox.class);
 
-	/** Handles a message of Serf. */
 	void receive(byte[] bytes) {
 		try {
 			SerfMessage message = SerfCodec.decode(bytes);
@@ -42,7 +41,7 @@ record Inbox(ClusterContext context, Intents intents, UserEvents events, Pending
 		}
 		catch (WireException ex) {
 			this.context.drops().accept(GossipDrop.SERF_MESSAGE_INVALID);
-			logger.debug("A message cannot be decoded: {}", ex.getMessage());
+			logger.debug("A Serf message cannot be decoded: {}", ex.getMessage());
 		}
 	}
 

@@ -43,7 +43,6 @@ final class StateExchange {
 
 	private final Predicate<String> isClaimed;
 
-	/** Joins in progress that ignore old events. */
 	private int ignoringOld;
 
 	private boolean newcomer;
@@ -65,8 +64,8 @@ final class StateExchange {
 	}
 
 	/** Whether this member ignores user events from before its first join. */
-	void newcomer(boolean is) {
-		this.newcomer = is;
+	void newcomer(boolean ignore) {
+		this.newcomer = ignore;
 	}
 
 	/**
@@ -106,7 +105,7 @@ final class StateExchange {
 		}
 		catch (WireException ex) {
 			this.drops.accept(GossipDrop.SERF_MESSAGE_INVALID);
-			logger.warn("A state cannot be decoded: {}", ex.getMessage());
+			logger.warn("The Serf state received in a push/pull cannot be decoded: {}", ex.getMessage());
 			return;
 		}
 		adopt(this.clocks.member(), remote.ltime());

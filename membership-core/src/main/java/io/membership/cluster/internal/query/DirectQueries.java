@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DirectQueries {
 
-	/** How long a sender's transmissions may start a query. */
+	/** How long after its first transmission a query may still start running. */
 	static final Duration START_PERIOD = Duration.ofMinutes(1);
 
 	/**
@@ -83,7 +83,6 @@ final class DirectQueries {
 		return Verdict.NEW;
 	}
 
-	/** Returns the reply to a query, if it is cached. */
 	byte @Nullable [] reply(SerfMessage.Query query) {
 		return this.replies.get(call(query));
 	}

@@ -148,14 +148,14 @@ public final class NameConflicts {
 				}
 			}
 			catch (WireException ex) {
-				logger.debug("Vote of {} cannot be decoded", SafeText.of(answer.from()));
+				logger.debug("The name conflict vote of {} cannot be decoded", SafeText.of(answer.from()));
 			}
 		}
 		boolean lost = votes > 0 && forThisMember < votes / 2 + 1;
 		logger.atLevel((lost || this.warns) ? Level.WARN : Level.DEBUG)
 			.log(lost
-					? "Most of the cluster knows the node at {} by the name of this member; this member steps back "
-							+ "({} of {} votes for it)"
+					? "Name conflict lost to the node at {}; this member withdraws from the cluster "
+							+ "({} of {} votes for this member)"
 					: "This member keeps its name, which the node at {} still uses, too ({} of {} votes for this member)",
 					Addresses.format(other), forThisMember, votes);
 		this.eventDispatcher
@@ -178,7 +178,7 @@ public final class NameConflicts {
 		query.respond(SerfCodec.encode(new SerfMessage.ConflictResponse((known != null) ? toRecord(known) : null)))
 			.whenComplete((ok, failure) -> {
 				if (failure != null) {
-					logger.debug("No vote: {}", failure.getMessage());
+					logger.debug("Failed to send a vote on a name conflict: {}", failure.getMessage());
 				}
 			});
 	}

@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QuerySender {
 
-	/** First Serf protocol version with queries. */
 	private static final int FIRST_PROTOCOL = 4;
 
 	private static final long ID_BOUND = 1L << 31;

@@ -38,16 +38,12 @@ public record Snapshot(Map<String, String> alive, Map<String, String> failed, lo
 	/** The snapshot of a member without an earlier run. */
 	public static final Snapshot EMPTY = new Snapshot(Map.of(), Map.of(), 0, 0, 0, false);
 
-	/** Copies the members. */
 	public Snapshot {
 		alive = Collections.unmodifiableMap(new LinkedHashMap<>(alive));
 		failed = Collections.unmodifiableMap(new LinkedHashMap<>(failed));
 	}
 
-	/**
-	 * Encodes the snapshot as the shortest equivalent file.
-	 * @return the content of the file
-	 */
+	/** Encodes the snapshot as the shortest equivalent file. */
 	byte[] render() {
 		StringBuilder text = new StringBuilder();
 		this.alive.forEach((name, address) -> memberLine(text, ALIVE, name, address));
@@ -61,16 +57,16 @@ public record Snapshot(Map<String, String> alive, Map<String, String> failed, lo
 		return text.toString().getBytes(StandardCharsets.UTF_8);
 	}
 
-	static void memberLine(StringBuilder text, String which, String name, String address) {
-		text.append(which).append(name).append(' ').append(address).append('\n');
+	static void memberLine(StringBuilder text, String prefix, String name, String address) {
+		text.append(prefix).append(name).append(' ').append(address).append('\n');
 	}
 
 	static void notAliveLine(StringBuilder text, String name) {
 		text.append(NOT_ALIVE).append(name).append('\n');
 	}
 
-	static void clockLine(StringBuilder text, String which, long time) {
-		text.append(which).append(Long.toUnsignedString(time)).append('\n');
+	static void clockLine(StringBuilder text, String prefix, long time) {
+		text.append(prefix).append(Long.toUnsignedString(time)).append('\n');
 	}
 
 }

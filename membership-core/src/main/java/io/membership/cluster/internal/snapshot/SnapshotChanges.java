@@ -48,10 +48,6 @@ final class SnapshotChanges {
 
 	private boolean rewrite;
 
-	/**
-	 * Starts with the current content of the file.
-	 * @param initial the content
-	 */
 	SnapshotChanges(Snapshot initial) {
 		this.alive = new LinkedHashMap<>(initial.alive());
 		this.failed = new LinkedHashMap<>(initial.failed());
@@ -60,11 +56,7 @@ final class SnapshotChanges {
 		this.queryClock = initial.queryClock();
 	}
 
-	/**
-	 * Records that a member is alive. Leaves out one whose name does not fit into a line.
-	 * @param name its name
-	 * @param address its address
-	 */
+	/** Ignores a member whose name cannot be written on one line. */
 	void alive(String name, InetSocketAddress address) {
 		String text = Addresses.formatWithoutScope(address);
 		if (this.left || !isWritable(name) || text.equals(this.alive.get(name))) {
@@ -75,10 +67,7 @@ final class SnapshotChanges {
 		changed(name);
 	}
 
-	/**
-	 * Records that a member has failed, but may return.
-	 * @param name its name
-	 */
+	/** Records that a member has failed, but may return. */
 	void failed(String name) {
 		String address = this.left ? null : this.alive.remove(name);
 		if (address != null) {
@@ -87,10 +76,7 @@ final class SnapshotChanges {
 		}
 	}
 
-	/**
-	 * Records that a member has left or is forgotten.
-	 * @param name its name
-	 */
+	/** Records that a member has left or was reaped. */
 	void gone(String name) {
 		boolean known = this.alive.containsKey(name) || this.failed.containsKey(name);
 		if (!this.left && known) {
@@ -172,35 +158,20 @@ final class SnapshotChanges {
 		}
 	}
 
-	/**
-	 * Returns whether the file contains all changes.
-	 * @return whether there is nothing to write
-	 */
+	/** Returns whether there is nothing to write. */
 	boolean isEmpty() {
 		return this.changed.isEmpty() && !this.clockChanged && !this.eventClockChanged && !this.queryClockChanged
 				&& !this.leftChanged;
 	}
 
-	/**
-	 * Returns whether the file should be rewritten rather than appended to.
-	 * @return whether too much has changed
-	 */
 	boolean wantsRewrite() {
 		return this.rewrite;
 	}
 
-	/**
-	 * Returns the number of members in the file.
-	 * @return the number
-	 */
 	int members() {
 		return this.alive.size() + this.failed.size();
 	}
 
-	/**
-	 * Returns the whole state, for a new file.
-	 * @return the state
-	 */
 	Snapshot whole() {
 		return new Snapshot(this.alive, this.failed, this.clock, this.eventClock, this.queryClock, this.left);
 	}

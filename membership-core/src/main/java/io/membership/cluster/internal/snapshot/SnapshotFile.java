@@ -42,10 +42,7 @@ public final class SnapshotFile {
 
 	private boolean damaged;
 
-	/**
-	 * Creates the snapshot file of a path; opens nothing before the first write.
-	 * @param path the path of the file
-	 */
+	/** Does not access the file system. */
 	public SnapshotFile(Path path) {
 		this.path = path;
 	}
@@ -83,7 +80,6 @@ public final class SnapshotFile {
 	/**
 	 * Returns whether the file must be replaced rather than appended to, because it ends
 	 * in the middle of a line or lacks lines that could not be written.
-	 * @return whether it is damaged
 	 */
 	boolean isDamaged() {
 		return this.damaged;

@@ -50,11 +50,7 @@ final class SnapshotReader {
 		this.rejoinAfterLeave = rejoinAfterLeave;
 	}
 
-	/**
-	 * Replays a file.
-	 * @param in the content
-	 * @throws IOException if it cannot be read
-	 */
+	/** Replays the content of a file. */
 	void read(InputStream in) throws IOException {
 		ByteArrayOutputStream line = new ByteArrayOutputStream();
 		for (int next = in.read(); next >= 0; next = in.read()) {
@@ -69,26 +65,15 @@ final class SnapshotReader {
 		this.torn = line.size() > 0;
 	}
 
-	/**
-	 * Returns the state that the file describes.
-	 * @return the state after the last line
-	 */
 	Snapshot snapshot() {
 		return new Snapshot(this.alive, this.failed, this.clock, this.eventClock, this.queryClock, this.left);
 	}
 
-	/**
-	 * Returns the number of invalid lines.
-	 * @return the number
-	 */
 	int skipped() {
 		return this.skipped;
 	}
 
-	/**
-	 * Returns whether the last line has no end. Nothing may be appended to such a file.
-	 * @return whether it is torn
-	 */
+	/** Nothing may be appended to such a file. */
 	boolean isTorn() {
 		return this.torn;
 	}

@@ -93,7 +93,6 @@ public final class SnapshotWriter {
 		this.retryAt = runtime.nanoTime();
 	}
 
-	/** Starts to write. */
 	public void start() {
 		this.runtime.schedule(FLUSH_NANOS, () -> {
 			if (!this.closed) {
@@ -103,27 +102,17 @@ public final class SnapshotWriter {
 		});
 	}
 
-	/**
-	 * Records that a member is alive, or has another address.
-	 * @param name its name
-	 * @param address its address
-	 */
+	/** Records that a member is alive, or has a new address. */
 	public void memberAlive(String name, InetSocketAddress address) {
 		this.changes.alive(name, address);
 	}
 
-	/**
-	 * Records that a member has failed, but may return.
-	 * @param name its name
-	 */
+	/** Records that a member has failed, but may return. */
 	public void memberFailed(String name) {
 		this.changes.failed(name);
 	}
 
-	/**
-	 * Records that a member has left or is forgotten.
-	 * @param name its name
-	 */
+	/** Records that a member has left or was reaped. */
 	public void memberGone(String name) {
 		this.changes.gone(name);
 	}
@@ -181,11 +170,6 @@ public final class SnapshotWriter {
 		return this.work;
 	}
 
-	/**
-	 * Returns whether the last attempt to write has failed, so that the file is out of
-	 * date.
-	 * @return whether it has failed
-	 */
 	boolean isFailing() {
 		return this.failing;
 	}

@@ -32,7 +32,7 @@ record AddressPicker(HostNetwork network) {
 	 */
 	private static final List<String> FAR_AWAY = List.of("192.0.2.1", "2001:db8::1");
 
-	/** Interfaces that lead to containers and virtual machines on this host only. */
+	/** Interfaces that connect to containers and virtual machines on this host only. */
 	private static final Pattern BRIDGE = Pattern
 		.compile("(docker|br-|virbr|cni|podman|veth|lxc|lxdbr|flannel|cali|kube|vmnet|vboxnet|vEthernet).*");
 
@@ -40,7 +40,7 @@ record AddressPicker(HostNetwork network) {
 	 * Picks an address.
 	 * @param bound the wildcard address that the member is bound to
 	 * @param seeds resolved addresses of seeds, the preferred one first
-	 * @return the address, and where it comes from in words
+	 * @return the address, and a description of why it was chosen
 	 */
 	Choice pick(InetAddress bound, Collection<InetSocketAddress> seeds) {
 		boolean ipv4Only = bound instanceof Inet4Address;
@@ -127,7 +127,6 @@ record AddressPicker(HostNetwork network) {
 		return new Choice(address, link.isEmpty() ? reason : link + ", " + reason);
 	}
 
-	/** Whether other machines may reach this one by an address. */
 	private static boolean isFit(InetAddress address, boolean ipv4Only) {
 		return !address.isAnyLocalAddress() && !address.isMulticastAddress() && !address.isLinkLocalAddress()
 				&& !address.isLoopbackAddress() && (!ipv4Only || address instanceof Inet4Address);

@@ -26,7 +26,6 @@ public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound
 	/**
 	 * Chooses the address to advertise: the configured one, else the bound one, else, if
 	 * that is a wildcard, an address of this machine (see {@link AddressPicker}).
-	 * @param config the settings
 	 * @param bound the address that the transport is bound to
 	 * @param network the network of this machine
 	 * @param seeds finds the addresses of seeds; called only if the choice depends on it
@@ -60,7 +59,6 @@ public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound
 		return this.advertised.getPort();
 	}
 
-	/** Returns the port that UDP and TCP are bound to. */
 	public int boundPort() {
 		return this.bound.getPort();
 	}

@@ -12,7 +12,6 @@ import io.membership.gossip.Diagnosis;
  */
 public record Advice(String problem, String action) {
 
-	/** Returns the finding that the problem was observed at a given time. */
 	public Diagnosis.Finding at(Instant time) {
 		return new Diagnosis.Finding(this.problem, this.action, time);
 	}

@@ -27,7 +27,6 @@ public final class CertificateAdvice {
 	/**
 	 * Checks the certificate of this member.
 	 * @param tls its engines, if it uses TLS
-	 * @param now the current time
 	 * @return why peers must reject it; {@code null} if no reason is known
 	 */
 	public static @Nullable Advice ofOwn(@Nullable TlsEngines tls, Instant now) {

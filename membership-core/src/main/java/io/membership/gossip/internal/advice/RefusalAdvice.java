@@ -44,14 +44,14 @@ public final class RefusalAdvice {
 					new Advice("speaks another version of the protocol",
 							"Compare membership.protocol and membership.versions of both members.")),
 			entry(GossipDrop.METADATA_TOO_LARGE,
-					new Advice("has more than 512 bytes of tags or metadata", "Shorten them there.")),
+					new Advice("has more than 512 bytes of tags or metadata", "Shorten the tags or metadata of that member.")),
 			entry(GossipDrop.ADDRESS_REUSED, new Advice(
 					"has no member in common with this cluster, so its state is not merged",
 					"An address was probably reassigned. If clusters share a network, give each its own membership.cluster-name.")),
 			entry(GossipDrop.MEMBER_LIMIT,
 					new Advice("does not fit into the list of members", "Raise membership.members.max.")),
 			entry(GossipDrop.MEMORY_LIMIT,
-					new Advice("does not fit into the memory for members", "Raise membership.limits.memory.")),
+					new Advice("was rejected because the memory budget for members is exhausted", "Raise membership.limits.memory.")),
 			entry(GossipDrop.WATCH_REFUSED,
 					new Advice("tries to watch another member at this address",
 							"Unless the address was just reused, check membership.advertise-address of that member.")),
@@ -79,7 +79,6 @@ public final class RefusalAdvice {
 
 	/**
 	 * Explains why traffic of a peer is dropped.
-	 * @param reason the reason
 	 * @param peer the peer, safe to display
 	 * @param config the settings of this member
 	 * @return the explanation; {@code null} if it is not a mistake of an operator
@@ -101,7 +100,6 @@ public final class RefusalAdvice {
 
 	/**
 	 * Explains why an exchange with a peer has failed.
-	 * @param cause the failure
 	 * @param peer the peer, safe to display
 	 * @param config the settings of this member
 	 * @return the explanation; {@code null} if the failure explains itself
@@ -128,7 +126,6 @@ public final class RefusalAdvice {
 
 	/**
 	 * Returns the message of a failure together with its explanation.
-	 * @param cause the failure
 	 * @param peer the peer, safe to display
 	 * @param config the settings of this member
 	 */

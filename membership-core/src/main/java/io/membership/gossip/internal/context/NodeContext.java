@@ -21,13 +21,6 @@ import io.membership.internal.runtime.NodeRuntime;
 public record NodeContext(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics, Refusals refusals,
 		MemoryBudget memory, Backlog backlog, PauseDetector pauses, long runId) {
 
-	/**
-	 * Creates the context of a member that runs on a runtime.
-	 * @param config the settings of the member
-	 * @param runtime its event loop
-	 * @param metrics its counters and gauges
-	 * @param memory the memory budget
-	 */
 	public static NodeContext create(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics,
 			MemoryBudget memory) {
 		metrics.begin(runtime.nanoTime());
@@ -41,7 +34,6 @@ public record NodeContext(MemberlistConfig config, NodeRuntime runtime, GossipCo
 		return this.config.name();
 	}
 
-	/** Returns whether a name is that of the local member. */
 	public boolean isSelf(String name) {
 		return name.equals(this.config.name());
 	}

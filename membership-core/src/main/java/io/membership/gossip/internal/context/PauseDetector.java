@@ -14,7 +14,7 @@ import org.slf4j.event.Level;
  * Detects and measures pauses of the local member: a stopped process, a long garbage
  * collection, a throttled container or CPU starvation.
  * <p>
- * Every protocol timer goes through {@link #after}. A timer that fires much later than
+ * Every failure detection timer goes through {@link #after}. A timer that fires much later than
  * scheduled indicates a pause, which is recorded before the timer's task runs, since that
  * task may be about to suspect a member. A heartbeat ensures that a timer is always due
  * soon. Transports deliver packets waiting in the socket before timers, so that messages
@@ -96,14 +96,14 @@ public final class PauseDetector {
 	 * Runs a task after a delay, unless it has become unnecessary by the next heartbeat,
 	 * which saves a wakeup of the event loop.
 	 */
-	public void afterUnless(long delayNanos, BooleanSupplier needless, Runnable task) {
+	public void afterUnless(long delayNanos, BooleanSupplier unnecessary, Runnable task) {
 		if (delayNanos <= HEARTBEAT_NANOS) {
 			after(delayNanos, task);
 			return;
 		}
 		long due = this.runtime.nanoTime() + delayNanos;
 		atNextMultiple(HEARTBEAT_NANOS, () -> {
-			if (!needless.getAsBoolean()) {
+			if (!unnecessary.getAsBoolean()) {
 				after(due - this.runtime.nanoTime(), task);
 			}
 		});
@@ -160,14 +160,14 @@ public final class PauseDetector {
 		if (Math.floorDiv(now, WINDOW_NANOS) == Math.floorDiv(this.windowStart, WINDOW_NANOS)) {
 			return;
 		}
-		long heldUp = this.runtime.pausedNanos();
-		long unnoticed = Math.min(elapsed, heldUp - this.pausedMark) - (this.totalNanos - this.stalledMark);
+		long pausedNanos = this.runtime.pausedNanos();
+		long unnoticed = Math.min(elapsed, pausedNanos - this.pausedMark) - (this.totalNanos - this.stalledMark);
 		if (unnoticed > Math.max(this.thresholdNanos, elapsed / 2)) {
 			stalled(unnoticed);
 		}
-		this.starved = heldUp - this.pausedMark > elapsed / 2;
+		this.starved = pausedNanos - this.pausedMark > elapsed / 2;
 		this.windowStart = now;
-		this.pausedMark = heldUp;
+		this.pausedMark = pausedNanos;
 		this.stalledMark = this.totalNanos;
 	}
 

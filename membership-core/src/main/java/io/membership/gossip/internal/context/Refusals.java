@@ -32,10 +32,8 @@ public final class Refusals {
 
 	static final Duration LOG_INTERVAL = Duration.ofSeconds(5);
 
-	/** Minimum time between log lines about the same peer. */
 	static final Duration REPEAT_INTERVAL = Duration.ofMinutes(10);
 
-	/** Peers that are remembered for each reason. */
 	static final int MAX_PEERS = 64;
 
 	private static final int SHOWN_PEERS = 5;
@@ -127,10 +125,8 @@ public final class Refusals {
 	/** The latest peers of one reason, and when each was logged. */
 	private static final class Peers {
 
-		/** The time of the latest drop. */
 		private final Map<String, Long> seen = new RecentMap<>(MAX_PEERS);
 
-		/** The time of the latest line. */
 		private final Map<String, Long> logged = new RecentMap<>(MAX_PEERS);
 
 		private final RateLimit lines = new RateLimit(LOG_INTERVAL);

@@ -77,7 +77,6 @@ public final class DelegateDispatcher {
 		return this.layered ? Level.DEBUG : Level.INFO;
 	}
 
-	/** Reports a change of a member. */
 	public void event(MemberChange type, Member member) {
 		if (!this.layered) {
 			this.onChanged.accept(member);
@@ -188,7 +187,7 @@ public final class DelegateDispatcher {
 		}
 		catch (Exception | StackOverflowError | AssertionError | LinkageError ex) {
 			this.context.metrics().listeners().failed(ex);
-			logger.error("The protocol on top of gossip has failed", ex);
+			logger.error("The Serf protocol layer failed to handle a gossip notification", ex);
 		}
 	}
 

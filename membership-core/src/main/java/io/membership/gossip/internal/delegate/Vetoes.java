@@ -29,23 +29,23 @@ public final class Vetoes {
 
 	/**
 	 * Calls a delegate. An exception counts as a veto.
-	 * @param question returns the reason for the veto, or {@code null} to agree
+	 * @param delegateCall returns the reason for the veto, or {@code null} to agree
 	 * @param answer receives that result on the event loop
 	 */
-	public void ask(Supplier<@Nullable String> question, Consumer<@Nullable String> answer) {
+	public void ask(Supplier<@Nullable String> delegateCall, Consumer<@Nullable String> answer) {
 		this.executor.execute(() -> {
-			String veto = call(question);
+			String veto = call(delegateCall);
 			this.context.runtime().execute(() -> answer.accept(veto));
 		});
 	}
 
-	private @Nullable String call(Supplier<@Nullable String> question) {
+	private @Nullable String call(Supplier<@Nullable String> delegateCall) {
 		try {
-			return question.get();
+			return delegateCall.get();
 		}
 		catch (Exception | StackOverflowError | AssertionError | LinkageError ex) {
 			this.context.metrics().listeners().failed(ex);
-			logger.warn("A delegate has thrown an exception, which counts as a veto", ex);
+			logger.warn("A merge or alive delegate has thrown an exception, which counts as a veto", ex);
 			return "the delegate failed: " + ex.getClass().getName();
 		}
 	}

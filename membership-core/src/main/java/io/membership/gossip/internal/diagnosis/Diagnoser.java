@@ -190,7 +190,6 @@ public final class Diagnoser {
 				list(diagnosis));
 	}
 
-	/** Returns whether an address is reachable only from this machine. */
 	static boolean isLoopback(InetSocketAddress address) {
 		return address.getAddress().isLoopbackAddress();
 	}

@@ -61,7 +61,7 @@ public final class EncryptionMonitor {
 		if (estimate >= this.warnAt && (remind || !this.warned)) {
 			this.warned = true;
 			logger.warn(
-					"The primary encryption key has been used for very many messages; rotate it (about {} messages)",
+					"The primary encryption key is approaching its usage limit; rotate it (about {} messages)",
 					estimate);
 		}
 		if (remind && config.encryption().isTransitional()) {

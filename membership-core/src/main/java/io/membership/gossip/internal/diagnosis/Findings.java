@@ -42,7 +42,7 @@ public final class Findings {
 			"Add the address of another member to membership.join.");
 
 	/**
-	 * How long an observation counts: longer than the default delay between two joins.
+	 * Longer than the default delay between two joins.
 	 */
 	public static final Duration RECENT = Duration.ofSeconds(90);
 
@@ -111,7 +111,7 @@ public final class Findings {
 						"Check it, or set membership.join."), provider.last().at());
 			}
 			else if (provider.seeds() == 0 && this.alone) {
-				add(Rank.SYMPTOM, new Advice("The seed provider '" + provider.name() + "' knows no address.",
+				add(Rank.SYMPTOM, new Advice("The seed provider '" + provider.name() + "' returned no addresses.",
 						"Check that other members are registered there."), provider.last().at());
 			}
 		}
@@ -212,7 +212,7 @@ public final class Findings {
 		else if (target.udp == null && hasPacketsByTcp()) {
 			// the first packet waits for a connection, so a late answer is expected
 			add(Rank.SYMPTOM,
-					address + " answers on the connection of this member, but has not opened one to it in time.",
+					address + " responds over TCP, but did not connect back to this member in time.",
 					ALLOW_TCP);
 		}
 		else if (target.udp == null) {

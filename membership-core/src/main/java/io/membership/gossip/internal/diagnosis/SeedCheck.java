@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SeedCheck {
 
-	/** Maximum duration of a check. */
 	static final Duration LIMIT = Duration.ofSeconds(5);
 
 	private static final Duration TCP_TIMEOUT = Duration.ofSeconds(4);
@@ -43,7 +42,6 @@ public final class SeedCheck {
 
 	private static final int PINGS = 3;
 
-	/** Maximum number of seeds whose state is fetched. */
 	private static final int MAX_VIEWS = 3;
 
 	/** Time in which a seed should have added a member that has just joined. */
@@ -251,7 +249,7 @@ public final class SeedCheck {
 
 		final List<Target> targets = new ArrayList<>();
 
-		@Nullable String error = "no answer of the name server in time";
+		@Nullable String error = "the DNS lookup timed out";
 
 		Seed(String text) {
 			this.text = text;
@@ -285,7 +283,7 @@ public final class SeedCheck {
 		/** Whether an ack has arrived that was not sent to the advertised address. */
 		boolean answersToSource;
 
-		/** Whether this member has tried its own advertised address in vain. */
+		/** Whether this member failed to reach its own advertised address. */
 		boolean selfUnreachable;
 
 		@Nullable SeedView view;

@@ -65,8 +65,8 @@ public final class Calls {
 	 * Fetches the metadata from the application and announces it. Fetches are serialized,
 	 * so that the latest value wins.
 	 */
-	CompletableFuture<Void> updateMetadata(Supplier<byte[]> question) {
-		return this.calls.call((result) -> CompletableFuture.supplyAsync(question, parts().metadataQuestions)
+	CompletableFuture<Void> updateMetadata(Supplier<byte[]> metadataSupplier) {
+		return this.calls.call((result) -> CompletableFuture.supplyAsync(metadataSupplier, parts().metadataQuestions)
 			.whenComplete((metadata, failure) -> parts().context.runtime().execute(() -> {
 				if (failure != null) {
 					result.fail(failure);

@@ -18,7 +18,7 @@ public interface ChannelSupport {
 	};
 
 	/**
-	 * Checks that this member can announce its support. Any thread.
+	 * Checks that this member can announce its support. May be called on any thread.
 	 * @throws IllegalStateException if it speaks a protocol without tags
 	 * @throws ConfigException if there is no room for the tag
 	 */
@@ -27,8 +27,7 @@ public interface ChannelSupport {
 
 	/**
 	 * Sets whether this member should have the tag; tags that the application sets later
-	 * must leave room for it. Any thread.
-	 * @param wanted whether it should
+	 * must leave room for it. May be called on any thread.
 	 */
 	default void want(boolean wanted) {
 	}

@@ -62,10 +62,8 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	/**
 	 * Creates, without starting it, a member that hosts an upper layer.
-	 * @param config the settings
 	 * @param layer the upper layer; its delegates are called on the event loop
 	 * @param transports creates the transport
-	 * @return the member
 	 * @throws ConfigException if a setting is invalid or contradicts another one
 	 */
 	public static InternalMemberlist create(MemberlistConfig config, ProtocolLayer layer, TransportFactory transports) {

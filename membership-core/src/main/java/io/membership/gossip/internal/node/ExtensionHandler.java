@@ -17,8 +17,6 @@ public interface ExtensionHandler {
 	/**
 	 * Called for each change of another node in the gossip layer's table.
 	 * @param state its state, with its capabilities and its run
-	 * @param address its address
-	 * @param status its status
 	 */
 	default void nodeChanged(Message.NodeState state, InetSocketAddress address, MemberStatus status) {
 	}

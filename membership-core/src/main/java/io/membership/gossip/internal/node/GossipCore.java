@@ -118,7 +118,6 @@ public final class GossipCore {
 
 	/**
 	 * Creates a member that is not started.
-	 * @param config the settings
 	 * @param delegates the callbacks of the application or the layer
 	 * @param layer the protocol above, if there is one
 	 * @param transports binds the sockets
@@ -279,7 +278,6 @@ public final class GossipCore {
 		return this.calls;
 	}
 
-	/** Adds an application listener. */
 	Subscription subscribe(MemberlistListener listener, boolean paused) {
 		return this.subscribers.add(listener.getClass().getName(), (notice) -> {
 			if (notice instanceof Notice.Change change) {
@@ -332,7 +330,6 @@ public final class GossipCore {
 		return current.closed;
 	}
 
-	/** Returns the extension, and adds it if there is none. */
 	ProtocolExtension extension(Supplier<? extends ProtocolExtension> factory) {
 		return this.extension.with((slot) -> {
 			if (slot.added == null) {

@@ -26,7 +26,6 @@ import io.membership.internal.wire.WireException;
 record InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, PingResponder pings, AliveGate gate,
 		DelegateDispatcher delegateDispatcher, Reachability reachability, Supplier<ExtensionHandler> extension) {
 
-	/** Handles all messages of a packet. */
 	void packet(InetSocketAddress from, byte[] packet) {
 		this.context.metrics().packet(Direction.IN, packet.length);
 		this.codec.decode(packet, new Packet(from));

@@ -77,7 +77,6 @@ final class InboundRequests {
 		this.codecs = new LimitedExecutor(context.runtime().blocking(), CODEC_THREADS);
 	}
 
-	/** Handles the request in a frame. */
 	void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
 		this.context.metrics().stream(Direction.IN, frame.length);
 		this.codecs.execute(() -> {
@@ -94,7 +93,7 @@ final class InboundRequests {
 	private void handle(InetSocketAddress from, Message message, FrameReply reply) throws FrameRefusedException {
 		long size = sizeOf(message);
 		if (!this.memory.take(size)) {
-			throw new FrameRefusedException(TransportDrop.BYTE_BUDGET, "no memory for the message");
+			throw new FrameRefusedException(TransportDrop.BYTE_BUDGET, "the memory budget for inbound messages is exhausted");
 		}
 		this.context.runtime().execute(() -> {
 			Request request = new Request(from, reply, size);
@@ -160,7 +159,6 @@ final class InboundRequests {
 
 		private final FrameReply reply;
 
-		/** The memory reserved for the message. */
 		private long memory;
 
 		/** Whether the message is still needed after its handler has returned. */

@@ -34,7 +34,6 @@ public final class LayerContext {
 	/**
 	 * Returns the API of the member for the layer. Its futures complete on the event
 	 * loop.
-	 * @return the member
 	 */
 	public InternalMemberlist memberlist() {
 		return this.memberlist;
@@ -42,7 +41,6 @@ public final class LayerContext {
 
 	/**
 	 * Returns the memory budget, which the layers share.
-	 * @return the budget
 	 */
 	public MemoryBudget memory() {
 		return this.parts.context.memory();
@@ -75,7 +73,7 @@ public final class LayerContext {
 	}
 
 	/**
-	 * Gives the extension the layer's view. Call it while the layer is bound.
+	 * Gives the extension the layer's view. Call it from {@link ProtocolLayer#bound}.
 	 * @param members returns the known members
 	 * @param support announces open channels
 	 * @return receives each change of a member, and whether the member is still known
@@ -102,17 +100,16 @@ public final class LayerContext {
 	/**
 	 * Leaves the cluster. Waits for pending joins that have made this member known, then
 	 * lets the layer announce its leave, and then announces the gossip-level leave.
-	 * @param farewell sends the layer's leave message, and then runs its argument
+	 * @param layerLeave sends the layer's leave message, and then runs its argument
 	 * @param limit the time after which the layer stops waiting
 	 * @param done called on the event loop when the other members have been notified
 	 */
-	public void leave(Consumer<Runnable> farewell, Duration limit, Runnable done) {
-		this.parts.leaving.announce(farewell, limit.toNanos(), done);
+	public void leave(Consumer<Runnable> layerLeave, Duration limit, Runnable done) {
+		this.parts.leaving.announce(layerLeave, limit.toNanos(), done);
 	}
 
 	/**
 	 * Adds a member of a snapshot, to rejoin through it. Call it when the layer starts.
-	 * @param name its name
 	 * @param address IP address and port, as {@code host:port}
 	 */
 	public void lookFor(String name, String address) {
@@ -126,8 +123,6 @@ public final class LayerContext {
 	/**
 	 * Returns whether the name of a failed or left member has a pending claim from
 	 * another address.
-	 * @param name the name
-	 * @return whether it is
 	 */
 	public boolean isClaimed(String name) {
 		NodeRecord node = this.parts.table.get(name);
@@ -160,7 +155,7 @@ public final class LayerContext {
 		return (node != null) ? node.state().run() : 0;
 	}
 
-	/** Returns the tally of the messages that wait outside of the gossip queues. */
+	/** Returns the counters for the messages that wait outside of the gossip queues. */
 	public Backlog backlog() {
 		return this.parts.context.backlog();
 	}

@@ -24,7 +24,6 @@ public interface ProtocolLayer extends Reconnector.FirstJoin {
 	/**
 	 * Returns the mailbox metrics of the application listeners that subscribed to the
 	 * layer. They become part of the member's metrics.
-	 * @return the live metrics
 	 */
 	MailboxMetrics listeners();
 

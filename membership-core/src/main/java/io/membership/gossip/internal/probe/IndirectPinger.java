@@ -23,7 +23,6 @@ import io.membership.internal.wire.Message;
  */
 public final class IndirectPinger {
 
-	/** First protocol version that sends nacks. */
 	private static final int NACK_SINCE = 4;
 
 	private final NodeContext context;
@@ -46,7 +45,6 @@ public final class IndirectPinger {
 
 	/**
 	 * Asks random alive members to ping a member.
-	 * @param target the member
 	 * @param sequence the sequence number of the acks and nacks that they send back
 	 * @return how many of them send a nack if they get no ack either
 	 */
@@ -68,11 +66,10 @@ public final class IndirectPinger {
 
 	/**
 	 * Pings a member by TCP if the settings and its protocol version allow that.
-	 * @param target the member
 	 * @param sequence the sequence number that the ack must carry
 	 * @param timeoutNanos how long to wait for the ack; nothing is sent if it is not
 	 * positive
-	 * @param progress receives each sign of the member or its host
+	 * @param progress notified when the connection is accepted or refused, and of the ack
 	 */
 	void pingByStream(NodeRecord target, long sequence, long timeoutNanos, Consumer<Contact> progress) {
 		MemberlistConfig config = this.context.config();
@@ -112,7 +109,7 @@ public final class IndirectPinger {
 		this.streams.reconnect(target.address());
 	}
 
-	/** How far a ping by TCP has come. */
+	/** The stage that a ping has reached. */
 	enum Contact {
 
 		REFUSED, CONNECTED, ANSWERED

@@ -30,7 +30,7 @@ public final class NeighborProber {
 	/** The number of neighbors to probe if none of the nearest responds. */
 	private static final int MAX_NEIGHBORS = 20;
 
-	/** Probe intervals without a sweep after a false alarm. */
+	/** Probe intervals without neighbor probes after a refuted suspicion. */
 	private static final int BACKOFF = 15;
 
 	private final NodeContext context;
@@ -47,7 +47,7 @@ public final class NeighborProber {
 
 	private final Comparator<NodeRecord> ring;
 
-	/** The suspect that has started the latest sweep, until it refutes. */
+	/** The suspect that triggered the latest probes, until its suspicion ends. */
 	private @Nullable NodeRecord cause;
 
 	private boolean sweeping;
@@ -66,7 +66,6 @@ public final class NeighborProber {
 		this.notBefore = context.now();
 	}
 
-	/** Called for each change of a member. */
 	public void changed(NodeRecord node) {
 		if (node == this.cause && node.status() != MemberStatus.SUSPECT) {
 			this.cause = null;

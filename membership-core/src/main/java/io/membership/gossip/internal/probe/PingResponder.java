@@ -49,8 +49,8 @@ public final class PingResponder {
 	/** Answers a ping that is meant for this member. */
 	public void ping(InetSocketAddress from, Message.Ping ping) {
 		// if the requested reply address is invalid, reply to the source address
-		InetSocketAddress wished = replyAddress(from, ping.sourceAddr(), ping.sourcePort());
-		InetSocketAddress to = (wished != null) ? wished : from;
+		InetSocketAddress requested = replyAddress(from, ping.sourceAddr(), ping.sourcePort());
+		InetSocketAddress to = (requested != null) ? requested : from;
 		Message.Ack ack = new Message.Ack(ping.seqNo(), this.ackPayload);
 		if (ping.node().isEmpty()) {
 			// a node that does not know this member by name may be in another cluster
@@ -58,8 +58,8 @@ public final class PingResponder {
 			return;
 		}
 		this.sender.reply(to, ping.sourceNode(), ack);
-		if (wished != null && !ping.sourceNode().isEmpty()) {
-			this.state.heardFrom(ping.sourceNode(), wished);
+		if (requested != null && !ping.sourceNode().isEmpty()) {
+			this.state.heardFrom(ping.sourceNode(), requested);
 		}
 	}
 

@@ -58,7 +58,6 @@ public final class SuspicionPolicy {
 		this.pushPull = pushPull;
 	}
 
-	/** Records an answered probe. */
 	void answered() {
 		this.awareness.apply(-1);
 		this.limiter.answered(this.table.clusterSize());

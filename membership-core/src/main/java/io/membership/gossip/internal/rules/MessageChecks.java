@@ -20,7 +20,6 @@ public final class MessageChecks {
 
 	/**
 	 * Checks an alive message.
-	 * @param alive the message
 	 * @param own the versions of this member
 	 * @return the problem, or {@code null} if there is none
 	 */

@@ -29,7 +29,6 @@ public final class BroadcastQueue {
 
 	/**
 	 * Gossips a message.
-	 * @param encoded the message
 	 * @param name replaces a queued message of the same name; {@code null} for none
 	 */
 	public void gossip(byte[] encoded, @Nullable String name) {
@@ -52,7 +51,6 @@ public final class BroadcastQueue {
 
 	/**
 	 * Gossips a message that originates here, and sends a copy to each member.
-	 * @param encoded the message
 	 * @param name replaces a queued message of the same name; {@code null} for none
 	 * @param finished called when the copies have been sent and the gossip has ended
 	 */

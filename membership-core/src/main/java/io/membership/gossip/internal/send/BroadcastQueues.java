@@ -24,7 +24,7 @@ import io.membership.internal.runtime.MemoryBudget;
  */
 public final class BroadcastQueues {
 
-	/** Half of the memory divided by the usual number of queues. */
+	/** Divides half of the memory among the usual five queues. */
 	private static final int QUEUES_IN_MEMORY = 10;
 
 	private final DefaultTransmitLimitedQueue membership;
@@ -64,7 +64,6 @@ public final class BroadcastQueues {
 
 	/**
 	 * Creates empty queues.
-	 * @param config the settings
 	 * @param nodes returns the size of the cluster
 	 * @param maxMembership returns the capacity of the membership queue
 	 * @param metrics receives the queue depths
@@ -115,7 +114,6 @@ public final class BroadcastQueues {
 	/**
 	 * Creates a queue for other messages of the upper layer.
 	 * @param oldestFirst whether gossip prefers older messages
-	 * @return the queue
 	 */
 	public BroadcastQueue newMessageQueue(boolean oldestFirst) {
 		return withCopies(addLane(oldestFirst ? newOrderedQueue(this.nodes, this.multiplier)
@@ -127,7 +125,7 @@ public final class BroadcastQueues {
 	}
 
 	/**
-	 * Lanes are drained in the order of their creation, and that of the application last.
+	 * Queues are drained in the order of their creation, the application's last.
 	 */
 	private DefaultTransmitLimitedQueue addLane(DefaultTransmitLimitedQueue queue) {
 		this.lanes.add(this.lanes.size() - 1, queue);
@@ -143,7 +141,6 @@ public final class BroadcastQueues {
 		return this.updateCopies.size() > 0 || this.messageCopies.size() > 0;
 	}
 
-	/** Takes the direct copies for one packet. */
 	List<byte[]> takeCopies(int overhead, int free) {
 		DefaultTransmitLimitedQueue copies = (this.updateCopies.size() > 0) ? this.updateCopies : this.messageCopies;
 		// the first one always goes, so that it cannot block the others
@@ -152,7 +149,6 @@ public final class BroadcastQueues {
 		return parts;
 	}
 
-	/** Creates a queue that transmits each broadcast once. */
 	public DefaultTransmitLimitedQueue newSendOnceQueue() {
 		return addLane(newQueue(() -> 1, 1, Runnable::run));
 	}
@@ -185,8 +181,8 @@ public final class BroadcastQueues {
 		List<byte[]> parts = new ArrayList<>(this.membership.take(overhead, free - reserved, counts));
 		int left = free - bytesOf(parts, overhead);
 		int offered = left;
-		for (DefaultTransmitLimitedQueue lane : this.lanes) {
-			for (byte[] part : lane.take(overhead, left, counts)) {
+		for (DefaultTransmitLimitedQueue queue : this.lanes) {
+			for (byte[] part : queue.take(overhead, left, counts)) {
 				parts.add(part);
 				left -= overhead + part.length;
 			}
@@ -211,7 +207,6 @@ public final class BroadcastQueues {
 		return this.membership.size() == 0 && userSize() == 0;
 	}
 
-	/** Returns the size of all queued broadcasts. */
 	long bytes() {
 		return this.membership.bytes() + sum(DefaultTransmitLimitedQueue::bytes);
 	}
@@ -224,7 +219,7 @@ public final class BroadcastQueues {
 
 	private int reserve(int overhead, int free) {
 		int next = this.lanes.stream()
-			.filter((lane) -> lane.size() > 0)
+			.filter((queue) -> queue.size() > 0)
 			.mapToInt(DefaultTransmitLimitedQueue::firstLength)
 			.findFirst()
 			.orElse(0);
@@ -232,7 +227,7 @@ public final class BroadcastQueues {
 			this.credit = 0;
 			return 0;
 		}
-		// credit beyond what the lanes can use would reserve space that stays empty
+		// credit beyond what the queues can use would reserve space that stays empty
 		long usable = Math.min(free, sum(DefaultTransmitLimitedQueue::bytes) + (long) overhead * userSize());
 		this.credit = (int) Math.min(usable, this.credit + free * this.userShare / 100);
 		return (this.credit >= next + overhead) ? this.credit : 0;
@@ -252,10 +247,10 @@ public final class BroadcastQueues {
 		return (int) sum(DefaultTransmitLimitedQueue::size);
 	}
 
-	private long sum(ToLongFunction<DefaultTransmitLimitedQueue> figure) {
+	private long sum(ToLongFunction<DefaultTransmitLimitedQueue> metric) {
 		long sum = 0;
-		for (DefaultTransmitLimitedQueue lane : this.lanes) {
-			sum += figure.applyAsLong(lane);
+		for (DefaultTransmitLimitedQueue queue : this.lanes) {
+			sum += metric.applyAsLong(queue);
 		}
 		return sum;
 	}

@@ -79,7 +79,6 @@ public final class BroadcastTiers {
 	/**
 	 * Adds an item with custom invalidation rules, unless it must first be compared with
 	 * more items.
-	 * @param item the item
 	 * @param invalid the items that it invalidates, as far as they are known
 	 * @param compared the first id to compare
 	 * @param maxItems number of items that the queue holds
@@ -101,7 +100,6 @@ public final class BroadcastTiers {
 	 * @param limit bytes that are free in the packet
 	 * @param transmitLimit number of packets that an item goes into, or
 	 * {@link #UNCOUNTED}
-	 * @return the messages
 	 */
 	public List<byte[]> take(int overhead, int limit, int transmitLimit) {
 		if (this.items.size() == 0) {
@@ -160,7 +158,6 @@ public final class BroadcastTiers {
 		return this.items.ceiling(longest);
 	}
 
-	/** Removes the given items if they are still queued. */
 	private void remove(Collection<QueuedBroadcast> obsolete) {
 		for (QueuedBroadcast item : obsolete) {
 			if (this.items.ceiling(item) == item) {
@@ -189,8 +186,7 @@ public final class BroadcastTiers {
 		while (this.items.size() > max || memory() > this.maxBytes) {
 			QueuedBroadcast item = this.items.last();
 			finish(item);
-			// the end of its repetitions does not lose a message that is short-lived
-			// anyway
+			// an expiring message counts as dropped only if it is unsent and still valid
 			this.dropped += (item.expired == null || (item.transmits == 0 && !item.expired.getAsBoolean())) ? 1 : 0;
 		}
 	}
@@ -218,7 +214,6 @@ public final class BroadcastTiers {
 		return this.bytes;
 	}
 
-	/** Returns the estimated memory that the items take. */
 	public long memory() {
 		return this.bytes + (long) ITEM_BYTES * this.items.size();
 	}
@@ -232,7 +227,6 @@ public final class BroadcastTiers {
 		return this.dropped;
 	}
 
-	/** Removes an item from the queue. */
 	private void finish(QueuedBroadcast item) {
 		this.items.remove(item);
 		this.bytes -= item.message.length;

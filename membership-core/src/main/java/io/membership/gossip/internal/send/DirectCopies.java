@@ -52,7 +52,7 @@ final class DirectCopies {
 	}
 
 	/**
-	 * Sends after everything else of this turn, so that related messages share packets.
+	 * Sends after the current event loop task, so that related messages share packets.
 	 */
 	void queued() {
 		if (!this.scheduled && this.queues.hasCopies()) {

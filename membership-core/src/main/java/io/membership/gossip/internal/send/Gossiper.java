@@ -58,7 +58,6 @@ public final class Gossiper {
 
 	private boolean earlyPending;
 
-	/** Whether the next round is scheduled. */
 	private boolean ticking;
 
 	/**
@@ -68,11 +67,10 @@ public final class Gossiper {
 	private long phase;
 
 	/**
-	 * Whether the latest round reached an alive member; if not, speeding up is pointless.
+	 * Whether the latest round targeted an alive member; if not, speeding up is pointless.
 	 */
 	private boolean heard;
 
-	/** The number of members in the latest round. */
 	private int receivers;
 
 	public Gossiper(NodeContext context, MemberTable table, BroadcastQueues queues, PacketSender sender) {
@@ -103,7 +101,7 @@ public final class Gossiper {
 			return;
 		}
 		this.earlyPending = true;
-		// after everything else of this turn, so that related broadcasts share packets
+		// after the current event loop task, so that related broadcasts share packets
 		this.context.runtime().execute(() -> {
 			this.earlyPending = false;
 			if (this.earlyRounds > 0 && !this.queues.isEmpty() && round()) {
@@ -130,7 +128,6 @@ public final class Gossiper {
 		this.ticking = true;
 	}
 
-	/** Returns the time until the next round, in nanoseconds. */
 	private long pause() {
 		GossipConfig config = this.context.config().gossip();
 		long roundBytes = (long) this.receivers * config.udpBufferSize();

@@ -25,7 +25,7 @@ public final class PacketSender {
 	/** Type byte and count of a compound packet. */
 	private static final int COMPOUND_HEADER = 2;
 
-	/** Length of each part of a compound packet. */
+	/** Length prefix of each part of a compound packet. */
 	private static final int COMPOUND_PART = 2;
 
 	/** Space that every packet reserves for its header and its {@link Recipient}. */
@@ -35,7 +35,6 @@ public final class PacketSender {
 
 	private static final int MESSAGE_TYPE = 1;
 
-	/** First protocol version that supports the CRC layer. */
 	private static final int CRC_SINCE = 5;
 
 	private final Transport transport;
@@ -100,12 +99,10 @@ public final class PacketSender {
 		return all;
 	}
 
-	/** Sends messages to a known node as they are, without broadcasts. */
 	public void sendAlone(NodeRecord to, List<byte[]> parts, Transport.@Nullable FailureCallback onFailure) {
 		sendEncoded(to.address(), addressed(this.view.get(to.name), parts), knowsCrc(to), onFailure);
 	}
 
-	/** Sends an encoded message to an address, without broadcasts. */
 	public void sendAlone(InetSocketAddress to, byte[] encoded, boolean crc,
 			Transport.@Nullable FailureCallback onFailure) {
 		sendEncoded(to, List.of(encoded), crc, onFailure);
@@ -137,7 +134,6 @@ public final class PacketSender {
 		return true;
 	}
 
-	/** Takes the direct copies for one packet. */
 	List<byte[]> takeCopies() {
 		return this.broadcasts.takeCopies(COMPOUND_PART, this.packetSize - HEADER - this.codec.overhead() - CRC_BYTES);
 	}
@@ -147,7 +143,6 @@ public final class PacketSender {
 		return this.packetSize - HEADER - COMPOUND_PART - this.codec.overhead() - CRC_BYTES - MESSAGE_TYPE;
 	}
 
-	/** Whether a node supports packets with a CRC. */
 	public static boolean knowsCrc(NodeRecord node) {
 		return node.versions().protocolMax() >= CRC_SINCE;
 	}

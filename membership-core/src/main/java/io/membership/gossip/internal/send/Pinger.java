@@ -52,7 +52,6 @@ public final class Pinger {
 	 * Pings an address once for the application and reports the round-trip time to the
 	 * delegates.
 	 * @param name the name that the node at the address is expected to have
-	 * @param address the address
 	 * @param answered receives the round-trip time
 	 * @param failed receives a {@link PingTimeoutException} if no ack arrives within the
 	 * probe timeout, or the error if the ping could not be sent

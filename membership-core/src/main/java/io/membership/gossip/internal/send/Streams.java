@@ -53,7 +53,6 @@ public final class Streams {
 
 		/**
 		 * Called when there is no usable response.
-		 * @param cause the reason
 		 */
 		void failed(IOException cause);
 

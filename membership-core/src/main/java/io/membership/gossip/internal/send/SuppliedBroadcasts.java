@@ -27,7 +27,7 @@ public final class SuppliedBroadcasts {
 
 	private static final Logger logger = LoggerFactory.getLogger(SuppliedBroadcasts.class);
 
-	/** Length of a part of a compound packet, and the type of a user message. */
+	/** Length prefix in a compound packet, plus the type byte of a user message. */
 	private static final int OVERHEAD = 3;
 
 	private static final Duration WARN_INTERVAL = Duration.ofSeconds(30);
@@ -40,14 +40,12 @@ public final class SuppliedBroadcasts {
 
 	private final AsyncCall question;
 
-	/** Transmits each message once. */
 	private final DefaultTransmitLimitedQueue lane;
 
 	private final BroadcastQueues queues;
 
 	private final int limit;
 
-	/** The answers that wait for the lane. */
 	private final Deque<List<byte[]>> answers = new ArrayDeque<>();
 
 	private final RateLimit warnings = new RateLimit(WARN_INTERVAL);

@@ -161,7 +161,7 @@ final class JoinRun {
 	void succeeded(InetSocketAddress address, PushPull.Merged merged) {
 		if (!merged.onlySelf()) {
 			this.reached++;
-			// the current delay is not a quiet one
+			// the pending tick must not count as one without a success
 			this.quietDelays = this.ticking ? -1 : 0;
 			this.through = (this.through != null) ? this.through : address;
 			this.news |= merged.news();

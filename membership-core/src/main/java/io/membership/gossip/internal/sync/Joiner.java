@@ -135,7 +135,6 @@ public final class Joiner {
 		return Math.min(MAX_CONCURRENCY, MAX_COPIED_MEMBERS / Math.max(1, this.table.size()));
 	}
 
-	/** Catches up after a join. */
 	void followUp() {
 		this.pushPull.afterJoin();
 	}
@@ -145,7 +144,7 @@ public final class Joiner {
 		return this.attempts.get(address);
 	}
 
-	/** Says what a successful exchange with a seed has achieved, for the log. */
+	/** Describes what a successful exchange with a seed has achieved, for the log. */
 	String describeJoin(InetSocketAddress seed) {
 		NodeRecord self = this.table.get(this.context.name());
 		if (self != null && self.latestConflict() != null) {

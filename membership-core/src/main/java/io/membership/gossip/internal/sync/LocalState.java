@@ -79,7 +79,7 @@ public final class LocalState {
 		long token = this.nextToken++;
 		this.waiting.add(new Waiting(join, consumer, token));
 		if (!this.layered) {
-			// only the token: the timer outlives the exchange, and would keep its states
+			// captures only the ID, because the timer outlives the exchange
 			long timeout = this.context.config().pushPull().userStateTimeout().toNanos();
 			this.context.pauses().after(timeout, () -> answer((request) -> request.token() == token, this.previous));
 		}
@@ -112,12 +112,12 @@ public final class LocalState {
 			if (state.length <= MAX_USER_STATE) {
 				return state;
 			}
-			logger.warn("The application's state has {} bytes, which is more than the {} of a push/pull; {} is sent",
+			logger.warn("The application's state has {} bytes, which exceeds the push/pull limit of {} bytes; {} is sent",
 					state.length, MAX_USER_STATE, fallback());
 		}
 		catch (Exception | VirtualMachineError | AssertionError | LinkageError ex) {
 			this.context.metrics().listeners().failed(ex);
-			logger.warn("A delegate has thrown an exception; {} is sent", fallback(), ex);
+			logger.warn("UserDelegate.localState has thrown an exception; {} is sent", fallback(), ex);
 		}
 		return null;
 	}

@@ -51,7 +51,6 @@ public final class PushPull {
 
 		/**
 		 * The exchange failed, or the merge was refused.
-		 * @param cause why
 		 */
 		void failed(IOException cause);
 
@@ -116,7 +115,7 @@ public final class PushPull {
 
 	/**
 	 * Exchanges the state with random members immediately, at most once per second.
-	 * @param members how many
+	 * @param members the number of members to contact
 	 */
 	public void now(int members) {
 		long now = this.context.now();
@@ -227,13 +226,13 @@ public final class PushPull {
 			this.inbound--;
 			boolean merging = false;
 			try {
-				// a peek only checks who is at this address
+				// an empty request only checks who is at this address
 				answer.accept(remote.nodes().isEmpty() ? state : withoutUnreachableSelf(state));
 				this.merger.merge(remote, new StateMerger.Source(from, false, false), remote.join(), new Outcome() {
 
 					@Override
 					public void succeeded(Merged merged) {
-						// a peek synchronizes nothing
+						// an empty request synchronizes nothing
 						if (!remote.nodes().isEmpty()) {
 							PushPull.this.context.metrics().pushPullSucceeded(PushPull.this.context.now());
 						}
@@ -255,7 +254,7 @@ public final class PushPull {
 		});
 	}
 
-	/** Its entry would add this member again once the peer has forgotten its failure. */
+	/** Otherwise a peer that has forgotten this member's failure would add it again. */
 	private Message.PushPull withoutUnreachableSelf(Message.PushPull state) {
 		return !this.context.metrics().unreachable() ? state : new Message.PushPull(state.join(),
 				state.nodes().stream().filter((node) -> !this.context.isSelf(node.name())).toList(), state.userState());

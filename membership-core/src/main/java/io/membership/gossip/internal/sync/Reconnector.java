@@ -47,7 +47,6 @@ public final class Reconnector {
 	/** Observes the join through the configured seeds, on the event loop. */
 	public interface FirstJoin {
 
-		/** An attempt begins. */
 		void joining();
 
 		/**
@@ -91,12 +90,11 @@ public final class Reconnector {
 
 	private final PushPull pushPull;
 
-	/** Is exceeded when members return together. */
+	/** Exceeded when several lost members return within a second. */
 	private final RateLimit returns = new RateLimit(Duration.ofSeconds(1));
 
 	private final @Nullable FirstJoin listener;
 
-	/** The members of the snapshot that have not been tried yet. */
 	private final List<Map.Entry<InetSocketAddress, String>> snapshot = Collections.synchronizedList(new ArrayList<>());
 
 	private long delay;
@@ -341,7 +339,7 @@ public final class Reconnector {
 				this.context.metrics().increment(Counter.REJOIN_ATTEMPTS);
 			}
 			if (attempt.news()) {
-				logger.info("Reached lost parts of the cluster again");
+				logger.info("Reconnected to previously unreachable members");
 			}
 			done.accept(attempt);
 		});

@@ -62,10 +62,8 @@ public final class SeedSource {
 
 	private final AsyncCall question;
 
-	/** A result that arrived after the timeout. */
 	private List<String> late = List.of();
 
-	/** The latest answer of the provider, and when it came. */
 	private List<String> found = List.of();
 
 	private Diagnosis.@Nullable Attempt last;
@@ -136,7 +134,7 @@ public final class SeedSource {
 			return;
 		}
 		this.waiting = done;
-		long mine = ++this.token;
+		long generation = ++this.token;
 		if (this.question.isOpen()) {
 			// the previous call has still not returned
 			answer(List.of());
@@ -145,7 +143,7 @@ public final class SeedSource {
 		SeedProvider asked = this.provider;
 		this.question.<Said>ask(() -> ask(asked), this::answered);
 		this.context.pauses().after(PATIENCE.toNanos(), () -> {
-			if (mine == this.token && this.waiting != null) {
+			if (generation == this.token && this.waiting != null) {
 				warn("no answer within " + PATIENCE.toSeconds() + " s");
 				answer(List.of());
 			}
@@ -154,27 +152,27 @@ public final class SeedSource {
 
 	/** Runs off the event loop. A provider error must never stop the retries. */
 	private Said ask(SeedProvider asked) {
-		List<String> said = new ArrayList<>();
+		List<String> discovered = new ArrayList<>();
 		String problem = null;
 		try {
 			for (String address : this.resolver.discover(asked)) {
 				if (address != null && !address.isBlank() && address.length() <= MAX_ADDRESS_LENGTH) {
-					said.add(address);
+					discovered.add(address);
 				}
 			}
 		}
 		catch (Throwable ex) {
-			said.clear();
+			discovered.clear();
 			problem = String.valueOf(ex);
 			logger.debug("The seed provider has failed", ex);
 		}
-		return new Said(said, problem);
+		return new Said(discovered, problem);
 	}
 
 	private void answered(@Nullable Said answer) {
-		List<String> said = (answer != null) ? answer.addresses() : List.of();
-		String failure = (answer != null) ? answer.failure() : "no memory";
-		this.found = said;
+		List<String> discovered = (answer != null) ? answer.addresses() : List.of();
+		String failure = (answer != null) ? answer.failure() : "out of memory";
+		this.found = discovered;
 		this.last = new Diagnosis.Attempt(this.context.runtime().wallClock(),
 				(failure != null) ? SafeText.of(failure) : null);
 		if (failure != null) {
@@ -186,29 +184,29 @@ public final class SeedSource {
 			logger.info("The seed provider answers again");
 		}
 		if (this.waiting == null) {
-			this.late = said;
+			this.late = discovered;
 		}
 		else {
-			answer(said);
+			answer(discovered);
 		}
 	}
 
-	private void answer(List<String> said) {
+	private void answer(List<String> discovered) {
 		Consumer<List<String>> done = this.waiting;
 		this.waiting = null;
 		Set<String> all = new LinkedHashSet<>(someOf(this.late));
-		all.addAll(someOf(said));
+		all.addAll(someOf(discovered));
 		this.late = List.of();
 		if (done != null) {
 			done.accept(List.copyOf(all));
 		}
 	}
 
-	private List<String> someOf(List<String> said) {
-		if (said.size() <= MAX_JOINED) {
-			return said;
+	private List<String> someOf(List<String> discovered) {
+		if (discovered.size() <= MAX_JOINED) {
+			return discovered;
 		}
-		List<String> some = new ArrayList<>(said);
+		List<String> some = new ArrayList<>(discovered);
 		int count = Math.min(MAX_PROVIDED, some.size());
 		for (int i = 0; i < count; i++) {
 			int other = i + this.context.runtime().random().nextInt(some.size() - i);

@@ -94,7 +94,6 @@ enum MsgpackFormat {
 
 	private final int last;
 
-	/** The type of its values. */
 	final MsgpackType type;
 
 	/** Number of bytes after the first one that hold a length or count. */

@@ -49,10 +49,6 @@ public final class MsgpackReader {
 		this.end = end;
 	}
 
-	/**
-	 * Returns the number of unread bytes.
-	 * @return the number
-	 */
 	public int remaining() {
 		return this.end - this.position;
 	}
@@ -154,7 +150,6 @@ public final class MsgpackReader {
 
 	/**
 	 * Reads a floating-point number, or an integer as one.
-	 * @return the value
 	 * @throws WireException if the value has another type
 	 */
 	public double decimal() throws WireException {
@@ -307,7 +302,6 @@ public final class MsgpackReader {
 	/**
 	 * Reads one value, which may be nil.
 	 *
-	 * @param <V> the type of the value
 	 */
 	@FunctionalInterface
 	public interface Decoder<V extends @Nullable Object> {
@@ -315,7 +309,6 @@ public final class MsgpackReader {
 		/**
 		 * Reads the next value.
 		 * @param in the reader
-		 * @return the value
 		 * @throws WireException if it is malformed
 		 */
 		V read(MsgpackReader in) throws WireException;

@@ -23,7 +23,6 @@ public enum MsgpackType {
 	/**
 	 * Returns the type of a value.
 	 * @param first the first byte of the value
-	 * @return its type
 	 */
 	public static MsgpackType of(byte first) {
 		return MsgpackFormat.of(first).type;

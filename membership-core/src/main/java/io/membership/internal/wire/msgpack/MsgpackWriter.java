@@ -49,7 +49,6 @@ public final class MsgpackWriter {
 	 * @param <E> the type of the elements
 	 * @param list the elements
 	 * @param element writes one element
-	 * @return this writer
 	 */
 	public <E extends @Nullable Object> MsgpackWriter list(List<E> list, BiConsumer<MsgpackWriter, E> element) {
 		arrayHeader(list.size());
@@ -64,7 +63,6 @@ public final class MsgpackWriter {
 	 * @param <V> the type of the values
 	 * @param map the entries
 	 * @param value writes one value
-	 * @return this writer
 	 */
 	public <V> MsgpackWriter map(Map<String, V> map, BiConsumer<MsgpackWriter, V> value) {
 		mapHeader(map.size());
@@ -77,7 +75,6 @@ public final class MsgpackWriter {
 	/**
 	 * Writes the header of a map.
 	 * @param entries the number of entries that follow
-	 * @return this writer
 	 */
 	public MsgpackWriter mapHeader(int entries) {
 		return (entries <= MAX_FIXED_COUNT) ? put(0x80 | entries) : sized(0xde, entries);
@@ -86,33 +83,21 @@ public final class MsgpackWriter {
 	/**
 	 * Writes the header of an array.
 	 * @param elements the number of elements that follow
-	 * @return this writer
 	 */
 	public MsgpackWriter arrayHeader(int elements) {
 		return (elements <= MAX_FIXED_COUNT) ? put(0x90 | elements) : sized(0xdc, elements);
 	}
 
-	/**
-	 * Writes nil.
-	 * @return this writer
-	 */
 	public MsgpackWriter nil() {
 		return put(0xc0);
 	}
 
-	/**
-	 * Writes a boolean.
-	 * @param value the value
-	 * @return this writer
-	 */
 	public MsgpackWriter bool(boolean value) {
 		return put(value ? 0xc3 : 0xc2);
 	}
 
 	/**
 	 * Writes an integer in its shortest form, which is unsigned unless it is negative.
-	 * @param value the value
-	 * @return this writer
 	 */
 	public MsgpackWriter integer(long value) {
 		if (value >= -32 && value < 0x80) {
@@ -128,26 +113,16 @@ public final class MsgpackWriter {
 	/**
 	 * Writes an unsigned 64-bit integer.
 	 * @param value all 64 bits
-	 * @return this writer
 	 */
 	public MsgpackWriter unsigned64(long value) {
 		return (value < 0) ? number(0xcf, value, Long.BYTES) : integer(value);
 	}
 
-	/**
-	 * Writes a floating-point number.
-	 * @param value the value
-	 * @return this writer
-	 */
 	public MsgpackWriter decimal(double value) {
 		return number(0xcb, Double.doubleToRawLongBits(value), Double.BYTES);
 	}
 
-	/**
-	 * Writes text as UTF-8.
-	 * @param value the value
-	 * @return this writer
-	 */
+	/** Writes text as UTF-8. */
 	public MsgpackWriter text(String value) {
 		return bytes(value.getBytes(StandardCharsets.UTF_8));
 	}
@@ -155,7 +130,6 @@ public final class MsgpackWriter {
 	/**
 	 * Writes bytes.
 	 * @param value the bytes, or {@code null} for nil
-	 * @return this writer
 	 */
 	public MsgpackWriter bytes(byte @Nullable [] value) {
 		if (value == null) {
@@ -164,11 +138,7 @@ public final class MsgpackWriter {
 		return ((value.length <= MAX_FIXED_RAW) ? put(0xa0 | value.length) : sized(0xda, value.length)).raw(value);
 	}
 
-	/**
-	 * Writes bytes without a header.
-	 * @param bytes the bytes
-	 * @return this writer
-	 */
+	/** Writes bytes without a header. */
 	public MsgpackWriter raw(byte[] bytes) {
 		ensureCapacity(bytes.length);
 		System.arraycopy(bytes, 0, this.buf, this.length, bytes.length);
@@ -181,7 +151,6 @@ public final class MsgpackWriter {
 	 * @param format the first byte
 	 * @param value the number, or the length of what follows
 	 * @param bytes the width of the number
-	 * @return this writer
 	 */
 	public MsgpackWriter number(int format, long value, int bytes) {
 		put(format);

@@ -62,7 +62,6 @@ public final class StructReader {
 	 * @param name the name of the field
 	 * @param decoder reads a value that is not nil
 	 * @param zero the value of a missing or nil field
-	 * @return the value
 	 * @throws WireException if it is malformed
 	 */
 	public <V extends @Nullable Object> V field(String name, Decoder<V> decoder, V zero) throws WireException {
@@ -81,7 +80,6 @@ public final class StructReader {
 
 	/**
 	 * Reads a nested struct.
-	 * @param name the name of the field
 	 * @return access to its fields
 	 * @throws WireException if it has another type
 	 */
@@ -94,7 +92,6 @@ public final class StructReader {
 	 * @param name the name of the field
 	 * @param min the smallest accepted value
 	 * @param max the largest accepted value
-	 * @return the value
 	 * @throws WireException if it has another type or is out of range
 	 */
 	public long integer(String name, long min, long max) throws WireException {
@@ -105,8 +102,6 @@ public final class StructReader {
 
 	/**
 	 * Reads an unsigned 8-bit integer.
-	 * @param name the name of the field
-	 * @return the value
 	 * @throws WireException if it has another type or is out of range
 	 */
 	public int u8(String name) throws WireException {
@@ -115,8 +110,6 @@ public final class StructReader {
 
 	/**
 	 * Reads an unsigned 16-bit integer.
-	 * @param name the name of the field
-	 * @return the value
 	 * @throws WireException if it has another type or is out of range
 	 */
 	public int u16(String name) throws WireException {
@@ -125,8 +118,6 @@ public final class StructReader {
 
 	/**
 	 * Reads an unsigned 32-bit integer.
-	 * @param name the name of the field
-	 * @return the value
 	 * @throws WireException if it has another type or is out of range
 	 */
 	public long u32(String name) throws WireException {
@@ -135,7 +126,6 @@ public final class StructReader {
 
 	/**
 	 * Reads an unsigned 64-bit integer.
-	 * @param name the name of the field
 	 * @return the value; negative from 2^63 on
 	 * @throws WireException if it has another type or is out of range
 	 */
@@ -145,8 +135,6 @@ public final class StructReader {
 
 	/**
 	 * Reads a signed integer and clamps it to 32 bits.
-	 * @param name the name of the field
-	 * @return the value
 	 * @throws WireException if it has another type
 	 */
 	public int i32(String name) throws WireException {
@@ -155,8 +143,6 @@ public final class StructReader {
 
 	/**
 	 * Reads a signed 64-bit integer.
-	 * @param name the name of the field
-	 * @return the value
 	 * @throws WireException if it has another type or is out of range
 	 */
 	public long i64(String name) throws WireException {
@@ -165,8 +151,6 @@ public final class StructReader {
 
 	/**
 	 * Reads a floating-point number.
-	 * @param name the name of the field
-	 * @return the value
 	 * @throws WireException if it has another type
 	 */
 	public double decimal(String name) throws WireException {
@@ -175,8 +159,6 @@ public final class StructReader {
 
 	/**
 	 * Reads a boolean.
-	 * @param name the name of the field
-	 * @return the value
 	 * @throws WireException if it has another type
 	 */
 	public boolean bool(String name) throws WireException {
@@ -185,8 +167,6 @@ public final class StructReader {
 
 	/**
 	 * Reads text.
-	 * @param name the name of the field
-	 * @return the value
 	 * @throws WireException if it has another type
 	 */
 	public String text(String name) throws WireException {
@@ -195,7 +175,6 @@ public final class StructReader {
 
 	/**
 	 * Reads bytes.
-	 * @param name the name of the field
 	 * @return the value, or {@code null} if it is missing or nil
 	 * @throws WireException if it has another type
 	 */
@@ -206,7 +185,6 @@ public final class StructReader {
 
 	/**
 	 * Reads a list of texts.
-	 * @param name the name of the field
 	 * @return an unmodifiable list
 	 * @throws WireException if it has another type
 	 */
@@ -216,7 +194,6 @@ public final class StructReader {
 
 	/**
 	 * Reads a map of texts.
-	 * @param name the name of the field
 	 * @return an unmodifiable map in wire order
 	 * @throws WireException if it has another type
 	 */

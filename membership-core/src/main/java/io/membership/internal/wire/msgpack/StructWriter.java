@@ -11,7 +11,6 @@ public final class StructWriter {
 
 	private final MsgpackWriter out;
 
-	/** The offset of the map header. */
 	private final int header;
 
 	StructWriter(MsgpackWriter out, int header) {
@@ -21,7 +20,6 @@ public final class StructWriter {
 
 	/**
 	 * Writes the name of a field. The caller must write exactly one value next.
-	 * @param name the name of the field
 	 * @return the writer for the value
 	 */
 	public MsgpackWriter field(String name) {
@@ -31,9 +29,6 @@ public final class StructWriter {
 
 	/**
 	 * Writes an unsigned 8-bit integer.
-	 * @param name the name of the field
-	 * @param value the value
-	 * @return this writer
 	 * @throws IllegalArgumentException if it is out of range
 	 */
 	public StructWriter u8(String name, int value) {
@@ -42,9 +37,6 @@ public final class StructWriter {
 
 	/**
 	 * Writes an unsigned 16-bit integer.
-	 * @param name the name of the field
-	 * @param value the value
-	 * @return this writer
 	 * @throws IllegalArgumentException if it is out of range
 	 */
 	public StructWriter u16(String name, int value) {
@@ -53,118 +45,62 @@ public final class StructWriter {
 
 	/**
 	 * Writes an unsigned 32-bit integer.
-	 * @param name the name of the field
-	 * @param value the value
-	 * @return this writer
 	 * @throws IllegalArgumentException if it is out of range
 	 */
 	public StructWriter u32(String name, long value) {
 		return unsigned(name, value, 0xffff_ffffL);
 	}
 
-	/**
-	 * Writes an unsigned 64-bit integer.
-	 * @param name the name of the field
-	 * @param value the value
-	 * @return this writer
-	 */
 	public StructWriter u64(String name, long value) {
 		field(name).unsigned64(value);
 		return this;
 	}
 
-	/**
-	 * Writes a signed integer.
-	 * @param name the name of the field
-	 * @param value the value
-	 * @return this writer
-	 */
 	public StructWriter i64(String name, long value) {
 		field(name).integer(value);
 		return this;
 	}
 
-	/**
-	 * Writes a floating-point number.
-	 * @param name the name of the field
-	 * @param value the value
-	 * @return this writer
-	 */
 	public StructWriter decimal(String name, double value) {
 		field(name).decimal(value);
 		return this;
 	}
 
-	/**
-	 * Writes a boolean.
-	 * @param name the name of the field
-	 * @param value the value
-	 * @return this writer
-	 */
 	public StructWriter bool(String name, boolean value) {
 		field(name).bool(value);
 		return this;
 	}
 
-	/**
-	 * Writes text.
-	 * @param name the name of the field
-	 * @param value the value
-	 * @return this writer
-	 */
 	public StructWriter text(String name, String value) {
 		field(name).text(value);
 		return this;
 	}
 
-	/**
-	 * Writes bytes, or nil for {@code null}.
-	 * @param name the name of the field
-	 * @param value the value
-	 * @return this writer
-	 */
+	/** Writes bytes, or nil for {@code null}. */
 	public StructWriter bytes(String name, byte @Nullable [] value) {
 		field(name).bytes(value);
 		return this;
 	}
 
-	/**
-	 * Writes an unsigned 64-bit field, unless it is 0.
-	 * @param name name of the field
-	 * @param value its value
-	 * @return this
-	 */
+	/** Writes an unsigned 64-bit field, unless it is 0. */
 	public StructWriter optionalU64(String name, long value) {
 		return (value != 0) ? u64(name, value) : this;
 	}
 
 	/**
 	 * Writes an unsigned 16-bit integer unless it is zero.
-	 * @param name the name of the field
-	 * @param value the value
-	 * @return this writer
 	 * @throws IllegalArgumentException if it is out of range
 	 */
 	public StructWriter optionalU16(String name, int value) {
 		return (value != 0) ? u16(name, value) : this;
 	}
 
-	/**
-	 * Writes text unless it is empty.
-	 * @param name the name of the field
-	 * @param value the value
-	 * @return this writer
-	 */
+	/** Writes text unless it is empty. */
 	public StructWriter optionalText(String name, String value) {
 		return value.isEmpty() ? this : text(name, value);
 	}
 
-	/**
-	 * Writes bytes unless they are {@code null} or empty.
-	 * @param name the name of the field
-	 * @param value the value
-	 * @return this writer
-	 */
+	/** Writes bytes unless they are {@code null} or empty. */
 	public StructWriter optionalBytes(String name, byte @Nullable [] value) {
 		return (value == null || value.length == 0) ? this : bytes(name, value);
 	}

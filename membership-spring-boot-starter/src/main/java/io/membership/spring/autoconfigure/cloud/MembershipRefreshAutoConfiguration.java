@@ -17,7 +17,7 @@ import org.springframework.core.env.Environment;
 
 /**
  * Auto-configuration of a member whose tags and keys follow the environment, if Spring
- * Cloud Context is on the class path: its endpoint {@code refresh} changes them without a
+ * Cloud Context is on the class path: its {@code refresh} endpoint changes them without a
  * restart.
  *
  * @since 0.1.0

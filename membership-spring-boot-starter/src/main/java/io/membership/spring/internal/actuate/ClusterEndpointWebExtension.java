@@ -115,7 +115,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	public WebEndpointResponse<OperationResponseBody> join(List<String> addresses, @Nullable Boolean replay) {
 		return Answers.orBadRequest(() -> {
 			if (addresses.isEmpty()) {
-				throw new BadRequestException("No address to join is given.", List.of());
+				throw new BadRequestException("At least one address to join is required.", List.of());
 			}
 			JoinResult result = Waiting.of(serf().join(addresses, !Boolean.TRUE.equals(replay)),
 					"The addresses could not be joined");
@@ -167,7 +167,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	private Answered query(QueryRequest request, Duration timeout) {
 		if (request.name().startsWith(DefaultQueryRequest.INTERNAL_PREFIX)) {
 			throw new BadRequestException(
-					"Names that begin with " + DefaultQueryRequest.INTERNAL_PREFIX + " are Serf's own.", List.of());
+					"Names that begin with " + DefaultQueryRequest.INTERNAL_PREFIX + " are reserved for Serf's internal queries.", List.of());
 		}
 		if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(LONGEST_QUERY) > 0) {
 			throw new BadRequestException(

@@ -34,7 +34,7 @@ public final class ClusterHealthIndicator extends AbstractHealthIndicator implem
 	/** Minimum time without a heartbeat after which the event loop counts as dead. */
 	private static final Duration DEAD_AFTER = Duration.ofSeconds(10);
 
-	/** The same limit in probe intervals. */
+	/** Extends the timeout if the probe interval is long. */
 	private static final int DEAD_AFTER_PROBES = 10;
 
 	private final LocalNode node;

@@ -36,7 +36,7 @@ public final class ClusterKeysEndpoint implements AopInfrastructureBean {
 	/** Each key operation is one query, and a rotation consists of five. */
 	private static final Duration LIMIT = Duration.ofMinutes(5);
 
-	private static final String PROBLEM = "The cluster did not answer";
+	private static final String PROBLEM = "The key operation failed or timed out";
 
 	private final Cluster cluster;
 
@@ -80,7 +80,7 @@ public final class ClusterKeysEndpoint implements AopInfrastructureBean {
 		});
 	}
 
-	/** Removes the key from a member's message, which may quote it. */
+	/** A member's message may quote the key. */
 	private static String withoutKey(String text, String key) {
 		return key.isBlank() ? text : text.replace(key.strip(), "******");
 	}

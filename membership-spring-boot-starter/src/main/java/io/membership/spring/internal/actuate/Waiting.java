@@ -16,36 +16,33 @@ public final class Waiting {
 	private Waiting() {
 	}
 
-	/** Limit for operations without a timeout in the request. */
-	public static <T extends @Nullable Object> T of(CompletableFuture<T> future, String problem) {
-		return of(future, LIMIT, problem);
+	public static <T extends @Nullable Object> T of(CompletableFuture<T> future, String failureMessage) {
+		return of(future, LIMIT, failureMessage);
 	}
 
 	/**
 	 * Waits for a future.
-	 * @param future the future
-	 * @param limit longest time to wait
-	 * @param problem message of the exception after a failure or timeout
+	 * @param failureMessage message of the exception after a failure or timeout
 	 * @throws IllegalArgumentException if an argument was invalid
 	 * @throws IllegalStateException if the operation failed for another reason or timed
 	 * out
 	 */
-	public static <T extends @Nullable Object> T of(CompletableFuture<T> future, Duration limit, String problem) {
+	public static <T extends @Nullable Object> T of(CompletableFuture<T> future, Duration timeout, String failureMessage) {
 		try {
-			return future.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+			return future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			throw new IllegalStateException(problem + ": interrupted", ex);
+			throw new IllegalStateException(failureMessage + ": interrupted", ex);
 		}
 		catch (ExecutionException ex) {
 			if (ex.getCause() instanceof IllegalArgumentException argument) {
 				throw argument;
 			}
-			throw new IllegalStateException(problem, ex);
+			throw new IllegalStateException(failureMessage, ex);
 		}
 		catch (TimeoutException ex) {
-			throw new IllegalStateException(problem, ex);
+			throw new IllegalStateException(failureMessage, ex);
 		}
 	}
 

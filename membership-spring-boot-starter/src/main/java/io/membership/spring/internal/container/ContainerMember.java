@@ -10,13 +10,12 @@ import org.springframework.util.StringUtils;
 /** Shared code for members in Testcontainers and Docker Compose. */
 final class ContainerMember {
 
-	/** The port of a member, unless another one is configured. */
 	static final int PORT = 7946;
 
-	/** The image of HashiCorp, and the name to give to the connections of all others. */
+	/** HashiCorp's image, and the service connection name to use for any other image. */
 	static final String[] CONNECTION_NAMES = { "hashicorp/serf", "serf" };
 
-	/** To Spring Boot the same as {@code membership.encryption.keys}. */
+	/** The environment variable form of {@code membership.encryption.keys}. */
 	private static final String KEYS = "MEMBERSHIP_ENCRYPTION_KEYS";
 
 	private ContainerMember() {

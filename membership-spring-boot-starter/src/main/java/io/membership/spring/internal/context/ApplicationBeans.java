@@ -17,11 +17,7 @@ public record ApplicationBeans(ConfigurableBeanFactory beans, Class<?> configura
 	 * Returns the application's bean if it made an auto-configured bean back off, and
 	 * otherwise creates the instance. A mock does not count, because it replaces the
 	 * instance of the auto-configured bean but keeps its definition.
-	 * @param <T> type of the bean
 	 * @param name name of the auto-configured bean
-	 * @param type type of the bean
-	 * @param create creates the instance
-	 * @return the instance to use
 	 */
 	public <T> T getOrCreate(String name, Class<T> type, Supplier<? extends T> create) {
 		return isAutoConfigured(name) ? create.get() : this.beans.getBean(type);

@@ -20,7 +20,6 @@ public record ClusterRuntime(LocalNode node, MembershipProperties properties,
 
 	/**
 	 * Returns the cluster of a member that uses Serf's protocol.
-	 * @return the cluster
 	 * @throws IllegalStateException if the member uses memberlist's protocol
 	 */
 	public InternalCluster cluster() {

@@ -32,7 +32,6 @@ public final class EncryptionKeys {
 	/**
 	 * Returns the keys. Those of the keyring file take precedence: it holds the current
 	 * keys of the cluster.
-	 * @param properties settings of the encryption
 	 * @param configured the keys to use without such a file
 	 */
 	public static Keyring keyring(EncryptionProperties properties, List<String> configured) {
@@ -72,8 +71,8 @@ public final class EncryptionKeys {
 
 	static Keyring configured(List<String> texts, boolean required) {
 		if (texts.isEmpty() && required) {
-			throw new ConfigException("encryption.required", "it is on, but no key is configured.",
-					"Set membership.encryption.keys, or switch the option off.");
+			throw new ConfigException("encryption.required", "it is true, but no key is configured.",
+					"Set membership.encryption.keys, or set membership.encryption.required=false.");
 		}
 		List<byte[]> keys = new ArrayList<>(texts.size());
 		for (int i = 0; i < texts.size(); i++) {

@@ -36,7 +36,7 @@ final class LiveKeys {
 
 	private List<String> wanted;
 
-	/** Whether the first wanted key has yet to become the primary key. */
+	/** Whether the first configured key has yet to become the primary key. */
 	private boolean pending;
 
 	LiveKeys(LocalNode node, EncryptionProperties initial) {
@@ -95,7 +95,7 @@ final class LiveKeys {
 		return manager.install(text(key)).thenApply((result) -> {
 			if (result.error() != null) {
 				logger.warn(
-						"The encryption key {} does not encrypt yet, because not every member has it: {}. Refresh again "
+						"The encryption key {} is not the primary key yet, because not every member has it: {}. Refresh again "
 								+ "when all members answer, before the next step of the rotation.",
 						Keyring.fingerprint(key), result.error());
 			}
@@ -127,7 +127,7 @@ final class LiveKeys {
 		for (byte[] key : this.dropped) {
 			if (listed.error() == null && !listed.primaryKeys().containsKey(text(key))) {
 				this.keyring.remove(key);
-				logger.info("The encryption key {} is removed", Keyring.fingerprint(key));
+				logger.info("Removed the encryption key {}", Keyring.fingerprint(key));
 			}
 			else {
 				logger.info("The encryption key {} stays until a restart, because other members may still encrypt "

@@ -60,7 +60,7 @@ public final class LiveProperties {
 	 * Applies the properties that have changed. Compares their values, because a change
 	 * may be that of a placeholder: with {@code membership.encryption.keys=${GOSSIP_KEY}}
 	 * only {@code GOSSIP_KEY} is reported as changed. An invalid property is logged, and
-	 * the member keeps what it has.
+	 * the member keeps its current values.
 	 */
 	public synchronized void refresh() {
 		try {
@@ -103,7 +103,7 @@ public final class LiveProperties {
 		cluster.updateTags(tags, names).whenComplete((done, failure) -> {
 			if (failure != null) {
 				this.unannounced.addAll(names);
-				logger.warn("The changed tags are not announced: {}", failure.getMessage());
+				logger.warn("Could not announce the changed tags; the next refresh will retry: {}", failure.getMessage());
 			}
 			else {
 				logger.info("Announced the changed tags {}", names);

@@ -28,7 +28,6 @@ public final class NeverRefreshable {
 	/**
 	 * Adds classes to those that the application has set, or else to Spring Cloud's
 	 * default. Has no effect without Spring Cloud Context.
-	 * @param environment the environment of the application
 	 * @param classLoader the class loader of the application; {@code null} for the
 	 * default
 	 * @param names names of the classes, separated by commas

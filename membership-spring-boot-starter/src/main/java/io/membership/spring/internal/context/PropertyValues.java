@@ -20,7 +20,6 @@ public final class PropertyValues {
 	 * @param setting name of the property, without {@code membership.}
 	 * @param text {@code host}, {@code host:port} or {@code :port}
 	 * @param defaultPort the port to use if the text has none
-	 * @return the address
 	 * @throws ConfigException if the text is invalid
 	 */
 	public static InetSocketAddress hostAndPort(String setting, String text, int defaultPort) {
@@ -47,8 +46,6 @@ public final class PropertyValues {
 	 * @param <T> type of the value
 	 * @param setting name of the property, without {@code membership.}
 	 * @param action how to fix the property
-	 * @param create creates the value
-	 * @return the value
 	 * @throws ConfigException if the property is invalid
 	 */
 	public static <T> T valid(String setting, String action, Supplier<T> create) {
@@ -63,11 +60,6 @@ public final class PropertyValues {
 		}
 	}
 
-	/**
-	 * Strips the entries of a list and drops the blank ones.
-	 * @param texts the entries
-	 * @return the entries that have text
-	 */
 	public static List<String> withText(List<String> texts) {
 		return texts.stream().filter(StringUtils::hasText).map(String::strip).toList();
 	}

@@ -7,10 +7,7 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface SeedProviderFactory {
 
-	/**
-	 * Creates the provider.
-	 * @return the provider, or {@code null} if none is configured
-	 */
+	/** Returns the provider, or {@code null} if none is configured. */
 	@Nullable AnnouncingSeedProvider create();
 
 }

@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * Finds placeholders that nothing resolves. Spring Boot binds them as they are, so that
+ * Rejects unresolved placeholders. Spring Boot binds them literally, so that
  * {@code ${GOSSIP_KEY}} would count as a key, an address or a name.
  */
 public final class UnresolvedPlaceholders {

@@ -41,7 +41,7 @@ final class MissingBeanFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBea
 			return analysis(type, setting + " leaves out all beans of the cluster member.", "Remove " + setting, cause);
 		}
 		if (type == Cluster.class && protocol() == Protocol.MEMBERLIST) {
-			return analysis(type, "membership.protocol=memberlist selects a protocol without it.",
+			return analysis(type, "membership.protocol=memberlist does not provide this bean.",
 					"Set membership.protocol=serf or inject " + Memberlist.class.getName() + " instead", cause);
 		}
 		return null;

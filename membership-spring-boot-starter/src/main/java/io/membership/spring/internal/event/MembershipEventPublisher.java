@@ -63,14 +63,7 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 	/** The present members, as the listeners last saw them. */
 	private final Map<String, ClusterMember> reported = new ConcurrentHashMap<>();
 
-	/**
-	 * Creates the publisher.
-	 * @param context the context to publish in, whose refresh and close the publisher
-	 * follows
-	 * @param node supplies the local member to listen to; called only after all
-	 * singletons have been created
-	 * @param threads runs the listeners of queries
-	 */
+	/** The node supplier is called only after all singletons have been created. */
 	public MembershipEventPublisher(ApplicationContext context, Supplier<LocalNode> node, QueryThreads threads) {
 		super(context);
 		this.hasQueryListener = SingletonSupplier.of(() -> hasQueryListener(context));

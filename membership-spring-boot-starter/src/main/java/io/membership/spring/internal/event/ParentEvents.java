@@ -19,10 +19,7 @@ import org.springframework.context.support.AbstractApplicationContext;
  */
 public final class ParentEvents extends ContextSubscriber {
 
-	/**
-	 * Creates the connection; has no effect unless the member belongs to a parent.
-	 * @param context the context whose listeners to call
-	 */
+	/** Has no effect unless the member belongs to a parent of the given context. */
 	public ParentEvents(ConfigurableApplicationContext context) {
 		super(context);
 		if (context.getParent() instanceof ConfigurableApplicationContext parent && BeanFactoryUtils

@@ -36,7 +36,7 @@ public final class HandlerMethod {
 	private final Set<String> names;
 
 	/**
-	 * Creates the handler method.
+	 * Validates the method and makes it accessible.
 	 * @param bean supplies the bean at each call
 	 * @param method the method of the bean's class
 	 * @param invocable the same method, invocable on the bean, which may be a proxy
@@ -60,7 +60,6 @@ public final class HandlerMethod {
 		ReflectionUtils.makeAccessible(invocable);
 	}
 
-	/** Returns whether the method handles the events with this name. */
 	public boolean takes(String name) {
 		return this.names.isEmpty() || this.names.contains(name);
 	}
@@ -79,7 +78,6 @@ public final class HandlerMethod {
 		return this.annotation;
 	}
 
-	/** Returns the types of the parameters. */
 	public List<ResolvableType> parameters() {
 		return this.parameters;
 	}

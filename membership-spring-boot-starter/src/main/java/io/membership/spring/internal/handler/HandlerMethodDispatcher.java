@@ -49,15 +49,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 
 	private volatile @Nullable Subscription userEvents;
 
-	/**
-	 * Creates the dispatcher.
-	 * @param context the context whose beans to inspect
-	 * @param cluster supplies the cluster to listen to; called only after all singletons
-	 * have been created
-	 * @param payloads encodes and decodes payloads
-	 * @param observer observes the calls of the methods
-	 * @param threads runs the methods for queries
-	 */
+	/** The cluster supplier is called only after all singletons have been created. */
 	public HandlerMethodDispatcher(ConfigurableApplicationContext context, Supplier<InternalCluster> cluster,
 			Payloads payloads, MessageObserver observer, QueryThreads threads) {
 		super(context);
@@ -188,7 +180,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 
 	private static void failed(HandlerMethod method, InternalCluster cluster, String name, Throwable failure) {
 		cluster.metrics().listeners().failed(failure);
-		logger.warn("{} has failed for '{}'", method, SafeText.of(name), failure);
+		logger.warn("The handler {} failed to process the event or query '{}'", method, SafeText.of(name), failure);
 	}
 
 }

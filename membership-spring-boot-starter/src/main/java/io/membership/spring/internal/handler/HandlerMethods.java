@@ -38,9 +38,7 @@ public final class HandlerMethods {
 	private final List<Class<? extends Annotation>> annotations;
 
 	/**
-	 * Creates the search.
-	 * @param beans the beans to inspect
-	 * @param annotations the annotations to look for; their {@code value} lists names
+	 * Each annotation must have a {@code value} attribute that lists the handled names.
 	 */
 	public HandlerMethods(ConfigurableListableBeanFactory beans, List<Class<? extends Annotation>> annotations) {
 		this.beans = beans;
@@ -84,7 +82,7 @@ public final class HandlerMethods {
 		}
 	}
 
-	/** Returns the name under which a bean is defined: behind a scoped proxy, another. */
+	/** Returns the name of the target if the bean is a scoped proxy. */
 	private String definition(String name) {
 		String target = ScopedProxyUtils.getTargetBeanName(name);
 		return this.beans.containsBeanDefinition(target) ? target : name;

@@ -7,13 +7,12 @@ import io.membership.cluster.Cluster;
 import org.slf4j.MDC;
 
 /**
- * Adds the local member to a handler's log lines, as the MDC entry {@value #MEMBER}.
+ * Adds the local member to a handler's log lines, as the MDC entry {@code membership.member}.
  *
  * @param cluster the local member
  */
 public record HandlerScope(Cluster cluster) {
 
-	/** Key of the member's name in the logging context. */
 	static final String MEMBER = "membership.member";
 
 	/** Runs a handler with the entry set. */

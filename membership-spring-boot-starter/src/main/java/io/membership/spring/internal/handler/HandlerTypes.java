@@ -27,11 +27,6 @@ final class HandlerTypes {
 
 	private final ResolvableType bean;
 
-	/**
-	 * Creates the types of a method.
-	 * @param method the method
-	 * @param bean the type of the bean, with its generics
-	 */
 	HandlerTypes(Method method, ResolvableType bean) {
 		this.method = generic(method, bean.toClass());
 		this.bean = bean;

@@ -31,7 +31,7 @@ public final class IgnoredHandlerMethods implements SmartInitializingSingleton, 
 		List<Method> ignored = new HandlerMethods(this.beans, MessageHandlers.ANNOTATIONS).annotated();
 		if (!ignored.isEmpty()) {
 			logger.warn(
-					"Never called, because membership.protocol=memberlist has no user events or queries: {}. "
+					"These handler methods are never called, because membership.protocol=memberlist has no user events or queries: {}. "
 							+ "Set membership.protocol=serf, or listen to MemberlistMessageEvent with @EventListener.",
 					ignored.stream()
 						.map((method) -> method.getDeclaringClass().getName() + "." + method.getName())

@@ -13,10 +13,7 @@ public final class InvalidHandlerMethodException extends RuntimeException {
 		this.action = action;
 	}
 
-	/**
-	 * Returns how to fix the problem.
-	 * @return a sentence
-	 */
+	/** Returns a sentence that explains how to fix the problem. */
 	public String action() {
 		return this.action;
 	}

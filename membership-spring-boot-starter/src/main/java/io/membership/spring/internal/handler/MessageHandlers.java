@@ -84,8 +84,8 @@ final class MessageHandlers {
 	private static Type payloadType(HandlerMethod method, ResolvableType type) {
 		Type resolved = HandlerTypes.resolve(type);
 		if (resolved == null) {
-			throw method.invalid("takes a " + type + ", whose type variable the bean does not state.",
-					"State it in a subclass, or in the return type of the @Bean method.");
+			throw method.invalid("takes a " + type + ", whose type variable cannot be resolved from the bean's type.",
+					"Specify the type argument in a subclass, or in the return type of the @Bean method.");
 		}
 		return resolved;
 	}

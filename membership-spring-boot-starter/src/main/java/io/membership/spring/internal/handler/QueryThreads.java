@@ -121,16 +121,13 @@ public final class QueryThreads {
 		});
 	}
 
-	/** Returns a future that completes when the calls accepted so far have ended. */
 	synchronized CompletableFuture<?> whenFinished() {
 		return CompletableFuture.allOf(this.accepted.stream()
 			.map((call) -> within(call.done().copy(), call.query().remaining().plus(OVERTIME)))
 			.toArray(CompletableFuture<?>[]::new));
 	}
 
-	/**
-	 * Completes a future after a time at the latest, without the JDK's permanent thread.
-	 */
+	/** Avoids the JDK's method of the same name, whose timer thread never ends. */
 	private CompletableFuture<Boolean> within(CompletableFuture<Boolean> future, Duration time) {
 		if (time.isZero() || future.isDone() || this.timer.isShutdown()) {
 			future.complete(false);

@@ -21,8 +21,6 @@ public final class SuspendingFunctions {
 
 	/**
 	 * Checks that a method, if it is a suspending function, can be called.
-	 * @param method the method
-	 * @param annotation its annotation
 	 * @throws InvalidHandlerMethodException if a library is missing
 	 */
 	public static void requireLibraries(Method method, Class<?> annotation) {
@@ -35,11 +33,7 @@ public final class SuspendingFunctions {
 		}
 	}
 
-	/**
-	 * Returns whether a method has no result.
-	 * @param method the method
-	 * @return {@code true} for {@code void}, and for {@code Unit} in Kotlin
-	 */
+	/** Returns {@code true} for {@code void}, and for {@code Unit} in Kotlin. */
 	public static boolean returnsNothing(Method method) {
 		Class<?> type = new MethodParameter(method, -1).getParameterType();
 		return type == void.class
@@ -52,7 +46,6 @@ public final class SuspendingFunctions {
 		private Invoker() {
 		}
 
-		/** Returns a publisher that calls the function. */
 		static Object defer(Method method, Object bean, @Nullable Object[] arguments) {
 			return CoroutinesUtils.invokeSuspendingFunction(method, bean, arguments);
 		}

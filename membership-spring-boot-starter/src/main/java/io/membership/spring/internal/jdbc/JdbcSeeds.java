@@ -146,7 +146,7 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 		try {
 			this.table.refresh(own.name, own.address, this.expiry);
 			if (this.failing) {
-				logger.info("The address of this member is in the {} again", this.description);
+				logger.info("Wrote the address of this member to the {} after earlier failures", this.description);
 			}
 			this.failing = false;
 			return null;

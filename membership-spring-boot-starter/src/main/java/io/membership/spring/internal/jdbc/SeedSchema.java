@@ -30,11 +30,7 @@ public record SeedSchema(String table, String location, @Nullable String platfor
 
 	private static final Pattern EMBEDDED = Pattern.compile("jdbc:(h2:mem:|hsqldb:mem:|derby:memory:)");
 
-	/**
-	 * Returns whether a database is in memory.
-	 * @param url its JDBC URL
-	 * @return whether it is embedded
-	 */
+	/** Returns whether a JDBC URL denotes an in-memory database. */
 	public static boolean isEmbedded(String url) {
 		return EMBEDDED.matcher(url).lookingAt();
 	}

@@ -29,7 +29,6 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 	/** The SQLSTATE of a failure that lasts until someone fixes the table. */
 	static final String UNUSABLE = "MS001";
 
-	/** How long an expired row is kept. */
 	private static final Duration RETENTION = Duration.ofHours(1);
 
 	private static final int MAX_ROWS = 1000;
@@ -102,8 +101,8 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 	}
 
 	/**
-	 * Retries once if the table was missing or another member got in the way. A script
-	 * that fails is no error if the table exists afterward: members race to create it.
+	 * Retries once if the table was missing or the statement conflicted with another member's. A script
+	 * that fails is not an error if the table exists afterward: members race to create it.
 	 */
 	private <T> T retry(Connection connection, Work<T> work, SQLException failure) throws SQLException {
 		if (isTransient(failure)) {

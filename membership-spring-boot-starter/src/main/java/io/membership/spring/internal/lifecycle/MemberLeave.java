@@ -78,7 +78,7 @@ public final class MemberLeave implements AopInfrastructureBean {
 		return this.node.memberlist().isRunning();
 	}
 
-	/** Runs a step; the result completes normally, and in time. */
+	/** The result always completes normally; a failure or timeout is logged. */
 	private CompletableFuture<?> limited(Supplier<CompletableFuture<? extends @Nullable Object>> step) {
 		try {
 			return Futures.within(step.get(), this.node.leaveLimit(this.timeout).plus(GRACE))

@@ -19,7 +19,6 @@ public final class MembershipJoinException extends RuntimeException {
 		this.action = action;
 	}
 
-	/** Creates the exception for a start that reached too few members. */
 	static MembershipJoinException tooFew(int present, int wanted, Duration waited, List<Diagnosis.Finding> findings) {
 		String problems = findings.stream().map((finding) -> " " + finding.problem()).collect(Collectors.joining());
 		String actions = findings.stream().map((finding) -> finding.action() + " ").collect(Collectors.joining());
@@ -27,28 +26,20 @@ public final class MembershipJoinException extends RuntimeException {
 
 				describe(present, wanted) + " within membership.wait-for-join=" + waited
 						+ ", and membership.fail-fast is true." + problems,
-				actions + "Or set membership.fail-fast=false to go on without them.");
+				actions + "Or set membership.fail-fast=false to start without the missing members.");
 	}
 
-	/** Says which members are missing. */
 	static String describe(int present, int wanted) {
 		return (present <= 1 && wanted <= 2) ? "No other member was reached"
 				: "Only " + present + " of membership.start.min-members=" + wanted + " members were present";
 	}
 
-	/**
-	 * Creates the exception for an application that stops while it waits.
-	 * @return the exception
-	 */
 	public static MembershipJoinException interrupted() {
 		return new MembershipJoinException("The application was stopped while it waited to join the cluster.",
 				"Nothing is wrong with the application. Lower membership.wait-for-join to wait less.");
 	}
 
-	/**
-	 * Returns what to do.
-	 * @return a sentence for the user
-	 */
+	/** Returns a sentence that explains how to fix the problem. */
 	public String action() {
 		return this.action;
 	}

@@ -19,10 +19,7 @@ public abstract class MembershipLifecycle implements SmartLifecycle, AopInfrastr
 
 	private final int phase;
 
-	/**
-	 * Creates the lifecycle.
-	 * @param phase its phase: lower phases start earlier and stop later
-	 */
+	/** Lower phases start earlier and stop later. */
 	protected MembershipLifecycle(int phase) {
 		this.phase = phase;
 	}
@@ -34,10 +31,6 @@ public abstract class MembershipLifecycle implements SmartLifecycle, AopInfrastr
 	 */
 	protected abstract CompletableFuture<?> end();
 
-	/**
-	 * Logs that the stop has failed.
-	 * @param failure the cause
-	 */
 	protected void endFailed(Throwable failure) {
 		logger.warn("{} did not stop cleanly", getClass().getSimpleName(), failure);
 	}

@@ -24,26 +24,17 @@ public final class MembershipStartException extends RuntimeException {
 		this.usedByThisJvm = usedByThisJvm;
 	}
 
-	/**
-	 * Returns the address to bind.
-	 * @return a literal address
-	 */
+	/** Returns the bind address as a literal. */
 	public String address() {
 		return this.address;
 	}
 
-	/**
-	 * Returns the port to bind.
-	 * @return the port; 0 for any free one
-	 */
+	/** Returns the bind port; 0 for any free one. */
 	public int port() {
 		return this.port;
 	}
 
-	/**
-	 * Returns whether the member of another application context in this JVM has the port.
-	 * @return {@code true} if it does
-	 */
+	/** Returns whether another application context in this JVM has bound the port. */
 	public boolean isUsedByThisJvm() {
 		return this.usedByThisJvm;
 	}

@@ -52,8 +52,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	private final Runnable beforeStart;
 
 	/**
-	 * Creates the lifecycle.
-	 * @param node the local member
+	 * Configures how startup waits for other members.
 	 * @param waitForJoin longest time that {@link #start()} waits for other members; zero
 	 * to not wait, or {@code null} to wait only for the first attempt to join
 	 * @param minMembers number of members to wait for, the local one included
@@ -110,7 +109,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 
 	}
 
-	/** Completes when the ports are free again, or after a limit. */
+	/** Completes when the ports are free again, or after a timeout. */
 	@Override
 	protected CompletableFuture<?> end() {
 		portsInUse.remove(port());
@@ -130,7 +129,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		return this.node.memberlist().isRunning();
 	}
 
-	/** Waits for the diagnosis as {@link JoinWait} does for a member. */
+	/** Waits without a timeout, for the reason given in {@link JoinWait}. */
 	private List<Diagnosis.Finding> findings() throws InterruptedException {
 		try {
 			return this.node.memberlist().diagnose().get().findings();

@@ -17,11 +17,7 @@ public final class ClusterNameTag {
 	private ClusterNameTag() {
 	}
 
-	/**
-	 * Returns the tags of all meters.
-	 * @param properties the properties of the application
-	 * @return the tags, which may be none
-	 */
+	/** Returns the tag, or no tags if the cluster has no name. */
 	public static Tags of(MembershipProperties properties) {
 		String value = value(properties);
 		return (value != null) ? Tags.of(KEY, value) : Tags.empty();

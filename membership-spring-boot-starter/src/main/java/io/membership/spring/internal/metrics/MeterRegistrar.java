@@ -15,14 +15,6 @@ import io.micrometer.core.instrument.Tags;
  */
 public record MeterRegistrar(MeterRegistry registry, Tags commonTags) {
 
-	/**
-	 * Registers a gauge.
-	 * @param <T> the type of the source
-	 * @param meter the definition
-	 * @param tags the tag values
-	 * @param source the object to measure
-	 * @param value reads the current value
-	 */
 	public <T> void gauge(MeterDefinition meter, Tags tags, T source, ToDoubleFunction<T> value) {
 		Gauge.builder(meter.name(), source, value)
 			.description(meter.description())
@@ -31,14 +23,6 @@ public record MeterRegistrar(MeterRegistry registry, Tags commonTags) {
 			.register(this.registry);
 	}
 
-	/**
-	 * Registers a counter.
-	 * @param <T> the type of the source
-	 * @param meter the definition
-	 * @param tags the tag values
-	 * @param source the object to measure
-	 * @param value reads the current value
-	 */
 	public <T> void counter(MeterDefinition meter, Tags tags, T source, ToDoubleFunction<T> value) {
 		FunctionCounter.builder(meter.name(), source, value)
 			.description(meter.description())

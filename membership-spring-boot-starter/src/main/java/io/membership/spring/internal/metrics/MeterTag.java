@@ -14,40 +14,19 @@ import java.util.Locale;
  */
 public record MeterTag(String key, List<String> values) {
 
-	/**
-	 * Copies the values.
-	 * @param key key of the tag
-	 * @param values all its values
-	 */
 	public MeterTag {
 		values = List.copyOf(values);
 	}
 
-	/**
-	 * Defines a tag by its values.
-	 * @param key key of the tag
-	 * @param values all values that it can have
-	 * @return the tag
-	 */
 	public static MeterTag of(String key, String... values) {
 		return new MeterTag(key, List.of(values));
 	}
 
-	/**
-	 * Returns a tag whose values are the constants of an enum.
-	 * @param key key of the tag
-	 * @param values the enum
-	 * @return the tag
-	 */
+	/** Returns a tag whose values are the constants of an enum. */
 	public static MeterTag of(String key, Class<? extends Enum<?>> values) {
 		return new MeterTag(key, Arrays.stream(values.getEnumConstants()).map(MeterTag::valueOf).toList());
 	}
 
-	/**
-	 * Returns the tag value of an enum constant.
-	 * @param constant the constant
-	 * @return its name in lower case
-	 */
 	public static String valueOf(Enum<?> constant) {
 		return constant.name().toLowerCase(Locale.ROOT);
 	}

@@ -37,12 +37,7 @@ public final class MicrometerMessageObserver implements MessageObserver, AopInfr
 	private final @Nullable String clusterTag;
 
 	/**
-	 * Creates the observer.
-	 * @param registry receives the observations
-	 * @param send names what the application sends; {@code null} for the default
-	 * @param process names the calls of handlers; {@code null} for the default
-	 * @param clusterTag value of the key {@code membership.cluster}; {@code null} for
-	 * none
+	 * A {@code null} convention selects the default, and a {@code null} cluster tag omits the key {@code membership.cluster}.
 	 */
 	public MicrometerMessageObserver(ObservationRegistry registry, @Nullable MessageSendObservationConvention send,
 			@Nullable MessageProcessObservationConvention process, @Nullable String clusterTag) {
@@ -83,7 +78,7 @@ public final class MicrometerMessageObserver implements MessageObserver, AopInfr
 		return new MessageSendObservationContext(type, this.clusterTag, name);
 	}
 
-	/** Returns the span that the tracer has put into the carrier at the start. */
+	/** The tracer puts the header into the carrier when the observation starts. */
 	private static @Nullable String span(MessageSendObservationContext context) {
 		Map<String, String> headers = context.getCarrier();
 		return (headers != null) ? headers.get("traceparent") : null;

@@ -15,10 +15,8 @@ final class ObservedTask {
 	}
 
 	/**
-	 * Runs a task in the scope of an observation, and stops that at the end.
-	 * @param observation the observation, started
-	 * @param task the task
-	 * @param end returns the future whose completion is the end
+	 * Runs a task in the scope of an observation that has already been started.
+	 * @param end returns the future whose completion stops the observation
 	 */
 	static <T> T run(Observation observation, Supplier<T> task, Function<T, ? extends CompletionStage<?>> end) {
 		try {

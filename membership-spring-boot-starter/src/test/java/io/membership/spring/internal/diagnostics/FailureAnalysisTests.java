@@ -146,7 +146,7 @@ class FailureAnalysisTests {
 			.run("--spring.main.banner-mode=off", "--membership.bind-address=127.0.0.1", "--membership.bind-port=0",
 					"--membership.protocol=memberlist")
 			.close();
-		assertThat(output).contains("Never called")
+		assertThat(output).contains("These handler methods are never called")
 			.contains("WithHandler.deployed")
 			.contains("membership.protocol=serf");
 	}

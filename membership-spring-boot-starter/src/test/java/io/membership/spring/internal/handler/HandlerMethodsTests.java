@@ -90,13 +90,13 @@ class HandlerMethodsTests {
 	@Test
 	void aTypeVariableThatTheBeanDoesNotDeclareFailsStartup() {
 		assertThatExceptionOfType(InvalidHandlerMethodException.class).isThrownBy(() -> received(Handler.class, ORDER))
-			.withMessageContaining("whose type variable the bean does not state");
+			.withMessageContaining("whose type variable cannot be resolved from the bean's type");
 		assertThatExceptionOfType(InvalidHandlerMethodException.class)
 			.isThrownBy(() -> received(ListHandler.class, ORDER))
-			.withMessageContaining("whose type variable the bean does not state");
+			.withMessageContaining("whose type variable cannot be resolved from the bean's type");
 		assertThatExceptionOfType(InvalidHandlerMethodException.class)
 			.isThrownBy(() -> received(GenericMethod.class, ORDER))
-			.withMessageContaining("whose type variable the bean does not state");
+			.withMessageContaining("whose type variable cannot be resolved from the bean's type");
 	}
 
 	@Test

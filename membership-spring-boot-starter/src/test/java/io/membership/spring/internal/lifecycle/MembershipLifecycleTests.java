@@ -77,7 +77,7 @@ class MembershipLifecycleTests {
 		try (GenericApplicationContext context = new GenericApplicationContext()) {
 			context.registerBean(MembershipLeaveLifecycle.class, () -> lifecycle);
 			context.refresh();
-			Thread hook = (Thread) ReflectionTestUtils.getField(lifecycle, "earlyLeave");
+			Thread hook = (Thread) ReflectionTestUtils.getField(lifecycle, "shutdownHook");
 			assertThat(Runtime.getRuntime().removeShutdownHook(hook)).as("would leave on SIGTERM").isFalse();
 			context.stop();
 			context.start();

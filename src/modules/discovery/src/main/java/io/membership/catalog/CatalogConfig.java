@@ -27,7 +27,7 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 	}
 
 	/**
-	 * Returns a copy with other sync times.
+	 * Returns a copy with different sync timing.
 	 * @param value the times
 	 * @return a copy
 	 */
@@ -37,7 +37,7 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 	}
 
 	/**
-	 * Returns a copy with another self-preservation.
+	 * Returns a copy with different self-preservation settings.
 	 * @param value the settings
 	 * @return a copy
 	 */
@@ -46,7 +46,7 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 	}
 
 	/**
-	 * Returns a copy with another reaction to overload.
+	 * Returns a copy with different drain settings.
 	 * @param value the settings
 	 * @return a copy
 	 */
@@ -65,7 +65,7 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 	}
 
 	/**
-	 * Returns a copy with another time between comparisons with a random member.
+	 * Returns a copy with a different anti-entropy interval.
 	 * @param value the time
 	 * @return a copy
 	 */
@@ -135,10 +135,10 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 		/** Validates the settings. */
 		public Preservation {
 			if (!(share >= 0 && share <= 1)) {
-				throw new IllegalArgumentException("share must be 0 to 1, but is " + share);
+				throw new IllegalArgumentException("Self-preservation 'share' must be 0 to 1, but is " + share);
 			}
 			if (minimum < 1 || window.isNegative() || limit.isNegative()) {
-				throw new IllegalArgumentException("minimum, window and limit must be positive");
+				throw new IllegalArgumentException("Self-preservation 'minimum' must be positive, and 'window' and 'limit' must not be negative");
 			}
 		}
 
@@ -177,22 +177,22 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 		/** Validates the settings. */
 		public Drain {
 			if (status == HealthStatus.PASSING) {
-				throw new IllegalArgumentException("status must be warning or critical");
+				throw new IllegalArgumentException("Drain 'status' must be warning or critical");
 			}
 			if (after.isNegative() || after.isZero()) {
-				throw new IllegalArgumentException("after must be positive, but is " + after);
+				throw new IllegalArgumentException("Drain delay 'after' must be positive, but is " + after);
 			}
 			if (!(share >= 0 && share <= 1 && stalled >= 0 && stalled <= 1)) {
 				throw new IllegalArgumentException(
-						"share and stalled must be 0 to 1, but are " + share + " and " + stalled);
+						"Drain 'share' and 'stalled' must be 0 to 1, but are " + share + " and " + stalled);
 			}
 			if (healthScore < 1) {
-				throw new IllegalArgumentException("healthScore must be positive, but is " + healthScore);
+				throw new IllegalArgumentException("Drain 'healthScore' must be positive, but is " + healthScore);
 			}
 		}
 
 		/**
-		 * Returns a copy that is on or off.
+		 * Returns a copy with draining enabled or disabled.
 		 * @param value whether the member takes its services out of rotation
 		 * @return a copy
 		 */
@@ -201,7 +201,7 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 		}
 
 		/**
-		 * Returns a copy with another health.
+		 * Returns a copy with a different status for drained services.
 		 * @param value warning or critical
 		 * @return a copy
 		 */

@@ -55,7 +55,7 @@ public record Maintenance(String reason, @Nullable Duration timeToLive, boolean 
 	}
 
 	/**
-	 * Returns a copy that continues after a restart, or does not.
+	 * Returns a copy with persistence enabled or disabled.
 	 * @param value whether it survives a process restart
 	 * @return a copy
 	 */

@@ -25,7 +25,7 @@ public record ServiceRegistration(ServiceDefinition service, List<CheckDefinitio
 		Set<String> ids = new HashSet<>();
 		for (CheckDefinition check : checks) {
 			if (!ids.add(check.id())) {
-				throw new IllegalArgumentException("There are two checks '" + SafeText.of(check.id()) + "'");
+				throw new IllegalArgumentException("Duplicate health check ID '" + SafeText.of(check.id()) + "'");
 			}
 		}
 	}

@@ -3,7 +3,7 @@
  * own services, every member holds the whole catalog, and anti-entropy repairs the
  * catalog after lost, delayed, duplicated or forged updates.
  * <p>
- * Start with {@link io.membership.catalog.internal.ServiceDiscovery}.
+ * Start with {@link io.membership.catalog.ServiceCatalog} and {@link io.membership.catalog.LocalServices}.
  */
 @NullMarked
 package io.membership.catalog;

@@ -18,7 +18,7 @@ final class AddressPool {
 	InetSocketAddress nextIpv4() {
 		int host = ++this.ipv4;
 		if (host >= HOSTS) {
-			throw new IllegalStateException("all addresses of 10.0.0.0/8 have been given out");
+			throw new IllegalStateException("all addresses of 10.0.0.0/8 are allocated");
 		}
 		return address(10, (byte) (host >>> 16), (byte) (host >>> 8), (byte) host);
 	}
@@ -42,7 +42,7 @@ final class AddressPool {
 			return new InetSocketAddress(InetAddress.getByAddress(bytes), PORT);
 		}
 		catch (UnknownHostException ex) {
-			throw new IllegalStateException("not the length of an address: " + bytes.length, ex);
+			throw new IllegalStateException("invalid IP address length: " + bytes.length, ex);
 		}
 	}
 

@@ -4,7 +4,7 @@ package io.membership.simulation;
 @FunctionalInterface
 interface Event {
 
-	/** Lets it happen. The clock of the simulation shows its time already. */
+	/** Runs the event. The virtual clock has already advanced to its time. */
 	void fire();
 
 }

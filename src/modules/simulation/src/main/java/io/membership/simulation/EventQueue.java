@@ -59,7 +59,7 @@ final class EventQueue {
 	Event poll() {
 		Event result = this.events[0];
 		if (this.size == 0 || result == null) {
-			throw new NoSuchElementException("no event");
+			throw new NoSuchElementException("the event queue is empty");
 		}
 		int last = --this.size;
 		long time = this.times[last];

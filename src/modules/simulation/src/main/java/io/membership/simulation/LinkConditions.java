@@ -43,7 +43,7 @@ public record LinkConditions(double loss, double duplication, double corruption,
 		probability("corruption", corruption);
 		if (minLatency.isNegative() || maxLatency.compareTo(minLatency) < 0) {
 			throw new IllegalArgumentException(
-					"latency must be a range from zero up, but is " + minLatency + " to " + maxLatency);
+					"latency must satisfy 0 <= min <= max, but is " + minLatency + " to " + maxLatency);
 		}
 		if (maxDatagramBytes < 0) {
 			throw new IllegalArgumentException("maxDatagramBytes must not be negative, but is " + maxDatagramBytes);

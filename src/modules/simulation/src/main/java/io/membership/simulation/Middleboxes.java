@@ -8,7 +8,7 @@ import java.util.Set;
 
 /**
  * The firewalls and address translators of a {@link Network}. A firewall that only drops
- * traffic is a matter of {@link LinkConditions}. Confined to the thread of the
+ * traffic is modeled with {@link LinkConditions}. Confined to the thread of the
  * simulation.
  *
  * @since 0.1.0
@@ -55,8 +55,7 @@ public final class Middleboxes {
 	}
 
 	/**
-	 * Forgets the open connections of a node, as a NAT does with idle ones. They carry
-	 * nothing any more, not even their end. New connections work.
+	 * Forgets the open connections of a node, as a NAT does with idle ones. All of their segments are dropped, including FIN and RST. New connections work.
 	 * @param node the address of the node
 	 */
 	public void forgetConnections(InetSocketAddress node) {
@@ -73,7 +72,7 @@ public final class Middleboxes {
 	}
 
 	/**
-	 * Closes the open connections of a node in order, as a sidecar proxy does when it
+	 * Closes the open connections of a node gracefully, as a sidecar proxy does when it
 	 * exits.
 	 * @param node the address of the node
 	 */
@@ -88,7 +87,7 @@ public final class Middleboxes {
 		}
 	}
 
-	/** Ends all rejections and translations. Forgotten connections stay so. */
+	/** Ends all rejections and translations. Forgotten connections are not restored. */
 	public void clear() {
 		this.rejected.clear();
 		this.outside.clear();

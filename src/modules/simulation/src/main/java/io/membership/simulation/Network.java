@@ -51,7 +51,7 @@ public final class Network {
 
 	/**
 	 * Sets the conditions of all links without specific conditions.
-	 * @param conditions the conditions; {@link LinkConditions#GOOD} to begin with
+	 * @param conditions the conditions; {@link LinkConditions#GOOD} by default
 	 */
 	public void conditions(LinkConditions conditions) {
 		this.links.general(conditions);
@@ -174,7 +174,7 @@ public final class Network {
 
 	/**
 	 * Returns the firewalls and address translators.
-	 * @return the middleboxes, which do nothing to begin with
+	 * @return the middleboxes, which are initially inactive
 	 */
 	public Middleboxes middleboxes() {
 		return this.middleboxes;
@@ -296,11 +296,11 @@ public final class Network {
 				copy[random.nextInt(copy.length)] ^= (byte) random.nextInt(1, 256);
 			}
 		}
-		this.timeline.push(this.timeline.in(latency(link, random)), Timeline.INBOUND,
+		this.timeline.push(this.timeline.in(randomLatencyNanos(link, random)), Timeline.INBOUND,
 				new PacketEvent(this.simulation, this.middleboxes.source(sender.address), to, copy));
 	}
 
-	static long latency(LinkConditions link, SplittableRandom random) {
+	static long randomLatencyNanos(LinkConditions link, SplittableRandom random) {
 		long min = link.minLatency().toNanos();
 		long max = link.maxLatency().toNanos();
 		return (min < max) ? random.nextLong(min, max + 1) : min;

@@ -203,7 +203,6 @@ final class SimulatedNode implements NodeRuntime {
 		held.forEach(this::executeBlocking);
 	}
 
-	/** Sets the action to run after code on the event loop has thrown an exception. */
 	void whenUncaught(Runnable action) {
 		this.whenUncaught = action;
 	}
@@ -318,7 +317,7 @@ final class SimulatedNode implements NodeRuntime {
 		return this.behind || !this.readsSockets;
 	}
 
-	/** Lets the node run for a part of each period only; always if the part is all. */
+	/** Runs the node for only a part of each period; a whole period removes the limit. */
 	void throttle(long running, long period) {
 		endOfQuota(running, period, ++this.quotaToken);
 	}

@@ -23,7 +23,7 @@ final class SimulatedStream {
 
 	private static final int MAX_CHUNKS = 4;
 
-	/** Cuts are made here in half of the cases, as headers are where scanners err. */
+	/** Half of the chunk boundaries fall in the header, where scanner bugs are likely. */
 	private static final int HEADER = 24;
 
 	final DefaultSimulation simulation;
@@ -39,7 +39,7 @@ final class SimulatedStream {
 
 	private final int generation;
 
-	/** The host of an end vanished, so that it does not even send again. */
+	/** A host that has vanished does not retransmit. */
 	private boolean clientVanished;
 
 	private boolean serverVanished;
@@ -63,7 +63,7 @@ final class SimulatedStream {
 	}
 
 	/**
-	 * Sends the first segment, and repeats it, also without a listener, while wanted.
+	 * Retransmits the SYN until it is answered or the client gives up.
 	 */
 	void synToServer(SynAnswer answer) {
 		synToServer(SYN_RETRY, answer);
@@ -86,7 +86,7 @@ final class SimulatedStream {
 		});
 	}
 
-	/** Carries a segment without data to the server, or to the client. */
+	/** Sends a segment without data to the server, or to the client. */
 	void carry(boolean toServer, Runnable arrival) {
 		carry(toServer, DATA_RETRY, arrival, () -> {
 		});
@@ -108,7 +108,7 @@ final class SimulatedStream {
 		}
 	}
 
-	/** Carries a frame in one or several chunks. */
+	/** Sends a frame in one or several chunks. */
 	void carryFrame(boolean toServer, byte[] frame, FrameCarriage carriage) {
 		carryChunk(toServer, frame, cuts(frame.length), 0, carriage);
 	}
@@ -159,16 +159,14 @@ final class SimulatedStream {
 	}
 
 	private long latency(LinkConditions link) {
-		return Network.latency(link, this.clientNode.networkRandom);
+		return Network.randomLatencyNanos(link, this.clientNode.networkRandom);
 	}
 
-	/** A frame on its way. */
+	/** Follows the progress of a frame in transit. */
 	interface FrameCarriage {
 
-		/** A part of it arrives. */
 		void chunkArrives(byte[] chunk);
 
-		/** All of it has arrived. */
 		void endArrives();
 
 		/** The rest never arrives. */
@@ -176,7 +174,7 @@ final class SimulatedStream {
 
 	}
 
-	/** Answer of the server's host to the first segment. */
+	/** A connection attempt whose SYN is in transit. */
 	interface SynAnswer {
 
 		/** Whether the client still wants to connect. */

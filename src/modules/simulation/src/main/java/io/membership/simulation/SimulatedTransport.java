@@ -169,7 +169,7 @@ final class SimulatedTransport implements Transport {
 		return this.budget;
 	}
 
-	/** A connection reaches the socket; the loop accepts it when it gets round to it. */
+	/** Adds a connection to the accept queue, unless the queue is full. */
 	boolean connectionArrives() {
 		if (this.node.isBehind() && this.waitingConnections >= Backlog.MAX_ACCEPTS) {
 			return false;
@@ -183,7 +183,7 @@ final class SimulatedTransport implements Transport {
 		this.waitingConnections--;
 	}
 
-	/** Takes a connection out of the socket; says whether it is within the limits. */
+	/** Takes a connection from the accept queue; returns whether it is within the limits. */
 	boolean accept(InetAddress from) {
 		this.waitingConnections--;
 		int fromThere = this.inboundStreams.getOrDefault(from, 0);

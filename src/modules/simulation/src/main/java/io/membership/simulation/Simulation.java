@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * the scenario needs, and let time pass with {@link #runFor} and {@link #runUntil}.
  * <p>
  * Events happen in the order of their time. At the same instant, network events come
- * before tasks, tasks before timers, and otherwise causes decide the order. The same
+ * before tasks, tasks before timers, and otherwise events run in the order in which they were scheduled. The same
  * program with the same seed has the same {@link #traceHash()}.
  * <p>
  * An exception that code under simulation throws is treated as in production, and is also
@@ -109,7 +109,7 @@ public interface Simulation {
 	InetSocketAddress nextIpv6Address();
 
 	/**
-	 * Does something in the scenario later, outside of all nodes.
+	 * Schedules an action of the scenario, outside of all nodes.
 	 * @param delay virtual time from now
 	 * @param action what to do
 	 */
@@ -125,7 +125,7 @@ public interface Simulation {
 	 * Lets virtual time pass.
 	 * @param duration how long
 	 * @throws SimulationException if code under simulation threw an exception; time has
-	 * then passed up to that event only, and may pass on with the next call
+	 * then passed up to that event only, and the next call continues from there
 	 */
 	void runFor(Duration duration);
 
@@ -139,7 +139,7 @@ public interface Simulation {
 	boolean runUntil(BooleanSupplier condition, Duration limit);
 
 	/**
-	 * Lets the next event happen, and time pass up to it.
+	 * Advances virtual time to the next event and runs it.
 	 * @return whether there was one
 	 * @throws SimulationException as for {@link #runFor}
 	 */

@@ -3,7 +3,7 @@ package io.membership.simulation;
 import java.util.List;
 
 /**
- * Code under simulation threw an exception, or virtual time stands still. The message
+ * Code under simulation threw an exception, or virtual time cannot advance. The message
  * names the seed and the instant; the cause is the first exception, others are
  * suppressed.
  *

@@ -117,12 +117,12 @@ final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
 		}
 		if (!this.callback.connected()) {
 			this.stream.carry(true, peer::endArrives);
-			fail(new SocketException("given up when connected to " + this.stream.remote));
+			fail(new SocketException("the request was canceled after connecting to " + this.stream.remote));
 			return;
 		}
 		this.writing = true;
 		this.transport.node().traffic.frameSent(this.request.length);
-		// From here on it is the kernel's: it goes out also if this end gives up.
+		// The kernel now owns the data, and sends it even if this end gives up.
 		this.stream.carryFrame(true, this.request, new RequestCarriage(peer));
 
 	}
@@ -153,12 +153,10 @@ final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
 		}
 	}
 
-	/** The server's end of the data arrives. */
 	void endArrives() {
 		receive(() -> ended(new EOFException(this.stream.remote + " closed the stream before a whole reply")));
 	}
 
-	/** The server's host says that the connection is gone. */
 	void resetArrives() {
 		receive(() -> ended(new SocketException("connection reset by " + this.stream.remote)));
 	}
@@ -249,7 +247,7 @@ final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
 		}
 	}
 
-	/** The request on its way, which this end no longer decides about. */
+	/** The request in transit, which this end can no longer cancel. */
 	private final class RequestCarriage implements SimulatedStream.FrameCarriage {
 
 		private final StreamServer peer;

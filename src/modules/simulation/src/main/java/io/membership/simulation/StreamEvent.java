@@ -1,6 +1,6 @@
 package io.membership.simulation;
 
-/** Something a stream brings to the event loop of a node. */
+/** Data or a state change of a stream, handled on the event loop of a node. */
 final class StreamEvent extends NodeEvent {
 
 	private final byte[] data;
@@ -15,7 +15,7 @@ final class StreamEvent extends NodeEvent {
 
 	@Override
 	public void fire() {
-		throw new IllegalStateException("a stream event is handed to its node directly");
+		throw new IllegalStateException("a stream event must be dispatched to its node, not scheduled");
 	}
 
 	@Override

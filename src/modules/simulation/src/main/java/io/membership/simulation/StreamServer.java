@@ -69,7 +69,7 @@ final class StreamServer implements StreamEnd, FrameReply {
 		return true;
 	}
 
-	/** Makes room for others if the handshake does not end. */
+	/** Frees the slot in the accept queue if the handshake is incomplete. */
 	private void giveUpHandshake() {
 		if (!this.established) {
 			this.established = true;
@@ -130,7 +130,7 @@ final class StreamServer implements StreamEnd, FrameReply {
 		}
 	}
 
-	/** The client's end of the data, or its reset, arrives at the server's host. */
+	/** The client's FIN or RST arrives at the server's host. */
 	void endArrives() {
 		if (resetOrEstablish()) {
 			receive(TraceHash.NO_BYTES, this::ended);
@@ -150,7 +150,7 @@ final class StreamServer implements StreamEnd, FrameReply {
 			drop(TransportDrop.STREAM_ENDED);
 		}
 		else {
-			// No byte at all is no loss: a port check does that.
+			// A connection without data is not a drop: port checks do that.
 			closeStream();
 		}
 	}

@@ -9,13 +9,11 @@ import org.jspecify.annotations.Nullable;
 /** Virtual time, the events to come, and the trace of those that have happened. */
 final class Timeline {
 
-	/** At one instant, network events happen first, */
+	/** At one instant, events run in the order of their phases. */
 	static final int INBOUND = 0;
 
-	/** then tasks, */
 	static final int TASK = 1;
 
-	/** then timers. */
 	static final int TIMER = 2;
 
 	static final int BLOCKING_KIND = 16;
@@ -57,7 +55,7 @@ final class Timeline {
 		return this.now;
 	}
 
-	/** The time after a delay; far away stays far away. */
+	/** Saturates at {@code Long.MAX_VALUE} instead of overflowing. */
 	long in(long delayNanos) {
 		long time = this.now + Math.max(0, delayNanos);
 		return (time < 0) ? Long.MAX_VALUE : time;
@@ -65,26 +63,23 @@ final class Timeline {
 
 	void push(long time, int phase, Event event) {
 		if (this.runner != null && this.runner != Thread.currentThread()) {
-			throw new IllegalStateException("a simulation is used by one thread only, but " + Thread.currentThread()
-					+ " interferes with " + this.runner);
+			throw new IllegalStateException("a simulation is single-threaded, but " + Thread.currentThread()
+					+ " called it while it was running on " + this.runner);
 		}
 		this.queue.add(time, ((long) phase << PHASE_SHIFT) | this.pushed++, event);
 	}
 
-	/** Whether there is an event up to a time. */
 	boolean hasEvent(long until) {
 		return !this.queue.isEmpty() && this.queue.earliest() <= until;
 	}
 
-	/** Lets time pass in which nothing happens. */
 	void idle(long until) {
 		this.now = until;
 	}
 
-	/** Lets the earliest event happen. */
 	void step() {
 		if (this.runner != null) {
-			throw new IllegalStateException("time cannot pass while an event happens");
+			throw new IllegalStateException("cannot advance virtual time from within a simulated event");
 		}
 		advance(this.queue.earliest());
 		this.runner = Thread.currentThread();
@@ -111,7 +106,7 @@ final class Timeline {
 			this.eventsAtThisInstant = 0;
 		}
 		else if (++this.eventsAtThisInstant > MAX_EVENTS_AT_AN_INSTANT) {
-			throw new SimulationException(this + " stands still: events cause each other without a delay", List.of());
+			throw new SimulationException(this + " cannot advance: events keep scheduling each other without a delay", List.of());
 		}
 	}
 

@@ -32,7 +32,6 @@ final class TraceHash {
 		return this.hash;
 	}
 
-	/** The same without what the payloads say. */
 	long shape() {
 		return this.shape;
 	}

@@ -189,7 +189,7 @@ class EventOrderTests {
 	void anEndlessChainOfTasksIsDetected() {
 		loop();
 		assertThatThrownBy(() -> this.simulation.runFor(Duration.ofSeconds(1))).isInstanceOf(SimulationException.class)
-			.hasMessageContaining("stands still");
+			.hasMessageContaining("cannot advance: events");
 	}
 
 	private void loop() {

@@ -43,7 +43,7 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 	ClusterEvents() {
 	}
 
-	/** Records an event, if it is one of the cluster. */
+	/** Ignores events that do not come from the cluster. */
 	synchronized void add(ApplicationEvent event) {
 		if (event instanceof MemberEvent change) {
 			this.latest.put(change.getMember().name(), change);
@@ -109,18 +109,18 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 		return name.substring(prefix.length(), name.length() - "Event".length()).toLowerCase(Locale.ROOT);
 	}
 
-	/** The latest change of a member, even of before this test method. */
+	/** Includes events from before this test method. */
 	synchronized Optional<MemberEvent> latest(String member) {
 		return Optional.ofNullable(this.latest.get(member));
 	}
 
-	/** Forgets the events so far, as each test method does at its beginning. */
+	/** Clears the recorded events. This also happens before each test method. */
 	public synchronized void clear() {
 		this.events.clear();
 	}
 
 	/**
-	 * Waits until the texts contain others in this order, possibly with other events in
+	 * Waits until the given events have been recorded in this order, possibly with other events in
 	 * between.
 	 */
 	synchronized boolean await(List<String> wanted, Duration limit) throws InterruptedException {

@@ -28,12 +28,12 @@ final class SeparableTransports implements TransportFactory, AutoCloseable {
 
 	private volatile List<Set<InetSocketAddress>> sides = List.of();
 
-	/** Separates addresses from all others. Replaces an earlier separation. */
+	/** Separates addresses from all others. Replaces an earlier partition. */
 	void separate(Collection<InetSocketAddress> side) {
 		this.sides = List.of(Set.copyOf(side));
 	}
 
-	/** Returns whether there was a separation. */
+	/** Returns whether there was a partition. */
 	boolean heal() {
 		boolean separated = !this.sides.isEmpty();
 		this.sides = List.of();
@@ -95,7 +95,7 @@ final class SeparableTransports implements TransportFactory, AutoCloseable {
 
 		private void refuse(InetSocketAddress to, ExchangeCallback callback) {
 			runtime()
-				.execute(() -> callback.failed(new NoRouteToHostException("the test has separated it from " + to)));
+				.execute(() -> callback.failed(new NoRouteToHostException("The test's network partition blocks connections to " + to)));
 		}
 
 		@Override

@@ -114,7 +114,7 @@ public final class TestCluster implements SmartLifecycle {
 			.toList();
 	}
 
-	/** Lets all members run again, without a partition, and waits until they agree. */
+	/** Heals any partition, restarts stopped members, and waits until all agree. */
 	void reset() {
 		heal();
 		this.members.values().stream().filter((member) -> !member.isRunning()).forEach(TestMember::restart);
@@ -141,7 +141,7 @@ public final class TestCluster implements SmartLifecycle {
 
 	/**
 	 * Returns the members other than the application's.
-	 * @return all members, including those that do not run
+	 * @return all members, including those that are not running
 	 */
 	public List<TestMember> otherMembers() {
 		return List.copyOf(this.members.values());

@@ -143,7 +143,7 @@ public final class TestMember {
 	}
 
 	/**
-	 * Returns whether the member runs.
+	 * Returns whether the member is running.
 	 * @return {@code false} after it was stopped or has crashed
 	 */
 	public boolean isRunning() {
@@ -154,7 +154,7 @@ public final class TestMember {
 	 * Returns the underlying member, for operations that this class does not offer. A
 	 * restart creates a new instance.
 	 * @return the cluster as this member sees it
-	 * @throws IllegalStateException if the member does not run
+	 * @throws IllegalStateException if the member is not running
 	 */
 	public Cluster cluster() {
 		if (this.cluster == null) {
@@ -173,13 +173,13 @@ public final class TestMember {
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			throw new IllegalStateException("Interrupted while " + name() + " was busy", ex);
+			throw new IllegalStateException("Interrupted while waiting for an operation on " + name(), ex);
 		}
 		catch (ExecutionException ex) {
-			throw new IllegalStateException(name() + " has failed", ex.getCause());
+			throw new IllegalStateException("An operation on " + name() + " failed", ex.getCause());
 		}
 		catch (TimeoutException ex) {
-			throw new IllegalStateException(name() + " did not finish within " + LIMIT, ex);
+			throw new IllegalStateException("An operation on " + name() + " did not finish within " + LIMIT, ex);
 		}
 	}
 

@@ -62,7 +62,7 @@ class ClusterSimulationTests {
 	void aWaitThatFailsShowsTheTimelineOnce() {
 		Throwable failure = run("timesOutWaiting", Map.of()).get(0).getThrowable().orElseThrow();
 		assertThat(failure.getMessage().split("Timeline of seed", -1)).hasSize(2);
-		assertThat(failure).hasMessageContaining("not within 1.000 s: all running members see each other")
+		assertThat(failure).hasMessageContaining("condition not met within 1.000 s: all running members see each other")
 			.hasMessageContaining("member-2 sees ");
 	}
 

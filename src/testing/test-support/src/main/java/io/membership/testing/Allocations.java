@@ -14,7 +14,6 @@ public final class Allocations {
 
 	/**
 	 * Runs an action twice, because its first run loads classes.
-	 * @param action the action
 	 * @return the bytes that the second run allocated
 	 */
 	public static long of(Action action) {

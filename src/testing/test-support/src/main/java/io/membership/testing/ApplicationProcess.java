@@ -60,18 +60,12 @@ public class ApplicationProcess extends MemberProcess {
 		return super.forgetPorts();
 	}
 
-	/**
-	 * Returns the properties of its command line, except addresses and ports.
-	 * @return the properties
-	 */
+	/** Returns the properties of its command line, except addresses and ports. */
 	protected Map<String, Object> properties() {
 		return this.properties;
 	}
 
-	/**
-	 * Returns further options of its JVM.
-	 * @return the options
-	 */
+	/** Returns further options of its JVM. */
 	protected List<String> jvmOptions() {
 		return List.of();
 	}
@@ -98,10 +92,7 @@ public class ApplicationProcess extends MemberProcess {
 		return process().log().contains(" Started " + simpleName + " in ");
 	}
 
-	/**
-	 * Returns the port of its web server.
-	 * @return the port
-	 */
+	/** Returns the port of its web server. */
 	public final int httpPort() {
 		if (this.httpPort == 0) {
 			this.httpPort = Ports.reserve();

@@ -10,9 +10,7 @@ import java.util.List;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * A disk that can stop to write, as one with a failing controller or a lost network does:
- * a file system of Linux in a file, which can be frozen. Needs the rights of the
- * administrator. Processes see it if they start after its creation.
+ * A disk whose writes can be blocked, as with a failing controller or lost network storage: a loop-mounted Linux file system that can be frozen. Requires root. Processes see it if they start after its creation.
  */
 public final class BlockableDisk implements AutoCloseable {
 
@@ -39,14 +37,11 @@ public final class BlockableDisk implements AutoCloseable {
 		VirtualNetwork.run(List.of("mkfs.ext4", "-q", image.toString()));
 		ProgramResult mounted = ProgramResult.of("mount", "-o", "loop,noatime", image.toString(),
 				this.folder.toString());
-		assumeTrue(mounted.isSuccess(), () -> "no file can be mounted: " + mounted.output());
+		assumeTrue(mounted.isSuccess(), () -> "cannot mount a disk image: " + mounted.output());
 		Runtime.getRuntime().addShutdownHook(this.atTheEnd);
 	}
 
-	/**
-	 * Returns the folder where the disk is mounted.
-	 * @return the folder
-	 */
+	/** Returns the folder where the disk is mounted. */
 	public Path folder() {
 		return this.folder;
 	}
@@ -56,7 +51,7 @@ public final class BlockableDisk implements AutoCloseable {
 		VirtualNetwork.run(List.of("fsfreeze", "--freeze", this.folder.toString()));
 	}
 
-	/** Lets blocked processes go on. */
+	/** Lets blocked processes continue. */
 	public void release() {
 		ProgramResult.of("fsfreeze", "--unfreeze", this.folder.toString());
 	}

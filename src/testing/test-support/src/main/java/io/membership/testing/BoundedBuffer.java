@@ -40,7 +40,7 @@ final class BoundedBuffer {
 			System.arraycopy(chunk, 0, all, at, chunk.length);
 			at += chunk.length;
 		}
-		return (this.cut ? "... more before ...\n" : "") + new String(all, StandardCharsets.UTF_8);
+		return (this.cut ? "... earlier output omitted ...\n" : "") + new String(all, StandardCharsets.UTF_8);
 	}
 
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A Chromium without a window. Like every {@link ServerProcess}, it is not thread-safe.
+ * A headless Chromium. Like every {@link ServerProcess}, it is not thread-safe.
  */
 public final class Browser extends ServerProcess {
 
@@ -46,7 +46,7 @@ public final class Browser extends ServerProcess {
 	}
 
 	/**
-	 * Opens a page in a tab of its own.
+	 * Opens a page in a new tab.
 	 * @param address the address of the page
 	 * @param width width of the window in CSS pixels
 	 * @param height height of the window

@@ -66,10 +66,7 @@ public final class BrowserTab implements WebSocket.Listener, AutoCloseable {
 		return answer.path("result").path("value");
 	}
 
-	/**
-	 * Waits until an expression is true.
-	 * @param expression the expression
-	 */
+	/** Waits until an expression is true. */
 	public void await(String expression) {
 		Eventually.await(expression).until(() -> evaluate(expression).asBoolean(false));
 	}
@@ -91,10 +88,7 @@ public final class BrowserTab implements WebSocket.Listener, AutoCloseable {
 		call("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", key, "code", key, "windowsVirtualKeyCode", code));
 	}
 
-	/**
-	 * Writes a picture of the window to a PNG file.
-	 * @param file the file
-	 */
+	/** Writes a picture of the window to a PNG file. */
 	public void screenshot(Path file) {
 		JsonNode answer = call("Page.captureScreenshot", Map.of("format", "png"));
 		try {

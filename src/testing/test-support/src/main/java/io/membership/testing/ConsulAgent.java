@@ -110,10 +110,7 @@ public final class ConsulAgent extends ServerProcess {
 		return ProgramResult.of(this.onHost.apply(command).toArray(String[]::new));
 	}
 
-	/**
-	 * Returns the port of the HTTP API.
-	 * @return the port
-	 */
+	/** Returns the port of the HTTP API. */
 	public int httpPort() {
 		return this.httpPort;
 	}

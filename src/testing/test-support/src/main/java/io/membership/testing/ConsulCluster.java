@@ -68,18 +68,12 @@ public final class ConsulCluster implements AutoCloseable {
 		return new ConsulCluster(folder, false, address, host::command);
 	}
 
-	/**
-	 * Returns the server.
-	 * @return the server
-	 */
+	/** Returns the server. */
 	public ConsulAgent server() {
 		return this.server;
 	}
 
-	/**
-	 * Returns the client agent, which applications use.
-	 * @return the agent
-	 */
+	/** Returns the client agent, which applications use. */
 	public ConsulAgent agent() {
 		return this.agent;
 	}

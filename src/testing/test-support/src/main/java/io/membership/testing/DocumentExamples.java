@@ -35,7 +35,6 @@ public final class DocumentExamples {
 
 	/**
 	 * Reads all examples.
-	 * @return the examples
 	 * @throws IOException if a document cannot be read
 	 */
 	public static List<Example> all() throws IOException {

@@ -27,10 +27,7 @@ public final class Draw {
 		this.data = data;
 	}
 
-	/**
-	 * Draws a truth value.
-	 * @return the value
-	 */
+	/** Draws a boolean. */
 	public boolean bool() {
 		return this.data.consumeBoolean();
 	}
@@ -39,7 +36,6 @@ public final class Draw {
 	 * Draws a number.
 	 * @param min lowest number
 	 * @param max highest number
-	 * @return the number
 	 */
 	public int between(int min, int max) {
 		return (int) between((long) min, (long) max);
@@ -49,7 +45,6 @@ public final class Draw {
 	 * Draws a number.
 	 * @param min lowest number
 	 * @param max highest number
-	 * @return the number
 	 */
 	public long between(long min, long max) {
 		return switch (this.data.consumeInt(0, 4 * SPECIAL)) {
@@ -61,17 +56,13 @@ public final class Draw {
 		};
 	}
 
-	/**
-	 * Draws any 64 bits; small numbers are as probable as large ones.
-	 * @return the number
-	 */
+	/** Draws any 64 bits; small numbers are as probable as large ones. */
 	public long u64() {
 		return between(Long.MIN_VALUE, Long.MAX_VALUE) >>> this.data.consumeInt(0, Long.SIZE - 1);
 	}
 
 	/**
 	 * Draws an unsigned number of 32 bits; small numbers are as probable as large ones.
-	 * @return the number
 	 */
 	public long u32() {
 		return between(0L, 0xffff_ffffL) >>> this.data.consumeInt(0, Integer.SIZE - 1);
@@ -80,7 +71,6 @@ public final class Draw {
 	/**
 	 * Draws text without lone surrogates, which have no form in UTF-8.
 	 * @param maxLength largest number of characters
-	 * @return the text
 	 */
 	public String text(int maxLength) {
 		int length = length(maxLength);
@@ -96,7 +86,6 @@ public final class Draw {
 	/**
 	 * Draws bytes.
 	 * @param maxLength largest number of bytes
-	 * @return the bytes
 	 */
 	public byte[] bytes(int maxLength) {
 		return this.data.consumeBytes(length(maxLength));
@@ -104,8 +93,6 @@ public final class Draw {
 
 	/**
 	 * Draws one of several values.
-	 * @param <T> the type of the values
-	 * @param values the values
 	 * @return one of them
 	 */
 	public <T> T oneOf(List<T> values) {
@@ -127,7 +114,6 @@ public final class Draw {
 	 * @param <T> the type of the elements
 	 * @param maxSize largest number of elements
 	 * @param element draws an element
-	 * @return the list
 	 */
 	public <T> List<T> list(int maxSize, Supplier<T> element) {
 		int size = length(maxSize);
@@ -145,7 +131,6 @@ public final class Draw {
 	 * @param maxSize largest number of entries
 	 * @param key draws a key
 	 * @param value draws a value
-	 * @return the map
 	 */
 	public <K, V> Map<K, V> map(int maxSize, Supplier<K> key, Supplier<V> value) {
 		int size = length(maxSize);
@@ -158,8 +143,6 @@ public final class Draw {
 
 	/**
 	 * Draws a list in another order.
-	 * @param <T> the type of the elements
-	 * @param elements the elements
 	 * @return the same elements in any order
 	 */
 	public <T> List<T> shuffled(List<T> elements) {

@@ -11,7 +11,7 @@ import org.awaitility.pollinterval.PollInterval;
 
 /**
  * Waits in real time for a condition. The limit is generous even for a loaded machine, so
- * reaching it means an error. A wait fails at once when a {@link TestProcess} that the
+ * reaching it means an error. A wait fails immediately when a {@link TestProcess} that the
  * test still needs has ended.
  */
 public final class Eventually {
@@ -47,7 +47,6 @@ public final class Eventually {
 	 * @param <T> the type of the result
 	 * @param future the future
 	 * @param what description of the future, for the failure message
-	 * @return its result
 	 * @throws java.util.concurrent.CompletionException if the future fails
 	 */
 	public static <T> T result(CompletableFuture<T> future, String what) {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The decoder of the Go memberlist in a process of its own. Not thread-safe. */
+/** The decoder of the Go memberlist in a separate process. Not thread-safe. */
 public final class GoDecoder implements AutoCloseable {
 
 	private final TestProcess process;

@@ -72,7 +72,6 @@ public sealed interface GoEvent {
 	/**
 	 * Reads an event from a line of the peer.
 	 * @param line the parsed line
-	 * @return the event
 	 */
 	static GoEvent of(Map<String, @Nullable Object> line) {
 		String kind = (String) Objects.requireNonNull(line.get("event"));

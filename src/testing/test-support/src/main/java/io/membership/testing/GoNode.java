@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param meta its metadata, empty if it has none
  * @param state {@code alive}, {@code suspect}, {@code dead} or {@code left}; in the
  * events about a conflict or a ping it is {@code unknown}
- * @param incarnation its incarnation, -1 if the peer does not tell
- * @param vsn its six version bytes, empty if the peer does not tell
+ * @param incarnation its incarnation, -1 if the peer does not report it
+ * @param vsn its six version bytes, empty if the peer does not report it
  */
 public record GoNode(String name, InetSocketAddress address, byte[] meta, String state, long incarnation,
 		List<Integer> vsn) {
@@ -25,7 +25,6 @@ public record GoNode(String name, InetSocketAddress address, byte[] meta, String
 	/**
 	 * Reads a node from a line of the peer.
 	 * @param json the parsed object
-	 * @return the node
 	 */
 	public static GoNode of(@Nullable Object json) {
 		Map<String, @Nullable Object> fields = Json.object(json);

@@ -40,7 +40,7 @@ final class GoPeerBinary {
 
 	/**
 	 * Returns which program is missing.
-	 * @return what the tests miss, or empty if they can run
+	 * @return the missing requirement, or empty if they can run
 	 */
 	static Optional<String> missing() {
 		if (!Files.isDirectory(GOPATH.resolve(LIBRARY))) {

@@ -83,10 +83,7 @@ public final class GoProcess implements AutoCloseable {
 		return Stream.concat(Stream.of(GoPeerBinary.path().toString()), arguments.stream()).toList();
 	}
 
-	/**
-	 * Returns the address at which the peer can be joined.
-	 * @return the address
-	 */
+	/** Returns the address at which the peer can be joined. */
 	public InetSocketAddress address() {
 		return this.ready.join();
 	}
@@ -182,10 +179,7 @@ public final class GoProcess implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Returns memberlist's own log so far.
-	 * @return the log
-	 */
+	/** Returns memberlist's own log so far. */
 	public String log() {
 		return this.process.log();
 	}
@@ -196,13 +190,13 @@ public final class GoProcess implements AutoCloseable {
 		this.process.signal("-STOP");
 	}
 
-	/** Lets it go on. */
+	/** Resumes a paused process. */
 	public void resume() {
 		this.process.signal("-CONT");
 		this.paused = false;
 	}
 
-	/** Ends the process at once, as {@code kill -9} does. */
+	/** Kills the process, as {@code kill -9} does. */
 	public void kill() {
 		this.process.kill();
 	}

@@ -23,7 +23,6 @@ public final class JavaCommand {
 	 * alternative to a shell script.
 	 * @param program the main class
 	 * @param arguments its arguments
-	 * @return the command
 	 */
 	public static List<String> ofProgram(Class<?> program, String... arguments) {
 		Path classes = Path.of(URI.create(program.getProtectionDomain().getCodeSource().getLocation().toString()));

@@ -75,7 +75,6 @@ public final class Json {
 
 	/**
 	 * Casts a parsed value to an object.
-	 * @param value the value
 	 * @return its fields in their order
 	 */
 	@SuppressWarnings("unchecked")
@@ -88,7 +87,6 @@ public final class Json {
 
 	/**
 	 * Casts a parsed value to an array.
-	 * @param value the value
 	 * @return its elements
 	 */
 	@SuppressWarnings("unchecked")

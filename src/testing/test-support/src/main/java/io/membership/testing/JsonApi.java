@@ -28,7 +28,6 @@ public record JsonApi(String base) {
 
 	/**
 	 * Gets a resource.
-	 * @param path its path
 	 * @return the body of a successful response
 	 */
 	public JsonNode get(String path) {
@@ -47,7 +46,6 @@ public record JsonApi(String base) {
 
 	/**
 	 * Puts a resource.
-	 * @param path the path
 	 * @return the body of a successful response
 	 */
 	public JsonNode put(String path) {
@@ -56,7 +54,6 @@ public record JsonApi(String base) {
 
 	/**
 	 * Deletes a resource.
-	 * @param path its path
 	 * @return the body of a successful response
 	 */
 	public JsonNode delete(String path) {
@@ -98,7 +95,6 @@ public record JsonApi(String base) {
 
 	/**
 	 * Returns whether a server answers.
-	 * @param path the path
 	 * @return whether there is a response, successful or not
 	 */
 	public boolean answers(String path) {

@@ -126,16 +126,12 @@ public final class KubernetesControlPlane implements AutoCloseable {
 
 	/**
 	 * Returns the URL of the API server, which presents {@link TestCertificates#MEMBER}.
-	 * @return the URL
 	 */
 	public String url() {
 		return this.url;
 	}
 
-	/**
-	 * Returns the bearer token of the administrator.
-	 * @return the token
-	 */
+	/** Returns the bearer token of the administrator. */
 	public String token() {
 		return this.token;
 	}
@@ -150,7 +146,6 @@ public final class KubernetesControlPlane implements AutoCloseable {
 
 	/**
 	 * Runs {@code kubectl}, which must succeed.
-	 * @param arguments its arguments
 	 * @return its output, including warnings
 	 */
 	public String kubectl(String... arguments) {
@@ -159,7 +154,6 @@ public final class KubernetesControlPlane implements AutoCloseable {
 
 	/**
 	 * Runs {@code kubectl}, which may fail.
-	 * @param arguments its arguments
 	 * @return the result
 	 */
 	public ProgramResult tryKubectl(String... arguments) {
@@ -168,7 +162,6 @@ public final class KubernetesControlPlane implements AutoCloseable {
 
 	/**
 	 * Runs {@code helm}, which must succeed.
-	 * @param arguments its arguments
 	 * @return its output, including warnings
 	 */
 	public String helm(String... arguments) {
@@ -177,7 +170,6 @@ public final class KubernetesControlPlane implements AutoCloseable {
 
 	/**
 	 * Runs {@code helm}, which may fail.
-	 * @param arguments its arguments
 	 * @return the result
 	 */
 	public ProgramResult tryHelm(String... arguments) {

@@ -62,10 +62,7 @@ public abstract class MemberProcess extends ServerProcess {
 		return "";
 	}
 
-	/**
-	 * Returns the lines of the log that report an error.
-	 * @return the lines
-	 */
+	/** Returns the lines of the log that report an error. */
 	public abstract List<String> errors();
 
 	/**
@@ -75,10 +72,7 @@ public abstract class MemberProcess extends ServerProcess {
 	 */
 	public abstract String receivedEvents();
 
-	/**
-	 * Returns the port for gossip.
-	 * @return the port
-	 */
+	/** Returns the port for gossip. */
 	public final int port() {
 		if (this.port == 0) {
 			this.port = Ports.reserve();
@@ -109,10 +103,7 @@ public abstract class MemberProcess extends ServerProcess {
 		return "127.0.0.1:" + rpcPort();
 	}
 
-	/**
-	 * Returns the {@code serf} tool, pointed at this member.
-	 * @return the tool
-	 */
+	/** Returns the {@code serf} tool, pointed at this member. */
 	public final SerfTool serf() {
 		return new SerfTool(rpcAddress(), rpcKey());
 	}
@@ -120,7 +111,6 @@ public abstract class MemberProcess extends ServerProcess {
 	/**
 	 * Returns the members that this member knows, by name, as the {@code serf} tool shows
 	 * them.
-	 * @return the members
 	 */
 	public final Map<String, SeenMember> members() {
 		return serf().members();

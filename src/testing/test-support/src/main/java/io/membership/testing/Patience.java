@@ -5,8 +5,7 @@ import java.lang.management.OperatingSystemMXBean;
 import java.time.Duration;
 
 /**
- * Limits of time for a machine that others load: the more programs wait for each
- * processor, the longer they are, up to eight times.
+ * Scales timeouts by the load average per processor, up to a factor of eight.
  */
 public final class Patience {
 
@@ -18,9 +17,9 @@ public final class Patience {
 	}
 
 	/**
-	 * Returns the limit that holds now for what an idle machine does within a time.
-	 * @param idle that time
-	 * @return the limit
+	 * Scales a timeout to the current load.
+	 * @param idle the timeout on an idle machine
+	 * @return the scaled timeout
 	 */
 	public static Duration of(Duration idle) {
 		double waiting = MACHINE.getSystemLoadAverage() / MACHINE.getAvailableProcessors();

@@ -50,7 +50,6 @@ record PortRange(int first, int last) {
 	 * the system uses all of them, returns the larger range below or above its own; if it
 	 * uses every port, returns the preferred ones.
 	 * @param ephemeral the ports that the system uses
-	 * @return the ports for tests
 	 */
 	static PortRange outsideOf(PortRange ephemeral) {
 		PortRange best = PREFERRED.without(ephemeral);

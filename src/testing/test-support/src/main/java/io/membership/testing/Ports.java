@@ -36,7 +36,6 @@ public final class Ports {
 
 	/**
 	 * Reserves a port.
-	 * @return the port
 	 * @throws IllegalStateException if no port is left
 	 */
 	public static synchronized int reserve() {

@@ -27,10 +27,10 @@ public final class PrivateNetwork {
 		try {
 			ProgramResult result = run(List.of("true"));
 			return result.isSuccess() ? Optional.empty()
-					: Optional.of("no network namespace can be had: " + result.output());
+					: Optional.of("cannot create a network namespace: " + result.output());
 		}
 		catch (UncheckedIOException ex) {
-			return Optional.of("no network namespace can be had: " + ex.getMessage());
+			return Optional.of("cannot create a network namespace: " + ex.getMessage());
 		}
 	}
 

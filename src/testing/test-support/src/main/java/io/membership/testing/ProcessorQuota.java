@@ -31,11 +31,11 @@ public final class ProcessorQuota implements AutoCloseable {
 
 	/**
 	 * Creates the group.
-	 * @param quota its time in each tenth of a second
+	 * @param quota its CPU time per period of 100 ms
 	 */
 	public ProcessorQuota(Duration quota) {
 		assumeTrue(Files.isWritable(CONTROLLER.resolve(MEMBERS)),
-				"there is no writable processor controller of cgroup version 1");
+				"the cgroup v1 CPU controller is not writable");
 		try {
 			Files.createDirectory(this.group);
 		}
@@ -46,10 +46,7 @@ public final class ProcessorQuota implements AutoCloseable {
 		write(this.group.resolve("cpu.cfs_quota_us"), quota.toNanos() / 1000);
 	}
 
-	/**
-	 * Adds a process.
-	 * @param process the process
-	 */
+	/** Adds a process. */
 	public void add(TestProcess process) {
 		this.processes.add(process);
 		write(this.group.resolve(MEMBERS), process.pid());
@@ -67,7 +64,7 @@ public final class ProcessorQuota implements AutoCloseable {
 
 	/**
 	 * Returns how often the group has used up its quota.
-	 * @return the number of such tenths of a second
+	 * @return the number of throttled periods
 	 */
 	public long shortages() {
 		String name = "nr_throttled ";

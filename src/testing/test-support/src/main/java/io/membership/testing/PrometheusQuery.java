@@ -121,8 +121,7 @@ public record PrometheusQuery(String where, String expression) {
 	}
 
 	/**
-	 * Returns the same with comparisons that answer 0 or 1 instead of leaving out what is
-	 * false: it returns data exactly if both sides of every comparison do.
+	 * Returns a copy whose comparisons yield 0 or 1 instead of filtering: it returns data exactly if both sides of every comparison do.
 	 * @return the changed query
 	 */
 	public PrometheusQuery whetherOrNotItFires() {

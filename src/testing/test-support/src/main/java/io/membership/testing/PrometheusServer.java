@@ -91,8 +91,6 @@ public final class PrometheusServer extends ServerProcess {
 
 	/**
 	 * Returns the values that an expression has now; what is not a number is left out.
-	 * @param expression the expression
-	 * @return its values
 	 */
 	public List<Double> values(String expression) {
 		return api("query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8)).path("result")

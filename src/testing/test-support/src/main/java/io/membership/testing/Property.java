@@ -32,8 +32,7 @@ public @interface Property {
 
 	/**
 	 * Returns how many inputs the normal build generates. A test with a {@code byte[]}
-	 * and inputs of other sources gets as many variations of those, shared evenly.
-	 * @return the number
+	 * and inputs of other sources gets a fiftieth as many variations of each of those.
 	 */
 	int tries() default 1000;
 

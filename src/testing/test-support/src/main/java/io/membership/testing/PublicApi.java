@@ -18,7 +18,7 @@ import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 
 /**
- * The API of a module: its public types, but for those that are marked as internal.
+ * The API of a module: its public types, except those in internal packages.
  */
 public final class PublicApi {
 
@@ -37,7 +37,6 @@ public final class PublicApi {
 	/**
 	 * Reads the API of the module whose folder is the working directory.
 	 * @param root the package that contains all packages of the module
-	 * @return the API
 	 */
 	public static PublicApi of(String root) {
 		return new PublicApi(root);
@@ -71,7 +70,7 @@ public final class PublicApi {
 	}
 
 	/**
-	 * Returns the members of the API whose signature shows a type that is no API.
+	 * Returns the members of the API whose signature exposes an internal type.
 	 * @return each member with each such type, sorted
 	 */
 	public Set<String> leaks() {
@@ -93,7 +92,6 @@ public final class PublicApi {
 	/**
 	 * Reads a list of types, one in each line; lines with {@code #} are comments.
 	 * @param resource path of the list on the class path
-	 * @return the lines
 	 */
 	public static List<String> listed(String resource) {
 		try (InputStream in = PublicApi.class.getResourceAsStream(resource)) {

@@ -28,7 +28,7 @@ public final class Requirement {
 
 	static ConditionEvaluationResult evaluate(Optional<String> missing, boolean required) {
 		if (missing.isEmpty()) {
-			return ConditionEvaluationResult.enabled("all that the test needs is there");
+			return ConditionEvaluationResult.enabled("all requirements are met");
 		}
 		if (required) {
 			throw new IllegalStateException(missing.get() + ", and " + PROPERTY + " is true");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs a test only where a {@link VirtualNetwork} can be had. Elsewhere the test is
+ * Runs a test only where a {@link VirtualNetwork} can be created. Elsewhere the test is
  * skipped, unless the system property {@value Requirement#PROPERTY} is {@code true}: then
  * it fails.
  */

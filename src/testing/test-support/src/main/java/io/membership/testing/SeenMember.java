@@ -11,8 +11,7 @@ import tools.jackson.databind.JsonNode;
  * @param name its name
  * @param address address and port
  * @param status its status, as Serf calls it
- * @param tags its tags, without the one that only agents show: by it members with this
- * library recognise each other
+ * @param tags its tags, without the internal tag by which members with this library recognize each other
  */
 public record SeenMember(String name, String address, String status, Map<String, String> tags) {
 
@@ -20,7 +19,6 @@ public record SeenMember(String name, String address, String status, Map<String,
 	 * Reads a member.
 	 * @param member its JSON
 	 * @param address the name of the field that holds the address
-	 * @return the member
 	 */
 	public static SeenMember of(JsonNode member, String address) {
 		Map<String, String> tags = new TreeMap<>();

@@ -23,8 +23,6 @@ public record SerfTool(String rpcAddress, String rpcKey) {
 
 	/**
 	 * Runs a command.
-	 * @param command the command
-	 * @param arguments its arguments
 	 * @return the result, successful or not
 	 */
 	public ProgramResult call(String command, String... arguments) {
@@ -33,8 +31,6 @@ public record SerfTool(String rpcAddress, String rpcKey) {
 
 	/**
 	 * Runs a command that must succeed.
-	 * @param command the command
-	 * @param arguments its arguments
 	 * @return its output
 	 */
 	public String run(String command, String... arguments) {
@@ -45,8 +41,6 @@ public record SerfTool(String rpcAddress, String rpcKey) {
 
 	/**
 	 * Runs a command that must succeed and print JSON.
-	 * @param command the command
-	 * @param arguments its arguments
 	 * @return its output
 	 */
 	public JsonNode json(String command, String... arguments) {
@@ -58,7 +52,6 @@ public record SerfTool(String rpcAddress, String rpcKey) {
 	/**
 	 * Returns the members by name, as {@code serf members} shows them.
 	 * @param filters arguments of the command
-	 * @return the members
 	 */
 	public Map<String, SeenMember> members(String... filters) {
 		return json("members", filters).get("members")

@@ -95,13 +95,13 @@ public abstract class ServerProcess implements AutoCloseable {
 			// its log, which says so, may soon be gone
 			process().mayEnd();
 			if (starts == STARTS || !forgetPorts()) {
-				throw new AssertionError(process() + " cannot have its port. " + process().describeLog());
+				throw new AssertionError(process() + " cannot bind its port. " + process().describeLog());
 			}
 			launch();
 		}
 	}
 
-	/** Ends the server at once, as {@code kill -9} does. */
+	/** Kills the server, as {@code kill -9} does. */
 	public final void kill() {
 		process().kill();
 	}
@@ -114,10 +114,7 @@ public abstract class ServerProcess implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Returns its name.
-	 * @return its name
-	 */
+	/** Returns its name. */
 	public final String name() {
 		return this.name;
 	}
@@ -125,7 +122,6 @@ public abstract class ServerProcess implements AutoCloseable {
 	/**
 	 * Returns a file of the server. Files survive a restart of the server.
 	 * @param suffix the end of the file's name
-	 * @return the file
 	 */
 	public final Path file(String suffix) {
 		return this.folder.resolve(this.name + "." + suffix).toAbsolutePath();
@@ -153,10 +149,7 @@ public abstract class ServerProcess implements AutoCloseable {
 		return text("log");
 	}
 
-	/**
-	 * Returns the process of the last start.
-	 * @return the process
-	 */
+	/** Returns the process of the last start. */
 	public final TestProcess process() {
 		return Objects.requireNonNull(this.process, () -> this.name + " is not started");
 	}

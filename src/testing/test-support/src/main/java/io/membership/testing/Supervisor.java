@@ -13,12 +13,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A program that watches applications as the kubelet does: each second it asks for their
- * health, and it wants to kill those that fail to answer well three times in a row.
+ * A program that watches applications as the kubelet does: it checks their health every second, and reports those that it would kill after three consecutive failures.
  */
 public final class Supervisor {
 
-	/** Begins the line of an application that the supervisor kills. */
+	/** Begins the line of an application that the supervisor would kill. */
 	public static final String KILL = "KILL ";
 
 	/** Begins the line after each round. */
@@ -39,8 +38,7 @@ public final class Supervisor {
 
 	/**
 	 * Watches until it is ended.
-	 * @param arguments the limit of an answer in milliseconds, and the addresses of the
-	 * health
+	 * @param arguments the timeout in milliseconds, followed by the health URLs
 	 * @throws InterruptedException if it is interrupted
 	 */
 	public static void main(String[] arguments) throws InterruptedException {

@@ -34,7 +34,6 @@ public enum TestCertificates {
 	 * Writes the certificate, its key and the certificate of the authority {@code ca} to
 	 * a directory, as {@code cert.pem}, {@code key.pem} and {@code ca.pem}.
 	 * @param directory the directory, which is created if it does not exist
-	 * @return the directory
 	 */
 	public Path writeTo(Path directory) {
 		try {

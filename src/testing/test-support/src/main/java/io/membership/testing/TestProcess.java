@@ -146,23 +146,17 @@ public final class TestProcess implements AutoCloseable {
 		mayEndIf(() -> false);
 	}
 
-	/**
-	 * Returns whether the program is running.
-	 * @return whether it is running
-	 */
+	/** Returns whether the program is running. */
 	public boolean isAlive() {
 		return this.process.isAlive();
 	}
 
-	/**
-	 * Returns the id of the process.
-	 * @return the id
-	 */
+	/** Returns the id of the process. */
 	public long pid() {
 		return this.process.pid();
 	}
 
-	/** Ends the program at once, as {@code kill -9} does, and waits for its end. */
+	/** Kills the program, as {@code kill -9} does, and waits for its end. */
 	public void kill() {
 		mayEnd();
 		List<ProcessHandle> children = this.process.descendants().toList();
@@ -180,7 +174,6 @@ public final class TestProcess implements AutoCloseable {
 	 * is false for a zombie, which remains forever in a container without an init
 	 * process.
 	 * @param program the process
-	 * @return whether it is running
 	 */
 	public static boolean isRunning(ProcessHandle program) {
 		return program.isAlive() && program.info().command().isPresent();
@@ -231,18 +224,12 @@ public final class TestProcess implements AutoCloseable {
 		return logText().substring(this.logStart);
 	}
 
-	/**
-	 * Returns the writer for the standard input of a conversation.
-	 * @return the writer
-	 */
+	/** Returns the writer for the standard input of an interactive program. */
 	public Writer input() {
 		return this.process.outputWriter(StandardCharsets.UTF_8);
 	}
 
-	/**
-	 * Returns the reader for the standard output of a conversation.
-	 * @return the reader
-	 */
+	/** Returns the reader for the standard output of an interactive program. */
 	public BufferedReader output() {
 		return this.process.inputReader(StandardCharsets.UTF_8);
 	}

@@ -44,7 +44,7 @@ public final class UntrustedText {
 
 	private static final String ESCAPING = "io.membership.internal.SafeText";
 
-	/** Methods of carriers that escape the text themselves. */
+	/** Methods of untrusted types that escape the text themselves. */
 	private static final Set<String> ESCAPED = Set.of("describe");
 
 	private final Predicate<String> carriers;
@@ -146,11 +146,11 @@ public final class UntrustedText {
 				return null;
 			}
 
-			private void parts() {
+			private void scanChildren() {
 				path.getLeaf().accept(this, null);
 			}
 
-		}.parts();
+		}.scanChildren();
 		return found[0];
 	}
 
@@ -158,7 +158,7 @@ public final class UntrustedText {
 		return (element.getEnclosingElement() instanceof TypeElement type) ? type.getQualifiedName().toString() : "";
 	}
 
-	/** Whether a value may hold text: numbers, truth values and enums do not. */
+	/** Whether a value may hold text: numbers, booleans and enums do not. */
 	private boolean isText(TypeMirror type) {
 		return type != null && type.getKind() == TypeKind.DECLARED && (type.toString().contains("java.lang.String")
 				|| type.toString().contains("java.lang.Object") || type.toString().contains("CharSequence"));

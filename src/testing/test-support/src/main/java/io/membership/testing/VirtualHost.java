@@ -37,7 +37,7 @@ public final class VirtualHost {
 		VirtualNetwork.ip("netns", "add", this.namespace);
 		VirtualNetwork.ip("-n", this.namespace, "link", "set", "lo", "up");
 		hosts("127.0.0.1 localhost", "::1 localhost");
-		// a name server that is asked nevertheless refuses at once
+		// any DNS query is refused immediately
 		file("resolv.conf", "nameserver 127.0.0.1\n");
 	}
 
@@ -46,7 +46,6 @@ public final class VirtualHost {
 	 * @param interfaceName name of the interface
 	 * @param toSwitch name of the switch; the hosts of one switch reach each other
 	 * @param addresses addresses of the interface with prefix lengths
-	 * @return this host
 	 */
 	public VirtualHost connect(String interfaceName, String toSwitch, String... addresses) {
 		this.network.connect(this.namespace, interfaceName, toSwitch);
@@ -57,7 +56,6 @@ public final class VirtualHost {
 	 * Adds a bridge that leads nowhere else, as container runtimes do.
 	 * @param interfaceName name of the bridge
 	 * @param address its address with prefix length
-	 * @return this host
 	 */
 	public VirtualHost bridge(String interfaceName, String address) {
 		ip("link", "add", interfaceName, "type", "bridge");
@@ -66,7 +64,7 @@ public final class VirtualHost {
 
 	private VirtualHost up(String interfaceName, String... addresses) {
 		for (String address : addresses) {
-			// IPv6 addresses are used at once, without the search for duplicates
+			// IPv6 addresses are usable immediately without duplicate address detection
 			List<String> command = new ArrayList<>(List.of("addr", "add", address, "dev", interfaceName));
 			if (address.contains(":")) {
 				command.add("nodad");
@@ -81,7 +79,6 @@ public final class VirtualHost {
 	 * Runs {@code ip} on this host.
 	 * @param arguments its arguments, for example
 	 * {@code route add default via 10.0.0.254}
-	 * @return this host
 	 */
 	public VirtualHost ip(String... arguments) {
 		List<String> all = new ArrayList<>(List.of("-n", this.namespace));
@@ -93,7 +90,6 @@ public final class VirtualHost {
 	/**
 	 * Runs a program on this host to its end.
 	 * @param command program and arguments
-	 * @return this host
 	 */
 	public VirtualHost run(String... command) {
 		VirtualNetwork.run(command(List.of(command)));
@@ -103,7 +99,6 @@ public final class VirtualHost {
 	/**
 	 * Replaces the names that the host knows without a name server.
 	 * @param lines lines of {@code /etc/hosts}
-	 * @return this host
 	 */
 	public VirtualHost hosts(String... lines) {
 		return file("hosts", String.join("\n", lines) + "\n");
@@ -112,7 +107,6 @@ public final class VirtualHost {
 	/**
 	 * Replaces the configuration of the host's DNS resolver.
 	 * @param lines lines of {@code /etc/resolv.conf}
-	 * @return this host
 	 */
 	public VirtualHost resolver(String... lines) {
 		return file("resolv.conf", String.join("\n", lines) + "\n");
@@ -122,7 +116,6 @@ public final class VirtualHost {
 	 * Sets an environment variable for programs that are started later.
 	 * @param variable its name
 	 * @param value its value
-	 * @return this host
 	 */
 	public VirtualHost variable(String variable, String value) {
 		this.variables.add(variable + "=" + value);
@@ -156,7 +149,6 @@ public final class VirtualHost {
 	 * Returns the command that runs a program on this host. The process has the id that
 	 * the caller sees.
 	 * @param command program and arguments
-	 * @return the command
 	 */
 	public List<String> command(List<String> command) {
 		List<String> all = new ArrayList<>(List.of("ip", "netns", "exec", this.namespace, "unshare", "--uts", "sh",
@@ -185,10 +177,7 @@ public final class VirtualHost {
 		}
 	}
 
-	/**
-	 * Returns its name.
-	 * @return the name
-	 */
+	/** Returns its name. */
 	public String name() {
 		return this.name;
 	}

@@ -11,9 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /**
- * Hosts with interfaces, addresses, routes and names of their own on one machine: network
- * namespaces of Linux, which virtual cables connect with switches. Nothing in it reaches
- * the real network. Creating one needs the rights of the administrator. Used by one
+ * Hosts with separate interfaces, addresses, routes and names on one machine: Linux network namespaces, connected to bridges by veth pairs. Nothing in it reaches
+ * the real network. Creating one requires root. Used by one
  * thread; {@link #close} removes everything, as the end of the JVM does, and a JVM
  * removes what one that was killed has left.
  */
@@ -36,7 +35,6 @@ public final class VirtualNetwork implements AutoCloseable {
 
 	private int cables;
 
-	/** A place of a switch into which a cable is plugged. */
 	private record Port(String name, String ofSwitch) {
 	}
 
@@ -47,7 +45,7 @@ public final class VirtualNetwork implements AutoCloseable {
 	}
 
 	/**
-	 * Says whether this machine lets the tests have such a network.
+	 * Checks whether this machine allows tests to create such a network.
 	 * @return what is missing, or empty
 	 */
 	public static Optional<String> missing() {
@@ -56,14 +54,13 @@ public final class VirtualNetwork implements AutoCloseable {
 			return Optional.empty();
 		}
 		catch (IllegalStateException | UncheckedIOException ex) {
-			return Optional.of("no network namespaces can be had: " + ex.getMessage());
+			return Optional.of("cannot create network namespaces: " + ex.getMessage());
 		}
 	}
 
 	/**
 	 * Adds a host that has loopback only.
 	 * @param name its name, also the one that its processes see
-	 * @return the host
 	 */
 	public VirtualHost host(String name) {
 		VirtualHost host = new VirtualHost(this, name, this.prefix + name);
@@ -75,7 +72,6 @@ public final class VirtualNetwork implements AutoCloseable {
 	/**
 	 * Kills the processes of a host and removes it, so that its name and its addresses
 	 * can be used again.
-	 * @param host the host
 	 */
 	public void removeHost(VirtualHost host) {
 		// the kernel keeps a deleted namespace until its last socket has timed out
@@ -87,7 +83,7 @@ public final class VirtualNetwork implements AutoCloseable {
 		host.remove();
 	}
 
-	/** Lays a cable from an interface of a host to a switch, which may be new. */
+	/** Connects an interface of a host to a switch, which may be new. */
 	void connect(String namespace, String interfaceName, String toSwitch) {
 		String other = this.prefix + "switch-" + toSwitch;
 		if (!this.switches.contains(other)) {
@@ -105,7 +101,7 @@ public final class VirtualNetwork implements AutoCloseable {
 	}
 
 	/**
-	 * Cuts the network at once into two parts, whose hosts do not reach each other.
+	 * Partitions the network into two parts, whose hosts do not reach each other.
 	 * @param part the hosts of one part
 	 */
 	public void split(Collection<VirtualHost> part) {

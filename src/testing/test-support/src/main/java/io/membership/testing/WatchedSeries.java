@@ -58,7 +58,6 @@ public final class WatchedSeries {
 	/**
 	 * Returns the current value of a series.
 	 * @param id the ID of the series
-	 * @return its value
 	 */
 	public double value(String id) {
 		return Objects.requireNonNull(this.series.get(id), () -> id + " is not one of " + this.series.keySet())

@@ -36,7 +36,7 @@ class OutputOfFailedTestsTests {
 	@Test
 	void onlyTheEndOfALongOutputIsPrinted() {
 		assertThat(run(Chatters.class)).contains("line 19999")
-			.contains("more before")
+			.contains("earlier output omitted")
 			.doesNotContain("line 1\n")
 			.hasSizeLessThan(300_000);
 	}

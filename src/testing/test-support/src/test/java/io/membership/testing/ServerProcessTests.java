@@ -47,7 +47,7 @@ class ServerProcessTests {
 	void aServerThatCannotHaveAnotherPortFailsWithItsLog() {
 		this.server.otherPorts = false;
 		assertThatExceptionOfType(AssertionError.class).isThrownBy(this.server::start)
-			.withMessageContaining("cannot have its port")
+			.withMessageContaining("cannot bind its port")
 			.withMessageContaining("already in use");
 	}
 

@@ -41,14 +41,7 @@ final class AgentLifecycle extends MembershipLifecycle {
 
 	private volatile boolean running;
 
-	/**
-	 * Creates the lifecycle.
-	 * @param cluster the member
-	 * @param settings the enabled features
-	 * @param log the log that {@code serf monitor} shows
-	 * @param afterLeave runs on a separate thread after {@code serf leave} has made the
-	 * member leave
-	 */
+	/** The callback runs on a separate thread after {@code serf leave} has succeeded. */
 	AgentLifecycle(Cluster cluster, AgentSettings settings, AgentLog log, Runnable afterLeave) {
 		super(PHASE);
 		this.cluster = cluster;
@@ -96,10 +89,7 @@ final class AgentLifecycle extends MembershipLifecycle {
 		}
 	}
 
-	/**
-	 * Returns the RPC server.
-	 * @return the server, or {@code null} if it is not running
-	 */
+	/** Returns the RPC server, or {@code null} if it was never started. */
 	public @Nullable RpcServer server() {
 		return this.server;
 	}

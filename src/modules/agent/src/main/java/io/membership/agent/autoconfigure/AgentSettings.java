@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 record AgentSettings(@Nullable RpcServerConfig rpc, List<EventHandlerSpec> handlers, EventHandlerSettings handling) {
 
-	/** Copies the list. */
 	AgentSettings {
 		handlers = List.copyOf(handlers);
 	}

@@ -8,11 +8,6 @@ import java.net.InetSocketAddress;
  */
 final class RpcStartException extends RuntimeException {
 
-	/**
-	 * Creates the exception.
-	 * @param address the address to bind
-	 * @param cause the error of the operating system
-	 */
 	RpcStartException(InetSocketAddress address, IOException cause) {
 		super("The RPC server for the serf tool cannot listen on " + address.getAddress().getHostAddress() + " port "
 				+ address.getPort() + ": " + reason(cause), cause);

@@ -78,15 +78,10 @@ public final class AgentLog {
 	/** Level of a line, from the least to the most important. */
 	public enum Level {
 
-		/** Finer than debugging. */
 		TRACE,
-		/** For debugging. */
 		DEBUG,
-		/** Normal operation. */
 		INFO,
-		/** Unexpected, but handled. */
 		WARN,
-		/** A failure. */
 		ERR
 
 	}

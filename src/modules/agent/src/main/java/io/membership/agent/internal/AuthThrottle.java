@@ -36,7 +36,6 @@ final class AuthThrottle {
 		this.wrongKeys = wrongKeys;
 	}
 
-	/** Returns whether a client's key may be checked immediately. */
 	boolean isFree(SocketAddress client) {
 		return !this.waiting.containsKey(ClientNetwork.of(client)) && !this.wrongKeys.areTooMany(client);
 	}

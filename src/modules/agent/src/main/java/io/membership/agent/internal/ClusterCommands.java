@@ -47,7 +47,7 @@ final class ClusterCommands {
 		return RpcReply.of(error, new IpcWriter().map(1).key("Num").signed(reached));
 	}
 
-	/** Formats errors like the error library of the reference. */
+	/** Formats errors like Serf's go-multierror library. */
 	private static String describe(JoinResult result) {
 		Map<String, String> failures = new TreeMap<>(result.failures());
 		if (failures.isEmpty()) {

@@ -75,29 +75,14 @@ public final class EventFilter {
 		return event instanceof SerfEvent.Query asked && matchesQuery(asked.query().name());
 	}
 
-	/**
-	 * Returns whether a member event matches.
-	 * @param type the type of the event
-	 * @return {@code true} if it matches
-	 */
 	public boolean matches(MemberChange type) {
 		return this.memberEvents.contains(type);
 	}
 
-	/**
-	 * Returns whether a user event matches.
-	 * @param name the name of the event
-	 * @return {@code true} if it matches
-	 */
 	public boolean matchesUser(String name) {
 		return contains(this.users, name);
 	}
 
-	/**
-	 * Returns whether a query matches.
-	 * @param name the name of the query
-	 * @return {@code true} if it matches
-	 */
 	public boolean matchesQuery(String name) {
 		return contains(this.queries, name);
 	}

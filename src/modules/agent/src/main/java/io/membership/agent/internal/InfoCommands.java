@@ -31,7 +31,7 @@ final class InfoCommands {
 	}
 
 	/**
-	 * Returns the members that match. As in the reference, an invalid expression ends the
+	 * Returns the members that match. As in Serf, an invalid expression ends the
 	 * connection.
 	 * @throws WireException if an expression is invalid
 	 */

@@ -43,7 +43,6 @@ final class IpcFramer {
 		return this.buffer;
 	}
 
-	/** Returns the position for new bytes. */
 	int position() {
 		return this.end;
 	}
@@ -76,7 +75,6 @@ final class IpcFramer {
 		return value;
 	}
 
-	/** Returns whether an incomplete value waits. */
 	boolean hasPartial() {
 		return this.from < this.end;
 	}

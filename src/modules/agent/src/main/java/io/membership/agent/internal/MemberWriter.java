@@ -12,7 +12,6 @@ final class MemberWriter {
 	private MemberWriter() {
 	}
 
-	/** Writes a list of members. */
 	static IpcWriter write(IpcWriter out, List<ClusterMember> members) {
 		out.array(members.size());
 		members.forEach((member) -> write(out, member));

@@ -38,7 +38,7 @@ enum RpcCommand {
 		};
 	}
 
-	/** Returns whether the response carries a body. */
+	/** Returns whether the command only reads local state. Its reply has a body. */
 	boolean isReadOnly() {
 		return switch (this) {
 			case MEMBERS, MEMBERS_FILTERED, STATS, GET_COORDINATE -> true;

@@ -63,7 +63,7 @@ final class RpcCommands {
 			case STOP -> stop(body.unsigned("Stop")).now();
 			case QUERY -> this.queries.query(seq, body);
 			case RESPOND -> this.streams.respond(body);
-			case HANDSHAKE, AUTH -> throw new IllegalArgumentException("part of the session: " + command);
+			case HANDSHAKE, AUTH -> throw new IllegalArgumentException(command + " must be handled by RpcSession");
 		};
 	}
 

@@ -38,7 +38,7 @@ final class RpcConnectionLimiter {
 		SocketAddress client = channel.remoteAddress();
 		if (client == null || !hasRoom(client)) {
 			if (client != null) {
-				this.problems.log(client, "was refused, because all places for clients are taken");
+				this.problems.log(client, "was refused because the connection limit is reached");
 			}
 			return false;
 		}
@@ -67,7 +67,7 @@ final class RpcConnectionLimiter {
 			Channel channel = entry.getKey();
 			if (evictable.test(entry.getValue()) && candidates.test(channel)) {
 				this.problems.log(channel.remoteAddress(),
-						"has not authenticated and is disconnected, because a new client needs its place");
+						"has not authenticated and is disconnected because the connection limit is reached");
 				this.open.remove(channel);
 				channel.close();
 				return true;

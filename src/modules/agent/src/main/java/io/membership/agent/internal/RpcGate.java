@@ -47,7 +47,6 @@ final class RpcGate {
 		return this.handshaken && this.authenticated;
 	}
 
-	/** Returns whether the client has presented a wrong key. */
 	boolean hasFailed() {
 		return this.failures > 0;
 	}

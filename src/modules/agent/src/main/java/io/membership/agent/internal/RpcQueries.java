@@ -20,7 +20,7 @@ final class RpcQueries {
 
 	private static final int MAX_RELAYS = 255;
 
-	/** Room for the acks and answers, twice. */
+	/** Twice the ack and the answer that each member can send. */
 	private static final int RECORDS_PER_MEMBER = 4;
 
 	private final RpcContext context;

@@ -99,10 +99,7 @@ public final class RpcServer implements AutoCloseable {
 		return server;
 	}
 
-	/**
-	 * Returns the address that the server listens on.
-	 * @return the address with the actual port
-	 */
+	/** Returns the bound address, with the actual port. */
 	public InetSocketAddress address() {
 		return this.address;
 	}

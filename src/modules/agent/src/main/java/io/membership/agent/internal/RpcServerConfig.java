@@ -39,20 +39,12 @@ public record RpcServerConfig(InetSocketAddress address, @Nullable String authKe
 		}
 	}
 
-	/**
-	 * Returns Serf's defaults: the loopback address, no key.
-	 * @return the settings
-	 */
+	/** Returns Serf's defaults: the loopback address and no key. */
 	public static RpcServerConfig loopback() {
 		return at(new InetSocketAddress(InetAddress.getLoopbackAddress(), DEFAULT_PORT), null);
 	}
 
-	/**
-	 * Returns settings with the default limits.
-	 * @param address the address to listen on; port 0 picks a free port
-	 * @param authKey the key that clients must present; {@code null} or empty for none
-	 * @return the settings
-	 */
+	/** Returns settings with the default limits. */
 	public static RpcServerConfig at(InetSocketAddress address, @Nullable String authKey) {
 		return new RpcServerConfig(address, authKey, Limits.DEFAULT);
 	}

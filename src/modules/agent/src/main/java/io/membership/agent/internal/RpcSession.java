@@ -45,7 +45,6 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 
 	private final RpcCommands commands;
 
-	/** A request whose body has not arrived yet. */
 	private @Nullable Request waiting;
 
 	private boolean busy;
@@ -158,8 +157,8 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 			return this.commands.execute(command, seq, body);
 		}
 		catch (IllegalArgumentException | IllegalStateException ex) {
-			// The cluster rejects it immediately (too large, or no longer running). Reply
-			// with a body, because a client that expects one would wait forever.
+			// The cluster rejects it immediately (too large, or no longer running). Close
+			// the connection if the client expects a body, or it would wait forever.
 			String message = RpcReply.message(ex);
 			return (command.isReadOnly() ? RpcReply.fatal(message) : RpcReply.error(message)).now();
 		}
@@ -190,7 +189,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 			welcome();
 			return;
 		}
-		this.problems.log(this.channel.remoteAddress(), "presented a wrong key");
+		this.problems.log(this.channel.remoteAddress(), "presented a wrong authentication key");
 		this.busy = true;
 		this.channel.eventLoop()
 			.schedule(() -> finish(seq, reply), this.limits.failureDelay().toNanos(), TimeUnit.NANOSECONDS);
@@ -203,7 +202,6 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 		}
 	}
 
-	/** Returns whether the client has presented wrong keys only. */
 	boolean isGuessing() {
 		return !this.gate.isPassed() && this.gate.hasFailed();
 	}
@@ -301,9 +299,9 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 	private void refuse(Exception cause) {
 		if (!(cause instanceof WireException)) {
 			this.problems.log(this.channel.remoteAddress(), "has caused an unexpected exception", cause.toString());
-			logger.debug("The unexpected exception", cause);
+			logger.debug("Unexpected exception while handling an RPC request", cause);
 		}
-		disconnect("has sent a request that cannot be evaluated and is disconnected",
+		disconnect("has sent an invalid request and is disconnected",
 				String.valueOf(cause.getMessage()));
 	}
 

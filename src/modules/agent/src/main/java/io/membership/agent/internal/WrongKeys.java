@@ -27,11 +27,6 @@ final class WrongKeys {
 	private record Tries(long began, int count) {
 	}
 
-	/**
-	 * Creates an empty table.
-	 * @param limit number of wrong keys that an address may try within the window
-	 * @param clock returns nanoseconds
-	 */
 	WrongKeys(int limit, LongSupplier clock) {
 		this.limit = limit;
 		this.clock = clock;
@@ -44,7 +39,6 @@ final class WrongKeys {
 		return found != null && found.count() > this.limit;
 	}
 
-	/** Counts a wrong key. */
 	synchronized void add(SocketAddress address) {
 		forgetOld();
 		this.tries.merge(ClientNetwork.of(address), new Tries(this.clock.getAsLong(), 1),

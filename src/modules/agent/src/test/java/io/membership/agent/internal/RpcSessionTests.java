@@ -150,7 +150,7 @@ class RpcSessionTests {
 		assertThat(output.getOut().lines()).filteredOn((line) -> line.contains("WARN"))
 			.singleElement()
 			.asString()
-			.contains("presented a wrong key");
+			.contains("presented a wrong authentication key");
 	}
 
 	@Test

@@ -53,7 +53,6 @@ public final class CatalogMetrics {
 
 	private final AtomicLongArray syncs = new AtomicLongArray(SyncKind.values().length * SyncOutcome.values().length);
 
-	/** The time of the last successful full sync, by backend. */
 	private final Map<String, Long> lastFullSyncs = new ConcurrentHashMap<>();
 
 	private volatile int backends = 1;
@@ -71,21 +70,11 @@ public final class CatalogMetrics {
 	CatalogMetrics() {
 	}
 
-	/**
-	 * Returns a count.
-	 * @param counter the counted event
-	 * @return the number since the start
-	 */
 	public long count(Counter counter) {
 		return this.counters.get(counter.ordinal());
 	}
 
-	/**
-	 * Returns the number of syncs with all catalogs.
-	 * @param kind kind of the syncs
-	 * @param outcome their outcome
-	 * @return the number since the start
-	 */
+	/** Returns the number of syncs since startup, across all catalogs. */
 	public long syncs(SyncKind kind, SyncOutcome outcome) {
 		return this.syncs.get(index(kind, outcome));
 	}
@@ -103,54 +92,32 @@ public final class CatalogMetrics {
 		return Duration.ofNanos(this.lastFullSyncs.values().stream().mapToLong((last) -> now - last).max().orElse(0));
 	}
 
-	/**
-	 * Returns the number of local registrations and deregistrations that have not reached
-	 * every catalog.
-	 * @return the number
-	 */
+	/** Returns the number of local changes that have not reached every catalog. */
 	public long outOfSync() {
 		return this.outOfSync.getAsLong();
 	}
 
-	/**
-	 * Returns the number of instances in the whole catalog.
-	 * @param status their health
-	 * @return the number
-	 */
 	public int instances(HealthStatus status) {
 		return this.instances.applyAsInt(status);
 	}
 
-	/**
-	 * Returns the number of instances that are missing because the catalog is full.
-	 * @return the number; 0 if all instances fit
-	 */
+	/** Returns the number of instances that are missing because of a limit. */
 	public int omitted() {
 		return this.omitted.getAsInt();
 	}
 
-	/**
-	 * Returns the bytes sent for replication, including anti-entropy exchanges.
-	 * @return the number since the start
-	 */
+	/** Returns the bytes sent for replication, including anti-entropy exchanges. */
 	public long bytesSent() {
 		ChannelMetrics current = this.channel;
 		return (current != null) ? current.bytesSent() : 0;
 	}
 
-	/**
-	 * Returns the bytes received for replication.
-	 * @return the number since the start
-	 */
 	public long bytesReceived() {
 		ChannelMetrics current = this.channel;
 		return (current != null) ? current.bytesReceived() : 0;
 	}
 
-	/**
-	 * Returns the counters of the channel that carries the catalog.
-	 * @return the counters, or {@code null} before the start
-	 */
+	/** Returns {@code null} until service discovery has started. */
 	public @Nullable ChannelMetrics channel() {
 		return this.channel;
 	}

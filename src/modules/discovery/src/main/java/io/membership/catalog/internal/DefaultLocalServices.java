@@ -157,9 +157,9 @@ public final class DefaultLocalServices implements LocalServices {
 		return this.services.calls().call((result) -> work.apply(parts()).whenComplete(result::settle));
 	}
 
-	/** Returns the parts, which exist before the event loop receives a call. */
+	/** The components exist before the event loop receives a call. */
 	private ServiceDiscovery.Parts parts() {
-		return Objects.requireNonNull(this.services.parts(), "not started");
+		return Objects.requireNonNull(this.services.parts(), "Service discovery has not been started");
 	}
 
 }

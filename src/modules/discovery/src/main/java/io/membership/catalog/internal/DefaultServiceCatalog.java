@@ -141,7 +141,7 @@ public final class DefaultServiceCatalog implements ServiceCatalog {
 	}
 
 	private NodeRuntime runtime() {
-		return Objects.requireNonNull(this.open, "not started").runtime();
+		return Objects.requireNonNull(this.open, "Service discovery has not been started").runtime();
 	}
 
 }

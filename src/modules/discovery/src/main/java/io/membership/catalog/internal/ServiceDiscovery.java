@@ -58,7 +58,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 	/** Far below the 200 connections that a Consul agent accepts from one address. */
 	private static final int MAX_BACKEND_CALLS = 8;
 
-	/** Parts that exist after the start. Confined to the event loop. */
+	/** The components that each start creates. Confined to the event loop. */
 	public record Parts(NodeRuntime runtime, LocalServiceState local, Maintenances maintenances, LoadDrain drain,
 			Checks checks, CatalogReplica replica, StateChannel channel, List<StateSyncer> syncers) {
 	}
@@ -87,12 +87,6 @@ public final class ServiceDiscovery implements AutoCloseable {
 				+ "' are not running; start them first");
 	}
 
-	/**
-	 * Creates the service discovery of a member.
-	 * @param cluster the member
-	 * @param config the settings
-	 * @return the service discovery, not started yet
-	 */
 	public static ServiceDiscovery create(Cluster cluster, CatalogConfig config) {
 		return new ServiceDiscovery(cluster, config, null);
 	}
@@ -196,18 +190,10 @@ public final class ServiceDiscovery implements AutoCloseable {
 				: CompletableFuture.failedFuture(this.calls.notRunning());
 	}
 
-	/**
-	 * Returns the services of this member.
-	 * @return the local services
-	 */
 	public LocalServices local() {
 		return this.local;
 	}
 
-	/**
-	 * Returns the services of all members.
-	 * @return the catalog
-	 */
 	public ServiceCatalog catalog() {
 		return this.catalog;
 	}
@@ -222,20 +208,14 @@ public final class ServiceDiscovery implements AutoCloseable {
 		return (current != null) ? current.syncers() : List.of();
 	}
 
-	/** {@linkplain StateSyncer#pause() Pauses} all syncers. */
 	public void pause() {
 		syncers().forEach(StateSyncer::pause);
 	}
 
-	/** {@linkplain StateSyncer#resume() Resumes} all syncers. */
 	public void resume() {
 		syncers().forEach(StateSyncer::resume);
 	}
 
-	/**
-	 * Returns counters and gauges.
-	 * @return live metrics
-	 */
 	public CatalogMetrics metrics() {
 		return this.metrics;
 	}

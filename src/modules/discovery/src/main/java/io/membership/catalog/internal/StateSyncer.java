@@ -61,13 +61,12 @@ public final class StateSyncer {
 
 	private boolean started;
 
-	/** Whether a full sync is running. */
 	private boolean running;
 
 	/** Whether a full sync was requested and has not started yet. */
 	private boolean requested;
 
-	/** Timers with an older token are stale. */
+	/** Timers with an older generation are stale. */
 	private long token;
 
 	StateSyncer(String backend, CatalogConfig.Sync config, NodeRuntime runtime, IntSupplier clusterSize,
@@ -80,18 +79,10 @@ public final class StateSyncer {
 		this.target = target;
 	}
 
-	/**
-	 * Returns the name of the catalog.
-	 * @return the name
-	 */
 	public String backend() {
 		return this.backend;
 	}
 
-	/**
-	 * Returns the state of the syncer.
-	 * @return the state
-	 */
 	public State state() {
 		return this.state;
 	}
@@ -141,10 +132,6 @@ public final class StateSyncer {
 		}
 	}
 
-	/**
-	 * Returns whether the syncer is paused.
-	 * @return {@code true} if paused
-	 */
 	public boolean isPaused() {
 		return this.pauses.get() > 0;
 	}
@@ -200,9 +187,9 @@ public final class StateSyncer {
 	}
 
 	private void scheduleFull(long delayNanos) {
-		long mine = this.token;
+		long generation = this.token;
 		this.runtime.schedule(delayNanos, () -> {
-			if (mine == this.token && this.state != State.STOPPED) {
+			if (generation == this.token && this.state != State.STOPPED) {
 				this.state = State.FULL;
 				runFullIfDue();
 			}

@@ -166,7 +166,7 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 			return new RoundTrips(runtime.cluster());
 		}
 
-		/** The prefix makes it count for all services. */
+		/** The {@code default.} prefix applies it to all services. */
 		@Bean
 		LoadBalancerClientSpecification membershipLoadBalancerClientSpecification() {
 			return new LoadBalancerClientSpecification("default.membership",

@@ -46,7 +46,7 @@ final class MissingCatalogFailureAnalyzer extends AbstractFailureAnalyzer<NoSuch
 				String setting = required.property() + "=" + value;
 				return new FailureAnalysis(
 						"There is no bean of type " + type.getName() + ": " + setting
-								+ " leaves out service discovery.",
+								+ " disables service discovery.",
 						"Remove " + setting + ", or inject an ObjectProvider<" + type.getSimpleName()
 								+ "> where the bean may be missing.",
 						cause);

@@ -67,7 +67,7 @@ public final class MembershipServiceRegistry implements ServiceRegistry<Membersh
 		this.services.deregister(idOf(registration));
 	}
 
-	/** Does nothing: the services end with the member. */
+	/** Does nothing: the services are removed when the member leaves. */
 	@Override
 	public void close() {
 	}

@@ -93,7 +93,7 @@ class ServiceLifecycleTests {
 	@Test
 	void anApplicationWhoseSeedsAreDownStartsAndLogsTheProblem(CapturedOutput output) {
 		start(withoutWeb(), "shop", "membership.join=127.0.0.1:1");
-		assertThat(output).contains("because the seeds have led to no other member");
+		assertThat(output).contains("because no other member was reached through the seeds");
 	}
 
 	@ParameterizedTest

@@ -13,7 +13,7 @@ final class Agreement {
 
 	private List<Set<SimulatedMember>> partition = List.of();
 
-	/** Sets the sides of the partition; none for a whole network. */
+	/** Sets the sides of the partition; empty if there is no partition. */
 	void partition(List<? extends Collection<SimulatedMember>> groups) {
 		this.partition = groups.stream().map(Set::copyOf).toList();
 	}
@@ -44,7 +44,7 @@ final class Agreement {
 				&& processes.stream().allMatch((process) -> process.alive().equals(names));
 	}
 
-	/** The number of the group; the one of all others comes last. */
+	/** Returns the index of the group; members in no group share the last index. */
 	private int sideOf(SimulatedMember member) {
 		int side = 0;
 		while (side < this.partition.size() && !this.partition.get(side).contains(member)) {

@@ -27,8 +27,7 @@ import io.membership.simulation.internal.EventTimeline;
 import io.membership.simulation.internal.InternalSimulation;
 
 /**
- * A cluster in virtual time, for tests of what an application does when members join,
- * fail and lose each other. Each member is a whole {@link Cluster}, or a plain
+ * A cluster in virtual time, for tests of what an application does when members join, fail or are partitioned. Each member is a whole {@link Cluster}, or a plain
  * {@link Memberlist} after {@link Builder#memberlist()}; hours pass in seconds, and the
  * same seed gives the same run. <pre>{@code
  * SimulatedCluster cluster = SimulatedCluster.of(5).seed(42).start();
@@ -81,9 +80,9 @@ public final class SimulatedCluster {
 	}
 
 	/**
-	 * Describes a cluster of members called {@code member-1}, {@code member-2} and so on.
+	 * Returns a builder for a cluster of members named {@code member-1}, {@code member-2} and so on.
 	 * @param members number of members
-	 * @return the description, to be completed and started
+	 * @return the builder
 	 */
 	public static Builder of(int members) {
 		return new Builder(members);
@@ -251,7 +250,7 @@ public final class SimulatedCluster {
 			.partition(groups.stream().map((group) -> group.stream().map(SimulatedMember::address).toList()).toList());
 	}
 
-	/** Ends a partition and all losses. */
+	/** Ends the partition and the packet loss. */
 	public void heal() {
 		log("network", "heals");
 		this.agreement.partition(List.of());
@@ -260,7 +259,7 @@ public final class SimulatedCluster {
 	}
 
 	/**
-	 * Loses packets at random from now on.
+	 * Drops packets at random from now on.
 	 * @param probability from 0 to 1 that a packet is lost
 	 */
 	public void loss(double probability) {
@@ -316,9 +315,9 @@ public final class SimulatedCluster {
 	}
 
 	/**
-	 * Lets virtual time pass until a condition holds, which is looked at after every
+	 * Lets virtual time pass until a condition holds, which is checked after every
 	 * event.
-	 * @param what the condition in words, for the error
+	 * @param what describes the condition in the failure message
 	 * @param condition the condition
 	 * @param limit longest virtual time to wait
 	 * @throws AssertionError if it does not hold in time
@@ -340,7 +339,7 @@ public final class SimulatedCluster {
 	}
 
 	private AssertionError late(String what, Duration limit) {
-		return new AssertionError("Seed " + seed() + ", at " + Descriptions.of(now()) + ": not within "
+		return new AssertionError("Seed " + seed() + ", at " + Descriptions.of(now()) + ": condition not met within "
 				+ Descriptions.of(limit) + ": " + what + "\n" + views() + "\n" + timeline());
 	}
 
@@ -351,7 +350,7 @@ public final class SimulatedCluster {
 	 * @return its result
 	 */
 	public <T> T await(CompletableFuture<T> call) {
-		await("a call ends", call::isDone, CALL_LIMIT);
+		await("the call completes", call::isDone, CALL_LIMIT);
 		return call.join();
 	}
 
@@ -390,7 +389,7 @@ public final class SimulatedCluster {
 	}
 
 	/**
-	 * Returns the simulation below, for faults that have no verb here.
+	 * Returns the underlying simulation, to inject faults for which this class has no method.
 	 * @return the simulation
 	 */
 	public Simulation simulation() {
@@ -429,7 +428,7 @@ public final class SimulatedCluster {
 		return "SimulatedCluster[seed " + seed() + ", " + this.members + "]";
 	}
 
-	/** Describes a simulated cluster. */
+	/** Builder for a {@link SimulatedCluster}. */
 	public static final class Builder {
 
 		private final List<SimulatedCluster> started = new ArrayList<>();
@@ -451,7 +450,7 @@ public final class SimulatedCluster {
 		/**
 		 * Sets the number of members.
 		 * @param count the number, not negative
-		 * @return this description
+		 * @return this builder
 		 */
 		public Builder members(int count) {
 			this.members = count;
@@ -461,7 +460,7 @@ public final class SimulatedCluster {
 		/**
 		 * Sets the seed, 1 unless set.
 		 * @param value decides every random choice
-		 * @return this description
+		 * @return this builder
 		 */
 		public Builder seed(long value) {
 			this.seed = value;
@@ -472,7 +471,7 @@ public final class SimulatedCluster {
 		 * Changes the settings of every member, which are those of the profile
 		 * {@code lan} unless changed.
 		 * @param change changes the settings
-		 * @return this description
+		 * @return this builder
 		 */
 		public Builder settings(UnaryOperator<ClusterConfig> change) {
 			this.settings = change;
@@ -483,7 +482,7 @@ public final class SimulatedCluster {
 		 * Makes the members use the plain memberlist protocol instead of Serf's, as
 		 * {@code membership.protocol=memberlist} does. Of the settings, only
 		 * {@link ClusterConfig#memberlist()} applies to them.
-		 * @return this description
+		 * @return this builder
 		 */
 		public Builder memberlist() {
 			this.plain = true;
@@ -493,7 +492,7 @@ public final class SimulatedCluster {
 		/**
 		 * Sets the names of the members, by default {@code member-1} and so on.
 		 * @param naming returns the name for a number, which starts at 1
-		 * @return this description
+		 * @return this builder
 		 */
 		public Builder names(IntFunction<String> naming) {
 			this.names = naming;
@@ -512,7 +511,7 @@ public final class SimulatedCluster {
 		}
 
 		/**
-		 * Returns the clusters that this description has started.
+		 * Returns the clusters that this builder has started.
 		 * @return the clusters in order
 		 */
 		public List<SimulatedCluster> started() {

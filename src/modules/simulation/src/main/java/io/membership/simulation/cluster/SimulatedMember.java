@@ -183,7 +183,7 @@ public final class SimulatedMember {
 	}
 
 	/**
-	 * Lets the member leave the cluster and end, as a graceful shutdown does. Virtual
+	 * Leaves the cluster and shuts the member down gracefully. Virtual
 	 * time passes meanwhile.
 	 */
 	public void stop() {
@@ -193,7 +193,7 @@ public final class SimulatedMember {
 		this.world.await(this.process.shutdown());
 	}
 
-	/** Kills the process of the member: the others get no word. */
+	/** Kills the process of the member without notifying the others. */
 	public void crash() {
 		requireRunning();
 		this.world.log(name(), "crashes");
@@ -234,7 +234,7 @@ public final class SimulatedMember {
 	}
 
 	/**
-	 * Asks the whole cluster. Virtual time passes until the query has ended.
+	 * Sends a query to the whole cluster. Virtual time passes until the query has ended.
 	 * @param query name of the query
 	 * @param payload its payload, sent in UTF-8
 	 * @return the answers in UTF-8 by the names of the members
@@ -296,8 +296,7 @@ public final class SimulatedMember {
 	}
 
 	/**
-	 * Returns the member itself, for everything that has no verb here. After a restart it
-	 * is another one.
+	 * Returns the underlying {@link Cluster}, for operations that this class does not offer. A restart replaces it.
 	 * @return the cluster as this member sees it
 	 */
 	public Cluster cluster() {
@@ -377,7 +376,7 @@ public final class SimulatedMember {
 		return Collections.unmodifiableList(this.messages);
 	}
 
-	/** Forgets the events so far. */
+	/** Clears the recorded events. */
 	public void clearEvents() {
 		this.events.clear();
 		this.memberEvents.clear();

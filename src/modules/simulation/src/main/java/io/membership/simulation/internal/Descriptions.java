@@ -10,7 +10,7 @@ import io.membership.MemberChange;
 import io.membership.cluster.SerfEvent;
 import io.membership.gossip.MemberlistEvent;
 
-/** Words of the timeline. */
+/** Formats events and durations for the timeline. */
 public final class Descriptions {
 
 	private Descriptions() {

@@ -4,15 +4,11 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
-/** An application whose instances write one report in turn. */
+/** An application whose instances elect a leader to write a report. */
 @SpringBootApplication
 @EnableScheduling
 public class LeaderApplication {
 
-	/**
-	 * Starts an instance.
-	 * @param args properties
-	 */
 	public static void main(String[] args) {
 		SpringApplication.run(LeaderApplication.class, args);
 	}

@@ -18,7 +18,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Writes a line of the report from time to time, on one instance only. */
+/** Periodically appends a line to the report, on the leader only. */
 @Component
 class ReportWriter {
 

@@ -11,7 +11,7 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 
 /**
- * Runs one member until the process is stopped. Every five seconds it prints the members
+ * Runs one member until the process is stopped. It periodically prints the members
  * of the cluster and sends each of them a message by TCP.
  */
 public final class MemberlistApplication {
@@ -53,13 +53,13 @@ public final class MemberlistApplication {
 		}));
 	}
 
-	/** Announces that this member is leaving, so they do not consider it failed. */
+	/** Announces that this member is leaving, so others do not consider it failed. */
 	private static void leave(Memberlist memberlist) {
 		try (memberlist) {
 			memberlist.leave(LEAVE_TIMEOUT).join();
 		}
 		catch (CompletionException ex) {
-			System.err.println("The other members were not notified: " + ex.getCause());
+			System.err.println("The other members were not notified that this member is leaving: " + ex.getCause());
 		}
 	}
 

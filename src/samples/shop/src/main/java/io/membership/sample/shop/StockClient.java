@@ -18,7 +18,7 @@ class StockClient {
 		return Objects.requireNonNull(this.restClient.get().uri("/items/{item}", item).retrieve().body(Stock.class));
 	}
 
-	/** Asks only once, until the stock evicts the price. */
+	/** Cached until the stock application evicts the price. */
 	@Cacheable("prices")
 	public Integer price(String item) {
 		return Objects.requireNonNull(this.restClient.get().uri("/prices/{item}", item).retrieve().body(Integer.class));

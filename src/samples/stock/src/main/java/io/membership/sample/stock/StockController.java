@@ -49,7 +49,6 @@ class StockController {
 		return new Stock(item, number, "stock:" + this.port);
 	}
 
-	/** Simulates the duration of a real call. */
 	private void work() throws InterruptedException {
 		Thread.sleep(this.work.toMillis());
 	}

@@ -30,7 +30,6 @@ public record EventHandlerSettings(boolean shell, Duration timeout, int concurre
 	public static final EventHandlerSettings DEFAULT = new EventHandlerSettings(false, Duration.ofSeconds(30), 4, 512,
 			List.of());
 
-	/** Checks the settings. */
 	public EventHandlerSettings {
 		if (timeout.isZero() || timeout.isNegative()) {
 			throw new IllegalArgumentException(

@@ -22,7 +22,6 @@ final class Handler {
 
 	private static final Logger logger = LoggerFactory.getLogger(Handler.class);
 
-	/** Number of lines of a program's output that are logged. */
 	private static final int MAX_LINES = 100;
 
 	/** Limits the waiting events, because a query can have a payload of 1 MiB. */
@@ -219,7 +218,7 @@ final class Handler {
 	private void log(List<String> lines) {
 		int skipped = Math.max(0, lines.size() - MAX_LINES);
 		if (skipped > 0) {
-			logger.debug("Event handler wrote {} lines before these", skipped);
+			logger.debug("Omitting the first {} lines of event handler output", skipped);
 		}
 		for (String line : lines.subList(skipped, lines.size())) {
 			logger.debug("Event handler wrote: {} ({})", SafeText.of(line), this.spec.script());

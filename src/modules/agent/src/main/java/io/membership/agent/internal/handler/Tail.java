@@ -42,7 +42,6 @@ final class Tail {
 		this.total += bytes.length;
 	}
 
-	/** Returns the total number of bytes written. */
 	long total() {
 		return this.total;
 	}

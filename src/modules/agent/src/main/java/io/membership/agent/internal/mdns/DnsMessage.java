@@ -148,7 +148,7 @@ record DnsMessage(List<Service> services, List<Address> addresses) {
 				int target = (length & ~POINTER) << 8 | in.get() & 0xff;
 				// Pointers must lead backward, which guarantees termination.
 				if (target >= before) {
-					throw new IllegalArgumentException("pointer " + target + " at " + before);
+					throw new IllegalArgumentException("DNS compression pointer " + target + " must point before offset " + before);
 				}
 				back = (back < 0) ? in.position() : back;
 				before = target;
@@ -158,7 +158,7 @@ record DnsMessage(List<Service> services, List<Address> addresses) {
 			byte[] label = new byte[length];
 			in.get(label);
 			if (length > MAX_LABEL || name.length() + length > MAX_NAME) {
-				throw new IllegalArgumentException("a name that is too long");
+				throw new IllegalArgumentException("DNS name or label is too long");
 			}
 			name.append(name.isEmpty() ? "" : ".").append(new String(label, StandardCharsets.UTF_8));
 		}

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** Announces this member by multicast DNS until it is closed. */
 final class MdnsAnnouncement implements AutoCloseable {
 
-	/** As Serf's agents have them. */
+	/** The value that Serf agents announce. */
 	private static final int PRIORITY = 10;
 
-	/** As Serf's agents have them. */
+	/** The value that Serf agents announce. */
 	private static final int WEIGHT = 1;
 
 	private static final int MAX_HOST = 50;

@@ -38,16 +38,16 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 
 	private static final Logger logger = LoggerFactory.getLogger(MdnsDiscovery.class);
 
-	/** How often {@link #watch} asks: as often as Serf. */
+	/** Time between the queries of {@link #watch}, as in Serf. */
 	private static final Duration INTERVAL = Duration.ofSeconds(60);
 
-	/** Saying goodbye to the network must not hold up the end for longer. */
+	/** How long shutdown waits for the announcement to be withdrawn. */
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
 	/** DNS labels, the first of which follows {@code _serf_}. */
 	private static final Pattern CLUSTER = Pattern.compile("[A-Za-z0-9_-]{1,57}(\\.[A-Za-z0-9_-]{1,63})*");
 
-	/** So long that the name of an instance, which is the member's, fits beside it. */
+	/** Leaves room for the member's name in the name of the service instance. */
 	private static final int MAX_CLUSTER = 128;
 
 	private final String cluster;
@@ -88,7 +88,7 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 	public MdnsDiscovery(String cluster, @Nullable String interfaceName) {
 		if (cluster.length() > MAX_CLUSTER || !CLUSTER.matcher(cluster).matches()) {
 			throw new IllegalArgumentException("'" + SafeText.of(cluster)
-					+ "' cannot be discovered; use up to 57 letters, digits, dashes and underscores, or several such "
+					+ "' is not a valid mDNS cluster name; use up to 57 letters, digits, dashes and underscores, or several such "
 					+ "words with dots between them");
 		}
 		this.cluster = cluster;
@@ -203,7 +203,7 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 		}
 	}
 
-	/** On the thread. */
+	/** Executor thread only. */
 	private void announceNow() {
 		Member who;
 		synchronized (this.announcing) {
@@ -222,7 +222,7 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 		}
 	}
 
-	/** On the thread. */
+	/** Executor thread only. */
 	private void withdraw() {
 		MdnsAnnouncement current = this.announcement;
 		if (current != null) {
@@ -245,7 +245,7 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 		}
 	}
 
-	/** On the thread. */
+	/** Warns the first time, then logs at DEBUG. Executor thread only. */
 	private void warn(String message, Throwable cause) {
 		logger.atLevel(this.warned ? Level.DEBUG : Level.WARN)
 			.log("{}: {}", message, SafeText.of(String.valueOf(cause.getMessage())));

@@ -37,7 +37,6 @@ final class MdnsLookup {
 
 	private static final int MAX_PACKET = 9000;
 
-	/** Maximum number of responses that are read. */
 	private static final int MAX_PACKETS = 4096;
 
 	private static final long LOOKUP_MILLIS = 1000;
@@ -108,7 +107,7 @@ final class MdnsLookup {
 		}
 		if (!sent) {
 			throw new IOException("Multicast does not work: "
-					+ ((failure != null) ? failure.getMessage() : "no network interface for it"), failure);
+					+ ((failure != null) ? failure.getMessage() : "no network interface supports it"), failure);
 		}
 	}
 

@@ -282,7 +282,7 @@ class EventHandlersTests {
 		String numbers = IntStream.rangeClosed(1, 1000).mapToObj((i) -> i + "\n").collect(Collectors.joining());
 		handlers.clusterEvent(user(2, "much", bytes(numbers)));
 		eventually().untilAsserted(() -> assertThat(String.join("\n", lines(Level.DEBUG)))
-			.contains("Event handler wrote: 1000 (", "Event handler wrote 900 lines before these"));
+			.contains("Event handler wrote: 1000 (", "Omitting the first 900 lines of event handler output"));
 		assertThat(lines(Level.DEBUG)).noneMatch((line) -> line.startsWith("Event handler wrote: 900 "));
 	}
 

@@ -32,12 +32,7 @@ public final class ClusterConsoleEndpointWebExtension implements AopInfrastructu
 
 	private final Supplier<PathMappedEndpoints> endpoints;
 
-	/**
-	 * Creates the extension.
-	 * @param overviews provides the overview
-	 * @param history the recent events; {@code null} if they are not recorded
-	 * @param endpoints supplies the exposed endpoints
-	 */
+	/** The history is {@code null} if events are not recorded. */
 	public ClusterConsoleEndpointWebExtension(Overviews overviews, @Nullable ClusterHistory history,
 			Supplier<PathMappedEndpoints> endpoints) {
 		this.overviews = overviews;

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterHistory {
 
-	/** Number of retained entries of each kind. */
 	public static final int KEPT = 1000;
 
 	/** Limits the number of connections that streams can hold open. */
@@ -59,11 +58,7 @@ public final class ClusterHistory {
 		this.streams.forEach(HistoryStream::proceed);
 	}
 
-	/**
-	 * Returns entries, oldest first.
-	 * @param id the ID after which to start
-	 * @return a copy
-	 */
+	/** Returns a copy of the entries after the given ID, oldest first. */
 	public synchronized List<HistoryEntry> after(long id) {
 		return List.copyOf(this.entries.tailMap(id, false).values());
 	}
@@ -84,7 +79,6 @@ public final class ClusterHistory {
 		return stream;
 	}
 
-	/** Returns the entry that follows another one, if there is one. */
 	synchronized @Nullable HistoryEntry next(long id) {
 		Map.Entry<Long, HistoryEntry> next = this.entries.higherEntry(id);
 		return (next != null) ? next.getValue() : null;

@@ -38,11 +38,7 @@ public final class HistoryLifecycle
 		return thread;
 	});
 
-	/**
-	 * Creates the history and starts recording.
-	 * @param context the context; closing it closes all streams
-	 * @param node the local member
-	 */
+	/** Starts recording. Closing the context closes all streams. */
 	public HistoryLifecycle(ApplicationContext context, LocalNode node) {
 		this.context = context;
 		this.recorder = new HistoryRecorder(this.history, node, node.cluster().orElseThrow());
@@ -51,10 +47,6 @@ public final class HistoryLifecycle
 				TimeUnit.SECONDS);
 	}
 
-	/**
-	 * Returns the history.
-	 * @return the recorded events
-	 */
 	public ClusterHistory history() {
 		return this.history;
 	}

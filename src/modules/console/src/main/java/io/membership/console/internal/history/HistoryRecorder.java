@@ -44,12 +44,12 @@ final class HistoryRecorder {
 					"This member was stalled for " + Duration.ofNanos(metrics.lastStallNanos()).toMillis() + " ms");
 		}
 		this.stalls = count;
-		String now = primaryKey();
-		if (now != null && !now.equals(this.key)) {
+		String fingerprint = primaryKey();
+		if (fingerprint != null && !fingerprint.equals(this.key)) {
 			this.history.add("key", this.node.memberlist().config().name(), null,
-					"This member encrypts with the key " + now);
+					"This member encrypts with the key " + fingerprint);
 		}
-		this.key = now;
+		this.key = fingerprint;
 	}
 
 	void close() {

@@ -40,7 +40,7 @@ final class AgreementCheck {
 	/** Lists differ briefly after every change, and a single answer may be lost. */
 	private static final Duration TOLERANCE = Duration.ofSeconds(10);
 
-	/** An older result says nothing about the present. */
+	/** Older results are discarded as outdated. */
 	private static final Duration EXPIRY = Duration.ofSeconds(30);
 
 	private final InternalCluster cluster;

@@ -35,12 +35,7 @@ public final class Overviews
 
 	private final Subscription subscription;
 
-	/**
-	 * Starts recording the numbers of members.
-	 * @param context the application's context
-	 * @param node the local member
-	 * @param endpoints supplies the paths of all endpoints
-	 */
+	/** Starts recording the member counts. */
 	public Overviews(ApplicationContext context, LocalNode node, Supplier<@Nullable PathMappedEndpoints> endpoints) {
 		this.context = context;
 		this.endpoints = endpoints;
@@ -49,10 +44,7 @@ public final class Overviews
 		this.subscription = node.membership().subscribeToMembers((change, member) -> count());
 	}
 
-	/**
-	 * Returns the overview, without waiting for other members.
-	 * @return the overview
-	 */
+	/** Returns the overview without waiting for other members. */
 	public Overview get() {
 		count();
 		return new Overview(Instant.now().getEpochSecond(), this.counts.samples(),

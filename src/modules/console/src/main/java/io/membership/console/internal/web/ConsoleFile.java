@@ -35,9 +35,9 @@ record ConsoleFile(Map<String, String> headers, byte[] body) {
 	}
 
 	/** Returns whether an {@code If-None-Match} header matches this version. */
-	boolean isKnown(@Nullable String known) {
-		String own = this.headers.get("ETag");
-		return known != null && own != null && known.contains(own);
+	boolean isKnown(@Nullable String ifNoneMatch) {
+		String etag = this.headers.get("ETag");
+		return ifNoneMatch != null && etag != null && ifNoneMatch.contains(etag);
 	}
 
 }

@@ -23,7 +23,6 @@ final class ConsoleFiles {
 	private static final Map<String, String> TYPES = Map.of("css", "text/css;charset=UTF-8", "js",
 			"text/javascript;charset=UTF-8", "svg", "image/svg+xml");
 
-	/** Placeholder for the CSRF token in the page. */
 	private static final String TOKEN = "<!-- token -->";
 
 	private final Map<String, ConsoleFile> files = new ConcurrentHashMap<>();

@@ -21,12 +21,7 @@ public final class EndpointPath {
 
 	private volatile @Nullable String path;
 
-	/**
-	 * Creates the path.
-	 * @param prefix path of the dispatcher servlet; empty for none
-	 * @param endpoint id of the endpoint
-	 * @param endpoints supplies the paths of all endpoints
-	 */
+	/** The prefix is the path of the dispatcher servlet, or empty if there is none. */
 	public EndpointPath(String prefix, String endpoint, Supplier<PathMappedEndpoints> endpoints) {
 		this.prefix = prefix;
 		this.endpoint = EndpointId.of(endpoint);

@@ -12,8 +12,6 @@ final class ServletRequests {
 
 	/**
 	 * Returns the part of the request path that follows an endpoint's path.
-	 * @param request any request
-	 * @param path path of the endpoint
 	 * @return the remainder, or {@code null} unless this is a GET or HEAD request for the
 	 * endpoint
 	 */

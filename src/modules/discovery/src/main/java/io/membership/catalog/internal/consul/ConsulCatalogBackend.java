@@ -49,7 +49,6 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 
 	private final HttpClient client;
 
-	/** The latest registration of each service, by its local ID. */
 	private final Map<String, ConsulService> registered = new ConcurrentHashMap<>();
 
 	private ConsulCatalogBackend(Supplier<String> member, ConsulConfig config) {
@@ -62,12 +61,7 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 			.build();
 	}
 
-	/**
-	 * Creates the backend.
-	 * @param member supplies the name of this member, which can change between its runs
-	 * @param config the connection settings
-	 * @return the backend
-	 */
+	/** Takes a supplier, because the member name can change after a restart. */
 	public static ConsulCatalogBackend create(Supplier<String> member, ConsulConfig config) {
 		return new ConsulCatalogBackend(member, config);
 	}

@@ -49,11 +49,6 @@ public record ConsulConfig(URI url, @Nullable String token, Duration timeout, Du
 		return new ConsulConfig(url, null, Duration.ofSeconds(5), Duration.ofSeconds(30), Duration.ofHours(1));
 	}
 
-	/**
-	 * Returns a copy with an ACL token.
-	 * @param value the token
-	 * @return a copy
-	 */
 	public ConsulConfig withToken(String value) {
 		return new ConsulConfig(this.url, value, this.timeout, this.timeToLive, this.deregisterAfter);
 	}

@@ -161,15 +161,14 @@ final class ConsulService {
 			return "the prefix 'consul-' is reserved";
 		}
 		if (value.getBytes(StandardCharsets.UTF_8).length > MAX_VALUE_BYTES) {
-			return "a value may have " + MAX_VALUE_BYTES + " bytes";
+			return "a value is limited to " + MAX_VALUE_BYTES + " bytes";
 		}
 		if (this.metadata.containsKey(key)) {
 			return "another key has the same name in Consul";
 		}
-		return (this.metadata.size() == MAX_KEYS) ? "a service may have " + MAX_KEYS + " keys" : null;
+		return (this.metadata.size() == MAX_KEYS) ? "a service is limited to " + MAX_KEYS + " keys" : null;
 	}
 
-	/** Returns the body of the registration request. */
 	Map<String, Object> registration(Map<String, Object> check) {
 		return Map.of("ID", this.id, "Name", this.original.name(), "Address", this.address, "Port",
 				this.original.port(), "Tags", this.original.tags(), "Meta", this.metadata, "Weights", this.weights,

@@ -76,7 +76,6 @@ public final class BackendSync implements SyncTarget {
 	/** Services that wait for a retry, a repair or a heartbeat. */
 	private final Map<String, CompletableFuture<@Nullable Void>> background = new LinkedHashMap<>();
 
-	/** Services with a call in progress. */
 	private final Set<String> busy = new HashSet<>();
 
 	public BackendSync(CatalogBackend backend, LocalServiceState services, NodeRuntime runtime,
@@ -148,11 +147,11 @@ public final class BackendSync implements SyncTarget {
 	 * were sent in the meantime are skipped, because the list may be older.
 	 */
 	private void compare(Map<String, Long> before, Collection<ServiceEntry> remote) {
-		Map<String, ServiceEntry> there = new HashMap<>();
-		remote.forEach((entry) -> there.put(entry.service().id(), entry));
-		there.keySet().stream().filter((id) -> revision(id) == ABSENT).forEach(this.deletes::add);
+		Map<String, ServiceEntry> remoteById = new HashMap<>();
+		remote.forEach((entry) -> remoteById.put(entry.service().id(), entry));
+		remoteById.keySet().stream().filter((id) -> revision(id) == ABSENT).forEach(this.deletes::add);
 		for (LocalServiceState.Local local : this.services.all()) {
-			if (!entry(local).equals(there.get(local.id()))) {
+			if (!entry(local).equals(remoteById.get(local.id()))) {
 				this.held.remove(local.id(), before.get(local.id()));
 			}
 		}
@@ -249,7 +248,6 @@ public final class BackendSync implements SyncTarget {
 		logger.warn("Could not sync {} to catalog '{}', retrying later: {}", what, this.name, reason.toString());
 	}
 
-	/** Calls the backend with a timeout. */
 	private <T> CompletableFuture<T> limited(Supplier<CompletableFuture<T>> call) {
 		CompletableFuture<T> limited = new CompletableFuture<>();
 		this.calls.execute(() -> {

@@ -40,7 +40,7 @@ public final class Checks {
 	private static final int MAX_VOID_RESULTS = 3;
 
 	/**
-	 * Number of times a service must be sampled as critical before it is deregistered.
+	 * Number of sampling intervals for which a check must stay critical.
 	 */
 	private static final int SAMPLES = 10;
 
@@ -52,7 +52,6 @@ public final class Checks {
 
 	private final CheckProbe probe;
 
-	/** Returns the total time the local member has been paused. */
 	private final LongSupplier stalls;
 
 	private final Executor executor;
@@ -102,9 +101,9 @@ public final class Checks {
 				.map(CheckResult::since)
 				.min(Comparator.naturalOrder())
 				.orElse(null);
-			int now = (since == null) ? 0 : since.equals(criticalSince) ? samples + 1 : 1;
-			if (now <= SAMPLES) {
-				reap(service, nanos, since, now);
+			int criticalSamples = (since == null) ? 0 : since.equals(criticalSince) ? samples + 1 : 1;
+			if (criticalSamples <= SAMPLES) {
+				reap(service, nanos, since, criticalSamples);
 				return;
 			}
 			logger.warn("Deregistered service '{}': a check was critical for {}", SafeText.of(service.id()),
@@ -113,7 +112,6 @@ public final class Checks {
 		});
 	}
 
-	/** Records a TTL report. */
 	public boolean report(LocalServiceState.Local service, String checkId, HealthStatus status, String output) {
 		LocalCheck check = service.check(checkId);
 		if (check == null || !(check.definition() instanceof CheckDefinition.Ttl ttl)) {
@@ -158,18 +156,18 @@ public final class Checks {
 			return;
 		}
 		PauseTimer timer = new PauseTimer(timeout);
-		this.executor.execute(() -> probe(check.definition(), (found) -> this.runtime.execute(() -> {
+		this.executor.execute(() -> probe(check.definition(), (outcome) -> this.runtime.execute(() -> {
 			LocalServiceState.Local service = current(serviceId, check);
 			if (service == null) {
 				return;
 			}
-			if (found.status() == HealthStatus.CRITICAL && timer.missedNanos() > STALL_NANOS
+			if (outcome.status() == HealthStatus.CRITICAL && timer.missedNanos() > STALL_NANOS
 					&& check.countVoidResult() <= MAX_VOID_RESULTS) {
 				run(serviceId, check, interval, timeout);
 				return;
 			}
-			if (check.isConfirmed(found.status(), service.rules())) {
-				this.services.report(service, check, found.status(), found.output());
+			if (check.isConfirmed(outcome.status(), service.rules())) {
+				this.services.report(service, check, outcome.status(), outcome.output());
 			}
 			// 10% jitter keeps checks staggered
 			long next = interval - interval / 20 + this.runtime.random().nextLong(interval / 10 + 1);
@@ -177,16 +175,15 @@ public final class Checks {
 		})));
 	}
 
-	private void probe(CheckDefinition check, Consumer<CheckProbe.Finding> found) {
+	private void probe(CheckDefinition check, Consumer<CheckProbe.Finding> outcome) {
 		try {
-			this.probe.probe(check, found);
+			this.probe.probe(check, outcome);
 		}
 		catch (RuntimeException ex) {
-			found.accept(new CheckProbe.Finding(HealthStatus.CRITICAL, ex.toString()));
+			outcome.accept(new CheckProbe.Finding(HealthStatus.CRITICAL, ex.toString()));
 		}
 	}
 
-	/** Returns the service if it still has the check. */
 	private LocalServiceState.@Nullable Local current(String serviceId, LocalCheck check) {
 		LocalServiceState.Local service = this.stopped ? null : this.services.find(serviceId);
 		return (service != null && service.check(check.definition().id()) == check) ? service : null;

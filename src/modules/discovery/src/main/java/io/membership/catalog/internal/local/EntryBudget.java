@@ -47,7 +47,7 @@ final class EntryBudget {
 		}
 		if (sum > this.limits.memberBytes()) {
 			throw new IllegalArgumentException(
-					"The services total " + sum + " bytes, which exceeds the limit of " + this.limits.memberBytes());
+					"The services of this member total " + sum + " bytes, which exceeds the limit of " + this.limits.memberBytes());
 		}
 	}
 
@@ -82,7 +82,6 @@ final class EntryBudget {
 		return new ServiceEntry(service.withMetadata(metadata), health);
 	}
 
-	/** Called when a service is no longer registered. */
 	void free(String id) {
 		this.taken.remove(id);
 	}

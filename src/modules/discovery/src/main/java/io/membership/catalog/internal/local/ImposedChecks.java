@@ -15,7 +15,6 @@ interface ImposedChecks {
 	/** Returns the results that currently apply to a service, if any. */
 	List<CheckResult> of(String id);
 
-	/** Called when a service is no longer registered. */
 	default void deregistered(String id) {
 	}
 

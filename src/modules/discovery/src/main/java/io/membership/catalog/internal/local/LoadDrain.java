@@ -46,12 +46,11 @@ public final class LoadDrain implements ImposedChecks {
 
 	private static final long NEVER_NANOS = Long.MAX_VALUE / 2;
 
-	/** The drain state of a service. */
 	private static final class DrainState {
 
 		private long next;
 
-		/** The status currently imposed on the service, if any. */
+		/** The status currently applied to the service, if any. */
 		private @Nullable HealthStatus status;
 
 		private Instant since = Instant.EPOCH;
@@ -79,7 +78,6 @@ public final class LoadDrain implements ImposedChecks {
 
 	private final IntSupplier healthScore;
 
-	/** Returns the total time the local member has been paused. */
 	private final LongSupplier stalls;
 
 	/** Progress of each of this member's services while it is overloaded. */
@@ -204,8 +202,8 @@ public final class LoadDrain implements ImposedChecks {
 				unhealthy++;
 			}
 		}
-		long most = Math.max(1, Math.round(this.config.share() * (own + healthy + unhealthy)));
-		return healthy > 0 && own + unhealthy <= most;
+		long maxOutOfRotation = Math.max(1, Math.round(this.config.share() * (own + healthy + unhealthy)));
+		return healthy > 0 && own + unhealthy <= maxOutOfRotation;
 	}
 
 	@Override

@@ -65,7 +65,6 @@ final class LocalCheck {
 		return first;
 	}
 
-	/** Returns the number of a new TTL report. */
 	long newReport() {
 		return ++this.reports;
 	}

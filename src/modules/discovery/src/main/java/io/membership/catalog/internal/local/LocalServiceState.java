@@ -131,7 +131,7 @@ public final class LocalServiceState {
 		this.imposed.add(checks);
 	}
 
-	/** Recomputes the health of all services after an imposed check has changed. */
+	/** Recomputes the health of all services after a synthetic check has changed. */
 	void recomputeHealth() {
 		all().forEach((local) -> update(local, false));
 	}
@@ -199,7 +199,6 @@ public final class LocalServiceState {
 		update(local, false);
 	}
 
-	/** Sets the result of a check. */
 	public void report(Local local, LocalCheck check, HealthStatus status, String output) {
 		check.result(status, output, this.runtime.wallClock());
 		update(local, false);
@@ -223,20 +222,19 @@ public final class LocalServiceState {
 		}
 	}
 
-	/** Publishes a snapshot to readers. */
 	void publish() {
-		Map<String, LocalService> seen = new TreeMap<>();
-		int wrong = this.backends.stream().mapToInt(BackendSync::pendingDeletes).sum();
+		Map<String, LocalService> byId = new TreeMap<>();
+		int unsynced = this.backends.stream().mapToInt(BackendSync::pendingDeletes).sum();
 		for (Local local : this.services.values()) {
 			boolean inSync = this.backends.stream().allMatch((backend) -> backend.isInSync(local.id(), local.revision));
-			wrong += inSync ? 0 : 1;
+			unsynced += inSync ? 0 : 1;
 			List<CheckResult> checks = new ArrayList<>(local.imposed);
 			local.checks.values().forEach((check) -> checks.add(check.result()));
-			seen.put(local.id(), new LocalService(local.entry.service(), local.entry.health(), checks, inSync));
+			byId.put(local.id(), new LocalService(local.entry.service(), local.entry.health(), checks, inSync));
 		}
-		this.view = seen;
-		this.outOfSync = wrong;
-		if (wrong == 0 && !this.waitingForSync.isEmpty()) {
+		this.view = byId;
+		this.outOfSync = unsynced;
+		if (unsynced == 0 && !this.waitingForSync.isEmpty()) {
 			List<Runnable> waiting = List.copyOf(this.waitingForSync);
 			this.waitingForSync.clear();
 			waiting.forEach(Runnable::run);

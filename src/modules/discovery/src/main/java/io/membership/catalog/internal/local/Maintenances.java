@@ -67,7 +67,6 @@ public final class Maintenances implements ImposedChecks {
 		this.writes = new LimitedExecutor(runtime.blocking(), 1);
 	}
 
-	/** Restores maintenance that started before a restart. */
 	public void resume(Map<String, Active> before) {
 		before.forEach(this::begin);
 	}

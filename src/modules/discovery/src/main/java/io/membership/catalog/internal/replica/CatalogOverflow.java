@@ -26,7 +26,6 @@ final class CatalogOverflow {
 
 	private static final long REFILL_NANOS = Duration.ofSeconds(10).toNanos();
 
-	/** The number of owners that are asked in each interval. */
 	private static final int MAX_ASKED = 8;
 
 	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(5));
@@ -60,7 +59,7 @@ final class CatalogOverflow {
 		}
 	}
 
-	/** Schedules a refill if instances are missing. */
+	/** Schedules a refetch if instances are missing. */
 	void watch(@Nullable StateChannel channel) {
 		if (channel != null && !this.scheduled && (this.records.omitted() > 0 || !this.wanted.isEmpty())) {
 			this.scheduled = true;

@@ -111,7 +111,7 @@ public final class CatalogReplica implements ReplicatedState {
 	 * over
 	 */
 	public void begin(@Nullable CatalogReplica before) {
-		// Higher than any earlier epoch unless the clock was set back; mergeOwn handles
+		// Higher than any earlier epoch unless the clock was set back; refutation handles
 		// that
 		long epoch = (this.runtime.wallClock().toEpochMilli() << EPOCH_SHIFT)
 				| this.runtime.random().nextInt(1 << EPOCH_SHIFT);
@@ -143,12 +143,10 @@ public final class CatalogReplica implements ReplicatedState {
 		return this.records.get(owner);
 	}
 
-	/** Publishes a service of this member. */
 	void publish(ServiceEntry entry) {
 		changeOwn(() -> this.own.put(entry, EntryCodec.encode(entry)));
 	}
 
-	/** Withdraws a service of this member. */
 	void withdraw(String id) {
 		changeOwn(() -> this.own.remove(id));
 	}
@@ -221,7 +219,7 @@ public final class CatalogReplica implements ReplicatedState {
 		int omitted = this.records.omitted();
 		this.records.trim(owner, this::changed);
 		if (this.records.omitted() > omitted) {
-			this.overflow.report("it is full; its size is that of limits.memory, by default a quarter of the heap");
+			this.overflow.report("the catalog has reached limits.memory, by default a quarter of the heap");
 		}
 		this.overflow.watch(this.channel);
 	}
@@ -345,7 +343,7 @@ public final class CatalogReplica implements ReplicatedState {
 		return record != null && (clockSetBack || isFromEarlierRun(record.epoch(), member));
 	}
 
-	/** Returns the records of present members, by name. */
+	/** Returns the records of present members, sorted by name. */
 	private List<OwnerRecord> compared() {
 		List<OwnerRecord> present = new ArrayList<>();
 		for (OwnerRecord record : this.records.all()) {

@@ -65,7 +65,6 @@ public final class CatalogView {
 
 	private final SilentInstances silent = new SilentInstances();
 
-	/** The other members that are present. */
 	private final Set<String> present = new HashSet<>();
 
 	/** The failed members that have instances, the longest failed first. */
@@ -278,7 +277,6 @@ public final class CatalogView {
 			.orElse(null);
 	}
 
-	/** Returns the number of instances of a service on present members. */
 	int present(String service) {
 		return this.silent.present(service);
 	}

@@ -36,7 +36,7 @@ public final class OwnerRecord {
 		/** The version of a record that a member does not have. */
 		static final Version NONE = new Version(-1, 0, -1);
 
-		/** Replaces the hash of a record with omitted entries, which has no equal. */
+		/** Replaces the hash of a record with omitted entries, which is not comparable. */
 		static final long PARTIAL = 0;
 
 	}
@@ -61,7 +61,6 @@ public final class OwnerRecord {
 
 	private long sequence;
 
-	/** The estimated memory of the entries. */
 	private long memory;
 
 	private @Nullable Version version;
@@ -198,7 +197,6 @@ public final class OwnerRecord {
 		return this.entries.values().removeIf((stored) -> stored.entry().service().id().equals(id));
 	}
 
-	/** Returns the whole record. */
 	public OwnerUpdate whole() {
 		return since(0);
 	}
@@ -292,7 +290,6 @@ public final class OwnerRecord {
 		return Arrays.stream(this.omitted).asLongStream().sum();
 	}
 
-	/** Estimates the memory used by the record, in bytes. */
 	public long memory() {
 		return OBJECTS + 2L * this.owner.length() + (long) (Long.BYTES + Integer.BYTES) * this.manifest.length
 				+ this.memory;

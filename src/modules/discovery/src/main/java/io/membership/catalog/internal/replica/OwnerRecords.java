@@ -212,16 +212,16 @@ final class OwnerRecords {
 	 */
 	List<String> refill(Predicate<String> present) {
 		ServiceInstances largest = this.view.largest();
-		int most = (largest != null) ? largest.size() : 0;
-		boolean unfair = (this.emptied && most > 1)
-				|| this.reduced.stream().anyMatch((name) -> most > 2 * this.view.present(name) + 1);
-		long room = this.memory.limit() - this.memory.used();
+		int largestSize = (largest != null) ? largest.size() : 0;
+		boolean unfair = (this.emptied && largestSize > 1)
+				|| this.reduced.stream().anyMatch((name) -> largestSize > 2 * this.view.present(name) + 1);
+		long freeBytes = this.memory.limit() - this.memory.used();
 		List<String> owners = new ArrayList<>();
 		for (OwnerRecord record : this.records.values()) {
 			boolean wanted = present.test(record.owner());
 			long needed = (wanted && !unfair) ? record.omittedMemory() : 0;
-			if (record.omitted() > 0 && (needed == 0 || needed <= room)) {
-				room -= needed;
+			if (record.omitted() > 0 && (needed == 0 || needed <= freeBytes)) {
+				freeBytes -= needed;
 				change(record, record::forgetOmitted);
 				if (wanted) {
 					owners.add(record.owner());

@@ -79,7 +79,6 @@ public record OwnerUpdate(String owner, long epoch, long sequence, long[] manife
 		}
 	}
 
-	/** Returns a lower bound of the encoded size. */
 	int size() {
 		return this.owner.length() + this.manifest.length
 				+ this.entries.stream().mapToInt((entry) -> entry.encoded().length).sum();

@@ -15,7 +15,6 @@ import io.membership.catalog.CatalogConfig.Preservation;
  */
 public final class SelfPreservation {
 
-	/** The period for which a service is preserved. */
 	private record Held(long since, long until) {
 	}
 
@@ -45,7 +44,6 @@ public final class SelfPreservation {
 				&& period.since() - failedAt <= Math.max(this.config.limit().toNanos(), this.config.window().toNanos());
 	}
 
-	/** Returns the preserved services. */
 	public Set<String> services() {
 		return Set.copyOf(this.held.keySet());
 	}
@@ -54,7 +52,7 @@ public final class SelfPreservation {
 	 * Reevaluates a service.
 	 * @param service the service name
 	 * @param present number of instances on present members
-	 * @param failedAt for each {@linkplain SilentInstances silent instance} the failure
+	 * @param failedAt for each {@linkplain SilentInstances unreachable instance} the failure
 	 * time of its member, by the monotonic clock
 	 * @param alone whether no other member is present
 	 * @param stalled whether the local member was paused recently

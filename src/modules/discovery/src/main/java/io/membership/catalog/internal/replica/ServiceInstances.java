@@ -64,9 +64,7 @@ final class ServiceInstances {
 		this.revision = new Revision(version, held);
 	}
 
-	/**
-	 * Returns an instance that is not on the given member, if possible of {@code owner}.
-	 */
+	/** Returns an instance that is not on {@code member}, preferably on {@code owner}. */
 	@Nullable Key anyExceptOn(String member, String owner) {
 		Key preferred = this.instances.ceilingKey(new Key(owner, ""));
 		if (preferred != null && !preferred.member().equals(member)) {

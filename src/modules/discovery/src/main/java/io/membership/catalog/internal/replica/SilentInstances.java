@@ -11,7 +11,7 @@ import io.membership.catalog.internal.replica.CatalogView.Key;
 
 /**
  * Tracks the instances of failed members that may still be running. Only these are
- * eligible for {@link SelfPreservation}. An instance is ruled out for good as soon as a
+ * eligible for {@link SelfPreservation}. An instance is permanently excluded as soon as a
  * present member registers its address and port, because calls would then reach another
  * application. Confined to the event loop.
  */
@@ -42,7 +42,7 @@ final class SilentInstances {
 
 	/**
 	 * Counts an instance of a present member.
-	 * @return the silent instances at its address, which the caller must remove
+	 * @return the unreachable instances at its address, which the caller must remove
 	 */
 	Set<Key> addPresent(ServiceDefinition service) {
 		Endpoint endpoint = Endpoint.of(service);
@@ -77,7 +77,7 @@ final class SilentInstances {
 		return this.presentByService.getOrDefault(service, 0);
 	}
 
-	/** Returns the silent instances of a service, with the time of their failure. */
+	/** Returns the unreachable instances of a service, with their failure times. */
 	Map<Key, Long> of(String service) {
 		return this.silentByService.getOrDefault(service, Map.of());
 	}

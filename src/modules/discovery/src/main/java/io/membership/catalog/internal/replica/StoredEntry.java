@@ -17,10 +17,9 @@ public record StoredEntry(long number, byte[] encoded, ServiceEntry entry) {
 	/** Estimated overhead of each tag, metadata key and metadata value. */
 	private static final int WORD = 48;
 
-	/** Estimates the memory used by the entry, in bytes. */
 	public int memory() {
-		int words = this.entry.service().tags().size() + 2 * this.entry.service().metadata().size();
-		return OBJECTS + WORD * words + 2 * this.encoded.length;
+		int strings = this.entry.service().tags().size() + 2 * this.entry.service().metadata().size();
+		return OBJECTS + WORD * strings + 2 * this.encoded.length;
 	}
 
 }

@@ -40,10 +40,8 @@ import org.springframework.util.StringUtils;
 @Endpoint(id = "clusterservices", defaultAccess = Access.READ_ONLY)
 public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 
-	/** The view of this member's own services. */
 	static final String LOCAL = "local";
 
-	/** The view of all members' services. */
 	static final String CATALOG = "catalog";
 
 	/** The view for Prometheus' HTTP service discovery. */

@@ -108,7 +108,7 @@ public final class ClusterServicesEndpointWebExtension
 				.await(catalog, current, index, wait)
 						? new WebEndpointResponse<>(read.apply(catalog))
 						: new WebEndpointResponse<>(new ErrorDescriptor(
-								"Too many requests wait for a change of the catalog. Try again later.", List.of()),
+								"Too many requests are waiting for a catalog change. Try again later.", List.of()),
 								WebEndpointResponse.STATUS_TOO_MANY_REQUESTS);
 		});
 	}

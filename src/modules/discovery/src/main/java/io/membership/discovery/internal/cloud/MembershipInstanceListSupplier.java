@@ -161,7 +161,7 @@ public final class MembershipInstanceListSupplier extends DelegatingServiceInsta
 	}
 
 	/**
-	 * Completes Spring Cloud's retry, which removes only one repetition of the failed
+	 * Supplements Spring Cloud's retry, which removes only one repetition of the failed
 	 * instance, and none if its metadata has changed.
 	 */
 	private List<ServiceInstance> withoutPrevious(List<ServiceInstance> instances, @Nullable Object context) {

@@ -32,10 +32,7 @@ public final class OtherRegistries {
 
 	private volatile boolean started;
 
-	/**
-	 * Creates the instance, without looking up beans.
-	 * @param context the application
-	 */
+	/** Does not look up any beans yet. */
 	public OtherRegistries(ApplicationContext context) {
 		this.context = context;
 	}
@@ -50,10 +47,7 @@ public final class OtherRegistries {
 		return this.started || !"0".equals(this.context.getEnvironment().getProperty("server.port"));
 	}
 
-	/**
-	 * Returns whether there is a client to ask.
-	 * @return {@code false} if the catalog is the only registry
-	 */
+	/** Returns {@code false} if the catalog is the only registry. */
 	public boolean hasClient() {
 		return !clients().isEmpty();
 	}

@@ -21,19 +21,11 @@ public final class RoundTrips implements AopInfrastructureBean {
 
 	private final Cluster cluster;
 
-	/**
-	 * Creates the estimates of a member.
-	 * @param cluster the local member
-	 */
 	public RoundTrips(Cluster cluster) {
 		this.cluster = cluster;
 	}
 
-	/**
-	 * Estimates a round trip.
-	 * @param member name of the other member
-	 * @return the estimate; empty as long as one of the coordinates is unknown
-	 */
+	/** Returns an empty result until the coordinates of both members are known. */
 	public Optional<Duration> to(String member) {
 		return this.cluster.roundTripTime(this.cluster.name(), member);
 	}

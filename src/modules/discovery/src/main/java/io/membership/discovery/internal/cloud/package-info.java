@@ -1,6 +1,5 @@
 /**
- * Spring Cloud's service discovery interfaces on top of the catalog. Only this package
- * needs Spring Cloud.
+ * Spring Cloud's service discovery interfaces on top of the catalog.
  */
 @NullMarked
 package io.membership.discovery.internal.cloud;

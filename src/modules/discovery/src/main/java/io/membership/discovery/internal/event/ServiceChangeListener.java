@@ -39,12 +39,7 @@ public final class ServiceChangeListener
 
 	private volatile List<HandlerMethod> methods = List.of();
 
-	/**
-	 * Creates the listener.
-	 * @param context the context whose beans to inspect
-	 * @param cluster supplies the local member; called only when an event arrives
-	 * @param observer observes the calls of the methods
-	 */
+	/** The cluster supplier is not called until an event arrives. */
 	public ServiceChangeListener(ConfigurableApplicationContext context, Supplier<Cluster> cluster,
 			MessageObserver observer) {
 		this.context = context;
@@ -59,7 +54,7 @@ public final class ServiceChangeListener
 		found.forEach(ServiceChangeListener::checkParameters);
 		this.methods = found;
 		if (!found.isEmpty() && this.context.getBeanProvider(ServiceEventPublisher.class).getIfAvailable() == null) {
-			logger.warn("Never called, because this application has no service catalog: {}. "
+			logger.warn("These @OnServiceChange methods are never called, because this application has no service catalog: {}. "
 					+ "Set membership.services.enabled=true and membership.protocol=serf.", found);
 		}
 	}
@@ -95,7 +90,7 @@ public final class ServiceChangeListener
 							method.call((type) -> isService(type) ? event.getCatalog().service(name) : event)));
 		}
 		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
-			logger.warn("{} has failed for a change of '{}'", method, SafeText.of(name), ex);
+			logger.warn("{} failed to handle a change of service '{}'", method, SafeText.of(name), ex);
 		}
 	}
 

@@ -23,11 +23,6 @@ public final class ServiceEventPublisher extends ContextSubscriber {
 
 	private volatile boolean closing;
 
-	/**
-	 * Creates the publisher.
-	 * @param context the context to publish in, whose refresh and close the publisher
-	 * follows
-	 */
 	public ServiceEventPublisher(ApplicationContext context) {
 		super(context);
 		this.target = context;
@@ -36,13 +31,13 @@ public final class ServiceEventPublisher extends ContextSubscriber {
 	/**
 	 * Starts publishing the changes of a catalog.
 	 * @param catalog the catalog of a running member
-	 * @return ends the publication
+	 * @return a subscription that stops publishing when it is closed
 	 */
 	public Subscription subscribe(ServiceCatalog catalog) {
 		return add(catalog.subscribePaused((event) -> this.target.publishEvent(convert(catalog, event))));
 	}
 
-	/** Continues, because requests in progress may depend on the events. */
+	/** Keeps publishing, because requests in progress may depend on the events. */
 	@Override
 	protected void closing() {
 		this.closing = true;

@@ -70,13 +70,11 @@ public final class ApplicationService
 
 	private volatile boolean broken;
 
-	/** Whether a health group is followed. */
 	private volatile boolean monitored;
 
 	/** The result of the health group: {@code null} if it is up. */
 	private volatile @Nullable String groupProblem = UNCHECKED;
 
-	/** The context of the web server, if there is one. */
 	private volatile @Nullable ApplicationContext serving;
 
 	private volatile @Nullable Listener listener;
@@ -117,17 +115,12 @@ public final class ApplicationService
 		return this.overrides;
 	}
 
-	/** Begins the slow start, if the registered application is passing. */
 	void warmUp() {
 		if (health() == HealthStatus.PASSING) {
 			this.slowStart.begin();
 		}
 	}
 
-	/**
-	 * Returns whether there is a port to call.
-	 * @return whether the port is known
-	 */
 	public boolean hasPort() {
 		return port() > 0;
 	}
@@ -211,20 +204,12 @@ public final class ApplicationService
 		this.serving = context;
 	}
 
-	/**
-	 * Returns the registration of the service.
-	 * @return the current registration
-	 */
 	public ServiceRegistration registration() {
 		ServiceDefinition service = new ServiceDefinition(id(), this.settings.name(), this.settings.address(), port(),
 				this.refreshed.tags(), metadata());
 		return ServiceRegistration.of(service).withHealth(health());
 	}
 
-	/**
-	 * Returns the configured settings.
-	 * @return the settings
-	 */
 	public RegistrationSettings settings() {
 		return this.settings;
 	}
@@ -251,7 +236,6 @@ public final class ApplicationService
 		notify(Listener::healthChanged);
 	}
 
-	/** Sets the port of a web server that has started. */
 	void serverStarted(int port) {
 		this.serverPort = port;
 		notify(Listener::portKnown);

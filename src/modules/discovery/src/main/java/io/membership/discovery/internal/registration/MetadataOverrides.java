@@ -63,11 +63,6 @@ public final class MetadataOverrides {
 		}
 	}
 
-	/**
-	 * Applies the overrides.
-	 * @param configured the configured metadata
-	 * @return a changed copy
-	 */
 	public Map<String, String> applyTo(Map<String, String> configured) {
 		Map<String, String> metadata = new TreeMap<>(configured);
 		this.entries.forEach((key, value) -> metadata.compute(key, (same, before) -> value.orElse(null)));

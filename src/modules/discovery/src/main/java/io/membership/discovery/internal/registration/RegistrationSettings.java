@@ -31,7 +31,6 @@ public record RegistrationSettings(String name, @Nullable String id, String node
 		boolean secure, List<String> tags, Map<String, String> metadata, boolean followReadiness,
 		@Nullable String healthGroup, Duration healthInterval, Duration deregisterDelay, Duration slowStart) {
 
-	/** Copies tags and metadata. */
 	public RegistrationSettings {
 		tags = List.copyOf(tags);
 		metadata = Map.copyOf(metadata);

@@ -41,14 +41,7 @@ public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
 
 	private volatile boolean running;
 
-	/**
-	 * Creates the lifecycle.
-	 * @param services the services of the member
-	 * @param events publishes the changes of the catalog
-	 * @param node the local member
-	 * @param waitForJoin longest time to wait for the catalog; {@code null} for the
-	 * default
-	 */
+	/** A {@code null} timeout selects the default, and zero disables the wait. */
 	public ServiceDiscoveryLifecycle(ServiceDiscovery services, ServiceEventPublisher events, LocalNode node,
 			@Nullable Duration waitForJoin) {
 		super(PHASE);
@@ -79,7 +72,7 @@ public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
 			boolean alone = this.node.counts().present() <= 1;
 			if ((alone || !this.services.catchUp(limit).get()) && !this.node.memberlist().config().seeds().isEmpty()) {
 				logger.info("Starting without the services of other members, because {}",
-						alone ? "the seeds have led to no other member" : "none of them has a catalog yet");
+						alone ? "no other member was reached through the seeds" : "none of them has a catalog yet");
 			}
 		}
 		catch (ExecutionException ex) {

@@ -51,7 +51,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 
 	private final Memberlist memberlist;
 
-	/** Whether the application has been registered since the last withdrawal. */
+	/** Whether the application has been registered since it was last drained. */
 	private volatile boolean published;
 
 	private volatile boolean running;
@@ -92,7 +92,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 		}
 	}
 
-	/** Registers the application if this lifecycle runs; otherwise the start does. */
+	/** Registers the application if this lifecycle is running; otherwise, start() does. */
 	@Override
 	public void portKnown() {
 		if (this.running) {
@@ -109,7 +109,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 		withdraw().join();
 	}
 
-	/** Deregisters the application, first of all when its own context closes. */
+	/** Deregisters the application as the first step of closing its context. */
 	@Override
 	public void onApplicationEvent(ContextClosedEvent event) {
 		if (event.getApplicationContext() == this.context) {
@@ -210,7 +210,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 		}
 		try {
 			this.registrar.deregister(this.service);
-			logger.info("Deregistered. name={} id={}", this.service.settings().name(), this.service.id());
+			logger.info("Deregistered as a service. name={} id={}", this.service.settings().name(), this.service.id());
 		}
 		catch (RuntimeException ex) {
 			logger.warn("Could not deregister: callers may use this application until its member has left. "

@@ -80,7 +80,7 @@ public final class WebServerPorts
 		this.service.serverStarted(port);
 	}
 
-	/** Leaves the close of the own context to the lifecycle, which deregisters first. */
+	/** Handles child contexts only; the lifecycle deregisters when this one closes. */
 	private synchronized void closed(ApplicationContext closed) {
 		if (closed == this.service.serving() && closed != this.context) {
 			this.service.serverStopping();
@@ -106,7 +106,7 @@ public final class WebServerPorts
 		return refreshed.containsLocalBean(SERVLET_CONTEXT) && !isMock(refreshed.getBean(SERVLET_CONTEXT).getClass());
 	}
 
-	/** Looks at superclasses too: Boot's tests extend the mock of Spring's. */
+	/** Checks superclasses too, because Spring Boot extends Spring's mock. */
 	private static boolean isMock(Class<?> type) {
 		return type.getName().startsWith("org.springframework.mock.")
 				|| (type.getSuperclass() != null && isMock(type.getSuperclass()));
