@@ -59,7 +59,6 @@ final class CatchUp {
 
 	private final Set<String> unavailable = new HashSet<>();
 
-	/** Set while an attempt is in progress. */
 	private boolean running;
 
 	/** Ends the polling of an earlier attempt. */
@@ -172,7 +171,7 @@ final class CatchUp {
 		long now = this.runtime.nanoTime();
 		boolean waitsForJoin = this.network.isJoining() && now - since < timeoutNanos / 2;
 		if (now - since >= timeoutNanos) {
-			end().forEach((result) -> result.fail(new TimeoutException("No member has sent its state in time")));
+			end().forEach((result) -> result.fail(new TimeoutException("No member has sent the state of the channel in time")));
 		}
 		else if (this.unavailable.containsAll(this.members.keySet())) {
 			if (!waitsForJoin) {

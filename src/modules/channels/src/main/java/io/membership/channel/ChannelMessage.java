@@ -19,13 +19,8 @@ sealed interface ChannelMessage {
 	/** Longest name of a channel, and of a member, in bytes. */
 	int MAX_NAME = 4096;
 
-	/** Length of a hash in bytes. */
 	int HASH_BYTES = 16;
 
-	/**
-	 * Returns the name of the channel.
-	 * @return the name
-	 */
 	String channel();
 
 	/**

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Coordination {
 
-	/** The polling interval. */
 	static final Duration INTERVAL = Duration.ofSeconds(1);
 
 	private static final int WAITING_EVENTS = 1000;

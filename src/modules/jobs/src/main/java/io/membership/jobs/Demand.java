@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * What the application has asked the coordination for. Outlives the runs of the member.
+ * The registered jobs and their latest runs. Outlives the runs of the member.
  * Thread-safe.
  */
 final class Demand {

@@ -143,7 +143,7 @@ final class MemberReports implements ReplicatedState {
 		return out.toByteArray();
 	}
 
-	/** The channel logs and counts the exceptions. */
+	/** The channel logs the exceptions. */
 	@Override
 	public void merge(byte[] change) {
 		long latest = now() + CLOCK_SKEW.toMillis();
@@ -151,7 +151,7 @@ final class MemberReports implements ReplicatedState {
 		try {
 			ByteReader in = new ByteReader(change, 0);
 			if (in.u8() != FORMAT) {
-				throw new IllegalArgumentException("Unknown format of the reports of other members");
+				throw new IllegalArgumentException("Unknown format of the job reports of other members");
 			}
 			for (int left = in.count(LastRuns.CAPACITY); left > 0; left--) {
 				long task = in.number();
@@ -175,11 +175,11 @@ final class MemberReports implements ReplicatedState {
 			}
 		}
 		catch (WireException ex) {
-			throw new IllegalArgumentException("Malformed reports of other members: " + ex.getMessage(), ex);
+			throw new IllegalArgumentException("Malformed job reports of other members: " + ex.getMessage(), ex);
 		}
 		if (future > 0) {
 			throw new IllegalArgumentException("Ignored " + future
-					+ " reports of other members that are dated more than a day ahead; synchronize the clocks");
+					+ " job reports of other members that are dated more than a day ahead; synchronize the clocks");
 		}
 	}
 

@@ -61,7 +61,6 @@ final class Poller {
 	/** Number of polls that the loop may miss before the result counts as stale. */
 	private static final int LATE = 3;
 
-	/** Number of reports that may be sent between two polls. */
 	private static final int EXTRA_REPORTS = 10;
 
 	private static final Logger logger = LoggerFactory.getLogger(Poller.class);

@@ -21,7 +21,6 @@ final class AfterCommit {
 
 	/**
 	 * Sends a message now, or when its transaction has committed.
-	 * @param message the message
 	 * @param source the source of the application event, which identifies a reactive
 	 * transaction; {@code null} for none
 	 */

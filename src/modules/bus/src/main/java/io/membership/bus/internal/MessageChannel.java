@@ -57,7 +57,6 @@ public final class MessageChannel {
 	 * @param name name of the channel, the same on every member
 	 * @param cluster the running member
 	 * @param receiver receives the messages of others
-	 * @return the channel
 	 */
 	public static MessageChannel open(String name, Cluster cluster, Receiver receiver) {
 		MessageChannel channel = new MessageChannel(cluster, receiver);

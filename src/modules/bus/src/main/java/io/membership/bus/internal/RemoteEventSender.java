@@ -14,11 +14,7 @@ public final class RemoteEventSender {
 
 	private final MessageChannel channel;
 
-	/**
-	 * Opens the channel of remote events.
-	 * @param cluster the running member
-	 * @param payloads converts the events
-	 */
+	/** Opens the channel of remote events on a running member. */
 	public RemoteEventSender(Cluster cluster, Payloads payloads) {
 		this.format = new EventFormat(payloads);
 		this.channel = MessageChannel.open(RemoteEvents.CHANNEL, cluster, new Discard());
@@ -27,7 +23,6 @@ public final class RemoteEventSender {
 
 	/**
 	 * Sends an event to all other members.
-	 * @param event the event
 	 * @throws IllegalArgumentException if its type is not a {@link RemoteEvent}
 	 */
 	public void send(Object event) {

@@ -76,14 +76,6 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	private volatile boolean refreshed;
 
-	/**
-	 * Creates the bridge between an application context and its cluster.
-	 * @param context the context to publish in
-	 * @param cluster the member
-	 * @param observer observes events and propagates their trace context
-	 * @param types the types that other members may send
-	 * @param payloads converts the events
-	 */
 	public RemoteEvents(ApplicationContext context, Cluster cluster, MessageObserver observer, RemoteEventTypes types,
 			Payloads payloads) {
 		super(MembershipTransportLifecycle.PHASE + 1);
@@ -192,7 +184,6 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	/**
 	 * Sends an event to all other members, after the commit if a transaction is in
 	 * progress. Blocks while they do not keep up.
-	 * @param event the event
 	 * @throws IllegalArgumentException if it cannot be encoded or exceeds 1 MiB
 	 * @throws IllegalStateException if the send queue stays full for ten seconds
 	 */

@@ -13,15 +13,10 @@ public interface InternalChannels extends Channels {
 
 	/**
 	 * Returns the topics of the latest run, which are confined to its event loop.
-	 * @return the topics
 	 * @throws IllegalStateException if the member has not been started
 	 */
 	Topics topics();
 
-	/**
-	 * Returns the counters of all topics.
-	 * @return the live metrics
-	 */
 	TopicMetrics metrics();
 
 }

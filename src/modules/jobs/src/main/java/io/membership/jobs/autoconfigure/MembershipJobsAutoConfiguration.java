@@ -54,8 +54,7 @@ public final class MembershipJobsAutoConfiguration {
 			ObjectProvider<MemberLeave> leaves) {
 		Coordination coordination = Coordination.of(runtime.node().membership(),
 				new QuorumConfig(properties.size(), properties.grace()));
-		// once this member has left, another one would start the jobs that it is still
-		// running
+		// after the leave, another member would start the jobs that still run here
 		leaves.ifAvailable((leave) -> leave.postponeIf(() -> !coordination.jobs().isEmpty()));
 		return new JobsRuntime(runtime.node(), coordination);
 	}

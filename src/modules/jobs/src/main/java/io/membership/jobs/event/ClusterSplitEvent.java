@@ -6,7 +6,7 @@ import io.membership.ClusterMember;
 
 /**
  * Published when many members have failed together. The network is split, or they have
- * crashed: the local member cannot tell the difference.
+ * crashed: the local member cannot distinguish the two.
  *
  * @since 0.1.0
  */

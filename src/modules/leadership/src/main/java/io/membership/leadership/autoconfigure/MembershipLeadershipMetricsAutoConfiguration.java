@@ -18,7 +18,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 
 /**
- * Auto-configuration of the meters of leaders and locks.
+ * Auto-configuration of the meters of leader election.
  *
  * @since 0.1.0
  */

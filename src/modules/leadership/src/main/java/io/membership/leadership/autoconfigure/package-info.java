@@ -1,4 +1,4 @@
-/** Auto-configuration of leaders and locks. */
+/** Auto-configuration of leader election. */
 @NullMarked
 package io.membership.leadership.autoconfigure;
 

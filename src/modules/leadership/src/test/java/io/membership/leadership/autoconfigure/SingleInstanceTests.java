@@ -44,7 +44,7 @@ class SingleInstanceTests {
 		HeldLock lock = assertLeadsAndLocks(first);
 		assertThat(output).contains("leads all roles, because it has no seeds");
 		ConfigurableApplicationContext second = this.applications.start("two");
-		await("the error").until(() -> output.getAll().contains("but has met the member two"));
+		await("the error").until(() -> output.getAll().contains("but has discovered the member two"));
 		assertThat(lock.isValid()).isFalse();
 		assertThat(this.applications.token()).isZero();
 		this.applications.stop(second);
@@ -67,7 +67,7 @@ class SingleInstanceTests {
 		ConfigurableApplicationContext context = this.applications.start("one", Applications.VOTERS,
 				"membership.leadership.lease=2s");
 		await("the warning")
-			.until(() -> output.getAll().contains("can get no role or lock: waiting for the voters [three, two]"));
+			.until(() -> output.getAll().contains("cannot acquire any role: waiting for the voters [three, two]"));
 		assertThat(Applications.health(context).getStatus()).isEqualTo(Status.UNKNOWN);
 		assertThat(this.applications.token()).isZero();
 	}

@@ -85,7 +85,7 @@ class LeadersInProcessesTests {
 						.limit(2)
 						.toList();
 					others.forEach((member) -> member.process().signal("-STOP"));
-					String revoked = "does not lead 'reports' any more";
+					String revoked = "no longer leads 'reports'";
 					int before = count(leading.log(), revoked);
 					await("the end of the lease").until(() -> count(leading.log(), revoked) > before);
 					Thread.sleep(random.nextInt(2000));

@@ -67,7 +67,7 @@ class RollingUpdateTests {
 			}
 		}
 		logger.info("Milliseconds without a leader in each step: {}", vacancies);
-		assertThat(this.members.linesWith("because its lease is over")).isEmpty();
+		assertThat(this.members.linesWith("because its lease has expired")).isEmpty();
 		assertThat(vacancies).anyMatch((millis) -> millis > 0).allMatch((millis) -> millis < 1500);
 	}
 

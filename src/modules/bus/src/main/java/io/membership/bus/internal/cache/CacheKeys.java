@@ -103,7 +103,6 @@ final class CacheKeys {
 
 	/**
 	 * Encodes a key.
-	 * @param key the key
 	 * @return the encoded key
 	 * @throws IllegalArgumentException if it cannot be decoded to an equal key
 	 */
@@ -139,7 +138,6 @@ final class CacheKeys {
 	/**
 	 * Decodes a key.
 	 * @param encoded the encoded key (untrusted)
-	 * @return the key
 	 * @throws IllegalArgumentException if it is malformed or contains an unknown type
 	 */
 	Object decode(List<String> encoded) {

@@ -56,7 +56,6 @@ public final class DefaultClusterCaches
 
 	private volatile boolean hasEvicted;
 
-	/** Whether the caches were used since they were last cleared. */
 	private volatile boolean used;
 
 	public DefaultClusterCaches(String scope, Set<String> names, Consumer<Object> events) {
@@ -208,7 +207,6 @@ public final class DefaultClusterCaches
 		return this.clears.get(reason.ordinal());
 	}
 
-	/** Adds a cache manager of this application. */
 	void add(CacheManager manager) {
 		this.managers.add(manager);
 	}

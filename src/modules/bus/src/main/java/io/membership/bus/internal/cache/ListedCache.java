@@ -70,7 +70,6 @@ final class ListedCache {
 
 	/**
 	 * Records that a key gets a new value.
-	 * @param key the key
 	 * @param since when the computation of the value began
 	 * @return the time as of which the value is current: now, unless the key has changed
 	 * in the meantime

@@ -56,11 +56,7 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 
 	private volatile @Nullable Subscription subscription;
 
-	/**
-	 * Creates the detector, which starts after the remote events.
-	 * @param cluster the member
-	 * @param caches the caches to clear
-	 */
+	/** Starts in the lifecycle phase after the remote events. */
 	public MissedEvictionDetector(Cluster cluster, DefaultClusterCaches caches) {
 		super(MembershipTransportLifecycle.PHASE + 2);
 		this.cluster = cluster;

@@ -220,9 +220,8 @@ final class LocalTopic implements Topic {
 		while (this.buffer.bytes() >= this.bufferLimit && this.buffer.first().segment() < needed) {
 			this.buffer.removeBefore(this.buffer.first().segment() + 1);
 		}
-		// A begun message is always completed. Receivers reserve memory for it, so
-		// senders
-		// that stop halfway could wait for each other's receivers in a cycle.
+		// A started message is always completed. Receivers reserve memory for it, so
+		// senders that stop halfway could deadlock.
 		return this.buffer.bytes() < this.bufferLimit || this.queue.isInMessage();
 	}
 

@@ -38,7 +38,6 @@ final class Peer {
 	/** Whether it has sent a packet to the current run of the local member. */
 	boolean knowsUs;
 
-	/** When its status last changed. */
 	long changed;
 
 	private long roundTrip = 10 * MILLISECOND;

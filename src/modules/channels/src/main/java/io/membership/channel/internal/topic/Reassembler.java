@@ -81,7 +81,7 @@ final class Reassembler {
 		return discarded;
 	}
 
-	/** Discards the message in progress, and returns how many messages that were. */
+	/** Discards the message in progress, and returns 1 if there was one. */
 	int discard() {
 		if (this.partial == null) {
 			return 0;

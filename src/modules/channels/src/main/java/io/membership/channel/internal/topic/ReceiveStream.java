@@ -152,8 +152,7 @@ final class ReceiveStream {
 	private void hold(long number, Held segment) {
 		long first = Math.max(this.position.segment(), this.floor.segment());
 		boolean inWindow = number >= this.position.segment() && number < first + SendWindow.MAX_SIZE;
-		// the next segment may exceed the budget, so that other streams cannot block this
-		// one
+		// the next segment may exceed the budget, or other streams could block this one
 		long excess = this.memory.used() + segment.bytes() - this.memory.limit();
 		boolean fits = excess <= 0 || (number == first && (excess <= this.memory.limit() || isEstablished()));
 		if (inWindow && fits && this.held.size() < 2 * SendWindow.MAX_SIZE

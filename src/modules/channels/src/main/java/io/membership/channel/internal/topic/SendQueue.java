@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class SendQueue {
 
-	/** Maximum size of a length prefix. */
 	private static final int LENGTH_BYTES = 3;
 
 	/** Estimated memory of a waiting message without its bytes. */
@@ -59,7 +58,6 @@ final class SendQueue {
 		return true;
 	}
 
-	/** Adds a callback to the last message. */
 	void afterLast(Runnable callback) {
 		this.entries.getLast().callbacks().add(callback);
 	}

@@ -65,7 +65,6 @@ final class SendWindow {
 	/** The first segment that it can get. */
 	private final Position first;
 
-	/** The first segment that is not acknowledged. */
 	private long acknowledged;
 
 	/** The first segment that has never been sent. */
@@ -97,7 +96,6 @@ final class SendWindow {
 
 	private long probeAt;
 
-	/** Whether the current lack of progress has been logged. */
 	private boolean warned;
 
 	SendWindow(Peers peers, SendStream stream, Peer peer, long startMessage, Position first) {
@@ -163,13 +161,11 @@ final class SendWindow {
 	 */
 	int transmit(long now) {
 		int packets = 0;
-		// a receiver must acknowledge the loss of evicted segments before it gets later
-		// ones
+		// a receiver must first acknowledge the loss of evicted segments
 		if (this.acknowledged >= this.stream.buffer.first().segment()) {
 			packets += retransmitOvertaken(now);
 			long until = Math.min(limit(), this.stream.buffer.end().segment());
-			// several acknowledgments for each window, so that losing one does not stall
-			// it
+			// several acknowledgments per window, so that losing one causes no stall
 			int interval = Math.max(MIN_SIZE / 2, Integer.highestOneBit(this.size) / 4);
 			for (; this.next < until; this.next++) {
 				boolean reply = (this.next + 1) % interval == 0 && this.next - this.acknowledged >= interval - 1;

@@ -95,7 +95,6 @@ final class StreamRelay {
 		this.alarm.at(this.peers.now() + QUIET_NANOS);
 	}
 
-	/** Records a packet of the stream. */
 	void heard(Peer from, Range range) {
 		this.heard = this.peers.now();
 		boolean covers = range.end().segment() >= this.retained.end().segment();
@@ -112,7 +111,6 @@ final class StreamRelay {
 		check();
 	}
 
-	/** Called when the status of a member has changed. */
 	void changed(Peer peer) {
 		if (peer == this.source && !this.retained.isEmpty()) {
 			// after a leave, the report that everything is stable is still on its way

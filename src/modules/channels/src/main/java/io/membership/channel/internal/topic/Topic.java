@@ -79,10 +79,6 @@ public interface Topic {
 	/** Receives the messages of other members, on the event loop. */
 	interface Listener {
 
-		/**
-		 * Called with each message.
-		 * @param message the message
-		 */
 		void message(Delivery message);
 
 		/**

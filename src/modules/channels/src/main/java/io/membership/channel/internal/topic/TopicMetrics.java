@@ -30,7 +30,6 @@ public final class TopicMetrics {
 
 	private final AtomicLongArray counts = new AtomicLongArray(Counter.values().length);
 
-	/** Returns the total of a counter. */
 	public long count(Counter counter) {
 		return this.counts.get(counter.ordinal());
 	}

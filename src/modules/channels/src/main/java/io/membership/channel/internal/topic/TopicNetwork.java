@@ -10,17 +10,10 @@ import io.membership.internal.wire.Message;
  */
 public interface TopicNetwork {
 
-	/**
-	 * Returns the size of the largest message that fits into a packet.
-	 * @return the number of bytes
-	 */
+	/** Returns the size of the largest message that fits into a packet. */
 	int maxMessageBytes();
 
-	/**
-	 * Sends one packet.
-	 * @param to the address of a member
-	 * @param message the message
-	 */
+	/** Sends one packet. */
 	void send(InetSocketAddress to, Message.Extension message);
 
 	/**
@@ -32,7 +25,7 @@ public interface TopicNetwork {
 	/** Returns whether the other members are unable to reach the local member. */
 	boolean isUnreachable();
 
-	/** Returns the tally of the messages that wait to be sent. Any thread. */
+	/** Returns the counter of the messages that wait to be sent. Any thread. */
 	Backlog backlog();
 
 }

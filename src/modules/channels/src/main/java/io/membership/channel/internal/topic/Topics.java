@@ -45,7 +45,6 @@ public final class Topics {
 	/** The incoming streams of each run, least recently used first. */
 	private final Map<Long, Map<StreamId, ReceiveStream>> incoming = new LinkedHashMap<>();
 
-	/** Creates the topics of one run of a member. */
 	public Topics(String name, long run, NodeRuntime runtime, TopicNetwork network, MemoryBudget memory,
 			TopicMetrics metrics) {
 		this.run = run;
@@ -57,7 +56,6 @@ public final class Topics {
 	 * @param name the name, the same on every member: at most 80 ASCII characters
 	 * @param kind what the topic carries
 	 * @param listener receives the messages of other members
-	 * @return the topic
 	 * @throws IllegalStateException if the topic is open
 	 */
 	public Topic open(String name, Topic.Kind kind, Topic.Listener listener) {
@@ -99,7 +97,7 @@ public final class Topics {
 	}
 
 	/**
-	 * Follows a change of another member.
+	 * Applies a change of another member.
 	 * @param state its state; without a run, it is treated as unreachable
 	 */
 	public void update(Message.NodeState state, InetSocketAddress address, MemberStatus status) {
@@ -219,7 +217,7 @@ public final class Topics {
 		this.incoming.values().forEach((streams) -> streams.values().forEach((stream) -> action.accept(stream.relay)));
 	}
 
-	/** Returns the tally for messages that wait before they enter a topic. Any thread. */
+	/** Returns the counter of messages that wait before they enter a topic. Any thread. */
 	public Backlog backlog() {
 		return this.peers.network.backlog();
 	}

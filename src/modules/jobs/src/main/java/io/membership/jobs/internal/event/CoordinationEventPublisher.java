@@ -17,12 +17,7 @@ import org.springframework.context.ApplicationContext;
 /** Publishes each {@link CoordinationApplicationEvent} once the context is refreshed. */
 public final class CoordinationEventPublisher extends ContextSubscriber {
 
-	/**
-	 * Creates the publisher, which buffers events from now on.
-	 * @param context the context to publish in
-	 * @param node the local member
-	 * @param coordination its coordination
-	 */
+	/** Starts buffering events immediately. */
 	public CoordinationEventPublisher(ApplicationContext context, LocalNode node, Coordination coordination) {
 		super(context);
 		add(coordination.subscribePaused((event) -> publish(node, convert(event))));

@@ -186,7 +186,7 @@ final class Guard implements MethodInterceptor {
 			step.run();
 		}
 		catch (RuntimeException ex) {
-			logger.warn("Could not check a lease or submit a late run", ex);
+			logger.warn("Could not check the ownership of a job, or schedule its missed run", ex);
 		}
 	}
 

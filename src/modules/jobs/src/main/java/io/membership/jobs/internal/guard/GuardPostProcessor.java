@@ -154,8 +154,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 			this.beforeScheduling.add(() -> {
 				proxy.removeAdvisor(triggers);
 				proxy.addAdvisor(0, triggers);
-				// a run that another member has missed can be due before the first
-				// trigger
+				// another member's missed run can be due before the first trigger
 				methods.forEach(
 						(method) -> interceptor.track(proxy, AopUtils.selectInvocableMethod(method, proxy.getClass())));
 			});
@@ -230,7 +229,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 			.toList();
 	}
 
-	/** Registers the local members as candidates before they start. */
+	/** Registers the local member as a candidate before it starts. */
 	@Override
 	public void afterSingletonsInstantiated() {
 		this.complete = true;

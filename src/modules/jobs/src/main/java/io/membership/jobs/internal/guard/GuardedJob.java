@@ -32,19 +32,11 @@ public final class GuardedJob {
 		this.lease = lease;
 	}
 
-	/**
-	 * Returns the lease.
-	 * @return the lease that the calls require
-	 */
 	public Lease lease() {
 		return this.lease;
 	}
 
-	/**
-	 * Counts the runs on this member.
-	 * @param outcome the kind of runs
-	 * @return the number since startup
-	 */
+	/** Returns the number of runs on this member since startup. */
 	public long count(Outcome outcome) {
 		return this.counts.get(outcome.ordinal());
 	}

@@ -17,12 +17,7 @@ public final class JobLease implements Lease {
 
 	private final Job job;
 
-	/**
-	 * Registers the local member as a candidate for a job.
-	 * @param key the name of the job
-	 * @param coordination the coordination of the local member
-	 * @param node the local member
-	 */
+	/** Registers the local member as a candidate for a job. */
 	public JobLease(String key, Coordination coordination, LocalNode node) {
 		this.node = node;
 		this.coordination = coordination;

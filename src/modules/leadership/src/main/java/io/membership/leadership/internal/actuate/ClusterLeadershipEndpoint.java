@@ -126,7 +126,7 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 	/**
 	 * State of the voters.
 	 *
-	 * @param voter the voter of this member; {@code null} if it is none
+	 * @param voter the voter of this member; {@code null} if it is not a voter
 	 * @param sessions names of the members that have a session
 	 * @param roles the roles that are not free
 	 */

@@ -11,8 +11,6 @@ public interface ConsensusClient extends AutoCloseable {
 
 	/**
 	 * Sends a command and waits for its answer, for at most a few seconds.
-	 * @param command the command
-	 * @return the answer
 	 * @throws IOException if no leader has answered in time. The command may still be
 	 * applied, now or later
 	 */
@@ -20,9 +18,7 @@ public interface ConsensusClient extends AutoCloseable {
 
 	/**
 	 * Performs a read-only query and waits at most a few seconds.
-	 * @param question the question
 	 * @param consistency the required consistency
-	 * @return the answer
 	 * @throws IOException if no voter that can provide this consistency responded in time
 	 */
 	byte[] read(byte[] question, Consistency consistency) throws IOException;

@@ -11,10 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ConsensusVoter extends AutoCloseable {
 
-	/**
-	 * Returns the voter's status without blocking.
-	 * @return the status
-	 */
+	/** Never blocks. */
 	Status status();
 
 	/**
@@ -72,7 +69,6 @@ public interface ConsensusVoter extends AutoCloseable {
 		/** The status of a voter that does not run. */
 		public static final Status STOPPED = new Status(false, false, null, 0, 0, List.of());
 
-		/** Copies the voters. */
 		public Status {
 			voters = List.copyOf(voters);
 		}

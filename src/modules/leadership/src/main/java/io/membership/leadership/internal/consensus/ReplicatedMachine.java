@@ -14,13 +14,11 @@ public interface ReplicatedMachine {
 	/** Called when this voter has become the leader and knows the whole log. */
 	void leading();
 
-	/** Called when this voter is no longer the leader. */
 	void following();
 
 	/**
 	 * Converts a command to a log entry. Called on the leader only.
 	 * @param command the command, which may come from any peer
-	 * @return the entry
 	 * @throws IOException if the command is invalid, or this voter is not
 	 * {@link #leading}
 	 */
@@ -29,7 +27,6 @@ public interface ReplicatedMachine {
 	/**
 	 * Applies an entry. The result depends on the state and the entry alone.
 	 * @param term the term of the entry
-	 * @param entry the entry
 	 * @return the answer to the command
 	 */
 	byte[] apply(long term, byte[] entry);
@@ -37,15 +34,10 @@ public interface ReplicatedMachine {
 	/**
 	 * Answers a read-only query.
 	 * @param question the question, which may come from any peer
-	 * @return the answer
 	 */
 	byte[] read(byte[] question);
 
-	/**
-	 * Writes the state.
-	 * @param out receives it
-	 * @throws IOException if that fails
-	 */
+	/** Writes a snapshot of the state. */
 	void save(DataOutputStream out) throws IOException;
 
 	/**

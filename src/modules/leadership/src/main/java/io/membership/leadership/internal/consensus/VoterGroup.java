@@ -11,7 +11,6 @@ import java.util.UUID;
  */
 public record VoterGroup(UUID id, List<String> voters) {
 
-	/** Copies the voters. */
 	public VoterGroup {
 		voters = List.copyOf(voters);
 	}

@@ -75,7 +75,7 @@ final class RatisClient implements ConsensusClient {
 	}
 
 	private byte[] readStale(Message message) throws IOException {
-		IOException failure = new IOException("There is no voter");
+		IOException failure = new IOException("No voters are known");
 		int first = this.preferred.get();
 		for (int i = 0; i < this.voters.size(); i++) {
 			int next = (first + i) % this.voters.size();

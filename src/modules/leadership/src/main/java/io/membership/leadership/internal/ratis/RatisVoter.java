@@ -59,7 +59,7 @@ final class RatisVoter implements ConsensusVoter {
 					text(info.getLeaderId()), info.getCurrentTerm(), info.getLastAppliedIndex(), voters);
 		}
 		catch (IOException ex) {
-			logger.debug("The voter does not run", ex);
+			logger.debug("Could not read the status of the voter; treating it as stopped", ex);
 			return Status.STOPPED;
 		}
 	}

@@ -43,7 +43,7 @@ public final class Candidacies implements Leadership {
 	@Override
 	public synchronized void stand(String role) {
 		if (role.isBlank() || role.length() > CommandCodec.MAX_NAME) {
-			throw new IllegalArgumentException("The name of a role has 1 to " + CommandCodec.MAX_NAME
+			throw new IllegalArgumentException("The name of a role must have 1 to " + CommandCodec.MAX_NAME
 					+ " characters, but '" + role + "' has " + role.length());
 		}
 		Candidate candidate = this.roles.computeIfAbsent(role,
@@ -144,7 +144,7 @@ public final class Candidacies implements Leadership {
 			return this.voters.read(role, consistency).sessions().stream().map(Session::member).findFirst();
 		}
 		catch (IOException ex) {
-			throw new VotersUnavailableException("No voter can tell which member leads '" + role + "' with consistency "
+			throw new VotersUnavailableException("Could not ask the voters which member leads '" + role + "' with consistency "
 					+ consistency + ": " + ex.getMessage(), ex);
 		}
 	}

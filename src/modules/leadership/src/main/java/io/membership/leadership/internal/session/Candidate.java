@@ -110,7 +110,6 @@ final class Candidate {
 		return (current != null) ? current.tryEnter() : Optional.empty();
 	}
 
-	/** Returns how often the lease has expired. */
 	long lost() {
 		return this.lost.get();
 	}
@@ -151,7 +150,7 @@ final class Candidate {
 		}
 		catch (IOException ex) {
 			if (this.reachable) {
-				logger.info("No leading voter answers, so no member can take over '{}': {}", this.role,
+				logger.info("No leading voter answers, so no member can take over the role '{}': {}", this.role,
 						ex.getMessage());
 			}
 			this.reachable = false;
@@ -197,11 +196,11 @@ final class Candidate {
 		boolean lost = !current.lock().isValid();
 		this.lost.addAndGet(lost ? 1 : 0);
 		if (!lost && !current.isIdle()) {
-			logger.warn("Calls for '{}' have not returned within {}, so they are interrupted", this.role, timeout);
+			logger.warn("Calls of @LeaderElected methods for the role '{}' have not returned within {}, so they are interrupted", this.role, timeout);
 		}
 		logger.atLevel(lost ? Level.WARN : Level.INFO)
-			.log(lost ? "This member does not lead '{}' any more, because its lease is over"
-					: "This member gives up '{}'", this.role);
+			.log(lost ? "This member no longer leads '{}', because its lease has expired"
+					: "This member gives up the role '{}'", this.role);
 	}
 
 	private Future<?> submit(Executor executor, Term current, Runnable action) {
@@ -216,7 +215,7 @@ final class Candidate {
 				action.run();
 			}
 			catch (RuntimeException | Error ex) {
-				logger.error("This member failed to take over or give up '{}'; another member can lead", this.role, ex);
+				logger.error("This member failed to take over or give up the role '{}'; another member can lead", this.role, ex);
 				current.resign();
 			}
 		}, true) {

@@ -21,7 +21,6 @@ public final class HeldLock implements AutoCloseable {
 	/**
 	 * Returns the fencing token. Tokens increase with each grant, so a store that
 	 * remembers the highest can reject a stale holder.
-	 * @return the token
 	 */
 	public long token() {
 		return this.token;

@@ -35,10 +35,7 @@ public final class LeaseClock {
 		this.lastWall = wallMillis.getAsLong();
 	}
 
-	/**
-	 * Returns the time.
-	 * @return nanoseconds since any moment
-	 */
+	/** Returns the nanoseconds since an arbitrary origin. */
 	public synchronized long nanos() {
 		long now = this.nanoTime.getAsLong();
 		long wall = this.wallMillis.getAsLong();

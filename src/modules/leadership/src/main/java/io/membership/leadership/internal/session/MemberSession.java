@@ -8,7 +8,7 @@ import java.time.Duration;
  */
 final class MemberSession {
 
-	/** Fraction of the lease that is reserved for clock drift. */
+	/** The lease divided by this is reserved for clock drift. */
 	private static final long MARGIN = 100;
 
 	private final long id;

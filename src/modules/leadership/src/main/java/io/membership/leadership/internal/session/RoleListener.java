@@ -7,23 +7,17 @@ package io.membership.leadership.internal.session;
  */
 public interface RoleListener {
 
-	/**
-	 * Starts the work of a role.
-	 * @param role the role
-	 */
 	default void start(String role) {
 	}
 
 	/**
 	 * Stops the work of a role, even if it has started only partly.
-	 * @param role the role
 	 */
 	default void stop(String role) {
 	}
 
 	/**
 	 * Called when this member has become the leader and has started the work.
-	 * @param role the role
 	 * @param token fencing token
 	 */
 	void granted(String role, long token);
@@ -32,7 +26,6 @@ public interface RoleListener {
 	 * Called when this member is no longer the leader and has stopped the work. If the
 	 * member relinquished the role itself, no other member leads before this method has
 	 * returned or timed out.
-	 * @param role the role
 	 * @param token fencing token
 	 */
 	void revoked(String role, long token);

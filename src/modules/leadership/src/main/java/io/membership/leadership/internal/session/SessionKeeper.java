@@ -153,7 +153,7 @@ public final class SessionKeeper implements AutoCloseable {
 			finish(release);
 		}
 		catch (IOException ex) {
-			logger.debug("No voter confirms the release of a lock; it is repeated", ex);
+			logger.debug("Could not release a role at the voters; retrying", ex);
 			this.unconfirmed.add(release);
 		}
 	}
@@ -184,7 +184,7 @@ public final class SessionKeeper implements AutoCloseable {
 			}
 		}
 		catch (IOException ex) {
-			logger.debug("No voter answers", ex);
+			logger.debug("Could not release a role at the voters; retrying", ex);
 		}
 		return this.lease.dividedBy(RENEWALS);
 	}
@@ -198,7 +198,7 @@ public final class SessionKeeper implements AutoCloseable {
 			return this.lease.dividedBy(RENEWALS);
 		}
 		catch (IOException ex) {
-			logger.debug("No voter answers", ex);
+			logger.debug("Could not renew the session with the voters; retrying", ex);
 			return RETRY;
 		}
 	}
@@ -256,7 +256,7 @@ public final class SessionKeeper implements AutoCloseable {
 			this.voters.send(new Command.Close(current.id()));
 		}
 		catch (IOException ex) {
-			logger.debug("No voter answers; the session ends by itself", ex);
+			logger.debug("Could not close the session with the voters; it expires with its lease", ex);
 		}
 	}
 
@@ -276,7 +276,7 @@ public final class SessionKeeper implements AutoCloseable {
 				endInTime(current);
 			}
 			else {
-				logger.info("This member stops while it uses {} roles; other members get them after its lease",
+				logger.info("Stopping with {} roles still in use; other members can acquire them when the lease expires",
 						this.busy.size());
 			}
 		}

@@ -68,7 +68,6 @@ public final class VoterConnection implements AutoCloseable {
 
 	/**
 	 * Sends a command to the leader.
-	 * @param command the command
 	 * @return its answer
 	 * @throws IOException if no leader has answered in time; the command may still be
 	 * applied
@@ -117,7 +116,6 @@ public final class VoterConnection implements AutoCloseable {
 	/**
 	 * Reads the sessions and locks.
 	 * @param consistency the required consistency
-	 * @return the table
 	 * @throws IOException if no voter that can provide this consistency responded in time
 	 */
 	public LockTable read(Consistency consistency) throws IOException {
@@ -150,7 +148,7 @@ public final class VoterConnection implements AutoCloseable {
 	}
 
 	private VoterGroup group() throws IOException {
-		return this.voters.get().orElseThrow(() -> new IOException("This member sees no group of voters"));
+		return this.voters.get().orElseThrow(() -> new IOException("This member has not discovered a group of voters"));
 	}
 
 	private synchronized ConsensusClient client(VoterGroup current) {

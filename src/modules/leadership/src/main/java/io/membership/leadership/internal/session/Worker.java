@@ -74,10 +74,7 @@ public final class Worker {
 		}
 	}
 
-	/**
-	 * Waits until a time has passed, or {@link #stop()} is called.
-	 * @param pause the time
-	 */
+	/** Waits until the time has passed, or {@link #stop()} is called. */
 	public synchronized void pause(Duration pause) {
 		long end = System.nanoTime() + pause.toNanos();
 		try {
@@ -88,7 +85,7 @@ public final class Worker {
 			}
 		}
 		catch (InterruptedException ex) {
-			logger.debug("Nothing interrupts this thread on purpose", ex);
+			logger.debug("Ignoring an unexpected interrupt of thread {}", this.name, ex);
 		}
 	}
 
@@ -99,7 +96,7 @@ public final class Worker {
 				pause = this.step.get();
 			}
 			catch (RuntimeException | Error ex) {
-				logger.warn("{} failed and continues", this.name, ex);
+				logger.warn("The periodic task of thread {} failed; retrying", this.name, ex);
 			}
 			pause(pause);
 		}

@@ -10,10 +10,7 @@ public final class InvalidLeaderElectedException extends RuntimeException {
 		this.action = action;
 	}
 
-	/**
-	 * Returns how to fix the problem.
-	 * @return a sentence
-	 */
+	/** Returns a sentence that says how to fix the problem. */
 	public String action() {
 		return this.action;
 	}

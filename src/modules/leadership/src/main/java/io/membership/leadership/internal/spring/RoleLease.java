@@ -41,7 +41,7 @@ public final class RoleLease implements Lease {
 		return this.candidacies.isLeader(this.role);
 	}
 
-	/** Only the voters know. */
+	/** Always {@code false}, because only the voters know. */
 	@Override
 	public boolean isVacant() {
 		return false;

@@ -3,7 +3,7 @@ package io.membership.leadership.internal.table;
 /**
  * The result of a {@link Command}.
  *
- * @param status whether it was done
+ * @param status whether it succeeded
  * @param value the id of a session or a fencing token, where the command yields one
  */
 public record Answer(Status status, long value) {
@@ -14,10 +14,6 @@ public record Answer(Status status, long value) {
 		return new Answer(status, 0);
 	}
 
-	/**
-	 * Returns whether the command was done.
-	 * @return {@code true} if it was
-	 */
 	public boolean done() {
 		return this.status == Status.DONE;
 	}
@@ -25,7 +21,7 @@ public record Answer(Status status, long value) {
 	/** Outcome of a command. */
 	public enum Status {
 
-		/** The command was done. */
+		/** The command succeeded. */
 		DONE,
 
 		/** The session has ended, or never existed. */

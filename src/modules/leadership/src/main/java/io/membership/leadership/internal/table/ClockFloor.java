@@ -24,9 +24,9 @@ public final class ClockFloor {
 	private long seenNanos;
 
 	/**
-	 * Creates the clock.
+	 * Starts from a known lower bound.
 	 * @param nanoTime the monotonic clock of this process
-	 * @param millis the least that the leader's clock shows now
+	 * @param millis a lower bound for the leader's current time
 	 */
 	public ClockFloor(LongSupplier nanoTime, long millis) {
 		this.nanoTime = nanoTime;
@@ -51,10 +51,6 @@ public final class ClockFloor {
 		this.seenNanos = this.nanoTime.getAsLong();
 	}
 
-	/**
-	 * Returns the time.
-	 * @return milliseconds
-	 */
 	public long millis() {
 		long since = (this.nanoTime.getAsLong() - this.seenNanos) / NANOS;
 		return this.seenMillis + since - since / DRIFT;

@@ -24,7 +24,7 @@ public sealed interface Command {
 	}
 
 	/**
-	 * Ends a session at the request of its member, which uses none of its locks any more.
+	 * Ends a session at the request of its member, which no longer uses its locks.
 	 *
 	 * @param session id of the session
 	 */
@@ -32,14 +32,13 @@ public sealed interface Command {
 	}
 
 	/**
-	 * Ends sessions whose members have failed, as others see it. Their locks stay taken
+	 * Ends sessions whose members were declared failed or have left. Their locks stay taken
 	 * until the lease is over, because the members may still run.
 	 *
 	 * @param sessions ids of the sessions
 	 */
 	record End(List<Long> sessions) implements Command {
 
-		/** Copies the list. */
 		public End {
 			sessions = List.copyOf(sessions);
 		}

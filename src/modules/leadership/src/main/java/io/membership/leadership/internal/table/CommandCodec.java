@@ -16,7 +16,6 @@ import java.util.List;
  */
 public final class CommandCodec {
 
-	/** Largest number of characters of a name. */
 	public static final int MAX_NAME = 512;
 
 	/** Longest duration in a command: ten years. */
@@ -41,21 +40,11 @@ public final class CommandCodec {
 	private CommandCodec() {
 	}
 
-	/**
-	 * Encodes a command.
-	 * @param command the command
-	 * @return its bytes
-	 */
 	public static byte[] encode(Command command) {
 		return bytes((out) -> write(command, out));
 	}
 
-	/**
-	 * Decodes a command.
-	 * @param bytes the bytes, which may come from any peer
-	 * @return the command
-	 * @throws IOException if they are no valid command
-	 */
+	/** Decodes and validates a command from an untrusted peer. */
 	public static Command decode(byte[] bytes) throws IOException {
 		DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
 		Command command = read(in);
@@ -65,11 +54,6 @@ public final class CommandCodec {
 		return command;
 	}
 
-	/**
-	 * Encodes an answer.
-	 * @param answer the answer
-	 * @return its bytes
-	 */
 	public static byte[] encode(Answer answer) {
 		return bytes((out) -> {
 			out.writeByte(answer.status().ordinal());
@@ -77,12 +61,6 @@ public final class CommandCodec {
 		});
 	}
 
-	/**
-	 * Decodes an answer.
-	 * @param bytes the bytes
-	 * @return the answer
-	 * @throws IOException if they are no valid answer
-	 */
 	public static Answer decodeAnswer(byte[] bytes) throws IOException {
 		DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
 		int status = in.readUnsignedByte();
@@ -152,7 +130,7 @@ public final class CommandCodec {
 	private static String name(DataInputStream in) throws IOException {
 		String name = in.readUTF();
 		if (name.isEmpty() || name.length() > MAX_NAME) {
-			throw new IOException("A name has " + name.length() + " characters");
+			throw new IOException("Invalid name length in a command: " + name.length());
 		}
 		return name;
 	}
@@ -168,7 +146,7 @@ public final class CommandCodec {
 	private static List<Long> sessions(DataInputStream in) throws IOException {
 		int count = in.readInt();
 		if (count < 0 || count > LockTable.MAX_SESSIONS) {
-			throw new IOException("A command ends " + count + " sessions");
+			throw new IOException("Invalid session count in a command: " + count);
 		}
 		List<Long> sessions = new ArrayList<>();
 		for (int i = 0; i < count; i++) {

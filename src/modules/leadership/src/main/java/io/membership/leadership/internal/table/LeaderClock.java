@@ -16,21 +16,12 @@ public final class LeaderClock {
 
 	private final long beginNanos;
 
-	/**
-	 * Creates the clock.
-	 * @param nanoTime the monotonic clock of this process
-	 * @param millis the time at the beginning
-	 */
 	public LeaderClock(LongSupplier nanoTime, long millis) {
 		this.nanoTime = nanoTime;
 		this.beginMillis = millis;
 		this.beginNanos = nanoTime.getAsLong();
 	}
 
-	/**
-	 * Returns the time.
-	 * @return milliseconds
-	 */
 	public long millis() {
 		return this.beginMillis + (this.nanoTime.getAsLong() - this.beginNanos) / NANOS;
 	}

@@ -21,10 +21,8 @@ import java.util.TreeMap;
  */
 public final class LockTable {
 
-	/** Largest number of sessions. */
 	public static final int MAX_SESSIONS = 10_000;
 
-	/** Largest number of locks. */
 	public static final int MAX_LOCKS = 100_000;
 
 	private final Map<Long, Session> sessions = new TreeMap<>();
@@ -53,7 +51,6 @@ public final class LockTable {
 	 * Applies a command.
 	 * @param time time of the command in milliseconds; a time before that of an earlier
 	 * command counts as that one
-	 * @param command the command
 	 * @return its result
 	 */
 	public Answer apply(long time, Command command) {
@@ -85,7 +82,7 @@ public final class LockTable {
 	}
 
 	/**
-	 * Returns whether a session would end, or the delay of a lock, if the time was this.
+	 * Returns whether a session or a lock delay has expired at the given time.
 	 * @param time the time in milliseconds
 	 * @return whether a {@link Command.Tick} changes more than the clock
 	 */
@@ -94,16 +91,13 @@ public final class LockTable {
 				|| this.locks.values().stream().anyMatch((lock) -> lock.isOverAt(time));
 	}
 
-	/**
-	 * Returns the time of the latest command.
-	 * @return the time in milliseconds
-	 */
+	/** Returns the time of the latest command. */
 	public long clock() {
 		return this.clock;
 	}
 
 	/**
-	 * Returns the sessions that live.
+	 * Returns the open sessions.
 	 * @return a copy, the oldest first
 	 */
 	public List<Session> sessions() {
@@ -119,7 +113,7 @@ public final class LockTable {
 	}
 
 	/**
-	 * Returns what there is to know about one lock.
+	 * Returns a copy that is limited to one lock.
 	 * @param lock name of the lock
 	 * @return a table with this lock and the session that has it, unless the lock is free
 	 */
@@ -135,7 +129,6 @@ public final class LockTable {
 
 	/**
 	 * Returns the highest token or session id that was issued.
-	 * @return the number
 	 */
 	public long lastNumber() {
 		return this.lastNumber;

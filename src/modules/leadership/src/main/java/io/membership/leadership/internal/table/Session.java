@@ -1,7 +1,7 @@
 package io.membership.leadership.internal.table;
 
 /**
- * A session: while it lives, its member may hold locks. Times are those of the table's
+ * A session: until it expires, its member may hold locks. Times are those of the table's
  * clock, in milliseconds.
  *
  * @param id number of the session, never reused

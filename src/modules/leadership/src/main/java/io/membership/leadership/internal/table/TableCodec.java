@@ -14,12 +14,6 @@ public final class TableCodec {
 	private TableCodec() {
 	}
 
-	/**
-	 * Writes a table.
-	 * @param table the table
-	 * @param out receives the bytes
-	 * @throws IOException if they cannot be written
-	 */
 	public static void write(LockTable table, DataOutputStream out) throws IOException {
 		out.writeByte(VERSION);
 		out.writeLong(table.clock());
@@ -44,12 +38,7 @@ public final class TableCodec {
 		}
 	}
 
-	/**
-	 * Reads a table.
-	 * @param in the bytes
-	 * @return the table
-	 * @throws IOException if they are damaged, or written by a later version
-	 */
+	/** Fails if the table is damaged, or was written by a later version. */
 	public static LockTable read(DataInputStream in) throws IOException {
 		int version = in.readUnsignedByte();
 		if (version != VERSION) {

@@ -53,7 +53,7 @@ final class Bootstrap {
 		return !missing.isEmpty() ? new Wait("waiting for the voters " + missing)
 				: new Refuse(
 						"only " + namesOf(named, (voter) -> voter.tag().group() != null) + " still have a log, which "
-								+ "is no majority. Stop all voters, empty their directories, and start them again");
+								+ "is not a majority. Stop all voters, empty their directories, and start them again");
 	}
 
 	private static List<String> namesOf(List<Voter> voters, Predicate<Voter> condition) {

@@ -40,10 +40,7 @@ public final class GossipedVoters implements AddressBook {
 		this.members = members;
 	}
 
-	/**
-	 * Returns the voters.
-	 * @return all known voters, also failed ones, sorted by member
-	 */
+	/** Includes failed voters; sorted by ID. */
 	List<Voter> all() {
 		return this.members.get()
 			.stream()
@@ -56,10 +53,7 @@ public final class GossipedVoters implements AddressBook {
 		return all().stream().filter((voter) -> voter.member().isPresent()).toList();
 	}
 
-	/**
-	 * Returns the members that gossip knows.
-	 * @return all known members, also failed ones
-	 */
+	/** Includes failed members. */
 	List<ClusterMember> members() {
 		return this.members.get();
 	}
@@ -96,7 +90,7 @@ public final class GossipedVoters implements AddressBook {
 				.of("no voter is present; check that membership.leadership.voters lists the names of running members");
 		}
 		if (!present.stream().allMatch((voter) -> mayCall(voter.tag().address(voter.member())))) {
-			return Optional.of("voters beyond the loopback interface are not called without TLS; "
+			return Optional.of("voters on non-loopback addresses are not contacted without TLS; "
 					+ "set membership.leadership.ssl.bundle on all members");
 		}
 		Set<InetAddress> local = members().stream()

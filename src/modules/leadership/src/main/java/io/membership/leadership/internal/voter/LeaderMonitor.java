@@ -54,7 +54,6 @@ public final class LeaderMonitor {
 		this.patience = patience;
 	}
 
-	/** Starts checking. */
 	public void start() {
 		this.worker.start();
 	}
@@ -64,16 +63,13 @@ public final class LeaderMonitor {
 		this.worker.end();
 	}
 
-	/**
-	 * Returns whether this member leads as a single instance.
-	 * @return whether it does
-	 */
+	/** Returns whether this member leads as a single instance. */
 	public boolean isStandalone() {
 		return this.standalone.isActive();
 	}
 
 	/**
-	 * Returns why this member can get no role or lock.
+	 * Returns why this member cannot acquire any role.
 	 * @return the reason; empty if a leading voter answers
 	 */
 	public String problem() {
@@ -115,7 +111,7 @@ public final class LeaderMonitor {
 		if (now - this.logAt >= 0 && this.worker.isRunning()) {
 			this.logAt = now + REPEAT.toNanos();
 			this.logged = true;
-			logger.warn("This member can get no role or lock: {}", reason);
+			logger.warn("This member cannot acquire any role: {}", reason);
 		}
 	}
 

@@ -123,7 +123,7 @@ public final class ReplicatedTable implements ReplicatedMachine {
 	}
 
 	/**
-	 * Returns whether time has ended sessions or delays since the latest command.
+	 * Returns whether sessions or lock delays have expired since the latest command.
 	 * @return whether the leader should submit a tick
 	 */
 	public synchronized boolean isDue() {
@@ -131,10 +131,6 @@ public final class ReplicatedTable implements ReplicatedMachine {
 		return current != null && this.table.isDue(current.millis());
 	}
 
-	/**
-	 * Returns the sessions that live.
-	 * @return a copy
-	 */
 	public synchronized List<Session> sessions() {
 		return this.table.sessions();
 	}

@@ -58,7 +58,6 @@ record VoterFile(String member, String storage, List<String> voters, @Nullable U
 		return member + "/" + storage;
 	}
 
-	/** The member of a voter. */
 	static String member(String id) {
 		return id.substring(0, id.lastIndexOf('/'));
 	}
@@ -69,7 +68,6 @@ record VoterFile(String member, String storage, List<String> voters, @Nullable U
 
 	/**
 	 * Opens the storage directory, and creates it if it is missing.
-	 * @param directory the directory
 	 * @param member name of this member
 	 * @param voters the configured names of all voters, sorted
 	 * @return the contents of the file; a new identity if there is no file

@@ -58,7 +58,7 @@ public final class VoterRunner implements AutoCloseable {
 
 	private final Worker poller = new Worker("membership-voter", this::poll);
 
-	/** Does what can block for seconds. */
+	/** A separate thread, because its checks can block for seconds. */
 	private final Worker checker = new Worker("membership-voter-check", this::checkGroup);
 
 	private volatile VoterFile file;
@@ -201,7 +201,7 @@ public final class VoterRunner implements AutoCloseable {
 			}
 		}
 		catch (IOException ex) {
-			logger.debug("Could not end the due sessions; retrying", ex);
+			logger.debug("Could not end the expired sessions; retrying", ex);
 		}
 	}
 

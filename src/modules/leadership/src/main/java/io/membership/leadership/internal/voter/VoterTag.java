@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 record VoterTag(String host, int port, String storage, String listHash, @Nullable UUID group) {
 
-	/** Name of the tag. */
 	static final String NAME = "leadership";
 
 	private static final Pattern FORMAT = Pattern.compile(
@@ -33,7 +32,6 @@ record VoterTag(String host, int port, String storage, String listHash, @Nullabl
 
 	/**
 	 * Reads the tag of a member.
-	 * @param member the member
 	 * @return the tag; empty if the member does not vote, or the tag is invalid
 	 */
 	static Optional<VoterTag> of(ClusterMember member) {
