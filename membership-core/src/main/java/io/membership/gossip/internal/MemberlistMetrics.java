@@ -22,8 +22,7 @@ public interface MemberlistMetrics {
 	/** The direction of traffic. */
 	enum Direction {
 
-		IN,
-		OUT
+		IN, OUT
 
 	}
 

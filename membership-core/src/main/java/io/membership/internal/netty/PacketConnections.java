@@ -88,7 +88,8 @@ final class PacketConnections implements PacketOutput {
 
 	@Override
 	public void close() {
-		List.copyOf(this.open.values()).forEach((connection) -> connection.close(new IOException("the transport has been closed")));
+		List.copyOf(this.open.values())
+			.forEach((connection) -> connection.close(new IOException("the transport has been closed")));
 	}
 
 }

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * waiting in the socket. A due timer therefore does not run immediately. It first lets
  * the loop read:
  * <ol>
- * <li>A single Netty timer fires at the earliest deadline. It only records the time
- * and asks Netty for a second timer without delay, which Netty runs in the next
- * iteration, after a whole read pass over all sockets.
+ * <li>A single Netty timer fires at the earliest deadline. It only records the time and
+ * asks Netty for a second timer without delay, which Netty runs in the next iteration,
+ * after a whole read pass over all sockets.
  * <li>After that pass, every timer whose deadline lies before the recorded time runs: the
  * packets that waited when it became due have been handled.
  * <li>When the pass, or a timer, took so long that new packets may well wait by now,

@@ -40,8 +40,8 @@ public final class AsyncCall {
 	/**
 	 * Starts a call.
 	 * @param call runs on the executor
-	 * @param resultHandler receives the result on the event loop; {@code null} if the call threw
-	 * an exception
+	 * @param resultHandler receives the result on the event loop; {@code null} if the
+	 * call threw an exception
 	 * @param <T> type of the result
 	 * @throws IllegalStateException if another call {@linkplain #isOpen() is in progress}
 	 */

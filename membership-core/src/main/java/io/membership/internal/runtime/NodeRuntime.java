@@ -26,7 +26,9 @@ public interface NodeRuntime {
 	long nanoTime();
 
 	/**
-	 * Returns the wall-clock time, for timestamps and for values that must increase across restarts, such as run IDs and catalog epochs. It can jump, so measure durations with {@link #nanoTime()}.
+	 * Returns the wall-clock time, for timestamps and for values that must increase
+	 * across restarts, such as run IDs and catalog epochs. It can jump, so measure
+	 * durations with {@link #nanoTime()}.
 	 * @return the current wall-clock time
 	 */
 	Instant wallClock();

@@ -16,8 +16,8 @@ interface Nonces {
 	/**
 	 * Returns random nonces, the only kind for use outside of tests. Confined to one
 	 * thread.
-	 * @param batchSize number of nonces to draw from the generator at a time: each draw has
-	 * a fixed cost
+	 * @param batchSize number of nonces to draw from the generator at a time: each draw
+	 * has a fixed cost
 	 */
 	static Nonces random(int batchSize) {
 		SecureRandom random = new SecureRandom();

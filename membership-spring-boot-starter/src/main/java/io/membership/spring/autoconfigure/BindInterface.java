@@ -26,16 +26,16 @@ final class BindInterface {
 	/**
 	 * Finds the address of an interface.
 	 * @param name name of the interface, such as {@code eth0}
-	 * @param configured the configured address to bind, which must belong to the interface; {@code null} or a wildcard for the first IPv4 address, or else the first
+	 * @param configured the configured address to bind, which must belong to the
+	 * interface; {@code null} or a wildcard for the first IPv4 address, or else the first
 	 * IPv6 address that is not link-local
 	 */
 	static InetAddress address(String name, @Nullable InetAddress configured) {
 		List<InetAddress> addresses = find(name.strip()).inetAddresses().toList();
 		if (configured != null && !configured.isAnyLocalAddress()) {
 			if (!addresses.contains(configured)) {
-				throw new ConfigException(SETTING,
-						"'" + SafeText.of(name) + "' has the addresses " + texts(addresses)
-								+ ", and membership.bind-address " + configured.getHostAddress() + " is not among them.",
+				throw new ConfigException(SETTING, "'" + SafeText.of(name) + "' has the addresses " + texts(addresses)
+						+ ", and membership.bind-address " + configured.getHostAddress() + " is not among them.",
 						"Remove one of the two properties, or set bind-address to an address of the interface.");
 			}
 			return configured;

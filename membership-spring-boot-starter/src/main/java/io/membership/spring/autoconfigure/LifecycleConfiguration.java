@@ -43,7 +43,8 @@ class LifecycleConfiguration {
 		SettingRules.between("start.min-members", minMembers, 1, Integer.MAX_VALUE);
 		if (minMembers > 2 && waitForJoin.isZero()) {
 			throw new ConfigException("start.min-members",
-					"it is " + minMembers + ", but wait-for-join is 0s or not set, so startup does not wait for other members.",
+					"it is " + minMembers
+							+ ", but wait-for-join is 0s or not set, so startup does not wait for other members.",
 					"Set membership.wait-for-join to the longest time that the start may wait.");
 		}
 		return new MembershipTransportLifecycle(runtime.node(), properties.waitForJoin(), minMembers,

@@ -15,13 +15,15 @@ import org.springframework.util.StringUtils;
  * Determines the name of this member: the configured one, otherwise {@code
  * <application>-<host>-<port>}, which is unique among the applications of a machine and
  * the same after a restart. If the port is picked at random, a configured {@code
- * server.port} takes its place; without one, the name ends in a random suffix. A random string also takes the place of a host name that many hosts have, such as {@code
+ * server.port} takes its place; without one, the name ends in a random suffix. A random
+ * string also takes the place of a host name that many hosts have, such as {@code
  * localhost}. A random part changes with each restart.
  */
 final class NodeName {
 
 	/**
-	 * Applies to the application name and the host name; member names are limited to 255 bytes.
+	 * Applies to the application name and the host name; member names are limited to 255
+	 * bytes.
 	 */
 	private static final int MAX_PART = 100;
 

@@ -7,7 +7,8 @@ import io.micrometer.observation.transport.ReceiverContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of an annotated method for a message. The carrier holds the sender's W3C traceparent header, if the message has one.
+ * A call of an annotated method for a message. The carrier holds the sender's W3C
+ * traceparent header, if the message has one.
  *
  * @since 0.1.0
  */

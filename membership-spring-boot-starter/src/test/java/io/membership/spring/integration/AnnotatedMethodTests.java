@@ -127,7 +127,8 @@ class AnnotatedMethodTests {
 			});
 			assertThat(template.query("failed").timeout(DEADLINE).answers(String.class)).isEmpty();
 			assertThat(template.query("undeclared-flux").timeout(DEADLINE).answers(String.class)).isEmpty();
-			eventually(() -> assertThat(output).contains("ReactiveMethods.failed failed to process the event or query 'failed'")
+			eventually(() -> assertThat(output)
+				.contains("ReactiveMethods.failed failed to process the event or query 'failed'")
 				.contains("ReactiveMethods.undeclaredFlux failed to process the event or query 'undeclared-flux'"));
 		});
 	}

@@ -38,8 +38,8 @@ public final class LamportBuffer<K, E> {
 	static final int MAX_PER_SLOT = 1024;
 
 	/**
-	 * Budget in bytes for all entries. Far more than a cluster sends within 512 Lamport times,
-	 * and, as a push/pull carries all of it, far below the limit of a push/pull.
+	 * Budget in bytes for all entries. Far more than a cluster sends within 512 Lamport
+	 * times, and, as a push/pull carries all of it, far below the limit of a push/pull.
 	 */
 	static final long MAX_BYTES = 8 * 1024 * 1024;
 

@@ -31,8 +31,8 @@ public final class OutgoingEvents {
 	private static final Logger logger = LoggerFactory.getLogger(OutgoingEvents.class);
 
 	/**
-	 * This member's events may occupy a quarter of the receivers' buffer, leaving
-	 * room for other publishers.
+	 * This member's events may occupy a quarter of the receivers' buffer, leaving room
+	 * for other publishers.
 	 */
 	private static final int SHARE = 4;
 

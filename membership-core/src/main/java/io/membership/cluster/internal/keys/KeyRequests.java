@@ -91,7 +91,8 @@ public final class KeyRequests {
 			change(operation, key);
 		}
 		catch (IllegalArgumentException ex) {
-			logger.info("Rejected {} request (key fingerprint {}): {}", operation, Keyring.fingerprint(key), ex.getMessage());
+			logger.info("Rejected {} request (key fingerprint {}): {}", operation, Keyring.fingerprint(key),
+					ex.getMessage());
 			return CompletableFuture.completedFuture(refused(String.valueOf(ex.getMessage())));
 		}
 		logger.info("Applied {} to the keyring (key fingerprint {})", operation, Keyring.fingerprint(key));
@@ -102,7 +103,8 @@ public final class KeyRequests {
 		handle(operation, query.payload()).thenAccept((response) -> {
 			byte[] payload = encode(response, limit, query::fits);
 			if (payload == null) {
-				logger.debug("The answer to a key request ({}) exceeds the response size limit and is not sent", operation);
+				logger.debug("The answer to a key request ({}) exceeds the response size limit and is not sent",
+						operation);
 				return;
 			}
 			query.respond(payload).exceptionally((failure) -> {

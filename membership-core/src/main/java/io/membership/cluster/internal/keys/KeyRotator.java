@@ -129,7 +129,8 @@ final class KeyRotator {
 			.thenApply(this::judge);
 	}
 
-	private CompletableFuture<KeyAnswers> again(KeyAnswers answers, KeyOperation operation, byte[] requestKey, int left) {
+	private CompletableFuture<KeyAnswers> again(KeyAnswers answers, KeyOperation operation, byte[] requestKey,
+			int left) {
 		List<String> missing = missing(answers);
 		if (left == 0 || missing.isEmpty()) {
 			return CompletableFuture.completedFuture(answers);

@@ -31,7 +31,8 @@ public final class ClusterView {
 	}
 
 	/**
-	 * Adds the local member as soon as it has started, unless the event loop has added it already. It keeps the status time of its previous run.
+	 * Adds the local member as soon as it has started, unless the event loop has added it
+	 * already. It keeps the status time of its previous run.
 	 */
 	public void started(Member self, Map<String, String> tags) {
 		this.members.compute(self.name(), (name, before) -> (before != null && before.isPresent()) ? before

@@ -103,7 +103,8 @@ public final class TagAnnouncer implements ChannelSupport {
 			}
 		}
 		catch (IllegalArgumentException ex) {
-			logger.warn("Adding the tag {} would exceed the tag size limit, so other members will not use channels with this one: {}",
+			logger.warn(
+					"Adding the tag {} would exceed the tag size limit, so other members will not use channels with this one: {}",
 					ChannelSupport.TAG, SafeText.of(ex.getMessage()));
 		}
 	}

@@ -14,12 +14,12 @@ import org.slf4j.event.Level;
  * Detects and measures pauses of the local member: a stopped process, a long garbage
  * collection, a throttled container or CPU starvation.
  * <p>
- * Every failure detection timer goes through {@link #after}. A timer that fires much later than
- * scheduled indicates a pause, which is recorded before the timer's task runs, since that
- * task may be about to suspect a member. A heartbeat ensures that a timer is always due
- * soon. Transports deliver packets waiting in the socket before timers, so that messages
- * which arrived during the pause are processed first. Pauses too short to delay a timer,
- * such as CPU throttling, are reported by the runtime.
+ * Every failure detection timer goes through {@link #after}. A timer that fires much
+ * later than scheduled indicates a pause, which is recorded before the timer's task runs,
+ * since that task may be about to suspect a member. A heartbeat ensures that a timer is
+ * always due soon. Transports deliver packets waiting in the socket before timers, so
+ * that messages which arrived during the pause are processed first. Pauses too short to
+ * delay a timer, such as CPU throttling, are reported by the runtime.
  */
 public final class PauseDetector {
 

@@ -60,8 +60,7 @@ public final class EncryptionMonitor {
 		long estimate = keyring.encryptions() * this.table.clusterSize();
 		if (estimate >= this.warnAt && (remind || !this.warned)) {
 			this.warned = true;
-			logger.warn(
-					"The primary encryption key is approaching its usage limit; rotate it (about {} messages)",
+			logger.warn("The primary encryption key is approaching its usage limit; rotate it (about {} messages)",
 					estimate);
 		}
 		if (remind && config.encryption().isTransitional()) {

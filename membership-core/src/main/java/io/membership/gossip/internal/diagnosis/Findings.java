@@ -211,8 +211,7 @@ public final class Findings {
 		}
 		else if (target.udp == null && hasPacketsByTcp()) {
 			// the first packet waits for a connection, so a late answer is expected
-			add(Rank.SYMPTOM,
-					address + " responds over TCP, but did not connect back to this member in time.",
+			add(Rank.SYMPTOM, address + " responds over TCP, but did not connect back to this member in time.",
 					ALLOW_TCP);
 		}
 		else if (target.udp == null) {

@@ -110,7 +110,8 @@ final class DetachableTransport implements Transport {
 	}
 
 	private void refuse(ExchangeCallback callback) {
-		runtime().execute(() -> callback.failed(new IOException("This member has withdrawn from the cluster after a name conflict or the loss of its address")));
+		runtime().execute(() -> callback.failed(new IOException(
+				"This member has withdrawn from the cluster after a name conflict or the loss of its address")));
 	}
 
 	/** Drops inbound traffic while the member is detached. */

@@ -93,7 +93,8 @@ final class InboundRequests {
 	private void handle(InetSocketAddress from, Message message, FrameReply reply) throws FrameRefusedException {
 		long size = sizeOf(message);
 		if (!this.memory.take(size)) {
-			throw new FrameRefusedException(TransportDrop.BYTE_BUDGET, "the memory budget for inbound messages is exhausted");
+			throw new FrameRefusedException(TransportDrop.BYTE_BUDGET,
+					"the memory budget for inbound messages is exhausted");
 		}
 		this.context.runtime().execute(() -> {
 			Request request = new Request(from, reply, size);

@@ -67,7 +67,8 @@ public final class Gossiper {
 	private long phase;
 
 	/**
-	 * Whether the latest round targeted an alive member; if not, speeding up is pointless.
+	 * Whether the latest round targeted an alive member; if not, speeding up is
+	 * pointless.
 	 */
 	private boolean heard;
 

@@ -112,7 +112,8 @@ public final class LocalState {
 			if (state.length <= MAX_USER_STATE) {
 				return state;
 			}
-			logger.warn("The application's state has {} bytes, which exceeds the push/pull limit of {} bytes; {} is sent",
+			logger.warn(
+					"The application's state has {} bytes, which exceeds the push/pull limit of {} bytes; {} is sent",
 					state.length, MAX_USER_STATE, fallback());
 		}
 		catch (Exception | VirtualMachineError | AssertionError | LinkageError ex) {

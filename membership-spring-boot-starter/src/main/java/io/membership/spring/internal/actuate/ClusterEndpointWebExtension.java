@@ -166,8 +166,8 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 
 	private Answered query(QueryRequest request, Duration timeout) {
 		if (request.name().startsWith(DefaultQueryRequest.INTERNAL_PREFIX)) {
-			throw new BadRequestException(
-					"Names that begin with " + DefaultQueryRequest.INTERNAL_PREFIX + " are reserved for Serf's internal queries.", List.of());
+			throw new BadRequestException("Names that begin with " + DefaultQueryRequest.INTERNAL_PREFIX
+					+ " are reserved for Serf's internal queries.", List.of());
 		}
 		if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(LONGEST_QUERY) > 0) {
 			throw new BadRequestException(

@@ -27,7 +27,8 @@ public final class Waiting {
 	 * @throws IllegalStateException if the operation failed for another reason or timed
 	 * out
 	 */
-	public static <T extends @Nullable Object> T of(CompletableFuture<T> future, Duration timeout, String failureMessage) {
+	public static <T extends @Nullable Object> T of(CompletableFuture<T> future, Duration timeout,
+			String failureMessage) {
 		try {
 			return future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
 		}

@@ -103,7 +103,8 @@ public final class LiveProperties {
 		cluster.updateTags(tags, names).whenComplete((done, failure) -> {
 			if (failure != null) {
 				this.unannounced.addAll(names);
-				logger.warn("Could not announce the changed tags; the next refresh will retry: {}", failure.getMessage());
+				logger.warn("Could not announce the changed tags; the next refresh will retry: {}",
+						failure.getMessage());
 			}
 			else {
 				logger.info("Announced the changed tags {}", names);

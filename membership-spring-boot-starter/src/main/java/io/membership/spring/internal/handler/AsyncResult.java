@@ -78,7 +78,9 @@ final class AsyncResult {
 			return CompletableFuture.completedFuture(null);
 		}
 		if (isUnsupported(result.getClass())) {
-			throw new IllegalStateException("A handler must return a single value, a CompletionStage or a Mono, but returned a " + result.getClass().getName());
+			throw new IllegalStateException(
+					"A handler must return a single value, a CompletionStage or a Mono, but returned a "
+							+ result.getClass().getName());
 		}
 		ReactiveAdapter adapter = adapter(result.getClass());
 		return (adapter != null) ? First.of(adapter, result).thenCompose(AsyncResult::of)

@@ -7,7 +7,8 @@ import io.membership.cluster.Cluster;
 import org.slf4j.MDC;
 
 /**
- * Adds the local member to a handler's log lines, as the MDC entry {@code membership.member}.
+ * Adds the local member to a handler's log lines, as the MDC entry
+ * {@code membership.member}.
  *
  * @param cluster the local member
  */

@@ -101,8 +101,9 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 	}
 
 	/**
-	 * Retries once if the table was missing or the statement conflicted with another member's. A script
-	 * that fails is not an error if the table exists afterward: members race to create it.
+	 * Retries once if the table was missing or the statement conflicted with another
+	 * member's. A script that fails is not an error if the table exists afterward:
+	 * members race to create it.
 	 */
 	private <T> T retry(Connection connection, Work<T> work, SQLException failure) throws SQLException {
 		if (isTransient(failure)) {

@@ -37,7 +37,8 @@ public final class MicrometerMessageObserver implements MessageObserver, AopInfr
 	private final @Nullable String clusterTag;
 
 	/**
-	 * A {@code null} convention selects the default, and a {@code null} cluster tag omits the key {@code membership.cluster}.
+	 * A {@code null} convention selects the default, and a {@code null} cluster tag omits
+	 * the key {@code membership.cluster}.
 	 */
 	public MicrometerMessageObserver(ObservationRegistry registry, @Nullable MessageSendObservationConvention send,
 			@Nullable MessageProcessObservationConvention process, @Nullable String clusterTag) {

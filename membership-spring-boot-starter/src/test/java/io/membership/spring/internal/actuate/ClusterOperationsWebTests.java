@@ -196,7 +196,8 @@ class ClusterOperationsWebTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`',
-			value = { "{\"name\": \"_serf_ping\"}|reserved for Serf's internal queries", "{\"name\": \"a\", \"timeout\": \"2m\"}|at most 60s",
+			value = { "{\"name\": \"_serf_ping\"}|reserved for Serf's internal queries",
+					"{\"name\": \"a\", \"timeout\": \"2m\"}|at most 60s",
 					"{\"name\": \"a\", \"tags\": \"role\"}|is not a tag" })
 	void anInvalidQueryIsABadRequest(String request, String error) throws Exception {
 		HttpResponse<String> response = post("/actuator/cluster/queries", request);

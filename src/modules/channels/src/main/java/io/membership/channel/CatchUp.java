@@ -171,7 +171,8 @@ final class CatchUp {
 		long now = this.runtime.nanoTime();
 		boolean waitsForJoin = this.network.isJoining() && now - since < timeoutNanos / 2;
 		if (now - since >= timeoutNanos) {
-			end().forEach((result) -> result.fail(new TimeoutException("No member has sent the state of the channel in time")));
+			end().forEach((result) -> result
+				.fail(new TimeoutException("No member has sent the state of the channel in time")));
 		}
 		else if (this.unavailable.containsAll(this.members.keySet())) {
 			if (!waitsForJoin) {

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * the larger number wins.
  * <p>
  * The channel calls one method at a time, in the order of arrival, off the event loop
- * unless its settings say otherwise. An exception is logged, and the message
- * that caused it is dropped. A slow state slows down the senders. If it is stuck for
- * seconds, changes are dropped and recovered by an exchange.
+ * unless its settings say otherwise. An exception is logged, and the message that caused
+ * it is dropped. A slow state slows down the senders. If it is stuck for seconds, changes
+ * are dropped and recovered by an exchange.
  *
  * @since 0.1.0
  */

@@ -138,7 +138,8 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 				throw new IllegalArgumentException("Self-preservation 'share' must be 0 to 1, but is " + share);
 			}
 			if (minimum < 1 || window.isNegative() || limit.isNegative()) {
-				throw new IllegalArgumentException("Self-preservation 'minimum' must be positive, and 'window' and 'limit' must not be negative");
+				throw new IllegalArgumentException(
+						"Self-preservation 'minimum' must be positive, and 'window' and 'limit' must not be negative");
 			}
 		}
 

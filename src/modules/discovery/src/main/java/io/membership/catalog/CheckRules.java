@@ -26,8 +26,8 @@ public record CheckRules(int successes, int failures, @Nullable Duration deregis
 	/** Validates the settings. */
 	public CheckRules {
 		if (successes < 1 || failures < 1) {
-			throw new IllegalArgumentException(
-					"Check thresholds 'successes' and 'failures' must be positive, but are " + successes + " and " + failures);
+			throw new IllegalArgumentException("Check thresholds 'successes' and 'failures' must be positive, but are "
+					+ successes + " and " + failures);
 		}
 		if (deregisterAfter != null && deregisterAfter.compareTo(Duration.ofSeconds(1)) < 0) {
 			throw new IllegalArgumentException("deregisterAfter must be at least 1 s, but is " + deregisterAfter);

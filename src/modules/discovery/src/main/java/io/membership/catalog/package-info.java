@@ -3,7 +3,8 @@
  * own services, every member holds the whole catalog, and anti-entropy repairs the
  * catalog after lost, delayed, duplicated or forged updates.
  * <p>
- * Start with {@link io.membership.catalog.ServiceCatalog} and {@link io.membership.catalog.LocalServices}.
+ * Start with {@link io.membership.catalog.ServiceCatalog} and
+ * {@link io.membership.catalog.LocalServices}.
  */
 @NullMarked
 package io.membership.catalog;

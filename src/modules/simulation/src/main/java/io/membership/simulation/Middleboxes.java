@@ -55,7 +55,8 @@ public final class Middleboxes {
 	}
 
 	/**
-	 * Forgets the open connections of a node, as a NAT does with idle ones. All of their segments are dropped, including FIN and RST. New connections work.
+	 * Forgets the open connections of a node, as a NAT does with idle ones. All of their
+	 * segments are dropped, including FIN and RST. New connections work.
 	 * @param node the address of the node
 	 */
 	public void forgetConnections(InetSocketAddress node) {

@@ -183,7 +183,9 @@ final class SimulatedTransport implements Transport {
 		this.waitingConnections--;
 	}
 
-	/** Takes a connection from the accept queue; returns whether it is within the limits. */
+	/**
+	 * Takes a connection from the accept queue; returns whether it is within the limits.
+	 */
 	boolean accept(InetAddress from) {
 		this.waitingConnections--;
 		int fromThere = this.inboundStreams.getOrDefault(from, 0);

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * the scenario needs, and let time pass with {@link #runFor} and {@link #runUntil}.
  * <p>
  * Events happen in the order of their time. At the same instant, network events come
- * before tasks, tasks before timers, and otherwise events run in the order in which they were scheduled. The same
- * program with the same seed has the same {@link #traceHash()}.
+ * before tasks, tasks before timers, and otherwise events run in the order in which they
+ * were scheduled. The same program with the same seed has the same {@link #traceHash()}.
  * <p>
  * An exception that code under simulation throws is treated as in production, and is also
  * thrown by the method that lets time pass, as {@link SimulationException}.

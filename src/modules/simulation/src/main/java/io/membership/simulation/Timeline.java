@@ -106,7 +106,8 @@ final class Timeline {
 			this.eventsAtThisInstant = 0;
 		}
 		else if (++this.eventsAtThisInstant > MAX_EVENTS_AT_AN_INSTANT) {
-			throw new SimulationException(this + " cannot advance: events keep scheduling each other without a delay", List.of());
+			throw new SimulationException(this + " cannot advance: events keep scheduling each other without a delay",
+					List.of());
 		}
 	}
 

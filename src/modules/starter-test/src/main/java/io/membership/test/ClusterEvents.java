@@ -120,8 +120,8 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 	}
 
 	/**
-	 * Waits until the given events have been recorded in this order, possibly with other events in
-	 * between.
+	 * Waits until the given events have been recorded in this order, possibly with other
+	 * events in between.
 	 */
 	synchronized boolean await(List<String> wanted, Duration limit) throws InterruptedException {
 		long end = System.nanoTime() + limit.toNanos();

@@ -94,8 +94,8 @@ final class SeparableTransports implements TransportFactory, AutoCloseable {
 		}
 
 		private void refuse(InetSocketAddress to, ExchangeCallback callback) {
-			runtime()
-				.execute(() -> callback.failed(new NoRouteToHostException("The test's network partition blocks connections to " + to)));
+			runtime().execute(() -> callback
+				.failed(new NoRouteToHostException("The test's network partition blocks connections to " + to)));
 		}
 
 		@Override

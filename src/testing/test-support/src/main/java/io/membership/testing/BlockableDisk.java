@@ -10,7 +10,9 @@ import java.util.List;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * A disk whose writes can be blocked, as with a failing controller or lost network storage: a loop-mounted Linux file system that can be frozen. Requires root. Processes see it if they start after its creation.
+ * A disk whose writes can be blocked, as with a failing controller or lost network
+ * storage: a loop-mounted Linux file system that can be frozen. Requires root. Processes
+ * see it if they start after its creation.
  */
 public final class BlockableDisk implements AutoCloseable {
 

@@ -11,8 +11,8 @@ import org.awaitility.pollinterval.PollInterval;
 
 /**
  * Waits in real time for a condition. The limit is generous even for a loaded machine, so
- * reaching it means an error. A wait fails immediately when a {@link TestProcess} that the
- * test still needs has ended.
+ * reaching it means an error. A wait fails immediately when a {@link TestProcess} that
+ * the test still needs has ended.
  */
 public final class Eventually {
 

@@ -34,8 +34,7 @@ public final class ProcessorQuota implements AutoCloseable {
 	 * @param quota its CPU time per period of 100 ms
 	 */
 	public ProcessorQuota(Duration quota) {
-		assumeTrue(Files.isWritable(CONTROLLER.resolve(MEMBERS)),
-				"the cgroup v1 CPU controller is not writable");
+		assumeTrue(Files.isWritable(CONTROLLER.resolve(MEMBERS)), "the cgroup v1 CPU controller is not writable");
 		try {
 			Files.createDirectory(this.group);
 		}

@@ -121,7 +121,8 @@ public record PrometheusQuery(String where, String expression) {
 	}
 
 	/**
-	 * Returns a copy whose comparisons yield 0 or 1 instead of filtering: it returns data exactly if both sides of every comparison do.
+	 * Returns a copy whose comparisons yield 0 or 1 instead of filtering: it returns data
+	 * exactly if both sides of every comparison do.
 	 * @return the changed query
 	 */
 	public PrometheusQuery whetherOrNotItFires() {

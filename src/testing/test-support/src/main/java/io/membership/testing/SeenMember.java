@@ -11,7 +11,8 @@ import tools.jackson.databind.JsonNode;
  * @param name its name
  * @param address address and port
  * @param status its status, as Serf calls it
- * @param tags its tags, without the internal tag by which members with this library recognize each other
+ * @param tags its tags, without the internal tag by which members with this library
+ * recognize each other
  */
 public record SeenMember(String name, String address, String status, Map<String, String> tags) {
 

@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A program that watches applications as the kubelet does: it checks their health every second, and reports those that it would kill after three consecutive failures.
+ * A program that watches applications as the kubelet does: it checks their health every
+ * second, and reports those that it would kill after three consecutive failures.
  */
 public final class Supervisor {
 

@@ -11,10 +11,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /**
- * Hosts with separate interfaces, addresses, routes and names on one machine: Linux network namespaces, connected to bridges by veth pairs. Nothing in it reaches
- * the real network. Creating one requires root. Used by one
- * thread; {@link #close} removes everything, as the end of the JVM does, and a JVM
- * removes what one that was killed has left.
+ * Hosts with separate interfaces, addresses, routes and names on one machine: Linux
+ * network namespaces, connected to bridges by veth pairs. Nothing in it reaches the real
+ * network. Creating one requires root. Used by one thread; {@link #close} removes
+ * everything, as the end of the JVM does, and a JVM removes what one that was killed has
+ * left.
  */
 public final class VirtualNetwork implements AutoCloseable {
 

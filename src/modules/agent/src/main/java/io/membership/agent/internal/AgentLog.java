@@ -78,11 +78,7 @@ public final class AgentLog {
 	/** Level of a line, from the least to the most important. */
 	public enum Level {
 
-		TRACE,
-		DEBUG,
-		INFO,
-		WARN,
-		ERR
+		TRACE, DEBUG, INFO, WARN, ERR
 
 	}
 

@@ -88,7 +88,8 @@ final class RecordPump {
 	 * fills a stream of log lines must not log.
 	 */
 	void dropping() {
-		execute(() -> this.problems.log(this.channel.remoteAddress(), "reads too slowly, so streamed events, log lines or query replies are dropped"));
+		execute(() -> this.problems.log(this.channel.remoteAddress(),
+				"reads too slowly, so streamed events, log lines or query replies are dropped"));
 	}
 
 	void closeAll() {

@@ -13,7 +13,8 @@ public interface RpcApplication {
 
 	/**
 	 * Called after a client has made this member leave and has received the reply. A Serf
-	 * agent exits at this point. Called on a separate thread, so it may close the application.
+	 * agent exits at this point. Called on a separate thread, so it may close the
+	 * application.
 	 */
 	default void left() {
 	}

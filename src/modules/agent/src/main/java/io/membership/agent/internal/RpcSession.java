@@ -301,8 +301,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 			this.problems.log(this.channel.remoteAddress(), "has caused an unexpected exception", cause.toString());
 			logger.debug("Unexpected exception while handling an RPC request", cause);
 		}
-		disconnect("has sent an invalid request and is disconnected",
-				String.valueOf(cause.getMessage()));
+		disconnect("has sent an invalid request and is disconnected", String.valueOf(cause.getMessage()));
 	}
 
 	private Future<?> after(Duration delay, String problem) {

@@ -45,8 +45,7 @@ final class MissingCatalogFailureAnalyzer extends AbstractFailureAnalyzer<NoSuch
 			if (!required.value().equalsIgnoreCase(value)) {
 				String setting = required.property() + "=" + value;
 				return new FailureAnalysis(
-						"There is no bean of type " + type.getName() + ": " + setting
-								+ " disables service discovery.",
+						"There is no bean of type " + type.getName() + ": " + setting + " disables service discovery.",
 						"Remove " + setting + ", or inject an ObjectProvider<" + type.getSimpleName()
 								+ "> where the bean may be missing.",
 						cause);

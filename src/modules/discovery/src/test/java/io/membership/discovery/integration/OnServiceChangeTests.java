@@ -69,7 +69,8 @@ class OnServiceChangeTests {
 	@ValueSource(strings = { "membership.services.enabled=false", "membership.protocol=memberlist" })
 	void aMethodThatCanNeverBeCalledIsReported(String property, CapturedOutput output) {
 		this.runner.withPropertyValues(property).run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("methods are never called, because this application has no service catalog", "Watcher.changed");
+		assertThat(output).contains("methods are never called, because this application has no service catalog",
+				"Watcher.changed");
 	}
 
 	@Test

@@ -27,7 +27,8 @@ import io.membership.simulation.internal.EventTimeline;
 import io.membership.simulation.internal.InternalSimulation;
 
 /**
- * A cluster in virtual time, for tests of what an application does when members join, fail or are partitioned. Each member is a whole {@link Cluster}, or a plain
+ * A cluster in virtual time, for tests of what an application does when members join,
+ * fail or are partitioned. Each member is a whole {@link Cluster}, or a plain
  * {@link Memberlist} after {@link Builder#memberlist()}; hours pass in seconds, and the
  * same seed gives the same run. <pre>{@code
  * SimulatedCluster cluster = SimulatedCluster.of(5).seed(42).start();
@@ -80,7 +81,8 @@ public final class SimulatedCluster {
 	}
 
 	/**
-	 * Returns a builder for a cluster of members named {@code member-1}, {@code member-2} and so on.
+	 * Returns a builder for a cluster of members named {@code member-1}, {@code member-2}
+	 * and so on.
 	 * @param members number of members
 	 * @return the builder
 	 */
@@ -315,8 +317,7 @@ public final class SimulatedCluster {
 	}
 
 	/**
-	 * Lets virtual time pass until a condition holds, which is checked after every
-	 * event.
+	 * Lets virtual time pass until a condition holds, which is checked after every event.
 	 * @param what describes the condition in the failure message
 	 * @param condition the condition
 	 * @param limit longest virtual time to wait
@@ -389,7 +390,8 @@ public final class SimulatedCluster {
 	}
 
 	/**
-	 * Returns the underlying simulation, to inject faults for which this class has no method.
+	 * Returns the underlying simulation, to inject faults for which this class has no
+	 * method.
 	 * @return the simulation
 	 */
 	public Simulation simulation() {

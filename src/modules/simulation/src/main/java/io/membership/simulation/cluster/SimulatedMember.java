@@ -183,8 +183,8 @@ public final class SimulatedMember {
 	}
 
 	/**
-	 * Leaves the cluster and shuts the member down gracefully. Virtual
-	 * time passes meanwhile.
+	 * Leaves the cluster and shuts the member down gracefully. Virtual time passes
+	 * meanwhile.
 	 */
 	public void stop() {
 		requireRunning();
@@ -296,7 +296,8 @@ public final class SimulatedMember {
 	}
 
 	/**
-	 * Returns the underlying {@link Cluster}, for operations that this class does not offer. A restart replaces it.
+	 * Returns the underlying {@link Cluster}, for operations that this class does not
+	 * offer. A restart replaces it.
 	 * @return the cluster as this member sees it
 	 */
 	public Cluster cluster() {

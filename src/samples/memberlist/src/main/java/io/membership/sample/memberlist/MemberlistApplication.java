@@ -11,8 +11,8 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 
 /**
- * Runs one member until the process is stopped. It periodically prints the members
- * of the cluster and sends each of them a message by TCP.
+ * Runs one member until the process is stopped. It periodically prints the members of the
+ * cluster and sends each of them a message by TCP.
  */
 public final class MemberlistApplication {
 

@@ -4,8 +4,8 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
 /**
- * Tracks the stock of items. Other applications discover it as {@code stock}, which is its
- * {@code spring.application.name}.
+ * Tracks the stock of items. Other applications discover it as {@code stock}, which is
+ * its {@code spring.application.name}.
  */
 @SpringBootApplication(proxyBeanMethods = false)
 public class StockApplication {

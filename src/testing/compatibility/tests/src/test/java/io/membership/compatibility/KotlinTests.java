@@ -54,7 +54,8 @@ class KotlinTests {
 			application.http().get("acquire");
 			eventually(() -> assertThat(application.process().log())
 				.containsSubsequence("paused for 300", "Handlers.pause failed to process", "paused for 0")
-				.contains("Handlers.broken failed to process", "service app-0 changed", "billing started", "report started")
+				.contains("Handlers.broken failed to process", "service app-0 changed", "billing started",
+						"report started")
 				.containsSubsequence("late of job 'late' runs late", "caught up"));
 			for (String how : List.of("revoke", "cancel")) {
 				assertThat(application.http().get("end/" + how))

@@ -62,7 +62,8 @@ record Invocation(String label, Map<String, String> environment, byte[] input, @
 			environment.put("SERF_QUERY_LTIME", Long.toUnsignedString(query.time()));
 			return new Invocation("query:" + query.name(), environment, terminated(query.payload()), query);
 		}
-		throw new IllegalArgumentException("Event handlers do not support the event type " + event.getClass().getSimpleName());
+		throw new IllegalArgumentException(
+				"Event handlers do not support the event type " + event.getClass().getSimpleName());
 	}
 
 	/** Returns the approximate size of the event in bytes. */

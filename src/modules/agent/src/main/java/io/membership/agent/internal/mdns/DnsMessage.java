@@ -148,7 +148,8 @@ record DnsMessage(List<Service> services, List<Address> addresses) {
 				int target = (length & ~POINTER) << 8 | in.get() & 0xff;
 				// Pointers must lead backward, which guarantees termination.
 				if (target >= before) {
-					throw new IllegalArgumentException("DNS compression pointer " + target + " must point before offset " + before);
+					throw new IllegalArgumentException(
+							"DNS compression pointer " + target + " must point before offset " + before);
 				}
 				back = (back < 0) ? in.position() : back;
 				before = target;

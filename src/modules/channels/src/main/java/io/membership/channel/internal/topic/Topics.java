@@ -217,7 +217,9 @@ public final class Topics {
 		this.incoming.values().forEach((streams) -> streams.values().forEach((stream) -> action.accept(stream.relay)));
 	}
 
-	/** Returns the counter of messages that wait before they enter a topic. Any thread. */
+	/**
+	 * Returns the counter of messages that wait before they enter a topic. Any thread.
+	 */
 	public Backlog backlog() {
 		return this.peers.network.backlog();
 	}

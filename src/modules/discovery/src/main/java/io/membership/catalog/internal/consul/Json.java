@@ -40,7 +40,8 @@ final class Json {
 		}
 		catch (JacksonException ex) {
 			long at = (ex.getLocation() != null) ? ex.getLocation().getCharOffset() : -1;
-			throw new IllegalArgumentException("Malformed JSON in the response from Consul at offset " + Math.max(0, at));
+			throw new IllegalArgumentException(
+					"Malformed JSON in the response from Consul at offset " + Math.max(0, at));
 		}
 	}
 

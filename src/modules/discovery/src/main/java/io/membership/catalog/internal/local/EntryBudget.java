@@ -46,8 +46,8 @@ final class EntryBudget {
 			sum += other.getKey().equals(entry.service().id()) ? 0 : other.getValue();
 		}
 		if (sum > this.limits.memberBytes()) {
-			throw new IllegalArgumentException(
-					"The services of this member total " + sum + " bytes, which exceeds the limit of " + this.limits.memberBytes());
+			throw new IllegalArgumentException("The services of this member total " + sum
+					+ " bytes, which exceeds the limit of " + this.limits.memberBytes());
 		}
 	}
 

@@ -36,7 +36,9 @@ public final class OwnerRecord {
 		/** The version of a record that a member does not have. */
 		static final Version NONE = new Version(-1, 0, -1);
 
-		/** Replaces the hash of a record with omitted entries, which is not comparable. */
+		/**
+		 * Replaces the hash of a record with omitted entries, which is not comparable.
+		 */
 		static final long PARTIAL = 0;
 
 	}

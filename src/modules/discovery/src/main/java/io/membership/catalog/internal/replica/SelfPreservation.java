@@ -52,8 +52,8 @@ public final class SelfPreservation {
 	 * Reevaluates a service.
 	 * @param service the service name
 	 * @param present number of instances on present members
-	 * @param failedAt for each {@linkplain SilentInstances unreachable instance} the failure
-	 * time of its member, by the monotonic clock
+	 * @param failedAt for each {@linkplain SilentInstances unreachable instance} the
+	 * failure time of its member, by the monotonic clock
 	 * @param alone whether no other member is present
 	 * @param stalled whether the local member was paused recently
 	 * @param now the monotonic clock

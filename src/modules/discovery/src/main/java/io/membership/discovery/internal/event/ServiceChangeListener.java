@@ -54,8 +54,10 @@ public final class ServiceChangeListener
 		found.forEach(ServiceChangeListener::checkParameters);
 		this.methods = found;
 		if (!found.isEmpty() && this.context.getBeanProvider(ServiceEventPublisher.class).getIfAvailable() == null) {
-			logger.warn("These @OnServiceChange methods are never called, because this application has no service catalog: {}. "
-					+ "Set membership.services.enabled=true and membership.protocol=serf.", found);
+			logger.warn(
+					"These @OnServiceChange methods are never called, because this application has no service catalog: {}. "
+							+ "Set membership.services.enabled=true and membership.protocol=serf.",
+					found);
 		}
 	}
 

@@ -92,7 +92,9 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 		}
 	}
 
-	/** Registers the application if this lifecycle is running; otherwise, start() does. */
+	/**
+	 * Registers the application if this lifecycle is running; otherwise, start() does.
+	 */
 	@Override
 	public void portKnown() {
 		if (this.running) {

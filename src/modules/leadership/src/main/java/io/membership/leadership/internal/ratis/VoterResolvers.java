@@ -103,7 +103,8 @@ final class VoterResolvers extends NameResolverProvider {
 			}
 			InetSocketAddress address = find(this.voter);
 			if (address == null) {
-				this.listener.onError(Status.UNAVAILABLE.withDescription("No address is known for the voter " + this.voter));
+				this.listener
+					.onError(Status.UNAVAILABLE.withDescription("No address is known for the voter " + this.voter));
 				return;
 			}
 			this.listener.onResult(ResolutionResult.newBuilder()

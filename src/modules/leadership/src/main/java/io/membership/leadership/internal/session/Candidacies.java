@@ -144,8 +144,8 @@ public final class Candidacies implements Leadership {
 			return this.voters.read(role, consistency).sessions().stream().map(Session::member).findFirst();
 		}
 		catch (IOException ex) {
-			throw new VotersUnavailableException("Could not ask the voters which member leads '" + role + "' with consistency "
-					+ consistency + ": " + ex.getMessage(), ex);
+			throw new VotersUnavailableException("Could not ask the voters which member leads '" + role
+					+ "' with consistency " + consistency + ": " + ex.getMessage(), ex);
 		}
 	}
 

@@ -196,7 +196,9 @@ final class Candidate {
 		boolean lost = !current.lock().isValid();
 		this.lost.addAndGet(lost ? 1 : 0);
 		if (!lost && !current.isIdle()) {
-			logger.warn("Calls of @LeaderElected methods for the role '{}' have not returned within {}, so they are interrupted", this.role, timeout);
+			logger.warn(
+					"Calls of @LeaderElected methods for the role '{}' have not returned within {}, so they are interrupted",
+					this.role, timeout);
 		}
 		logger.atLevel(lost ? Level.WARN : Level.INFO)
 			.log(lost ? "This member no longer leads '{}', because its lease has expired"
@@ -215,7 +217,8 @@ final class Candidate {
 				action.run();
 			}
 			catch (RuntimeException | Error ex) {
-				logger.error("This member failed to take over or give up the role '{}'; another member can lead", this.role, ex);
+				logger.error("This member failed to take over or give up the role '{}'; another member can lead",
+						this.role, ex);
 				current.resign();
 			}
 		}, true) {

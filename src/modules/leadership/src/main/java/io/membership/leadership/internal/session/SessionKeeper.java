@@ -276,7 +276,8 @@ public final class SessionKeeper implements AutoCloseable {
 				endInTime(current);
 			}
 			else {
-				logger.info("Stopping with {} roles still in use; other members can acquire them when the lease expires",
+				logger.info(
+						"Stopping with {} roles still in use; other members can acquire them when the lease expires",
 						this.busy.size());
 			}
 		}

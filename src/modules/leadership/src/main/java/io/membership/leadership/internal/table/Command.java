@@ -17,7 +17,7 @@ public sealed interface Command {
 
 	/**
 	 * Renews a session for another lease period.
-	 * 
+	 *
 	 * @param session id of the session
 	 */
 	record Renew(long session) implements Command {
@@ -32,8 +32,8 @@ public sealed interface Command {
 	}
 
 	/**
-	 * Ends sessions whose members were declared failed or have left. Their locks stay taken
-	 * until the lease is over, because the members may still run.
+	 * Ends sessions whose members were declared failed or have left. Their locks stay
+	 * taken until the lease is over, because the members may still run.
 	 *
 	 * @param sessions ids of the sessions
 	 */
@@ -49,7 +49,7 @@ public sealed interface Command {
 	 * Acquires a lock if it is free. The answer's value is the fencing token. A session
 	 * that has the lock already gets a new token, so that a late {@link Release} with the
 	 * old one does nothing.
-	 * 
+	 *
 	 * @param session id of the session
 	 * @param lock name of the lock
 	 */
@@ -58,7 +58,7 @@ public sealed interface Command {
 
 	/**
 	 * Releases a lock.
-	 * 
+	 *
 	 * @param session id of the session
 	 * @param lock name of the lock
 	 * @param token the token of the session's latest grant

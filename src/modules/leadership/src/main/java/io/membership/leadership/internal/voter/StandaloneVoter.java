@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Grants roles from a table in memory while the application is a single
- * instance, so that development and tests need no settings. Stops permanently when
- * another member appears, because that member may lead, too. Thread-safe.
+ * Grants roles from a table in memory while the application is a single instance, so that
+ * development and tests need no settings. Stops permanently when another member appears,
+ * because that member may lead, too. Thread-safe.
  */
 public final class StandaloneVoter implements ConsensusClient {
 
@@ -52,12 +52,13 @@ public final class StandaloneVoter implements ConsensusClient {
 	public void activate(String reason) {
 		this.table.leadAlone();
 		this.active.set(true);
-		logger.info("This instance leads all roles, because {}. Other instances may lead them at the same time", reason);
+		logger.info("This instance leads all roles, because {}. Other instances may lead them at the same time",
+				reason);
 	}
 
 	/**
-	 * Returns whether this voter grants roles, and revokes them if another
-	 * member has appeared.
+	 * Returns whether this voter grants roles, and revokes them if another member has
+	 * appeared.
 	 * @return whether the application is still a single instance
 	 */
 	public boolean isActive() {
@@ -74,9 +75,10 @@ public final class StandaloneVoter implements ConsensusClient {
 	private void resign(ClusterMember other) {
 		if (this.active.compareAndSet(true, false)) {
 			this.revoke.run();
-			logger.error("This member led as a single instance, but has discovered the member {}. It gives up its roles; "
-					+ "from now on only voters grant them. Set membership.leadership.voters and "
-					+ "membership.join on all members", SafeText.of(other.name()));
+			logger
+				.error("This member led as a single instance, but has discovered the member {}. It gives up its roles; "
+						+ "from now on only voters grant them. Set membership.leadership.voters and "
+						+ "membership.join on all members", SafeText.of(other.name()));
 		}
 	}
 
