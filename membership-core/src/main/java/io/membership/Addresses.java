@@ -23,7 +23,8 @@ public final class Addresses {
 	 * The JDK looks up a malformed IPv4 address as a name, but not a malformed IPv6
 	 * address.
 	 */
-	private static final Pattern LITERAL = Pattern.compile(OCTET + "(\\." + OCTET + "){3}|[0-9a-fA-F]*:[0-9a-fA-F:.]*");
+	private static final Pattern IP_LITERAL = Pattern
+		.compile(OCTET + "(\\." + OCTET + "){3}|[0-9a-fA-F]*:[0-9a-fA-F:.]*");
 
 	private Addresses() {
 	}
@@ -34,7 +35,7 @@ public final class Addresses {
 	 * @return the address; {@code null} if the text is not an IP address
 	 */
 	public static @Nullable InetAddress literal(String text) {
-		if (!LITERAL.matcher(text).matches()) {
+		if (!IP_LITERAL.matcher(text).matches()) {
 			return null;
 		}
 		try {

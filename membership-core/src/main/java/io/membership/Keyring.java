@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Keyring {
 
-	private static final byte[] FINGERPRINT_OF = "membership fingerprint".getBytes(StandardCharsets.US_ASCII);
+	private static final byte[] FINGERPRINT_INPUT = "membership fingerprint".getBytes(StandardCharsets.US_ASCII);
 
 	private final AtomicReference<List<Key>> keys = new AtomicReference<>(List.of());
 
@@ -180,7 +180,7 @@ public final class Keyring {
 			Mac mac = Mac.getInstance("HmacSHA256");
 			// HMAC pads keys with zeros, and Java takes no empty one
 			mac.init(new SecretKeySpec((key.length > 0) ? key : new byte[1], "HmacSHA256"));
-			return HexFormat.of().formatHex(mac.doFinal(FINGERPRINT_OF), 0, 4);
+			return HexFormat.of().formatHex(mac.doFinal(FINGERPRINT_INPUT), 0, 4);
 		}
 		catch (GeneralSecurityException ex) {
 			throw new IllegalStateException("HmacSHA256 is not available in this JVM", ex);

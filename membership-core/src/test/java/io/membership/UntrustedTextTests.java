@@ -27,7 +27,7 @@ class UntrustedTextTests {
 
 	@Test
 	void textFromOtherMembersIsEscapedBeforeItIsLoggedOrThrown() {
-		assertThat(UntrustedText.leaks(Path.of("src/main/java"), CARRIERS.asMatchPredicate())).isEmpty();
+		assertThat(UntrustedText.findUnescapedUses(Path.of("src/main/java"), CARRIERS.asMatchPredicate())).isEmpty();
 	}
 
 	@Test
@@ -50,7 +50,7 @@ class UntrustedTextTests {
 					}
 				}
 				""");
-		assertThat(UntrustedText.leaks(folder, "Example.Peer"::equals))
+		assertThat(UntrustedText.findUnescapedUses(folder, "Example.Peer"::equals))
 			.extracting((leak) -> leak.substring(0, leak.indexOf(": ")))
 			.containsExactly("Example.java:10", "Example.java:11", "Example.java:12", "Example.java:13",
 					"Example.java:14");

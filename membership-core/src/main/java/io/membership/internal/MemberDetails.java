@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
  * the status {@link MemberStatus#SUSPECT}, this also applies to a member that is leaving
  * @param since when it joined, came under suspicion, recovered, left or failed, whichever
  * was last, by this machine's clock
- * @param statusTime the unsigned Lamport time of its latest join or leave announcement; 0
- * with memberlist's protocol
+ * @param statusLamportTime the unsigned Lamport time of its latest join or leave
+ * announcement; 0 with memberlist's protocol
  * @param versions the protocol versions that it supports
  * @param reapAt when a member that has left or failed will be removed from the list;
  * otherwise {@code null}, as always with memberlist's protocol
- * @param channels whether it supports state channels; always {@code true} with
+ * @param supportsChannels whether it supports state channels; always {@code true} with
  * memberlist's protocol
  * @param runId its run id if it has opened a channel in this run; otherwise 0, as always
  * with memberlist's protocol
@@ -41,8 +41,9 @@ import org.jspecify.annotations.Nullable;
  * Otherwise a failed member is only unreachable, and may still be running
  */
 public record MemberDetails(@JsonKey String name, InetSocketAddress address, Map<String, String> tags,
-		MemberStatus status, boolean suspect, Instant since, long statusTime, ProtocolVersions versions,
-		@Nullable Instant reapAt, boolean channels, long runId, boolean failureConfirmed) implements ClusterMember {
+		MemberStatus status, boolean suspect, Instant since, long statusLamportTime, ProtocolVersions versions,
+		@Nullable Instant reapAt, boolean supportsChannels, long runId,
+		boolean failureConfirmed) implements ClusterMember {
 
 	/** Copies the tags, and makes the status and the suspicion agree. */
 	public MemberDetails {
@@ -64,8 +65,8 @@ public record MemberDetails(@JsonKey String name, InetSocketAddress address, Map
 
 	@Override
 	public ClusterMember withStatus(MemberStatus status) {
-		return new MemberDetails(this.name, this.address, this.tags, status, false, this.since, this.statusTime,
-				this.versions, this.reapAt, this.channels, this.runId, this.failureConfirmed);
+		return new MemberDetails(this.name, this.address, this.tags, status, false, this.since, this.statusLamportTime,
+				this.versions, this.reapAt, this.supportsChannels, this.runId, this.failureConfirmed);
 	}
 
 	/**
@@ -75,14 +76,14 @@ public record MemberDetails(@JsonKey String name, InetSocketAddress address, Map
 	 * @param changed when that status last changed
 	 * @return this member, suspected or not; unchanged if either has left or failed
 	 */
-	public MemberDetails seenAs(MemberStatus gossip, Instant changed) {
+	public MemberDetails withSuspicion(MemberStatus gossip, Instant changed) {
 		if (!this.status.isPresent() || !gossip.isPresent()) {
 			return this;
 		}
 		return new MemberDetails(this.name, this.address, this.tags,
 				(this.status == MemberStatus.SUSPECT) ? MemberStatus.ALIVE : this.status,
-				gossip == MemberStatus.SUSPECT, changed, this.statusTime, this.versions, this.reapAt, this.channels,
-				this.runId, false);
+				gossip == MemberStatus.SUSPECT, changed, this.statusLamportTime, this.versions, this.reapAt,
+				this.supportsChannels, this.runId, false);
 	}
 
 	@JsonValue

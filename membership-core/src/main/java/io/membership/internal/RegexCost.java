@@ -12,19 +12,19 @@ import java.util.Deque;
 public final class RegexCost {
 
 	/** Expressions of a higher cost are refused. */
-	static final int MAX = 1000;
+	static final int MAX_COST = 1000;
 
 	/** The compiler needs stack for each level of groups. */
 	private static final int MAX_NESTING = 100;
 
 	private final String expression;
 
-	private final Deque<Long> groups = new ArrayDeque<>();
+	private final Deque<Long> enclosingGroupSizes = new ArrayDeque<>();
 
-	private long sum;
+	private long groupSize;
 
 	/** Size of the atom that a repetition would repeat. */
-	private long atom;
+	private long lastAtomSize;
 
 	private RegexCost(String expression) {
 		this.expression = expression;
@@ -36,46 +36,46 @@ public final class RegexCost {
 	 * @return {@code false} if it must be refused
 	 */
 	public static boolean isCheap(String expression) {
-		return expression.length() <= MAX && new RegexCost(expression).estimate() <= MAX;
+		return expression.length() <= MAX_COST && new RegexCost(expression).estimateCost() <= MAX_COST;
 	}
 
-	private long estimate() {
+	private long estimateCost() {
 		for (int i = 0; i < this.expression.length(); i++) {
 			switch (this.expression.charAt(i)) {
-				case '\\' -> i = this.expression.startsWith("Q", i + 1) ? quotation(i + 2) : escape(i + 1);
+				case '\\' -> i = this.expression.startsWith("Q", i + 1) ? scanQuotedText(i + 2) : scanEscape(i + 1);
 				case '[' -> {
-					i = characterClass(i + 1);
-					atom(1);
+					i = skipCharacterClass(i + 1);
+					addAtom(1);
 				}
-				case '(' -> i = group(i);
+				case '(' -> i = openGroup(i);
 				case '*', '+', '?' -> {
-					this.atom++;
-					this.sum++;
+					this.lastAtomSize++;
+					this.groupSize++;
 				}
-				case ')' -> endGroup();
-				case '{' -> i = repetition(i);
-				default -> atom(1);
+				case ')' -> closeGroup();
+				case '{' -> i = scanRepetition(i);
+				default -> addAtom(1);
 			}
-			if (this.sum > MAX || this.groups.size() > MAX_NESTING) {
+			if (this.groupSize > MAX_COST || this.enclosingGroupSizes.size() > MAX_NESTING) {
 				return Long.MAX_VALUE;
 			}
 		}
-		while (!this.groups.isEmpty()) {
-			endGroup();
+		while (!this.enclosingGroupSizes.isEmpty()) {
+			closeGroup();
 		}
-		return this.sum;
+		return this.groupSize;
 	}
 
-	private void atom(long size) {
-		this.atom = size;
-		this.sum += size;
+	private void addAtom(long size) {
+		this.lastAtomSize = size;
+		this.groupSize += size;
 	}
 
 	/**
 	 * Opens a group and returns the last position read. Flags such as {@code (?i)} are
 	 * not groups: a repetition after them applies to the preceding atom.
 	 */
-	private int group(int at) {
+	private int openGroup(int at) {
 		if (this.expression.startsWith("(?", at)) {
 			int end = at + 2;
 			while (end < this.expression.length() && "imsU-".indexOf(this.expression.charAt(end)) >= 0) {
@@ -85,30 +85,30 @@ public final class RegexCost {
 				return end;
 			}
 		}
-		this.groups.push(this.sum);
-		this.sum = 0;
+		this.enclosingGroupSizes.push(this.groupSize);
+		this.groupSize = 0;
 		return at;
 	}
 
 	/** Counts literal text up to {@code \E}, and returns its last position. */
-	private int quotation(int from) {
+	private int scanQuotedText(int from) {
 		int end = from;
 		while (end < this.expression.length() && !this.expression.startsWith("\\E", end)) {
-			atom(1);
+			addAtom(1);
 			end++;
 		}
 		return end + 1;
 	}
 
-	private void endGroup() {
-		long inner = this.sum + 2;
-		this.sum = this.groups.isEmpty() ? 0 : this.groups.pop();
-		atom(inner);
+	private void closeGroup() {
+		long inner = this.groupSize + 2;
+		this.groupSize = this.enclosingGroupSizes.isEmpty() ? 0 : this.enclosingGroupSizes.pop();
+		addAtom(inner);
 	}
 
 	/** Counts an escape sequence; returns the index of its end. */
-	private int escape(int at) {
-		atom(1);
+	private int scanEscape(int at) {
+		addAtom(1);
 		if (at + 1 < this.expression.length() && "pPx".indexOf(this.expression.charAt(at)) >= 0
 				&& this.expression.charAt(at + 1) == '{') {
 			int end = this.expression.indexOf('}', at);
@@ -118,7 +118,7 @@ public final class RegexCost {
 	}
 
 	/** Skips a character class; returns the index of its end. */
-	private int characterClass(int from) {
+	private int skipCharacterClass(int from) {
 		int i = from;
 		if (i < this.expression.length() && this.expression.charAt(i) == '^') {
 			i++;
@@ -132,7 +132,7 @@ public final class RegexCost {
 			else if (i > first && this.expression.startsWith("-[:", i)) {
 				// the bracket may end a range or begin a name, so the end of the class is
 				// unknown
-				this.sum += MAX;
+				this.groupSize += MAX_COST;
 			}
 			else if (this.expression.startsWith("[:", i)) {
 				int end = this.expression.indexOf(":]", i + 2);
@@ -149,23 +149,23 @@ public final class RegexCost {
 	 * Multiplies the size of the last atom if a repetition follows; returns the index of
 	 * its end.
 	 */
-	private int repetition(int at) {
+	private int scanRepetition(int at) {
 		int end = this.expression.indexOf('}', at);
 		if (end < 0) {
-			atom(1);
+			addAtom(1);
 			return at;
 		}
 		long most = 0;
 		for (String bound : this.expression.substring(at + 1, end).split(",", -1)) {
 			if (bound.length() > 4 || !bound.chars().allMatch((c) -> c >= '0' && c <= '9')) {
-				atom(1);
+				addAtom(1);
 				return at;
 			}
 			most = Math.max(most, bound.isEmpty() ? 0 : Integer.parseInt(bound));
 		}
-		long repeated = (this.atom + 1) * Math.max(1, most);
-		this.sum += repeated - this.atom;
-		this.atom = repeated;
+		long repeated = (this.lastAtomSize + 1) * Math.max(1, most);
+		this.groupSize += repeated - this.lastAtomSize;
+		this.lastAtomSize = repeated;
 		return end;
 	}
 

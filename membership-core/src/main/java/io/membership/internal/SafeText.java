@@ -30,7 +30,7 @@ public final class SafeText {
 		if (wireText == null) {
 			return "null";
 		}
-		if (wireText.length() <= MAX_LENGTH && isPlain(wireText)) {
+		if (wireText.length() <= MAX_LENGTH && isPlainAscii(wireText)) {
 			return wireText;
 		}
 		StringBuilder safe = new StringBuilder(MAX_LENGTH);
@@ -47,7 +47,7 @@ public final class SafeText {
 		return safe.toString();
 	}
 
-	private static boolean isPlain(String text) {
+	private static boolean isPlainAscii(String text) {
 		for (int i = 0; i < text.length(); i++) {
 			char c = text.charAt(i);
 			if (c < ' ' || c > '~' || c == '\\') {
@@ -63,7 +63,7 @@ public final class SafeText {
 			case '\r' -> "\\r";
 			case '\t' -> "\\t";
 			case '\\' -> "\\\\";
-			default -> isHarmless(codePoint) ? Character.toString(codePoint) : hex(codePoint);
+			default -> isHarmless(codePoint) ? Character.toString(codePoint) : unicodeEscape(codePoint);
 		};
 	}
 
@@ -76,7 +76,7 @@ public final class SafeText {
 		};
 	}
 
-	private static String hex(int codePoint) {
+	private static String unicodeEscape(int codePoint) {
 		return (codePoint <= 0xffff) ? "\\u" + HexFormat.of().toHexDigits((char) codePoint)
 				: "\\u{" + Integer.toHexString(codePoint) + "}";
 	}

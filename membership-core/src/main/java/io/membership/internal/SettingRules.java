@@ -12,7 +12,7 @@ import io.membership.ConfigException;
 public final class SettingRules {
 
 	/** About a hundred years. */
-	private static final Duration LONGEST = Duration.ofDays(36_500);
+	private static final Duration MAX_DURATION = Duration.ofDays(36_500);
 
 	private SettingRules() {
 	}
@@ -24,7 +24,7 @@ public final class SettingRules {
 	 * @param least the smallest valid number
 	 * @param most the largest valid number
 	 */
-	public static void between(String setting, int value, int least, int most) {
+	public static void requireBetween(String setting, int value, int least, int most) {
 		if (value < least || value > most) {
 			throw new ConfigException(setting, value + " is out of range.", (most == Integer.MAX_VALUE)
 					? "Use a number of at least " + least + "." : "Use a number from " + least + " to " + most + ".");
@@ -36,8 +36,8 @@ public final class SettingRules {
 	 * @param setting name of the setting
 	 * @param value its value
 	 */
-	public static void positive(String setting, Duration value) {
-		if (value.isZero() || value.isNegative() || value.compareTo(LONGEST) > 0) {
+	public static void requirePositive(String setting, Duration value) {
+		if (value.isZero() || value.isNegative() || value.compareTo(MAX_DURATION) > 0) {
 			throw new ConfigException(setting, value + " is out of range.",
 					"Use a positive duration of at most 100 years.");
 		}
@@ -48,7 +48,7 @@ public final class SettingRules {
 	 * @param setting name of the setting
 	 * @param value its value
 	 */
-	public static void notNegative(String setting, Duration value) {
+	public static void requireNotNegative(String setting, Duration value) {
 		if (value.isNegative()) {
 			throw new ConfigException(setting, value + " is negative.", "Use zero or a positive duration.");
 		}

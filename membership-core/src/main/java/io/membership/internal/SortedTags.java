@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 public final class SortedTags extends AbstractMap<String, String> {
 
 	/** Each name, followed by its value. */
-	private final String[] texts;
+	private final String[] namesAndValues;
 
 	private SortedTags(Map<String, String> tags) {
-		this.texts = new String[2 * tags.size()];
+		this.namesAndValues = new String[2 * tags.size()];
 		int next = 0;
 		for (Entry<String, String> tag : new TreeMap<String, String>(tags).entrySet()) {
-			this.texts[next++] = tag.getKey().intern();
-			this.texts[next++] = tag.getValue().intern();
+			this.namesAndValues[next++] = tag.getKey().intern();
+			this.namesAndValues[next++] = tag.getValue().intern();
 		}
 	}
 
@@ -38,9 +38,9 @@ public final class SortedTags extends AbstractMap<String, String> {
 
 	@Override
 	public @Nullable String get(@Nullable Object name) {
-		for (int i = 0; i < this.texts.length; i += 2) {
-			if (this.texts[i].equals(name)) {
-				return this.texts[i + 1];
+		for (int i = 0; i < this.namesAndValues.length; i += 2) {
+			if (this.namesAndValues[i].equals(name)) {
+				return this.namesAndValues[i + 1];
 			}
 		}
 		return null;
@@ -48,7 +48,7 @@ public final class SortedTags extends AbstractMap<String, String> {
 
 	@Override
 	public Set<Entry<String, String>> entrySet() {
-		String[] texts = this.texts;
+		String[] texts = this.namesAndValues;
 		return new AbstractSet<>() {
 
 			@Override

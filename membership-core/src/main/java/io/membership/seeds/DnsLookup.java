@@ -17,9 +17,9 @@ interface DnsLookup {
 	}
 
 	/** Addresses of a host, as literals. */
-	List<String> addresses(String host) throws IOException;
+	List<String> resolveAddresses(String host) throws IOException;
 
 	/** Returns the hosts and ports of a service. */
-	List<Service> services(String name) throws IOException;
+	List<Service> resolveServices(String name) throws IOException;
 
 }

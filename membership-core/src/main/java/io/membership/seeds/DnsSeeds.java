@@ -36,32 +36,33 @@ public final class DnsSeeds implements SeedProvider {
 	private static final String SERVICE_PREFIX = "_gossip._tcp.";
 
 	/** Hosts of a service that are resolved concurrently. */
-	private static final int MAX_LOOKUPS = 64;
+	private static final int MAX_CONCURRENT_LOOKUPS = 64;
 
-	private static final Duration LOOKUP_LIMIT = Duration.ofMinutes(1);
+	private static final Duration LOOKUP_TIMEOUT = Duration.ofMinutes(1);
 
-	private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_.])?");
+	private static final Pattern DNS_NAME_PATTERN = Pattern
+		.compile("[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_.])?");
 
-	private static final Pattern SERVER = Pattern
+	private static final Pattern NAME_SERVER_PATTERN = Pattern
 		.compile("[A-Za-z0-9][A-Za-z0-9.-]*(:\\d{1,5})?|\\[[0-9A-Fa-f:.]+](:\\d{1,5})?");
 
 	private final String name;
 
 	private final int port;
 
-	private final boolean service;
+	private final boolean useSrvRecords;
 
 	private final DnsLookup lookup;
 
-	private final Supplier<SearchDomains> search;
+	private final Supplier<SearchDomains> searchDomains;
 
-	private final AtomicBoolean warned = new AtomicBoolean();
+	private final AtomicBoolean warnedAboutNoRecords = new AtomicBoolean();
 
 	/** The name that had records last time, which is queried first. */
-	private volatile @Nullable String found;
+	private volatile @Nullable String lastResolvedName;
 
-	DnsSeeds(String name, int port, boolean service, DnsLookup lookup, Supplier<SearchDomains> search) {
-		if (!NAME.matcher(name).matches()) {
+	DnsSeeds(String name, int port, boolean useSrvRecords, DnsLookup lookup, Supplier<SearchDomains> searchDomains) {
+		if (!DNS_NAME_PATTERN.matcher(name).matches()) {
 			throw new IllegalArgumentException(
 					"'" + SafeText.of(name) + "' is not a valid DNS name; use one such as members.example.org");
 		}
@@ -70,9 +71,9 @@ public final class DnsSeeds implements SeedProvider {
 		}
 		this.name = name;
 		this.port = port;
-		this.service = service;
+		this.useSrvRecords = useSrvRecords;
 		this.lookup = lookup;
-		this.search = search;
+		this.searchDomains = searchDomains;
 	}
 
 	/**
@@ -85,8 +86,8 @@ public final class DnsSeeds implements SeedProvider {
 	 */
 	public static DnsSeeds ofAddresses(String name, int port, List<String> servers) {
 		// the system's resolver applies the search domains itself
-		return new DnsSeeds(name, port, false, client(servers),
-				servers.isEmpty() ? () -> SearchDomains.parse("") : SearchDomains::system);
+		return new DnsSeeds(name, port, false, createLookup(servers),
+				servers.isEmpty() ? () -> SearchDomains.parse("") : SearchDomains::fromResolvConf);
 	}
 
 	/**
@@ -104,19 +105,20 @@ public final class DnsSeeds implements SeedProvider {
 			throw new IllegalArgumentException(
 					"SRV records contain the port; use " + SafeText.of(plain.substring(0, plain.indexOf(':'))));
 		}
-		return new DnsSeeds(plain, 0, true, client(servers), SearchDomains::system);
+		return new DnsSeeds(plain, 0, true, createLookup(servers), SearchDomains::fromResolvConf);
 	}
 
 	@Override
 	public List<String> seeds() throws IOException {
-		Set<String> names = candidates();
+		Set<String> names = candidateNames();
 		IOException failure = null;
 		for (String candidate : names) {
 			try {
-				List<String> seeds = this.service ? services(candidate) : addresses(candidate, this.port);
+				List<String> seeds = this.useSrvRecords ? resolveSrvSeeds(candidate)
+						: resolveAddresses(candidate, this.port);
 				if (!seeds.isEmpty()) {
-					this.found = candidate;
-					this.warned.set(false);
+					this.lastResolvedName = candidate;
+					this.warnedAboutNoRecords.set(false);
 					return seeds;
 				}
 			}
@@ -129,46 +131,46 @@ public final class DnsSeeds implements SeedProvider {
 		if (failure != null) {
 			throw failure;
 		}
-		if (!this.warned.getAndSet(true)) {
+		if (!this.warnedAboutNoRecords.getAndSet(true)) {
 			logger.warn("DNS has no {}, so this name yields no seeds. Tried {}", description(),
 					SafeText.of(String.join(", ", names)));
 		}
 		return List.of();
 	}
 
-	private Set<String> candidates() {
-		SearchDomains domains = this.search.get();
+	private Set<String> candidateNames() {
+		SearchDomains domains = this.searchDomains.get();
 		Set<String> names = new LinkedHashSet<>();
-		String last = this.found;
+		String last = this.lastResolvedName;
 		if (last != null) {
 			names.add(last);
 		}
 		// first, because Kubernetes answers the plain name with all ports of a service
-		if (this.service && !this.name.startsWith("_")) {
+		if (this.useSrvRecords && !this.name.startsWith("_")) {
 			names.addAll(domains.expand(SERVICE_PREFIX + this.name));
 		}
 		names.addAll(domains.expand(this.name));
 		return names;
 	}
 
-	private List<String> addresses(String host, int hostPort) throws IOException {
-		return this.lookup.addresses(host).stream().map((address) -> join(address, hostPort)).toList();
+	private List<String> resolveAddresses(String host, int hostPort) throws IOException {
+		return this.lookup.resolveAddresses(host).stream().map((address) -> formatSeed(address, hostPort)).toList();
 	}
 
-	private List<String> services(String candidate) throws IOException {
-		List<DnsLookup.Service> services = new ArrayList<>(this.lookup.services(candidate));
+	private List<String> resolveSrvSeeds(String candidate) throws IOException {
+		List<DnsLookup.Service> services = new ArrayList<>(this.lookup.resolveServices(candidate));
 		services.sort(Comparator.comparingInt(DnsLookup.Service::priority));
 		AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
-		ExecutorService threads = Executors.newFixedThreadPool(MAX_LOOKUPS, (task) -> {
+		ExecutorService threads = Executors.newFixedThreadPool(MAX_CONCURRENT_LOOKUPS, (task) -> {
 			Thread thread = new Thread(task, "membership-dns");
 			thread.setDaemon(true);
 			return thread;
 		});
 		try {
 			List<CompletableFuture<List<String>>> lookups = services.stream()
-				.map((each) -> CompletableFuture.supplyAsync(() -> addresses(each, failure), threads))
+				.map((each) -> CompletableFuture.supplyAsync(() -> resolveAddresses(each, failure), threads))
 				.toList();
-			Lookups.await(lookups, LOOKUP_LIMIT);
+			Lookups.await(lookups, LOOKUP_TIMEOUT);
 			List<String> seeds = lookups.stream().flatMap((each) -> each.getNow(List.of()).stream()).toList();
 			IOException cause = failure.get();
 			if (seeds.isEmpty() && cause != null) {
@@ -187,9 +189,9 @@ public final class DnsSeeds implements SeedProvider {
 		}
 	}
 
-	private List<String> addresses(DnsLookup.Service target, AtomicReference<@Nullable IOException> failure) {
+	private List<String> resolveAddresses(DnsLookup.Service target, AtomicReference<@Nullable IOException> failure) {
 		try {
-			return addresses(target.host(), target.port());
+			return resolveAddresses(target.host(), target.port());
 		}
 		catch (IOException ex) {
 			failure.set(ex);
@@ -201,12 +203,12 @@ public final class DnsSeeds implements SeedProvider {
 
 	@Override
 	public String description() {
-		return (this.service ? "SRV records of " : "addresses of ") + this.name;
+		return (this.useSrvRecords ? "SRV records of " : "addresses of ") + this.name;
 	}
 
-	private static DnsLookup client(List<String> servers) {
+	private static DnsLookup createLookup(List<String> servers) {
 		for (String server : servers) {
-			if (!SERVER.matcher(server).matches()) {
+			if (!NAME_SERVER_PATTERN.matcher(server).matches()) {
 				throw new IllegalArgumentException(
 						"'" + SafeText.of(server) + "' is not a valid name server; use host, host:port or [v6]:port");
 			}
@@ -214,7 +216,7 @@ public final class DnsSeeds implements SeedProvider {
 		return new JndiDns(servers);
 	}
 
-	private static String join(String address, int port) {
+	private static String formatSeed(String address, int port) {
 		if (port == 0) {
 			return address;
 		}

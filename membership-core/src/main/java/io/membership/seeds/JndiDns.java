@@ -32,20 +32,20 @@ final class JndiDns implements DnsLookup {
 	/** Per server; doubled with the second and last try. */
 	private static final String TIMEOUT_MILLIS = "1000";
 
-	private static final String TRIES = "2";
+	private static final String MAX_ATTEMPTS = "2";
 
 	private static final Logger logger = LoggerFactory.getLogger(JndiDns.class);
 
 	private final List<String> servers;
 
-	private final AtomicBoolean logged = new AtomicBoolean();
+	private final AtomicBoolean partialFailureLogged = new AtomicBoolean();
 
 	JndiDns(List<String> servers) {
 		this.servers = List.copyOf(servers);
 	}
 
 	@Override
-	public List<String> addresses(String host) throws IOException {
+	public List<String> resolveAddresses(String host) throws IOException {
 		List<String> addresses = new ArrayList<>();
 		if (this.servers.isEmpty()) {
 			for (InetAddress address : InetAddress.getAllByName(host)) {
@@ -56,7 +56,7 @@ final class JndiDns implements DnsLookup {
 		IOException failure = null;
 		for (String type : List.of("A", "AAAA")) {
 			try {
-				addresses.addAll(records(host, type));
+				addresses.addAll(queryRecords(host, type));
 			}
 			catch (IOException ex) {
 				// some servers refuse one of the types, or do not answer
@@ -67,22 +67,22 @@ final class JndiDns implements DnsLookup {
 			if (addresses.isEmpty()) {
 				throw failure;
 			}
-			log(host, addresses, failure);
+			logPartialFailure(host, addresses, failure);
 		}
 		return addresses;
 	}
 
 	/** Logs once that one address family is missing from the response. */
-	private void log(String host, List<String> addresses, IOException failure) {
-		logger.atLevel(this.logged.getAndSet(true) ? Level.DEBUG : Level.INFO)
+	private void logPartialFailure(String host, List<String> addresses, IOException failure) {
+		logger.atLevel(this.partialFailureLogged.getAndSet(true) ? Level.DEBUG : Level.INFO)
 			.log("DNS returned {} addresses for {}, but either the A or the AAAA query failed: {}", addresses.size(),
 					SafeText.of(host), SafeText.of(failure.getMessage()));
 	}
 
 	@Override
-	public List<Service> services(String name) throws IOException {
+	public List<Service> resolveServices(String name) throws IOException {
 		List<Service> services = new ArrayList<>();
-		for (String text : records(name, "SRV")) {
+		for (String text : queryRecords(name, "SRV")) {
 			String[] fields = text.split(" ", -1);
 			try {
 				String host = fields[3].replaceFirst("\\.$", "");
@@ -103,13 +103,13 @@ final class JndiDns implements DnsLookup {
 	 * here by class so that no name can choose another.
 	 */
 	@SuppressWarnings({ "BanJNDI", "JdkObsolete" })
-	private List<String> records(String name, String type) throws IOException {
+	private List<String> queryRecords(String name, String type) throws IOException {
 		Hashtable<String, String> settings = new Hashtable<>();
 		settings.put(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.dns.DnsContextFactory");
 		settings.put(Context.PROVIDER_URL, this.servers.isEmpty() ? "dns:"
 				: this.servers.stream().map((server) -> "dns://" + server).collect(Collectors.joining(" ")));
 		settings.put("com.sun.jndi.dns.timeout.initial", TIMEOUT_MILLIS);
-		settings.put("com.sun.jndi.dns.timeout.retries", TRIES);
+		settings.put("com.sun.jndi.dns.timeout.retries", MAX_ATTEMPTS);
 		List<String> records = new ArrayList<>();
 		try {
 			DirContext dns = new InitialDirContext(settings);

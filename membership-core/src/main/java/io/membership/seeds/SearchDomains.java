@@ -15,7 +15,7 @@ import java.util.List;
 record SearchDomains(List<String> domains, int ndots) {
 
 	/** Reads the system's list, which is empty where there is no such file. */
-	static SearchDomains system() {
+	static SearchDomains fromResolvConf() {
 		try {
 			return parse(Files.readString(Path.of("/etc/resolv.conf")));
 		}

@@ -67,7 +67,7 @@ class ClusterMemberTests {
 			"LEAVING, SUSPECT, true, LEAVING" })
 	void aPresentMemberIsSuspectedIfTheGossipLayerSuspectsIt(MemberStatus state, MemberStatus status, boolean suspect,
 			MemberStatus expected) {
-		ClusterMember member = MemberDetails.of(member(state)).seenAs(status, LATER);
+		ClusterMember member = MemberDetails.of(member(state)).withSuspicion(status, LATER);
 		assertThat(MemberDetails.of(member).suspect()).isEqualTo(suspect);
 		assertThat(member.status()).isEqualTo(expected);
 		assertThat(member.tags()).containsEntry("role", "web");
@@ -77,7 +77,7 @@ class ClusterMemberTests {
 	@ParameterizedTest
 	@CsvSource({ "FAILED, SUSPECT", "LEFT, ALIVE", "ALIVE, FAILED" })
 	void serfWinsWhenItBrieflyDisagreesWithTheGossipLayer(MemberStatus state, MemberStatus status) {
-		assertThat(MemberDetails.of(member(state)).seenAs(status, LATER)).usingRecursiveComparison()
+		assertThat(MemberDetails.of(member(state)).withSuspicion(status, LATER)).usingRecursiveComparison()
 			.isEqualTo(member(state));
 	}
 

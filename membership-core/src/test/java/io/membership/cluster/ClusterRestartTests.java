@@ -104,10 +104,10 @@ class ClusterRestartTests extends ClusterScenario {
 		stop(node(1));
 		expect(() -> node(0).statusOf("n1") == MemberStatus.LEFT, 1);
 		stop(node(0));
-		long time = MemberDetails.of(node(0).view("n0").orElseThrow()).statusTime();
+		long time = MemberDetails.of(node(0).view("n0").orElseThrow()).statusLamportTime();
 		node(0).cluster().start();
 		run(1);
-		assertThat(MemberDetails.of(node(0).view("n0").orElseThrow()).statusTime()).isPositive()
+		assertThat(MemberDetails.of(node(0).view("n0").orElseThrow()).statusLamportTime()).isPositive()
 			.isGreaterThanOrEqualTo(time);
 		MemoryBudget.Share memory = InternalCluster.of(node(0).cluster())
 			.memory()

@@ -96,9 +96,9 @@ class ClusterTests extends ClusterScenario {
 				&& this.nodes.get(1).statusOf("n2") == MemberStatus.FAILED, 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
 		expect(() -> this.nodes.get(1).statusOf("n2") == MemberStatus.LEFT, 5);
-		long first = MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusTime();
+		long first = MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusLamportTime();
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
-		expect(() -> MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusTime() > first + 1, 5);
+		expect(() -> MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusLamportTime() > first + 1, 5);
 	}
 
 	@Test
@@ -170,12 +170,12 @@ class ClusterTests extends ClusterScenario {
 		SimulatedMember leaver = this.nodes.get(2);
 		finish(leaver.cluster().leave());
 		finish(leaver.cluster().shutdown());
-		long left = MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusTime();
+		long left = MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusLamportTime();
 		List<String> seeds = List.of(this.nodes.get(0).joinAddress());
 		SimulatedMember again = start("n2", (config) -> config,
 				(config) -> config.withSeeds((join) -> join.withAddresses(seeds)));
 		expect(() -> this.nodes.get(1).statusOf("n2") == MemberStatus.ALIVE
-				&& MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusTime() > left, 20);
+				&& MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusLamportTime() > left, 20);
 		run(120);
 		assertThat(this.nodes.get(0).statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(again.statusOf("n2")).isEqualTo(MemberStatus.ALIVE);

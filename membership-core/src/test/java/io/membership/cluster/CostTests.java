@@ -93,9 +93,9 @@ class CostTests extends ClusterScenario {
 		expect(() -> late.cluster().allMembers().size() == 21, 1);
 		node(0).crash();
 		this.simulation.runFor(Duration.ofMillis(2100));
-		assertThat(this.nodes.subList(1, 20))
-			.allSatisfy((node) -> assertThat(MemberDetails.of(node.cluster().member("late").orElseThrow()).statusTime())
-				.isPositive());
+		assertThat(this.nodes.subList(1, 20)).allSatisfy(
+				(node) -> assertThat(MemberDetails.of(node.cluster().member("late").orElseThrow()).statusLamportTime())
+					.isPositive());
 	}
 
 	/** Returns the mean time until all of ten members know. */

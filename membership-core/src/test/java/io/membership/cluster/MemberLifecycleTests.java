@@ -36,7 +36,7 @@ class MemberLifecycleTests extends ClusterScenario {
 		finish(late.cluster().memberlist().join(List.of(node(0).joinAddress())));
 		expect(() -> node(0).cluster().member("late").isPresent(), 5);
 		assertThat(node(0).statusOf("late")).isEqualTo(MemberStatus.LEAVING);
-		assertThat(MemberDetails.of(node(0).view("late").orElseThrow()).statusTime()).isEqualTo(50);
+		assertThat(MemberDetails.of(node(0).view("late").orElseThrow()).statusLamportTime()).isEqualTo(50);
 		assertThat(sent.serfMessages()).contains(new SerfMessage.Leave(50, "late", false));
 	}
 
@@ -48,7 +48,7 @@ class MemberLifecycleTests extends ClusterScenario {
 		finish(late.cluster().memberlist().join(List.of(node(0).joinAddress())));
 		expect(() -> node(0).cluster().member("late").isPresent(), 5);
 		assertThat(node(0).statusOf("late")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(MemberDetails.of(node(0).view("late").orElseThrow()).statusTime()).isEqualTo(50);
+		assertThat(MemberDetails.of(node(0).view("late").orElseThrow()).statusLamportTime()).isEqualTo(50);
 	}
 
 	@Test
@@ -70,13 +70,13 @@ class MemberLifecycleTests extends ClusterScenario {
 	@Test
 	void aStaleIntentIsIgnoredAndNotRebroadcast() {
 		form(3);
-		long known = MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime();
+		long known = MemberDetails.of(node(0).view("n1").orElseThrow()).statusLamportTime();
 		SentMessages sent = new SentMessages(this.simulation);
 		inject(node(0), new SerfMessage.Leave(known, "n1", false));
 		inject(node(0), new SerfMessage.Join(known, "n1"));
 		run(5);
 		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime()).isEqualTo(known);
+		assertThat(MemberDetails.of(node(0).view("n1").orElseThrow()).statusLamportTime()).isEqualTo(known);
 		assertThat(sent.serfMessages()).isEmpty();
 	}
 
@@ -129,8 +129,8 @@ class MemberLifecycleTests extends ClusterScenario {
 		form(3);
 		InetSocketAddress n1 = node(1).address();
 		// n1 does not hear of it and cannot refute
-		inject(node(0), new SerfMessage.Leave(MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime() + 1, "n1",
-				false));
+		inject(node(0), new SerfMessage.Leave(
+				MemberDetails.of(node(0).view("n1").orElseThrow()).statusLamportTime() + 1, "n1", false));
 		this.simulation.network().partition(List.of(List.of(n1), List.of(node(0).address(), node(2).address())));
 		run(1);
 		this.simulation.network().heal();

@@ -44,10 +44,10 @@ class OldClusterTests extends ClusterScenario {
 		node(2).stop();
 		Keyring keyring = node(0).cluster().memberlist().config().encryption().keyring();
 		List<?> keys = (List<?>) ((AtomicReference<?>) PrivateFields.get(keyring, "keys")).get();
-		((AtomicLong) PrivateFields.get(keys.get(0), "encryptions")).set(EncryptionMonitor.WARN_AT);
+		((AtomicLong) PrivateFields.get(keys.get(0), "encryptions")).set(EncryptionMonitor.KEY_USAGE_WARNING_THRESHOLD);
 		try (RecordedLog log = new RecordedLog(EncryptionMonitor.class.getName())) {
 			this.world.advance(Duration.ofMinutes(70));
-			assertThat(log.at(Level.WARN)).hasSize(2).allMatch((line) -> line.contains("rotate it"));
+			assertThat(log.messagesAt(Level.WARN)).hasSize(2).allMatch((line) -> line.contains("rotate it"));
 		}
 		assertThat(node(0).cluster().allMembers()).hasSize(1);
 		this.simulation.network().silent(node(1).address(), false);
@@ -80,11 +80,12 @@ class OldClusterTests extends ClusterScenario {
 	void probesAndCallsContinueWhenTheirNumbersWrapAround() {
 		assertMessagesArriveOnce();
 		Object acks = PrivateFields.get(node(0).cluster(), "memberlist", "core", "parts", "acks");
-		PrivateFields.set(acks, "sequence", (1L << 32) - 3);
-		PrivateFields.set(PrivateFields.get(node(0).cluster(), "core", "parts", "queries"), "sequence", (1L << 31) - 3);
+		PrivateFields.set(acks, "lastSequence", (1L << 32) - 3);
+		PrivateFields.set(PrivateFields.get(node(0).cluster(), "core", "parts", "querySender"), "sequence",
+				(1L << 31) - 3);
 		assertMessagesArriveOnce();
 		assertMessagesArriveOnce();
-		assertThat((long) PrivateFields.get(acks, "sequence")).isLessThan(1000);
+		assertThat((long) PrivateFields.get(acks, "lastSequence")).isLessThan(1000);
 		assertThat(node(0).changesOf("n1")).containsExactly(MemberChange.JOINED);
 		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.JOINED);
 		restartAndJoin();

@@ -179,14 +179,14 @@ class ApplicationDataTests {
 					Eventually.result(other.join(List.of("127.0.0.1:" + a.localMember().address().getPort())),
 							"joined");
 					Eventually.eventually(() -> assertThat(a.member(name)).isPresent());
-					Eventually.result(other.leave(Eventually.LIMIT), "left");
+					Eventually.result(other.leave(Eventually.TIMEOUT), "left");
 					Eventually
 						.eventually(() -> assertThat(a.member(name)).map(Member::status).contains(MemberStatus.LEFT));
 				}
 			}
 			List<String> seen = new ArrayList<>();
 			while (seen.size() < 7) {
-				MemberlistEvent event = events.poll(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
+				MemberlistEvent event = events.poll(Eventually.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 				assertThat(event).as("after " + seen).isNotNull();
 				seen.add(event.type() + " " + event.member().name());
 			}

@@ -59,7 +59,7 @@ class DiagnosisTests {
 		});
 		assertThat(diagnosis.findings()).isEmpty();
 		this.cluster.advance(Duration.ofMinutes(1));
-		assertThat(this.log.at(Level.WARN)).isEmpty();
+		assertThat(this.log.messagesAt(Level.WARN)).isEmpty();
 	}
 
 	@ParameterizedTest
@@ -89,9 +89,9 @@ class DiagnosisTests {
 	void aSeedThatIsDownIsReportedOnceAfterThirtySeconds() {
 		SimulatedMember a = this.cluster.startMemberlist("a", seeds("10.0.0.9:7946"));
 		this.cluster.advance(Duration.ofSeconds(29));
-		assertThat(this.log.at(Level.WARN)).isEmpty();
+		assertThat(this.log.messagesAt(Level.WARN)).isEmpty();
 		this.cluster.advance(Duration.ofMinutes(10));
-		assertThat(this.log.at(Level.WARN)).singleElement()
+		assertThat(this.log.messagesAt(Level.WARN)).singleElement()
 			.asString()
 			.startsWith("Member a has reached no other member within 30 s. "
 					+ "It advertises the address 10.0.0.1:7946 (bind-address).")
@@ -111,7 +111,7 @@ class DiagnosisTests {
 		try (RecordedLog joins = new RecordedLog(Reconnector.class.getName())) {
 			this.cluster.startMemberlist("a", seeds("10.0.0.9:7946"));
 			this.cluster.advance(Duration.ofSeconds(20));
-			assertThat(joins.at(Level.INFO)).singleElement()
+			assertThat(joins.messagesAt(Level.INFO)).singleElement()
 				.asString()
 				.startsWith("No seed was reached yet: ")
 				.containsOnlyOnce("10.0.0.9:7946");
@@ -126,7 +126,7 @@ class DiagnosisTests {
 		this.cluster.await(b.memberlist().leave(Duration.ofSeconds(5)));
 		this.cluster.advance(Duration.ofMinutes(1));
 		assertThat(Memberlists.unsuspected(a)).containsExactly("a");
-		assertThat(this.log.at(Level.WARN)).isEmpty();
+		assertThat(this.log.messagesAt(Level.WARN)).isEmpty();
 	}
 
 	@Test
@@ -185,9 +185,9 @@ class DiagnosisTests {
 	@Test
 	void seedsThatLeadOnlyToTheMemberItselfCauseNoWarning() throws IOException {
 		assertThat(findings((host) -> new InetAddress[] { InetAddress.getByName("10.0.0.1") }))
-			.containsExactly(Findings.ONLY_SELF.toString());
+			.containsExactly(Findings.ALL_SEEDS_ARE_SELF.toString());
 		this.cluster.advance(Duration.ofMinutes(1));
-		assertThat(this.log.at(Level.WARN)).isEmpty();
+		assertThat(this.log.messagesAt(Level.WARN)).isEmpty();
 	}
 
 	@Test

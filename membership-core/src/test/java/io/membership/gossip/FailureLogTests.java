@@ -69,10 +69,10 @@ class FailureLogTests {
 	@Test
 	void aLostZoneAddsAtMostOneLinePerSurvivorToTheFailures() {
 		Outages outages = new Outages(30, 1);
-		int before = this.log.at(Level.INFO).size() + this.log.at(Level.WARN).size();
+		int before = this.log.messagesAt(Level.INFO).size() + this.log.messagesAt(Level.WARN).size();
 		outages.vanish(10);
 		assertThat(lines(Level.INFO, "has failed")).hasSize(20 * 10);
-		assertThat(this.log.at(Level.INFO).size() + this.log.at(Level.WARN).size() - before)
+		assertThat(this.log.messagesAt(Level.INFO).size() + this.log.messagesAt(Level.WARN).size() - before)
 			.isLessThanOrEqualTo(20 * 11);
 	}
 
@@ -94,7 +94,7 @@ class FailureLogTests {
 	}
 
 	private List<String> lines(Level level, String text) {
-		return this.log.at(level).stream().filter((line) -> line.contains(text)).toList();
+		return this.log.messagesAt(level).stream().filter((line) -> line.contains(text)).toList();
 	}
 
 }

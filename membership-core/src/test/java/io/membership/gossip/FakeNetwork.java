@@ -36,12 +36,12 @@ public final class FakeNetwork implements HostNetwork {
 	}
 
 	@Override
-	public List<Link> links() {
+	public List<Link> interfaces() {
 		return this.links;
 	}
 
 	@Override
-	public @Nullable InetAddress sourceTo(InetSocketAddress destination) {
+	public @Nullable InetAddress sourceAddressFor(InetSocketAddress destination) {
 		return this.routes.get(destination.getAddress());
 	}
 

@@ -208,7 +208,7 @@ class GossipTests {
 	void theApplicationGetsItsShareOfFullPacketsAndNoMore() {
 		BroadcastQueues queues = queuesWithMembershipBacklog(25);
 		for (int i = 0; i < 5000; i++) {
-			queues.user().queue(user(150), null, null);
+			queues.userQueue().queue(user(150), null, null);
 		}
 		long users = 0;
 		long all = 0;
@@ -227,7 +227,7 @@ class GossipTests {
 		BroadcastQueues queues = queuesWithMembershipBacklog(25);
 		for (int packet = 0; packet < 100; packet++) {
 			if (packet % 10 == 0) {
-				queues.user().queue(user(30), null, null);
+				queues.userQueue().queue(user(30), null, null);
 			}
 			assertThat(queues.take(2, 1398).stream().mapToInt((part) -> part.length + 2).sum()).as("packet %d", packet)
 				.isGreaterThan(1200);
@@ -237,7 +237,7 @@ class GossipTests {
 	@Test
 	void aBroadcastThatNeedsMoreThanTheShareOfOnePacketIsNotStarvedEither() {
 		BroadcastQueues queues = queuesWithMembershipBacklog(10);
-		queues.user().queue(user(1300), null, null);
+		queues.userQueue().queue(user(1300), null, null);
 		boolean sent = false;
 		for (int packet = 0; packet < 20; packet++) {
 			// every second packet is an ack, with less room than the message needs
@@ -253,7 +253,7 @@ class GossipTests {
 				new GossipCounters(0, new MailboxMetrics()), Runnable::run,
 				new MemoryBudget(1L << 30).share(MemoryBudget.Use.BROADCASTS));
 		for (int i = 0; i < 5000; i++) {
-			queues.membership()
+			queues.membershipQueue()
 				.queue(MessageCodec.encode(
 						new Message.Alive(1, "n" + i, new byte[4], 7946, new byte[100], new byte[6])), "n" + i, null);
 		}

@@ -91,18 +91,18 @@ public final class HoldingTransports implements TransportFactory {
 			this.transport.start(new TransportHandler() {
 
 				@Override
-				public void packet(InetSocketAddress from, byte[] packet) {
-					pass(() -> handler.packet(from, packet));
+				public void onPacket(InetSocketAddress from, byte[] packet) {
+					pass(() -> handler.onPacket(from, packet));
 				}
 
 				@Override
-				public void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
-					pass(() -> handler.frame(from, frame, reply));
+				public void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+					pass(() -> handler.onFrame(from, frame, reply));
 				}
 
 				@Override
-				public void dropped(DropReason reason, @Nullable InetSocketAddress from) {
-					handler.dropped(reason, from);
+				public void onDropped(DropReason reason, @Nullable InetSocketAddress from) {
+					handler.onDropped(reason, from);
 				}
 
 				@Override

@@ -50,9 +50,9 @@ class LostAddressTests {
 	void aLostAddressIsReportedOnceAndKeptUntilItReturns() throws IOException {
 		Memberlist member = start((network) -> network);
 		this.cluster.advance(Duration.ofMinutes(1));
-		assertThat(InternalMemberlist.of(member).metrics().addressLost()).isFalse();
+		assertThat(InternalMemberlist.of(member).metrics().isAddressLost()).isFalse();
 		moveTo("192.168.1.7");
-		assertThat(InternalMemberlist.of(member).metrics().addressLost()).isTrue();
+		assertThat(InternalMemberlist.of(member).metrics().isAddressLost()).isTrue();
 		assertThat(member.isActive()).as("a lone member keeps working").isTrue();
 		assertThat(member.localMember().address().getAddress()).isEqualTo(FakeNetwork.ip("10.0.0.1"));
 		assertThat(this.log.list).singleElement()
@@ -60,7 +60,7 @@ class LostAddressTests {
 			.asString()
 			.contains("no longer has the address 10.0.0.1", "Restart");
 		moveTo("10.0.0.1");
-		assertThat(InternalMemberlist.of(member).metrics().addressLost()).isFalse();
+		assertThat(InternalMemberlist.of(member).metrics().isAddressLost()).isFalse();
 	}
 
 	@Test
@@ -90,12 +90,12 @@ class LostAddressTests {
 	void aConfiguredAdvertiseAddressDoesNotHaveToBeLocal() throws IOException {
 		Memberlist member = start((network) -> network.withAdvertiseAddress(FakeNetwork.ip("203.0.113.9")));
 		this.cluster.advance(Duration.ofMinutes(1));
-		assertThat(InternalMemberlist.of(member).metrics().addressLost()).isFalse();
+		assertThat(InternalMemberlist.of(member).metrics().isAddressLost()).isFalse();
 		assertThat(this.log.list).isEmpty();
 	}
 
 	private void moveTo(String address) {
-		this.network.links().clear();
+		this.network.interfaces().clear();
 		this.network.link("wlan0", 2, address);
 		this.cluster.advance(Duration.ofMinutes(1));
 	}

@@ -36,9 +36,9 @@ class MemberlistTests {
 		assertThat(metrics.broadcastQueueBytes()).isGreaterThan(300);
 		a.faults().stickBlocking(Duration.ofSeconds(10));
 		new ScriptedPeer(this.cluster, "peer").tell(a, new Message.User(new byte[3]));
-		assertThat(metrics.listeners().depth()).isPositive();
+		assertThat(metrics.listenerMetrics().depth()).isPositive();
 		this.cluster.advance(Duration.ofSeconds(11));
-		assertThat(metrics.listeners().depth()).isZero();
+		assertThat(metrics.listenerMetrics().depth()).isZero();
 		assertThat(a.messages()).hasSize(1);
 	}
 

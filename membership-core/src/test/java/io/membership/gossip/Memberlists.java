@@ -41,7 +41,7 @@ public final class Memberlists {
 	public static MemberlistConfig onLoopback(String name) {
 		return MemberlistConfig.local(name)
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
-			.withTransport((transport) -> transport.withTcpTimeout(Eventually.LIMIT));
+			.withTransport((transport) -> transport.withTcpTimeout(Eventually.TIMEOUT));
 	}
 
 	/** Turns off everything but gossip, for hours. */

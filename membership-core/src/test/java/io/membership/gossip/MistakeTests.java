@@ -73,7 +73,7 @@ class MistakeTests {
 						"membership.advertise-address");
 				this.cluster.advance(Duration.ofSeconds(7));
 			}
-			assertThat(log.at(Level.WARN)).singleElement().asString().contains("membership.advertise-address");
+			assertThat(log.messagesAt(Level.WARN)).singleElement().asString().contains("membership.advertise-address");
 		}
 	}
 
@@ -105,10 +105,10 @@ class MistakeTests {
 				.withTransport((transport) -> transport.withCidrsAllowed(List.of(CidrBlock.parse("10.0.0.1/32")))));
 			SimulatedMember b = join("b", (config) -> config);
 			this.cluster.advance(Duration.ofSeconds(15));
-			assertThat(log.at(Level.WARN)).singleElement()
+			assertThat(log.messagesAt(Level.WARN)).singleElement()
 				.asString()
 				.contains("no other member has contacted it", problem);
-			assertThat(joins.at(Level.INFO).get(0))
+			assertThat(joins.messagesAt(Level.INFO).get(0))
 				.startsWith(role.equals("web") ? "Joined the cluster" : "Reached a ");
 			assertThat(first(b)).contains(problem);
 		}
@@ -131,7 +131,7 @@ class MistakeTests {
 		assertThat(diagnosis.findings().get(0).problem()).contains("sends plaintext");
 		assertThat(Duration.between(diagnosis.findings().get(0).at(), diagnosis.condition().clock()).toSeconds())
 			.isEqualTo(20);
-		this.cluster.advance(Findings.RECENT);
+		this.cluster.advance(Findings.MAX_OBSERVATION_AGE);
 		assertThat(first(a)).startsWith("No member to join");
 	}
 
@@ -161,7 +161,7 @@ class MistakeTests {
 		b.pause(Duration.ofSeconds(5));
 		this.cluster.advance(Duration.ofSeconds(10));
 		assertThat(first(b)).contains("was stalled");
-		this.cluster.advance(Findings.RECENT);
+		this.cluster.advance(Findings.MAX_OBSERVATION_AGE);
 		assertThat(diagnose(b).findings()).isEmpty();
 	}
 
@@ -206,7 +206,7 @@ class MistakeTests {
 		try (InputStream pem = getClass().getResourceAsStream(file + ".pem")) {
 			certificate = (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(pem);
 		}
-		assertThat(CertificateAdvice.ofOwn(new TlsEngines() {
+		assertThat(CertificateAdvice.checkLocalCertificate(new TlsEngines() {
 
 			@Override
 			public SSLEngine create(InetSocketAddress peer) {

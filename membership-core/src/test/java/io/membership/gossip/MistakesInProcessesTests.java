@@ -205,8 +205,8 @@ class MistakesInProcessesTests {
 		@Test
 		void blockedUdpIsReported() {
 			try (VirtualNetwork network = new VirtualNetwork()) {
-				VirtualHost seed = network.host("seed").connect("eth0", "lan", "10.9.0.1/24");
-				VirtualHost member = network.host("member").connect("eth0", "lan", "10.9.0.2/24");
+				VirtualHost seed = network.addHost("seed").connect("eth0", "lan", "10.9.0.1/24");
+				VirtualHost member = network.addHost("member").connect("eth0", "lan", "10.9.0.2/24");
 				member.run("nft",
 						"add table inet wall; add chain inet wall in { type filter hook input priority 0; }; add rule inet wall in udp dport 7946 drop");
 				awaitStart(seed.start(folder.resolve("seed.log"), command("name=seed bind=10.9.0.1 port=7946")));

@@ -139,7 +139,7 @@ public final class ScriptedPeer implements TransportHandler {
 	/** The entry of this peer in a push/pull. */
 	public Message.NodeState entry(long incarnation, MemberStatus status) {
 		return new Message.NodeState(this.name, this.address.getAddress().getAddress(), this.address.getPort(), null,
-				incarnation, StatusCodes.memberlist(status), this.vsn);
+				incarnation, StatusCodes.toMemberlistCode(status), this.vsn);
 	}
 
 	/** Sends messages in one packet and gives the receiver a moment to handle it. */
@@ -216,19 +216,19 @@ public final class ScriptedPeer implements TransportHandler {
 	}
 
 	@Override
-	public void packet(InetSocketAddress from, byte[] packet) {
+	public void onPacket(InetSocketAddress from, byte[] packet) {
 		int number = this.packetCount++;
 		this.packets.decode(packet, new PacketCodec.PacketSink() {
 
 			@Override
-			public void message(Message message) {
+			public void onMessage(Message message) {
 				ScriptedPeer.this.heard
 					.add(new Heard(ScriptedPeer.this.cluster.simulation().now(), from, message, number));
 				answer(from, message);
 			}
 
 			@Override
-			public void dropped(DropReason reason) {
+			public void onDropped(DropReason reason) {
 				throw new AssertionError(ScriptedPeer.this.name + " cannot read a packet: " + reason);
 			}
 
@@ -252,7 +252,7 @@ public final class ScriptedPeer implements TransportHandler {
 	}
 
 	@Override
-	public void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+	public void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
 		Message request;
 		try {
 			request = this.streams.decodeRequest(frame);
@@ -274,7 +274,7 @@ public final class ScriptedPeer implements TransportHandler {
 	}
 
 	@Override
-	public void dropped(DropReason reason, @Nullable InetSocketAddress from) {
+	public void onDropped(DropReason reason, @Nullable InetSocketAddress from) {
 		throw new AssertionError(this.name + " cannot read a stream: " + reason);
 	}
 

@@ -180,7 +180,7 @@ class SeedProviderTests {
 				() -> InternalMemberlist.of(member.memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS) == 1,
 				Duration.ofMinutes(10));
 		assertThat(InternalMemberlist.of(member.memberlist()).metrics().count(Counter.PUSH_PULLS_FAILED))
-			.isEqualTo(SeedSource.MAX_PROVIDED);
+			.isEqualTo(SeedSource.MAX_DISCOVERED_SEEDS);
 		assertThat(many).as("what the provider returned is left as it was").hasSize(5000).startsWith("10.9.0.1:7946");
 	}
 

@@ -44,12 +44,12 @@ public final class SentMessages implements PacketCodec.PacketSink {
 	}
 
 	@Override
-	public void message(Message message) {
+	public void onMessage(Message message) {
 		this.messages.add(message);
 	}
 
 	@Override
-	public void dropped(DropReason reason) {
+	public void onDropped(DropReason reason) {
 		throw new AssertionError(reason);
 	}
 

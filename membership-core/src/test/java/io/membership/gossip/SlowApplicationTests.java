@@ -90,7 +90,7 @@ class SlowApplicationTests {
 	private static Delegates blocking(CountDownLatch release) {
 		Supplier<Boolean> wait = () -> {
 			try {
-				return release.await(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
+				return release.await(Eventually.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();
@@ -146,7 +146,7 @@ class SlowApplicationTests {
 		this.cluster.await(b.memberlist().sendReliable(b.memberlist().member("a").orElseThrow(), new byte[] { 1 }));
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(this.cluster.agreed()).isTrue();
-		assertThat(InternalMemberlist.of(a.memberlist()).metrics().listeners().errors()).isGreaterThan(5);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().listenerMetrics().errors()).isGreaterThan(5);
 	}
 
 	@ParameterizedTest
@@ -190,10 +190,10 @@ class SlowApplicationTests {
 			messages[40] = ScriptedPeer.alive("flap", i + 2, churn.address, new byte[0], ScriptedPeer.VSN);
 			messages[41] = new Message.Dead(i + 2, "flap", "churn");
 			churn.tell(a, messages);
-			assertThat(InternalMemberlist.of(a.memberlist()).metrics().listeners().depth())
+			assertThat(InternalMemberlist.of(a.memberlist()).metrics().listenerMetrics().depth())
 				.isLessThanOrEqualTo(2 * 100 + 2);
 		}
-		assertThat(InternalMemberlist.of(a.memberlist()).metrics().listeners().merged()).isPositive();
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().listenerMetrics().merged()).isPositive();
 		churn.tell(a, ScriptedPeer.alive("flap", 9_000, churn.address, new byte[0], ScriptedPeer.VSN));
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(told).filteredOn((event) -> event.member().name().equals("flap"))
@@ -201,7 +201,7 @@ class SlowApplicationTests {
 			.extracting(MemberlistEvent::type)
 			.isEqualTo(MemberChange.JOINED);
 		assertThat(told.size()).isLessThan(300);
-		assertThat(InternalMemberlist.of(a.memberlist()).metrics().listeners().depth()).isZero();
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().listenerMetrics().depth()).isZero();
 	}
 
 	@Test

@@ -76,12 +76,12 @@ public final class StreamPeer implements TransportHandler {
 	}
 
 	@Override
-	public void packet(InetSocketAddress from, byte[] packet) {
+	public void onPacket(InetSocketAddress from, byte[] packet) {
 		// deaf to packets
 	}
 
 	@Override
-	public void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+	public void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
 		try {
 			Message request = this.streams.decodeRequest(frame);
 			this.requests.add(request);
@@ -93,7 +93,7 @@ public final class StreamPeer implements TransportHandler {
 	}
 
 	@Override
-	public void dropped(DropReason reason, @Nullable InetSocketAddress from) {
+	public void onDropped(DropReason reason, @Nullable InetSocketAddress from) {
 		// its streams may end as they like
 	}
 

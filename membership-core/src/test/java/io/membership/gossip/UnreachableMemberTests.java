@@ -47,7 +47,7 @@ class UnreachableMemberTests {
 				(config) -> withSeed(withWrongAddress(config), others.get(0)));
 		cluster.advance(Duration.ofMinutes(5));
 		others.forEach((other) -> assertThatHasStayedOut(member, other));
-		assertThat(this.log.at(Level.WARN)).noneMatch((line) -> line.contains("not by UDP"))
+		assertThat(this.log.messagesAt(Level.WARN)).noneMatch((line) -> line.contains("not by UDP"))
 			.filteredOn((line) -> line.contains("cannot reach this member at its advertised address 203.0.113.9:7946"))
 			.hasSize(1);
 		assertThat(cluster.await(member.memberlist().diagnose()).findings()).singleElement()
@@ -107,7 +107,7 @@ class UnreachableMemberTests {
 		firewall.clear();
 		cluster.awaitAgreement(Duration.ofSeconds(10));
 		assertThat(member.memberlist().isActive()).isTrue();
-		assertThat(this.log.at(Level.INFO)).containsOnlyOnce("This member takes part in the cluster again");
+		assertThat(this.log.messagesAt(Level.INFO)).containsOnlyOnce("This member takes part in the cluster again");
 	}
 
 	@Test
@@ -132,7 +132,7 @@ class UnreachableMemberTests {
 		}
 		assertThat(cluster.members()).flatMap(SimulatedMember::memberEvents)
 			.allMatch((event) -> event.type() == MemberChange.JOINED);
-		assertThat(this.log.at(Level.WARN)).hasSize(size + 1).allMatch((line) -> line.contains("not by UDP"));
+		assertThat(this.log.messagesAt(Level.WARN)).hasSize(size + 1).allMatch((line) -> line.contains("not by UDP"));
 	}
 
 	@Test
@@ -152,7 +152,7 @@ class UnreachableMemberTests {
 		cluster.advance(Duration.ofSeconds(15));
 		assertThat(Memberlists.everyoneSees(cluster, member.name(), MemberStatus.FAILED)).isTrue();
 		cluster.awaitAgreement(Duration.ofMinutes(1));
-		assertThat(this.log.at(Level.WARN)).noneMatch((line) -> line.contains("cannot reach this member"));
+		assertThat(this.log.messagesAt(Level.WARN)).noneMatch((line) -> line.contains("cannot reach this member"));
 	}
 
 	private static void assertThatHasStayedOut(SimulatedMember member, SimulatedMember observer) {

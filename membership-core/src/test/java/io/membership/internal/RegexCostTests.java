@@ -60,7 +60,7 @@ class RegexCostTests {
 				"\\Q", "\\E", "(?i)", "(?:", "?", "*", "|", "\\pL", "\\x{41}", "{");
 		String expression = String.join("", draw.list(10, () -> draw.oneOf(tokens)));
 		if (RegexCost.isCheap(expression)) {
-			assertThat(programSize(expression)).as(expression).isLessThan(3 * RegexCost.MAX);
+			assertThat(programSize(expression)).as(expression).isLessThan(3 * RegexCost.MAX_COST);
 		}
 	}
 

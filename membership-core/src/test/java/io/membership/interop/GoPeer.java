@@ -55,7 +55,7 @@ final class GoPeer implements Peer {
 	 * @return all known members
 	 */
 	List<GoNode> nodes() {
-		return Json.array(this.process.call("members", Map.of())).stream().map(GoNode::of).toList();
+		return Json.asArray(this.process.call("members", Map.of())).stream().map(GoNode::of).toList();
 	}
 
 	Optional<GoNode> node(String name) {
@@ -89,7 +89,7 @@ final class GoPeer implements Peer {
 
 	@Override
 	public void updateMeta(String meta) {
-		this.process.call("meta", Map.of("payload", base64(meta), "timeoutMs", Eventually.LIMIT.toMillis()));
+		this.process.call("meta", Map.of("payload", base64(meta), "timeoutMs", Eventually.TIMEOUT.toMillis()));
 	}
 
 	@Override
@@ -148,7 +148,7 @@ final class GoPeer implements Peer {
 	}
 
 	List<String> keys() {
-		return Json.array(this.process.call("key-list", Map.of())).stream().map(String::valueOf).toList();
+		return Json.asArray(this.process.call("key-list", Map.of())).stream().map(String::valueOf).toList();
 	}
 
 	@Override

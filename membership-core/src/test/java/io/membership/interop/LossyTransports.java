@@ -134,28 +134,28 @@ final class LossyTransports implements TransportFactory {
 		}
 
 		@Override
-		public void packet(InetSocketAddress from, byte[] packet) {
+		public void onPacket(InetSocketAddress from, byte[] packet) {
 			if (loses(from)) {
 				LossyTransports.this.lostInbound.incrementAndGet();
 			}
 			else {
-				this.handler.packet(from, packet);
+				this.handler.onPacket(from, packet);
 			}
 		}
 
 		@Override
-		public void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+		public void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
 			if (LossyTransports.this.partitioned) {
 				reply.close();
 			}
 			else {
-				this.handler.frame(from, frame, reply);
+				this.handler.onFrame(from, frame, reply);
 			}
 		}
 
 		@Override
-		public void dropped(DropReason reason, @Nullable InetSocketAddress from) {
-			this.handler.dropped(reason, from);
+		public void onDropped(DropReason reason, @Nullable InetSocketAddress from) {
+			this.handler.onDropped(reason, from);
 		}
 
 		@Override

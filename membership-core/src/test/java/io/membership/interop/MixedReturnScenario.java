@@ -265,9 +265,9 @@ final class MixedReturnScenario implements AutoCloseable {
 		@Override
 		public void depart(boolean leaves) {
 			if (leaves) {
-				this.agent.process().mayEnd();
+				this.agent.process().allowExit();
 				this.agent.serf().run("leave");
-				this.agent.process().awaitEnd();
+				this.agent.process().awaitExit();
 			}
 			else {
 				this.agent.kill();

@@ -102,7 +102,7 @@ class SerfInteropTests {
 		eventually(() -> assertThat(one.serf().run("rtt", "java", "one")).contains("Estimated"));
 
 		assertThat(two.serf().run("leave")).contains("Graceful leave complete");
-		two.process().awaitEnd();
+		two.process().awaitExit();
 		eventually(() -> assertThat(this.cluster.member("two").orElseThrow().status()).isEqualTo(MemberStatus.LEFT));
 		result(this.cluster.leave(), "the leave");
 		eventually(() -> assertThat(one.serf().run("members")).containsPattern("java.*left"));

@@ -24,7 +24,7 @@ final class SmallProcess implements AutoCloseable {
 						"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dio.netty.transport.noNative=true"));
 		command.addAll(List.of(options));
 		command.addAll(List.of("-cp", System.getProperty("java.class.path"), SmallMember.class.getName(), name, key));
-		this.process = TestProcess.startConversation(name, folder.resolve(name + ".log"), command);
+		this.process = TestProcess.startInteractive(name, folder.resolve(name + ".log"), command);
 		this.address = new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(read()));
 	}
 

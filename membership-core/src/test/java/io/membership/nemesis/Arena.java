@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 import io.membership.testing.Eventually;
-import io.membership.testing.Patience;
+import io.membership.testing.LoadScaledTimeout;
 import io.membership.testing.VirtualHost;
 import io.membership.testing.VirtualNetwork;
 
@@ -35,7 +35,7 @@ final class Arena implements AutoCloseable {
 		for (Program program : programs) {
 			int number = this.nodes.size() + 1;
 			String name = program.name().toLowerCase(Locale.ROOT) + number;
-			this.nodes.add(new Node(program, this.network.host(name), "10.20.30." + number, folder));
+			this.nodes.add(new Node(program, this.network.addHost(name), "10.20.30." + number, folder));
 		}
 	}
 
@@ -112,9 +112,9 @@ final class Arena implements AutoCloseable {
 	/** Separates some nodes from the others for a time. */
 	void split(Collection<Node> part, Duration time) {
 		List<VirtualHost> hosts = part.stream().map(Node::host).toList();
-		this.network.split(hosts);
+		this.network.partition(hosts);
 		pass(time);
-		this.network.unite(hosts);
+		this.network.heal(hosts);
 	}
 
 	/** Waits until a node has printed something. */
@@ -130,7 +130,7 @@ final class Arena implements AutoCloseable {
 
 	private Duration await(String what, Duration limit, BooleanSupplier condition) {
 		long start = System.nanoTime();
-		Eventually.await(what).atMost(Patience.of(limit)).until(() -> {
+		Eventually.await(what).atMost(LoadScaledTimeout.of(limit)).until(() -> {
 			this.history.read(this.nodes);
 			return condition.getAsBoolean();
 		});

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 import io.membership.PacketProtocol;
 import io.membership.testing.Eventually;
-import io.membership.testing.Patience;
+import io.membership.testing.LoadScaledTimeout;
 import io.membership.testing.ProgramResult;
 import io.membership.testing.RequiresVirtualNetwork;
 import io.membership.testing.TestProcess;
@@ -101,9 +101,9 @@ class ExitWatchNetworkTests {
 		for (int i = 0; i < this.hosts.size(); i++) {
 			String second = "10.20.31." + (101 + i);
 			this.hosts.get(i)
-				.variable("LOCPATH", this.folder.toString())
-				.variable("LC_ALL", "de_DE.UTF-8")
-				.variable("LANGUAGE", "de")
+				.setEnvironmentVariable("LOCPATH", this.folder.toString())
+				.setEnvironmentVariable("LC_ALL", "de_DE.UTF-8")
+				.setEnvironmentVariable("LANGUAGE", "de")
 				.ip("address", "add", second + "/24", "dev", "eth0")
 				.run("nft", "add table ip nat; add chain ip nat out { type nat hook postrouting priority 100; }; "
 						+ "add rule ip nat out oifname eth0 snat to " + second + " random");
@@ -124,14 +124,14 @@ class ExitWatchNetworkTests {
 		}
 		this.victimHost.run("nft", rules.toString());
 		assertThat(delayUntil("PONG m2", System.currentTimeMillis() + 100))
-			.isLessThan(Patience.of(Duration.ofSeconds(7)));
+			.isLessThan(LoadScaledTimeout.of(Duration.ofSeconds(7)));
 		assertNoFailure(victim);
 		assertThat(victim.log()).contains("stopped receiving on an open connection").doesNotContain("UDP");
 		assertThat(this.observers).allSatisfy((observer) -> assertThat(observer.log()).doesNotContain("UDP"));
 	}
 
 	private VirtualHost host(int index) {
-		return this.network.host("m" + index).connect("eth0", "lan", address(index) + "/24");
+		return this.network.addHost("m" + index).connect("eth0", "lan", address(index) + "/24");
 	}
 
 	private static String address(int index) {
@@ -152,7 +152,7 @@ class ExitWatchNetworkTests {
 		long started = System.currentTimeMillis();
 		TestProcess victim = start(2, packets, port);
 		delayUntil("PONG m2", started);
-		pass(Patience.of(Duration.ofSeconds(1)));
+		pass(LoadScaledTimeout.of(Duration.ofSeconds(1)));
 		return victim;
 	}
 
@@ -184,7 +184,7 @@ class ExitWatchNetworkTests {
 	private void killAndExpectTheFastVerdict(TestProcess victim) {
 		long killed = System.currentTimeMillis();
 		victim.kill();
-		assertThat(delayUntil("FAILED m2 confirmed", killed)).isLessThan(Patience.of(FAST));
+		assertThat(delayUntil("FAILED m2 confirmed", killed)).isLessThan(LoadScaledTimeout.of(FAST));
 	}
 
 	/** Returns how long after a time the slowest observer has printed a text. */

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.testing.Eventually;
-import io.membership.testing.Patience;
+import io.membership.testing.LoadScaledTimeout;
 import io.membership.testing.TestProcess;
 import io.membership.testing.VirtualHost;
 
@@ -26,7 +26,7 @@ final class Exits {
 
 	static void killedProcess(Arena arena) {
 		List<Node> victim = watchedVictim(arena);
-		assertThat(arena.killUntilNoticed(victim)).isLessThan(Patience.of(WITHOUT_SUSPICION));
+		assertThat(arena.killUntilNoticed(victim)).isLessThan(LoadScaledTimeout.of(WITHOUT_SUSPICION));
 		arena.start(victim);
 	}
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import io.membership.testing.Patience;
+import io.membership.testing.LoadScaledTimeout;
 
 /**
  * What all members were told, in the order of its arrival, and what of it was wrong. A
@@ -57,7 +57,7 @@ final class History {
 
 	/** Ends the reasons. The news of failures may still travel. */
 	void reasonsEnd() {
-		long until = System.nanoTime() + Patience.of(TRAVEL).toNanos();
+		long until = System.nanoTime() + LoadScaledTimeout.of(TRAVEL).toNanos();
 		this.reasons.keySet().forEach((name) -> this.travelling.put(name, until));
 		this.reasons.clear();
 	}

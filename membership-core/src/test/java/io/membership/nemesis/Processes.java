@@ -37,9 +37,9 @@ final class Processes {
 		arena.history().reason(arena.without(victim), victim);
 		try (ProcessorQuota quota = new ProcessorQuota(Duration.ofMillis(20))) {
 			quota.add(victim.get(0).run().process());
-			quota.burn(victim.get(0).host());
+			quota.startBusyLoop(victim.get(0).host());
 			arena.pass(Duration.ofSeconds(20));
-			assertThat(quota.shortages()).isGreaterThan(20);
+			assertThat(quota.throttledPeriods()).isGreaterThan(20);
 		}
 	}
 

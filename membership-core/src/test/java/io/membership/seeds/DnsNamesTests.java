@@ -93,12 +93,12 @@ class DnsNamesTests {
 		DnsSeeds dns = new DnsSeeds("_gossip._tcp.orders", 0, true, new DnsLookup() {
 
 			@Override
-			public List<String> addresses(String host) {
+			public List<String> resolveAddresses(String host) {
 				return host.equals("host-40") ? List.of("10.0.0.1") : hanging.join();
 			}
 
 			@Override
-			public List<Service> services(String name) {
+			public List<Service> resolveServices(String name) {
 				return IntStream.rangeClosed(0, 40).mapToObj((i) -> new Service("host-" + i, 7946, i)).toList();
 			}
 

@@ -164,7 +164,7 @@ class SeedProvidersTests {
 		DnsSeeds seeds = new DnsSeeds("_gossip._tcp.x", 0, true, new DnsLookup() {
 
 			@Override
-			public List<String> addresses(String host) throws IOException {
+			public List<String> resolveAddresses(String host) throws IOException {
 				if (host.equals("bad")) {
 					throw new IOException("no such host");
 				}
@@ -172,7 +172,7 @@ class SeedProvidersTests {
 			}
 
 			@Override
-			public List<Service> services(String name) {
+			public List<Service> resolveServices(String name) {
 				return List.of(new Service("bad", 1, 0), new Service("good", 2, 0));
 			}
 

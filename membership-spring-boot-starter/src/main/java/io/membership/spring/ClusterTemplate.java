@@ -12,7 +12,7 @@ import io.membership.MemberStatus;
 import io.membership.gossip.Membership;
 import io.membership.spring.event.MemberEvent;
 import io.membership.spring.internal.DefaultClusterTemplate;
-import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.PayloadConverter;
 import io.membership.spring.internal.observation.MessageObserver;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +59,7 @@ public interface ClusterTemplate {
 	 * @return the template
 	 */
 	static ClusterTemplate create(Membership membership, PayloadCodec codec) {
-		return new DefaultClusterTemplate(membership, new Payloads(codec), MessageObserver.NONE);
+		return new DefaultClusterTemplate(membership, new PayloadConverter(codec), MessageObserver.NONE);
 	}
 
 	/**

@@ -22,7 +22,7 @@ import org.springframework.util.ClassUtils;
  */
 final class HandlerReflectiveProcessor implements ReflectiveProcessor {
 
-	private final BindingReflectionHintsRegistrar binding = new BindingReflectionHintsRegistrar();
+	private final BindingReflectionHintsRegistrar bindingRegistrar = new BindingReflectionHintsRegistrar();
 
 	@Override
 	public void registerReflectionHints(ReflectionHints hints, AnnotatedElement element) {
@@ -31,24 +31,24 @@ final class HandlerReflectiveProcessor implements ReflectiveProcessor {
 		}
 		hints.registerMethod(method, ExecutableMode.INVOKE);
 		for (Type parameter : method.getGenericParameterTypes()) {
-			register(hints, ResolvableType.forType(parameter));
+			registerBindingHints(hints, ResolvableType.forType(parameter));
 		}
-		register(hints, valueOf(ResolvableType.forMethodReturnType(method)));
+		registerBindingHints(hints, unwrapAsyncType(ResolvableType.forMethodReturnType(method)));
 	}
 
 	/** Unwraps a CompletionStage or a reactive type such as Mono, recursively. */
-	private static ResolvableType valueOf(ResolvableType result) {
+	private static ResolvableType unwrapAsyncType(ResolvableType result) {
 		ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.toClass());
 		ResolvableType stage = result.as((adapter != null) ? adapter.getReactiveType() : CompletionStage.class);
-		return stage.equals(ResolvableType.NONE) ? result : valueOf(stage.getGeneric());
+		return stage.equals(ResolvableType.NONE) ? result : unwrapAsyncType(stage.getGeneric());
 	}
 
-	private void register(ReflectionHints hints, ResolvableType type) {
+	private void registerBindingHints(ReflectionHints hints, ResolvableType type) {
 		Class<?> raw = type.toClass();
 		if (!ClassUtils.isSimpleValueType(raw) && raw != byte[].class && raw != Object.class
 				&& !ApplicationEvent.class.isAssignableFrom(raw)) {
 			// a resolved generic type is still the type variable here
-			this.binding.registerReflectionHints(hints,
+			this.bindingRegistrar.registerReflectionHints(hints,
 					(type.getType() instanceof TypeVariable<?>) ? raw : type.getType());
 		}
 	}

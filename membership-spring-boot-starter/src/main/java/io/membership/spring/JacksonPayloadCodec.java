@@ -59,7 +59,7 @@ public final class JacksonPayloadCodec implements PayloadCodec, AopInfrastructur
 		}
 		catch (JacksonException ex) {
 			throw new IllegalArgumentException(
-					"A " + payload.getClass().getName() + " cannot be written as JSON" + location(ex), ex);
+					"A " + payload.getClass().getName() + " cannot be written as JSON" + describeErrorLocation(ex), ex);
 		}
 	}
 
@@ -71,12 +71,12 @@ public final class JacksonPayloadCodec implements PayloadCodec, AopInfrastructur
 		catch (JacksonException ex) {
 			// without the cause, whose message quotes the payload
 			throw new IllegalArgumentException("The payload of " + payload.length + " bytes is not JSON for a "
-					+ type.getTypeName() + location(ex));
+					+ type.getTypeName() + describeErrorLocation(ex));
 		}
 	}
 
 	/** Names only declared fields, because other names, such as map keys, are data. */
-	private static String location(JacksonException ex) {
+	private static String describeErrorLocation(JacksonException ex) {
 		StringBuilder path = new StringBuilder(": " + ex.getClass().getSimpleName() + " at $");
 		for (JacksonException.Reference step : ex.getPath()) {
 			Class<?> owner = (step.from() instanceof Class<?> type) ? type

@@ -64,7 +64,7 @@ public final class MemberlistFixture {
 		List<Member> all = List.of(members);
 		GossipCounters metrics = new GossipCounters(System.nanoTime(), new MailboxMetrics());
 		// No event loop renews the heartbeat, so it must not expire during a slow test
-		metrics.heartbeat(System.nanoTime() + Duration.ofDays(1).toNanos());
+		metrics.recordHeartbeat(System.nanoTime() + Duration.ofDays(1).toNanos());
 		given(memberlist.isRunning()).willReturn(true);
 		NodeRuntime runtime = mock(NodeRuntime.class);
 		given(runtime.wallClock()).willReturn(Instant.EPOCH);
@@ -99,25 +99,25 @@ public final class MemberlistFixture {
 	}
 
 	public static void loseAddress(InternalMemberlist memberlist) {
-		((GossipCounters) memberlist.metrics()).addressLost(true);
+		((GossipCounters) memberlist.metrics()).setAddressLost(true);
 	}
 
 	public static void heartbeat(InternalMemberlist memberlist, long nanoTime) {
-		((GossipCounters) memberlist.metrics()).heartbeat(nanoTime);
+		((GossipCounters) memberlist.metrics()).recordHeartbeat(nanoTime);
 	}
 
 	public static void stalled(InternalMemberlist memberlist, long nanos) {
-		((GossipCounters) memberlist.metrics()).stall(nanos);
-		((GossipCounters) memberlist.metrics()).stalled(true);
+		((GossipCounters) memberlist.metrics()).recordStall(nanos);
+		((GossipCounters) memberlist.metrics()).setStalled(true);
 	}
 
 	public static void healthScore(InternalMemberlist memberlist, int score) {
-		((GossipCounters) memberlist.metrics()).healthScore(score);
+		((GossipCounters) memberlist.metrics()).setHealthScore(score);
 		given(memberlist.healthScore()).willReturn(score);
 	}
 
 	public static void queues(InternalMemberlist memberlist, int depth, long bytes) {
-		((GossipCounters) memberlist.metrics()).queues(depth, bytes);
+		((GossipCounters) memberlist.metrics()).setBroadcastQueueSize(depth, bytes);
 	}
 
 	/** Counts everything that can be counted once. */
@@ -127,11 +127,11 @@ public final class MemberlistFixture {
 		Arrays.stream(ProbeOutcome.values()).forEach(metrics::increment);
 		Arrays.stream(SuspicionOutcome.values()).forEach(metrics::increment);
 		MemberlistMetrics.dropReasons().forEach(metrics::increment);
-		Arrays.stream(MessageType.values()).forEach(metrics::messageReceived);
-		MailboxFixture.countEverything(metrics.listeners());
+		Arrays.stream(MessageType.values()).forEach(metrics::countReceivedMessage);
+		MailboxFixture.countEverything(metrics.listenerMetrics());
 		for (Direction direction : Direction.values()) {
-			metrics.packet(direction, 1);
-			metrics.stream(direction, 1);
+			metrics.addPacketBytes(direction, 1);
+			metrics.addStreamBytes(direction, 1);
 		}
 	}
 

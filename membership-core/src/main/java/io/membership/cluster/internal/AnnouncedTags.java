@@ -15,11 +15,11 @@ import org.slf4j.LoggerFactory;
  * The tags that a member announces: the application's tags, and the decoded tag for
  * channel support. Immutable.
  *
- * @param own the tags of the application, sorted by name
- * @param channels whether the member supports channels
+ * @param applicationTags the tags of the application, sorted by name
+ * @param supportsChannels whether the member supports channels
  * @param runId its run id, if it has opened a channel in this run; otherwise 0
  */
-public record AnnouncedTags(Map<String, String> own, boolean channels, long runId) {
+public record AnnouncedTags(Map<String, String> applicationTags, boolean supportsChannels, long runId) {
 
 	private static final Logger logger = LoggerFactory.getLogger(AnnouncedTags.class);
 
@@ -39,7 +39,7 @@ public record AnnouncedTags(Map<String, String> own, boolean channels, long runI
 		}
 		Map<String, String> own = new HashMap<>(all);
 		own.remove(ChannelSupport.TAG);
-		long run = run(tag);
+		long run = parseRunId(tag);
 		return new AnnouncedTags(SortedTags.sorted(own), run >= 0, Math.abs(run));
 	}
 
@@ -58,11 +58,11 @@ public record AnnouncedTags(Map<String, String> own, boolean channels, long runI
 	 * Returns the value of the tag that announces channel support.
 	 * @param runId the run id; negated if the member has closed all its channels
 	 */
-	public static String channelsTag(long runId) {
+	public static String formatChannelsTag(long runId) {
 		return Long.toString(runId, RUN_ID_RADIX);
 	}
 
-	private static long run(String tag) {
+	private static long parseRunId(String tag) {
 		try {
 			return Math.max(-Long.MAX_VALUE, Long.parseLong(tag, RUN_ID_RADIX));
 		}

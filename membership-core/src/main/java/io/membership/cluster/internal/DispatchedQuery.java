@@ -6,7 +6,7 @@ import io.membership.cluster.ReceivedQuery;
 public interface DispatchedQuery extends ReceivedQuery {
 
 	/** Returns whether the deadline has passed, in which case the query is skipped. */
-	boolean expire();
+	boolean skipIfExpired();
 
 	/** Counts and logs that the query does not run. */
 	void skip(String reason);

@@ -17,7 +17,7 @@ public final class TraceParent {
 	}
 
 	/** Returns the text, or {@code null} if it is not a valid header. */
-	public static @Nullable String orNull(@Nullable String text) {
+	public static @Nullable String validOrNull(@Nullable String text) {
 		return (text != null && FORMAT.matcher(text).matches()) ? text : null;
 	}
 

@@ -35,11 +35,11 @@ public record DefaultMember(Message.NodeState state, ProtocolVersions versions, 
 	 */
 	public DefaultMember(String name, InetSocketAddress address, MemberStatus status, byte[] metadata, long incarnation,
 			ProtocolVersions versions, Instant since) {
-		this(new Message.NodeState(name, hostOf(address), address.getPort(), metadata, incarnation,
-				StatusCodes.memberlist(status), null), versions, since);
+		this(new Message.NodeState(name, ipBytesOf(address), address.getPort(), metadata, incarnation,
+				StatusCodes.toMemberlistCode(status), null), versions, since);
 	}
 
-	private static byte[] hostOf(InetSocketAddress address) {
+	private static byte[] ipBytesOf(InetSocketAddress address) {
 		if (address.isUnresolved()) {
 			throw new IllegalArgumentException(
 					"The address of a member must be resolved: " + Addresses.format(address));
@@ -64,7 +64,7 @@ public record DefaultMember(Message.NodeState state, ProtocolVersions versions, 
 
 	@Override
 	public MemberStatus status() {
-		return StatusCodes.ofMemberlist(this.state.state());
+		return StatusCodes.fromMemberlistCode(this.state.state());
 	}
 
 	@Override

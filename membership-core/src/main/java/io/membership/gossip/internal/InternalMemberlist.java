@@ -37,7 +37,7 @@ public interface InternalMemberlist extends Memberlist, InternalMembership {
 	 * @param factory creates the extension if the member has none yet
 	 * @return the extension, which survives a restart
 	 */
-	ProtocolExtension extension(Supplier<? extends ProtocolExtension> factory);
+	ProtocolExtension getOrCreateExtension(Supplier<? extends ProtocolExtension> factory);
 
 	/**
 	 * Adds a listener whose events are buffered until {@link Subscription#resume()}.

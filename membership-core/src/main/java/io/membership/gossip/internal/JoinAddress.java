@@ -21,18 +21,18 @@ import io.membership.Addresses;
  */
 public record JoinAddress(String host, int port) {
 
-	private static final Pattern HOST = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.-]*");
+	private static final Pattern HOST_NAME_PATTERN = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.-]*");
 
-	private static final Pattern JGROUPS = Pattern.compile("([^\\[\\]]+)\\[(\\d+)]");
+	private static final Pattern JGROUPS_NOTATION = Pattern.compile("([^\\[\\]]+)\\[(\\d+)]");
 
-	private static final Pattern SRV = Pattern
+	private static final Pattern SRV_NOTATION = Pattern
 		.compile("(?:dnssrv(?:noa)?\\+|(?:dns\\+)?(?=_[^.]+\\._(?:tcp|udp)\\.))([^:]+)(?::\\d+)?");
 
 	/** A URL, an Akka address or an Erlang node name; the group is the host. */
-	private static final Pattern URL = Pattern.compile("(?:.*://+(?:[^/@]*@)?|[^/@]*@)(\\[[^]]*]|[^:/?]+).*");
+	private static final Pattern URL_NOTATION = Pattern.compile("(?:.*://+(?:[^/@]*@)?|[^/@]*@)(\\[[^]]*]|[^:/?]+).*");
 
 	/** Digits that are no IP address: a range, a wildcard, a prefix length or a port. */
-	private static final Pattern NUMBERS = Pattern.compile("\\d{1,5}|[\\d*-]+\\.[\\d.*-]+");
+	private static final Pattern NUMERIC_HOST_PATTERN = Pattern.compile("\\d{1,5}|[\\d*-]+\\.[\\d.*-]+");
 
 	/** Resolves host names; blocking. Replaced in tests. */
 	@FunctionalInterface
@@ -55,7 +55,7 @@ public record JoinAddress(String host, int port) {
 		if (slash >= 0) {
 			address = address.substring(slash + 1);
 		}
-		Matcher jgroups = JGROUPS.matcher(address);
+		Matcher jgroups = JGROUPS_NOTATION.matcher(address);
 		if (jgroups.matches()) {
 			address = "[" + jgroups.group(1) + "]:" + jgroups.group(2);
 		}
@@ -80,11 +80,11 @@ public record JoinAddress(String host, int port) {
 		if (host.isEmpty()) {
 			throw new IllegalArgumentException("'" + text + "' names no host; use host, host:port or [v6]:port");
 		}
-		if (NUMBERS.matcher(host).matches() && (!host.contains(".") || Addresses.literal(host) == null)) {
+		if (NUMERIC_HOST_PATTERN.matcher(host).matches() && (!host.contains(".") || Addresses.literal(host) == null)) {
 			throw new IllegalArgumentException("'" + text + "' is not an IP address, and ranges are not scanned; "
 					+ "use host:port for two or three members, with commas between them");
 		}
-		if ((host.indexOf(':') >= 0) ? !isIpv6(host) : !HOST.matcher(host).matches()) {
+		if ((host.indexOf(':') >= 0) ? !isIpv6(host) : !HOST_NAME_PATTERN.matcher(host).matches()) {
 			throw new IllegalArgumentException("'" + text
 					+ "' is not one address; use host, host:port or [v6]:port, and commas between several addresses");
 		}
@@ -92,7 +92,7 @@ public record JoinAddress(String host, int port) {
 	}
 
 	private static void rejectOtherNotations(String text) {
-		Matcher srv = SRV.matcher(text);
+		Matcher srv = SRV_NOTATION.matcher(text);
 		if (srv.matches()) {
 			throw new IllegalArgumentException(
 					"'" + text + "' names SRV records; use membership.seeds.srv=" + srv.group(1));
@@ -102,7 +102,7 @@ public record JoinAddress(String host, int port) {
 			throw new IllegalArgumentException("go-discover's 'provider=...' is not supported; "
 					+ "use membership.seeds.jdbc.enabled=true, membership.seeds.dns or a SeedProvider");
 		}
-		Matcher url = URL.matcher(text);
+		Matcher url = URL_NOTATION.matcher(text);
 		if (url.matches()) {
 			String masked = text.replaceFirst(":[^:/]*@", ":***@");
 			throw new IllegalArgumentException(

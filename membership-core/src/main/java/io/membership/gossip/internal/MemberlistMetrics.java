@@ -162,7 +162,7 @@ public interface MemberlistMetrics {
 	 * Returns the metrics of the mailboxes of the application's listeners and delegates.
 	 * Underneath Serf's layer, these are the metrics of that layer.
 	 */
-	MailboxMetrics listeners();
+	MailboxMetrics listenerMetrics();
 
 	/**
 	 * Returns the longest pause of the event loop so far.
@@ -186,21 +186,21 @@ public interface MemberlistMetrics {
 	 * Returns whether the event loop is still recovering from a pause.
 	 * @return {@code true} until it has recovered
 	 */
-	boolean stalled();
+	boolean isStalled();
 
 	/**
 	 * Returns whether this machine no longer has the address that the member advertises.
 	 * It is checked every few seconds, unless the advertise address was configured.
 	 * @return {@code true} until the address returns or the member is restarted
 	 */
-	boolean addressLost();
+	boolean isAddressLost();
 
 	/**
 	 * Returns whether this member stays out of its cluster because the other members
-	 * cannot reach its advertised address, which may be {@link #addressLost() lost}.
+	 * cannot reach its advertised address, which may be {@link #isAddressLost() lost}.
 	 * @return {@code false} for a member that had no peers when it lost its address
 	 */
-	boolean unreachable();
+	boolean isUnreachable();
 
 	/**
 	 * Returns the time of the event loop's latest heartbeat.

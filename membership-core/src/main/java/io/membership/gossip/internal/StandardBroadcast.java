@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param message the bytes
  * @param name the name, or {@code null} for a unique one
- * @param callback called when it has left the queue; {@code null} for no call
+ * @param onFinished called when it has left the queue; {@code null} for no call
  */
 public record StandardBroadcast(byte[] message, @Nullable String name,
-		@Nullable Runnable callback) implements Broadcast {
+		@Nullable Runnable onFinished) implements Broadcast {
 
 	@Override
 	public void finished() {
-		if (this.callback != null) {
-			this.callback.run();
+		if (this.onFinished != null) {
+			this.onFinished.run();
 		}
 	}
 

@@ -10,7 +10,7 @@ import io.netty.channel.socket.SocketProtocolFamily;
 /** Distinguishes IPv4 from IPv6 addresses. */
 final class AddressFamilies {
 
-	private static final int MAPPED_PREFIX = 10;
+	private static final int IPV4_MAPPED_ZERO_BYTES = 10;
 
 	private AddressFamilies() {
 	}
@@ -24,7 +24,7 @@ final class AddressFamilies {
 			return address;
 		}
 		byte[] bytes = address.getAddress().getAddress();
-		if (!isMapped(bytes)) {
+		if (!isIpv4Mapped(bytes)) {
 			return address;
 		}
 		try {
@@ -36,8 +36,8 @@ final class AddressFamilies {
 		}
 	}
 
-	private static boolean isMapped(byte[] bytes) {
-		for (int i = 0; i < MAPPED_PREFIX; i++) {
+	private static boolean isIpv4Mapped(byte[] bytes) {
+		for (int i = 0; i < IPV4_MAPPED_ZERO_BYTES; i++) {
 			if (bytes[i] != 0) {
 				return false;
 			}

@@ -6,26 +6,26 @@ package io.membership.internal.netty;
  */
 final class ByteBudget {
 
-	private long left;
+	private long availableBytes;
 
 	ByteBudget(long bytes) {
-		this.left = bytes;
+		this.availableBytes = bytes;
 	}
 
-	boolean take(long bytes) {
-		if (bytes > this.left) {
+	boolean tryReserve(long bytes) {
+		if (bytes > this.availableBytes) {
 			return false;
 		}
-		this.left -= bytes;
+		this.availableBytes -= bytes;
 		return true;
 	}
 
-	void giveBack(long bytes) {
-		this.left += bytes;
+	void release(long bytes) {
+		this.availableBytes += bytes;
 	}
 
-	long left() {
-		return this.left;
+	long availableBytes() {
+		return this.availableBytes;
 	}
 
 }

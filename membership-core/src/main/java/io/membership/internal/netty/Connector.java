@@ -21,18 +21,18 @@ final class Connector {
 
 	private final EventLoop loop;
 
-	private final Function<SocketProtocolFamily, ChannelFactory<Channel>> sockets;
+	private final Function<SocketProtocolFamily, ChannelFactory<Channel>> channelFactories;
 
 	private final StreamTls tls;
 
-	private final boolean framed;
+	private final boolean packetsOverTcp;
 
-	Connector(EventLoop loop, Function<SocketProtocolFamily, ChannelFactory<Channel>> sockets, StreamTls tls,
-			boolean framed) {
+	Connector(EventLoop loop, Function<SocketProtocolFamily, ChannelFactory<Channel>> channelFactories, StreamTls tls,
+			boolean packetsOverTcp) {
 		this.loop = loop;
-		this.sockets = sockets;
+		this.channelFactories = channelFactories;
 		this.tls = tls;
-		this.framed = framed;
+		this.packetsOverTcp = packetsOverTcp;
 	}
 
 	/**
@@ -43,11 +43,12 @@ final class Connector {
 	 * handshake
 	 */
 	ChannelFuture connect(InetSocketAddress to, ChannelHandler handler) {
-		ChannelFuture ready = this.tls.whenSecure(onLoop(bootstrap(to, handler).connect(to)), to);
-		if (this.framed) {
+		ChannelFuture ready = this.tls.afterHandshake(withFailureOnEventLoop(createBootstrap(to, handler).connect(to)),
+				to);
+		if (this.packetsOverTcp) {
 			ready.addListener((ChannelFuture connected) -> {
 				if (connected.isSuccess()) {
-					connected.channel().write(PacketFrames.stream());
+					connected.channel().write(PacketFrames.encodeStreamHeader());
 				}
 			});
 		}
@@ -59,18 +60,18 @@ final class Connector {
 	 * that this member is bound to, by which the peer knows it.
 	 */
 	ChannelFuture connectFrom(InetSocketAddress bound, InetSocketAddress to, ChannelHandler handler) {
-		Bootstrap bootstrap = bootstrap(to, handler);
+		Bootstrap bootstrap = createBootstrap(to, handler);
 		if (!bound.getAddress().isAnyLocalAddress()) {
 			bootstrap.localAddress(new InetSocketAddress(bound.getAddress(), 0));
 		}
-		return this.tls.whenSecure(onLoop(bootstrap.connect(to)), to);
+		return this.tls.afterHandshake(withFailureOnEventLoop(bootstrap.connect(to)), to);
 	}
 
 	/**
 	 * If no socket can be created, for example because too many files are open, Netty
 	 * calls listeners on a different thread.
 	 */
-	private ChannelFuture onLoop(ChannelFuture connecting) {
+	private ChannelFuture withFailureOnEventLoop(ChannelFuture connecting) {
 		if (connecting.isDone() && !connecting.isSuccess()) {
 			return new DefaultChannelPromise(connecting.channel(), this.loop).setFailure(connecting.cause());
 		}
@@ -94,9 +95,9 @@ final class Connector {
 		}
 	}
 
-	private Bootstrap bootstrap(InetSocketAddress to, ChannelHandler handler) {
+	private Bootstrap createBootstrap(InetSocketAddress to, ChannelHandler handler) {
 		return new Bootstrap().group(this.loop)
-			.channelFactory(this.sockets.apply(AddressFamilies.familyOf(to)))
+			.channelFactory(this.channelFactories.apply(AddressFamilies.familyOf(to)))
 			.disableResolver()
 			.option(ChannelOption.ALLOCATOR, Buffers.ALLOCATOR)
 			.option(ChannelOption.TCP_NODELAY, true)
@@ -105,7 +106,7 @@ final class Connector {
 			.handler(new ChannelInitializer<>() {
 				@Override
 				protected void initChannel(Channel stream) {
-					Connector.this.tls.connect(stream, to);
+					Connector.this.tls.secureOutbound(stream, to);
 					stream.pipeline().addLast(handler);
 				}
 			});

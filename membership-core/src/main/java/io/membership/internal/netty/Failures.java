@@ -29,58 +29,60 @@ import org.jspecify.annotations.Nullable;
  */
 final class Failures {
 
-	private static final Pattern SYSTEM_CALL = Pattern
+	private static final Pattern SYSTEM_CALL_TEXT = Pattern
 		.compile("^\\w+\\(\\.\\.\\)[^:]*: |: (getsockopt|no further information)");
 
 	private Failures() {
 	}
 
-	static BindException bind(InetSocketAddress address, String protocol, @Nullable Throwable cause) {
-		return because(
-				new BindException("cannot bind " + Addresses.format(address) + " (" + protocol + "): " + reason(cause)),
+	static BindException bindFailed(InetSocketAddress address, String protocol, @Nullable Throwable cause) {
+		return withCause(
+				new BindException(
+						"cannot bind " + Addresses.format(address) + " (" + protocol + "): " + describeCause(cause)),
 				cause);
 	}
 
 	/** Returns a {@link ConnectException} only if the host refused the connection. */
-	static IOException connect(InetSocketAddress to, @Nullable Throwable cause) {
+	static IOException connectFailed(InetSocketAddress to, @Nullable Throwable cause) {
 		if (cause instanceof FrameRefusedException refusal) {
 			return refusal;
 		}
-		String message = "cannot connect to " + Addresses.format(to) + ": " + reason(cause);
+		String message = "cannot connect to " + Addresses.format(to) + ": " + describeCause(cause);
 		if (cause instanceof NoRouteToHostException) {
-			return because(new NoRouteToHostException(message), cause);
+			return withCause(new NoRouteToHostException(message), cause);
 		}
-		return because(
+		return withCause(
 				(cause instanceof ConnectException) ? new ConnectException(message) : new SocketException(message),
 				cause);
 	}
 
-	static IOException broken(InetSocketAddress peer, @Nullable Throwable cause) {
+	static IOException connectionBroken(InetSocketAddress peer, @Nullable Throwable cause) {
 		// a peer that refuses the certificate of this member says so after the handshake
 		// (DecoderException comes last: an application without TLS may lack the class)
 		if (cause != null && cause.getCause() instanceof SSLException refusal && cause instanceof DecoderException) {
-			return tls(peer, refusal);
+			return tlsHandshakeFailed(peer, refusal);
 		}
-		return because(new SocketException("connection to " + Addresses.format(peer) + " failed: " + reason(cause)),
+		return withCause(
+				new SocketException("connection to " + Addresses.format(peer) + " failed: " + describeCause(cause)),
 				cause);
 	}
 
 	/** The TLS handshake has failed, or the connection ended before it did. */
-	static FrameRefusedException tls(InetSocketAddress peer, @Nullable Throwable cause) {
+	static FrameRefusedException tlsHandshakeFailed(InetSocketAddress peer, @Nullable Throwable cause) {
 		String prefix = "no TLS connection with " + Addresses.format(peer) + ": ";
 		if (cause instanceof SSLException && !(cause instanceof NotSslRecordException)) {
-			return because(new FrameRefusedException(TransportDrop.TLS_REFUSED,
+			return withCause(new FrameRefusedException(TransportDrop.TLS_REFUSED,
 					prefix + SafeText.of(String.valueOf(cause.getMessage()))), cause);
 		}
-		return because(new FrameRefusedException(TransportDrop.NOT_ENCRYPTED,
+		return withCause(new FrameRefusedException(TransportDrop.NOT_ENCRYPTED,
 				prefix + "it answers without TLS, or closes the connection"), cause);
 	}
 
-	static FrameRefusedException http() {
+	static FrameRefusedException unexpectedHttp() {
 		return new FrameRefusedException(TransportDrop.HTTP, "the peer speaks HTTP");
 	}
 
-	static EOFException ended(InetSocketAddress peer, String before) {
+	static EOFException closedByPeer(InetSocketAddress peer, String before) {
 		return new EOFException(Addresses.format(peer) + " closed the connection before " + before);
 	}
 
@@ -89,7 +91,7 @@ final class Failures {
 				Addresses.format(peer) + " did not respond within " + timeout.toMillis() + " ms: " + during);
 	}
 
-	private static <E extends IOException> E because(E failure, @Nullable Throwable cause) {
+	private static <E extends IOException> E withCause(E failure, @Nullable Throwable cause) {
 		if (cause != null) {
 			failure.initCause(cause);
 		}
@@ -97,7 +99,7 @@ final class Failures {
 	}
 
 	/** Returns the system's message for display, without what Netty adds around it. */
-	private static String reason(@Nullable Throwable cause) {
+	private static String describeCause(@Nullable Throwable cause) {
 		if (cause instanceof NoRouteToHostException) {
 			// Netty's native transport gives it no message
 			return "no route to host";
@@ -109,7 +111,7 @@ final class Failures {
 		// call
 		Throwable original = (cause instanceof SocketException && cause.getCause() != null) ? cause.getCause() : cause;
 		String message = original.getMessage();
-		return (message != null) ? SYSTEM_CALL.matcher(message).replaceFirst("").toLowerCase(Locale.ROOT)
+		return (message != null) ? SYSTEM_CALL_TEXT.matcher(message).replaceFirst("").toLowerCase(Locale.ROOT)
 				: original.getClass().getSimpleName();
 	}
 

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class FrameBuffer {
 
-	private static final byte[] NOTHING = {};
+	private static final byte[] NO_BYTES = {};
 
-	private static final Set<String> HTTP = Set.of("HTTP", "GET ", "HEAD", "POST");
+	private static final Set<String> HTTP_PREFIXES = Set.of("HTTP", "GET ", "HEAD", "POST");
 
 	private final FrameScanner scanner;
 
@@ -27,11 +27,11 @@ final class FrameBuffer {
 
 	private final int maxFrameBytes;
 
-	private byte[] bytes = NOTHING;
+	private byte[] bytes = NO_BYTES;
 
 	private int length;
 
-	private long taken;
+	private long reservedBytes;
 
 	FrameBuffer(FrameScanner scanner, ByteBudget budget, int maxFrameBytes) {
 		this.scanner = scanner;
@@ -54,7 +54,7 @@ final class FrameBuffer {
 		if (this.length == 0) {
 			refuseOtherTransport(read);
 		}
-		makeRoom(count);
+		ensureCapacity(count);
 		read.readBytes(this.bytes, this.length, count);
 		this.length += count;
 		int end = this.scanner.scan(this.bytes, this.length);
@@ -67,22 +67,22 @@ final class FrameBuffer {
 			return null;
 		}
 		byte[] frame = (end == this.bytes.length) ? this.bytes : Arrays.copyOf(this.bytes, end);
-		this.bytes = NOTHING;
+		this.bytes = NO_BYTES;
 		return frame;
 	}
 
 	/** Returns whether bytes start an HTTP response or a common request. */
 	static boolean isHttp(ByteBuf start) {
-		return start.readableBytes() >= Integer.BYTES
-				&& HTTP.contains(start.toString(start.readerIndex(), Integer.BYTES, StandardCharsets.ISO_8859_1));
+		return start.readableBytes() >= Integer.BYTES && HTTP_PREFIXES
+			.contains(start.toString(start.readerIndex(), Integer.BYTES, StandardCharsets.ISO_8859_1));
 	}
 
 	private static void refuseOtherTransport(ByteBuf start) throws FrameRefusedException {
-		if (StreamTls.isRecord(start)) {
-			throw StreamTls.unexpected();
+		if (StreamTls.startsWithTlsRecord(start)) {
+			throw StreamTls.unexpectedTlsException();
 		}
 		if (isHttp(start)) {
-			throw Failures.http();
+			throw Failures.unexpectedHttp();
 		}
 		if (PacketFrames.isFrame(start)) {
 			throw new FrameRefusedException(TransportDrop.VERSION_INVALID,
@@ -97,26 +97,26 @@ final class FrameBuffer {
 
 	/** Returns the charged bytes to the budget. Idempotent. */
 	void release() {
-		this.bytes = NOTHING;
-		this.budget.giveBack(this.taken);
-		this.taken = 0;
+		this.bytes = NO_BYTES;
+		this.budget.release(this.reservedBytes);
+		this.reservedBytes = 0;
 	}
 
-	private void makeRoom(int count) throws FrameRefusedException {
+	private void ensureCapacity(int count) throws FrameRefusedException {
 		// An int is enough: the frame limit is an int, and a read is much smaller.
 		int needed = Math.addExact(this.length, count);
 		if (needed <= this.bytes.length) {
 			return;
 		}
 		int capacity = Math.max(needed, (int) Math.min(needed + (long) this.length / 2, this.maxFrameBytes));
-		if (!this.budget.take(capacity - this.taken)) {
+		if (!this.budget.tryReserve(capacity - this.reservedBytes)) {
 			capacity = needed;
-			if (!this.budget.take(capacity - this.taken)) {
+			if (!this.budget.tryReserve(capacity - this.reservedBytes)) {
 				throw new FrameRefusedException(TransportDrop.BYTE_BUDGET,
 						"cannot buffer " + needed + " bytes: the memory budget for streams is exhausted");
 			}
 		}
-		this.taken = capacity;
+		this.reservedBytes = capacity;
 		this.bytes = Arrays.copyOf(this.bytes, capacity);
 	}
 

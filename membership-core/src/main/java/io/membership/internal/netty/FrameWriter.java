@@ -13,13 +13,13 @@ import io.netty.channel.ChannelFutureListener;
  */
 final class FrameWriter {
 
-	private static final int PIECE = 64 * 1024;
+	private static final int CHUNK_BYTES = 64 * 1024;
 
 	private final Channel channel;
 
 	private final byte[] frame;
 
-	private final ChannelFutureListener whenDone;
+	private final ChannelFutureListener completionListener;
 
 	private int offset;
 
@@ -27,34 +27,34 @@ final class FrameWriter {
 
 	/**
 	 * Creates a writer.
-	 * @param whenDone called with the outcome of the last piece, or of the first that
-	 * failed
+	 * @param completionListener called with the outcome of the last piece, or of the
+	 * first that failed
 	 */
-	FrameWriter(Channel channel, byte[] frame, ChannelFutureListener whenDone) {
+	FrameWriter(Channel channel, byte[] frame, ChannelFutureListener completionListener) {
 		this.channel = channel;
 		this.frame = frame;
-		this.whenDone = whenDone;
+		this.completionListener = completionListener;
 	}
 
 	/** Continues writing; called initially and whenever the channel becomes writable. */
 	void write() {
 		boolean last = false;
 		while (!last && !this.finished && this.channel.isWritable()) {
-			int count = Math.min(PIECE, this.frame.length - this.offset);
+			int count = Math.min(CHUNK_BYTES, this.frame.length - this.offset);
 			ByteBuf piece = Unpooled.wrappedBuffer(this.frame, this.offset, count);
 			this.offset += count;
 			last = this.offset == this.frame.length;
 			this.finished = last;
-			ChannelFutureListener listener = last ? this.whenDone : this::written;
+			ChannelFutureListener listener = last ? this.completionListener : this::onChunkWritten;
 			this.channel.write(piece).addListener(listener);
 		}
 		this.channel.flush();
 	}
 
-	private void written(ChannelFuture future) throws Exception {
+	private void onChunkWritten(ChannelFuture future) throws Exception {
 		if (!future.isSuccess() && !this.finished) {
 			this.finished = true;
-			this.whenDone.operationComplete(future);
+			this.completionListener.operationComplete(future);
 		}
 	}
 

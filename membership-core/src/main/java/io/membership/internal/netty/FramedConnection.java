@@ -31,7 +31,7 @@ final class FramedConnection extends ChannelInboundHandlerAdapter {
 	 * Idle timeout. Longer than a peer needs to probe all members of a large cluster,
 	 * because a packet written to a closed connection is lost.
 	 */
-	private static final long QUIET = TimeUnit.MINUTES.toNanos(30);
+	private static final long IDLE_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(30);
 
 	private static final Logger logger = LoggerFactory.getLogger(FramedConnection.class);
 
@@ -39,41 +39,42 @@ final class FramedConnection extends ChannelInboundHandlerAdapter {
 
 	private final PacketFrameDecoder decoder;
 
-	private final StreamContext streams;
+	private final StreamContext streamContext;
 
 	private final TransportHandler handler;
 
 	private final StreamAcceptor acceptor;
 
-	private final InetSocketAddress from;
+	private final InetSocketAddress remoteAddress;
 
-	private TimerQueue.Timer deadline;
+	private TimerQueue.Timer timeoutTimer;
 
 	private boolean carriesPackets;
 
-	private boolean quiet;
+	private boolean idle;
 
-	private boolean ended;
+	private boolean closed;
 
 	/** Runs while a part of a frame waits in the decoder for the rest. */
-	private TimerQueue.@Nullable Timer unfinished;
+	private TimerQueue.@Nullable Timer partialFrameTimer;
 
-	FramedConnection(Channel channel, PacketFrameDecoder decoder, StreamContext streams, TransportHandler handler,
+	FramedConnection(Channel channel, PacketFrameDecoder decoder, StreamContext streamContext, TransportHandler handler,
 			StreamAcceptor acceptor) {
 		this.channel = channel;
 		this.decoder = decoder;
-		this.streams = streams;
+		this.streamContext = streamContext;
 		this.handler = handler;
 		this.acceptor = acceptor;
-		this.from = AddressFamilies.normalize((InetSocketAddress) channel.remoteAddress());
-		this.deadline = streams.timers()
-			.schedule(streams.options().streamTimeout().toNanos(), () -> drop(TransportDrop.STREAM_TIMEOUT));
+		this.remoteAddress = AddressFamilies.normalize((InetSocketAddress) channel.remoteAddress());
+		this.timeoutTimer = streamContext.timers()
+			.schedule(streamContext.options().streamTimeout().toNanos(),
+					() -> dropConnection(TransportDrop.STREAM_TIMEOUT));
 	}
 
 	@Override
 	public void channelRead(ChannelHandlerContext context, Object message) {
 		ByteBuf buffer = (ByteBuf) message;
-		if (this.ended) {
+		if (this.closed) {
 			// the decoder delivers all frames of one read, even those after a bad one
 			buffer.release();
 			return;
@@ -83,42 +84,42 @@ final class FramedConnection extends ChannelInboundHandlerAdapter {
 			frame = PacketFrames.read(buffer);
 		}
 		catch (FrameRefusedException ex) {
-			drop(ex.reason());
+			dropConnection(ex.reason());
 			return;
 		}
 		finally {
 			buffer.release();
 		}
 		if (!frame.isStream()) {
-			packet(frame);
+			onPacketFrame(frame);
 		}
 		else if (!this.carriesPackets) {
-			becomeStream(context);
+			switchToStreamHandler(context);
 		}
 	}
 
-	private void packet(PacketFrames.Frame frame) {
+	private void onPacketFrame(PacketFrames.Frame frame) {
 		if (!this.carriesPackets) {
-			if (!this.acceptor.keep(this.channel)) {
-				drop(TransportDrop.STREAM_LIMIT);
+			if (!this.acceptor.tryMakePersistent(this.channel)) {
+				dropConnection(TransportDrop.STREAM_LIMIT);
 				return;
 			}
 			this.carriesPackets = true;
-			this.deadline.cancel();
-			closeWhenQuiet();
+			this.timeoutTimer.cancel();
+			closeWhenIdle();
 		}
-		this.quiet = false;
+		this.idle = false;
 		if (frame.wantsAck() && this.channel.isWritable()) {
 			this.channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[] { 1 }));
 		}
 		// the connection's source port is not the peer's listening port
-		InetSocketAddress sender = (frame.port() != 0) ? new InetSocketAddress(this.from.getAddress(), frame.port())
-				: this.from;
+		InetSocketAddress sender = (frame.port() != 0)
+				? new InetSocketAddress(this.remoteAddress.getAddress(), frame.port()) : this.remoteAddress;
 		try {
-			this.handler.packet(sender, frame.packet());
+			this.handler.onPacket(sender, frame.packet());
 		}
 		catch (Throwable ex) {
-			this.streams.boundary().caught(Boundary.Part.PACKET, ex);
+			this.streamContext.boundary().onException(ErrorBoundary.ErrorSource.PACKET, ex);
 		}
 	}
 
@@ -128,42 +129,43 @@ final class FramedConnection extends ChannelInboundHandlerAdapter {
 	 */
 	@Override
 	public void channelReadComplete(ChannelHandlerContext context) {
-		boolean waiting = this.carriesPackets && !this.ended && this.decoder.isWithinFrame();
+		boolean waiting = this.carriesPackets && !this.closed && this.decoder.hasPartialFrame();
 		if (!waiting) {
-			finished();
+			releasePartialFrame();
 		}
-		else if (this.unfinished == null) {
-			if (!this.streams.budget().take(PacketFrames.MAX_BYTES)) {
-				drop(TransportDrop.BYTE_BUDGET);
+		else if (this.partialFrameTimer == null) {
+			if (!this.streamContext.budget().tryReserve(PacketFrames.MAX_BYTES)) {
+				dropConnection(TransportDrop.BYTE_BUDGET);
 				return;
 			}
-			this.unfinished = this.streams.timers()
-				.schedule(this.streams.options().streamTimeout().toNanos(), () -> drop(TransportDrop.STREAM_TIMEOUT));
+			this.partialFrameTimer = this.streamContext.timers()
+				.schedule(this.streamContext.options().streamTimeout().toNanos(),
+						() -> dropConnection(TransportDrop.STREAM_TIMEOUT));
 		}
 	}
 
-	private void finished() {
-		if (this.unfinished != null) {
-			this.unfinished.cancel();
-			this.unfinished = null;
-			this.streams.budget().giveBack(PacketFrames.MAX_BYTES);
+	private void releasePartialFrame() {
+		if (this.partialFrameTimer != null) {
+			this.partialFrameTimer.cancel();
+			this.partialFrameTimer = null;
+			this.streamContext.budget().release(PacketFrames.MAX_BYTES);
 		}
 	}
 
-	private void closeWhenQuiet() {
-		if (this.quiet) {
+	private void closeWhenIdle() {
+		if (this.idle) {
 			this.channel.close();
 			return;
 		}
-		this.quiet = true;
-		this.deadline = this.streams.timers().schedule(QUIET, this::closeWhenQuiet);
+		this.idle = true;
+		this.timeoutTimer = this.streamContext.timers().schedule(IDLE_TIMEOUT_NANOS, this::closeWhenIdle);
 	}
 
 	/** The decoder passes on what it has read behind the frame. */
-	private void becomeStream(ChannelHandlerContext context) {
-		this.deadline.cancel();
+	private void switchToStreamHandler(ChannelHandlerContext context) {
+		this.timeoutTimer.cancel();
 		ChannelPipeline pipeline = context.pipeline();
-		pipeline.addLast(new InboundStream(this.channel, this.streams, this.handler, this.acceptor));
+		pipeline.addLast(new InboundStream(this.channel, this.streamContext, this.handler, this.acceptor));
 		pipeline.remove(this);
 		pipeline.remove(this.decoder);
 	}
@@ -177,32 +179,32 @@ final class FramedConnection extends ChannelInboundHandlerAdapter {
 
 	@Override
 	public void channelInactive(ChannelHandlerContext context) {
-		this.ended = true;
-		this.deadline.cancel();
-		finished();
+		this.closed = true;
+		this.timeoutTimer.cancel();
+		releasePartialFrame();
 	}
 
 	@Override
 	public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
 		if (cause instanceof TooLongFrameException) {
-			drop(TransportDrop.TOO_LARGE);
+			dropConnection(TransportDrop.TOO_LARGE);
 		}
 		else if (cause.getCause() instanceof FrameRefusedException refusal) {
-			drop(refusal.reason());
+			dropConnection(refusal.reason());
 		}
 		else {
-			logger.debug("Connection from {} failed", Addresses.format(this.from), cause);
+			logger.debug("Connection from {} failed", Addresses.format(this.remoteAddress), cause);
 			this.channel.close();
 		}
 	}
 
-	private void drop(DropReason reason) {
-		if (this.ended) {
+	private void dropConnection(DropReason reason) {
+		if (this.closed) {
 			return;
 		}
-		this.ended = true;
+		this.closed = true;
 		try {
-			this.streams.boundary().dropped(reason, this.from);
+			this.streamContext.boundary().reportDrop(reason, this.remoteAddress);
 		}
 		finally {
 			this.channel.close();

@@ -27,19 +27,19 @@ import org.slf4j.LoggerFactory;
 final class InboundStream extends ChannelInboundHandlerAdapter implements TransportHandler.FrameReply {
 
 	/** How long the peer may take to read the reply and close, before we close. */
-	private static final long LINGER = TimeUnit.SECONDS.toNanos(1);
+	private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private static final Logger logger = LoggerFactory.getLogger(InboundStream.class);
 
-	private final StreamContext streams;
+	private final StreamContext streamContext;
 
 	private final TransportHandler handler;
 
 	private final StreamAcceptor acceptor;
 
-	private final InetSocketAddress from;
+	private final InetSocketAddress remoteAddress;
 
-	private final TimerQueue.Timer deadline;
+	private final TimerQueue.Timer timeoutTimer;
 
 	private State state = State.READING;
 
@@ -50,18 +50,19 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 
 	private @Nullable FrameWriter writer;
 
-	private TimerQueue.@Nullable Timer linger;
+	private TimerQueue.@Nullable Timer lingerTimer;
 
 	/** Charged to the budget until the stream has ended. */
 	private int replyBytes;
 
-	InboundStream(Channel channel, StreamContext streams, TransportHandler handler, StreamAcceptor acceptor) {
+	InboundStream(Channel channel, StreamContext streamContext, TransportHandler handler, StreamAcceptor acceptor) {
 		this.acceptor = acceptor;
-		this.streams = streams;
+		this.streamContext = streamContext;
 		this.handler = handler;
 		this.channel = channel;
-		this.from = AddressFamilies.normalize((InetSocketAddress) channel.remoteAddress());
-		this.deadline = streams.timers().schedule(streams.options().streamTimeout().toNanos(), this::timedOut);
+		this.remoteAddress = AddressFamilies.normalize((InetSocketAddress) channel.remoteAddress());
+		this.timeoutTimer = streamContext.timers()
+			.schedule(streamContext.options().streamTimeout().toNanos(), this::onTimeout);
 	}
 
 	@Override
@@ -72,44 +73,44 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 				// Ignore trailing bytes.
 				return;
 			}
-			frame = buffer().add((ByteBuf) message);
+			frame = getOrCreateBuffer().add((ByteBuf) message);
 		}
 		catch (FrameRefusedException ex) {
-			drop(ex.reason());
+			dropStream(ex.reason());
 			return;
 		}
 		catch (Throwable ex) {
-			failed(Boundary.Part.REQUEST, ex);
+			onHandlerException(ErrorBoundary.ErrorSource.REQUEST, ex);
 			return;
 		}
 		finally {
 			ReferenceCountUtil.release(message);
 		}
 		if (frame != null) {
-			deliver(frame);
+			deliverFrame(frame);
 		}
 	}
 
-	private FrameBuffer buffer() {
+	private FrameBuffer getOrCreateBuffer() {
 		if (this.buffer == null) {
-			this.buffer = this.streams.newBuffer(this.handler.requestScanner());
+			this.buffer = this.streamContext.newBuffer(this.handler.requestScanner());
 		}
 		return this.buffer;
 	}
 
-	private void deliver(byte[] frame) {
-		this.state = State.ANSWERING;
+	private void deliverFrame(byte[] frame) {
+		this.state = State.HANDLING_REQUEST;
 		try {
-			this.handler.frame(this.from, frame, this);
+			this.handler.onFrame(this.remoteAddress, frame, this);
 		}
 		catch (Throwable ex) {
-			failed(Boundary.Part.FRAME, ex);
+			onHandlerException(ErrorBoundary.ErrorSource.FRAME, ex);
 		}
 	}
 
-	private void failed(Boundary.Part where, Throwable cause) {
+	private void onHandlerException(ErrorBoundary.ErrorSource where, Throwable cause) {
 		try {
-			this.streams.boundary().caught(where, cause);
+			this.streamContext.boundary().onException(where, cause);
 		}
 		finally {
 			close();
@@ -118,48 +119,48 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 
 	@Override
 	public void send(byte[] frame) {
-		if (!this.streams.runtime().inEventLoop()) {
-			this.streams.runtime().execute(() -> send(frame));
+		if (!this.streamContext.runtime().inEventLoop()) {
+			this.streamContext.runtime().execute(() -> send(frame));
 			return;
 		}
 		Channel open = this.channel;
-		if (this.state == State.ANSWERING && open != null) {
+		if (this.state == State.HANDLING_REQUEST && open != null) {
 			// the request has been handled
 			releaseBuffer();
-			if (!this.streams.budget().take(frame.length)) {
-				drop(TransportDrop.BYTE_BUDGET);
+			if (!this.streamContext.budget().tryReserve(frame.length)) {
+				dropStream(TransportDrop.BYTE_BUDGET);
 				return;
 			}
 			this.replyBytes = frame.length;
 			this.state = State.WRITING;
-			this.writer = new FrameWriter(open, frame, this::written);
+			this.writer = new FrameWriter(open, frame, this::onReplyWritten);
 			this.writer.write();
 		}
 	}
 
 	@Override
 	public void close() {
-		if (!this.streams.runtime().inEventLoop()) {
-			this.streams.runtime().execute(this::close);
+		if (!this.streamContext.runtime().inEventLoop()) {
+			this.streamContext.runtime().execute(this::close);
 			return;
 		}
 		if (this.state != State.WRITING && this.state != State.LINGERING) {
-			end();
+			closeAndRelease();
 		}
 	}
 
 	@Override
-	public void hold(byte[] frame, boolean resetOnExit) {
+	public void sendAndKeepOpen(byte[] frame, boolean resetOnExit) {
 		Channel open = this.channel;
-		if (this.state != State.ANSWERING || open == null) {
+		if (this.state != State.HANDLING_REQUEST || open == null) {
 			return;
 		}
-		if (!this.acceptor.keep(open)) {
-			drop(TransportDrop.STREAM_LIMIT);
+		if (!this.acceptor.tryMakePersistent(open)) {
+			dropStream(TransportDrop.STREAM_LIMIT);
 			return;
 		}
-		this.state = State.HELD;
-		this.deadline.cancel();
+		this.state = State.KEPT_OPEN;
+		this.timeoutTimer.cancel();
 		releaseBuffer();
 		if (resetOnExit) {
 			Connector.setLinger(open, 0);
@@ -171,9 +172,9 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 	 * Closes a connection when the transport is closed. A held stream ends as if the
 	 * process had exited, so without the closing message of TLS.
 	 */
-	static ChannelFuture abandon(Channel connection) {
+	static ChannelFuture closeOnShutdown(Channel connection) {
 		InboundStream stream = connection.pipeline().get(InboundStream.class);
-		return (stream != null && stream.state == State.HELD) ? connection.pipeline().firstContext().close()
+		return (stream != null && stream.state == State.KEPT_OPEN) ? connection.pipeline().firstContext().close()
 				: connection.close();
 	}
 
@@ -184,16 +185,16 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 		}
 	}
 
-	private void written(ChannelFuture future) {
+	private void onReplyWritten(ChannelFuture future) {
 		if (!future.isSuccess()) {
-			end();
+			closeAndRelease();
 			return;
 		}
 		// Closing while the peer is still sending would reset the connection, and the
 		// reset may overtake the reply. Shut down the output instead and let the peer
 		// close first.
 		this.state = State.LINGERING;
-		this.linger = this.streams.timers().schedule(LINGER, this::end);
+		this.lingerTimer = this.streamContext.timers().schedule(LINGER_NANOS, this::closeAndRelease);
 		StreamTls.shutdownOutput(future.channel());
 	}
 
@@ -210,70 +211,70 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 			return;
 		}
 		if (this.state == State.READING) {
-			endedEarly();
+			onPeerClosed();
 		}
-		else if (this.state == State.LINGERING || this.state == State.HELD) {
-			end();
+		else if (this.state == State.LINGERING || this.state == State.KEPT_OPEN) {
+			closeAndRelease();
 		}
 	}
 
 	@Override
 	public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-		logger.debug("Inbound stream from {} failed: {}", Addresses.format(this.from), String.valueOf(cause));
-		endedEarly();
+		logger.debug("Inbound stream from {} failed: {}", Addresses.format(this.remoteAddress), String.valueOf(cause));
+		onPeerClosed();
 	}
 
 	@Override
 	public void channelInactive(ChannelHandlerContext context) {
-		endedEarly();
+		onPeerClosed();
 	}
 
 	/**
 	 * The peer has closed. A stream that never carried a byte is not an error: port
 	 * checks do that.
 	 */
-	private void endedEarly() {
+	private void onPeerClosed() {
 		if (this.state == State.READING && this.buffer != null) {
-			drop(TransportDrop.STREAM_ENDED);
+			dropStream(TransportDrop.STREAM_ENDED);
 		}
 		else {
-			end();
+			closeAndRelease();
 		}
 	}
 
-	private void timedOut() {
+	private void onTimeout() {
 		if (this.state == State.LINGERING) {
-			end();
+			closeAndRelease();
 		}
 		else {
-			drop(TransportDrop.STREAM_TIMEOUT);
+			dropStream(TransportDrop.STREAM_TIMEOUT);
 		}
 	}
 
-	private void drop(DropReason reason) {
+	private void dropStream(DropReason reason) {
 		if (this.state == State.ENDED) {
 			return;
 		}
 		try {
-			this.streams.boundary().dropped(reason, this.from);
+			this.streamContext.boundary().reportDrop(reason, this.remoteAddress);
 		}
 		finally {
-			end();
+			closeAndRelease();
 		}
 	}
 
-	private void end() {
+	private void closeAndRelease() {
 		if (this.state == State.ENDED) {
 			return;
 		}
-		boolean held = this.state == State.HELD;
+		boolean held = this.state == State.KEPT_OPEN;
 		this.state = State.ENDED;
-		this.deadline.cancel();
-		if (this.linger != null) {
-			this.linger.cancel();
+		this.timeoutTimer.cancel();
+		if (this.lingerTimer != null) {
+			this.lingerTimer.cancel();
 		}
 		releaseBuffer();
-		this.streams.budget().giveBack(this.replyBytes);
+		this.streamContext.budget().release(this.replyBytes);
 		this.writer = null;
 		Channel open = this.channel;
 		this.channel = null;
@@ -289,7 +290,7 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 
 	private enum State {
 
-		READING, ANSWERING, HELD, WRITING, LINGERING, ENDED
+		READING, HANDLING_REQUEST, KEPT_OPEN, WRITING, LINGERING, ENDED
 
 	}
 

@@ -18,19 +18,19 @@ final class LoopRuntime implements NodeRuntime {
 
 	private final TimerQueue timers;
 
-	private final HandOver blocking;
+	private final BatchingExecutor blockingExecutor;
 
-	private final Boundary boundary;
+	private final ErrorBoundary boundary;
 
 	private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
 
 	private volatile boolean closed;
 
-	LoopRuntime(EventLoop loop, Executor blocking, Boundary boundary) {
+	LoopRuntime(EventLoop loop, Executor blocking, ErrorBoundary boundary) {
 		this.loop = loop;
 		this.boundary = boundary;
 		this.timers = new TimerQueue(loop, boundary);
-		this.blocking = new HandOver(loop, blocking);
+		this.blockingExecutor = new BatchingExecutor(loop, blocking);
 	}
 
 	@Override
@@ -59,7 +59,7 @@ final class LoopRuntime implements NodeRuntime {
 			return;
 		}
 		try {
-			this.loop.execute(() -> run(task));
+			this.loop.execute(() -> runUnlessClosed(task));
 		}
 		catch (RejectedExecutionException ex) {
 			// The factory has been closed, and this transport with it.
@@ -72,18 +72,18 @@ final class LoopRuntime implements NodeRuntime {
 			this.timers.schedule(delayNanos, task);
 			return;
 		}
-		long deadline = TimerQueue.deadline(delayNanos);
-		execute(() -> this.timers.at(deadline, task));
+		long deadline = TimerQueue.deadlineAfter(delayNanos);
+		execute(() -> this.timers.scheduleAt(deadline, task));
 	}
 
 	@Override
 	public long pausedNanos() {
-		return PauseClock.ofThisThread();
+		return PauseClock.currentThreadPausedNanos();
 	}
 
 	@Override
-	public HandOver blocking() {
-		return this.blocking;
+	public BatchingExecutor blockingExecutor() {
+		return this.blockingExecutor;
 	}
 
 	@Override
@@ -100,11 +100,11 @@ final class LoopRuntime implements NodeRuntime {
 	}
 
 	/** Drops all tasks from now on, including queued ones. Thread-safe. */
-	void drop() {
+	void close() {
 		this.closed = true;
 	}
 
-	private void run(Runnable task) {
+	private void runUnlessClosed(Runnable task) {
 		if (this.closed) {
 			return;
 		}
@@ -112,7 +112,7 @@ final class LoopRuntime implements NodeRuntime {
 			task.run();
 		}
 		catch (Throwable ex) {
-			this.boundary.caught(Boundary.Part.TASK, ex);
+			this.boundary.onException(ErrorBoundary.ErrorSource.TASK, ex);
 		}
 	}
 

@@ -41,15 +41,15 @@ final class NettyTransport implements Transport {
 
 	private final Connector connector;
 
-	private final StreamContext streams;
+	private final StreamContext streamContext;
 
 	private final LoopRuntime runtime;
 
 	private final PacketReceiver receiver;
 
-	private final Set<Channel> inbound = new HashSet<>();
+	private final Set<Channel> inboundChannels = new HashSet<>();
 
-	private final Set<OutboundStream> outbound = new HashSet<>();
+	private final Set<OutboundStream> outboundStreams = new HashSet<>();
 
 	private final InetSocketAddress address;
 
@@ -57,13 +57,13 @@ final class NettyTransport implements Transport {
 
 	private final List<Channel> sockets;
 
-	private final PacketOutput packets;
+	private final PacketOutput packetOutput;
 
 	private final AtomicBoolean started = new AtomicBoolean();
 
 	private final AtomicBoolean closing = new AtomicBoolean();
 
-	private final CompletableFuture<Void> closed = new CompletableFuture<>();
+	private final CompletableFuture<Void> closeFuture = new CompletableFuture<>();
 
 	private volatile @Nullable TransportHandler handler;
 
@@ -73,33 +73,36 @@ final class NettyTransport implements Transport {
 	 */
 	NettyTransport(EventLoop loop, Sockets sockets, TransportOptions options, Executor blocking) throws IOException {
 		this.loop = loop;
-		Boundary boundary = new Boundary();
+		ErrorBoundary boundary = new ErrorBoundary();
 		this.runtime = new LoopRuntime(loop, blocking, boundary);
-		this.streams = new StreamContext(options, this.runtime, boundary, new ByteBudget(options.inboundByteBudget()));
-		this.tls = new StreamTls(this.streams);
-		this.connector = new Connector(loop, sockets::client, this.tls, options.packets() == PacketProtocol.TCP);
-		this.receiver = new PacketReceiver(boundary, this.runtime.blocking());
+		this.streamContext = new StreamContext(options, this.runtime, boundary,
+				new ByteBudget(options.inboundByteBudget()));
+		this.tls = new StreamTls(this.streamContext);
+		this.connector = new Connector(loop, sockets::clientChannelFactory, this.tls,
+				options.packetProtocol() == PacketProtocol.TCP);
+		this.receiver = new PacketReceiver(boundary, this.runtime.blockingExecutor());
 		StreamLimits limits = new StreamLimits(options.maxInboundStreams(), options.maxInboundStreamsPerAddress());
 		this.acceptor = new StreamAcceptor(limits, boundary, this.runtime.timers());
 		ChannelHandler accepted = new ChannelInitializer<>() {
 			@Override
 			protected void initChannel(Channel stream) {
-				accept(stream);
+				initInboundChannel(stream);
 			}
 		};
-		PortBinder.Bound bound = new PortBinder(loop, sockets, options).bind(this.receiver, this.acceptor, accepted);
+		PortBinder.BoundSockets bound = new PortBinder(loop, sockets, options).bind(this.receiver, this.acceptor,
+				accepted);
 		this.address = bound.address();
 		Channel udp = bound.udp();
 		if (udp != null) {
 			this.sockets = List.of(udp, bound.tcp());
-			this.packets = new PacketSender(udp, this.runtime, this.address);
+			this.packetOutput = new PacketSender(udp, this.runtime, this.address);
 		}
 		else {
 			this.sockets = List.of(bound.tcp());
-			this.packets = new PacketConnections(this.connector, this.streams, this.address);
+			this.packetOutput = new PacketConnections(this.connector, this.streamContext, this.address);
 		}
 		boundary.failure().thenRun(this::close);
-		this.sockets.forEach((socket) -> socket.closeFuture().addListener((future) -> socketClosed()));
+		this.sockets.forEach((socket) -> socket.closeFuture().addListener((future) -> onSocketClosed()));
 	}
 
 	@Override
@@ -124,42 +127,42 @@ final class NettyTransport implements Transport {
 		}
 		this.handler = handler;
 		this.runtime.execute(() -> {
-			this.streams.boundary().handler(handler);
-			this.receiver.handler(handler);
+			this.streamContext.boundary().setHandler(handler);
+			this.receiver.setHandler(handler);
 			this.sockets.forEach((socket) -> socket.config().setAutoRead(true));
 		});
 	}
 
-	private void accept(Channel stream) {
-		this.inbound.add(stream);
-		stream.closeFuture().addListener((future) -> this.inbound.remove(stream));
+	private void initInboundChannel(Channel stream) {
+		this.inboundChannels.add(stream);
+		stream.closeFuture().addListener((future) -> this.inboundChannels.remove(stream));
 		TransportHandler receiver = Objects.requireNonNull(this.handler, "the transport has not been started");
-		this.tls.accept(stream);
-		if (this.streams.options().packets() == PacketProtocol.TCP) {
+		this.tls.secureInbound(stream);
+		if (this.streamContext.options().packetProtocol() == PacketProtocol.TCP) {
 			PacketFrameDecoder decoder = new PacketFrameDecoder();
 			stream.pipeline()
-				.addLast(decoder, new FramedConnection(stream, decoder, this.streams, receiver, this.acceptor));
+				.addLast(decoder, new FramedConnection(stream, decoder, this.streamContext, receiver, this.acceptor));
 		}
 		else {
-			stream.pipeline().addLast(new InboundStream(stream, this.streams, receiver, this.acceptor));
+			stream.pipeline().addLast(new InboundStream(stream, this.streamContext, receiver, this.acceptor));
 		}
 	}
 
 	@Override
 	public void sendPacket(InetSocketAddress to, byte[] packet, @Nullable FailureCallback onFailure) {
 		if (!this.runtime.isClosed()) {
-			this.packets.send(to, packet, onFailure);
+			this.packetOutput.send(to, packet, onFailure);
 		}
 	}
 
 	@Override
 	public void reconnect(InetSocketAddress peer) {
-		this.packets.reconnect(peer);
+		this.packetOutput.reconnect(peer);
 	}
 
 	@Override
 	public void sendFrame(InetSocketAddress to, byte[] frame, Duration timeout, ExchangeCallback callback) {
-		open(to, frame, timeout, null, callback);
+		openStream(to, frame, timeout, null, callback);
 	}
 
 	@Override
@@ -167,40 +170,40 @@ final class NettyTransport implements Transport {
 		if (this.handler == null) {
 			throw new IllegalStateException("the transport has not been started");
 		}
-		open(to, request, timeout, this.handler.replyScanner(), callback);
+		openStream(to, request, timeout, this.handler.replyScanner(), callback);
 	}
 
-	private void open(InetSocketAddress to, byte[] request, Duration timeout, @Nullable FrameScanner replyScanner,
+	private void openStream(InetSocketAddress to, byte[] request, Duration timeout, @Nullable FrameScanner replyScanner,
 			ExchangeCallback callback) {
 		if (this.runtime.isClosed()) {
 			return;
 		}
-		OutboundStream stream = new OutboundStream(this.streams, to, request, timeout, replyScanner, callback,
-				this::ended);
-		this.outbound.add(stream);
+		OutboundStream stream = new OutboundStream(this.streamContext, to, request, timeout, replyScanner, callback,
+				this::onStreamEnded);
+		this.outboundStreams.add(stream);
 		this.runtime.execute(() -> stream.connect(this.connector));
 	}
 
-	private void ended(OutboundStream stream) {
-		this.outbound.remove(stream);
-		if (stream.isUnanswered()) {
-			this.packets.unreachable(stream.to());
+	private void onStreamEnded(OutboundStream stream) {
+		this.outboundStreams.remove(stream);
+		if (stream.hasConnectTimedOut()) {
+			this.packetOutput.onPeerUnreachable(stream.remoteAddress());
 		}
 	}
 
 	@Override
 	public CompletionStage<Void> close() {
 		if (this.closing.compareAndSet(false, true)) {
-			this.runtime.drop();
+			this.runtime.close();
 			try {
 				this.loop.execute(this::closeSockets);
 			}
 			catch (RejectedExecutionException ex) {
 				// The loop has ended, which closed every socket of it.
-				this.closed.complete(null);
+				this.closeFuture.complete(null);
 			}
 		}
-		return this.closed.minimalCompletionStage();
+		return this.closeFuture.minimalCompletionStage();
 	}
 
 	/** Returns the sockets for packets and for streams. */
@@ -210,50 +213,51 @@ final class NettyTransport implements Transport {
 
 	/** Runs an action on the loop once everything is closed. */
 	void whenClosed(Runnable action) {
-		this.closed.thenRun(action);
+		this.closeFuture.thenRun(action);
 	}
 
 	/** Fails the member if it runs on a loop that an error is about to end. */
-	void loopFailed(EventLoop failed, Throwable cause) {
+	void onLoopFailure(EventLoop failed, Throwable cause) {
 		if (this.loop.equals(failed)) {
-			this.streams.boundary().fail(cause);
+			this.streamContext.boundary().failMember(cause);
 			// a dying loop still runs tasks, but no timers
-			failed.terminationFuture().addListener((terminated) -> this.closed.complete(null));
+			failed.terminationFuture().addListener((terminated) -> this.closeFuture.complete(null));
 		}
 	}
 
-	private void socketClosed() {
+	private void onSocketClosed() {
 		if (!this.closing.get()) {
-			this.streams.boundary()
-				.fail(new IOException("A socket at " + Addresses.format(this.address) + " was closed by an error"));
+			this.streamContext.boundary()
+				.failMember(
+						new IOException("A socket at " + Addresses.format(this.address) + " was closed by an error"));
 		}
 	}
 
 	private void closeSockets() {
-		this.receiver.handler(null);
-		this.streams.boundary().handler(null);
+		this.receiver.setHandler(null);
+		this.streamContext.boundary().setHandler(null);
 		this.runtime.timers().close();
-		List.copyOf(this.outbound).forEach(OutboundStream::abort);
-		this.packets.close();
+		List.copyOf(this.outboundStreams).forEach(OutboundStream::abort);
+		this.packetOutput.close();
 		List<CompletableFuture<Void>> closing = new ArrayList<>();
-		List.copyOf(this.inbound).forEach((stream) -> closing.add(close(stream)));
-		this.sockets.forEach((socket) -> closing.add(close(socket)));
-		CompletableFuture.allOf(closing.toArray(CompletableFuture<?>[]::new)).thenRun(this::completeAfterSelect);
+		List.copyOf(this.inboundChannels).forEach((stream) -> closing.add(closeChannel(stream)));
+		this.sockets.forEach((socket) -> closing.add(closeChannel(socket)));
+		CompletableFuture.allOf(closing.toArray(CompletableFuture<?>[]::new)).thenRun(this::completeCloseAfterSelect);
 	}
 
 	/** The JDK releases a closed channel's port on the next select. */
-	private void completeAfterSelect() {
+	private void completeCloseAfterSelect() {
 		try {
-			this.loop.schedule(() -> this.closed.complete(null), 0, TimeUnit.NANOSECONDS);
+			this.loop.schedule(() -> this.closeFuture.complete(null), 0, TimeUnit.NANOSECONDS);
 		}
 		catch (RejectedExecutionException ex) {
-			this.closed.complete(null);
+			this.closeFuture.complete(null);
 		}
 	}
 
-	private static CompletableFuture<Void> close(Channel channel) {
+	private static CompletableFuture<Void> closeChannel(Channel channel) {
 		CompletableFuture<Void> closed = new CompletableFuture<>();
-		InboundStream.abandon(channel).addListener((future) -> closed.complete(null));
+		InboundStream.closeOnShutdown(channel).addListener((future) -> closed.complete(null));
 		return closed;
 	}
 

@@ -54,7 +54,7 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 
 	private static final long IDLE_THREAD_SECONDS = 10;
 
-	private static final long CLOSE_SECONDS = 5;
+	private static final long CLOSE_TIMEOUT_SECONDS = 5;
 
 	private static final TransportFactory SHARED = new SharedTransportFactory(NettyTransportFactory::new);
 
@@ -63,7 +63,7 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 	private final MultiThreadIoEventLoopGroup loops;
 
 	/** Not virtual threads, which application code that computes would starve. */
-	private final ExecutorService blocking = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_THREAD_SECONDS,
+	private final ExecutorService blockingExecutor = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_THREAD_SECONDS,
 			TimeUnit.SECONDS, new SynchronousQueue<>(), new DefaultThreadFactory("membership-blocking", true));
 
 	private final Set<NettyTransport> transports = ConcurrentHashMap.newKeySet();
@@ -78,7 +78,7 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 	 * @param eventLoopThreads the number of event loops that share the members
 	 */
 	public NettyTransportFactory(int eventLoopThreads) {
-		this(eventLoopThreads, Sockets.best());
+		this(eventLoopThreads, Sockets.bestAvailable());
 	}
 
 	NettyTransportFactory(int eventLoopThreads, Sockets sockets) {
@@ -88,7 +88,7 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 
 			@Override
 			protected IoEventLoop newChild(Executor thread, IoHandlerFactory handler, Object... none) {
-				return new ReportingLoop(this, thread, handler);
+				return new FailureReportingLoop(this, thread, handler);
 			}
 
 		};
@@ -107,11 +107,11 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 	 * transport need, which takes most of their time. An application can call this on
 	 * another thread while it starts. Binds no port and starts no thread.
 	 */
-	public static void prepare() {
-		Sockets.best().prepare();
+	public static void preloadClasses() {
+		Sockets.bestAvailable().preloadClasses();
 		try {
 			for (Class<?> type : List.of(MultiThreadIoEventLoopGroup.class, GlobalEventExecutor.class,
-					ReportingLoop.class, ServerBootstrap.class, Bootstrap.class, NettyTransport.class)) {
+					FailureReportingLoop.class, ServerBootstrap.class, Bootstrap.class, NettyTransport.class)) {
 				MethodHandles.lookup().ensureInitialized(type);
 			}
 		}
@@ -136,20 +136,20 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 
 	NettyTransport bindTransport(TransportOptions options) throws IOException {
 		if (options.tls() != null) {
-			requireHandlers("transport.tls", "TLS needs");
+			requireNettyHandlerLibrary("transport.tls", "TLS needs");
 		}
-		if (options.packets() == PacketProtocol.TCP) {
-			requireHandlers("transport.packets", "packets over TCP need");
+		if (options.packetProtocol() == PacketProtocol.TCP) {
+			requireNettyHandlerLibrary("transport.packets", "packets over TCP need");
 		}
 		NettyTransport transport = new NettyTransport(this.loops.next(), this.sockets, options,
-				new LimitedExecutor(this.blocking, BLOCKING_THREADS_PER_MEMBER));
+				new LimitedExecutor(this.blockingExecutor, BLOCKING_THREADS_PER_MEMBER));
 		this.transports.add(transport);
 		transport.whenClosed(() -> this.transports.remove(transport));
 		logger.debug("Transport is bound to {} ({})", Addresses.format(transport.boundAddress()), this.sockets);
 		return transport;
 	}
 
-	private static void requireHandlers(String setting, String needs) {
+	private static void requireNettyHandlerLibrary(String setting, String needs) {
 		try {
 			logger.trace("Found {}", SslHandler.class);
 		}
@@ -170,25 +170,25 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 			.map((transport) -> transport.close().toCompletableFuture())
 			.toArray(CompletableFuture<?>[]::new);
 		CompletableFuture<Void> all = CompletableFuture.allOf(closed)
-			.whenComplete((done, ex) -> this.loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS));
+			.whenComplete((done, ex) -> this.loops.shutdownGracefully(0, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS));
 		// a member that ends still completes the pending futures of its callers
-		this.loops.terminationFuture().addListener((terminated) -> this.blocking.shutdown());
+		this.loops.terminationFuture().addListener((terminated) -> this.blockingExecutor.shutdown());
 		for (EventExecutor loop : this.loops) {
 			if (loop.inEventLoop()) {
 				return;
 			}
 		}
-		await(all);
-		this.loops.terminationFuture().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+		awaitTransportsClosed(all);
+		this.loops.terminationFuture().awaitUninterruptibly(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
 	}
 
 	boolean isTerminated() {
 		return this.loops.isTerminated();
 	}
 
-	private static void await(CompletableFuture<Void> closed) {
+	private static void awaitTransportsClosed(CompletableFuture<Void> closed) {
 		try {
-			closed.get(CLOSE_SECONDS, TimeUnit.SECONDS);
+			closed.get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -199,9 +199,9 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 	}
 
 	/** Netty's event loop, which fails its transports before an error ends it. */
-	private final class ReportingLoop extends SingleThreadIoEventLoop {
+	private final class FailureReportingLoop extends SingleThreadIoEventLoop {
 
-		ReportingLoop(IoEventLoopGroup parent, Executor thread, IoHandlerFactory handler) {
+		FailureReportingLoop(IoEventLoopGroup parent, Executor thread, IoHandlerFactory handler) {
 			super(parent, thread, handler);
 		}
 
@@ -211,7 +211,7 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 				super.run();
 			}
 			catch (RuntimeException | Error ex) {
-				NettyTransportFactory.this.transports.forEach((transport) -> transport.loopFailed(this, ex));
+				NettyTransportFactory.this.transports.forEach((transport) -> transport.onLoopFailure(this, ex));
 				throw ex;
 			}
 		}

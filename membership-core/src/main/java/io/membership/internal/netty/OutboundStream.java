@@ -30,9 +30,9 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 
 	private static final byte[] NO_REPLY = {};
 
-	private final StreamContext streams;
+	private final StreamContext streamContext;
 
-	private final InetSocketAddress to;
+	private final InetSocketAddress remoteAddress;
 
 	private final byte[] request;
 
@@ -40,17 +40,17 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 
 	private final ExchangeCallback callback;
 
-	private final @Nullable FrameBuffer reply;
+	private final @Nullable FrameBuffer replyBuffer;
 
-	private final Consumer<OutboundStream> whenEnded;
+	private final Consumer<OutboundStream> endListener;
 
-	private final TimerQueue.Timer deadline;
+	private final TimerQueue.Timer timeoutTimer;
 
 	private State state = State.CONNECTING;
 
-	private boolean settled;
+	private boolean callbackNotified;
 
-	private boolean unanswered;
+	private boolean connectTimedOut;
 
 	private @Nullable Channel channel;
 
@@ -59,18 +59,18 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 	/**
 	 * Creates a stream; the timeout starts now.
 	 * @param replyScanner finds the end of the reply, or {@code null} if none is wanted
-	 * @param whenEnded called after the stream has released its resources
+	 * @param endListener called after the stream has released its resources
 	 */
-	OutboundStream(StreamContext streams, InetSocketAddress to, byte[] request, Duration timeout,
-			@Nullable FrameScanner replyScanner, ExchangeCallback callback, Consumer<OutboundStream> whenEnded) {
-		this.streams = streams;
-		this.to = AddressFamilies.normalize(to);
+	OutboundStream(StreamContext streamContext, InetSocketAddress remoteAddress, byte[] request, Duration timeout,
+			@Nullable FrameScanner replyScanner, ExchangeCallback callback, Consumer<OutboundStream> endListener) {
+		this.streamContext = streamContext;
+		this.remoteAddress = AddressFamilies.normalize(remoteAddress);
 		this.request = request;
 		this.timeout = timeout;
 		this.callback = callback;
-		this.reply = (replyScanner != null) ? streams.newBuffer(replyScanner) : null;
-		this.whenEnded = whenEnded;
-		this.deadline = streams.timers().schedule(timeout.toNanos(), this::timedOut);
+		this.replyBuffer = (replyScanner != null) ? streamContext.newBuffer(replyScanner) : null;
+		this.endListener = endListener;
+		this.timeoutTimer = streamContext.timers().schedule(timeout.toNanos(), this::onTimeout);
 	}
 
 	/** Connects. Runs as a separate task, because it may fail immediately. */
@@ -78,51 +78,52 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		if (this.state == State.ENDED) {
 			return;
 		}
-		if (this.to.isUnresolved()) {
-			fail(new UnknownHostException(
-					"cannot connect to " + Addresses.format(this.to) + ": the name is not resolved"));
+		if (this.remoteAddress.isUnresolved()) {
+			failExchange(new UnknownHostException(
+					"cannot connect to " + Addresses.format(this.remoteAddress) + ": the name is not resolved"));
 			return;
 		}
-		ChannelFuture connected = connector.connect(this.to, this);
+		ChannelFuture connected = connector.connect(this.remoteAddress, this);
 		this.channel = connected.channel();
-		ChannelFutureListener listener = this::connected;
+		ChannelFutureListener listener = this::onConnectResult;
 		connected.addListener(listener);
 	}
 
-	private void connected(ChannelFuture future) {
+	private void onConnectResult(ChannelFuture future) {
 		if (this.state == State.ENDED) {
 			Connector.close(future.channel());
 			return;
 		}
 		if (!future.isSuccess()) {
-			fail(Failures.connect(this.to, future.cause()));
+			failExchange(Failures.connectFailed(this.remoteAddress, future.cause()));
 			return;
 		}
-		if (!isStillWanted()) {
-			fail(new IOException("the request was canceled after connecting to " + Addresses.format(this.to)));
+		if (!notifyConnected()) {
+			failExchange(new IOException(
+					"the request was canceled after connecting to " + Addresses.format(this.remoteAddress)));
 			return;
 		}
 		this.state = State.WRITING;
-		this.writer = new FrameWriter(future.channel(), this.request, this::written);
+		this.writer = new FrameWriter(future.channel(), this.request, this::onRequestWritten);
 		this.writer.write();
 	}
 
-	private boolean isStillWanted() {
+	private boolean notifyConnected() {
 		try {
-			return this.callback.connected();
+			return this.callback.onConnected();
 		}
 		catch (Throwable ex) {
-			this.streams.boundary().caught(Boundary.Part.CALLBACK, ex);
+			this.streamContext.boundary().onException(ErrorBoundary.ErrorSource.CALLBACK, ex);
 			return false;
 		}
 	}
 
-	private void written(ChannelFuture future) {
-		if (this.settled || this.state != State.WRITING) {
+	private void onRequestWritten(ChannelFuture future) {
+		if (this.callbackNotified || this.state != State.WRITING) {
 			return;
 		}
 		if (!future.isSuccess()) {
-			fail(Failures.broken(this.to, future.cause()));
+			failExchange(Failures.connectionBroken(this.remoteAddress, future.cause()));
 			return;
 		}
 		this.state = State.READING;
@@ -132,18 +133,18 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 	public void channelRead(ChannelHandlerContext context, Object message) {
 		byte[] frame;
 		try {
-			if (this.settled || this.reply == null) {
+			if (this.callbackNotified || this.replyBuffer == null) {
 				return;
 			}
-			frame = this.reply.add((ByteBuf) message);
+			frame = this.replyBuffer.add((ByteBuf) message);
 		}
 		catch (FrameRefusedException ex) {
-			fail(ex);
+			failExchange(ex);
 			return;
 		}
 		catch (Throwable ex) {
-			fail(new IOException("cannot read the reply of " + Addresses.format(this.to), ex));
-			this.streams.boundary().caught(Boundary.Part.REPLY, ex);
+			failExchange(new IOException("cannot read the reply of " + Addresses.format(this.remoteAddress), ex));
+			this.streamContext.boundary().onException(ErrorBoundary.ErrorSource.REPLY, ex);
 			return;
 		}
 		finally {
@@ -152,14 +153,14 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		if (frame == null) {
 			return;
 		}
-		if (this.callback.keepOpen(this::end)) {
-			this.state = State.HELD;
-			this.reply.release();
+		if (this.callback.keepOpen(this::closeAndRelease)) {
+			this.state = State.KEPT_OPEN;
+			this.replyBuffer.release();
 		}
 		else {
-			end();
+			closeAndRelease();
 		}
-		complete(frame);
+		completeExchange(frame);
 	}
 
 	@Override
@@ -174,109 +175,110 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		if (event != ChannelInputShutdownEvent.INSTANCE) {
 			return;
 		}
-		if (this.reply == null && this.state == State.READING) {
+		if (this.replyBuffer == null && this.state == State.READING) {
 			// the peer has the frame, and a reset leaves neither side in TIME_WAIT
 			Connector.setLinger(context.channel(), 0);
-			end();
-			complete(NO_REPLY);
+			closeAndRelease();
+			completeExchange(NO_REPLY);
 		}
 		else {
-			ended();
+			onPeerClosed();
 		}
 	}
 
 	@Override
 	public void channelInactive(ChannelHandlerContext context) {
-		ended();
+		onPeerClosed();
 	}
 
 	@Override
 	public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-		fail(Failures.broken(this.to, cause));
+		failExchange(Failures.connectionBroken(this.remoteAddress, cause));
 	}
 
-	InetSocketAddress to() {
-		return this.to;
+	InetSocketAddress remoteAddress() {
+		return this.remoteAddress;
 	}
 
-	boolean isUnanswered() {
-		return this.unanswered;
+	boolean hasConnectTimedOut() {
+		return this.connectTimedOut;
 	}
 
 	/** The transport is being closed. */
 	void abort() {
-		fail(new IOException("the transport has been closed"));
+		failExchange(new IOException("the transport has been closed"));
 	}
 
-	private void ended() {
-		fail(Failures.ended(this.to, (this.reply == null) ? "the whole frame was written"
-				: "a complete reply had arrived (" + this.reply.length() + " bytes received)"));
+	private void onPeerClosed() {
+		failExchange(
+				Failures.closedByPeer(this.remoteAddress, (this.replyBuffer == null) ? "the whole frame was written"
+						: "a complete reply had arrived (" + this.replyBuffer.length() + " bytes received)"));
 	}
 
-	private void timedOut() {
-		this.unanswered = this.channel != null && !this.channel.isActive();
-		fail(Failures.timeout(this.to, this.timeout, switch (this.state) {
+	private void onTimeout() {
+		this.connectTimedOut = this.channel != null && !this.channel.isActive();
+		failExchange(Failures.timeout(this.remoteAddress, this.timeout, switch (this.state) {
 			case CONNECTING -> "not connected";
 			case WRITING -> "connected, but the peer did not read the whole frame";
-			default -> (this.reply != null) ? "connected, but no complete reply arrived"
+			default -> (this.replyBuffer != null) ? "connected, but no complete reply arrived"
 					: "connected, but the peer did not read the frame";
 		}));
 	}
 
-	private void fail(IOException cause) {
-		boolean held = this.state == State.HELD;
-		end();
+	private void failExchange(IOException cause) {
+		boolean held = this.state == State.KEPT_OPEN;
+		closeAndRelease();
 		if (held) {
 			try {
 				// an idle connection has no socket error other than a reset
-				this.callback.closed(cause instanceof SocketException && cause.getCause() instanceof IOException);
+				this.callback.onClosed(cause instanceof SocketException && cause.getCause() instanceof IOException);
 			}
 			catch (Throwable ex) {
-				this.streams.boundary().caught(Boundary.Part.CALLBACK, ex);
+				this.streamContext.boundary().onException(ErrorBoundary.ErrorSource.CALLBACK, ex);
 			}
 		}
-		if (!this.settled) {
-			this.settled = true;
+		if (!this.callbackNotified) {
+			this.callbackNotified = true;
 			try {
 				this.callback.failed(cause);
 			}
 			catch (Throwable ex) {
-				this.streams.boundary().caught(Boundary.Part.CALLBACK, ex);
+				this.streamContext.boundary().onException(ErrorBoundary.ErrorSource.CALLBACK, ex);
 			}
 		}
 	}
 
-	private void complete(byte[] frame) {
-		if (!this.settled) {
-			this.settled = true;
-			this.deadline.cancel();
+	private void completeExchange(byte[] frame) {
+		if (!this.callbackNotified) {
+			this.callbackNotified = true;
+			this.timeoutTimer.cancel();
 			try {
 				this.callback.completed(frame);
 			}
 			catch (Throwable ex) {
-				this.streams.boundary().caught(Boundary.Part.CALLBACK, ex);
+				this.streamContext.boundary().onException(ErrorBoundary.ErrorSource.CALLBACK, ex);
 			}
 		}
 	}
 
-	private void end() {
+	private void closeAndRelease() {
 		if (this.state == State.ENDED) {
 			return;
 		}
 		this.state = State.ENDED;
 		this.writer = null;
-		this.deadline.cancel();
+		this.timeoutTimer.cancel();
 
-		if (this.reply != null) {
-			this.reply.release();
+		if (this.replyBuffer != null) {
+			this.replyBuffer.release();
 		}
 		Connector.close(this.channel);
-		this.whenEnded.accept(this);
+		this.endListener.accept(this);
 	}
 
 	private enum State {
 
-		CONNECTING, WRITING, READING, HELD, ENDED
+		CONNECTING, WRITING, READING, KEPT_OPEN, ENDED
 
 	}
 

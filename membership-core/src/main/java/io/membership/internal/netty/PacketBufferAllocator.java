@@ -26,13 +26,13 @@ final class PacketBufferAllocator extends DefaultMaxMessagesRecvByteBufAllocator
 	 * More than fit into a receive buffer of 2 MiB: the kernel doubles that, and charges
 	 * at least 768 bytes for a packet.
 	 */
-	private static final int PACKETS_PER_PASS = 8192;
+	private static final int MAX_PACKETS_PER_READ_PASS = 8192;
 
 	/**
 	 * The most that such a buffer holds. A sender that refills it as fast as it is read
 	 * would otherwise make one pass hold half a gigabyte.
 	 */
-	private static final int BYTES_PER_PASS = 4 << 20;
+	private static final int MAX_BYTES_PER_READ_PASS = 4 << 20;
 
 	private static final FastThreadLocal<Region> REGION = new FastThreadLocal<>() {
 		@Override
@@ -47,7 +47,7 @@ final class PacketBufferAllocator extends DefaultMaxMessagesRecvByteBufAllocator
 	};
 
 	PacketBufferAllocator() {
-		super(PACKETS_PER_PASS);
+		super(MAX_PACKETS_PER_READ_PASS);
 	}
 
 	@Override
@@ -60,13 +60,13 @@ final class PacketBufferAllocator extends DefaultMaxMessagesRecvByteBufAllocator
 
 		@Override
 		public ByteBuf allocate(ByteBufAllocator allocator) {
-			return REGION.get().next();
+			return REGION.get().nextSlice();
 		}
 
 		@Override
 		public void lastBytesRead(int bytes) {
 			if (bytes > 0) {
-				REGION.get().used += bytes;
+				REGION.get().usedBytes += bytes;
 			}
 			else if (bytes == 0) {
 				// An empty packet is not the end of what can be read, as it would be for
@@ -78,7 +78,7 @@ final class PacketBufferAllocator extends DefaultMaxMessagesRecvByteBufAllocator
 
 		@Override
 		public boolean continueReading(UncheckedBooleanSupplier maybeMoreData) {
-			return totalBytesRead() < BYTES_PER_PASS && super.continueReading(maybeMoreData);
+			return totalBytesRead() < MAX_BYTES_PER_READ_PASS && super.continueReading(maybeMoreData);
 		}
 
 		@Override
@@ -91,23 +91,23 @@ final class PacketBufferAllocator extends DefaultMaxMessagesRecvByteBufAllocator
 	/** Memory for the packets of one read pass, or of a part of it. */
 	private static final class Region {
 
-		private static final int BYTES = 4 * MAX_PACKET_BYTES;
+		private static final int CAPACITY_BYTES = 4 * MAX_PACKET_BYTES;
 
-		private ByteBuf memory = Unpooled.directBuffer(BYTES, BYTES);
+		private ByteBuf memory = Unpooled.directBuffer(CAPACITY_BYTES, CAPACITY_BYTES);
 
-		private int used;
+		private int usedBytes;
 
-		ByteBuf next() {
+		ByteBuf nextSlice() {
 			if (this.memory.refCnt() == 1) {
-				this.used = 0;
+				this.usedBytes = 0;
 			}
-			else if (this.used > BYTES - MAX_PACKET_BYTES) {
+			else if (this.usedBytes > CAPACITY_BYTES - MAX_PACKET_BYTES) {
 				ByteBuf full = this.memory;
-				this.memory = Unpooled.directBuffer(BYTES, BYTES);
+				this.memory = Unpooled.directBuffer(CAPACITY_BYTES, CAPACITY_BYTES);
 				full.release();
-				this.used = 0;
+				this.usedBytes = 0;
 			}
-			return this.memory.retainedSlice(this.used, MAX_PACKET_BYTES).clear();
+			return this.memory.retainedSlice(this.usedBytes, MAX_PACKET_BYTES).clear();
 		}
 
 	}

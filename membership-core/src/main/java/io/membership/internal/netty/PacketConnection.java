@@ -29,76 +29,77 @@ import org.jspecify.annotations.Nullable;
  */
 final class PacketConnection extends ChannelInboundHandlerAdapter {
 
-	static final int MAX_WAITING_BYTES = 64 * 1024;
+	static final int MAX_QUEUED_BYTES = 64 * 1024;
 
 	/** Connect timeout; the next packet then retries. */
-	private static final long CONNECT = TimeUnit.SECONDS.toNanos(5);
+	private static final long CONNECT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
 	/**
 	 * How long packets fail fast after a failed connection attempt. Well below a probe
 	 * timeout, so that a suspect can refute soon after an outage.
 	 */
-	private static final long REST = TimeUnit.MILLISECONDS.toNanos(200);
+	private static final long RECONNECT_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
 	/** A peer that closes a connection within this time has rejected this member. */
-	private static final long REJECTION = TimeUnit.SECONDS.toNanos(1);
+	private static final long REJECTION_WINDOW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	/** Minimum time between two requests for an acknowledgment. */
-	private static final long ACK_INTERVAL = TimeUnit.SECONDS.toNanos(1);
+	private static final long ACK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	private static final long ACK_TIMEOUT = TimeUnit.SECONDS.toNanos(2);
+	private static final long ACK_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-	private static final long UNUSED = TimeUnit.MINUTES.toNanos(10);
+	private static final long IDLE_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(10);
 
 	/** Maximum connection age, so that renewed certificates take effect. */
-	private static final long LONGEST = TimeUnit.HOURS.toNanos(1);
+	private static final long MAX_AGE_NANOS = TimeUnit.HOURS.toNanos(1);
 
 	private final InetSocketAddress peer;
 
-	private final InetSocketAddress bound;
+	private final InetSocketAddress boundAddress;
 
-	private final StreamContext streams;
+	private final StreamContext streamContext;
 
-	private final Consumer<PacketConnection> whenClosed;
+	private final Consumer<PacketConnection> closeListener;
 
-	private final Deque<Waiting> waiting = new ArrayDeque<>();
+	private final Deque<QueuedPacket> queuedPackets = new ArrayDeque<>();
 
-	private final long opened;
+	private final long openedAtNanos;
 
-	private long connected;
+	private long connectedAtNanos;
 
-	private TimerQueue.Timer timer;
+	private TimerQueue.Timer closeTimer;
 
-	private int waitingBytes;
+	private int queuedBytes;
 
-	private long ackRequested;
+	private long ackRequestedAtNanos;
 
 	/** Runs while an acknowledgment is outstanding. */
 	private TimerQueue.@Nullable Timer ackTimer;
 
 	/** Whether the peer has ever acknowledged. Alertmanager never does. */
-	private boolean acknowledged;
+	private boolean peerSendsAcks;
 
-	private boolean used;
+	private boolean usedSinceIdleCheck;
 
 	private boolean ready;
 
 	private boolean closed;
 
-	private @Nullable IOException refusal;
+	private @Nullable IOException connectFailure;
 
 	private @Nullable Channel channel;
 
-	PacketConnection(InetSocketAddress peer, InetSocketAddress bound, StreamContext streams,
-			Consumer<PacketConnection> whenClosed) {
+	PacketConnection(InetSocketAddress peer, InetSocketAddress boundAddress, StreamContext streamContext,
+			Consumer<PacketConnection> closeListener) {
 		this.peer = peer;
-		this.bound = bound;
-		this.streams = streams;
-		this.whenClosed = whenClosed;
-		this.opened = streams.runtime().nanoTime();
-		this.ackRequested = this.opened - ACK_INTERVAL;
-		this.timer = streams.timers()
-			.schedule(CONNECT, () -> close(new IOException("timed out connecting to " + Addresses.format(peer))));
+		this.boundAddress = boundAddress;
+		this.streamContext = streamContext;
+		this.closeListener = closeListener;
+		this.openedAtNanos = streamContext.runtime().nanoTime();
+		this.ackRequestedAtNanos = this.openedAtNanos - ACK_INTERVAL_NANOS;
+		this.closeTimer = streamContext.timers()
+			.schedule(CONNECT_TIMEOUT_NANOS,
+					() -> close(new IOException("timed out connecting to " + Addresses.format(peer))));
 	}
 
 	InetSocketAddress peer() {
@@ -106,65 +107,67 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 	}
 
 	void connect(Connector connector) {
-		ChannelFuture connected = connector.connectFrom(this.bound, this.peer, this);
+		ChannelFuture connected = connector.connectFrom(this.boundAddress, this.peer, this);
 		this.channel = connected.channel();
-		ChannelFutureListener listener = this::connected;
+		ChannelFutureListener listener = this::onConnectResult;
 		connected.addListener(listener);
 	}
 
-	private void connected(ChannelFuture future) {
+	private void onConnectResult(ChannelFuture future) {
 		if (this.closed) {
 			Connector.close(future.channel());
 		}
 		else if (!future.isSuccess()) {
-			refused(Failures.connect(this.peer, future.cause()));
+			onConnectFailure(Failures.connectFailed(this.peer, future.cause()));
 		}
 		else {
 			this.ready = true;
-			this.connected = this.streams.runtime().nanoTime();
-			this.timer.cancel();
-			closeWhenUnused();
-			writeWaiting(future.channel());
+			this.connectedAtNanos = this.streamContext.runtime().nanoTime();
+			this.closeTimer.cancel();
+			closeWhenIdleOrExpired();
+			writeQueuedPackets(future.channel());
 		}
 	}
 
 	/**
 	 * Stays in place for a while, so that not every packet triggers a connection attempt.
 	 */
-	private void refused(IOException cause) {
-		this.refusal = cause;
-		failWaiting(cause);
-		this.timer.cancel();
-		this.timer = this.streams.timers().schedule(REST, () -> close(cause));
+	private void onConnectFailure(IOException cause) {
+		this.connectFailure = cause;
+		failQueuedPackets(cause);
+		this.closeTimer.cancel();
+		this.closeTimer = this.streamContext.timers().schedule(RECONNECT_BACKOFF_NANOS, () -> close(cause));
 	}
 
 	/** Sends a packet now or later. */
 	void send(byte[] packet, @Nullable FailureCallback onFailure) {
-		Waiting added = new Waiting(packet, onFailure);
-		if (this.refusal != null) {
-			fail(added, this.refusal);
+		QueuedPacket added = new QueuedPacket(packet, onFailure);
+		if (this.connectFailure != null) {
+			failPacket(added, this.connectFailure);
 			return;
 		}
-		this.used = true;
-		this.waiting.add(added);
-		this.waitingBytes += packet.length;
-		while (this.waitingBytes > MAX_WAITING_BYTES && this.waiting.size() > 1) {
-			fail(take(), new IOException("too many packets are queued for " + Addresses.format(this.peer)));
+		this.usedSinceIdleCheck = true;
+		this.queuedPackets.add(added);
+		this.queuedBytes += packet.length;
+		while (this.queuedBytes > MAX_QUEUED_BYTES && this.queuedPackets.size() > 1) {
+			failPacket(dequeuePacket(),
+					new IOException("too many packets are queued for " + Addresses.format(this.peer)));
 		}
 		if (this.ready && this.channel != null) {
-			writeWaiting(this.channel);
+			writeQueuedPackets(this.channel);
 		}
 	}
 
-	private void writeWaiting(Channel connection) {
+	private void writeQueuedPackets(Channel connection) {
 		boolean written = false;
-		while (!this.waiting.isEmpty() && connection.isWritable()) {
-			Waiting next = take();
-			connection.write(PacketFrames.packet(this.bound, next.packet, requestAck())).addListener((result) -> {
-				if (!result.isSuccess()) {
-					fail(next, result.cause());
-				}
-			});
+		while (!this.queuedPackets.isEmpty() && connection.isWritable()) {
+			QueuedPacket next = dequeuePacket();
+			connection.write(PacketFrames.encodePacket(this.boundAddress, next.packet, requestAckIfDue()))
+				.addListener((result) -> {
+					if (!result.isSuccess()) {
+						failPacket(next, result.cause());
+					}
+				});
 			written = true;
 		}
 		if (written) {
@@ -176,53 +179,53 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 	 * Returns whether the next packet requests an acknowledgment, and starts the timer if
 	 * so.
 	 */
-	private boolean requestAck() {
-		long now = this.streams.runtime().nanoTime();
-		if (this.ackTimer != null || now - this.ackRequested < ACK_INTERVAL) {
+	private boolean requestAckIfDue() {
+		long now = this.streamContext.runtime().nanoTime();
+		if (this.ackTimer != null || now - this.ackRequestedAtNanos < ACK_INTERVAL_NANOS) {
 			return false;
 		}
-		this.ackRequested = now;
-		this.ackTimer = this.streams.timers().schedule(ACK_TIMEOUT, () -> {
-			if (this.acknowledged) {
-				stalled();
+		this.ackRequestedAtNanos = now;
+		this.ackTimer = this.streamContext.timers().schedule(ACK_TIMEOUT_NANOS, () -> {
+			if (this.peerSendsAcks) {
+				closeAsStalled();
 			}
 		});
 		return true;
 	}
 
 	/** Closes the connection after a failed probe, unless acknowledgments monitor it. */
-	void unanswered() {
-		if (!this.acknowledged) {
-			stalled();
+	void onProbeFailed() {
+		if (!this.peerSendsAcks) {
+			closeAsStalled();
 		}
 	}
 
-	private void stalled() {
+	private void closeAsStalled() {
 		if (this.ready) {
 			close(new IOException("the connection to " + Addresses.format(this.peer) + " has stalled"));
-			this.streams.boundary().dropped(TransportDrop.CONNECTION_STALLED, this.peer);
+			this.streamContext.boundary().reportDrop(TransportDrop.CONNECTION_STALLED, this.peer);
 		}
 	}
 
-	private Waiting take() {
-		Waiting first = this.waiting.remove();
-		this.waitingBytes -= first.packet.length;
+	private QueuedPacket dequeuePacket() {
+		QueuedPacket first = this.queuedPackets.remove();
+		this.queuedBytes -= first.packet.length;
 		return first;
 	}
 
-	private void closeWhenUnused() {
-		if (!this.used || this.streams.runtime().nanoTime() - this.opened > LONGEST) {
+	private void closeWhenIdleOrExpired() {
+		if (!this.usedSinceIdleCheck || this.streamContext.runtime().nanoTime() - this.openedAtNanos > MAX_AGE_NANOS) {
 			close(new IOException("the connection was idle or has reached its maximum age"));
 			return;
 		}
-		this.used = false;
-		this.timer = this.streams.timers().schedule(UNUSED, this::closeWhenUnused);
+		this.usedSinceIdleCheck = false;
+		this.closeTimer = this.streamContext.timers().schedule(IDLE_TIMEOUT_NANOS, this::closeWhenIdleOrExpired);
 	}
 
 	@Override
 	public void channelWritabilityChanged(ChannelHandlerContext context) {
 		if (this.ready) {
-			writeWaiting(context.channel());
+			writeQueuedPackets(context.channel());
 		}
 	}
 
@@ -230,7 +233,7 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 	@Override
 	public void channelRead(ChannelHandlerContext context, Object message) {
 		ReferenceCountUtil.release(message);
-		this.acknowledged = true;
+		this.peerSendsAcks = true;
 		if (this.ackTimer != null) {
 			this.ackTimer.cancel();
 			this.ackTimer = null;
@@ -240,14 +243,14 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 	@Override
 	public void userEventTriggered(ChannelHandlerContext context, Object event) {
 		if (event == ChannelInputShutdownEvent.INSTANCE && this.ready) {
-			broken(Failures.ended(this.peer, "all packets were written"));
+			onConnectionLost(Failures.closedByPeer(this.peer, "all packets were written"));
 		}
 	}
 
 	@Override
 	public void channelInactive(ChannelHandlerContext context) {
 		if (this.ready) {
-			broken(Failures.ended(this.peer, "all packets were written"));
+			onConnectionLost(Failures.closedByPeer(this.peer, "all packets were written"));
 		}
 	}
 
@@ -255,7 +258,7 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 	@Override
 	public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
 		if (this.ready) {
-			broken(Failures.broken(this.peer, cause));
+			onConnectionLost(Failures.connectionBroken(this.peer, cause));
 		}
 	}
 
@@ -264,13 +267,13 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 	 * member: with TLS 1.3, a peer sees the certificate only after the connection is
 	 * ready.
 	 */
-	private void broken(IOException cause) {
-		if (this.streams.runtime().nanoTime() - this.connected > REJECTION) {
+	private void onConnectionLost(IOException cause) {
+		if (this.streamContext.runtime().nanoTime() - this.connectedAtNanos > REJECTION_WINDOW_NANOS) {
 			close(cause);
 			return;
 		}
 		this.ready = false;
-		refused(cause);
+		onConnectFailure(cause);
 		Connector.close(this.channel);
 	}
 
@@ -281,27 +284,27 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 		}
 		this.closed = true;
 		this.ready = false;
-		this.timer.cancel();
-		this.whenClosed.accept(this);
-		failWaiting(cause);
+		this.closeTimer.cancel();
+		this.closeListener.accept(this);
+		failQueuedPackets(cause);
 		Connector.close(this.channel);
 	}
 
-	private void failWaiting(IOException cause) {
-		while (!this.waiting.isEmpty()) {
-			fail(take(), cause);
+	private void failQueuedPackets(IOException cause) {
+		while (!this.queuedPackets.isEmpty()) {
+			failPacket(dequeuePacket(), cause);
 		}
 	}
 
 	/** Reports later on the loop, never inside the call to send. */
-	private void fail(Waiting packet, Throwable cause) {
+	private void failPacket(QueuedPacket packet, Throwable cause) {
 		if (packet.onFailure != null) {
 			FailureCallback onFailure = packet.onFailure;
-			this.streams.runtime().execute(() -> onFailure.failed(cause));
+			this.streamContext.runtime().execute(() -> onFailure.failed(cause));
 		}
 	}
 
-	private record Waiting(byte[] packet, @Nullable FailureCallback onFailure) {
+	private record QueuedPacket(byte[] packet, @Nullable FailureCallback onFailure) {
 	}
 
 }

@@ -20,20 +20,20 @@ final class PacketConnections implements PacketOutput {
 	/**
 	 * The same limit as Alertmanager's. The least recently used connection is evicted.
 	 */
-	static final int MAX = 1024;
+	static final int MAX_CONNECTIONS = 1024;
 
 	private final Connector connector;
 
-	private final StreamContext streams;
+	private final StreamContext streamContext;
 
-	private final InetSocketAddress bound;
+	private final InetSocketAddress boundAddress;
 
-	private final Map<InetSocketAddress, PacketConnection> open = new LinkedHashMap<>(16, 0.75f, true);
+	private final Map<InetSocketAddress, PacketConnection> connectionsByPeer = new LinkedHashMap<>(16, 0.75f, true);
 
-	PacketConnections(Connector connector, StreamContext streams, InetSocketAddress bound) {
+	PacketConnections(Connector connector, StreamContext streamContext, InetSocketAddress boundAddress) {
 		this.connector = connector;
-		this.streams = streams;
-		this.bound = bound;
+		this.streamContext = streamContext;
+		this.boundAddress = boundAddress;
 	}
 
 	@Override
@@ -43,23 +43,23 @@ final class PacketConnections implements PacketOutput {
 			IOException failure = new UnknownHostException(
 					"cannot send to " + Addresses.format(to) + ": the name is not resolved");
 			if (onFailure != null) {
-				this.streams.runtime().execute(() -> onFailure.failed(failure));
+				this.streamContext.runtime().execute(() -> onFailure.failed(failure));
 			}
 			return;
 		}
-		PacketConnection connection = this.open.get(to);
+		PacketConnection connection = this.connectionsByPeer.get(to);
 		if (connection == null) {
-			makeRoom();
-			connection = new PacketConnection(to, this.bound, this.streams, this::closed);
-			this.open.put(to, connection);
+			evictIfFull();
+			connection = new PacketConnection(to, this.boundAddress, this.streamContext, this::onConnectionClosed);
+			this.connectionsByPeer.put(to, connection);
 			connection.connect(this.connector);
 		}
 		connection.send(packet, onFailure);
 	}
 
-	private void makeRoom() {
-		if (this.open.size() >= MAX) {
-			Iterator<PacketConnection> oldest = this.open.values().iterator();
+	private void evictIfFull() {
+		if (this.connectionsByPeer.size() >= MAX_CONNECTIONS) {
+			Iterator<PacketConnection> oldest = this.connectionsByPeer.values().iterator();
 			PacketConnection unused = oldest.next();
 			oldest.remove();
 			unused.close(new IOException("the connection was evicted because too many are open"));
@@ -67,8 +67,8 @@ final class PacketConnections implements PacketOutput {
 	}
 
 	@Override
-	public void unreachable(InetSocketAddress peer) {
-		PacketConnection connection = this.open.get(peer);
+	public void onPeerUnreachable(InetSocketAddress peer) {
+		PacketConnection connection = this.connectionsByPeer.get(peer);
 		if (connection != null) {
 			connection.close(new IOException(Addresses.format(peer) + " does not answer"));
 		}
@@ -76,19 +76,19 @@ final class PacketConnections implements PacketOutput {
 
 	@Override
 	public void reconnect(InetSocketAddress peer) {
-		PacketConnection connection = this.open.get(AddressFamilies.normalize(peer));
+		PacketConnection connection = this.connectionsByPeer.get(AddressFamilies.normalize(peer));
 		if (connection != null) {
-			connection.unanswered();
+			connection.onProbeFailed();
 		}
 	}
 
-	private void closed(PacketConnection connection) {
-		this.open.remove(connection.peer(), connection);
+	private void onConnectionClosed(PacketConnection connection) {
+		this.connectionsByPeer.remove(connection.peer(), connection);
 	}
 
 	@Override
 	public void close() {
-		List.copyOf(this.open.values())
+		List.copyOf(this.connectionsByPeer.values())
 			.forEach((connection) -> connection.close(new IOException("the transport has been closed")));
 	}
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PacketFrameDecoder extends LengthFieldBasedFrameDecoder {
 
-	private boolean begun;
+	private boolean firstBytesChecked;
 
 	PacketFrameDecoder() {
 		super(ByteOrder.LITTLE_ENDIAN, PacketFrames.MAX_BYTES, 0, PacketFrames.LENGTH_BYTES, 0,
@@ -23,16 +23,16 @@ final class PacketFrameDecoder extends LengthFieldBasedFrameDecoder {
 	}
 
 	/** Returns whether the rest of a frame has yet to arrive. */
-	boolean isWithinFrame() {
+	boolean hasPartialFrame() {
 		return actualReadableBytes() > 0;
 	}
 
 	@Override
 	protected @Nullable Object decode(ChannelHandlerContext context, ByteBuf in) throws Exception {
-		if (!this.begun && in.readableBytes() >= PacketFrames.LENGTH_BYTES) {
-			this.begun = true;
-			if (StreamTls.isRecord(in)) {
-				throw StreamTls.unexpected();
+		if (!this.firstBytesChecked && in.readableBytes() >= PacketFrames.LENGTH_BYTES) {
+			this.firstBytesChecked = true;
+			if (StreamTls.startsWithTlsRecord(in)) {
+				throw StreamTls.unexpectedTlsException();
 			}
 			if (in.getUnsignedIntLE(in.readerIndex()) > PacketFrames.MAX_BYTES) {
 				throw new FrameRefusedException(TransportDrop.VERSION_INVALID,

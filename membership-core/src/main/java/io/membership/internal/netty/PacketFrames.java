@@ -46,7 +46,7 @@ final class PacketFrames {
 
 	private static final int FIXED_64 = 1;
 
-	private static final int BYTES = 2;
+	private static final int LENGTH_DELIMITED = 2;
 
 	private static final int FIXED_32 = 5;
 
@@ -57,10 +57,10 @@ final class PacketFrames {
 	 * Returns the frame that begins a stream.
 	 * @return a new buffer
 	 */
-	static ByteBuf stream() {
+	static ByteBuf encodeStreamHeader() {
 		ByteBuf frame = Unpooled.buffer().writeIntLE(0);
 		writeBytes(frame, VERSION_FIELD, VERSION);
-		return withLength(frame);
+		return fillInLength(frame);
 	}
 
 	/**
@@ -70,7 +70,7 @@ final class PacketFrames {
 	 * @param wantsAck whether to request an acknowledgment
 	 * @return a new buffer
 	 */
-	static ByteBuf packet(InetSocketAddress from, byte[] packet, boolean wantsAck) {
+	static ByteBuf encodePacket(InetSocketAddress from, byte[] packet, boolean wantsAck) {
 		ByteBuf frame = Unpooled.buffer(packet.length + 64).writeIntLE(0);
 		writeBytes(frame, VERSION_FIELD, VERSION);
 		frame.writeByte(KIND_FIELD << 3 | VARINT).writeByte(PACKET_KIND);
@@ -79,15 +79,15 @@ final class PacketFrames {
 		if (wantsAck) {
 			frame.writeByte(ACK_FIELD << 3 | VARINT).writeByte(1);
 		}
-		return withLength(frame);
+		return fillInLength(frame);
 	}
 
-	private static ByteBuf withLength(ByteBuf frame) {
+	private static ByteBuf fillInLength(ByteBuf frame) {
 		return frame.setIntLE(0, frame.readableBytes() - LENGTH_BYTES);
 	}
 
 	private static void writeBytes(ByteBuf frame, int field, byte[] value) {
-		frame.writeByte(field << 3 | BYTES);
+		frame.writeByte(field << 3 | LENGTH_DELIMITED);
 		int length = value.length;
 		while (length > 0x7f) {
 			frame.writeByte(length & 0x7f | 0x80);
@@ -118,7 +118,7 @@ final class PacketFrames {
 					kind = (field == KIND_FIELD) ? value : kind;
 					wantsAck |= field == ACK_FIELD && value == 1;
 				}
-				else if (type == BYTES) {
+				else if (type == LENGTH_DELIMITED) {
 					ByteBuf value = message.readSlice(Math.toIntExact(readVarint(message)));
 					switch (field) {
 						case VERSION_FIELD -> version = ByteBufUtil.getBytes(value);
@@ -143,7 +143,7 @@ final class PacketFrames {
 		if (!Arrays.equals(version, VERSION) || kind > PACKET_KIND) {
 			throw malformed("unknown version or kind");
 		}
-		return new Frame(kind != PACKET_KIND, port(from), packet, wantsAck);
+		return new Frame(kind != PACKET_KIND, parsePort(from), packet, wantsAck);
 	}
 
 	private static long readVarint(ByteBuf message) throws FrameRefusedException {
@@ -159,7 +159,7 @@ final class PacketFrames {
 	}
 
 	/** Returns the port at the end of an address; 0 if there is none. */
-	private static int port(byte[] address) {
+	private static int parsePort(byte[] address) {
 		int port = 0;
 		int factor = 1;
 		for (int i = address.length - 1; i >= 0 && address[i] >= '0' && address[i] <= '9' && factor <= 10_000; i--) {
@@ -178,7 +178,8 @@ final class PacketFrames {
 	 */
 	static boolean isFrame(ByteBuf start) {
 		int version = start.readerIndex() + LENGTH_BYTES;
-		return start.readableBytes() >= LENGTH_BYTES + 3 && start.getByte(version) == (VERSION_FIELD << 3 | BYTES)
+		return start.readableBytes() >= LENGTH_BYTES + 3
+				&& start.getByte(version) == (VERSION_FIELD << 3 | LENGTH_DELIMITED)
 				&& start.getByte(version + 1) == VERSION.length && start.getByte(version + 2) == VERSION[0];
 	}
 

@@ -22,7 +22,7 @@ interface PacketOutput {
 	 * backoff and delay packets long after the network has recovered, so open connections
 	 * to that peer must not be reused.
 	 */
-	void unreachable(InetSocketAddress peer);
+	void onPeerUnreachable(InetSocketAddress peer);
 
 	/** Implements {@link Transport#reconnect}. */
 	default void reconnect(InetSocketAddress peer) {

@@ -17,23 +17,23 @@ final class PacketReceiver extends ChannelInboundHandlerAdapter {
 	private static final Logger logger = LoggerFactory.getLogger(PacketReceiver.class);
 
 	/** Listeners wake up after this many packets, even if more are waiting. */
-	private static final int RELEASE_AT = 32;
+	private static final int MAX_PACKETS_PER_BATCH = 32;
 
-	private final Boundary boundary;
+	private final ErrorBoundary boundary;
 
-	private final HandOver blocking;
+	private final BatchingExecutor blockingExecutor;
 
 	private @Nullable TransportHandler handler;
 
-	private int held;
+	private int packetsInBatch;
 
-	PacketReceiver(Boundary boundary, HandOver blocking) {
+	PacketReceiver(ErrorBoundary boundary, BatchingExecutor blockingExecutor) {
 		this.boundary = boundary;
-		this.blocking = blocking;
+		this.blockingExecutor = blockingExecutor;
 	}
 
 	/** Sets the receiver of packets; {@code null} drops them. */
-	void handler(@Nullable TransportHandler handler) {
+	void setHandler(@Nullable TransportHandler handler) {
 		this.handler = handler;
 	}
 
@@ -52,32 +52,32 @@ final class PacketReceiver extends ChannelInboundHandlerAdapter {
 		if (receiver == null) {
 			return;
 		}
-		this.blocking.hold();
+		this.blockingExecutor.beginBatch();
 		try {
-			receiver.packet(AddressFamilies.normalize(datagram.sender()), packet);
+			receiver.onPacket(AddressFamilies.normalize(datagram.sender()), packet);
 		}
 		catch (Throwable ex) {
-			this.boundary.caught(Boundary.Part.PACKET, ex);
+			this.boundary.onException(ErrorBoundary.ErrorSource.PACKET, ex);
 		}
-		if (++this.held == RELEASE_AT) {
-			release();
+		if (++this.packetsInBatch == MAX_PACKETS_PER_BATCH) {
+			flushBatch();
 		}
 	}
 
 	@Override
 	public void channelReadComplete(ChannelHandlerContext context) {
-		release();
+		flushBatch();
 	}
 
-	private void release() {
-		this.held = 0;
-		this.blocking.release();
+	private void flushBatch() {
+		this.packetsInBatch = 0;
+		this.blockingExecutor.flushBatch();
 	}
 
 	@Override
 	public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
 		if (cause instanceof Error) {
-			this.boundary.caught(Boundary.Part.PACKET, cause);
+			this.boundary.onException(ErrorBoundary.ErrorSource.PACKET, cause);
 			return;
 		}
 		// For example "port unreachable", caused by an earlier packet to a peer that has

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PacketSender implements PacketOutput {
 
-	private static final int FLUSH_AT = 32;
+	private static final int MAX_PACKETS_PER_FLUSH = 32;
 
 	private final Channel socket;
 
@@ -27,7 +27,7 @@ final class PacketSender implements PacketOutput {
 
 	private final boolean ipv4Only;
 
-	private int unflushed;
+	private int unflushedPackets;
 
 	PacketSender(Channel socket, LoopRuntime runtime, InetSocketAddress bound) {
 		this.socket = socket;
@@ -38,31 +38,31 @@ final class PacketSender implements PacketOutput {
 	@Override
 	public void send(InetSocketAddress recipient, byte[] packet, @Nullable FailureCallback onFailure) {
 		InetSocketAddress to = AddressFamilies.normalize(recipient);
-		IOException refusal = refusal(to);
+		IOException refusal = findSendError(to);
 		if (refusal != null) {
-			fail(onFailure, refusal);
+			reportFailure(onFailure, refusal);
 			return;
 		}
 		ChannelFuture written = this.socket.write(new DatagramPacket(Unpooled.wrappedBuffer(packet), to));
 		if (onFailure != null) {
 			written.addListener((ChannelFuture future) -> {
 				if (!future.isSuccess()) {
-					fail(onFailure, future.cause());
+					reportFailure(onFailure, future.cause());
 				}
 			});
 		}
-		this.unflushed++;
-		if (this.unflushed == 1) {
+		this.unflushedPackets++;
+		if (this.unflushedPackets == 1) {
 			this.runtime.execute(this::flush);
 		}
-		else if (this.unflushed % FLUSH_AT == 0) {
+		else if (this.unflushedPackets % MAX_PACKETS_PER_FLUSH == 0) {
 			this.socket.flush();
 		}
 	}
 
 	/** Datagrams are not retransmitted. */
 	@Override
-	public void unreachable(InetSocketAddress peer) {
+	public void onPeerUnreachable(InetSocketAddress peer) {
 	}
 
 	/**
@@ -74,7 +74,7 @@ final class PacketSender implements PacketOutput {
 		flush();
 	}
 
-	private @Nullable IOException refusal(InetSocketAddress to) {
+	private @Nullable IOException findSendError(InetSocketAddress to) {
 		if (to.isUnresolved()) {
 			return new UnknownHostException("cannot send to " + Addresses.format(to) + ": the name is not resolved");
 		}
@@ -88,12 +88,12 @@ final class PacketSender implements PacketOutput {
 	}
 
 	private void flush() {
-		this.unflushed = 0;
+		this.unflushedPackets = 0;
 		this.socket.flush();
 	}
 
 	/** Reports later on the loop, never inside the call to send. */
-	private void fail(@Nullable FailureCallback onFailure, Throwable cause) {
+	private void reportFailure(@Nullable FailureCallback onFailure, Throwable cause) {
 		if (onFailure != null) {
 			this.runtime.execute(() -> onFailure.failed(cause));
 		}

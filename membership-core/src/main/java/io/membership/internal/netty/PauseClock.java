@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class PauseClock {
 
 	/** Members that share a loop share one reading of the files. */
-	private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+	private static final long REFRESH_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-	private static final FastThreadLocal<PauseClock> OF_THREAD = new FastThreadLocal<>() {
+	private static final FastThreadLocal<PauseClock> THREAD_INSTANCE = new FastThreadLocal<>() {
 
 		@Override
 		protected PauseClock initialValue() {
@@ -38,19 +38,19 @@ final class PauseClock {
 		.filter((collector) -> !collector.getName().endsWith("Cycles"))
 		.toList();
 
-	private final @Nullable Path cpuStat;
+	private final @Nullable Path cpuStatFile;
 
-	private final Path schedStat;
+	private final Path schedStatFile;
 
-	private long readAt;
+	private long lastReadNanos;
 
-	private long collected;
+	private long gcNanos;
 
-	private long throttled;
+	private long throttledNanos;
 
-	private long waited;
+	private long runQueueNanos;
 
-	private long total;
+	private long totalPausedNanos;
 
 	/**
 	 * Starts to count.
@@ -58,38 +58,38 @@ final class PauseClock {
 	 * @param now the time
 	 */
 	PauseClock(Path root, long now) {
-		this.cpuStat = cpuStat(root);
-		this.schedStat = root.resolve("proc/thread-self/schedstat");
-		this.readAt = now;
-		this.collected = collected();
-		this.throttled = throttled();
-		this.waited = waited();
+		this.cpuStatFile = findCpuStatFile(root);
+		this.schedStatFile = root.resolve("proc/thread-self/schedstat");
+		this.lastReadNanos = now;
+		this.gcNanos = readGcNanos();
+		this.throttledNanos = readThrottledNanos();
+		this.runQueueNanos = readRunQueueNanos();
 	}
 
-	static long ofThisThread() {
-		return OF_THREAD.get().total(System.nanoTime());
+	static long currentThreadPausedNanos() {
+		return THREAD_INSTANCE.get().totalPausedNanos(System.nanoTime());
 	}
 
-	long total(long now) {
-		long elapsed = now - this.readAt;
-		if (elapsed >= FRESH_NANOS) {
-			long collectedNow = collected();
-			long throttledNow = throttled();
-			long waitedNow = waited();
+	long totalPausedNanos(long now) {
+		long elapsed = now - this.lastReadNanos;
+		if (elapsed >= REFRESH_INTERVAL_NANOS) {
+			long collectedNow = readGcNanos();
+			long throttledNow = readThrottledNanos();
+			long waitedNow = readRunQueueNanos();
 			// the causes overlap, and the kernel counts a throttled group once for each
 			// CPU
-			long held = Math.max(collectedNow - this.collected,
-					Math.max(throttledNow - this.throttled, waitedNow - this.waited));
-			this.total += Math.max(0, Math.min(held, elapsed));
-			this.collected = collectedNow;
-			this.throttled = throttledNow;
-			this.waited = waitedNow;
-			this.readAt = now;
+			long held = Math.max(collectedNow - this.gcNanos,
+					Math.max(throttledNow - this.throttledNanos, waitedNow - this.runQueueNanos));
+			this.totalPausedNanos += Math.max(0, Math.min(held, elapsed));
+			this.gcNanos = collectedNow;
+			this.throttledNanos = throttledNow;
+			this.runQueueNanos = waitedNow;
+			this.lastReadNanos = now;
 		}
-		return this.total;
+		return this.totalPausedNanos;
 	}
 
-	private long collected() {
+	private long readGcNanos() {
 		long millis = 0;
 		for (GarbageCollectorMXBean collector : this.collectors) {
 			millis += Math.max(0, collector.getCollectionTime());
@@ -97,24 +97,24 @@ final class PauseClock {
 		return TimeUnit.MILLISECONDS.toNanos(millis);
 	}
 
-	private long throttled() {
-		for (String line : read(this.cpuStat).lines().toList()) {
+	private long readThrottledNanos() {
+		for (String line : readOrEmpty(this.cpuStatFile).lines().toList()) {
 			if (line.startsWith("throttled_usec ")) {
-				return TimeUnit.MICROSECONDS.toNanos(number(line, 1));
+				return TimeUnit.MICROSECONDS.toNanos(parseColumn(line, 1));
 			}
 			if (line.startsWith("throttled_time ")) {
-				return number(line, 1);
+				return parseColumn(line, 1);
 			}
 		}
 		return 0;
 	}
 
 	/** The second number is the time that the thread was runnable but not running. */
-	private long waited() {
-		return number(read(this.schedStat), 1);
+	private long readRunQueueNanos() {
+		return parseColumn(readOrEmpty(this.schedStatFile), 1);
 	}
 
-	private static long number(String line, int index) {
+	private static long parseColumn(String line, int index) {
 		String[] parts = line.trim().split(" ", -1);
 		try {
 			return (parts.length > index) ? Long.parseLong(parts[index]) : 0;
@@ -124,7 +124,7 @@ final class PauseClock {
 		}
 	}
 
-	private static String read(@Nullable Path file) {
+	private static String readOrEmpty(@Nullable Path file) {
 		try {
 			return (file != null) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
 		}
@@ -136,9 +136,9 @@ final class PauseClock {
 	/**
 	 * Finds the statistics of this process's group, which a container sees at the top.
 	 */
-	private static @Nullable Path cpuStat(Path root) {
+	private static @Nullable Path findCpuStatFile(Path root) {
 		Path groups = root.resolve("sys/fs/cgroup");
-		for (String line : read(root.resolve("proc/self/cgroup")).lines().toList()) {
+		for (String line : readOrEmpty(root.resolve("proc/self/cgroup")).lines().toList()) {
 			String[] parts = line.split(":", 3);
 			if (parts.length < 3) {
 				continue;
@@ -150,7 +150,7 @@ final class PauseClock {
 			Path mount = cgroupV2 ? groups : groups.resolve(parts[1]);
 			for (Path group : List.of(mount.resolve(parts[2].substring(1)), mount)) {
 				Path file = group.resolve("cpu.stat");
-				if (read(file).contains("throttled")) {
+				if (readOrEmpty(file).contains("throttled")) {
 					return file;
 				}
 			}

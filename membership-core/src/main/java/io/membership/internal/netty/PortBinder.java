@@ -33,15 +33,15 @@ final class PortBinder {
 	/**
 	 * An ephemeral TCP port may be in use for UDP, but hardly this many times in a row.
 	 */
-	private static final int ATTEMPTS = 20;
+	private static final int MAX_BIND_ATTEMPTS = 20;
 
 	private static final int BACKLOG = 512;
 
 	private static final int ACCEPTS_PER_PASS = 16;
 
-	private static final long CLOSE_SECONDS = 5;
+	private static final long CLOSE_TIMEOUT_SECONDS = 5;
 
-	private static final WriteBufferWaterMark PACKETS_WAITING = new WriteBufferWaterMark(512 * 1024, 1024 * 1024);
+	private static final WriteBufferWaterMark UDP_WRITE_WATER_MARK = new WriteBufferWaterMark(512 * 1024, 1024 * 1024);
 
 	private final EventLoop loop;
 
@@ -49,7 +49,7 @@ final class PortBinder {
 
 	private final TransportOptions options;
 
-	private final InetSocketAddress wanted;
+	private final InetSocketAddress requestedAddress;
 
 	private final SocketProtocolFamily family;
 
@@ -57,15 +57,15 @@ final class PortBinder {
 		this.loop = loop;
 		this.sockets = sockets;
 		this.options = options;
-		this.wanted = possible(options.bind());
-		this.family = AddressFamilies.familyOf(this.wanted);
+		this.requestedAddress = withIpv4Fallback(options.bindAddress());
+		this.family = AddressFamilies.familyOf(this.requestedAddress);
 	}
 
 	/**
 	 * Replaces the dual-stack IPv6 wildcard with the IPv4 wildcard on a machine without
 	 * IPv6.
 	 */
-	private static InetSocketAddress possible(InetSocketAddress wanted) {
+	private static InetSocketAddress withIpv4Fallback(InetSocketAddress wanted) {
 		boolean both = wanted.getAddress() instanceof Inet6Address address && address.isAnyLocalAddress();
 		return (both && !SystemNetwork.hasIpv6()) ? new InetSocketAddress("0.0.0.0", wanted.getPort()) : wanted;
 	}
@@ -74,45 +74,46 @@ final class PortBinder {
 	 * Binds both, or only TCP if that carries the packets.
 	 * @throws BindException naming address, port, protocol and reason
 	 */
-	Bound bind(ChannelHandler packets, ChannelHandler acceptor, ChannelHandler streams) throws IOException {
-		InetSocketAddress wanted = this.wanted;
+	BoundSockets bind(ChannelHandler packets, ChannelHandler acceptor, ChannelHandler streams) throws IOException {
+		InetSocketAddress wanted = this.requestedAddress;
 		if (wanted.isUnresolved()) {
 			throw new BindException("cannot bind " + Addresses.format(wanted) + ": the name is not resolved");
 		}
 		Channel tcp = bindTcp(wanted, acceptor, streams);
-		if (this.options.packets() == PacketProtocol.TCP) {
-			return new Bound(null, tcp, address(tcp));
+		if (this.options.packetProtocol() == PacketProtocol.TCP) {
+			return new BoundSockets(null, tcp, boundAddressOf(tcp));
 		}
 		for (int attempt = 1;; attempt++) {
-			InetSocketAddress bound = address(tcp);
+			InetSocketAddress bound = boundAddressOf(tcp);
 			try {
-				return new Bound(bindUdp(bound, packets), tcp, bound);
+				return new BoundSockets(bindUdp(bound, packets), tcp, bound);
 			}
 			catch (IOException ex) {
 				Channel taken = tcp;
 				try {
-					if (wanted.getPort() != 0 || attempt == ATTEMPTS) {
+					if (wanted.getPort() != 0 || attempt == MAX_BIND_ATTEMPTS) {
 						throw ex;
 					}
 					// Kept open meanwhile, so that the next attempt gets another port.
 					tcp = bindTcp(wanted, acceptor, streams);
 				}
 				finally {
-					close(taken);
+					closeAndAwaitFreePort(taken);
 				}
 			}
 		}
 	}
 
-	private InetSocketAddress address(Channel tcp) {
-		return new InetSocketAddress(this.wanted.getAddress(), ((InetSocketAddress) tcp.localAddress()).getPort());
+	private InetSocketAddress boundAddressOf(Channel tcp) {
+		return new InetSocketAddress(this.requestedAddress.getAddress(),
+				((InetSocketAddress) tcp.localAddress()).getPort());
 	}
 
 	private Channel bindTcp(InetSocketAddress address, ChannelHandler acceptor, ChannelHandler streams)
 			throws IOException {
-		return await(address, "TCP",
+		return awaitBound(address, "TCP",
 				new ServerBootstrap().group(this.loop)
-					.channelFactory(this.sockets.server(this.family))
+					.channelFactory(this.sockets.serverChannelFactory(this.family))
 					.option(ChannelOption.SO_BACKLOG, BACKLOG)
 					// By default, epoll accepts one connection in each turn of the loop.
 					.option(ChannelOption.RECVBUF_ALLOCATOR,
@@ -129,13 +130,13 @@ final class PortBinder {
 	}
 
 	private Channel bindUdp(InetSocketAddress address, ChannelHandler packets) throws IOException {
-		Channel channel = await(address, "UDP",
+		Channel channel = awaitBound(address, "UDP",
 				new Bootstrap().group(this.loop)
-					.channelFactory(this.sockets.datagram(this.family))
+					.channelFactory(this.sockets.datagramChannelFactory(this.family))
 					.option(ChannelOption.AUTO_READ, false)
 					.option(ChannelOption.RECVBUF_ALLOCATOR, new PacketBufferAllocator())
 					.option(ChannelOption.ALLOCATOR, Buffers.ALLOCATOR)
-					.option(ChannelOption.WRITE_BUFFER_WATER_MARK, PACKETS_WAITING)
+					.option(ChannelOption.WRITE_BUFFER_WATER_MARK, UDP_WRITE_WATER_MARK)
 					.handler(packets)
 					.bind(address));
 		enlargeReceiveBuffer(channel);
@@ -156,27 +157,28 @@ final class PortBinder {
 		}
 	}
 
-	private static Channel await(InetSocketAddress address, String protocol, ChannelFuture bound) throws IOException {
+	private static Channel awaitBound(InetSocketAddress address, String protocol, ChannelFuture bound)
+			throws IOException {
 		bound.awaitUninterruptibly();
 		if (bound.isSuccess()) {
 			return bound.channel();
 		}
-		throw Failures.bind(address, protocol, bound.cause());
+		throw Failures.bindFailed(address, protocol, bound.cause());
 	}
 
 	/** Returns once the port is free, which the JDK does on the next select. */
-	private void close(Channel channel) {
+	private void closeAndAwaitFreePort(Channel channel) {
 		Promise<Void> freed = this.loop.newPromise();
 		channel.close()
 			.addListener((closed) -> this.loop.schedule(() -> freed.trySuccess(null), 0, TimeUnit.NANOSECONDS));
-		freed.awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+		freed.awaitUninterruptibly(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
 	}
 
 	/**
 	 * Both sockets, and the address that they share. There is no UDP socket if packets
 	 * use TCP.
 	 */
-	record Bound(@Nullable Channel udp, Channel tcp, InetSocketAddress address) {
+	record BoundSockets(@Nullable Channel udp, Channel tcp, InetSocketAddress address) {
 	}
 
 }

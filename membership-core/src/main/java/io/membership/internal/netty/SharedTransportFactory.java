@@ -14,46 +14,46 @@ import org.jspecify.annotations.Nullable;
  */
 final class SharedTransportFactory implements TransportFactory {
 
-	private final Supplier<NettyTransportFactory> creator;
+	private final Supplier<NettyTransportFactory> factorySupplier;
 
-	private @Nullable NettyTransportFactory current;
+	private @Nullable NettyTransportFactory currentFactory;
 
-	private int users;
+	private int referenceCount;
 
-	SharedTransportFactory(Supplier<NettyTransportFactory> creator) {
-		this.creator = creator;
+	SharedTransportFactory(Supplier<NettyTransportFactory> factorySupplier) {
+		this.factorySupplier = factorySupplier;
 	}
 
 	@Override
 	public Transport bind(TransportOptions options) throws IOException {
-		NettyTransportFactory factory = acquire();
+		NettyTransportFactory factory = acquireFactory();
 		try {
 			NettyTransport transport = factory.bindTransport(options);
-			transport.whenClosed(this::release);
+			transport.whenClosed(this::releaseFactory);
 			return transport;
 		}
 		catch (IOException | RuntimeException | Error ex) {
-			release();
+			releaseFactory();
 			throw ex;
 		}
 	}
 
-	private synchronized NettyTransportFactory acquire() {
-		NettyTransportFactory factory = this.current;
+	private synchronized NettyTransportFactory acquireFactory() {
+		NettyTransportFactory factory = this.currentFactory;
 		if (factory == null) {
-			factory = this.creator.get();
-			this.current = factory;
+			factory = this.factorySupplier.get();
+			this.currentFactory = factory;
 		}
-		this.users++;
+		this.referenceCount++;
 		return factory;
 	}
 
-	private void release() {
+	private void releaseFactory() {
 		NettyTransportFactory unused = null;
 		synchronized (this) {
-			if (--this.users == 0) {
-				unused = this.current;
-				this.current = null;
+			if (--this.referenceCount == 0) {
+				unused = this.currentFactory;
+				this.currentFactory = null;
 			}
 		}
 		if (unused != null) {

@@ -28,17 +28,17 @@ enum Sockets {
 		}
 
 		@Override
-		ChannelFactory<Channel> datagram(SocketProtocolFamily family) {
+		ChannelFactory<Channel> datagramChannelFactory(SocketProtocolFamily family) {
 			return () -> new EpollDatagramChannel(family);
 		}
 
 		@Override
-		ChannelFactory<ServerChannel> server(SocketProtocolFamily family) {
+		ChannelFactory<ServerChannel> serverChannelFactory(SocketProtocolFamily family) {
 			return () -> new EpollServerSocketChannel(family);
 		}
 
 		@Override
-		ChannelFactory<Channel> client(SocketProtocolFamily family) {
+		ChannelFactory<Channel> clientChannelFactory(SocketProtocolFamily family) {
 			return () -> new EpollSocketChannel(family);
 		}
 	},
@@ -51,37 +51,37 @@ enum Sockets {
 		}
 
 		@Override
-		ChannelFactory<Channel> datagram(SocketProtocolFamily family) {
+		ChannelFactory<Channel> datagramChannelFactory(SocketProtocolFamily family) {
 			return () -> new NioDatagramChannel(family);
 		}
 
 		@Override
-		ChannelFactory<ServerChannel> server(SocketProtocolFamily family) {
+		ChannelFactory<ServerChannel> serverChannelFactory(SocketProtocolFamily family) {
 			return () -> new NioServerSocketChannel(SelectorProvider.provider(), family);
 		}
 
 		@Override
-		ChannelFactory<Channel> client(SocketProtocolFamily family) {
+		ChannelFactory<Channel> clientChannelFactory(SocketProtocolFamily family) {
 			return () -> new NioSocketChannel(SelectorProvider.provider(), family);
 		}
 	};
 
 	abstract IoHandlerFactory ioHandler();
 
-	abstract ChannelFactory<Channel> datagram(SocketProtocolFamily family);
+	abstract ChannelFactory<Channel> datagramChannelFactory(SocketProtocolFamily family);
 
-	abstract ChannelFactory<ServerChannel> server(SocketProtocolFamily family);
+	abstract ChannelFactory<ServerChannel> serverChannelFactory(SocketProtocolFamily family);
 
-	abstract ChannelFactory<Channel> client(SocketProtocolFamily family);
+	abstract ChannelFactory<Channel> clientChannelFactory(SocketProtocolFamily family);
 
 	/** Initializes the classes of these sockets, by opening and closing unbound ones. */
-	void prepare() {
+	void preloadClasses() {
 		ioHandler();
-		prepare(server(SocketProtocolFamily.INET).newChannel());
-		prepare(datagram(SocketProtocolFamily.INET).newChannel());
+		preloadClasses(serverChannelFactory(SocketProtocolFamily.INET).newChannel());
+		preloadClasses(datagramChannelFactory(SocketProtocolFamily.INET).newChannel());
 	}
 
-	private static void prepare(Channel channel) {
+	private static void preloadClasses(Channel channel) {
 		channel.config().setAllocator(Buffers.ALLOCATOR);
 		channel.unsafe().closeForcibly();
 	}
@@ -90,9 +90,9 @@ enum Sockets {
 	 * Returns epoll if the application has added its native library and the JVM can load
 	 * it without a warning, otherwise NIO.
 	 */
-	static Sockets best() {
+	static Sockets bestAvailable() {
 		try {
-			return nativeCodeIsWelcome() && Epoll.isAvailable() ? EPOLL : NIO;
+			return isNativeAccessAllowed() && Epoll.isAvailable() ? EPOLL : NIO;
 		}
 		catch (NoClassDefFoundError ex) {
 			// the optional dependency is absent
@@ -104,7 +104,7 @@ enum Sockets {
 	 * Since release 24, the JVM warns of a library that loads native code, unless
 	 * {@code --enable-native-access} or the manifest of the application allows it.
 	 */
-	private static boolean nativeCodeIsWelcome() {
+	private static boolean isNativeAccessAllowed() {
 		if (Runtime.version().feature() < 24) {
 			return true;
 		}

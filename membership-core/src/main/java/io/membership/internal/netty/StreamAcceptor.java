@@ -22,31 +22,32 @@ import org.slf4j.LoggerFactory;
 @ChannelHandler.Sharable
 final class StreamAcceptor extends ChannelInboundHandlerAdapter {
 
-	static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(5);
+	static final long INITIAL_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-	static final long LONGEST_PAUSE = TimeUnit.SECONDS.toNanos(1);
+	static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private static final Logger logger = LoggerFactory.getLogger(StreamAcceptor.class);
 
 	/** Connections that carry packets or watch for a process exit. */
-	private static final int MAX_KEPT = 8192;
+	private static final int MAX_PERSISTENT_CONNECTIONS = 8192;
 
-	static final int MAX_KEPT_PER_ADDRESS = 1024;
+	static final int MAX_PERSISTENT_CONNECTIONS_PER_ADDRESS = 1024;
 
 	private final StreamLimits limits;
 
-	private final StreamLimits kept = new StreamLimits(MAX_KEPT, MAX_KEPT_PER_ADDRESS);
+	private final StreamLimits persistentLimits = new StreamLimits(MAX_PERSISTENT_CONNECTIONS,
+			MAX_PERSISTENT_CONNECTIONS_PER_ADDRESS);
 
 	/** The limit that each open connection counts against. */
-	private final Map<Channel, StreamLimits> counted = new HashMap<>();
+	private final Map<Channel, StreamLimits> limitsByChannel = new HashMap<>();
 
-	private final Boundary boundary;
+	private final ErrorBoundary boundary;
 
 	private final TimerQueue timers;
 
-	private long pause;
+	private long backoffNanos;
 
-	StreamAcceptor(StreamLimits limits, Boundary boundary, TimerQueue timers) {
+	StreamAcceptor(StreamLimits limits, ErrorBoundary boundary, TimerQueue timers) {
 		this.limits = limits;
 		this.boundary = boundary;
 		this.timers = timers;
@@ -54,7 +55,7 @@ final class StreamAcceptor extends ChannelInboundHandlerAdapter {
 
 	@Override
 	public void channelRead(ChannelHandlerContext context, Object message) {
-		this.pause = 0;
+		this.backoffNanos = 0;
 		Channel stream = (Channel) message;
 		InetSocketAddress remote = (InetSocketAddress) stream.remoteAddress();
 		if (remote == null) {
@@ -63,16 +64,16 @@ final class StreamAcceptor extends ChannelInboundHandlerAdapter {
 			return;
 		}
 		InetAddress from = AddressFamilies.normalize(remote).getAddress();
-		if (!this.limits.admit(from)) {
-			this.boundary.dropped(TransportDrop.STREAM_LIMIT, AddressFamilies.normalize(remote));
+		if (!this.limits.tryAcquire(from)) {
+			this.boundary.reportDrop(TransportDrop.STREAM_LIMIT, AddressFamilies.normalize(remote));
 			stream.unsafe().closeForcibly();
 			return;
 		}
-		this.counted.put(stream, this.limits);
+		this.limitsByChannel.put(stream, this.limits);
 		stream.closeFuture().addListener((closed) -> {
-			StreamLimits last = this.counted.remove(stream);
+			StreamLimits last = this.limitsByChannel.remove(stream);
 			if (last != null) {
-				last.ended(from);
+				last.release(from);
 			}
 		});
 		context.fireChannelRead(stream);
@@ -83,23 +84,24 @@ final class StreamAcceptor extends ChannelInboundHandlerAdapter {
 	 * stays open.
 	 * @return whether the limit for persistent connections allows it
 	 */
-	boolean keep(Channel connection) {
+	boolean tryMakePersistent(Channel connection) {
 		InetAddress from = AddressFamilies.normalize((InetSocketAddress) connection.remoteAddress()).getAddress();
-		if (!this.kept.admit(from)) {
+		if (!this.persistentLimits.tryAcquire(from)) {
 			return false;
 		}
-		this.counted.put(connection, this.kept);
-		this.limits.ended(from);
+		this.limitsByChannel.put(connection, this.persistentLimits);
+		this.limits.release(from);
 		return true;
 	}
 
 	@Override
 	public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-		this.pause = (this.pause == 0) ? FIRST_PAUSE : Math.min(2 * this.pause, LONGEST_PAUSE);
+		this.backoffNanos = (this.backoffNanos == 0) ? INITIAL_BACKOFF_NANOS
+				: Math.min(2 * this.backoffNanos, MAX_BACKOFF_NANOS);
 		logger.warn("Could not accept a stream ({}); accepting again after {} ms", cause,
-				TimeUnit.NANOSECONDS.toMillis(this.pause));
+				TimeUnit.NANOSECONDS.toMillis(this.backoffNanos));
 		// first, because it may fail for lack of memory
-		this.timers.schedule(this.pause, () -> context.channel().config().setAutoRead(true));
+		this.timers.schedule(this.backoffNanos, () -> context.channel().config().setAutoRead(true));
 		context.channel().config().setAutoRead(false);
 	}
 

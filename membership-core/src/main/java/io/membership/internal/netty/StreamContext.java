@@ -4,7 +4,7 @@ import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.TransportOptions;
 
 /** State shared by the streams of one member. */
-record StreamContext(TransportOptions options, LoopRuntime runtime, Boundary boundary, ByteBudget budget) {
+record StreamContext(TransportOptions options, LoopRuntime runtime, ErrorBoundary boundary, ByteBudget budget) {
 
 	TimerQueue timers() {
 		return runtime().timers();

@@ -13,7 +13,7 @@ final class StreamLimits {
 
 	private final int maxPerAddress;
 
-	private final Map<InetAddress, Integer> byAddress = new HashMap<>();
+	private final Map<InetAddress, Integer> countByAddress = new HashMap<>();
 
 	private int total;
 
@@ -23,18 +23,18 @@ final class StreamLimits {
 	}
 
 	/** Admits one more stream, unless a limit is reached. */
-	boolean admit(InetAddress from) {
-		if (this.total >= this.max || this.byAddress.getOrDefault(from, 0) >= this.maxPerAddress) {
+	boolean tryAcquire(InetAddress from) {
+		if (this.total >= this.max || this.countByAddress.getOrDefault(from, 0) >= this.maxPerAddress) {
 			return false;
 		}
 		this.total++;
-		this.byAddress.merge(from, 1, Integer::sum);
+		this.countByAddress.merge(from, 1, Integer::sum);
 		return true;
 	}
 
-	void ended(InetAddress from) {
+	void release(InetAddress from) {
 		this.total--;
-		this.byAddress.computeIfPresent(from, (address, count) -> (count == 1) ? null : count - 1);
+		this.countByAddress.computeIfPresent(from, (address, count) -> (count == 1) ? null : count - 1);
 	}
 
 }

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class StreamTls {
 
 	/** The types of the records that begin and refuse a handshake. */
-	private static final int HANDSHAKE = 22;
+	private static final int HANDSHAKE_RECORD_TYPE = 22;
 
-	private static final int ALERT = 21;
+	private static final int ALERT_RECORD_TYPE = 21;
 
 	private static final int MAJOR_VERSION = 3;
 
@@ -35,40 +35,41 @@ final class StreamTls {
 	 * Names the handler in a pipeline. A search by its class would fail in an application
 	 * that uses no TLS and so lacks netty-handler.
 	 */
-	private static final String HANDLER = "tls";
+	private static final String HANDLER_NAME = "tls";
 
 	private final @Nullable TlsEngines engines;
 
-	private final StreamContext streams;
+	private final StreamContext streamContext;
 
-	StreamTls(StreamContext streams) {
-		this.engines = streams.options().tls();
-		this.streams = streams;
+	StreamTls(StreamContext streamContext) {
+		this.engines = streamContext.options().tls();
+		this.streamContext = streamContext;
 	}
 
 	/** Protects a connection that a peer has opened. */
-	void accept(Channel stream) {
+	void secureInbound(Channel stream) {
 		if (this.engines != null) {
 			InetSocketAddress from = AddressFamilies.normalize((InetSocketAddress) stream.remoteAddress());
-			protect(stream, this.engines, from, true);
+			addTlsHandlers(stream, this.engines, from, true);
 		}
 	}
 
 	/** Protects a connection that this member opens. */
-	void connect(Channel stream, InetSocketAddress to) {
+	void secureOutbound(Channel stream, InetSocketAddress to) {
 		if (this.engines != null) {
-			protect(stream, this.engines, to, false);
+			addTlsHandlers(stream, this.engines, to, false);
 		}
 	}
 
-	private void protect(Channel stream, TlsEngines source, InetSocketAddress peer, boolean inbound) {
-		TrustMonitor monitor = new TrustMonitor(source, peer, this.streams);
+	private void addTlsHandlers(Channel stream, TlsEngines source, InetSocketAddress peer, boolean inbound) {
+		TrustMonitor monitor = new TrustMonitor(source, peer, this.streamContext);
 		SSLEngine engine = monitor.engine();
 		engine.setUseClientMode(!inbound);
 		if (inbound) {
 			engine.setNeedClientAuth(true);
 		}
-		TlsGuard guard = new TlsGuard(peer, inbound, this.streams.runtime(), this.streams.boundary());
+		TlsHandshakeHandler guard = new TlsHandshakeHandler(peer, inbound, this.streamContext.runtime(),
+				this.streamContext.boundary());
 		SslHandler handler = new SslHandler(engine, guard);
 		// every connection has a deadline, and Netty would report its own as a TLS
 		// failure
@@ -76,19 +77,19 @@ final class StreamTls {
 		// Alertmanager drops what follows a frame in the same TLS record
 		handler.setWrapDataSize(0);
 		handler.handshakeFuture().addListener((handshake) -> {
-			guard.handshake(stream, handshake);
+			guard.onHandshakeComplete(stream, handshake);
 			if (handshake.isSuccess()) {
-				monitor.checkLater(stream);
+				monitor.scheduleCheck(stream);
 			}
 		});
-		stream.pipeline().addLast(guard).addLast(HANDLER, handler).addLast(monitor);
+		stream.pipeline().addLast(guard).addLast(HANDLER_NAME, handler).addLast(monitor);
 	}
 
 	/**
 	 * Returns a future that completes after the handshake of a connection that this
 	 * member opens, or the same future without TLS.
 	 */
-	ChannelFuture whenSecure(ChannelFuture connected, InetSocketAddress to) {
+	ChannelFuture afterHandshake(ChannelFuture connected, InetSocketAddress to) {
 		if (this.engines == null) {
 			return connected;
 		}
@@ -99,13 +100,13 @@ final class StreamTls {
 				return;
 			}
 			TrustMonitor monitor = connection.channel().pipeline().get(TrustMonitor.class);
-			TlsGuard guard = connection.channel().pipeline().get(TlsGuard.class);
+			TlsHandshakeHandler guard = connection.channel().pipeline().get(TlsHandshakeHandler.class);
 			connection.channel().pipeline().get(SslHandler.class).handshakeFuture().addListener((handshake) -> {
 				if (!handshake.isSuccess()) {
-					secure.setFailure(guard.failure(handshake.cause()));
+					secure.setFailure(guard.toHandshakeException(handshake.cause()));
 				}
-				else if (monitor.isExpired()) {
-					secure.setFailure(Failures.tls(to, new SSLException("its certificate has expired")));
+				else if (monitor.isCertificateExpired()) {
+					secure.setFailure(Failures.tlsHandshakeFailed(to, new SSLException("its certificate has expired")));
 					monitor.close(connection.channel());
 				}
 				else {
@@ -119,7 +120,7 @@ final class StreamTls {
 	/** Shuts down the output and leaves the input open. */
 	static ChannelFuture shutdownOutput(Channel stream) {
 		DuplexChannel socket = (DuplexChannel) stream;
-		ChannelHandler handler = stream.pipeline().get(HANDLER);
+		ChannelHandler handler = stream.pipeline().get(HANDLER_NAME);
 		if (handler == null) {
 			return socket.shutdownOutput();
 		}
@@ -128,7 +129,7 @@ final class StreamTls {
 		return done;
 	}
 
-	static FrameRefusedException unexpected() {
+	static FrameRefusedException unexpectedTlsException() {
 		return new FrameRefusedException(TransportDrop.UNEXPECTED_ENCRYPTION,
 				"the peer speaks TLS, but this member does not");
 	}
@@ -136,12 +137,13 @@ final class StreamTls {
 	/**
 	 * Returns whether bytes start a TLS record. No memberlist message looks like one.
 	 */
-	static boolean isRecord(ByteBuf start) {
+	static boolean startsWithTlsRecord(ByteBuf start) {
 		if (start.readableBytes() < 2) {
 			return false;
 		}
 		int type = start.getUnsignedByte(start.readerIndex());
-		return (type == HANDSHAKE || type == ALERT) && start.getByte(start.readerIndex() + 1) == MAJOR_VERSION;
+		return (type == HANDSHAKE_RECORD_TYPE || type == ALERT_RECORD_TYPE)
+				&& start.getByte(start.readerIndex() + 1) == MAJOR_VERSION;
 	}
 
 }

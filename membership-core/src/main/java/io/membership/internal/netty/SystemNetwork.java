@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class SystemNetwork implements HostNetwork {
 
 	/** UDP does not send to a port of 0; the value has no other meaning here. */
-	private static final int DISCARD = 9;
+	private static final int DISCARD_PORT = 9;
 
 	@Override
-	public List<Link> links() {
+	public List<Link> interfaces() {
 		try {
-			return NetworkInterface.networkInterfaces().filter(SystemNetwork::isUp).map(SystemNetwork::link).toList();
+			return NetworkInterface.networkInterfaces().filter(SystemNetwork::isUp).map(SystemNetwork::toLink).toList();
 		}
 		catch (SocketException ex) {
 			return List.of();
@@ -29,7 +29,7 @@ final class SystemNetwork implements HostNetwork {
 	}
 
 	@Override
-	public boolean isOwn(InetAddress address) {
+	public boolean isLocalAddress(InetAddress address) {
 		try {
 			return address.isLoopbackAddress() || address.isAnyLocalAddress()
 					|| NetworkInterface.getByInetAddress(address) != null;
@@ -40,8 +40,8 @@ final class SystemNetwork implements HostNetwork {
 	}
 
 	@Override
-	public @Nullable InetAddress sourceTo(InetSocketAddress destination) {
-		int port = (destination.getPort() != 0) ? destination.getPort() : DISCARD;
+	public @Nullable InetAddress sourceAddressFor(InetSocketAddress destination) {
+		int port = (destination.getPort() != 0) ? destination.getPort() : DISCARD_PORT;
 		// connecting a UDP socket selects the route without sending anything
 		try (DatagramChannel channel = DatagramChannel.open()) {
 			channel.connect(new InetSocketAddress(destination.getAddress(), port));
@@ -67,7 +67,7 @@ final class SystemNetwork implements HostNetwork {
 		}
 	}
 
-	private static Link link(NetworkInterface nic) {
+	private static Link toLink(NetworkInterface nic) {
 		return new Link(nic.getName(), nic.getIndex(), nic.inetAddresses().toList());
 	}
 

@@ -30,33 +30,33 @@ import org.jspecify.annotations.Nullable;
  */
 final class TimerQueue {
 
-	private static final long LONGEST_DELAY = Long.MAX_VALUE / 4;
+	private static final long MAX_DELAY_NANOS = Long.MAX_VALUE / 4;
 
-	private static final long STALE_AFTER = TimeUnit.MILLISECONDS.toNanos(20);
+	private static final long READ_PASS_STALE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-	private static final int MAX_REPEATED_PASSES = 4;
+	private static final int MAX_EXTRA_READ_PASSES = 4;
 
 	private final EventExecutor loop;
 
 	private final PriorityQueue<Timer> timers = new PriorityQueue<>();
 
-	private final Boundary boundary;
+	private final ErrorBoundary boundary;
 
-	private long sequence;
+	private long nextSequence;
 
-	private @Nullable ScheduledFuture<?> armed;
+	private @Nullable ScheduledFuture<?> scheduledWakeup;
 
-	private long armedFor;
+	private long wakeupDeadlineNanos;
 
-	private boolean passing;
+	private boolean readPassInProgress;
 
-	private long passStarted;
+	private long readPassStartNanos;
 
-	private int repeatedPasses;
+	private int extraReadPasses;
 
 	private boolean closed;
 
-	TimerQueue(EventExecutor loop, Boundary boundary) {
+	TimerQueue(EventExecutor loop, ErrorBoundary boundary) {
 		this.loop = loop;
 		this.boundary = boundary;
 	}
@@ -66,19 +66,19 @@ final class TimerQueue {
 	 * @return a handle for canceling it
 	 */
 	Timer schedule(long delayNanos, Runnable task) {
-		return at(deadline(delayNanos), task);
+		return scheduleAt(deadlineAfter(delayNanos), task);
 	}
 
 	/** The deadline of a delay that starts now. May be called on any thread. */
-	static long deadline(long delayNanos) {
-		return System.nanoTime() + Math.min(Math.max(0, delayNanos), LONGEST_DELAY);
+	static long deadlineAfter(long delayNanos) {
+		return System.nanoTime() + Math.min(Math.max(0, delayNanos), MAX_DELAY_NANOS);
 	}
 
-	Timer at(long deadline, Runnable task) {
-		Timer timer = new Timer(deadline, this.sequence++, task);
+	Timer scheduleAt(long deadline, Runnable task) {
+		Timer timer = new Timer(deadline, this.nextSequence++, task);
 		if (!this.closed) {
 			this.timers.add(timer);
-			arm();
+			scheduleWakeup();
 		}
 		return timer;
 	}
@@ -87,82 +87,83 @@ final class TimerQueue {
 	void close() {
 		this.closed = true;
 		this.timers.clear();
-		disarm();
+		cancelWakeup();
 	}
 
-	private void arm() {
+	private void scheduleWakeup() {
 		Timer first = this.timers.peek();
-		if (this.passing || first == null) {
+		if (this.readPassInProgress || first == null) {
 			return;
 		}
-		if (this.armed != null) {
-			if (this.armedFor - first.deadline <= 0) {
+		if (this.scheduledWakeup != null) {
+			if (this.wakeupDeadlineNanos - first.deadlineNanos <= 0) {
 				return;
 			}
-			disarm();
+			cancelWakeup();
 		}
-		this.armedFor = first.deadline;
-		afterReading(first.deadline - System.nanoTime(), this::due);
+		this.wakeupDeadlineNanos = first.deadlineNanos;
+		scheduleOnLoop(first.deadlineNanos - System.nanoTime(), this::onWakeup);
 	}
 
-	private void disarm() {
-		if (this.armed != null) {
-			this.armed.cancel(false);
-			this.armed = null;
-		}
-	}
-
-	private void due() {
-		this.repeatedPasses = 0;
-		startPass();
-	}
-
-	private void startPass() {
-		this.passing = true;
-		this.passStarted = System.nanoTime();
-		afterReading(0, this::passed);
-	}
-
-	private void passed() {
-		if (!startPassIfStale()) {
-			runDue();
+	private void cancelWakeup() {
+		if (this.scheduledWakeup != null) {
+			this.scheduledWakeup.cancel(false);
+			this.scheduledWakeup = null;
 		}
 	}
 
-	private boolean startPassIfStale() {
-		if (System.nanoTime() - this.passStarted < STALE_AFTER || this.repeatedPasses == MAX_REPEATED_PASSES) {
+	private void onWakeup() {
+		this.extraReadPasses = 0;
+		startReadPass();
+	}
+
+	private void startReadPass() {
+		this.readPassInProgress = true;
+		this.readPassStartNanos = System.nanoTime();
+		scheduleOnLoop(0, this::onReadPassComplete);
+	}
+
+	private void onReadPassComplete() {
+		if (!startReadPassIfStale()) {
+			runDueTimers();
+		}
+	}
+
+	private boolean startReadPassIfStale() {
+		if (System.nanoTime() - this.readPassStartNanos < READ_PASS_STALE_NANOS
+				|| this.extraReadPasses == MAX_EXTRA_READ_PASSES) {
 			return false;
 		}
-		this.repeatedPasses++;
-		startPass();
+		this.extraReadPasses++;
+		startReadPass();
 		return true;
 	}
 
-	private void runDue() {
+	private void runDueTimers() {
 		for (Timer first = this.timers.peek(); first != null; first = this.timers.peek()) {
 			Runnable task = first.task;
-			if (task != null && first.deadline - this.passStarted > 0) {
+			if (task != null && first.deadlineNanos - this.readPassStartNanos > 0) {
 				break;
 			}
 			this.timers.poll();
 			if (task != null) {
 				first.task = null;
-				run(task);
-				if (startPassIfStale()) {
+				runCatching(task);
+				if (startReadPassIfStale()) {
 					return;
 				}
 			}
 		}
-		this.passing = false;
-		arm();
+		this.readPassInProgress = false;
+		scheduleWakeup();
 	}
 
-	private void run(Runnable task) {
+	private void runCatching(Runnable task) {
 		try {
 			task.run();
 		}
 		catch (Throwable ex) {
-			this.boundary.caught(Boundary.Part.TIMER, ex);
+			this.boundary.onException(ErrorBoundary.ErrorSource.TIMER, ex);
 		}
 	}
 
@@ -171,13 +172,13 @@ final class TimerQueue {
 	 * propagates the trace context to one-shot tasks, so each timer would pass it on to
 	 * the next.
 	 */
-	private void afterReading(long delayNanos, Runnable task) {
+	private void scheduleOnLoop(long delayNanos, Runnable task) {
 		try {
-			this.armed = this.loop.scheduleWithFixedDelay(() -> {
-				disarm();
+			this.scheduledWakeup = this.loop.scheduleWithFixedDelay(() -> {
+				cancelWakeup();
 				// guarded, because Netty would hide an error in the future
-				run(task);
-			}, Math.max(0, delayNanos), LONGEST_DELAY, TimeUnit.NANOSECONDS);
+				runCatching(task);
+			}, Math.max(0, delayNanos), MAX_DELAY_NANOS, TimeUnit.NANOSECONDS);
 		}
 		catch (RejectedExecutionException ex) {
 			// The loop is shutting down, and takes the timers with it.
@@ -186,14 +187,14 @@ final class TimerQueue {
 
 	static final class Timer implements Comparable<Timer> {
 
-		private final long deadline;
+		private final long deadlineNanos;
 
 		private final long sequence;
 
 		private @Nullable Runnable task;
 
-		private Timer(long deadline, long sequence, Runnable task) {
-			this.deadline = deadline;
+		private Timer(long deadlineNanos, long sequence, Runnable task) {
+			this.deadlineNanos = deadlineNanos;
 			this.sequence = sequence;
 			this.task = task;
 		}
@@ -205,7 +206,7 @@ final class TimerQueue {
 
 		@Override
 		public int compareTo(Timer other) {
-			long difference = this.deadline - other.deadline;
+			long difference = this.deadlineNanos - other.deadlineNanos;
 			return (difference != 0) ? Long.signum(difference) : Long.compare(this.sequence, other.sequence);
 		}
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TrustMonitor extends ChannelInboundHandlerAdapter {
 
-	private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);
+	private static final Duration MAX_CHECK_INTERVAL = Duration.ofSeconds(10);
 
 	/** How far a peer's clock may be ahead when it checks this member's certificate. */
 	private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
@@ -35,29 +35,29 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 
 	private final Optional<Instant> localExpiry;
 
-	private final long generation;
+	private final long trustStoreGeneration;
 
 	private final SSLEngine engine;
 
 	private final InetSocketAddress peer;
 
-	private final StreamContext streams;
+	private final StreamContext streamContext;
 
 	/**
 	 * The earliest expiry in the peer's chain, in epoch milliseconds, once it is known.
 	 */
-	private @Nullable Long notAfter;
+	private @Nullable Long certificateExpiryMillis;
 
-	private TimerQueue.@Nullable Timer timer;
+	private TimerQueue.@Nullable Timer checkTimer;
 
-	TrustMonitor(TlsEngines engines, InetSocketAddress peer, StreamContext streams) {
+	TrustMonitor(TlsEngines engines, InetSocketAddress peer, StreamContext streamContext) {
 		this.engines = engines;
 		// read first, so that a concurrent reload cannot make an old engine look current
-		this.generation = engines.generation();
+		this.trustStoreGeneration = engines.generation();
 		this.localExpiry = engines.expiry();
 		this.engine = engines.create(peer);
 		this.peer = peer;
-		this.streams = streams;
+		this.streamContext = streamContext;
 	}
 
 	SSLEngine engine() {
@@ -65,15 +65,15 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 	}
 
 	/** Returns whether a certificate of the peer has expired. Requires a handshake. */
-	boolean isExpired() {
-		if (this.notAfter == null) {
-			this.notAfter = notAfter(this.engine.getSession());
+	boolean isCertificateExpired() {
+		if (this.certificateExpiryMillis == null) {
+			this.certificateExpiryMillis = earliestExpiryMillis(this.engine.getSession());
 		}
-		return this.engines.clock().millis() > this.notAfter;
+		return this.engines.clock().millis() > this.certificateExpiryMillis;
 	}
 
 	/** Reads the peer's chain from the session, which a resumed session has too. */
-	private static long notAfter(SSLSession session) {
+	private static long earliestExpiryMillis(SSLSession session) {
 		try {
 			long notAfter = Long.MAX_VALUE;
 			for (Certificate certificate : session.getPeerCertificates()) {
@@ -90,11 +90,12 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 	 * Schedules the next check. An ordinary exchange ends before the first one, so a
 	 * reload does not interrupt it.
 	 */
-	void checkLater(Channel connection) {
-		long interval = Math.min(MAX_INTERVAL.toNanos(), this.streams.options().streamTimeout().toNanos());
-		this.timer = this.streams.timers().schedule(interval, () -> {
-			if (this.generation == this.engines.generation() && !isExpired() && !isDueForRenewal(interval)) {
-				checkLater(connection);
+	void scheduleCheck(Channel connection) {
+		long interval = Math.min(MAX_CHECK_INTERVAL.toNanos(), this.streamContext.options().streamTimeout().toNanos());
+		this.checkTimer = this.streamContext.timers().schedule(interval, () -> {
+			if (this.trustStoreGeneration == this.engines.generation() && !isCertificateExpired()
+					&& !isDueForRenewal(interval)) {
+				scheduleCheck(connection);
 			}
 			else {
 				close(connection);
@@ -111,12 +112,12 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 			return false;
 		}
 		Duration remaining = Duration.between(this.engines.clock().instant(), this.localExpiry.get()).minus(CLOCK_SKEW);
-		return this.streams.runtime().random().nextDouble() * remaining.toMillis() < intervalNanos / 1e6;
+		return this.streamContext.runtime().random().nextDouble() * remaining.toMillis() < intervalNanos / 1e6;
 	}
 
 	@Override
 	public void channelRead(ChannelHandlerContext context, Object message) {
-		if (isExpired()) {
+		if (isCertificateExpired()) {
 			ReferenceCountUtil.release(message);
 			close(context.channel());
 		}
@@ -127,8 +128,8 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 
 	@Override
 	public void channelInactive(ChannelHandlerContext context) {
-		if (this.timer != null) {
-			this.timer.cancel();
+		if (this.checkTimer != null) {
+			this.checkTimer.cancel();
 		}
 		context.fireChannelInactive();
 	}
@@ -137,8 +138,8 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 	void close(Channel connection) {
 		this.engine.getSession().invalidate();
 		if (connection.isOpen()) {
-			if (isExpired()) {
-				this.streams.boundary().dropped(TransportDrop.TLS_REFUSED, this.peer);
+			if (isCertificateExpired()) {
+				this.streamContext.boundary().reportDrop(TransportDrop.TLS_REFUSED, this.peer);
 			}
 			// a reset would make the peer conclude that this process has exited
 			Connector.setLinger(connection, -1);

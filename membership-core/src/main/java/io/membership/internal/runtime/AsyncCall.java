@@ -17,7 +17,7 @@ public final class AsyncCall {
 
 	private final Executor executor;
 
-	private boolean open;
+	private boolean inProgress;
 
 	/**
 	 * Creates an instance with no call in progress.
@@ -33,8 +33,8 @@ public final class AsyncCall {
 	 * Returns whether a call is in progress.
 	 * @return {@code true} until its result arrives on the event loop
 	 */
-	public boolean isOpen() {
-		return this.open;
+	public boolean isInProgress() {
+		return this.inProgress;
 	}
 
 	/**
@@ -43,29 +43,30 @@ public final class AsyncCall {
 	 * @param resultHandler receives the result on the event loop; {@code null} if the
 	 * call threw an exception
 	 * @param <T> type of the result
-	 * @throws IllegalStateException if another call {@linkplain #isOpen() is in progress}
+	 * @throws IllegalStateException if another call {@linkplain #isInProgress() is in
+	 * progress}
 	 */
-	public <T> void ask(Supplier<? extends @Nullable T> call, Consumer<? super @Nullable T> resultHandler) {
-		if (this.open) {
+	public <T> void start(Supplier<? extends @Nullable T> call, Consumer<? super @Nullable T> resultHandler) {
+		if (this.inProgress) {
 			throw new IllegalStateException("The previous call is still in progress");
 		}
-		this.executor.execute(() -> run(call, resultHandler));
-		this.open = true;
+		this.executor.execute(() -> callAndDeliver(call, resultHandler));
+		this.inProgress = true;
 	}
 
-	private <T> void run(Supplier<? extends @Nullable T> call, Consumer<? super @Nullable T> resultHandler) {
+	private <T> void callAndDeliver(Supplier<? extends @Nullable T> call, Consumer<? super @Nullable T> resultHandler) {
 		T result = null;
 		try {
 			result = call.get();
 		}
 		finally {
-			deliver(result, resultHandler);
+			deliverResult(result, resultHandler);
 		}
 	}
 
-	private <T> void deliver(@Nullable T result, Consumer<? super @Nullable T> resultHandler) {
+	private <T> void deliverResult(@Nullable T result, Consumer<? super @Nullable T> resultHandler) {
 		this.runtime.execute(() -> {
-			this.open = false;
+			this.inProgress = false;
 			resultHandler.accept(result);
 		});
 	}

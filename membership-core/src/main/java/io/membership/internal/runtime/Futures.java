@@ -24,7 +24,8 @@ public final class Futures {
 	 * future, so that callers handle all errors in one place.
 	 * @return its future, or one that fails with the exception that the method has thrown
 	 */
-	public static <T extends @Nullable Object> CompletableFuture<T> attempt(Supplier<CompletableFuture<T>> method) {
+	public static <T extends @Nullable Object> CompletableFuture<T> callCatching(
+			Supplier<CompletableFuture<T>> method) {
 		try {
 			return method.get();
 		}
@@ -75,7 +76,7 @@ public final class Futures {
 	 * @return completes as the future does; fails with a {@link TimeoutException} after
 	 * the limit
 	 */
-	public static <T extends @Nullable Object> CompletableFuture<T> within(CompletableFuture<T> future,
+	public static <T extends @Nullable Object> CompletableFuture<T> withTimeout(CompletableFuture<T> future,
 			Duration limit) {
 		CompletableFuture<T> limited = future.copy();
 		if (!future.isDone()) {

@@ -28,7 +28,7 @@ public final class Guarded<S> {
 	 * @param <R> type of the result
 	 * @return the result of the task
 	 */
-	public <R extends @Nullable Object> R with(Function<? super S, ? extends R> task) {
+	public <R extends @Nullable Object> R withLock(Function<? super S, ? extends R> task) {
 		synchronized (this.state) {
 			return task.apply(this.state);
 		}

@@ -16,12 +16,12 @@ public interface HostNetwork {
 	HostNetwork NONE = new HostNetwork() {
 
 		@Override
-		public List<Link> links() {
+		public List<Link> interfaces() {
 			return List.of();
 		}
 
 		@Override
-		public @Nullable InetAddress sourceTo(InetSocketAddress destination) {
+		public @Nullable InetAddress sourceAddressFor(InetSocketAddress destination) {
 			return null;
 		}
 
@@ -36,14 +36,14 @@ public interface HostNetwork {
 	 * Returns the interfaces that are up.
 	 * @return the interfaces, in any order
 	 */
-	List<Link> links();
+	List<Link> interfaces();
 
 	/**
 	 * Returns the address from which packets to a destination leave this machine.
 	 * @param destination a resolved address
 	 * @return the address, or {@code null} if no route leads there
 	 */
-	@Nullable InetAddress sourceTo(InetSocketAddress destination);
+	@Nullable InetAddress sourceAddressFor(InetSocketAddress destination);
 
 	/**
 	 * Returns the environment variable {@code POD_IP}, which holds a Kubernetes pod's
@@ -57,9 +57,9 @@ public interface HostNetwork {
 	 * @param address any address
 	 * @return whether packets to it stay on this machine
 	 */
-	default boolean isOwn(InetAddress address) {
+	default boolean isLocalAddress(InetAddress address) {
 		return address.isLoopbackAddress() || address.isAnyLocalAddress()
-				|| links().stream().anyMatch((link) -> link.addresses().contains(address));
+				|| interfaces().stream().anyMatch((link) -> link.addresses().contains(address));
 	}
 
 	/**
@@ -67,8 +67,8 @@ public interface HostNetwork {
 	 * @param address an address of this machine
 	 * @return the name, or an empty text
 	 */
-	default String linkOf(InetAddress address) {
-		return links().stream()
+	default String interfaceNameOf(InetAddress address) {
+		return interfaces().stream()
 			.filter((link) -> link.addresses().contains(address))
 			.map(Link::name)
 			.findFirst()

@@ -22,65 +22,65 @@ public final class LimitedExecutor implements Executor {
 
 	private static final Logger logger = LoggerFactory.getLogger(LimitedExecutor.class);
 
-	private final Executor threads;
+	private final Executor delegate;
 
-	private final int limit;
+	private final int maxConcurrency;
 
-	private final Queue<Runnable> waiting = new ArrayDeque<>();
+	private final Queue<Runnable> queuedTasks = new ArrayDeque<>();
 
-	private int running;
+	private int runningCount;
 
 	/**
 	 * Creates a share.
-	 * @param threads runs the tasks; tasks that it rejects are dropped
-	 * @param limit number of tasks that run at the same time
+	 * @param delegate runs the tasks; tasks that it rejects are dropped
+	 * @param maxConcurrency number of tasks that run at the same time
 	 */
-	public LimitedExecutor(Executor threads, int limit) {
-		this.threads = threads;
-		this.limit = limit;
+	public LimitedExecutor(Executor delegate, int maxConcurrency) {
+		this.delegate = delegate;
+		this.maxConcurrency = maxConcurrency;
 	}
 
 	@Override
 	public void execute(Runnable task) {
-		synchronized (this.waiting) {
-			if (this.running == this.limit) {
-				this.waiting.add(task);
+		synchronized (this.queuedTasks) {
+			if (this.runningCount == this.maxConcurrency) {
+				this.queuedTasks.add(task);
 				return;
 			}
-			this.running++;
+			this.runningCount++;
 		}
 		try {
-			this.threads.execute(() -> work(task));
+			this.delegate.execute(() -> runUntilQueueEmpty(task));
 		}
 		catch (RejectedExecutionException ex) {
 			// The threads have ended, so no caller waits for the result.
-			ended();
+			releasePermit();
 		}
 		catch (Throwable ex) {
 			// for example, there is no memory for another thread
-			ended();
+			releasePermit();
 			throw ex;
 		}
 	}
 
-	private void ended() {
-		synchronized (this.waiting) {
-			this.running--;
+	private void releasePermit() {
+		synchronized (this.queuedTasks) {
+			this.runningCount--;
 		}
 	}
 
-	private void work(Runnable first) {
+	private void runUntilQueueEmpty(Runnable first) {
 		Runnable task = first;
 		while (task != null) {
-			run(task);
-			task = next();
+			runCatching(task);
+			task = pollOrReleasePermit();
 		}
 	}
 
 	/**
 	 * Runs a task and catches everything it throws, so that its permit is not lost.
 	 */
-	private static void run(Runnable task) {
+	private static void runCatching(Runnable task) {
 		try {
 			task.run();
 		}
@@ -89,11 +89,11 @@ public final class LimitedExecutor implements Executor {
 		}
 	}
 
-	private @Nullable Runnable next() {
-		synchronized (this.waiting) {
-			Runnable task = this.waiting.poll();
+	private @Nullable Runnable pollOrReleasePermit() {
+		synchronized (this.queuedTasks) {
+			Runnable task = this.queuedTasks.poll();
 			if (task == null) {
-				this.running--;
+				this.runningCount--;
 			}
 			return task;
 		}

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Every future completes eventually. {@link #close()} fails every call without a result:
  * those whose task the closed event loop has dropped, and those that wait for a timer or
- * a peer. Calls fail before {@link #open} and after {@link #close()}. Thread-safe.
+ * a peer. Calls fail before {@link #executors} and after {@link #close()}. Thread-safe.
  */
 public final class LoopCalls {
 
@@ -25,21 +25,21 @@ public final class LoopCalls {
 
 		private final CompletableFuture<T> future;
 
-		private final Executor completions;
+		private final Executor completionExecutor;
 
-		private Result(CompletableFuture<T> future, Executor completions) {
+		private Result(CompletableFuture<T> future, Executor completionExecutor) {
 			this.future = future;
-			this.completions = completions;
+			this.completionExecutor = completionExecutor;
 		}
 
 		/** Completes the future of the caller. */
 		public void complete(@Nullable T value) {
-			set(() -> this.future.complete(value));
+			submitCompletion(() -> this.future.complete(value));
 		}
 
 		/** Fails the future of the caller. */
 		public void fail(Throwable cause) {
-			set(() -> this.future.completeExceptionally(cause));
+			submitCompletion(() -> this.future.completeExceptionally(cause));
 		}
 
 		/**
@@ -48,7 +48,7 @@ public final class LoopCalls {
 		 * @param value the result
 		 * @param failure the cause of a failure, or {@code null}
 		 */
-		public void settle(T value, @Nullable Throwable failure) {
+		public void completeOrFail(T value, @Nullable Throwable failure) {
 			if (failure != null) {
 				fail(failure);
 			}
@@ -57,33 +57,34 @@ public final class LoopCalls {
 			}
 		}
 
-		private void set(Runnable completion) {
+		private void submitCompletion(Runnable completion) {
 			if (!this.future.isDone()) {
-				release(this.future);
-				this.completions.execute(completion);
+				untrack(this.future);
+				this.completionExecutor.execute(completion);
 			}
 		}
 
 	}
 
-	private record Open(NodeRuntime runtime, Executor completions) {
+	private record CallExecutors(NodeRuntime runtime, Executor completionExecutor) {
 	}
 
-	private final String notRunning;
+	private final String notRunningMessage;
 
 	/** Futures without a result. */
-	private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
+	private final Set<CompletableFuture<?>> pendingFutures = ConcurrentHashMap.newKeySet();
 
-	private volatile @Nullable Open open;
+	private volatile @Nullable CallExecutors executors;
 
-	private volatile boolean refusing;
+	private volatile boolean rejectingCalls;
 
 	/**
 	 * Creates the calls of a member that is not started yet.
-	 * @param notRunning message of the exception of calls while the member is not running
+	 * @param notRunningMessage message of the exception of calls while the member is not
+	 * running
 	 */
-	public LoopCalls(String notRunning) {
-		this.notRunning = notRunning;
+	public LoopCalls(String notRunningMessage) {
+		this.notRunningMessage = notRunningMessage;
 	}
 
 	/**
@@ -93,16 +94,17 @@ public final class LoopCalls {
 	 * parts of the protocol, which expect results on the event loop
 	 */
 	public void open(NodeRuntime runtime, Executor completions) {
-		this.open = new Open(runtime, completions);
-		this.refusing = false;
+		this.executors = new CallExecutors(runtime, completions);
+		this.rejectingCalls = false;
 	}
 
 	/**
 	 * Returns whether calls are accepted.
-	 * @return {@code true} from {@link #open} to {@link #refuse()} or {@link #close()}
+	 * @return {@code true} from {@link #executors} to {@link #rejectNewCalls()} or
+	 * {@link #close()}
 	 */
 	public boolean isOpen() {
-		return this.open != null && !this.refusing;
+		return this.executors != null && !this.rejectingCalls;
 	}
 
 	/**
@@ -116,12 +118,12 @@ public final class LoopCalls {
 	 */
 	public <T extends @Nullable Object> CompletableFuture<T> call(Consumer<Result<T>> work) {
 		CompletableFuture<T> future = new CompletableFuture<>();
-		Open current = this.open;
-		if (current == null || !admit(future)) {
-			future.completeExceptionally(notRunning());
+		CallExecutors current = this.executors;
+		if (current == null || !tryTrack(future)) {
+			future.completeExceptionally(notRunningException());
 			return future;
 		}
-		Result<T> result = new Result<>(future, current.completions());
+		Result<T> result = new Result<>(future, current.completionExecutor());
 		current.runtime().execute(() -> {
 			try {
 				work.accept(result);
@@ -140,36 +142,36 @@ public final class LoopCalls {
 	 * @return completes in the same way, off the event loop; fails as the future of
 	 * {@link #call} does if the member is shut down earlier
 	 */
-	public <T extends @Nullable Object> CompletableFuture<T> follow(CompletableFuture<T> outcome) {
+	public <T extends @Nullable Object> CompletableFuture<T> completeOffLoop(CompletableFuture<T> outcome) {
 		CompletableFuture<T> future = new CompletableFuture<>();
-		Open current = this.open;
-		if (current == null || !admit(future)) {
-			future.completeExceptionally(notRunning());
+		CallExecutors current = this.executors;
+		if (current == null || !tryTrack(future)) {
+			future.completeExceptionally(notRunningException());
 			return future;
 		}
-		Result<T> result = new Result<>(future, current.completions());
-		outcome.whenComplete(result::settle);
+		Result<T> result = new Result<>(future, current.completionExecutor());
+		outcome.whenComplete(result::completeOrFail);
 		return future;
 	}
 
 	/**
 	 * Ensures that {@link #close()} also fails a future that other code completes.
 	 * @param future fails at {@link #close()}, or immediately if the member is not
-	 * running, unless it was completed or {@linkplain #release released} before
+	 * running, unless it was completed or {@linkplain #untrack released} before
 	 */
-	public void guard(CompletableFuture<?> future) {
-		if (this.open == null || !admit(future)) {
-			future.completeExceptionally(notRunning());
+	public void failOnClose(CompletableFuture<?> future) {
+		if (this.executors == null || !tryTrack(future)) {
+			future.completeExceptionally(notRunningException());
 		}
 	}
 
 	/**
 	 * Releases a future that is about to be completed on an executor.
-	 * @param future the future, earlier passed to {@link #guard}
+	 * @param future the future, earlier passed to {@link #failOnClose}
 	 */
 	@SuppressWarnings("CollectionUndefinedEquality") // the identity of a future is meant
-	public void release(CompletableFuture<?> future) {
-		this.waiting.remove(future);
+	public void untrack(CompletableFuture<?> future) {
+		this.pendingFutures.remove(future);
 	}
 
 	/**
@@ -178,10 +180,10 @@ public final class LoopCalls {
 	 * @throws IllegalStateException if the member is not running
 	 */
 	public void run(Runnable work) {
-		Open current = this.open;
+		CallExecutors current = this.executors;
 		// the protocol keeps handling packets until its event loop has closed
-		if (current == null || (this.refusing && !current.runtime().inEventLoop())) {
-			throw notRunning();
+		if (current == null || (this.rejectingCalls && !current.runtime().inEventLoop())) {
+			throw notRunningException();
 		}
 		current.runtime().execute(work);
 	}
@@ -190,15 +192,15 @@ public final class LoopCalls {
 	 * Returns the exception of calls while the member is not running.
 	 * @return a new exception
 	 */
-	public IllegalStateException notRunning() {
-		return new IllegalStateException(this.notRunning);
+	public IllegalStateException notRunningException() {
+		return new IllegalStateException(this.notRunningMessage);
 	}
 
 	/**
 	 * Fails later calls, but not pending ones. Called before the event loop is closed.
 	 */
-	public void refuse() {
-		this.refusing = true;
+	public void rejectNewCalls() {
+		this.rejectingCalls = true;
 	}
 
 	/**
@@ -206,30 +208,30 @@ public final class LoopCalls {
 	 * the executor; on other threads, completes them before it returns.
 	 */
 	public void close() {
-		refuse();
-		Open current = this.open;
+		rejectNewCalls();
+		CallExecutors current = this.executors;
 		// a copy, because calls may be accepted again before these are failed
-		List<CompletableFuture<?>> pending = List.copyOf(this.waiting);
+		List<CompletableFuture<?>> pending = List.copyOf(this.pendingFutures);
 		if (current != null && current.runtime().inEventLoop()) {
-			current.completions().execute(() -> fail(pending));
+			current.completionExecutor().execute(() -> failAsNotRunning(pending));
 		}
 		else {
-			fail(pending);
+			failAsNotRunning(pending);
 		}
 	}
 
-	private void fail(List<CompletableFuture<?>> pending) {
-		pending.forEach((future) -> future.completeExceptionally(notRunning()));
+	private void failAsNotRunning(List<CompletableFuture<?>> pending) {
+		pending.forEach((future) -> future.completeExceptionally(notRunningException()));
 	}
 
 	/** Registers a pending future; returns whether calls are accepted. */
 	@SuppressWarnings("CollectionUndefinedEquality") // the identity of a future is meant
-	private boolean admit(CompletableFuture<?> future) {
-		this.waiting.add(future);
-		future.whenComplete((value, failure) -> this.waiting.remove(future));
+	private boolean tryTrack(CompletableFuture<?> future) {
+		this.pendingFutures.add(future);
+		future.whenComplete((value, failure) -> this.pendingFutures.remove(future));
 		// checked last, so either this check sees a concurrent close() or close() sees
 		// the future
-		return !this.refusing;
+		return !this.rejectingCalls;
 	}
 
 }

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * events from the event loop to application code go through a mailbox.
  * <p>
  * A mailbox is bounded by the number of events and by their size in bytes. While it is
- * full, its {@link Rule} decides what happens to a new event:
+ * full, its {@link OverflowPolicy} decides what happens to a new event:
  * <ul>
  * <li>An event without a key is dropped and counted. The rule may notify the receiver.
  * <li>An event with a key is never dropped. It is merged with the waiting events of the
@@ -39,9 +39,9 @@ public final class Mailbox<E> {
 	private static final Logger logger = LoggerFactory.getLogger(Mailbox.class);
 
 	/** Number of events after which a task yields to the executor's other tasks. */
-	private static final int BATCH = 64;
+	private static final int MAX_BATCH_SIZE = 64;
 
-	private static final Duration STUCK = Duration.ofSeconds(5);
+	private static final Duration STUCK_RECEIVER_TIMEOUT = Duration.ofSeconds(5);
 
 	private static final Duration WARN_INTERVAL = Duration.ofSeconds(30);
 
@@ -51,7 +51,7 @@ public final class Mailbox<E> {
 	 *
 	 * @param <E> type of the events
 	 */
-	public interface Rule<E> {
+	public interface OverflowPolicy<E> {
 
 		/**
 		 * Returns the key of an event.
@@ -64,7 +64,7 @@ public final class Mailbox<E> {
 		 * Returns the size of an event without a key.
 		 * @return the number of bytes
 		 */
-		default long bytes(E event) {
+		default long sizeInBytes(E event) {
 			return 0;
 		}
 
@@ -75,7 +75,7 @@ public final class Mailbox<E> {
 		 * @return an event with a key, to be merged like any other; {@code null}, which
 		 * is the default, if the receiver need not know
 		 */
-		default @Nullable E dropped(E event) {
+		default @Nullable E dropNotification(E event) {
 			return null;
 		}
 
@@ -83,7 +83,7 @@ public final class Mailbox<E> {
 		 * Splits an event about several keys. Called only when the mailbox is full.
 		 * @return events with one key each, or the event itself
 		 */
-		default Collection<E> parts(E event) {
+		default Collection<E> splitByKey(E event) {
 			return List.of(event);
 		}
 
@@ -103,7 +103,7 @@ public final class Mailbox<E> {
 		 * @param merged a merged event
 		 * @return whether the event may be dropped when there are too many
 		 */
-		default boolean isFinal(E merged) {
+		default boolean isKeyGone(E merged) {
 			return false;
 		}
 
@@ -112,8 +112,8 @@ public final class Mailbox<E> {
 		 * when the mailbox is full.
 		 * @param <E> type of the events
 		 */
-		static <E> Rule<E> independent() {
-			return new Rule<>() {
+		static <E> OverflowPolicy<E> dropWhenFull() {
+			return new OverflowPolicy<>() {
 
 				@Override
 				public @Nullable Object key(E event) {
@@ -172,32 +172,32 @@ public final class Mailbox<E> {
 
 	private final MailboxMetrics metrics;
 
-	private final LongSupplier clock;
+	private final LongSupplier nanoClock;
 
-	private final RateLimit warnings = new RateLimit(WARN_INTERVAL);
+	private final RateLimit dropWarningLimit = new RateLimit(WARN_INTERVAL);
 
-	private final RateLimit blockedWarnings = new RateLimit(WARN_INTERVAL);
+	private final RateLimit blockedWarningLimit = new RateLimit(WARN_INTERVAL);
 
 	/** The waiting events. Also the monitor. */
 	private final MergingQueue<E> queue;
 
-	private final Runnable drain = this::drain;
+	private final Runnable drainTask = this::drain;
 
 	private boolean paused;
 
-	private boolean scheduled;
+	private boolean drainScheduled;
 
 	private boolean closed;
 
 	/**
 	 * Whether the receiver has taken an event since {@link #isBacklogged()} last checked.
 	 */
-	private boolean progressed;
+	private boolean receiverProgressed;
 
-	private long progressNanos;
+	private long lastProgressNanos;
 
 	/** When the current delivery was scheduled or began. */
-	private long deliveryNanos;
+	private long deliveryStartNanos;
 
 	/**
 	 * Creates an empty mailbox that is not paused.
@@ -207,15 +207,15 @@ public final class Mailbox<E> {
 	 * @param limits limits for waiting events
 	 * @param rule merges or drops events when the mailbox is full
 	 * @param metrics counts events; may be shared by several mailboxes
-	 * @param clock monotonic time in nanoseconds
+	 * @param nanoClock monotonic time in nanoseconds
 	 */
-	public Mailbox(String name, Consumer<? super E> receiver, Executor executor, Limits limits, Rule<E> rule,
-			MailboxMetrics metrics, LongSupplier clock) {
+	public Mailbox(String name, Consumer<? super E> receiver, Executor executor, Limits limits, OverflowPolicy<E> rule,
+			MailboxMetrics metrics, LongSupplier nanoClock) {
 		this.name = name;
 		this.receiver = receiver;
 		this.executor = executor;
 		this.metrics = metrics;
-		this.clock = clock;
+		this.nanoClock = nanoClock;
 		this.queue = new MergingQueue<>(limits, rule, metrics);
 	}
 
@@ -229,19 +229,20 @@ public final class Mailbox<E> {
 				return;
 			}
 			dropped = this.queue.add(event);
-			busyNanos = this.scheduled ? this.clock.getAsLong() - this.deliveryNanos : 0;
-			start = isToBeScheduled();
+			busyNanos = this.drainScheduled ? this.nanoClock.getAsLong() - this.deliveryStartNanos : 0;
+			start = tryMarkScheduled();
 		}
 		if (dropped > 0) {
-			dropped(dropped);
+			recordDropped(dropped);
 		}
-		else if (busyNanos > WARN_INTERVAL.toNanos() && this.blockedWarnings.tryAcquire(this.clock.getAsLong())) {
+		else if (busyNanos > WARN_INTERVAL.toNanos()
+				&& this.blockedWarningLimit.tryAcquire(this.nanoClock.getAsLong())) {
 			logger.warn(
 					"The listener {} has not finished an event for {} s, and {} more are waiting. Take a thread dump.",
 					this.name, Duration.ofNanos(busyNanos).toSeconds(), depth());
 		}
 		if (start) {
-			start();
+			submitDrainTask();
 		}
 	}
 
@@ -257,10 +258,10 @@ public final class Mailbox<E> {
 		boolean start;
 		synchronized (this.queue) {
 			this.paused = false;
-			start = isToBeScheduled();
+			start = tryMarkScheduled();
 		}
 		if (start) {
-			start();
+			submitDrainTask();
 		}
 	}
 
@@ -289,64 +290,64 @@ public final class Mailbox<E> {
 	 * @return whether to apply back pressure
 	 */
 	public boolean isBacklogged() {
-		long now = this.clock.getAsLong();
+		long now = this.nanoClock.getAsLong();
 		synchronized (this.queue) {
 			boolean halfFull = this.queue.isHalfFull();
-			if (!halfFull || this.progressed) {
-				this.progressed = false;
-				this.progressNanos = now;
+			if (!halfFull || this.receiverProgressed) {
+				this.receiverProgressed = false;
+				this.lastProgressNanos = now;
 			}
-			return halfFull && now - this.progressNanos < STUCK.toNanos();
+			return halfFull && now - this.lastProgressNanos < STUCK_RECEIVER_TIMEOUT.toNanos();
 		}
 	}
 
-	private boolean isToBeScheduled() {
-		if (this.scheduled || this.paused || this.queue.isEmpty()) {
+	private boolean tryMarkScheduled() {
+		if (this.drainScheduled || this.paused || this.queue.isEmpty()) {
 			return false;
 		}
-		this.scheduled = true;
-		this.deliveryNanos = this.clock.getAsLong();
+		this.drainScheduled = true;
+		this.deliveryStartNanos = this.nanoClock.getAsLong();
 		return true;
 	}
 
-	private void dropped(int count) {
-		long total = this.metrics.dropped(count);
-		if (this.warnings.tryAcquire(this.clock.getAsLong())) {
+	private void recordDropped(int count) {
+		long total = this.metrics.recordDropped(count);
+		if (this.dropWarningLimit.tryAcquire(this.nanoClock.getAsLong())) {
 			logger.warn("The listener {} is too slow: {} events dropped so far", this.name, total);
 		}
 	}
 
-	private void start() {
+	private void submitDrainTask() {
 		try {
-			this.executor.execute(this.drain);
+			this.executor.execute(this.drainTask);
 		}
 		catch (Throwable ex) {
 			// for example, there is no memory for another thread: the next event tries
 			// again
 			synchronized (this.queue) {
-				this.scheduled = false;
+				this.drainScheduled = false;
 			}
 			throw ex;
 		}
 	}
 
 	private void drain() {
-		for (int i = 0; i < BATCH; i++) {
+		for (int i = 0; i < MAX_BATCH_SIZE; i++) {
 			E next = poll();
 			if (next == null) {
 				return;
 			}
 			deliver(next);
 		}
-		start();
+		submitDrainTask();
 	}
 
 	private @Nullable E poll() {
 		synchronized (this.queue) {
 			E next = this.paused ? null : this.queue.poll();
-			this.scheduled = next != null;
-			this.progressed |= next != null;
-			this.deliveryNanos = this.clock.getAsLong();
+			this.drainScheduled = next != null;
+			this.receiverProgressed |= next != null;
+			this.deliveryStartNanos = this.nanoClock.getAsLong();
 			return next;
 		}
 	}
@@ -356,13 +357,13 @@ public final class Mailbox<E> {
 			this.receiver.accept(event);
 		}
 		catch (Throwable ex) {
-			failed(ex);
+			onReceiverException(ex);
 		}
-		this.metrics.delivered(1);
+		this.metrics.recordDelivered(1);
 	}
 
-	private void failed(Throwable thrown) {
-		this.metrics.failed(thrown);
+	private void onReceiverException(Throwable thrown) {
+		this.metrics.recordFailure(thrown);
 		logger.warn("The listener {} has thrown an exception", this.name, thrown);
 	}
 

@@ -72,24 +72,24 @@ public final class MailboxMetrics {
 	 * Counts an exception that application code has thrown outside a mailbox.
 	 * @param failure the exception
 	 */
-	public void failed(Throwable failure) {
+	public void recordFailure(Throwable failure) {
 		this.errors.incrementAndGet();
 		this.lastFailure = failure;
 	}
 
-	void waiting(int change) {
+	void adjustDepth(int change) {
 		this.depth.addAndGet(change);
 	}
 
-	void delivered(int count) {
+	void recordDelivered(int count) {
 		this.delivered.addAndGet(count);
 	}
 
-	void merged(int count) {
+	void recordMerged(int count) {
 		this.merged.addAndGet(count);
 	}
 
-	long dropped(int count) {
+	long recordDropped(int count) {
 		return this.dropped.addAndGet(count);
 	}
 

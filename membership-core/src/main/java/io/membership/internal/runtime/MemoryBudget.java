@@ -68,20 +68,20 @@ public final class MemoryBudget {
 
 	}
 
-	private static final int PART_OF_HEAP = 4;
+	private static final int DEFAULT_HEAP_DIVISOR = 4;
 
-	private final long limit;
+	private final long limitBytes;
 
 	private final Map<Use, Share> shares = new EnumMap<>(Use.class);
 
 	/**
 	 * Creates a budget.
-	 * @param limit size in bytes
+	 * @param limitBytes size in bytes
 	 */
-	public MemoryBudget(long limit) {
-		this.limit = limit;
+	public MemoryBudget(long limitBytes) {
+		this.limitBytes = limitBytes;
 		for (Use use : Use.values()) {
-			this.shares.put(use, new Share(limit / 100 * use.percent));
+			this.shares.put(use, new Share(limitBytes / 100 * use.percent));
 		}
 	}
 
@@ -91,7 +91,7 @@ public final class MemoryBudget {
 	 * @param heap the maximum size of the heap
 	 */
 	public static MemoryBudget of(long configured, long heap) {
-		return new MemoryBudget((configured > 0) ? configured : heap / PART_OF_HEAP);
+		return new MemoryBudget((configured > 0) ? configured : heap / DEFAULT_HEAP_DIVISOR);
 	}
 
 	/**
@@ -107,7 +107,7 @@ public final class MemoryBudget {
 	 * @return the size in bytes
 	 */
 	public long limit() {
-		return this.limit;
+		return this.limitBytes;
 	}
 
 	/**
@@ -125,12 +125,12 @@ public final class MemoryBudget {
 	/** The memory for one use. */
 	public static final class Share {
 
-		private final long limit;
+		private final long limitBytes;
 
-		private final AtomicLong used = new AtomicLong();
+		private final AtomicLong usedBytes = new AtomicLong();
 
-		private Share(long limit) {
-			this.limit = limit;
+		private Share(long limitBytes) {
+			this.limitBytes = limitBytes;
 		}
 
 		/**
@@ -138,11 +138,11 @@ public final class MemoryBudget {
 		 * @param bytes how much
 		 * @return whether there was enough
 		 */
-		public boolean take(long bytes) {
-			if (this.used.addAndGet(bytes) <= this.limit) {
+		public boolean tryReserve(long bytes) {
+			if (this.usedBytes.addAndGet(bytes) <= this.limitBytes) {
 				return true;
 			}
-			this.used.addAndGet(-bytes);
+			this.usedBytes.addAndGet(-bytes);
 			return false;
 		}
 
@@ -151,8 +151,8 @@ public final class MemoryBudget {
 		 * rejected.
 		 * @param bytes how much more; negative to release memory
 		 */
-		public void add(long bytes) {
-			this.used.addAndGet(bytes);
+		public void adjustUsed(long bytes) {
+			this.usedBytes.addAndGet(bytes);
 		}
 
 		/**
@@ -160,7 +160,7 @@ public final class MemoryBudget {
 		 * @return the size in bytes
 		 */
 		public long used() {
-			return this.used.get();
+			return this.usedBytes.get();
 		}
 
 		/**
@@ -168,7 +168,7 @@ public final class MemoryBudget {
 		 * @return the size in bytes
 		 */
 		public long limit() {
-			return this.limit;
+			return this.limitBytes;
 		}
 
 	}

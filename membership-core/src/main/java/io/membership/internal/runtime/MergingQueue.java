@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The waiting events of a {@link Mailbox}, bounded by its {@link Mailbox.Limits} and
- * merged by its {@link Mailbox.Rule} while it is full. Not thread-safe.
+ * merged by its {@link Mailbox.OverflowPolicy} while it is full. Not thread-safe.
  *
  * @param <E> type of the events
  */
@@ -24,14 +24,14 @@ final class MergingQueue<E> {
 
 		private final long bytes;
 
-		private final E first;
+		private final E firstEvent;
 
 		private E event;
 
 		private Slot(@Nullable Object key, E event, long bytes) {
 			this.key = key;
 			this.bytes = bytes;
-			this.first = event;
+			this.firstEvent = event;
 			this.event = event;
 		}
 
@@ -39,7 +39,7 @@ final class MergingQueue<E> {
 
 	private final Mailbox.Limits limits;
 
-	private final Mailbox.Rule<E> rule;
+	private final Mailbox.OverflowPolicy<E> overflowPolicy;
 
 	private final MailboxMetrics metrics;
 
@@ -47,13 +47,13 @@ final class MergingQueue<E> {
 	private final Set<Slot<E>> queue = new LinkedHashSet<>();
 
 	/** The waiting events of each key, oldest first. */
-	private final Map<Object, Deque<Slot<E>>> byKey = new HashMap<>();
+	private final Map<Object, Deque<Slot<E>>> slotsByKey = new HashMap<>();
 
-	private long bytes;
+	private long queuedBytes;
 
-	MergingQueue(Mailbox.Limits limits, Mailbox.Rule<E> rule, MailboxMetrics metrics) {
+	MergingQueue(Mailbox.Limits limits, Mailbox.OverflowPolicy<E> overflowPolicy, MailboxMetrics metrics) {
 		this.limits = limits;
-		this.rule = rule;
+		this.overflowPolicy = overflowPolicy;
 		this.metrics = metrics;
 	}
 
@@ -62,13 +62,13 @@ final class MergingQueue<E> {
 	 * @return how many events had to be dropped
 	 */
 	int add(E event) {
-		if (hasRoom(event)) {
-			add(event, this.rule.key(event));
+		if (hasCapacityFor(event)) {
+			addSlot(event, this.overflowPolicy.key(event));
 			return 0;
 		}
 		int dropped = 0;
-		for (E part : this.rule.parts(event)) {
-			dropped += overflow(part) ? 0 : 1;
+		for (E part : this.overflowPolicy.splitByKey(event)) {
+			dropped += mergeOrDrop(part) ? 0 : 1;
 		}
 		return dropped;
 	}
@@ -85,7 +85,7 @@ final class MergingQueue<E> {
 
 	/** Returns whether half of the capacity is used, in events or in bytes. */
 	boolean isHalfFull() {
-		return this.queue.size() > this.limits.events() / 2 || this.bytes > this.limits.bytes() / 2;
+		return this.queue.size() > this.limits.events() / 2 || this.queuedBytes > this.limits.bytes() / 2;
 	}
 
 	boolean isEmpty() {
@@ -98,46 +98,47 @@ final class MergingQueue<E> {
 	}
 
 	void clear() {
-		this.metrics.waiting(-this.queue.size());
+		this.metrics.adjustDepth(-this.queue.size());
 		this.queue.clear();
-		this.byKey.clear();
-		this.bytes = 0;
+		this.slotsByKey.clear();
+		this.queuedBytes = 0;
 	}
 
-	private boolean hasRoom(E event) {
-		return this.queue.size() < this.limits.events() && this.bytes + this.rule.bytes(event) <= this.limits.bytes();
+	private boolean hasCapacityFor(E event) {
+		return this.queue.size() < this.limits.events()
+				&& this.queuedBytes + this.overflowPolicy.sizeInBytes(event) <= this.limits.bytes();
 	}
 
 	/**
 	 * Applies the rule to an event that finds the mailbox full. Returns whether it was
 	 * accepted.
 	 */
-	private boolean overflow(E event) {
-		Object key = this.rule.key(event);
+	private boolean mergeOrDrop(E event) {
+		Object key = this.overflowPolicy.key(event);
 		if (key == null) {
-			E notice = this.rule.dropped(event);
+			E notice = this.overflowPolicy.dropNotification(event);
 			if (notice != null) {
-				overflow(notice);
+				mergeOrDrop(notice);
 			}
 			return false;
 		}
-		Deque<Slot<E>> waiting = this.byKey.get(key);
+		Deque<Slot<E>> waiting = this.slotsByKey.get(key);
 		if (waiting == null) {
-			add(event, key);
+			addSlot(event, key);
 			return true;
 		}
-		this.metrics.merged(waiting.size());
+		this.metrics.recordMerged(waiting.size());
 		while (waiting.size() > 1) {
 			remove(waiting.getLast());
 		}
 		Slot<E> oldest = waiting.getFirst();
-		E merged = this.rule.merge(oldest.first, event);
+		E merged = this.overflowPolicy.merge(oldest.firstEvent, event);
 		if (merged == null) {
-			this.metrics.merged(1);
+			this.metrics.recordMerged(1);
 			remove(oldest);
 			return true;
 		}
-		if (this.rule.isFinal(merged) && this.byKey.size() > this.limits.events()) {
+		if (this.overflowPolicy.isKeyGone(merged) && this.slotsByKey.size() > this.limits.events()) {
 			remove(oldest);
 			return false;
 		}
@@ -145,25 +146,25 @@ final class MergingQueue<E> {
 		return true;
 	}
 
-	private void add(E event, @Nullable Object key) {
-		Slot<E> slot = new Slot<>(key, event, this.rule.bytes(event));
+	private void addSlot(E event, @Nullable Object key) {
+		Slot<E> slot = new Slot<>(key, event, this.overflowPolicy.sizeInBytes(event));
 		this.queue.add(slot);
-		this.bytes += slot.bytes;
-		this.metrics.waiting(1);
+		this.queuedBytes += slot.bytes;
+		this.metrics.adjustDepth(1);
 		if (key != null) {
-			this.byKey.computeIfAbsent(key, (added) -> new ArrayDeque<>(2)).add(slot);
+			this.slotsByKey.computeIfAbsent(key, (added) -> new ArrayDeque<>(2)).add(slot);
 		}
 	}
 
 	private void remove(Slot<E> slot) {
 		this.queue.remove(slot);
-		this.bytes -= slot.bytes;
-		this.metrics.waiting(-1);
-		Deque<Slot<E>> ofKey = (slot.key != null) ? this.byKey.get(slot.key) : null;
+		this.queuedBytes -= slot.bytes;
+		this.metrics.adjustDepth(-1);
+		Deque<Slot<E>> ofKey = (slot.key != null) ? this.slotsByKey.get(slot.key) : null;
 		if (ofKey != null) {
 			ofKey.remove(slot);
 			if (ofKey.isEmpty()) {
-				this.byKey.remove(slot.key);
+				this.slotsByKey.remove(slot.key);
 			}
 		}
 	}

@@ -79,7 +79,7 @@ public interface NodeRuntime {
 	 * one in virtual time.
 	 * @return the executor for blocking work
 	 */
-	Executor blocking();
+	Executor blockingExecutor();
 
 	/**
 	 * Returns a stage that completes if the member cannot continue: its event loop has

@@ -10,11 +10,11 @@ public final class RateLimit {
 
 	private final long intervalNanos;
 
-	private boolean used;
+	private boolean everAcquired;
 
-	private long lastNanos;
+	private long lastAcquiredNanos;
 
-	private long suppressed;
+	private long suppressedCount;
 
 	/**
 	 * Creates a limit that lets the first event through.
@@ -30,12 +30,12 @@ public final class RateLimit {
 	 * @return whether the caller may go ahead
 	 */
 	public synchronized boolean tryAcquire(long nanoTime) {
-		if (this.used && nanoTime - this.lastNanos < this.intervalNanos) {
-			this.suppressed++;
+		if (this.everAcquired && nanoTime - this.lastAcquiredNanos < this.intervalNanos) {
+			this.suppressedCount++;
 			return false;
 		}
-		this.used = true;
-		this.lastNanos = nanoTime;
+		this.everAcquired = true;
+		this.lastAcquiredNanos = nanoTime;
 		return true;
 	}
 
@@ -43,14 +43,14 @@ public final class RateLimit {
 	 * Returns how many events were suppressed since the last call, and resets the count.
 	 */
 	public synchronized long takeSuppressed() {
-		long count = this.suppressed;
-		this.suppressed = 0;
+		long count = this.suppressedCount;
+		this.suppressedCount = 0;
 		return count;
 	}
 
 	/** Lets the next event through, regardless of the time. */
 	public synchronized void reset() {
-		this.used = false;
+		this.everAcquired = false;
 	}
 
 }

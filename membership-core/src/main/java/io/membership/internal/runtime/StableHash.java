@@ -9,9 +9,9 @@ import java.nio.charset.StandardCharsets;
 public final class StableHash {
 
 	/** The constants of 64-bit FNV-1a. */
-	private static final long OFFSET = 0xcbf29ce484222325L;
+	private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
 
-	private static final long PRIME = 0x100000001b3L;
+	private static final long FNV_PRIME = 0x100000001b3L;
 
 	private static final char LAST_ASCII = 0x7f;
 
@@ -23,15 +23,15 @@ public final class StableHash {
 	 * @return any number
 	 */
 	public static long of(String text) {
-		long hash = OFFSET;
+		long hash = FNV_OFFSET_BASIS;
 		for (int i = 0; i < text.length(); i++) {
 			if (text.charAt(i) > LAST_ASCII) {
 				for (byte next : text.substring(i).getBytes(StandardCharsets.UTF_8)) {
-					hash = add(hash, next & 0xff);
+					hash = addByte(hash, next & 0xff);
 				}
 				break;
 			}
-			hash = add(hash, text.charAt(i));
+			hash = addByte(hash, text.charAt(i));
 		}
 		return mix(hash);
 	}
@@ -43,11 +43,11 @@ public final class StableHash {
 	 * @return any number; it depends on the order of the arguments
 	 */
 	public static long of(long first, long second) {
-		return mix(first * PRIME + second);
+		return mix(first * FNV_PRIME + second);
 	}
 
-	private static long add(long hash, int next) {
-		return (hash ^ next) * PRIME;
+	private static long addByte(long hash, int next) {
+		return (hash ^ next) * FNV_PRIME;
 	}
 
 	/**

@@ -17,36 +17,36 @@ import io.membership.Subscription;
  */
 public final class Subscribers<E> {
 
-	private record Subscriber<E>(Mailbox<E> mailbox, Predicate<? super E> wanted) {
+	private record Subscriber<E>(Mailbox<E> mailbox, Predicate<? super E> filter) {
 	}
 
 	private final List<Subscriber<E>> subscribers = new CopyOnWriteArrayList<>();
 
 	private final Mailbox.Limits limits;
 
-	private final Mailbox.Rule<E> rule;
+	private final Mailbox.OverflowPolicy<E> overflowPolicy;
 
 	private final MailboxMetrics metrics;
 
 	private final Executor executor;
 
-	private final LongSupplier clock;
+	private final LongSupplier nanoClock;
 
 	/**
 	 * Creates an empty list.
 	 * @param limits limits for the events waiting for one listener
-	 * @param rule merges or drops events when a mailbox is full; stateless
+	 * @param overflowPolicy merges or drops events when a mailbox is full; stateless
 	 * @param metrics counts the events of all listeners together
 	 * @param executor runs the listeners
-	 * @param clock monotonic time in nanoseconds
+	 * @param nanoClock monotonic time in nanoseconds
 	 */
-	public Subscribers(Mailbox.Limits limits, Mailbox.Rule<E> rule, MailboxMetrics metrics, Executor executor,
-			LongSupplier clock) {
+	public Subscribers(Mailbox.Limits limits, Mailbox.OverflowPolicy<E> overflowPolicy, MailboxMetrics metrics,
+			Executor executor, LongSupplier nanoClock) {
 		this.limits = limits;
-		this.rule = rule;
+		this.overflowPolicy = overflowPolicy;
 		this.metrics = metrics;
 		this.executor = executor;
-		this.clock = clock;
+		this.nanoClock = nanoClock;
 	}
 
 	/**
@@ -69,8 +69,8 @@ public final class Subscribers<E> {
 	 * @return resumes and ends the subscription
 	 */
 	public Subscription add(String name, Consumer<? super E> listener, boolean paused, Predicate<? super E> wanted) {
-		Mailbox<E> mailbox = new Mailbox<>(name, listener, this.executor, this.limits, this.rule, this.metrics,
-				this.clock);
+		Mailbox<E> mailbox = new Mailbox<>(name, listener, this.executor, this.limits, this.overflowPolicy,
+				this.metrics, this.nanoClock);
 		if (paused) {
 			mailbox.pause();
 		}
@@ -99,7 +99,7 @@ public final class Subscribers<E> {
 	public int publish(E event) {
 		int count = 0;
 		for (Subscriber<E> subscriber : this.subscribers) {
-			if (subscriber.wanted().test(event)) {
+			if (subscriber.filter().test(event)) {
 				subscriber.mailbox().put(event);
 				count++;
 			}

@@ -101,7 +101,7 @@ public interface Transport {
 		 * Called when the peer has accepted the connection, before the frame is written.
 		 * @return whether to write it; otherwise the operation fails
 		 */
-		default boolean connected() {
+		default boolean onConnected() {
 			return true;
 		}
 
@@ -111,7 +111,7 @@ public interface Transport {
 		 * @param close closes the stream if it is kept open; must be called on the event
 		 * loop
 		 * @return whether to keep the stream open
-		 * @see TransportHandler.FrameReply#hold
+		 * @see TransportHandler.FrameReply#sendAndKeepOpen
 		 */
 		default boolean keepOpen(Runnable close) {
 			return false;
@@ -122,7 +122,7 @@ public interface Transport {
 		 * @param reset whether it was aborted (TCP's RST) rather than closed in order
 		 * (FIN)
 		 */
-		default void closed(boolean reset) {
+		default void onClosed(boolean reset) {
 		}
 
 		/**

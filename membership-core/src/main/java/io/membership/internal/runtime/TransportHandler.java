@@ -16,7 +16,7 @@ public interface TransportHandler {
 	 * @param from the sender's socket address
 	 * @param packet the whole datagram, owned by the handler
 	 */
-	void packet(InetSocketAddress from, byte[] packet);
+	void onPacket(InetSocketAddress from, byte[] packet);
 
 	/**
 	 * Called when a whole request frame has arrived on an inbound stream.
@@ -25,7 +25,7 @@ public interface TransportHandler {
 	 * @param reply answers with at most one frame; the handler must call one of its
 	 * methods exactly once, now or later
 	 */
-	void frame(InetSocketAddress from, byte[] frame, FrameReply reply);
+	void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply);
 
 	/**
 	 * Called when inbound traffic was dropped before it became a packet or frame.
@@ -33,7 +33,7 @@ public interface TransportHandler {
 	 * @param from the sender's socket address, or {@code null} if the traffic of no
 	 * single sender was dropped
 	 */
-	void dropped(DropReason reason, @Nullable InetSocketAddress from);
+	void onDropped(DropReason reason, @Nullable InetSocketAddress from);
 
 	/**
 	 * Creates the scanner that finds the end of a request frame on an inbound stream.
@@ -67,7 +67,7 @@ public interface TransportHandler {
 		 * in order (FIN) if the process exits or the transport is closed. In all other
 		 * cases it is closed in order
 		 */
-		default void hold(byte[] frame, boolean resetOnExit) {
+		default void sendAndKeepOpen(byte[] frame, boolean resetOnExit) {
 			close();
 		}
 

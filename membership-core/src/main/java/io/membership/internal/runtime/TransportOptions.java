@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The address that a transport binds, and its limits.
  *
- * @param bind the address and port to bind; port 0 picks a port that is free for both UDP
- * and TCP
+ * @param bindAddress the address and port to bind; port 0 picks a port that is free for
+ * both UDP and TCP
  * @param streamTimeout limit for the whole life of an inbound stream
  * @param maxFrameBytes the transport refuses longer frames, even if the scanner accepts
  * them
@@ -24,18 +24,19 @@ import org.jspecify.annotations.Nullable;
  * until the operating system accepts it
  * @param tls protects the streams by TLS; {@code null} for plain TCP. Requires packets
  * over TCP
- * @param packets the protocol that carries packets. With TCP, no UDP socket is bound
+ * @param packetProtocol the protocol that carries packets. With TCP, no UDP socket is
+ * bound
  */
-public record TransportOptions(InetSocketAddress bind, Duration streamTimeout, int maxFrameBytes, int maxInboundStreams,
-		int maxInboundStreamsPerAddress, long inboundByteBudget, int udpReceiveBufferBytes, @Nullable TlsEngines tls,
-		PacketProtocol packets) {
+public record TransportOptions(InetSocketAddress bindAddress, Duration streamTimeout, int maxFrameBytes,
+		int maxInboundStreams, int maxInboundStreamsPerAddress, long inboundByteBudget, int udpReceiveBufferBytes,
+		@Nullable TlsEngines tls, PacketProtocol packetProtocol) {
 
 	/** Largest frame that memberlist accepts, with room for the frame's own header. */
 	public static final int DEFAULT_MAX_FRAME_BYTES = 20 * 1024 * 1024 + 1024;
 
 	/** Rejects TLS with UDP, which would let packets bypass it. */
 	public TransportOptions {
-		if (tls != null && packets == PacketProtocol.UDP) {
+		if (tls != null && packetProtocol == PacketProtocol.UDP) {
 			throw new IllegalArgumentException("TLS requires packets over TCP");
 		}
 	}

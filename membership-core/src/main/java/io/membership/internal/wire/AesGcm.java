@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class AesGcm {
 
-	static final int NONCE = 12;
+	static final int NONCE_BYTES = 12;
 
-	static final int TAG = 16;
+	static final int TAG_BYTES = 16;
 
-	private static final int BLOCK = 16;
+	private static final int BLOCK_BYTES = 16;
 
-	private static final int HEADER = 1 + NONCE;
+	private static final int HEADER_BYTES = 1 + NONCE_BYTES;
 
 	private final Keyring keyring;
 
@@ -44,12 +44,12 @@ final class AesGcm {
 
 	/** Maximum overhead that a version adds to a plaintext, as memberlist counts it. */
 	static int overhead(int version) {
-		return HEADER + TAG + ((version == 0) ? BLOCK : 0);
+		return HEADER_BYTES + TAG_BYTES + ((version == 0) ? BLOCK_BYTES : 0);
 	}
 
 	/** Length of the record for a plaintext. */
 	static int recordLength(int version, int plainLength) {
-		return HEADER + plainLength + padding(version, plainLength) + TAG;
+		return HEADER_BYTES + plainLength + paddingLength(version, plainLength) + TAG_BYTES;
 	}
 
 	/**
@@ -58,7 +58,7 @@ final class AesGcm {
 	 * @throws IllegalStateException if there is no key
 	 */
 	void encrypt(int version, byte[] plain, int off, int len, byte[][] aad, byte[] out, int outOff) {
-		refresh();
+		refreshKeys();
 		if (this.cipherKeys.isEmpty()) {
 			throw new IllegalStateException("The keyring is empty");
 		}
@@ -71,19 +71,20 @@ final class AesGcm {
 			}
 			out[outOff] = (byte) version;
 			this.nonces.next(out, outOff + 1);
-			cipher.init(Cipher.ENCRYPT_MODE, key.spec(), new GCMParameterSpec(8 * TAG, out, outOff + 1, NONCE));
+			cipher.init(Cipher.ENCRYPT_MODE, key.spec(),
+					new GCMParameterSpec(8 * TAG_BYTES, out, outOff + 1, NONCE_BYTES));
 			for (byte[] data : aad) {
 				cipher.updateAAD(data);
 			}
-			int padding = padding(version, len);
+			int padding = paddingLength(version, len);
 			if (padding == 0) {
-				cipher.doFinal(plain, off, len, out, outOff + HEADER);
+				cipher.doFinal(plain, off, len, out, outOff + HEADER_BYTES);
 			}
 			else {
-				int done = cipher.update(plain, off, len, out, outOff + HEADER);
+				int done = cipher.update(plain, off, len, out, outOff + HEADER_BYTES);
 				byte[] pad = new byte[padding];
 				Arrays.fill(pad, (byte) padding);
-				cipher.doFinal(pad, 0, padding, out, outOff + HEADER + done);
+				cipher.doFinal(pad, 0, padding, out, outOff + HEADER_BYTES + done);
 			}
 			key.encrypted();
 		}
@@ -106,18 +107,19 @@ final class AesGcm {
 		if (len < overhead(version)) {
 			throw new WireException(WireDrop.DECRYPTION_FAILED, "payload is too small to decrypt");
 		}
-		refresh();
-		GCMParameterSpec nonce = new GCMParameterSpec(8 * TAG, buf, off + 1, NONCE);
+		refreshKeys();
+		GCMParameterSpec nonce = new GCMParameterSpec(8 * TAG_BYTES, buf, off + 1, NONCE_BYTES);
 		for (int i = 0; i < this.decrypters.length; i++) {
-			int plain = tryKey(i, nonce, buf, off, len, aad, out);
+			int plain = tryDecryptWithKey(i, nonce, buf, off, len, aad, out);
 			if (plain >= 0) {
-				return (version == 0) ? unpadded(out, plain) : plain;
+				return (version == 0) ? unpaddedLength(out, plain) : plain;
 			}
 		}
 		throw new WireException(WireDrop.DECRYPTION_FAILED, "no installed keys could decrypt the message");
 	}
 
-	private int tryKey(int index, GCMParameterSpec nonce, byte[] buf, int off, int len, byte[][] aad, byte[] out) {
+	private int tryDecryptWithKey(int index, GCMParameterSpec nonce, byte[] buf, int off, int len, byte[][] aad,
+			byte[] out) {
 		try {
 			Cipher cipher = this.decrypters[index];
 			if (cipher == null) {
@@ -128,7 +130,7 @@ final class AesGcm {
 			for (byte[] data : aad) {
 				cipher.updateAAD(data);
 			}
-			return cipher.doFinal(buf, off + HEADER, len - HEADER, out, 0);
+			return cipher.doFinal(buf, off + HEADER_BYTES, len - HEADER_BYTES, out, 0);
 		}
 		catch (AEADBadTagException ex) {
 			return -1;
@@ -139,7 +141,7 @@ final class AesGcm {
 	}
 
 	/** Drops the ciphers when the keyring has changed. */
-	private void refresh() {
+	private void refreshKeys() {
 		List<Keyring.Key> now = this.keyring.snapshot();
 		if (now != this.cipherKeys) {
 			this.cipherKeys = now;
@@ -148,14 +150,14 @@ final class AesGcm {
 		}
 	}
 
-	private static int padding(int version, int plainLength) {
-		return (version == 0) ? BLOCK - plainLength % BLOCK : 0;
+	private static int paddingLength(int version, int plainLength) {
+		return (version == 0) ? BLOCK_BYTES - plainLength % BLOCK_BYTES : 0;
 	}
 
 	/** Checks the padding instead of trusting its last byte. */
-	private static int unpadded(byte[] padded, int length) throws WireException {
+	private static int unpaddedLength(byte[] padded, int length) throws WireException {
 		int padding = (length > 0) ? padded[length - 1] & 0xff : 0;
-		boolean valid = padding >= 1 && padding <= BLOCK && padding <= length;
+		boolean valid = padding >= 1 && padding <= BLOCK_BYTES && padding <= length;
 		for (int i = length - padding; valid && i < length; i++) {
 			valid = padded[i] == padding;
 		}

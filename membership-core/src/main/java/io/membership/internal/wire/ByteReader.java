@@ -42,7 +42,7 @@ public final class ByteReader {
 	 * @return all 64 bits, unsigned
 	 * @throws WireException if it is missing, or has more bits
 	 */
-	public long number() throws WireException {
+	public long varint() throws WireException {
 		long value = 0;
 		for (int shift = 0; shift <= MAX_SHIFT; shift += 7) {
 			int next = u8();
@@ -63,8 +63,8 @@ public final class ByteReader {
 	 * @param max largest accepted number
 	 * @throws WireException if it is missing, or larger
 	 */
-	public int count(int max) throws WireException {
-		long value = number();
+	public int boundedVarint(int max) throws WireException {
+		long value = varint();
 		if (value < 0 || value > max) {
 			throw new WireException(WireDrop.TOO_LARGE,
 					"number " + Long.toUnsignedString(value) + " is over the limit of " + max);
@@ -78,7 +78,7 @@ public final class ByteReader {
 	 * @throws WireException if they are missing, or more
 	 */
 	public byte[] bytes(int max) throws WireException {
-		return raw(count(max));
+		return raw(boundedVarint(max));
 	}
 
 	/**
@@ -109,7 +109,7 @@ public final class ByteReader {
 	 * Reads all remaining bytes.
 	 * @return the bytes, possibly none
 	 */
-	public byte[] rest() {
+	public byte[] readRemaining() {
 		byte[] value = Arrays.copyOfRange(this.buf, this.position, this.buf.length);
 		this.position = this.buf.length;
 		return value;

@@ -23,7 +23,7 @@ public final class ByteWriter {
 	 * @param value the byte; only its lowest eight bits count
 	 */
 	public ByteWriter u8(int value) {
-		reserve(1);
+		ensureCapacity(1);
 		this.buffer[this.size++] = (byte) value;
 		return this;
 	}
@@ -32,7 +32,7 @@ public final class ByteWriter {
 	 * Writes a number.
 	 * @param value all 64 bits, unsigned
 	 */
-	public ByteWriter number(long value) {
+	public ByteWriter varint(long value) {
 		long left = value;
 		while ((left & ~0x7fL) != 0) {
 			u8((int) (left & 0x7f) | 0x80);
@@ -46,7 +46,7 @@ public final class ByteWriter {
 	 * @param value the bytes
 	 */
 	public ByteWriter bytes(byte[] value) {
-		number(value.length);
+		varint(value.length);
 		return raw(value);
 	}
 
@@ -55,7 +55,7 @@ public final class ByteWriter {
 	 * @param value the bytes
 	 */
 	public ByteWriter raw(byte[] value) {
-		reserve(value.length);
+		ensureCapacity(value.length);
 		System.arraycopy(value, 0, this.buffer, this.size, value.length);
 		this.size += value.length;
 		return this;
@@ -81,7 +81,7 @@ public final class ByteWriter {
 		return Arrays.copyOf(this.buffer, this.size);
 	}
 
-	private void reserve(int bytes) {
+	private void ensureCapacity(int bytes) {
 		if (bytes > this.buffer.length - this.size) {
 			this.buffer = Arrays.copyOf(this.buffer, Math.max(2 * this.buffer.length, this.size + bytes));
 		}

@@ -64,7 +64,7 @@ final class Compound {
 			if (length > end - at) {
 				return false;
 			}
-			sink.part(at, length);
+			sink.onPart(at, length);
 			at += length;
 		}
 		return true;
@@ -74,7 +74,7 @@ final class Compound {
 	@FunctionalInterface
 	interface PartSink {
 
-		void part(int off, int len);
+		void onPart(int off, int len);
 
 	}
 

@@ -18,9 +18,9 @@ final class Compression {
 	 * Shorter input never gets shorter: there are 13 bytes around the codes, and even 24
 	 * equal bytes take 7 codes, the clear code and the end code, of 9 bits each.
 	 */
-	static final int MIN_COMPRESSIBLE = 25;
+	static final int MIN_COMPRESSIBLE_BYTES = 25;
 
-	private static final int LZW = 0;
+	private static final int LZW_ALGORITHM_ID = 0;
 
 	private final LzwEncoder encoder = new LzwEncoder();
 
@@ -28,7 +28,7 @@ final class Compression {
 
 	/** Compresses, even if the result is longer. */
 	byte[] compress(byte[] in) {
-		return message(this.encoder.encode(in, 0, in.length, Integer.MAX_VALUE));
+		return buildCompressMessage(this.encoder.encode(in, 0, in.length, Integer.MAX_VALUE));
 	}
 
 	/**
@@ -36,14 +36,14 @@ final class Compression {
 	 * @return the message, or {@code null} if it is not shorter
 	 */
 	byte @Nullable [] compressIfShorter(byte[] in) {
-		if (in.length < MIN_COMPRESSIBLE) {
+		if (in.length < MIN_COMPRESSIBLE_BYTES) {
 			return null;
 		}
 		int length = this.encoder.encode(in, 0, in.length, in.length);
 		if (length < 0) {
 			return null;
 		}
-		byte[] message = message(length);
+		byte[] message = buildCompressMessage(length);
 		return (message.length < in.length) ? message : null;
 	}
 
@@ -58,15 +58,15 @@ final class Compression {
 		StructReader fields = new MsgpackReader(buf, off + 1, off + len).struct();
 		int algorithm = fields.u8("Algo");
 		ByteBuffer codes = fields.field("Buf", MsgpackReader::bytesInPlace, ByteBuffer.allocate(0));
-		if (algorithm != LZW) {
+		if (algorithm != LZW_ALGORITHM_ID) {
 			throw new WireException(WireDrop.COMPRESSION_INVALID, "cannot decompress unknown algorithm " + algorithm);
 		}
 		return this.decoder.decode(codes.array(), codes.arrayOffset() + codes.position(), codes.remaining(), max);
 	}
 
-	private byte[] message(int length) {
+	private byte[] buildCompressMessage(int length) {
 		MsgpackWriter out = MsgpackWriter.forType(MessageType.COMPRESS.code());
-		out.struct().u8("Algo", LZW).bytes("Buf", Arrays.copyOf(this.encoder.output(), length));
+		out.struct().u8("Algo", LZW_ALGORITHM_ID).bytes("Buf", Arrays.copyOf(this.encoder.output(), length));
 		return out.toByteArray();
 	}
 

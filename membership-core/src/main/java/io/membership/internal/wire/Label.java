@@ -12,7 +12,7 @@ import io.membership.internal.wire.msgpack.MsgpackScanner;
 final class Label {
 
 	/** Type byte and length byte in front of the label. */
-	static final int OVERHEAD = 2;
+	static final int PREFIX_BYTES = 2;
 
 	private final byte[] bytes;
 
@@ -23,11 +23,11 @@ final class Label {
 	Label(CodecSettings settings) {
 		this.bytes = settings.label().getBytes(StandardCharsets.UTF_8);
 		this.skipInboundCheck = settings.skipInboundLabelCheck();
-		this.header = new byte[(this.bytes.length != 0) ? OVERHEAD + this.bytes.length : 0];
+		this.header = new byte[(this.bytes.length != 0) ? PREFIX_BYTES + this.bytes.length : 0];
 		if (this.header.length != 0) {
 			this.header[0] = (byte) MessageType.LABEL;
 			this.header[1] = (byte) this.bytes.length;
-			System.arraycopy(this.bytes, 0, this.header, OVERHEAD, this.bytes.length);
+			System.arraycopy(this.bytes, 0, this.header, PREFIX_BYTES, this.bytes.length);
 		}
 	}
 
@@ -48,7 +48,7 @@ final class Label {
 	 * {@link MsgpackScanner#NEED_MORE}
 	 * @throws WireException if the header is malformed, or not the expected one
 	 */
-	int check(byte[] buf, int length) throws WireException {
+	int checkHeader(byte[] buf, int length) throws WireException {
 		if (length == 0) {
 			return MsgpackScanner.NEED_MORE;
 		}
@@ -58,42 +58,42 @@ final class Label {
 			}
 			return 0;
 		}
-		if (length < OVERHEAD) {
+		if (length < PREFIX_BYTES) {
 			return MsgpackScanner.NEED_MORE;
 		}
 		int size = buf[1] & 0xff;
 		if (size == 0) {
 			throw new WireException(WireDrop.LABEL_INVALID, "label header cannot be empty when present");
 		}
-		if (length < OVERHEAD + size) {
+		if (length < PREFIX_BYTES + size) {
 			return MsgpackScanner.NEED_MORE;
 		}
 		if (this.skipInboundCheck) {
 			throw new WireException(WireDrop.LABEL_MISMATCH, "unexpected label header");
 		}
-		if (!Arrays.equals(buf, OVERHEAD, OVERHEAD + size, this.bytes, 0, this.bytes.length)) {
+		if (!Arrays.equals(buf, PREFIX_BYTES, PREFIX_BYTES + size, this.bytes, 0, this.bytes.length)) {
 			throw new WireException(WireDrop.LABEL_MISMATCH, "label differs from ours");
 		}
-		return OVERHEAD + size;
+		return PREFIX_BYTES + size;
 	}
 
 	/**
-	 * Checks the label header like {@link #check}, for complete input.
+	 * Checks the label header like {@link #checkHeader}, for complete input.
 	 * @throws WireException also if the header is truncated, or followed by another one
 	 */
-	int checkWhole(byte[] buf, int length) throws WireException {
-		int header = check(buf, length);
+	int checkCompleteHeader(byte[] buf, int length) throws WireException {
+		int header = checkHeader(buf, length);
 		if (header == MsgpackScanner.NEED_MORE) {
 			throw (length == 0) ? new WireException(WireDrop.EMPTY, "empty")
 					: new WireException(WireDrop.LABEL_INVALID, "label header is truncated");
 		}
 		if (header < length && (buf[header] & 0xff) == MessageType.LABEL) {
-			throw doubled();
+			throw duplicateHeaderException();
 		}
 		return header;
 	}
 
-	static WireException doubled() {
+	static WireException duplicateHeaderException() {
 		return new WireException(WireDrop.LABEL_INVALID, "label header is doubled");
 	}
 

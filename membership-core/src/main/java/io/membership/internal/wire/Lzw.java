@@ -10,11 +10,11 @@ import java.util.Arrays;
  */
 final class Lzw {
 
-	static final int CLEAR = 256;
+	static final int CLEAR_CODE = 256;
 
-	static final int END = 257;
+	static final int END_CODE = 257;
 
-	static final int FIRST = 258;
+	static final int FIRST_DICTIONARY_CODE = 258;
 
 	static final int MIN_WIDTH = 9;
 

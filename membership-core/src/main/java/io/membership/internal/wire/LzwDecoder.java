@@ -14,15 +14,15 @@ package io.membership.internal.wire;
  */
 final class LzwDecoder {
 
-	private static final byte[] NO_ROOM = {};
+	private static final byte[] NO_OUTPUT = {};
 
 	/** The start of each code that can be defined, and the end of the last one. */
-	private static final int MAX_OFFSETS = Lzw.MAX_CODE - Lzw.FIRST + 2;
+	private static final int MAX_OFFSETS = Lzw.MAX_CODE - Lzw.FIRST_DICTIONARY_CODE + 2;
 
 	/** Most sections are shorter. */
-	private static final int BLOCK = 32;
+	private static final int COPY_BLOCK_BYTES = 32;
 
-	private int[] offsets = {};
+	private int[] codeOffsets = {};
 
 	/**
 	 * Decodes up to the end code; ignores any bytes after it.
@@ -33,11 +33,11 @@ final class LzwDecoder {
 	byte[] decode(byte[] in, int off, int len, int max) throws WireException {
 		// a code is longer than a byte
 		int codes = Math.min(len, MAX_OFFSETS);
-		if (this.offsets.length < codes) {
-			this.offsets = new int[codes];
+		if (this.codeOffsets.length < codes) {
+			this.codeOffsets = new int[codes];
 		}
-		byte[] out = new byte[run(in, off, off + len, max, NO_ROOM)];
-		run(in, off, off + len, max, out);
+		byte[] out = new byte[decodeInto(in, off, off + len, max, NO_OUTPUT)];
+		decodeInto(in, off, off + len, max, out);
 		return out;
 	}
 
@@ -45,8 +45,8 @@ final class LzwDecoder {
 	 * Decodes as much as fits into the output, and returns the length of the whole
 	 * output.
 	 */
-	private int run(byte[] in, int off, int end, int max, byte[] out) throws WireException {
-		int[] starts = this.offsets;
+	private int decodeInto(byte[] in, int off, int end, int max, byte[] out) throws WireException {
+		int[] starts = this.codeOffsets;
 		int at = off;
 		int bits = 0;
 		int bitCount = 0;
@@ -64,24 +64,24 @@ final class LzwDecoder {
 			int code = bits & (1 << width) - 1;
 			bits >>>= width;
 			bitCount -= width;
-			if (code == Lzw.END) {
+			if (code == Lzw.END_CODE) {
 				return total;
 			}
-			if (code == Lzw.CLEAR) {
+			if (code == Lzw.CLEAR_CODE) {
 				width = Lzw.MIN_WIDTH;
 				count = 0;
 				continue;
 			}
 			if (count < MAX_OFFSETS) {
-				if (Lzw.FIRST + count == 1 << width && width < Lzw.MAX_WIDTH) {
+				if (Lzw.FIRST_DICTIONARY_CODE + count == 1 << width && width < Lzw.MAX_WIDTH) {
 					width++;
 				}
 				starts[count++] = total;
 			}
 			int from = 0;
 			int length = 1;
-			if (code >= Lzw.FIRST) {
-				int index = code - Lzw.FIRST;
+			if (code >= Lzw.FIRST_DICTIONARY_CODE) {
+				int index = code - Lzw.FIRST_DICTIONARY_CODE;
 				if (index + 1 >= count) {
 					throw new WireException(WireDrop.COMPRESSION_INVALID, "compressed data has an invalid code");
 				}
@@ -92,20 +92,20 @@ final class LzwDecoder {
 				throw new WireException(WireDrop.TOO_LARGE, "decompressed data is larger than limit");
 			}
 			if (total + length <= out.length) {
-				copy(out, total, code, length, from);
+				expandCode(out, total, code, length, from);
 			}
 			total += length;
 		}
 	}
 
-	private static void copy(byte[] out, int to, int code, int length, int from) {
-		if (code < Lzw.CLEAR) {
+	private static void expandCode(byte[] out, int to, int code, int length, int from) {
+		if (code < Lzw.CLEAR_CODE) {
 			out[to] = (byte) code;
 			return;
 		}
-		if (length <= BLOCK && from + length <= to && BLOCK <= out.length - to) {
+		if (length <= COPY_BLOCK_BYTES && from + length <= to && COPY_BLOCK_BYTES <= out.length - to) {
 			// a fixed length is faster; later codes overwrite the surplus
-			System.arraycopy(out, from, out, to, BLOCK);
+			System.arraycopy(out, from, out, to, COPY_BLOCK_BYTES);
 			return;
 		}
 		// The last byte of the section may be the first one that this call writes.

@@ -18,26 +18,26 @@ final class LzwEncoder {
 	private static final int MAX_TABLE_BITS = 14;
 
 	/** No entry has this key: the highest code is never assigned. */
-	private static final int EMPTY = -1;
+	private static final int EMPTY_SLOT = -1;
 
 	private int[] table = {};
 
 	/** Size of the used part of the table, less one. */
-	private int mask;
+	private int tableMask;
 
 	private byte[] out = new byte[128];
 
-	private int length;
+	private int outputLength;
 
-	private int limit;
+	private int outputLimit;
 
-	private int bits;
+	private int pendingBits;
 
-	private int bitCount;
+	private int pendingBitCount;
 
-	private int width;
+	private int currentCodeWidth;
 
-	private int last;
+	private int lastAssignedCode;
 
 	/**
 	 * Encodes; the result is in {@link #output()} until the next call.
@@ -45,32 +45,32 @@ final class LzwEncoder {
 	 * @return length of the output, or -1 if it would exceed the limit
 	 */
 	int encode(byte[] in, int off, int len, int limit) {
-		begin(len, limit);
+		resetState(len, limit);
 		if (len > 0) {
-			add(in, off, off + len);
+			encodeBytes(in, off, off + len);
 		}
-		put(Lzw.END, this.width);
-		put(0, -this.bitCount & 7);
-		return (this.length <= this.limit) ? this.length : -1;
+		writeCode(Lzw.END_CODE, this.currentCodeWidth);
+		writeCode(0, -this.pendingBitCount & 7);
+		return (this.outputLength <= this.outputLimit) ? this.outputLength : -1;
 	}
 
-	private void begin(int maxInput, int limit) {
-		int slots = slots(maxInput);
+	private void resetState(int maxInput, int limit) {
+		int slots = tableSizeFor(maxInput);
 		if (this.table.length < slots) {
 			this.table = new int[slots];
 		}
-		this.mask = slots - 1;
-		this.limit = limit;
-		this.length = 0;
-		this.bits = 0;
-		this.bitCount = 0;
-		this.width = Lzw.MIN_WIDTH;
-		clear();
+		this.tableMask = slots - 1;
+		this.outputLimit = limit;
+		this.outputLength = 0;
+		this.pendingBits = 0;
+		this.pendingBitCount = 0;
+		this.currentCodeWidth = Lzw.MIN_WIDTH;
+		clearDictionary();
 	}
 
-	private void add(byte[] in, int off, int end) {
+	private void encodeBytes(byte[] in, int off, int end) {
 		int[] entries = this.table;
-		int slotMask = this.mask;
+		int slotMask = this.tableMask;
 		int code = in[off] & 0xff;
 		int hash = hash(0, code);
 		for (int i = off + 1; i < end; i++) {
@@ -83,15 +83,15 @@ final class LzwEncoder {
 				code = entry & Lzw.MAX_CODE;
 				continue;
 			}
-			code = findOrDefine(key, slot);
-			if (code < Lzw.CLEAR) {
-				if (this.length > this.limit) {
+			code = findOrDefineCode(key, slot);
+			if (code < Lzw.CLEAR_CODE) {
+				if (this.outputLength > this.outputLimit) {
 					break;
 				}
 				hash = hash(0, code);
 			}
 		}
-		putAndAssign(code);
+		writeCodeAndAssignNext(code);
 	}
 
 	byte[] output() {
@@ -102,16 +102,16 @@ final class LzwEncoder {
 	 * Returns the code of a key. If it has none, writes its prefix, gives it one, and
 	 * returns its last byte.
 	 */
-	private int findOrDefine(int key, int firstSlot) {
+	private int findOrDefineCode(int key, int firstSlot) {
 		int slot = firstSlot;
-		while (this.table[slot] != EMPTY) {
+		while (this.table[slot] != EMPTY_SLOT) {
 			if (this.table[slot] >>> Lzw.MAX_WIDTH == key) {
 				return this.table[slot] & Lzw.MAX_CODE;
 			}
-			slot = (slot + 1) & this.mask;
+			slot = (slot + 1) & this.tableMask;
 		}
-		if (putAndAssign(key >>> 8)) {
-			this.table[slot] = key << Lzw.MAX_WIDTH | this.last;
+		if (writeCodeAndAssignNext(key >>> 8)) {
+			this.table[slot] = key << Lzw.MAX_WIDTH | this.lastAssignedCode;
 		}
 		return key & 0xff;
 	}
@@ -120,24 +120,24 @@ final class LzwEncoder {
 	 * Writes a code and assigns the next one.
 	 * @return {@code false} if no code was left, and the dictionary is now empty
 	 */
-	private boolean putAndAssign(int code) {
-		put(code, this.width);
-		this.last++;
-		if (this.last == 1 << this.width) {
-			this.width++;
+	private boolean writeCodeAndAssignNext(int code) {
+		writeCode(code, this.currentCodeWidth);
+		this.lastAssignedCode++;
+		if (this.lastAssignedCode == 1 << this.currentCodeWidth) {
+			this.currentCodeWidth++;
 		}
-		if (this.last == Lzw.MAX_CODE) {
-			clear();
+		if (this.lastAssignedCode == Lzw.MAX_CODE) {
+			clearDictionary();
 			return false;
 		}
 		return true;
 	}
 
-	private void clear() {
-		put(Lzw.CLEAR, this.width);
-		Arrays.fill(this.table, 0, this.mask + 1, EMPTY);
-		this.width = Lzw.MIN_WIDTH;
-		this.last = Lzw.END;
+	private void clearDictionary() {
+		writeCode(Lzw.CLEAR_CODE, this.currentCodeWidth);
+		Arrays.fill(this.table, 0, this.tableMask + 1, EMPTY_SLOT);
+		this.currentCodeWidth = Lzw.MIN_WIDTH;
+		this.lastAssignedCode = Lzw.END_CODE;
 	}
 
 	/** Extends the hash of some bytes by one more, which may be zero. */
@@ -149,23 +149,23 @@ final class LzwEncoder {
 	 * Returns the size of the table, a power of two. A fifth of it stays empty even with
 	 * an entry for each byte of input. A full packet takes 8 KiB, which a member keeps.
 	 */
-	private static int slots(int maxInput) {
+	private static int tableSizeFor(int maxInput) {
 		int needed = (int) Math.max(256, Math.min(maxInput + maxInput / 4L, 1 << MAX_TABLE_BITS));
 		return Integer.highestOneBit(needed - 1) << 1;
 	}
 
-	private void put(int code, int codeWidth) {
-		int pending = this.bits | code << this.bitCount;
-		int count = this.bitCount + codeWidth;
-		if (this.length + 2 > this.out.length) {
+	private void writeCode(int code, int codeWidth) {
+		int pending = this.pendingBits | code << this.pendingBitCount;
+		int count = this.pendingBitCount + codeWidth;
+		if (this.outputLength + 2 > this.out.length) {
 			this.out = Arrays.copyOf(this.out, 2 * this.out.length);
 		}
 		// at most two bytes are complete; the next call overwrites an incomplete one
-		this.out[this.length] = (byte) pending;
-		this.out[this.length + 1] = (byte) (pending >>> 8);
-		this.length += count >>> 3;
-		this.bits = pending >>> (count & ~7);
-		this.bitCount = count & 7;
+		this.out[this.outputLength] = (byte) pending;
+		this.out[this.outputLength + 1] = (byte) (pending >>> 8);
+		this.outputLength += count >>> 3;
+		this.pendingBits = pending >>> (count & ~7);
+		this.pendingBitCount = count & 7;
 	}
 
 }

@@ -169,16 +169,16 @@ public sealed interface Message {
 			byte @Nullable [] vsn, int extensions, long run) implements Message {
 
 		/** Capability: socket-based failure detection. */
-		public static final int EXIT_WATCH = 64;
+		public static final int CAPABILITY_EXIT_WATCH = 64;
 
 		/**
 		 * Capability: checks the recipient of a packet. Every member of this library has
 		 * it.
 		 */
-		public static final int RECIPIENT = 16;
+		public static final int CAPABILITY_RECIPIENT = 16;
 
 		/** Capability: reliable topics and state channels. */
-		public static final int CHANNELS = 4;
+		public static final int CAPABILITY_CHANNELS = 4;
 
 		/**
 		 * Creates a message about a node without extensions.
@@ -328,7 +328,7 @@ public sealed interface Message {
 		}
 
 		/** Returns a copy with another state and incarnation. */
-		public NodeState with(int newState, long newIncarnation) {
+		public NodeState withState(int newState, long newIncarnation) {
 			return new NodeState(this.name, this.addr, this.port, this.meta, newIncarnation, newState, this.vsn,
 					this.extensions, this.run, false);
 		}

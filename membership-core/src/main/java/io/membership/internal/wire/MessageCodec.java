@@ -14,7 +14,7 @@ import io.membership.internal.wire.msgpack.MsgpackWriter;
  */
 public final class MessageCodec {
 
-	private static final List<Message.Extension.Kind> KINDS = List.of(Message.Extension.Kind.values());
+	private static final List<Message.Extension.Kind> EXTENSION_KINDS = List.of(Message.Extension.Kind.values());
 
 	private MessageCodec() {
 	}
@@ -37,7 +37,7 @@ public final class MessageCodec {
 			case ALIVE -> MessageSchemas.writeAlive(out, (Message.Alive) message);
 			case DEAD -> MessageSchemas.writeDead(out, (Message.Dead) message);
 			case USER -> out.raw(((Message.User) message).payload());
-			case EXTENSION -> out.raw(bytesOf((Message.Extension) message));
+			case EXTENSION -> out.raw(encodeExtension((Message.Extension) message));
 			case PUSH_PULL, ERROR, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
 				throw new IllegalArgumentException("A " + type + " message has no packet form");
 		}
@@ -53,7 +53,7 @@ public final class MessageCodec {
 	 * malformed
 	 */
 	public static Message decode(byte[] buf, int off, int len) throws WireException {
-		MessageType type = type(buf, off, len);
+		MessageType type = readType(buf, off, len);
 		MsgpackReader in = new MsgpackReader(buf, off + 1, off + len);
 		return switch (type) {
 			case PING -> MessageSchemas.readPing(in);
@@ -65,7 +65,7 @@ public final class MessageCodec {
 			case DEAD -> MessageSchemas.readDead(in);
 			case USER -> new Message.User(in.raw(in.remaining()));
 			case EXTENSION -> readExtension(in, in.remaining());
-			case PUSH_PULL, ERROR, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC -> throw notLegal(type);
+			case PUSH_PULL, ERROR, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC -> throw unexpectedType(type);
 		};
 	}
 
@@ -83,7 +83,7 @@ public final class MessageCodec {
 			case ACK -> MessageSchemas.writeAck(out, (Message.Ack) message);
 			case ERROR -> MessageSchemas.writeErrorReply(out, (Message.ErrorReply) message);
 			case USER -> writeUser(out, ((Message.User) message).payload());
-			case EXTENSION -> writeUser(out, bytesOf((Message.Extension) message));
+			case EXTENSION -> writeUser(out, encodeExtension((Message.Extension) message));
 			case PUSH_PULL -> writePushPull(out, (Message.PushPull) message);
 			case INDIRECT_PING, NACK, SUSPECT, ALIVE, DEAD, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
 				throw new IllegalArgumentException("A " + type + " message has no stream form");
@@ -100,7 +100,7 @@ public final class MessageCodec {
 	 * exceeded, or the body is malformed
 	 */
 	public static Message decodeStream(byte[] buf, int off, int len) throws WireException {
-		MessageType type = type(buf, off, len);
+		MessageType type = readType(buf, off, len);
 		MsgpackReader in = new MsgpackReader(buf, off + 1, off + len);
 		return switch (type) {
 			case PING -> MessageSchemas.readPing(in);
@@ -110,23 +110,24 @@ public final class MessageCodec {
 			case EXTENSION -> readExtension(in, readUserLength(in));
 			case PUSH_PULL -> readPushPull(in);
 			case INDIRECT_PING, NACK, SUSPECT, ALIVE, DEAD, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
-				throw notLegal(type);
+				throw unexpectedType(type);
 		};
 	}
 
 	/** Reads the header of a user message on a stream and returns the payload length. */
 	static int readUserLength(MsgpackReader in) throws WireException {
-		return MessageLimits.received("user message length", in.struct().i64("UserMsgLen"),
+		return MessageLimits.checkInbound("user message length", in.struct().i64("UserMsgLen"),
 				MessageLimits.MAX_USER_BYTES);
 	}
 
 	private static void writeUser(MsgpackWriter out, byte[] payload) {
 		out.struct()
-			.i64("UserMsgLen", MessageLimits.sent("User message", payload.length, MessageLimits.MAX_USER_BYTES));
+			.i64("UserMsgLen",
+					MessageLimits.checkOutbound("User message", payload.length, MessageLimits.MAX_USER_BYTES));
 		out.raw(payload);
 	}
 
-	private static byte[] bytesOf(Message.Extension extension) {
+	private static byte[] encodeExtension(Message.Extension extension) {
 		byte[] bytes = new byte[1 + extension.body().length];
 		bytes[0] = (byte) extension.kind().ordinal();
 		System.arraycopy(extension.body(), 0, bytes, 1, extension.body().length);
@@ -138,10 +139,10 @@ public final class MessageCodec {
 			throw new WireException(WireDrop.MALFORMED, "extension message without a kind");
 		}
 		int kind = in.raw(1)[0] & 0xff;
-		if (kind >= KINDS.size()) {
+		if (kind >= EXTENSION_KINDS.size()) {
 			throw new WireException(WireDrop.UNKNOWN_TYPE, "unknown kind of extension message " + kind);
 		}
-		return new Message.Extension(KINDS.get(kind), in.raw(length - 1));
+		return new Message.Extension(EXTENSION_KINDS.get(kind), in.raw(length - 1));
 	}
 
 	private static Message.PushPull readPushPull(MsgpackReader in) throws WireException {
@@ -151,7 +152,8 @@ public final class MessageCodec {
 		for (int i = 0; i < header.nodes(); i++) {
 			nodes.add(MessageSchemas.readNodeState(in));
 		}
-		return new Message.PushPull(header.join(), Collections.unmodifiableList(nodes), in.raw(header.stateLength()));
+		return new Message.PushPull(header.join(), Collections.unmodifiableList(nodes),
+				in.raw(header.userStateLength()));
 	}
 
 	private static void writePushPull(MsgpackWriter out, Message.PushPull message) {
@@ -162,7 +164,7 @@ public final class MessageCodec {
 		out.raw(message.userState());
 	}
 
-	private static MessageType type(byte[] buf, int off, int len) throws WireException {
+	private static MessageType readType(byte[] buf, int off, int len) throws WireException {
 		if (len <= 0) {
 			throw new WireException(WireDrop.EMPTY, "empty message");
 		}
@@ -174,7 +176,7 @@ public final class MessageCodec {
 		return type;
 	}
 
-	private static WireException notLegal(MessageType type) {
+	private static WireException unexpectedType(MessageType type) {
 		return new WireException(WireDrop.UNKNOWN_TYPE, "message type " + type + " is not legal here");
 	}
 

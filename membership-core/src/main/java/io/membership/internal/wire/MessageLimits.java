@@ -15,7 +15,7 @@ final class MessageLimits {
 	}
 
 	/** Checks a length or count that a peer has declared. */
-	static int received(String what, long value, int limit) throws WireException {
+	static int checkInbound(String what, long value, int limit) throws WireException {
 		if (value < 0) {
 			throw new WireException(WireDrop.MALFORMED, what + " is negative");
 		}
@@ -26,7 +26,7 @@ final class MessageLimits {
 	}
 
 	/** Checks a length or count before it is sent. */
-	static int sent(String what, int value, int limit) {
+	static int checkOutbound(String what, int value, int limit) {
 		if (value > limit) {
 			throw new IllegalArgumentException(what + " " + value + " is over the limit of " + limit);
 		}

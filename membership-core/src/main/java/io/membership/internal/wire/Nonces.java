@@ -7,7 +7,7 @@ import java.security.SecureRandom;
 interface Nonces {
 
 	/**
-	 * Writes the next nonce of {@link AesGcm#NONCE} bytes.
+	 * Writes the next nonce of {@link AesGcm#NONCE_BYTES} bytes.
 	 * @param out receives it
 	 * @param off offset in {@code out}
 	 */
@@ -31,13 +31,13 @@ interface Nonces {
 			@Override
 			public void next(byte[] out, int off) {
 				if (this.position == this.batch.length) {
-					byte[] next = (this.position == 0) ? new byte[batchSize * AesGcm.NONCE] : this.batch;
+					byte[] next = (this.position == 0) ? new byte[batchSize * AesGcm.NONCE_BYTES] : this.batch;
 					random.nextBytes(next);
 					this.batch = next;
 					this.position = 0;
 				}
-				System.arraycopy(this.batch, this.position, out, off, AesGcm.NONCE);
-				this.position += AesGcm.NONCE;
+				System.arraycopy(this.batch, this.position, out, off, AesGcm.NONCE_BYTES);
+				this.position += AesGcm.NONCE_BYTES;
 			}
 		};
 	}

@@ -16,7 +16,7 @@ import io.membership.internal.runtime.DropReason;
  */
 public final class PacketCodec {
 
-	private static final int NONCES_PER_DRAW = 64;
+	private static final int NONCE_BATCH_SIZE = 64;
 
 	private final CodecSettings settings;
 
@@ -27,7 +27,7 @@ public final class PacketCodec {
 	private final PacketDecoder decoder;
 
 	public PacketCodec(CodecSettings settings) {
-		this(settings, Nonces.random(NONCES_PER_DRAW));
+		this(settings, Nonces.random(NONCE_BATCH_SIZE));
 	}
 
 	PacketCodec(CodecSettings settings, Nonces nonces) {
@@ -66,7 +66,7 @@ public final class PacketCodec {
 	 * @param message the encoded message: type byte and body
 	 */
 	public byte[] encodeUncompressed(byte[] message) {
-		return this.encoder.wrap(message, true);
+		return this.encoder.addOuterLayers(message, true);
 	}
 
 	/**
@@ -86,13 +86,13 @@ public final class PacketCodec {
 		 * Called for each message of the packet.
 		 * @param message the message; keeps none of the packet's bytes alive
 		 */
-		void message(Message message);
+		void onMessage(Message message);
 
 		/**
 		 * Called when something was dropped: the packet, a message in it, or the rest of
 		 * a truncated compound.
 		 */
-		void dropped(DropReason reason);
+		void onDropped(DropReason reason);
 
 	}
 

@@ -17,127 +17,127 @@ final class PacketDecoder {
 
 	private final AesGcm cipher;
 
-	private final byte[][] authenticated;
+	private final byte[][] associatedData;
 
 	private final Compression compression;
 
 	private final Checksum checksum = new Checksum();
 
-	private byte[] plain = {};
+	private byte[] plaintextBuffer = {};
 
 	PacketDecoder(CodecSettings settings, Label label, AesGcm cipher, Compression compression) {
 		this.settings = settings;
 		this.label = label;
 		this.cipher = cipher;
 		this.compression = compression;
-		this.authenticated = new byte[][] { label.bytes() };
+		this.associatedData = new byte[][] { label.bytes() };
 	}
 
 	void decode(byte[] packet, PacketSink sink) {
 		try {
-			int off = this.label.checkWhole(packet, packet.length);
+			int off = this.label.checkCompleteHeader(packet, packet.length);
 			if (off == packet.length) {
 				throw new WireException(WireDrop.EMPTY, "empty packet");
 			}
-			decrypt(packet, off, sink);
+			decodeEncryptionLayer(packet, off, sink);
 		}
 		catch (WireException ex) {
-			sink.dropped(ex.reason());
+			sink.onDropped(ex.reason());
 		}
 	}
 
-	private void decrypt(byte[] packet, int off, PacketSink sink) throws WireException {
+	private void decodeEncryptionLayer(byte[] packet, int off, PacketSink sink) throws WireException {
 		if (this.settings.keyring().isEmpty()) {
 			if (looksEncrypted(packet, off)) {
 				throw new WireException(WireDrop.UNEXPECTED_ENCRYPTION, "encrypted");
 			}
-			verify(packet, off, packet.length, sink);
+			decodeChecksumLayer(packet, off, packet.length, sink);
 			return;
 		}
 		int length = packet.length - off;
-		if (this.plain.length < length) {
-			this.plain = new byte[Math.max(length, 2048)];
+		if (this.plaintextBuffer.length < length) {
+			this.plaintextBuffer = new byte[Math.max(length, 2048)];
 		}
 		int plainLength;
 		try {
-			plainLength = this.cipher.decrypt(packet, off, length, this.authenticated, this.plain);
+			plainLength = this.cipher.decrypt(packet, off, length, this.associatedData, this.plaintextBuffer);
 		}
 		catch (WireException ex) {
 			if (this.settings.verifyIncoming()) {
-				throw looksPlain(packet, off) ? new WireException(WireDrop.NOT_ENCRYPTED, "not encrypted") : ex;
+				throw looksLikePlaintext(packet, off) ? new WireException(WireDrop.NOT_ENCRYPTED, "not encrypted") : ex;
 			}
-			verify(packet, off, packet.length, sink);
+			decodeChecksumLayer(packet, off, packet.length, sink);
 			return;
 		}
-		verify(this.plain, 0, plainLength, sink);
+		decodeChecksumLayer(this.plaintextBuffer, 0, plainLength, sink);
 	}
 
 	/** Checks the CRC, which can only be directly inside the encryption. */
-	private void verify(byte[] buf, int off, int end, PacketSink sink) throws WireException {
-		if (end - off < Checksum.OVERHEAD || buf[off] != MessageType.HAS_CRC.code()) {
-			unwrap(buf, off, end, sink);
+	private void decodeChecksumLayer(byte[] buf, int off, int end, PacketSink sink) throws WireException {
+		if (end - off < Checksum.HEADER_BYTES || buf[off] != MessageType.HAS_CRC.code()) {
+			decodeCompressionLayer(buf, off, end, sink);
 			return;
 		}
 		if (!this.checksum.matches(buf, off, end)) {
 			throw new WireException(WireDrop.CRC_MISMATCH, "CRC does not match");
 		}
-		unwrap(buf, off + Checksum.OVERHEAD, end, sink);
+		decodeCompressionLayer(buf, off + Checksum.HEADER_BYTES, end, sink);
 	}
 
-	private void unwrap(byte[] buf, int off, int end, PacketSink sink) throws WireException {
+	private void decodeCompressionLayer(byte[] buf, int off, int end, PacketSink sink) throws WireException {
 		if (end > off && buf[off] == MessageType.COMPRESS.code()) {
 			byte[] inner = this.compression.decompress(buf, off, end - off, this.settings.maxPacketDecompressedBytes());
 			if (inner.length > 0 && inner[0] == MessageType.COMPRESS.code()) {
-				throw nesting();
+				throw illegalNesting();
 			}
-			split(inner, 0, inner.length, sink);
+			decodeCompoundLayer(inner, 0, inner.length, sink);
 			return;
 		}
-		split(buf, off, end, sink);
+		decodeCompoundLayer(buf, off, end, sink);
 	}
 
-	private void split(byte[] buf, int off, int end, PacketSink sink) {
+	private void decodeCompoundLayer(byte[] buf, int off, int end, PacketSink sink) {
 		if (end <= off || buf[off] != MessageType.COMPOUND.code()) {
-			deliver(buf, off, end - off, sink);
+			decodeMessage(buf, off, end - off, sink);
 			return;
 		}
 		if (end - off >= 2 && buf[off + 1] == 0) {
-			sink.dropped(WireDrop.EMPTY);
+			sink.onDropped(WireDrop.EMPTY);
 			return;
 		}
-		if (!Compound.split(buf, off, end - off, (partOff, partLen) -> deliver(buf, partOff, partLen, sink))) {
-			sink.dropped(WireDrop.COMPOUND_TRUNCATED);
+		if (!Compound.split(buf, off, end - off, (partOff, partLen) -> decodeMessage(buf, partOff, partLen, sink))) {
+			sink.onDropped(WireDrop.COMPOUND_TRUNCATED);
 		}
 	}
 
-	private void deliver(byte[] buf, int off, int len, PacketSink sink) {
+	private void decodeMessage(byte[] buf, int off, int len, PacketSink sink) {
 		Message message;
 		try {
-			if (len > 0 && isLayer(buf[off])) {
-				throw nesting();
+			if (len > 0 && isWrapperType(buf[off])) {
+				throw illegalNesting();
 			}
 			message = MessageCodec.decode(buf, off, len);
 		}
 		catch (WireException ex) {
-			sink.dropped(ex.reason());
+			sink.onDropped(ex.reason());
 			return;
 		}
-		sink.message(message);
+		sink.onMessage(message);
 	}
 
-	private static boolean isLayer(byte type) {
+	private static boolean isWrapperType(byte type) {
 		return type == MessageType.COMPOUND.code() || type == MessageType.COMPRESS.code()
 				|| type == MessageType.HAS_CRC.code();
 	}
 
-	private static WireException nesting() {
+	private static WireException illegalNesting() {
 		return new WireException(WireDrop.NESTING, "layers are nested in a way that no sender produces");
 	}
 
 	/**
 	 * Returns whether bytes that could not be decrypted are a plaintext message.
 	 */
-	private static boolean looksPlain(byte[] packet, int off) {
+	private static boolean looksLikePlaintext(byte[] packet, int off) {
 		if (packet[off] != MessageType.PING.code() && packet[off] != MessageType.INDIRECT_PING.code()) {
 			return MessageType.ofCode(packet[off] & 0xff) != null;
 		}

@@ -15,7 +15,7 @@ final class PacketEncoder {
 
 	private final AesGcm cipher;
 
-	private final byte[][] authenticated;
+	private final byte[][] associatedData;
 
 	private final Compression compression;
 
@@ -26,48 +26,48 @@ final class PacketEncoder {
 		this.label = label;
 		this.cipher = cipher;
 		this.compression = compression;
-		this.authenticated = new byte[][] { label.bytes() };
+		this.associatedData = new byte[][] { label.bytes() };
 	}
 
 	List<byte[]> encode(List<byte[]> parts, boolean crc) {
 		if (parts.size() == 1) {
-			return List.of(layered(parts.get(0), crc));
+			return List.of(encodePacket(parts.get(0), crc));
 		}
 		List<byte[]> packets = new ArrayList<>();
 		for (int from = 0; from < parts.size(); from += Compound.MAX_PARTS) {
 			List<byte[]> some = parts.subList(from, Math.min(from + Compound.MAX_PARTS, parts.size()));
-			packets.add(layered((some.size() == 1) ? some.get(0) : Compound.join(some), crc));
+			packets.add(encodePacket((some.size() == 1) ? some.get(0) : Compound.join(some), crc));
 		}
 		return packets;
 	}
 
-	private byte[] layered(byte[] message, boolean crc) {
+	private byte[] encodePacket(byte[] message, boolean crc) {
 		byte[] body = message;
 		if (this.settings.compression()) {
 			byte[] compressed = this.compression.compressIfShorter(message);
 			body = (compressed != null) ? compressed : message;
 		}
-		return wrap(body, crc);
+		return addOuterLayers(body, crc);
 	}
 
 	/** Adds the CRC, the encryption and the label. */
-	byte[] wrap(byte[] body, boolean crc) {
+	byte[] addOuterLayers(byte[] body, boolean crc) {
 		byte[] header = this.label.header();
 		if (!this.settings.encryptsOutgoing()) {
-			return (crc || header.length != 0) ? checked(header, body, crc) : body;
+			return (crc || header.length != 0) ? prependHeaderAndChecksum(header, body, crc) : body;
 		}
-		byte[] inner = crc ? checked(NO_HEADER, body, true) : body;
+		byte[] inner = crc ? prependHeaderAndChecksum(NO_HEADER, body, true) : body;
 		int version = this.settings.encryptionVersion();
 		byte[] packet = Arrays.copyOf(header, header.length + AesGcm.recordLength(version, inner.length));
-		this.cipher.encrypt(version, inner, 0, inner.length, this.authenticated, packet, header.length);
+		this.cipher.encrypt(version, inner, 0, inner.length, this.associatedData, packet, header.length);
 		return packet;
 	}
 
-	private byte[] checked(byte[] header, byte[] body, boolean crc) {
-		int at = header.length + (crc ? Checksum.OVERHEAD : 0);
+	private byte[] prependHeaderAndChecksum(byte[] header, byte[] body, boolean crc) {
+		int at = header.length + (crc ? Checksum.HEADER_BYTES : 0);
 		byte[] packet = Arrays.copyOf(header, at + body.length);
 		if (crc) {
-			this.checksum.put(body, packet, header.length);
+			this.checksum.writeHeader(body, packet, header.length);
 		}
 		System.arraycopy(body, 0, packet, at, body.length);
 		return packet;

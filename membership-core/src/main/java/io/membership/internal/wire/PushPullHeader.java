@@ -8,26 +8,28 @@ import io.membership.internal.wire.msgpack.StructReader;
  * The header of a push/pull, which precedes the nodes and the user state.
  *
  * @param nodes the declared number of nodes
- * @param stateLength the declared length of the user state
+ * @param userStateLength the declared length of the user state
  * @param join whether the initiator is joining
  */
-record PushPullHeader(int nodes, int stateLength, boolean join) {
+record PushPullHeader(int nodes, int userStateLength, boolean join) {
 
 	/** Reads a header and checks it against the limits. */
 	static PushPullHeader read(MsgpackReader in) throws WireException {
 		StructReader fields = in.struct();
 		return new PushPullHeader(
-				MessageLimits.received("number of nodes", fields.i64("Nodes"), MessageLimits.MAX_NODES),
-				MessageLimits.received("user state length", fields.i64("UserStateLen"), MessageLimits.MAX_USER_BYTES),
+				MessageLimits.checkInbound("number of nodes", fields.i64("Nodes"), MessageLimits.MAX_NODES),
+				MessageLimits.checkInbound("user state length", fields.i64("UserStateLen"),
+						MessageLimits.MAX_USER_BYTES),
 				fields.bool("Join"));
 	}
 
 	static void write(MsgpackWriter out, Message.PushPull message) {
 		out.struct()
 			.bool("Join", message.join())
-			.i64("Nodes", MessageLimits.sent("Number of nodes", message.nodes().size(), MessageLimits.MAX_NODES))
-			.i64("UserStateLen",
-					MessageLimits.sent("User state", message.userState().length, MessageLimits.MAX_USER_BYTES));
+			.i64("Nodes",
+					MessageLimits.checkOutbound("Number of nodes", message.nodes().size(), MessageLimits.MAX_NODES))
+			.i64("UserStateLen", MessageLimits.checkOutbound("User state", message.userState().length,
+					MessageLimits.MAX_USER_BYTES));
 	}
 
 }

@@ -63,7 +63,7 @@ public final class SerfCodec {
 	 * @throws WireException if it is empty, of unknown type, or malformed
 	 */
 	public static SerfMessage decode(byte[] buf, int off, int len) throws WireException {
-		SerfMessageType type = type(buf, off, len);
+		SerfMessageType type = readType(buf, off, len);
 		MsgpackReader in = new MsgpackReader(buf, off + 1, off + len);
 		return switch (type) {
 			case LEAVE -> SerfSchemas.readLeave(in);
@@ -119,7 +119,7 @@ public final class SerfCodec {
 		};
 	}
 
-	private static SerfMessageType type(byte[] buf, int off, int len) throws WireException {
+	private static SerfMessageType readType(byte[] buf, int off, int len) throws WireException {
 		if (len <= 0) {
 			throw new WireException(WireDrop.EMPTY, "empty Serf message");
 		}

@@ -204,18 +204,18 @@ public sealed interface SerfMessage {
 
 		/** Returns a copy that belongs to no trace. */
 		public Query withoutTrace() {
-			return copy(this.toRun);
+			return untracedCopyForRun(this.toRun);
 		}
 
 		/**
 		 * Returns a retransmission that cannot start the query.
 		 * @return a copy for {@link #NO_RUN}
 		 */
-		public Query forNoRun() {
-			return copy(NO_RUN);
+		public Query asReplyOnlyRetransmission() {
+			return untracedCopyForRun(NO_RUN);
 		}
 
-		private Query copy(long receiverRun) {
+		private Query untracedCopyForRun(long receiverRun) {
 			return new Query(this.ltime, this.id, this.addr, this.port, this.sourceNode, this.filters, this.flags,
 					this.relayFactor, this.timeoutNanos, this.name, this.payload, "", this.run, receiverRun);
 		}
@@ -244,7 +244,7 @@ public sealed interface SerfMessage {
 		 * Returns whether the flags request an acknowledgement.
 		 * @return whether {@link #FLAG_ACK} is set
 		 */
-		public boolean ack() {
+		public boolean requestsAck() {
 			return (this.flags & FLAG_ACK) != 0;
 		}
 
@@ -260,7 +260,7 @@ public sealed interface SerfMessage {
 		 * Returns whether the sender understands refusals.
 		 * @return whether {@link #FLAG_REFUSALS} is set
 		 */
-		public boolean takesRefusals() {
+		public boolean acceptsRefusals() {
 			return (this.flags & FLAG_REFUSALS) != 0;
 		}
 
@@ -268,7 +268,7 @@ public sealed interface SerfMessage {
 		 * Returns whether the sender accepts answers that are too large for a packet.
 		 * @return whether {@link #FLAG_STREAMS} is set
 		 */
-		public boolean takesStreams() {
+		public boolean acceptsStreamedAnswers() {
 			return (this.flags & FLAG_STREAMS) != 0;
 		}
 
@@ -327,7 +327,7 @@ public sealed interface SerfMessage {
 		 * Returns whether this is an acknowledgement.
 		 * @return whether {@link #FLAG_ACK} is set
 		 */
-		public boolean ack() {
+		public boolean isAck() {
 			return (this.flags & FLAG_ACK) != 0;
 		}
 
@@ -335,7 +335,7 @@ public sealed interface SerfMessage {
 		 * Returns whether the node refuses to answer.
 		 * @return whether {@link #FLAG_REFUSED} is set
 		 */
-		public boolean refused() {
+		public boolean isRefusal() {
 			return (this.flags & FLAG_REFUSED) != 0;
 		}
 

@@ -124,7 +124,7 @@ final class SerfSchemas {
 
 	static void writeQuery(MsgpackWriter out, Query query) {
 		StructWriter fields = out.struct().bytes("Addr", query.addr());
-		listOrNil(fields.field("Filters"), query.filters(), MsgpackWriter::bytes);
+		writeListOrNil(fields.field("Filters"), query.filters(), MsgpackWriter::bytes);
 		fields.u32("Flags", query.flags())
 			.u32("ID", query.id())
 			.u64("LTime", query.ltime())
@@ -237,14 +237,14 @@ final class SerfSchemas {
 
 	static void writeKeyResponse(MsgpackWriter out, KeyResponse response) {
 		StructWriter fields = out.struct();
-		listOrNil(fields.field("Keys"), response.keys(), MsgpackWriter::text);
+		writeListOrNil(fields.field("Keys"), response.keys(), MsgpackWriter::text);
 		fields.text("Message", response.message())
 			.text("PrimaryKey", response.primaryKey())
 			.bool("Result", response.result());
 	}
 
 	/** Writes nil for an empty list, where Serf has a nil slice. */
-	private static <E> void listOrNil(MsgpackWriter out, List<E> list, BiConsumer<MsgpackWriter, E> element) {
+	private static <E> void writeListOrNil(MsgpackWriter out, List<E> list, BiConsumer<MsgpackWriter, E> element) {
 		if (list.isEmpty()) {
 			out.nil();
 		}

@@ -9,8 +9,8 @@ import io.membership.MemberStatus;
  */
 public final class StatusCodes {
 
-	private static final List<MemberStatus> MEMBERLIST = List.of(MemberStatus.ALIVE, MemberStatus.SUSPECT,
-			MemberStatus.FAILED, MemberStatus.LEFT);
+	private static final List<MemberStatus> STATUS_BY_MEMBERLIST_CODE = List.of(MemberStatus.ALIVE,
+			MemberStatus.SUSPECT, MemberStatus.FAILED, MemberStatus.LEFT);
 
 	private StatusCodes() {
 	}
@@ -19,32 +19,32 @@ public final class StatusCodes {
 	 * Returns memberlist's number of a status.
 	 * @param status the status; memberlist considers a leaving member alive
 	 */
-	public static int memberlist(MemberStatus status) {
-		return (status != MemberStatus.LEAVING) ? MEMBERLIST.indexOf(status) : 0;
+	public static int toMemberlistCode(MemberStatus status) {
+		return (status != MemberStatus.LEAVING) ? STATUS_BY_MEMBERLIST_CODE.indexOf(status) : 0;
 	}
 
 	/**
 	 * Returns whether memberlist defines a number.
 	 * @param code the number as received
-	 * @return whether {@link #ofMemberlist} accepts it
+	 * @return whether {@link #fromMemberlistCode} accepts it
 	 */
-	public static boolean isMemberlist(int code) {
-		return code >= 0 && code < MEMBERLIST.size();
+	public static boolean isMemberlistCode(int code) {
+		return code >= 0 && code < STATUS_BY_MEMBERLIST_CODE.size();
 	}
 
 	/**
 	 * Returns the status for one of memberlist's numbers.
 	 * @param code the number
 	 */
-	public static MemberStatus ofMemberlist(int code) {
-		return MEMBERLIST.get(code);
+	public static MemberStatus fromMemberlistCode(int code) {
+		return STATUS_BY_MEMBERLIST_CODE.get(code);
 	}
 
 	/**
 	 * Returns Serf's number of a status.
 	 * @param status the status; Serf considers a suspected member alive
 	 */
-	public static int serf(MemberStatus status) {
+	public static int toSerfCode(MemberStatus status) {
 		return switch (status) {
 			case ALIVE, SUSPECT -> 1;
 			case LEAVING -> 2;

@@ -21,9 +21,9 @@ public final class StreamCodec {
 	static final int MAX_ENCRYPTED_BYTES = 20 * 1024 * 1024;
 
 	/** Type byte and length in front of an encrypted record. */
-	static final int ENCRYPT_HEADER = 5;
+	static final int ENCRYPT_HEADER_BYTES = 5;
 
-	private static final int MAX_COMPRESSED_USER_BYTES = 1024;
+	private static final int MAX_USER_BYTES_TO_COMPRESS = 1024;
 
 	private final CodecSettings settings;
 
@@ -81,7 +81,7 @@ public final class StreamCodec {
 	 * text of the exception
 	 */
 	public Message decodeRequest(byte[] frame) throws WireException {
-		return decode(frame, this.label.checkWhole(frame, frame.length), false);
+		return decode(frame, this.label.checkCompleteHeader(frame, frame.length), false);
 	}
 
 	/**
@@ -111,22 +111,22 @@ public final class StreamCodec {
 	}
 
 	/** Returns whether a message type can be the innermost one of a frame. */
-	static boolean isLegal(int type, boolean reply) {
+	static boolean isAllowedType(int type, boolean reply) {
 		return type == MessageType.PUSH_PULL.code() || type == MessageType.USER.code()
 				|| (type & 0xff) == MessageType.EXTENSION.code()
 				|| (reply ? type == MessageType.ACK.code() || type == MessageType.ERROR.code()
 						: type == MessageType.PING.code());
 	}
 
-	private byte[] body(Message message) {
+	private byte[] encodeBody(Message message) {
 		byte[] plain = MessageCodec.encodeStream(message);
 		// for a large call, LZW takes several times as long as everything else together
-		boolean large = message instanceof Message.User && plain.length > MAX_COMPRESSED_USER_BYTES;
+		boolean large = message instanceof Message.User && plain.length > MAX_USER_BYTES_TO_COMPRESS;
 		return (this.settings.compression() && !large) ? new Compression().compress(plain) : plain;
 	}
 
 	private byte[] encode(Message message, byte[] header) {
-		byte[] body = body(message);
+		byte[] body = encodeBody(message);
 		if (!this.settings.encryptsOutgoing()) {
 			if (header.length == 0) {
 				return body;
@@ -141,20 +141,20 @@ public final class StreamCodec {
 			throw new IllegalArgumentException(
 					"Encrypted message of " + length + " bytes exceeds the limit of " + MAX_ENCRYPTED_BYTES);
 		}
-		byte[] frame = Arrays.copyOf(header, header.length + ENCRYPT_HEADER + length);
+		byte[] frame = Arrays.copyOf(header, header.length + ENCRYPT_HEADER_BYTES + length);
 		int at = header.length;
 		frame[at] = (byte) MessageType.ENCRYPT.code();
-		for (int i = 1; i < ENCRYPT_HEADER; i++) {
-			frame[at + i] = (byte) (length >>> 8 * (ENCRYPT_HEADER - 1 - i));
+		for (int i = 1; i < ENCRYPT_HEADER_BYTES; i++) {
+			frame[at + i] = (byte) (length >>> 8 * (ENCRYPT_HEADER_BYTES - 1 - i));
 		}
 		new AesGcm(this.settings.keyring(), this.nonces.get()).encrypt(version, body, 0, body.length,
-				authenticated(frame, at), frame, at + ENCRYPT_HEADER);
+				associatedData(frame, at), frame, at + ENCRYPT_HEADER_BYTES);
 		return frame;
 	}
 
 	private Message decode(byte[] frame, int off, boolean reply) throws WireException {
 		if (off >= frame.length) {
-			throw empty();
+			throw emptyMessageException();
 		}
 		byte[] buf = frame;
 		int at = off;
@@ -171,35 +171,35 @@ public final class StreamCodec {
 			end = buf.length;
 		}
 		if (at >= end) {
-			throw empty();
+			throw emptyMessageException();
 		}
 		if (buf[at] == MessageType.COMPRESS.code() || buf[at] == MessageType.ENCRYPT.code()) {
 			throw new WireException(WireDrop.NESTING, "layers are nested in a way that no sender produces");
 		}
-		if (!isLegal(buf[at], reply)) {
+		if (!isAllowedType(buf[at], reply)) {
 			throw unknownType(buf[at]);
 		}
 		return MessageCodec.decodeStream(buf, at, end - at);
 	}
 
 	private int decrypt(byte[] frame, int off, byte[] out) throws WireException {
-		if (frame.length - off < ENCRYPT_HEADER) {
+		if (frame.length - off < ENCRYPT_HEADER_BYTES) {
 			throw new WireException(WireDrop.MALFORMED, "encrypted frame is truncated");
 		}
 		int length = encryptedLength(frame, off);
-		if (length > frame.length - off - ENCRYPT_HEADER) {
+		if (length > frame.length - off - ENCRYPT_HEADER_BYTES) {
 			throw new WireException(WireDrop.MALFORMED, "encrypted frame is truncated");
 		}
-		return new AesGcm(this.settings.keyring(), this.nonces.get()).decrypt(frame, off + ENCRYPT_HEADER, length,
-				authenticated(frame, off), out);
+		return new AesGcm(this.settings.keyring(), this.nonces.get()).decrypt(frame, off + ENCRYPT_HEADER_BYTES, length,
+				associatedData(frame, off), out);
 	}
 
 	/**
 	 * Returns the data that encryption authenticates: the header of the encrypted frame,
 	 * and the label.
 	 */
-	private byte[][] authenticated(byte[] frame, int off) {
-		return new byte[][] { Arrays.copyOfRange(frame, off, off + ENCRYPT_HEADER), this.label.bytes() };
+	private byte[][] associatedData(byte[] frame, int off) {
+		return new byte[][] { Arrays.copyOfRange(frame, off, off + ENCRYPT_HEADER_BYTES), this.label.bytes() };
 	}
 
 	/**
@@ -222,7 +222,7 @@ public final class StreamCodec {
 	/** Returns the length of the encrypted record, from its header. */
 	static int encryptedLength(byte[] frame, int off) throws WireException {
 		long length = 0;
-		for (int i = 1; i < ENCRYPT_HEADER; i++) {
+		for (int i = 1; i < ENCRYPT_HEADER_BYTES; i++) {
 			length = length << 8 | frame[off + i] & 0xff;
 		}
 		if (length > MAX_ENCRYPTED_BYTES) {
@@ -235,7 +235,7 @@ public final class StreamCodec {
 		return new WireException(WireDrop.UNKNOWN_TYPE, "message type " + (type & 0xff) + " is not legal here");
 	}
 
-	private static WireException empty() {
+	private static WireException emptyMessageException() {
 		return new WireException(WireDrop.EMPTY, "empty message");
 	}
 

@@ -12,22 +12,22 @@ import org.jspecify.annotations.Nullable;
 final class StreamScanner implements FrameScanner {
 
 	/** Limit for a body or header that has no reason to be large. */
-	private static final int MAX_SMALL = 64 * 1024;
+	private static final int MAX_SMALL_VALUE_BYTES = 64 * 1024;
 
 	private final CodecSettings settings;
 
 	private final @Nullable Label label;
 
-	private Part part = Part.LABEL;
+	private Part currentPart = Part.LABEL;
 
 	/** Offset of the current part; after the last part, the end of the frame. */
-	private int at;
+	private int position;
 
-	private int nodes;
+	private int remainingNodes;
 
-	private int tail;
+	private int userStateLength;
 
-	private MsgpackScanner value = new MsgpackScanner(0);
+	private MsgpackScanner valueScanner = new MsgpackScanner(0);
 
 	/**
 	 * Creates a scanner.
@@ -42,52 +42,52 @@ final class StreamScanner implements FrameScanner {
 	public int scan(byte[] buffer, int length) throws WireException {
 		boolean progress = true;
 		while (progress) {
-			progress = switch (this.part) {
-				case LABEL -> label(buffer, length);
-				case TYPE -> type(buffer, length);
-				case RECORD -> record(buffer, length);
-				case BODY -> value(buffer, length, Part.DONE);
-				case USER_HEADER -> userHeader(buffer, length);
-				case PUSH_PULL_HEADER -> pushPullHeader(buffer, length);
-				case NODES -> nodes(buffer, length);
+			progress = switch (this.currentPart) {
+				case LABEL -> scanLabel(buffer, length);
+				case TYPE -> scanType(buffer, length);
+				case ENCRYPTED_RECORD -> scanEncryptedRecord(buffer, length);
+				case BODY -> scanValue(buffer, length, Part.DONE);
+				case USER_HEADER -> scanUserHeader(buffer, length);
+				case PUSH_PULL_HEADER -> scanPushPullHeader(buffer, length);
+				case NODES -> scanNodes(buffer, length);
 				case DONE -> false;
 			};
 		}
-		return (this.part == Part.DONE && length >= this.at) ? this.at : NEED_MORE;
+		return (this.currentPart == Part.DONE && length >= this.position) ? this.position : NEED_MORE;
 	}
 
-	private boolean label(byte[] buffer, int length) throws WireException {
+	private boolean scanLabel(byte[] buffer, int length) throws WireException {
 		int header;
 		try {
-			header = (this.label != null) ? this.label.check(buffer, length) : 0;
+			header = (this.label != null) ? this.label.checkHeader(buffer, length) : 0;
 		}
 		catch (WireException ex) {
 			if (ex.reason() != WireDrop.LABEL_MISMATCH) {
 				throw ex;
 			}
 			// Report it as complete: decoding fails in the same way, and can be answered.
-			return done(((buffer[0] & 0xff) == MessageType.LABEL) ? Label.OVERHEAD + (buffer[1] & 0xff) : 1);
+			return endFrameAt(((buffer[0] & 0xff) == MessageType.LABEL) ? Label.PREFIX_BYTES + (buffer[1] & 0xff) : 1);
 		}
 		if (header == NEED_MORE) {
 			return false;
 		}
-		this.at = header;
-		this.part = Part.TYPE;
+		this.position = header;
+		this.currentPart = Part.TYPE;
 		return true;
 	}
 
-	private boolean type(byte[] buffer, int length) throws WireException {
-		if (length <= this.at) {
+	private boolean scanType(byte[] buffer, int length) throws WireException {
+		if (length <= this.position) {
 			return false;
 		}
-		byte type = buffer[this.at];
+		byte type = buffer[this.position];
 		if ((type & 0xff) == MessageType.LABEL) {
-			throw (this.label != null) ? Label.doubled()
+			throw (this.label != null) ? Label.duplicateHeaderException()
 					: new WireException(WireDrop.LABEL_MISMATCH, "the peer rejects the label");
 		}
 		MessageType known = MessageType.ofCode(type & 0xff);
 		boolean layer = known == MessageType.ENCRYPT || known == MessageType.COMPRESS;
-		if (known == null || !(layer || StreamCodec.isLegal(type, this.label == null))) {
+		if (known == null || !(layer || StreamCodec.isAllowedType(type, this.label == null))) {
 			throw StreamCodec.unknownType(type);
 		}
 		try {
@@ -95,16 +95,16 @@ final class StreamScanner implements FrameScanner {
 		}
 		catch (WireException ex) {
 			// Report it as complete: decoding fails in the same way, and can be answered.
-			return done(this.at + 1);
+			return endFrameAt(this.position + 1);
 		}
 		if (known == MessageType.ENCRYPT) {
-			this.part = Part.RECORD;
+			this.currentPart = Part.ENCRYPTED_RECORD;
 			return true;
 		}
-		this.at++;
+		this.position++;
 		boolean large = known == MessageType.COMPRESS;
-		start(large ? this.settings.maxStreamDecompressedBytes() : MAX_SMALL);
-		this.part = switch (known) {
+		startValue(large ? this.settings.maxStreamDecompressedBytes() : MAX_SMALL_VALUE_BYTES);
+		this.currentPart = switch (known) {
 			case USER, EXTENSION -> Part.USER_HEADER;
 			case PUSH_PULL -> Part.PUSH_PULL_HEADER;
 			default -> Part.BODY;
@@ -112,68 +112,69 @@ final class StreamScanner implements FrameScanner {
 		return true;
 	}
 
-	private boolean record(byte[] buffer, int length) throws WireException {
-		if (length < this.at + StreamCodec.ENCRYPT_HEADER) {
+	private boolean scanEncryptedRecord(byte[] buffer, int length) throws WireException {
+		if (length < this.position + StreamCodec.ENCRYPT_HEADER_BYTES) {
 			return false;
 		}
-		return done(this.at + StreamCodec.ENCRYPT_HEADER + StreamCodec.encryptedLength(buffer, this.at));
+		return endFrameAt(
+				this.position + StreamCodec.ENCRYPT_HEADER_BYTES + StreamCodec.encryptedLength(buffer, this.position));
 	}
 
-	private boolean userHeader(byte[] buffer, int length) throws WireException {
-		int from = this.at;
-		if (!value(buffer, length, Part.DONE)) {
+	private boolean scanUserHeader(byte[] buffer, int length) throws WireException {
+		int from = this.position;
+		if (!scanValue(buffer, length, Part.DONE)) {
 			return false;
 		}
-		return done(this.at + MessageCodec.readUserLength(new MsgpackReader(buffer, from, this.at)));
+		return endFrameAt(this.position + MessageCodec.readUserLength(new MsgpackReader(buffer, from, this.position)));
 	}
 
-	private boolean pushPullHeader(byte[] buffer, int length) throws WireException {
-		int from = this.at;
-		if (!value(buffer, length, Part.NODES)) {
+	private boolean scanPushPullHeader(byte[] buffer, int length) throws WireException {
+		int from = this.position;
+		if (!scanValue(buffer, length, Part.NODES)) {
 			return false;
 		}
-		PushPullHeader header = PushPullHeader.read(new MsgpackReader(buffer, from, this.at));
-		this.nodes = header.nodes();
-		this.tail = header.stateLength();
-		start(this.settings.maxStreamDecompressedBytes());
+		PushPullHeader header = PushPullHeader.read(new MsgpackReader(buffer, from, this.position));
+		this.remainingNodes = header.nodes();
+		this.userStateLength = header.userStateLength();
+		startValue(this.settings.maxStreamDecompressedBytes());
 		return true;
 	}
 
-	private boolean nodes(byte[] buffer, int length) throws WireException {
-		while (this.nodes > 0) {
-			if (!value(buffer, length, Part.NODES)) {
+	private boolean scanNodes(byte[] buffer, int length) throws WireException {
+		while (this.remainingNodes > 0) {
+			if (!scanValue(buffer, length, Part.NODES)) {
 				return false;
 			}
-			this.value.start(this.at);
-			this.nodes--;
+			this.valueScanner.start(this.position);
+			this.remainingNodes--;
 		}
-		return done(this.at + this.tail);
+		return endFrameAt(this.position + this.userStateLength);
 	}
 
-	private void start(int limit) {
-		this.value = new MsgpackScanner((long) this.at + limit);
-		this.value.start(this.at);
+	private void startValue(int limit) {
+		this.valueScanner = new MsgpackScanner((long) this.position + limit);
+		this.valueScanner.start(this.position);
 	}
 
-	private boolean value(byte[] buffer, int length, Part next) throws WireException {
-		int end = this.value.scan(buffer, length);
+	private boolean scanValue(byte[] buffer, int length, Part next) throws WireException {
+		int end = this.valueScanner.scan(buffer, length);
 		if (end == MsgpackScanner.NEED_MORE) {
 			return false;
 		}
-		this.at = end;
-		this.part = next;
+		this.position = end;
+		this.currentPart = next;
 		return true;
 	}
 
-	private boolean done(int end) {
-		this.at = end;
-		this.part = Part.DONE;
+	private boolean endFrameAt(int end) {
+		this.position = end;
+		this.currentPart = Part.DONE;
 		return true;
 	}
 
 	private enum Part {
 
-		LABEL, TYPE, RECORD, BODY, USER_HEADER, PUSH_PULL_HEADER, NODES, DONE
+		LABEL, TYPE, ENCRYPTED_RECORD, BODY, USER_HEADER, PUSH_PULL_HEADER, NODES, DONE
 
 	}
 

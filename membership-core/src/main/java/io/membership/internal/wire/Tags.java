@@ -39,7 +39,7 @@ public final class Tags {
 	 * Serf's message
 	 */
 	public static byte[] encode(Map<String, String> tags, int protocol) {
-		byte[] meta = unchecked(tags, protocol);
+		byte[] meta = encodeWithoutSizeCheck(tags, protocol);
 		if (meta.length > MAX_BYTES) {
 			throw new IllegalArgumentException("Encoded length of tags exceeds limit of " + MAX_BYTES + " bytes");
 		}
@@ -53,10 +53,10 @@ public final class Tags {
 	 * @return the number of bytes
 	 */
 	public static int encodedSize(Map<String, String> tags, int protocol) {
-		return unchecked(tags, protocol).length;
+		return encodeWithoutSizeCheck(tags, protocol).length;
 	}
 
-	private static byte[] unchecked(Map<String, String> tags, int protocol) {
+	private static byte[] encodeWithoutSizeCheck(Map<String, String> tags, int protocol) {
 		return (protocol < FIRST_PROTOCOL_WITH_TAGS) ? tags.getOrDefault(ROLE, "").getBytes(StandardCharsets.UTF_8)
 				: MsgpackWriter.forType(MAGIC).map(tags, MsgpackWriter::text).toByteArray();
 	}

@@ -31,12 +31,12 @@ public final class CompositeSeedProvider implements SeedProvider {
 	private static final Logger logger = LoggerFactory.getLogger(CompositeSeedProvider.class);
 
 	/** Shorter than the member's timeout for a provider. */
-	private static final Duration PATIENCE = Duration.ofSeconds(4);
+	private static final Duration PROVIDER_TIMEOUT = Duration.ofSeconds(4);
 
-	private final List<Part> parts;
+	private final List<ProviderLookup> providerLookups;
 
 	public CompositeSeedProvider(List<? extends SeedProvider> providers) {
-		this.parts = providers.stream().map(Part::new).toList();
+		this.providerLookups = providers.stream().map(ProviderLookup::new).toList();
 	}
 
 	/**
@@ -46,16 +46,16 @@ public final class CompositeSeedProvider implements SeedProvider {
 	 */
 	@Override
 	public List<String> seeds() throws IOException, InterruptedException {
-		Lookups.await(this.parts.stream().map(Part::ask).toList(), PATIENCE);
+		Lookups.await(this.providerLookups.stream().map(ProviderLookup::startLookup).toList(), PROVIDER_TIMEOUT);
 		Set<String> all = new LinkedHashSet<>();
 		List<String> problems = new ArrayList<>();
-		for (Part part : this.parts) {
-			String problem = part.take(all);
+		for (ProviderLookup part : this.providerLookups) {
+			String problem = part.collectResult(all);
 			if (problem != null) {
 				problems.add(problem);
 			}
 		}
-		if (!problems.isEmpty() && problems.size() == this.parts.size()) {
+		if (!problems.isEmpty() && problems.size() == this.providerLookups.size()) {
 			throw new IOException(String.join("; ", problems));
 		}
 		return List.copyOf(all);
@@ -63,39 +63,41 @@ public final class CompositeSeedProvider implements SeedProvider {
 
 	@Override
 	public String description() {
-		return this.parts.stream().map((part) -> part.provider.description()).collect(Collectors.joining(", "));
+		return this.providerLookups.stream()
+			.map((part) -> part.provider.description())
+			.collect(Collectors.joining(", "));
 	}
 
 	@Override
 	public List<Diagnosis.Provider> answers() {
-		return this.parts.stream().map((part) -> part.last).filter(Objects::nonNull).toList();
+		return this.providerLookups.stream().map((part) -> part.lastDiagnosis).filter(Objects::nonNull).toList();
 	}
 
 	/** One of the providers; never queried concurrently. */
-	private static final class Part {
+	private static final class ProviderLookup {
 
 		private final SeedProvider provider;
 
-		private @Nullable CompletableFuture<List<String>> pending;
+		private @Nullable CompletableFuture<List<String>> pendingLookup;
 
-		private long askedAt;
+		private long lookupStartedNanos;
 
 		private boolean failing;
 
-		private volatile Diagnosis.@Nullable Provider last;
+		private volatile Diagnosis.@Nullable Provider lastDiagnosis;
 
-		private Part(SeedProvider provider) {
+		private ProviderLookup(SeedProvider provider) {
 			this.provider = provider;
 		}
 
-		private synchronized CompletableFuture<List<String>> ask() {
-			if (this.pending != null) {
+		private synchronized CompletableFuture<List<String>> startLookup() {
+			if (this.pendingLookup != null) {
 				// waiters must not accumulate on a call that never returns
-				return this.pending.isDone() ? this.pending : new CompletableFuture<>();
+				return this.pendingLookup.isDone() ? this.pendingLookup : new CompletableFuture<>();
 			}
-			this.askedAt = System.nanoTime();
+			this.lookupStartedNanos = System.nanoTime();
 			CompletableFuture<List<String>> answer = new CompletableFuture<>();
-			this.pending = answer;
+			this.pendingLookup = answer;
 			Thread thread = new Thread(() -> {
 				try {
 					answer.complete(this.provider.seeds());
@@ -109,9 +111,10 @@ public final class CompositeSeedProvider implements SeedProvider {
 			return answer;
 		}
 
-		private synchronized @Nullable String take(Set<String> all) throws InterruptedException {
-			CompletableFuture<List<String>> answer = this.pending;
-			if (answer == null || (!answer.isDone() && System.nanoTime() - this.askedAt < PATIENCE.toNanos())) {
+		private synchronized @Nullable String collectResult(Set<String> all) throws InterruptedException {
+			CompletableFuture<List<String>> answer = this.pendingLookup;
+			if (answer == null
+					|| (!answer.isDone() && System.nanoTime() - this.lookupStartedNanos < PROVIDER_TIMEOUT.toNanos())) {
 				return null;
 			}
 			String problem = null;
@@ -124,27 +127,27 @@ public final class CompositeSeedProvider implements SeedProvider {
 					}
 				});
 				found = seeds.size();
-				this.pending = null;
+				this.pendingLookup = null;
 			}
 			catch (TimeoutException ex) {
-				problem = "no answer within " + PATIENCE.toSeconds() + " s";
+				problem = "no answer within " + PROVIDER_TIMEOUT.toSeconds() + " s";
 			}
 			catch (ExecutionException ex) {
 				problem = String.valueOf(ex.getCause());
-				this.pending = null;
+				this.pendingLookup = null;
 			}
 			catch (RuntimeException ex) {
 				problem = String.valueOf(ex);
-				this.pending = null;
+				this.pendingLookup = null;
 			}
-			this.last = new Diagnosis.Provider(this.provider.description(), found,
+			this.lastDiagnosis = new Diagnosis.Provider(this.provider.description(), found,
 					new Diagnosis.Attempt(Instant.now(), (problem != null) ? SafeText.of(problem) : null));
-			log(problem);
+			logFailureOrRecovery(problem);
 			return problem;
 		}
 
 		/** Logs once when a problem starts and once when it ends. */
-		private void log(@Nullable String problem) {
+		private void logFailureOrRecovery(@Nullable String problem) {
 			String name = this.provider.description();
 			if (problem == null) {
 				if (this.failing) {

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 /** Waits for concurrent lookups, so that a slow one barely delays the others. */
 public final class Lookups {
 
-	private static final Duration GRACE = Duration.ofSeconds(1);
+	private static final Duration GRACE_AFTER_FIRST_RESULT = Duration.ofSeconds(1);
 
 	private Lookups() {
 	}
@@ -30,7 +30,7 @@ public final class Lookups {
 			}
 		}));
 		if (first.await(limit.toNanos(), TimeUnit.NANOSECONDS)) {
-			all.await(GRACE.toNanos(), TimeUnit.NANOSECONDS);
+			all.await(GRACE_AFTER_FIRST_RESULT.toNanos(), TimeUnit.NANOSECONDS);
 		}
 	}
 

@@ -28,7 +28,7 @@ class ConnectorTests {
 		MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, Sockets.NIO.ioHandler());
 		EventLoop loop = loops.next();
 		try {
-			Boundary boundary = new Boundary();
+			ErrorBoundary boundary = new ErrorBoundary();
 			StreamTls plain = new StreamTls(new StreamContext(TestNode.options(),
 					new LoopRuntime(loop, Runnable::run, boundary), boundary, new ByteBudget(1)));
 			Connector connector = new Connector(loop, (family) -> () -> {
@@ -44,7 +44,7 @@ class ConnectorTests {
 				};
 				connected.addListener(listener);
 			});
-			assertThat(reports.poll(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS))
+			assertThat(reports.poll(Eventually.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
 				.isEqualTo("too many open files, on the loop: true");
 		}
 		finally {
@@ -66,7 +66,7 @@ class ConnectorTests {
 				};
 			}
 		};
-		Boundary boundary = new Boundary();
+		ErrorBoundary boundary = new ErrorBoundary();
 		StreamContext streams = new StreamContext(TestNode.options(),
 				new LoopRuntime(connection.eventLoop(), Runnable::run, boundary), boundary, new ByteBudget(1));
 		new TrustMonitor(TestTls.enginesWithoutCertificate(), TestNode.LOOPBACK, streams).close(connection);

@@ -32,29 +32,31 @@ class FailuresTests {
 	@ParameterizedTest
 	@MethodSource("unreachable")
 	void aHostWithoutARouteIsReportedWithThatReason(IOException cause) {
-		assertThat(Failures.connect(TARGET, cause)).hasMessage("cannot connect to 10.0.0.1:7946: no route to host")
+		assertThat(Failures.connectFailed(TARGET, cause))
+			.hasMessage("cannot connect to 10.0.0.1:7946: no route to host")
 			.hasCause(cause);
 	}
 
 	@Test
 	void theMessageOfTheSystemIsReportedWithoutTheSystemCall() {
-		assertThat(Failures.bind(TARGET, "UDP", new IOException("bind(..) failed with error(-98): Address in use")))
+		assertThat(
+				Failures.bindFailed(TARGET, "UDP", new IOException("bind(..) failed with error(-98): Address in use")))
 			.hasMessage("cannot bind 10.0.0.1:7946 (UDP): address in use");
-		assertThat(Failures.broken(TARGET, new SocketException("Connection reset")))
+		assertThat(Failures.connectionBroken(TARGET, new SocketException("Connection reset")))
 			.hasMessage("connection to 10.0.0.1:7946 failed: connection reset");
 	}
 
 	@Test
 	void aRefusalIsRecognizedInAnyLanguage() {
-		assertThat(Failures.connect(TARGET, new ConnectException("Verbindungsaufbau abgelehnt")))
-			.matches(Streams::isRefusal);
+		assertThat(Failures.connectFailed(TARGET, new ConnectException("Verbindungsaufbau abgelehnt")))
+			.matches(Streams::isConnectionRefused);
 	}
 
 	@Test
 	void otherErrorsAreNotRefusalsRegardlessOfTheirMessage() {
 		assertThat(List.of(new NoRouteToHostException("refused"), new SocketException("refused"),
 				new BindException("refused")))
-			.noneMatch((cause) -> Streams.isRefusal(Failures.connect(TARGET, cause)));
+			.noneMatch((cause) -> Streams.isConnectionRefused(Failures.connectFailed(TARGET, cause)));
 	}
 
 }

@@ -18,7 +18,7 @@ class FrameBufferTests {
 	void aDeclaredLengthAllocatesNothing() throws FrameRefusedException {
 		FrameBuffer buffer = buffer(100_000);
 		assertThat(buffer.add(Unpooled.wrappedBuffer(TestFrames.header(90_000)))).isNull();
-		assertThat(BUDGET - this.budget.left()).isEqualTo(TestFrames.HEADER);
+		assertThat(BUDGET - this.budget.availableBytes()).isEqualTo(TestFrames.HEADER);
 	}
 
 	@Test
@@ -27,11 +27,11 @@ class FrameBufferTests {
 		assertThat(buffer.add(Unpooled.wrappedBuffer(TestFrames.header(50_000)))).isNull();
 		for (int arrived = 104; arrived < 6000; arrived += 100) {
 			assertThat(buffer.add(Unpooled.wrappedBuffer(new byte[100]))).isNull();
-			assertThat(BUDGET - this.budget.left()).isBetween((long) arrived, (long) (1.5 * arrived));
+			assertThat(BUDGET - this.budget.availableBytes()).isBetween((long) arrived, (long) (1.5 * arrived));
 		}
 		buffer.release();
 		buffer.release();
-		assertThat(this.budget.left()).isEqualTo(BUDGET);
+		assertThat(this.budget.availableBytes()).isEqualTo(BUDGET);
 	}
 
 	@Test
@@ -42,9 +42,9 @@ class FrameBufferTests {
 			assertThat(buffer.add(Unpooled.wrappedBuffer(frame, i, 10))).isNull();
 		}
 		assertThat(buffer.add(Unpooled.wrappedBuffer(frame, BUDGET - 10, 10))).isEqualTo(frame);
-		assertThat(this.budget.left()).as("until the stream has ended").isZero();
+		assertThat(this.budget.availableBytes()).as("until the stream has ended").isZero();
 		buffer.release();
-		assertThat(this.budget.left()).isEqualTo(BUDGET);
+		assertThat(this.budget.availableBytes()).isEqualTo(BUDGET);
 	}
 
 	@Test

@@ -57,7 +57,7 @@ class HeldStreamTests extends AllSockets {
 	private Holder hold(TestNode from, TestNode to, boolean resetOnExit) {
 		to.onFrame = (frame, reply) -> {
 			this.held.add(reply);
-			reply.hold(frame.bytes(), resetOnExit);
+			reply.sendAndKeepOpen(frame.bytes(), resetOnExit);
 		};
 		Holder holder = new Holder();
 		from.onLoop(() -> from.transport.exchange(to.address(), TestFrames.frame(1), TestNode.TIMEOUT, holder));
@@ -97,7 +97,7 @@ class HeldStreamTests extends AllSockets {
 		}
 
 		@Override
-		public void closed(boolean wasReset) {
+		public void onClosed(boolean wasReset) {
 			this.reset.complete(wasReset);
 		}
 

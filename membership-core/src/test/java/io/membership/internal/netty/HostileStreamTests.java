@@ -171,7 +171,7 @@ class HostileStreamTests extends AllSockets {
 		await("the packets").until(() -> node.packets.size() == 1);
 		closeSockets();
 		for (Thread sender : senders) {
-			sender.join(Eventually.LIMIT.toMillis());
+			sender.join(Eventually.TIMEOUT.toMillis());
 		}
 		await("an answer").ignoreExceptions()
 			.untilAsserted(() -> assertServed(node, InetAddress.getByName("127.0.0.2")));

@@ -95,7 +95,7 @@ class InboundStreamTests extends AllSockets {
 		TestNode node = new TestNode(this.factory).start();
 		AtomicReference<FrameReply> reply = new AtomicReference<>();
 		node.onFrame = (frame, answer) -> {
-			answer.hold(new byte[] { 7 }, true);
+			answer.sendAndKeepOpen(new byte[] { 7 }, true);
 			reply.set(answer);
 		};
 		try (Socket socket = node.connect()) {

@@ -176,7 +176,7 @@ class LifecycleTests extends AllSockets {
 		AtomicReference<Thread> loop = new AtomicReference<>();
 		AtomicReference<Thread> blocking = new AtomicReference<>();
 		nodes.get(0).onLoop(() -> loop.set(Thread.currentThread()));
-		nodes.get(0).transport.runtime().blocking().execute(() -> blocking.set(Thread.currentThread()));
+		nodes.get(0).transport.runtime().blockingExecutor().execute(() -> blocking.set(Thread.currentThread()));
 		await("the task that blocks").until(() -> blocking.get() != null);
 		assertThat(loop.get().isDaemon()).isTrue();
 		assertThat(loop.get().getName()).startsWith("membership-loop-");
@@ -190,7 +190,7 @@ class LifecycleTests extends AllSockets {
 			});
 		}
 		await("the threads to end").until(() -> !loop.get().isAlive() && !blocking.get().isAlive());
-		nodes.get(0).transport.runtime().blocking().execute(() -> {
+		nodes.get(0).transport.runtime().blockingExecutor().execute(() -> {
 		});
 	}
 

@@ -22,11 +22,11 @@ class OldConnectionTests extends AllSockets {
 	@EnumSource
 	void anExpiredConnectionIsReplacedAndRestartedAndNewPeersAreReached(Expiry expiry) throws IOException {
 		TestNode sender = startNode(TestNode.LOOPBACK);
-		TestNode receiver = startNode(TestNode.atReservedPort().bind());
+		TestNode receiver = startNode(TestNode.atReservedPort().bindAddress());
 		assertPacketArrives(sender, receiver);
 		if (expiry == Expiry.MAXIMUM_AGE) {
-			sender.onLoop(() -> connectionsOf(sender).forEach((connection) -> PrivateFields.set(connection, "opened",
-					System.nanoTime() - Duration.ofMinutes(61).toNanos())));
+			sender.onLoop(() -> connectionsOf(sender).forEach((connection) -> PrivateFields.set(connection,
+					"openedAtNanos", System.nanoTime() - Duration.ofMinutes(61).toNanos())));
 			assertPacketArrives(sender, receiver);
 		}
 		else if (expiry == Expiry.IDLE_INBOUND) {
@@ -51,7 +51,7 @@ class OldConnectionTests extends AllSockets {
 		node.onLoop(() -> {
 			for (Object timer : List
 				.copyOf((Collection<?>) PrivateFields.get(node.transport.runtime(), "timers", "timers"))) {
-				long remaining = (long) PrivateFields.get(timer, "deadline") - System.nanoTime();
+				long remaining = (long) PrivateFields.get(timer, "deadlineNanos") - System.nanoTime();
 				if (remaining > Duration.ofMinutes(5).toNanos()
 						&& PrivateFields.get(timer, "task") instanceof Runnable task) {
 					((TimerQueue.Timer) timer).cancel();
@@ -62,7 +62,7 @@ class OldConnectionTests extends AllSockets {
 	}
 
 	private static Collection<?> connectionsOf(TestNode node) {
-		return ((Map<?, ?>) PrivateFields.get(node.transport, "packets", "open")).values();
+		return ((Map<?, ?>) PrivateFields.get(node.transport, "packetOutput", "connectionsByPeer")).values();
 	}
 
 	private static void awaitNoConnections(TestNode node) {

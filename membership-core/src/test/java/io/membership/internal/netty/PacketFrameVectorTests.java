@@ -19,7 +19,7 @@ class PacketFrameVectorTests {
 			.read(Unpooled.wrappedBuffer(vector).skipBytes(PacketFrames.LENGTH_BYTES));
 		assertThat(frame.wantsAck()).isTrue();
 		assertThat(ByteBufUtil
-			.getBytes(PacketFrames.packet(new InetSocketAddress("10.0.0.1", frame.port()), frame.packet(), true)))
+			.getBytes(PacketFrames.encodePacket(new InetSocketAddress("10.0.0.1", frame.port()), frame.packet(), true)))
 			.isEqualTo(vector);
 	}
 

@@ -26,7 +26,7 @@ class PacketFramesTests {
 
 	@Test
 	void aPacketMatchesAlertmanagersEncoding() throws FrameRefusedException {
-		ByteBuf frame = PacketFrames.packet(FROM, new byte[] { 1, 2 }, false);
+		ByteBuf frame = PacketFrames.encodePacket(FROM, new byte[] { 1, 2 }, false);
 		assertThat(hex(frame))
 			.isEqualTo("1e000000" + VERSION + "1001" + "1a0e" + ascii("127.0.0.1:9094") + "2202" + "0102");
 		PacketFrames.Frame read = PacketFrames.read(frame.skipBytes(4));
@@ -37,7 +37,7 @@ class PacketFramesTests {
 
 	@Test
 	void aRequestForAnAcknowledgmentIsOneMoreField() throws FrameRefusedException {
-		ByteBuf frame = PacketFrames.packet(FROM, new byte[] { 1, 2 }, true);
+		ByteBuf frame = PacketFrames.encodePacket(FROM, new byte[] { 1, 2 }, true);
 		assertThat(hex(frame))
 			.isEqualTo("20000000" + VERSION + "1001" + "1a0e" + ascii("127.0.0.1:9094") + "2202" + "0102" + "7801");
 		assertThat(PacketFrames.read(frame.skipBytes(4)).wantsAck()).isTrue();
@@ -45,7 +45,7 @@ class PacketFramesTests {
 
 	@Test
 	void aStreamBeginsWithTheSameBytesAsInAlertmanager() throws FrameRefusedException {
-		ByteBuf frame = PacketFrames.stream();
+		ByteBuf frame = PacketFrames.encodeStreamHeader();
 		assertThat(hex(frame)).isEqualTo("08000000" + VERSION);
 		assertThat(PacketFrames.isFrame(frame)).isTrue();
 		assertThat(PacketFrames.read(frame.skipBytes(4)).isStream()).isTrue();
@@ -54,7 +54,7 @@ class PacketFramesTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 1, 127, 128, 1400, 65535 })
 	void aPacketOfEverySizeIsReadAsItWasWritten(int size) throws FrameRefusedException {
-		ByteBuf frame = PacketFrames.packet(FROM, new byte[size], false);
+		ByteBuf frame = PacketFrames.encodePacket(FROM, new byte[size], false);
 		assertThat(frame.getIntLE(0)).isEqualTo(frame.readableBytes() - 4).isLessThanOrEqualTo(PacketFrames.MAX_BYTES);
 		assertThat(PacketFrames.read(frame.skipBytes(4)).packet()).hasSize(size);
 	}

@@ -123,7 +123,7 @@ class PacketsByTcpTests extends AllSockets {
 				for (int i = 0; i < 4; i++) {
 					a.exchange(to, TestFrames.frame(1), Duration.ofMillis(300));
 				}
-				packets.setSoTimeout((int) Eventually.LIMIT.toMillis());
+				packets.setSoTimeout((int) Eventually.TIMEOUT.toMillis());
 				assertThat(packets.getInputStream().readAllBytes()).isNotEmpty();
 			}
 		}
@@ -134,7 +134,7 @@ class PacketsByTcpTests extends AllSockets {
 	void aConnectionIsReplacedWhenItsAcknowledgmentsStop() throws IOException {
 		TestNode a = node(false);
 		try (ServerSocket server = new ServerSocket(0, 50, TestNode.LOOPBACK.getAddress())) {
-			server.setSoTimeout((int) Eventually.LIMIT.toMillis());
+			server.setSoTimeout((int) Eventually.TIMEOUT.toMillis());
 			InetSocketAddress to = (InetSocketAddress) server.getLocalSocketAddress();
 			a.send(to, new byte[] { 1 });
 			try (Socket first = server.accept()) {
@@ -156,7 +156,7 @@ class PacketsByTcpTests extends AllSockets {
 	void onlyAPacketThatRequestsItIsAcknowledged() throws IOException {
 		try (Socket peer = node(false).connect()) {
 			peer.getOutputStream().write(bytes(packet()));
-			peer.getOutputStream().write(bytes(PacketFrames.packet(TestNode.LOOPBACK, new byte[] { 1 }, true)));
+			peer.getOutputStream().write(bytes(PacketFrames.encodePacket(TestNode.LOOPBACK, new byte[] { 1 }, true)));
 			assertThat(peer.getInputStream().read()).isOne();
 			peer.shutdownOutput();
 			assertThat(peer.getInputStream().readAllBytes()).isEmpty();
@@ -170,7 +170,7 @@ class PacketsByTcpTests extends AllSockets {
 			InetSocketAddress to = (InetSocketAddress) server.getLocalSocketAddress();
 			a.send(to, new byte[] { 1 });
 			try (Socket packets = server.accept()) {
-				packets.setSoTimeout((int) Eventually.LIMIT.toMillis());
+				packets.setSoTimeout((int) Eventually.TIMEOUT.toMillis());
 				assertThat(packets.getInputStream().readNBytes(4)).hasSize(4);
 				a.onLoop(() -> a.transport.reconnect(to));
 				assertThat(packets.getInputStream().readAllBytes()).isNotEmpty();
@@ -216,7 +216,7 @@ class PacketsByTcpTests extends AllSockets {
 	void badConnectionsDoNotCrowdOutOthers() throws IOException {
 		TestNode b = node(false);
 		byte[] frames = bytes(Unpooled.buffer().writeIntLE(1).writeByte(7).writeBytes(packet()));
-		for (int i = 0; i < StreamAcceptor.MAX_KEPT_PER_ADDRESS + 5; i++) {
+		for (int i = 0; i < StreamAcceptor.MAX_PERSISTENT_CONNECTIONS_PER_ADDRESS + 5; i++) {
 			try (Socket bad = b.connect()) {
 				bad.getOutputStream().write(frames);
 				assertThat(bad.getInputStream().read()).isEqualTo(-1);
@@ -267,7 +267,7 @@ class PacketsByTcpTests extends AllSockets {
 	}
 
 	private static ByteBuf packet() {
-		return PacketFrames.packet(TestNode.LOOPBACK, new byte[] { 1 }, false);
+		return PacketFrames.encodePacket(TestNode.LOOPBACK, new byte[] { 1 }, false);
 	}
 
 	private static byte[] bytes(ByteBuf buffer) {
@@ -278,7 +278,7 @@ class PacketsByTcpTests extends AllSockets {
 
 	private TestNode nodeAtReservedPort() throws IOException {
 		return new TestNode(this.factory,
-				TestTls.at(TestNode.atReservedPort().bind(), TestTls.options(null, PacketProtocol.TCP)))
+				TestTls.at(TestNode.atReservedPort().bindAddress(), TestTls.options(null, PacketProtocol.TCP)))
 			.start();
 	}
 

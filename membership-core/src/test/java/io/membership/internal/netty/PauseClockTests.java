@@ -24,12 +24,12 @@ class PauseClockTests {
 		write("sys/fs/cgroup/cpu,cpuacct/app/cpu.stat", "nr_periods 9\nnr_throttled 1\nthrottled_time 5000\n");
 		PauseClock first = new PauseClock(this.root, 0);
 		write("sys/fs/cgroup/cpu,cpuacct/app/cpu.stat", "nr_periods 9\nnr_throttled 2\nthrottled_time 700005000\n");
-		assertThat(first.total(SECOND)).isBetween(700_000_000L, SECOND);
+		assertThat(first.totalPausedNanos(SECOND)).isBetween(700_000_000L, SECOND);
 		write("proc/self/cgroup", "0::/app\n");
 		write("sys/fs/cgroup/app/cpu.stat", "usage_usec 7\nthrottled_usec 100\n");
 		PauseClock second = new PauseClock(this.root, 0);
 		write("sys/fs/cgroup/app/cpu.stat", "usage_usec 7\nthrottled_usec 800100\n");
-		assertThat(second.total(SECOND)).isBetween(800_000_000L, SECOND);
+		assertThat(second.totalPausedNanos(SECOND)).isBetween(800_000_000L, SECOND);
 	}
 
 	@Test
@@ -38,7 +38,7 @@ class PauseClockTests {
 		write("sys/fs/cgroup/cpu.stat", "throttled_usec 0\n");
 		PauseClock held = new PauseClock(this.root, 0);
 		write("sys/fs/cgroup/cpu.stat", "throttled_usec 900000\n");
-		assertThat(held.total(SECOND)).isBetween(900_000_000L, SECOND);
+		assertThat(held.totalPausedNanos(SECOND)).isBetween(900_000_000L, SECOND);
 	}
 
 	@Test
@@ -46,25 +46,25 @@ class PauseClockTests {
 		write("proc/thread-self/schedstat", "100 200 3\n");
 		PauseClock held = new PauseClock(this.root, 0);
 		write("proc/thread-self/schedstat", "100 600000200 9\n");
-		assertThat(held.total(SECOND)).isBetween(600_000_000L, SECOND);
+		assertThat(held.totalPausedNanos(SECOND)).isBetween(600_000_000L, SECOND);
 		write("proc/thread-self/schedstat", "100 90000000200 9\n");
-		assertThat(held.total(2 * SECOND)).isBetween(SECOND, 2 * SECOND);
+		assertThat(held.totalPausedNanos(2 * SECOND)).isBetween(SECOND, 2 * SECOND);
 	}
 
 	@Test
 	void missingAndMalformedFilesAreHarmless() throws IOException {
-		assertThat(new PauseClock(this.root, 0).total(SECOND)).isLessThan(SECOND);
+		assertThat(new PauseClock(this.root, 0).totalPausedNanos(SECOND)).isLessThan(SECOND);
 		write("proc/self/cgroup", "what\n0::/\n1:cpu:/\n");
 		write("sys/fs/cgroup/cpu.stat", "throttled_usec many\n");
 		write("proc/thread-self/schedstat", "1");
-		assertThat(new PauseClock(this.root, 0).total(SECOND)).isLessThan(SECOND);
+		assertThat(new PauseClock(this.root, 0).totalPausedNanos(SECOND)).isLessThan(SECOND);
 	}
 
 	@Test
 	void theTotalForAThreadOfThisProcessNeverDecreases() {
-		long before = PauseClock.ofThisThread();
+		long before = PauseClock.currentThreadPausedNanos();
 		assertThat(before).isNotNegative();
-		assertThat(PauseClock.ofThisThread()).isGreaterThanOrEqualTo(before);
+		assertThat(PauseClock.currentThreadPausedNanos()).isGreaterThanOrEqualTo(before);
 	}
 
 	private void write(String file, String text) throws IOException {

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class StreamAcceptorTests {
 
-	private final Boundary boundary = new Boundary();
+	private final ErrorBoundary boundary = new ErrorBoundary();
 
 	private final EmbeddedChannel server = new EmbeddedChannel();
 

@@ -44,9 +44,9 @@ class StreamTlsTests extends AllSockets {
 	void aFrameThatFillsTheSocketBuffersTravelsBothWays() throws IOException {
 		TestNode a = node(TestTls.engines(TestCertificates.MEMBER));
 		TransportOptions options = TestTls.options(TestTls.engines(TestCertificates.RENEWED), PacketProtocol.TCP);
-		TestNode b = new TestNode(this.factory, TestTls.withStreamTimeout(Eventually.LIMIT, options)).start();
+		TestNode b = new TestNode(this.factory, TestTls.withStreamTimeout(Eventually.TIMEOUT, options)).start();
 		byte[] frame = TestFrames.frame(5_000_000);
-		assertThat(a.exchange(b.address(), frame, Eventually.LIMIT).reply()).isEqualTo(frame);
+		assertThat(a.exchange(b.address(), frame, Eventually.TIMEOUT).reply()).isEqualTo(frame);
 		assertThat(b.drops).isEmpty();
 	}
 
@@ -81,7 +81,7 @@ class StreamTlsTests extends AllSockets {
 	@Test
 	void aCertificateOfAnotherAuthorityIsRefusedOnBothSides() throws IOException {
 		TestNode member = node(TestTls.engines(TestCertificates.MEMBER));
-		TestNode stranger = node(TestTls.engines(TestCertificates.STRANGER));
+		TestNode stranger = node(TestTls.engines(TestCertificates.OTHER_AUTHORITY));
 		expectRefusal(member, stranger, TransportDrop.TLS_REFUSED, "PKIX path building failed");
 		expectRefusal(stranger, member, TransportDrop.TLS_REFUSED, "certificate");
 		await("the drops").until(() -> member.drops.contains(TransportDrop.TLS_REFUSED)
@@ -93,7 +93,7 @@ class StreamTlsTests extends AllSockets {
 	@Test
 	void aCertificateForAnotherAddressIsRefusedOnBothSidesIfAddressesAreVerified() throws IOException {
 		TestNode member = node(TestTls.verifyingEngines(TestCertificates.MEMBER));
-		TestNode elsewhere = node(TestTls.engines(TestCertificates.ELSEWHERE));
+		TestNode elsewhere = node(TestTls.engines(TestCertificates.OTHER_HOST));
 		expectRefusal(member, elsewhere, TransportDrop.TLS_REFUSED, "127.0.0.1");
 		expectRefusal(elsewhere, member, TransportDrop.TLS_REFUSED, "certificate");
 		assertThat(member.frames).isEmpty();
@@ -135,7 +135,7 @@ class StreamTlsTests extends AllSockets {
 		TransportOptions options = TestTls.options(TestTls.engines(TestCertificates.MEMBER), PacketProtocol.TCP);
 		TestNode member = new TestNode(this.factory, TestTls.withStreamTimeout(streamTimeout, options)).start();
 		try (Socket silent = member.connect()) {
-			silent.setSoTimeout((int) Eventually.LIMIT.toMillis());
+			silent.setSoTimeout((int) Eventually.TIMEOUT.toMillis());
 			silent.getInputStream().readAllBytes();
 		}
 		result(member.transport.close().toCompletableFuture(), "the end of the transport");

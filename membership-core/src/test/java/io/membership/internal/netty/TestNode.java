@@ -75,7 +75,7 @@ final class TestNode implements TransportHandler, AutoCloseable {
 
 	Socket connect() throws IOException {
 		Socket socket = new Socket(address().getAddress(), address().getPort());
-		socket.setSoTimeout((int) Eventually.LIMIT.toMillis());
+		socket.setSoTimeout((int) Eventually.TIMEOUT.toMillis());
 		return socket;
 	}
 
@@ -111,21 +111,21 @@ final class TestNode implements TransportHandler, AutoCloseable {
 	}
 
 	@Override
-	public void packet(InetSocketAddress from, byte[] bytes) {
+	public void onPacket(InetSocketAddress from, byte[] bytes) {
 		Packet packet = new Packet(from, bytes, this.transport.runtime().inEventLoop());
 		this.packets.add(packet);
 		this.onPacket.accept(packet);
 	}
 
 	@Override
-	public void frame(InetSocketAddress from, byte[] bytes, FrameReply reply) {
+	public void onFrame(InetSocketAddress from, byte[] bytes, FrameReply reply) {
 		Frame frame = new Frame(from, bytes, this.transport.runtime().inEventLoop());
 		this.frames.add(frame);
 		this.onFrame.accept(frame, reply);
 	}
 
 	@Override
-	public void dropped(DropReason reason, @Nullable InetSocketAddress from) {
+	public void onDropped(DropReason reason, @Nullable InetSocketAddress from) {
 		this.drops.add(reason);
 	}
 

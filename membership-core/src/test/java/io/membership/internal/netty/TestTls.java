@@ -55,7 +55,7 @@ final class TestTls {
 
 	static TransportOptions options(@Nullable TlsEngines engines, PacketProtocol packets) {
 		TransportOptions plain = TestNode.options();
-		return new TransportOptions(plain.bind(), plain.streamTimeout(), plain.maxFrameBytes(),
+		return new TransportOptions(plain.bindAddress(), plain.streamTimeout(), plain.maxFrameBytes(),
 				plain.maxInboundStreams(), plain.maxInboundStreamsPerAddress(), plain.inboundByteBudget(),
 				plain.udpReceiveBufferBytes(), engines, packets);
 	}
@@ -64,14 +64,14 @@ final class TestTls {
 	static TransportOptions at(InetSocketAddress bind, TransportOptions options) {
 		return new TransportOptions(bind, options.streamTimeout(), options.maxFrameBytes(), options.maxInboundStreams(),
 				options.maxInboundStreamsPerAddress(), options.inboundByteBudget(), options.udpReceiveBufferBytes(),
-				options.tls(), options.packets());
+				options.tls(), options.packetProtocol());
 	}
 
 	/** The same options with another time-out of inbound streams. */
 	static TransportOptions withStreamTimeout(Duration timeout, TransportOptions options) {
-		return new TransportOptions(options.bind(), timeout, options.maxFrameBytes(), options.maxInboundStreams(),
-				options.maxInboundStreamsPerAddress(), options.inboundByteBudget(), options.udpReceiveBufferBytes(),
-				options.tls(), options.packets());
+		return new TransportOptions(options.bindAddress(), timeout, options.maxFrameBytes(),
+				options.maxInboundStreams(), options.maxInboundStreamsPerAddress(), options.inboundByteBudget(),
+				options.udpReceiveBufferBytes(), options.tls(), options.packetProtocol());
 	}
 
 	static SSLContext context(TestCertificates own) throws IOException {

@@ -25,7 +25,7 @@ class TimerContextTests {
 			}
 		};
 		try {
-			TimerQueue timers = new TimerQueue(loop, new Boundary());
+			TimerQueue timers = new TimerQueue(loop, new ErrorBoundary());
 			CompletableFuture<String> seen = new CompletableFuture<>();
 			loop.execute(withContext("request",
 					() -> timers.schedule(0, () -> timers.schedule(0, () -> seen.complete(this.context)))));

@@ -240,7 +240,7 @@ class TimerOrderTests extends AllSockets {
 		void hold() {
 			this.held.countDown();
 			try {
-				assertThat(this.released.await(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+				assertThat(this.released.await(Eventually.TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();

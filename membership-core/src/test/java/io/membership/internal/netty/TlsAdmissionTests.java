@@ -50,7 +50,7 @@ class TlsAdmissionTests {
 	@Test
 	void aPeerWithARefusedCertificateNeitherSendsNorReceivesPackets() throws IOException {
 		TestNode member = node(new Engines());
-		TestNode refused = node(TestTls.engines(TestCertificates.STRANGER));
+		TestNode refused = node(TestTls.engines(TestCertificates.OTHER_AUTHORITY));
 		refused.send(member.address(), new byte[] { 1 });
 		await("the refusal").until(() -> member.drops.contains(TransportDrop.TLS_REFUSED));
 		assertThat(failureOfPacket(member, refused)).hasMessageContaining("PKIX path building failed");
@@ -79,7 +79,7 @@ class TlsAdmissionTests {
 			member.onLoop(() -> IntStream.range(0, 160)
 				.forEach((i) -> member.transport.sendPacket(address, new byte[1024], (cause) -> refused
 					.addAndGet(String.valueOf(cause.getMessage()).startsWith("too many") ? 1 : 0))));
-			await("the refusals").until(() -> refused.get() == 160 - PacketConnection.MAX_WAITING_BYTES / 1024);
+			await("the refusals").until(() -> refused.get() == 160 - PacketConnection.MAX_QUEUED_BYTES / 1024);
 		}
 	}
 
@@ -114,7 +114,7 @@ class TlsAdmissionTests {
 		engines.reload(((JdkSslContext) SslContextBuilder
 			.forServer(TestCertificates.MEMBER.certificate(), TestCertificates.MEMBER.key())
 			.sslProvider(SslProvider.JDK)
-			.trustManager(TestCertificates.STRANGER.certificate())
+			.trustManager(TestCertificates.OTHER_AUTHORITY.certificate())
 			.build()).context());
 		await("the refusal").until(() -> {
 			peer.send(member.address(), new byte[] { 1 });
@@ -131,7 +131,7 @@ class TlsAdmissionTests {
 		Engines engines = new Engines();
 		TestNode member = node(engines, Duration.ofSeconds(1));
 		TestNode peer = node(new Engines());
-		member.onFrame = (frame, reply) -> reply.hold(frame.bytes(), true);
+		member.onFrame = (frame, reply) -> reply.sendAndKeepOpen(frame.bytes(), true);
 		CompletableFuture<Boolean> reset = new CompletableFuture<>();
 		// the short stream timeout may end an attempt on a busy machine
 		await("an open stream").until(() -> hold(peer, member, reset));
@@ -145,7 +145,7 @@ class TlsAdmissionTests {
 		engines.expiry = Instant.now().plus(Duration.ofDays(1));
 		TestNode member = node(engines, Duration.ofSeconds(1));
 		TestNode peer = node(new Engines());
-		member.onFrame = (frame, reply) -> reply.hold(frame.bytes(), true);
+		member.onFrame = (frame, reply) -> reply.sendAndKeepOpen(frame.bytes(), true);
 		CompletableFuture<Boolean> reset = new CompletableFuture<>();
 		await("an open stream").until(() -> hold(peer, member, reset));
 		engines.expiry = Instant.now().plus(Duration.ofDays(2));
@@ -165,7 +165,7 @@ class TlsAdmissionTests {
 					}
 
 					@Override
-					public void closed(boolean reset) {
+					public void onClosed(boolean reset) {
 						wasReset.complete(reset);
 					}
 
@@ -199,7 +199,7 @@ class TlsAdmissionTests {
 	}
 
 	private TestNode node(TlsEngines engines) throws IOException {
-		return node(engines, Eventually.LIMIT);
+		return node(engines, Eventually.TIMEOUT);
 	}
 
 	/** A stream timeout below ten seconds is also the interval of the checks. */

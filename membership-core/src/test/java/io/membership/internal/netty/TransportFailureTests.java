@@ -63,7 +63,7 @@ class TransportFailureTests {
 		try (RecordedLog log = new RecordedLog(NettyTransport.class.getName())) {
 			killLoop(node.transport);
 			assertThat(failure(node)).isSameAs(this.error);
-			assertThat(log.at(Level.ERROR))
+			assertThat(log.messagesAt(Level.ERROR))
 				.containsExactly("The event loop of a cluster member has failed; the member stops");
 		}
 		node.close();

@@ -18,30 +18,31 @@ class AsyncCallTests {
 
 	private final List<@Nullable String> answers = new ArrayList<>();
 
-	private final AsyncCall asyncCall = new AsyncCall(this.runtime, this.runtime.blocking());
+	private final AsyncCall asyncCall = new AsyncCall(this.runtime, this.runtime.blockingExecutor());
 
 	@Test
 	void theResultArrivesOnTheLoopAndTheNextCallCanFollow() {
-		this.asyncCall.<String>ask(() -> "one", this.answers::add);
-		assertThat(this.asyncCall.isOpen()).isTrue();
-		assertThatIllegalStateException().isThrownBy(() -> this.asyncCall.<String>ask(() -> "two", this.answers::add));
+		this.asyncCall.<String>start(() -> "one", this.answers::add);
+		assertThat(this.asyncCall.isInProgress()).isTrue();
+		assertThatIllegalStateException()
+			.isThrownBy(() -> this.asyncCall.<String>start(() -> "two", this.answers::add));
 		this.runtime.runOneBlockingTask();
 		assertThat(this.answers).as("before the loop runs").isEmpty();
-		assertThat(this.asyncCall.isOpen()).isTrue();
+		assertThat(this.asyncCall.isInProgress()).isTrue();
 		this.runtime.run(Duration.ZERO);
 		assertThat(this.answers).containsExactly("one");
-		assertThat(this.asyncCall.isOpen()).isFalse();
+		assertThat(this.asyncCall.isInProgress()).isFalse();
 	}
 
 	@Test
 	void aCallThatThrowsEndsWithoutAResult() {
-		this.asyncCall.<String>ask(() -> {
+		this.asyncCall.<String>start(() -> {
 			throw new OutOfMemoryError("simulated");
 		}, this.answers::add);
 		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(this.runtime::runOneBlockingTask);
 		this.runtime.run(Duration.ZERO);
 		assertThat(this.answers).containsExactly((String) null);
-		assertThat(this.asyncCall.isOpen()).isFalse();
+		assertThat(this.asyncCall.isInProgress()).isFalse();
 	}
 
 	@Test
@@ -51,8 +52,8 @@ class AsyncCallTests {
 		};
 		AsyncCall impossible = new AsyncCall(this.runtime, full);
 		assertThatExceptionOfType(OutOfMemoryError.class)
-			.isThrownBy(() -> impossible.<String>ask(() -> "one", this.answers::add));
-		assertThat(impossible.isOpen()).isFalse();
+			.isThrownBy(() -> impossible.<String>start(() -> "one", this.answers::add));
+		assertThat(impossible.isInProgress()).isFalse();
 	}
 
 }

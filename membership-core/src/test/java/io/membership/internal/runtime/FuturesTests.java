@@ -23,7 +23,7 @@ class FuturesTests {
 	@Test
 	void aFutureThatTakesTooLongFailsAndItsOriginalDoesNot() {
 		CompletableFuture<String> slow = new CompletableFuture<>();
-		CompletableFuture<String> limited = Futures.within(slow, SOON);
+		CompletableFuture<String> limited = Futures.withTimeout(slow, SOON);
 		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> result(limited, "the limit"))
 			.withCauseInstanceOf(TimeoutException.class);
 		assertThat(slow).isNotDone();
@@ -33,7 +33,7 @@ class FuturesTests {
 	void noThreadOutlivesTheFutureThatItWatches() throws Exception {
 		CompletableFuture<String> future = new CompletableFuture<>();
 		Set<Thread> ofOtherTests = watchers();
-		CompletableFuture<String> limited = Futures.within(future, LONG);
+		CompletableFuture<String> limited = Futures.withTimeout(future, LONG);
 		assertThat(watchers()).anyMatch((thread) -> !ofOtherTests.contains(thread));
 		future.complete("done");
 		assertThat(result(limited, "the future")).isEqualTo("done");

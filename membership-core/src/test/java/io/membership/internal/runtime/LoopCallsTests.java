@@ -78,8 +78,8 @@ class LoopCallsTests {
 		open();
 		CompletableFuture<String> onLoop = new CompletableFuture<>();
 		CompletableFuture<String> failing = new CompletableFuture<>();
-		CompletableFuture<String> future = this.calls.follow(onLoop);
-		CompletableFuture<String> failed = this.calls.follow(failing);
+		CompletableFuture<String> future = this.calls.completeOffLoop(onLoop);
+		CompletableFuture<String> failed = this.calls.completeOffLoop(failing);
 		onLoop.complete("done");
 		failing.completeExceptionally(new IllegalArgumentException("no"));
 		assertThat(future).isNotDone();
@@ -92,7 +92,7 @@ class LoopCallsTests {
 	void callsFailBeforeOpening() {
 		assertThat(this.calls.isOpen()).isFalse();
 		assertFailed(this.calls.call((result) -> result.complete("never")), "not running");
-		assertFailed(this.calls.follow(CompletableFuture.completedFuture("never")), "not running");
+		assertFailed(this.calls.completeOffLoop(CompletableFuture.completedFuture("never")), "not running");
 		assertThatIllegalStateException().isThrownBy(() -> this.calls.run(() -> {
 		}));
 	}
@@ -105,7 +105,7 @@ class LoopCallsTests {
 		this.calls.close();
 		assertThat(this.calls.isOpen()).isFalse();
 		assertFailed(this.calls.call((result) -> result.complete("never")), "not running");
-		assertFailed(this.calls.follow(CompletableFuture.completedFuture("never")), "not running");
+		assertFailed(this.calls.completeOffLoop(CompletableFuture.completedFuture("never")), "not running");
 		assertThatIllegalStateException().isThrownBy(() -> this.calls.run(() -> {
 		}));
 	}
@@ -116,8 +116,8 @@ class LoopCallsTests {
 		CompletableFuture<String> onTimer = this.calls
 			.call((result) -> this.loop.timers.add(() -> result.complete("x")));
 		CompletableFuture<String> guarded = new CompletableFuture<>();
-		this.calls.guard(guarded);
-		CompletableFuture<String> followed = this.calls.follow(new CompletableFuture<>());
+		this.calls.failOnClose(guarded);
+		CompletableFuture<String> followed = this.calls.completeOffLoop(new CompletableFuture<>());
 		this.loop.runAll();
 		CompletableFuture<String> onLoop = this.calls.call((result) -> result.complete("x"));
 		this.calls.close();
@@ -145,9 +145,9 @@ class LoopCallsTests {
 		open();
 		CompletableFuture<String> future = this.calls.call((result) -> result.complete("done"));
 		CompletableFuture<String> released = new CompletableFuture<>();
-		this.calls.guard(released);
+		this.calls.failOnClose(released);
 		this.loop.runAll();
-		this.calls.release(released);
+		this.calls.untrack(released);
 		this.calls.close();
 		assertThat(future).isNotDone();
 		assertThat(released).isNotDone();
@@ -160,7 +160,7 @@ class LoopCallsTests {
 		open();
 		this.calls.close();
 		CompletableFuture<String> future = new CompletableFuture<>();
-		this.calls.guard(future);
+		this.calls.failOnClose(future);
 		assertFailed(future, "not running");
 	}
 
@@ -188,14 +188,14 @@ class LoopCallsTests {
 				}));
 			}
 			for (Future<?> caller : callers) {
-				caller.get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
+				caller.get(Eventually.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 			}
 		}
 		finally {
 			realLoop.shutdown();
 			threads.shutdown();
 		}
-		assertThat(threads.awaitTermination(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+		assertThat(threads.awaitTermination(Eventually.TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
 		assertThat(futures).hasSize(20_000).allMatch(CompletableFuture::isDone);
 	}
 
@@ -272,7 +272,7 @@ class LoopCallsTests {
 		}
 
 		@Override
-		public Executor blocking() {
+		public Executor blockingExecutor() {
 			throw new UnsupportedOperationException();
 		}
 

@@ -50,7 +50,7 @@ class MailboxTests {
 	}
 
 	/** A change back to where it began need not be told; a change to -1 is the end. */
-	private static final class ByKey implements Mailbox.Rule<Event> {
+	private static final class ByKey implements Mailbox.OverflowPolicy<Event> {
 
 		@Override
 		public @Nullable Object key(Event event) {
@@ -58,12 +58,12 @@ class MailboxTests {
 		}
 
 		@Override
-		public long bytes(Event event) {
+		public long sizeInBytes(Event event) {
 			return event.text().length();
 		}
 
 		@Override
-		public Collection<Event> parts(Event event) {
+		public Collection<Event> splitByKey(Event event) {
 			return "all".equals(event.key())
 					? List.of(Event.of("a", event.from(), event.to()), Event.of("b", event.from(), event.to()))
 					: List.of(event);
@@ -75,7 +75,7 @@ class MailboxTests {
 		}
 
 		@Override
-		public boolean isFinal(Event merged) {
+		public boolean isKeyGone(Event merged) {
 			return merged.to() == -1;
 		}
 
@@ -114,7 +114,7 @@ class MailboxTests {
 				seconds.set(time);
 				timed.put(Event.of("x"));
 			}
-			assertThat(log.at(Level.WARN)).singleElement()
+			assertThat(log.messagesAt(Level.WARN)).singleElement()
 				.asString()
 				.startsWith("The listener prices has not finished an event for 31 s");
 		}
@@ -377,7 +377,7 @@ class MailboxTests {
 			for (Future<?> done : puts) {
 				shared.pause();
 				shared.resume();
-				done.get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
+				done.get(Eventually.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 			}
 			int last = steps - steps / 64;
 			eventually(() -> assertThat(keys).allSatisfy((key) -> assertThat(known).containsEntry(key, last)));

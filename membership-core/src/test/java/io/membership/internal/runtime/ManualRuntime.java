@@ -124,7 +124,7 @@ public final class ManualRuntime implements NodeRuntime {
 	}
 
 	@Override
-	public Executor blocking() {
+	public Executor blockingExecutor() {
 		return this.blocking::add;
 	}
 

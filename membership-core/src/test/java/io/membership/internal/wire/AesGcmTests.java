@@ -117,7 +117,7 @@ class AesGcmTests {
 	@Test
 	void halfAMillionNoncesContainNoDuplicate() {
 		Nonces nonces = Nonces.random(64);
-		byte[] nonce = new byte[AesGcm.NONCE];
+		byte[] nonce = new byte[AesGcm.NONCE_BYTES];
 		long[] seen = new long[500_000];
 		for (int i = 0; i < seen.length; i++) {
 			nonces.next(nonce, 0);

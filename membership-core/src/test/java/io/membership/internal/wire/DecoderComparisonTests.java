@@ -164,12 +164,12 @@ class DecoderComparisonTests {
 		new PacketCodec(Settings.plain()).decode(packet, new PacketCodec.PacketSink() {
 
 			@Override
-			public void message(Message message) {
+			public void onMessage(Message message) {
 				parts.add(message.type().code() + ":" + fields(message));
 			}
 
 			@Override
-			public void dropped(DropReason reason) {
+			public void onDropped(DropReason reason) {
 				parts.add("refused " + reason);
 			}
 

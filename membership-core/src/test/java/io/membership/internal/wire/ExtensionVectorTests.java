@@ -23,7 +23,8 @@ class ExtensionVectorTests {
 
 	private static final byte[] VSN = { 1, 5, 2, 2, 5, 4 };
 
-	private static final int ALL = Message.Alive.CHANNELS | Message.Alive.RECIPIENT | Message.Alive.EXIT_WATCH;
+	private static final int ALL = Message.Alive.CAPABILITY_CHANNELS | Message.Alive.CAPABILITY_RECIPIENT
+			| Message.Alive.CAPABILITY_EXIT_WATCH;
 
 	private static final String SPAN = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
 
@@ -90,8 +91,8 @@ class ExtensionVectorTests {
 
 	@Test
 	void theTagOfChannelsIsTheRunIdInBase36() {
-		assertThat(AnnouncedTags.channelsTag(RUN)).isEqualTo("loyw3v28");
-		assertThat(AnnouncedTags.channelsTag(-RUN)).isEqualTo("-loyw3v28");
+		assertThat(AnnouncedTags.formatChannelsTag(RUN)).isEqualTo("loyw3v28");
+		assertThat(AnnouncedTags.formatChannelsTag(-RUN)).isEqualTo("-loyw3v28");
 	}
 
 	private static byte[] text(String text) {

@@ -97,7 +97,7 @@ class GoldenVectorTests {
 	}
 
 	private static boolean usesLargeInteger(Map<String, @Nullable Object> message) {
-		return message.get("header") != null && Json.object(message.get("header"))
+		return message.get("header") != null && Json.asObject(message.get("header"))
 			.values()
 			.stream()
 			.anyMatch((value) -> value instanceof Long number && number > 127);
@@ -148,7 +148,7 @@ class GoldenVectorTests {
 	@ParameterizedTest
 	@MethodSource("bodies")
 	void aBodyIsDecodedFromBothFormatsAndEncodedInTheOlderOne(Vector vector) throws WireException {
-		Map<String, @Nullable Object> body = Json.object(vector.decoded().get("body"));
+		Map<String, @Nullable Object> body = Json.asObject(vector.decoded().get("body"));
 		byte[] again;
 		if (body.containsKey("UserMsgLen")) {
 			again = MessageCodec.encodeStream(new Message.User(new byte[read(MessageCodec::readUserLength, vector)]));
@@ -157,7 +157,7 @@ class GoldenVectorTests {
 			PushPullHeader header = read(PushPullHeader::read, vector);
 			Message.NodeState node = new Message.NodeState("", null, 0, null, 0, 0, null);
 			again = MessageCodec.encodeStream(new Message.PushPull(header.join(),
-					Collections.nCopies(header.nodes(), node), new byte[header.stateLength()]));
+					Collections.nCopies(header.nodes(), node), new byte[header.userStateLength()]));
 		}
 		else {
 			Message.NodeState node = read(MessageSchemas::readNodeState, vector);

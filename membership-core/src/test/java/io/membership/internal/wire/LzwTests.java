@@ -90,7 +90,7 @@ class LzwTests {
 			plain[i] = (byte) (i * 7);
 			literals[i] = plain[i] & 0xff;
 		}
-		literals[count] = Lzw.END;
+		literals[count] = Lzw.END_CODE;
 		byte[] codes = codes(literals);
 		assertThat(Lzw.decompress(codes, 0, codes.length, count)).isEqualTo(plain);
 	}
@@ -129,7 +129,7 @@ class LzwTests {
 		for (int length = 0; length < 200; length++) {
 			byte[] equal = new byte[length];
 			boolean shorter = new Compression().compress(equal).length < length;
-			assertThat(shorter).isEqualTo(length >= Compression.MIN_COMPRESSIBLE);
+			assertThat(shorter).isEqualTo(length >= Compression.MIN_COMPRESSIBLE_BYTES);
 			assertThat(new Compression().compressIfShorter(equal) != null).isEqualTo(shorter);
 		}
 	}
@@ -180,7 +180,7 @@ class LzwTests {
 				out.write(bits);
 				bits >>>= 8;
 			}
-			next = (code == Lzw.CLEAR) ? 257 : Math.min(next + 1, 4096);
+			next = (code == Lzw.CLEAR_CODE) ? 257 : Math.min(next + 1, 4096);
 			width = Math.min(12, 32 - Integer.numberOfLeadingZeros(Math.max(next, 256)));
 		}
 		out.write(bits);

@@ -23,12 +23,12 @@ final class Received implements PacketCodec.PacketSink {
 	}
 
 	@Override
-	public void message(Message message) {
+	public void onMessage(Message message) {
 		this.messages.add(message);
 	}
 
 	@Override
-	public void dropped(DropReason reason) {
+	public void onDropped(DropReason reason) {
 		this.dropped.add(reason);
 	}
 

@@ -83,10 +83,10 @@ class SerfCodecTests {
 	@Test
 	void aFlagIsSeenAmongOthers() throws WireException {
 		SerfMessage.Query query = (SerfMessage.Query) decode("04 81 a5466c616773 ceffffffff");
-		assertThat(query.ack()).isTrue();
+		assertThat(query.requestsAck()).isTrue();
 		assertThat(query.noBroadcast()).isTrue();
-		assertThat(((SerfMessage.QueryResponse) decode("05 81 a5466c616773 02")).ack()).isFalse();
-		assertThat(((SerfMessage.QueryResponse) decode("05 81 a5466c616773 03")).ack()).isTrue();
+		assertThat(((SerfMessage.QueryResponse) decode("05 81 a5466c616773 02")).isAck()).isFalse();
+		assertThat(((SerfMessage.QueryResponse) decode("05 81 a5466c616773 03")).isAck()).isTrue();
 	}
 
 	@Test

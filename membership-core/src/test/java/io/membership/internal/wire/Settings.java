@@ -24,7 +24,7 @@ final class Settings {
 	 */
 	static PacketCodec codec(CodecSettings settings) {
 		return new PacketCodec(settings, (out, off) -> {
-			Arrays.fill(out, off, off + AesGcm.NONCE, (byte) 1);
+			Arrays.fill(out, off, off + AesGcm.NONCE_BYTES, (byte) 1);
 			ByteBuffer.wrap(out).putLong(off + 4, NONCES.incrementAndGet());
 		});
 	}

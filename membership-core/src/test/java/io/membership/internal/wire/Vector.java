@@ -40,8 +40,8 @@ final class Vector {
 
 	private static Stream<Vector> of(String... files) {
 		return Stream.of(files)
-			.flatMap((file) -> Json.array(Json.parseObject(read(file)).get("vectors")).stream())
-			.map((vector) -> new Vector(Json.object(vector)));
+			.flatMap((file) -> Json.asArray(Json.parseObject(read(file)).get("vectors")).stream())
+			.map((vector) -> new Vector(Json.asObject(vector)));
 	}
 
 	private static String read(String file) {
@@ -82,23 +82,23 @@ final class Vector {
 	}
 
 	Map<String, @Nullable Object> decoded() {
-		return Json.object(this.json.get("decoded"));
+		return Json.asObject(this.json.get("decoded"));
 	}
 
 	Map<String, @Nullable Object> extra() {
-		return has("extra") ? Json.object(this.json.get("extra")) : Map.of();
+		return has("extra") ? Json.asObject(this.json.get("extra")) : Map.of();
 	}
 
 	/** What is inside all layers. */
 	Map<String, @Nullable Object> message() {
-		Map<String, @Nullable Object> message = Json.object(decoded().get("message"));
-		return "compress".equals(message.get("type")) ? Json.object(message.get("inner")) : message;
+		Map<String, @Nullable Object> message = Json.asObject(decoded().get("message"));
+		return "compress".equals(message.get("type")) ? Json.asObject(message.get("inner")) : message;
 	}
 
 	List<Map<String, @Nullable Object>> messages() {
 		Map<String, @Nullable Object> message = message();
 		return "compound".equals(message.get("type"))
-				? Json.array(message.get("parts")).stream().map(Json::object).toList() : List.of(message);
+				? Json.asArray(message.get("parts")).stream().map(Json::asObject).toList() : List.of(message);
 	}
 
 	boolean hasMessage() {
@@ -106,13 +106,13 @@ final class Vector {
 	}
 
 	boolean isCompressed() {
-		return layer("compress") != null || "compress".equals(Json.object(decoded().get("message")).get("type"));
+		return layer("compress") != null || "compress".equals(Json.asObject(decoded().get("message")).get("type"));
 	}
 
 	@Nullable Map<String, @Nullable Object> layer(String kind) {
-		return Json.array(decoded().get("layers"))
+		return Json.asArray(decoded().get("layers"))
 			.stream()
-			.map(Json::object)
+			.map(Json::asObject)
 			.filter((layer) -> kind.equals(layer.get("layer")))
 			.findFirst()
 			.orElse(null);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BindInterface {
 
-	private static final String SETTING = "bind-interface";
+	private static final String PROPERTY_NAME = "bind-interface";
 
 	private BindInterface() {
 	}
@@ -30,12 +30,14 @@ final class BindInterface {
 	 * interface; {@code null} or a wildcard for the first IPv4 address, or else the first
 	 * IPv6 address that is not link-local
 	 */
-	static InetAddress address(String name, @Nullable InetAddress configured) {
-		List<InetAddress> addresses = find(name.strip()).inetAddresses().toList();
+	static InetAddress selectAddress(String name, @Nullable InetAddress configured) {
+		List<InetAddress> addresses = findInterface(name.strip()).inetAddresses().toList();
 		if (configured != null && !configured.isAnyLocalAddress()) {
 			if (!addresses.contains(configured)) {
-				throw new ConfigException(SETTING, "'" + SafeText.of(name) + "' has the addresses " + texts(addresses)
-						+ ", and membership.bind-address " + configured.getHostAddress() + " is not among them.",
+				throw new ConfigException(PROPERTY_NAME,
+						"'" + SafeText.of(name) + "' has the addresses " + formatAddresses(addresses)
+								+ ", and membership.bind-address " + configured.getHostAddress()
+								+ " is not among them.",
 						"Remove one of the two properties, or set bind-address to an address of the interface.");
 			}
 			return configured;
@@ -43,15 +45,16 @@ final class BindInterface {
 		return addresses.stream()
 			.filter((address) -> !address.isLinkLocalAddress())
 			.min(Comparator.comparing((address) -> !(address instanceof Inet4Address)))
-			.orElseThrow(() -> new ConfigException(SETTING, "'" + SafeText.of(name) + "' has no address to advertise.",
-					"Use another interface, or start after it has an address."));
+			.orElseThrow(
+					() -> new ConfigException(PROPERTY_NAME, "'" + SafeText.of(name) + "' has no address to advertise.",
+							"Use another interface, or start after it has an address."));
 	}
 
-	private static NetworkInterface find(String name) {
+	private static NetworkInterface findInterface(String name) {
 		try {
 			NetworkInterface found = NetworkInterface.getByName(name);
 			if (found == null) {
-				throw new ConfigException(SETTING,
+				throw new ConfigException(PROPERTY_NAME,
 						"'" + SafeText.of(name) + "' is not a network interface of this machine.",
 						"Use one of " + NetworkInterface.networkInterfaces()
 							.map(NetworkInterface::getName)
@@ -61,13 +64,13 @@ final class BindInterface {
 			return found;
 		}
 		catch (SocketException ex) {
-			throw new ConfigException(SETTING,
+			throw new ConfigException(PROPERTY_NAME,
 					"the network interfaces of this machine cannot be listed: " + ex.getMessage(),
 					"Use membership.bind-address.");
 		}
 	}
 
-	private static String texts(List<InetAddress> addresses) {
+	private static String formatAddresses(List<InetAddress> addresses) {
 		return addresses.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", "));
 	}
 

@@ -18,26 +18,26 @@ record ClusterConfigMapper(MembershipProperties properties) {
 		return ClusterConfig.of(gossip)
 			.withTags(from.tags())
 			.withProtocolVersion(from.versions().serf())
-			.withMembers(this::members)
-			.withEvents(this::events)
-			.withQueries(this::queries)
+			.withMembers(this::mapRetention)
+			.withEvents(this::mapEvents)
+			.withQueries(this::mapQueryLimits)
 			.withSnapshot((snapshot) -> snapshot.withPath(from.snapshot().path())
 				.withRejoinAfterLeave(from.snapshot().rejoinAfterLeave()))
 			.withKeyringFile(from.encryption().keyringFile())
 			.withCoordinates(from.coordinates());
 	}
 
-	private RetentionConfig members(RetentionConfig defaults) {
+	private RetentionConfig mapRetention(RetentionConfig defaults) {
 		MembersProperties from = this.properties.members();
 		return defaults.withReconnectTimeout(from.reconnectTimeout())
 			.withTombstoneTimeout(from.tombstoneTimeout())
 			.withNameConflictResolution(from.nameConflictResolution());
 	}
 
-	private EventsConfig events(EventsConfig defaults) {
+	private EventsConfig mapEvents(EventsConfig defaults) {
 		EventsProperties from = this.properties.events();
 		EventsProperties.Coalesce coalesce = from.coalesce();
-		return defaults.withSizeLimit(PacketSizes.bytes("events.size-limit", from.sizeLimit()))
+		return defaults.withSizeLimit(PacketSizes.toIntBytes("events.size-limit", from.sizeLimit()))
 			.withBuffer(from.buffer())
 			.withReplayOnJoin(from.replayOnJoin())
 			.withQueueCapacity(from.queueCapacity())
@@ -47,12 +47,12 @@ record ClusterConfigMapper(MembershipProperties properties) {
 				.withUserQuiescentPeriod(coalesce.userQuiescentPeriod()));
 	}
 
-	private QueryLimits queries(QueryLimits defaults) {
+	private QueryLimits mapQueryLimits(QueryLimits defaults) {
 		QueriesProperties from = this.properties.queries();
-		return defaults.withSizeLimit(PacketSizes.bytes("queries.size-limit", from.sizeLimit()))
-			.withResponseSizeLimit(PacketSizes.bytes("queries.response-size-limit", from.responseSizeLimit()))
+		return defaults.withSizeLimit(PacketSizes.toIntBytes("queries.size-limit", from.sizeLimit()))
+			.withResponseSizeLimit(PacketSizes.toIntBytes("queries.response-size-limit", from.responseSizeLimit()))
 			.withStreamResponseSizeLimit(
-					PacketSizes.bytes("queries.stream-response-size-limit", from.streamResponseSizeLimit()))
+					PacketSizes.toIntBytes("queries.stream-response-size-limit", from.streamResponseSizeLimit()))
 			.withTimeoutMultiplier(from.timeoutMultiplier())
 			.withBuffer(from.buffer());
 	}

@@ -55,45 +55,46 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class ClusterRuntimeFactory implements AopInfrastructureBean {
 
-	private static final List<Class<?>> OCCUPIED_BY_SERF = List.of(UserDelegate.class, EventDelegate.class,
+	private static final List<Class<?>> DELEGATES_RESERVED_BY_SERF = List.of(UserDelegate.class, EventDelegate.class,
 			MetadataDelegate.class, BroadcastDelegate.class, ConflictDelegate.class, PingDelegate.class);
 
-	private final ConfigurableListableBeanFactory beans;
+	private final ConfigurableListableBeanFactory beanFactory;
 
 	private final Environment environment;
 
-	private final ApplicationEventPublisher events;
+	private final ApplicationEventPublisher eventPublisher;
 
 	private final MembershipProperties properties;
 
-	private final SingletonSupplier<TransportFactory> transports;
+	private final SingletonSupplier<TransportFactory> transportFactory;
 
 	private final SingletonSupplier<MemberlistConfig> memberlistConfig;
 
 	private final SingletonSupplier<ClusterConfig> clusterConfig;
 
 	/** The settings before the customizers, unless the application defines them. */
-	private volatile @Nullable MemberlistConfig derived;
+	private volatile @Nullable MemberlistConfig configBeforeCustomizers;
 
-	ClusterRuntimeFactory(ConfigurableListableBeanFactory beans, Environment environment,
-			ApplicationEventPublisher events, MembershipProperties properties) {
-		this.beans = beans;
+	ClusterRuntimeFactory(ConfigurableListableBeanFactory beanFactory, Environment environment,
+			ApplicationEventPublisher eventPublisher, MembershipProperties properties) {
+		this.beanFactory = beanFactory;
 		this.environment = environment;
-		this.events = events;
+		this.eventPublisher = eventPublisher;
 		this.properties = properties;
-		this.transports = once("membershipTransportFactory", TransportFactory.class, this::createTransports);
-		this.memberlistConfig = once("membershipMemberlistConfig", MemberlistConfig.class,
+		this.transportFactory = lazyBean("membershipTransportFactory", TransportFactory.class,
+				this::createTransportFactory);
+		this.memberlistConfig = lazyBean("membershipMemberlistConfig", MemberlistConfig.class,
 				this::createMemberlistConfig);
-		this.clusterConfig = once("membershipClusterConfig", ClusterConfig.class, this::createClusterConfig);
+		this.clusterConfig = lazyBean("membershipClusterConfig", ClusterConfig.class, this::createClusterConfig);
 	}
 
-	private <T> SingletonSupplier<T> once(String name, Class<T> type, Supplier<T> create) {
-		ApplicationBeans application = new ApplicationBeans(this.beans, MemberConfiguration.class);
+	private <T> SingletonSupplier<T> lazyBean(String name, Class<T> type, Supplier<T> create) {
+		ApplicationBeans application = new ApplicationBeans(this.beanFactory, MemberConfiguration.class);
 		return SingletonSupplier.of(() -> application.getOrCreate(name, type, create));
 	}
 
-	TransportFactory transports() {
-		return this.transports.obtain();
+	TransportFactory transportFactory() {
+		return this.transportFactory.obtain();
 	}
 
 	MemberlistConfig memberlistConfig() {
@@ -104,23 +105,23 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 		return this.clusterConfig.obtain();
 	}
 
-	ClusterRuntime runtime() {
+	ClusterRuntime createRuntime() {
 		LocalNode node = createNode();
 		// only a restart helps a failed member, so it breaks the liveness state
 		// on a dedicated thread: listeners may block, and other members share the loop
 		node.memberlist()
 			.whenFailed((cause) -> new Thread(
-					() -> AvailabilityChangeEvent.publish(this.events, cause, LivenessState.BROKEN),
+					() -> AvailabilityChangeEvent.publish(this.eventPublisher, cause, LivenessState.BROKEN),
 					"membership-liveness")
 				.start());
-		MemberlistConfig derived = this.derived;
-		return new ClusterRuntime(node, this.properties,
-				(derived != null) ? new MemberIdentity(node.membership(), derived, this::deriveAgain) : () -> {
+		MemberlistConfig derived = this.configBeforeCustomizers;
+		return new ClusterRuntime(node, this.properties, (derived != null)
+				? new MemberIdentityRefresher(node.membership(), derived, this::rebindIdentityConfig) : () -> {
 				});
 	}
 
 	/** Binds the properties again, because a restore can change the environment. */
-	private MemberlistConfig deriveAgain() {
+	private MemberlistConfig rebindIdentityConfig() {
 		MembershipProperties from = Binder.get(this.environment).bindOrCreate("membership", MembershipProperties.class);
 		return new MembershipConfigMapper(from).mapIdentity(NodeName.of(from, this.environment));
 	}
@@ -128,46 +129,49 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 	private LocalNode createNode() {
 		// an application that defines the Memberlist has no Cluster, whatever the
 		// protocol
-		boolean serf = this.properties.protocol() == Protocol.SERF && (this.beans.containsBean("membershipCluster")
-				|| this.beans.getBeanProvider(Cluster.class).getIfUnique() != null);
-		Membership member = serf ? once("membershipCluster", Cluster.class, this::createCluster).obtain()
-				: once("membershipMemberlist", Memberlist.class, this::createMemberlist).obtain();
+		boolean serf = this.properties.protocol() == Protocol.SERF
+				&& (this.beanFactory.containsBean("membershipCluster")
+						|| this.beanFactory.getBeanProvider(Cluster.class).getIfUnique() != null);
+		Membership member = serf ? lazyBean("membershipCluster", Cluster.class, this::createCluster).obtain()
+				: lazyBean("membershipMemberlist", Memberlist.class, this::createMemberlist).obtain();
 		return new LocalNode(member);
 	}
 
 	private Memberlist createMemberlist() {
-		return InternalMemberlist.create(memberlistConfig(), CompositeDelegates.of(this.beans), transports());
+		return InternalMemberlist.create(memberlistConfig(), CompositeDelegates.of(this.beanFactory),
+				transportFactory());
 	}
 
 	private Cluster createCluster() {
-		refuseOccupiedDelegates();
+		rejectReservedDelegates();
 		ClusterConfig config = clusterConfig();
-		GossipHooks hooks = new DefaultGossipHooks(CompositeDelegates.merge(all(MergeDelegate.class).stream()),
-				CompositeDelegates.alive(all(AliveDelegate.class).stream()),
-				CompositeDelegates.observer(all(GossipObserver.class).stream()));
-		return InternalCluster.create(config, hooks, transports());
+		GossipHooks hooks = new DefaultGossipHooks(
+				CompositeDelegates.combineMergeDelegates(getOrderedBeans(MergeDelegate.class).stream()),
+				CompositeDelegates.combineAliveDelegates(getOrderedBeans(AliveDelegate.class).stream()),
+				CompositeDelegates.combineObservers(getOrderedBeans(GossipObserver.class).stream()));
+		return InternalCluster.create(config, hooks, transportFactory());
 	}
 
-	private void refuseOccupiedDelegates() {
-		for (Class<?> kind : OCCUPIED_BY_SERF) {
-			for (String name : this.beans.getBeanNamesForType(kind, true, false)) {
+	private void rejectReservedDelegates() {
+		for (Class<?> kind : DELEGATES_RESERVED_BY_SERF) {
+			for (String name : this.beanFactory.getBeanNamesForType(kind, true, false)) {
 				throw new OccupiedDelegateException(name, kind);
 			}
 		}
 	}
 
-	private TransportFactory createTransports() {
-		this.beans.getBean(TransportPreparation.class).await();
+	private TransportFactory createTransportFactory() {
+		this.beanFactory.getBean(TransportPreparation.class).await();
 		return new NettyTransportFactory();
 	}
 
 	private MemberlistConfig createMemberlistConfig() {
-		UnresolvedPlaceholders.check(this.environment);
+		UnresolvedPlaceholders.requireResolvedValues(this.environment);
 		String name = NodeName.of(this.properties, this.environment);
-		MembershipConnectionDetails connection = this.beans.getBean(MembershipConnectionDetails.class);
+		MembershipConnectionDetails connection = this.beanFactory.getBean(MembershipConnectionDetails.class);
 		MemberlistConfig config = withSeedsAndTls(new MembershipConfigMapper(this.properties, connection).map(name));
-		this.derived = config;
-		for (MemberlistConfigCustomizer customizer : all(MemberlistConfigCustomizer.class)) {
+		this.configBeforeCustomizers = config;
+		for (MemberlistConfigCustomizer customizer : getOrderedBeans(MemberlistConfigCustomizer.class)) {
 			config = customizer.customize(config);
 		}
 		if (config.encryption().keyring().isEmpty()) {
@@ -177,26 +181,26 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 	}
 
 	private ClusterConfig createClusterConfig() {
-		PlatformDefaults.log(this.properties, this.environment);
+		PlatformDefaults.logRetention(this.properties, this.environment);
 		ClusterConfig config = new ClusterConfigMapper(this.properties).map(memberlistConfig());
-		for (ClusterConfigCustomizer customizer : all(ClusterConfigCustomizer.class)) {
+		for (ClusterConfigCustomizer customizer : getOrderedBeans(ClusterConfigCustomizer.class)) {
 			config = customizer.customize(config);
 		}
 		return config;
 	}
 
 	private MemberlistConfig withSeedsAndTls(MemberlistConfig config) {
-		SeedProvider provider = SeedsMapper.discovery(this.properties, all(SeedProvider.class),
-				all(SeedProviderFactory.class).stream()
+		SeedProvider provider = SeedsMapper.createJoinDiscovery(this.properties, getOrderedBeans(SeedProvider.class),
+				getOrderedBeans(SeedProviderFactory.class).stream()
 					.flatMap((factory) -> Stream.ofNullable(factory.create()))
 					.toList());
-		TlsEngines tls = BundleEngines.of(this.properties.ssl(), this.beans.getBeanProvider(SslBundles.class));
+		TlsEngines tls = SslBundleEngines.of(this.properties.ssl(), this.beanFactory.getBeanProvider(SslBundles.class));
 		return config.withSeeds((join) -> join.withProvider(provider))
 			.withTransport((transport) -> transport.withTls(tls));
 	}
 
-	private <T> List<T> all(Class<T> type) {
-		return this.beans.getBeanProvider(type).orderedStream().toList();
+	private <T> List<T> getOrderedBeans(Class<T> type) {
+		return this.beanFactory.getBeanProvider(type).orderedStream().toList();
 	}
 
 }

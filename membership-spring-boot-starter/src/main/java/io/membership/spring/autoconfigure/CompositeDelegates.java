@@ -36,32 +36,32 @@ final class CompositeDelegates {
 	/** Combines the delegates of all kinds that an application has declared as beans. */
 	static Delegates of(BeanFactory beans) {
 		return Delegates.none()
-			.withEvents(events(all(beans, EventDelegate.class)))
-			.withUser(user(all(beans, UserDelegate.class)))
-			.withMetadata(metadata(all(beans, MetadataDelegate.class)))
-			.withBroadcasts(broadcasts(all(beans, BroadcastDelegate.class)))
-			.withConflict(conflict(all(beans, ConflictDelegate.class)))
-			.withMerge(merge(all(beans, MergeDelegate.class)))
-			.withAlive(alive(all(beans, AliveDelegate.class)))
-			.withPing(ping(all(beans, PingDelegate.class)))
-			.withObserver(observer(all(beans, GossipObserver.class)));
+			.withEvents(combineEventDelegates(getOrderedBeans(beans, EventDelegate.class)))
+			.withUser(combineUserDelegates(getOrderedBeans(beans, UserDelegate.class)))
+			.withMetadata(selectMetadataDelegate(getOrderedBeans(beans, MetadataDelegate.class)))
+			.withBroadcasts(combineBroadcastDelegates(getOrderedBeans(beans, BroadcastDelegate.class)))
+			.withConflict(combineConflictDelegates(getOrderedBeans(beans, ConflictDelegate.class)))
+			.withMerge(combineMergeDelegates(getOrderedBeans(beans, MergeDelegate.class)))
+			.withAlive(combineAliveDelegates(getOrderedBeans(beans, AliveDelegate.class)))
+			.withPing(combinePingDelegates(getOrderedBeans(beans, PingDelegate.class)))
+			.withObserver(combineObservers(getOrderedBeans(beans, GossipObserver.class)));
 	}
 
-	private static <T> Stream<T> all(BeanFactory beans, Class<T> kind) {
+	private static <T> Stream<T> getOrderedBeans(BeanFactory beans, Class<T> kind) {
 		return beans.getBeanProvider(kind).orderedStream();
 	}
 
-	static @Nullable EventDelegate events(Stream<EventDelegate> beans) {
+	static @Nullable EventDelegate combineEventDelegates(Stream<EventDelegate> beans) {
 		List<EventDelegate> all = beans.toList();
 		return all.isEmpty() ? null : (event) -> notifyEach(all, (delegate) -> delegate.memberEvent(event));
 	}
 
-	static @Nullable UserDelegate user(Stream<UserDelegate> beans) {
+	static @Nullable UserDelegate combineUserDelegates(Stream<UserDelegate> beans) {
 		List<UserDelegate> all = beans.toList();
 		return all.isEmpty() ? null : new CompositeUserDelegate(all);
 	}
 
-	static @Nullable MetadataDelegate metadata(Stream<MetadataDelegate> beans) {
+	static @Nullable MetadataDelegate selectMetadataDelegate(Stream<MetadataDelegate> beans) {
 		List<MetadataDelegate> all = beans.toList();
 		if (all.size() > 1) {
 			throw new IllegalStateException("A member has one block of metadata, but these beans provide it: "
@@ -71,7 +71,7 @@ final class CompositeDelegates {
 		return all.isEmpty() ? null : all.get(0);
 	}
 
-	static @Nullable BroadcastDelegate broadcasts(Stream<BroadcastDelegate> beans) {
+	static @Nullable BroadcastDelegate combineBroadcastDelegates(Stream<BroadcastDelegate> beans) {
 		List<BroadcastDelegate> all = beans.toList();
 		return all.isEmpty() ? null : (overhead, limit) -> {
 			List<byte[]> messages = new ArrayList<>();
@@ -90,13 +90,13 @@ final class CompositeDelegates {
 		};
 	}
 
-	static @Nullable ConflictDelegate conflict(Stream<ConflictDelegate> beans) {
+	static @Nullable ConflictDelegate combineConflictDelegates(Stream<ConflictDelegate> beans) {
 		List<ConflictDelegate> all = beans.toList();
 		return all.isEmpty() ? null
 				: (existing, other) -> notifyEach(all, (delegate) -> delegate.conflict(existing, other));
 	}
 
-	static @Nullable MergeDelegate merge(Stream<MergeDelegate> beans) {
+	static @Nullable MergeDelegate combineMergeDelegates(Stream<MergeDelegate> beans) {
 		List<MergeDelegate> all = beans.toList();
 		return all.isEmpty() ? null
 				: (members) -> all.stream()
@@ -106,7 +106,7 @@ final class CompositeDelegates {
 					.orElse(null);
 	}
 
-	static @Nullable AliveDelegate alive(Stream<AliveDelegate> beans) {
+	static @Nullable AliveDelegate combineAliveDelegates(Stream<AliveDelegate> beans) {
 		List<AliveDelegate> all = beans.toList();
 		return all.isEmpty() ? null
 				: (member) -> all.stream()
@@ -116,13 +116,13 @@ final class CompositeDelegates {
 					.orElse(null);
 	}
 
-	static @Nullable PingDelegate ping(Stream<PingDelegate> beans) {
+	static @Nullable PingDelegate combinePingDelegates(Stream<PingDelegate> beans) {
 		List<PingDelegate> all = beans.toList();
 		return all.isEmpty() ? null : (member, roundTrip, payload) -> notifyEach(all,
 				(delegate) -> delegate.pingCompleted(member, roundTrip, payload.clone()));
 	}
 
-	static @Nullable GossipObserver observer(Stream<GossipObserver> beans) {
+	static @Nullable GossipObserver combineObservers(Stream<GossipObserver> beans) {
 		List<GossipObserver> all = beans.toList();
 		return all.isEmpty() ? null : new CompositeObserver(all);
 	}
@@ -144,11 +144,11 @@ final class CompositeDelegates {
 		}
 	}
 
-	private record CompositeObserver(List<GossipObserver> all) implements GossipObserver {
+	private record CompositeObserver(List<GossipObserver> observers) implements GossipObserver {
 
 		@Override
 		public void probeRoundTrip(Duration duration) {
-			notifyEach(this.all, (observer) -> observer.probeRoundTrip(duration));
+			notifyEach(this.observers, (observer) -> observer.probeRoundTrip(duration));
 		}
 
 	}

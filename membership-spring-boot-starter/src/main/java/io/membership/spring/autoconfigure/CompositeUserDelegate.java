@@ -17,37 +17,40 @@ final class CompositeUserDelegate implements UserDelegate {
 
 	private static final byte[] NO_STATE = new byte[0];
 
-	private final List<UserDelegate> all;
+	private final List<UserDelegate> delegates;
 
-	private final List<UserDelegate> withState;
+	private final List<UserDelegate> localStateProviders;
 
-	CompositeUserDelegate(List<UserDelegate> all) {
-		this.all = all;
-		this.withState = all.stream().filter(CompositeUserDelegate::hasState).toList();
-		if (this.withState.size() > 1) {
-			throw new IllegalStateException("Only one UserDelegate bean may provide local state, but these do: "
-					+ this.withState.stream().map((delegate) -> AopUtils.getTargetClass(delegate).getName()).toList()
-					+ ". Implement localState in one of them, and let it carry the state of the others.");
+	CompositeUserDelegate(List<UserDelegate> delegates) {
+		this.delegates = delegates;
+		this.localStateProviders = delegates.stream().filter(CompositeUserDelegate::overridesLocalState).toList();
+		if (this.localStateProviders.size() > 1) {
+			throw new IllegalStateException(
+					"Only one UserDelegate bean may provide local state, but these do: "
+							+ this.localStateProviders.stream()
+								.map((delegate) -> AopUtils.getTargetClass(delegate).getName())
+								.toList()
+							+ ". Implement localState in one of them, and let it carry the state of the others.");
 		}
 	}
 
 	@Override
 	public void message(byte[] message) {
-		CompositeDelegates.notifyEach(this.all, (delegate) -> delegate.message(message.clone()));
+		CompositeDelegates.notifyEach(this.delegates, (delegate) -> delegate.message(message.clone()));
 	}
 
 	@Override
 	public byte[] localState(boolean join) {
-		return this.withState.isEmpty() ? NO_STATE : this.withState.get(0).localState(join);
+		return this.localStateProviders.isEmpty() ? NO_STATE : this.localStateProviders.get(0).localState(join);
 	}
 
 	@Override
 	public void mergeRemoteState(byte[] state, boolean join) {
-		CompositeDelegates.notifyEach(this.all, (delegate) -> delegate.mergeRemoteState(state.clone(), join));
+		CompositeDelegates.notifyEach(this.delegates, (delegate) -> delegate.mergeRemoteState(state.clone(), join));
 	}
 
 	/** Returns whether the class overrides the empty default. */
-	private static boolean hasState(UserDelegate delegate) {
+	private static boolean overridesLocalState(UserDelegate delegate) {
 		Method method = ReflectionUtils.findMethod(AopUtils.getTargetClass(delegate), "localState", boolean.class);
 		return method == null || method.getDeclaringClass() != UserDelegate.class;
 	}

@@ -20,9 +20,9 @@ import java.util.regex.Pattern;
 final class HostName {
 
 	/** Default host names, and placeholders for a missing one. */
-	private static final Pattern COMMON = Pattern.compile("(?i)|\\(none\\)|localhost[46]?(\\..*)?");
+	private static final Pattern NON_UNIQUE_NAME_PATTERN = Pattern.compile("(?i)|\\(none\\)|localhost[46]?(\\..*)?");
 
-	private static final long PATIENCE_MILLIS = 1000;
+	private static final long RESOLVE_TIMEOUT_MILLIS = 1000;
 
 	private HostName() {
 	}
@@ -32,14 +32,15 @@ final class HostName {
 	 * @return the name, or an empty string if the host has no unique one
 	 */
 	static String find() {
-		return firstOf(List.of(() -> read(Path.of("/proc/sys/kernel/hostname")), () -> environment("HOSTNAME"),
-				() -> environment("COMPUTERNAME"), () -> read(Path.of("/etc/hostname")), HostName::ask));
+		return firstUniqueName(List.of(() -> readFirstLine(Path.of("/proc/sys/kernel/hostname")),
+				() -> readEnvironmentVariable("HOSTNAME"), () -> readEnvironmentVariable("COMPUTERNAME"),
+				() -> readFirstLine(Path.of("/etc/hostname")), HostName::resolveWithTimeout));
 	}
 
-	static String firstOf(List<Supplier<String>> sources) {
+	static String firstUniqueName(List<Supplier<String>> sources) {
 		for (Supplier<String> source : sources) {
 			String name = source.get().strip();
-			if (!COMMON.matcher(name).matches()) {
+			if (!NON_UNIQUE_NAME_PATTERN.matcher(name).matches()) {
 				return name;
 			}
 		}
@@ -49,18 +50,18 @@ final class HostName {
 	/**
 	 * Returns the host name of a message such as {@code box: Name or service not known}.
 	 */
-	static String of(UnknownHostException ex) {
+	static String extractHostName(UnknownHostException ex) {
 		String message = ex.getMessage();
 		int colon = (message != null) ? message.indexOf(':') : -1;
 		return (message != null && colon > 0) ? message.substring(0, colon) : "";
 	}
 
-	private static String environment(String name) {
+	private static String readEnvironmentVariable(String name) {
 		String value = System.getenv(name);
 		return (value != null) ? value : "";
 	}
 
-	private static String read(Path file) {
+	private static String readFirstLine(Path file) {
 		try {
 			return Files.readString(file).lines().findFirst().orElse("");
 		}
@@ -70,13 +71,13 @@ final class HostName {
 		}
 	}
 
-	private static String ask() {
-		FutureTask<String> lookup = new FutureTask<>(HostName::resolve);
+	private static String resolveWithTimeout() {
+		FutureTask<String> lookup = new FutureTask<>(HostName::resolveLocalHostName);
 		Thread thread = new Thread(lookup, "membership-host-name");
 		thread.setDaemon(true);
 		thread.start();
 		try {
-			return lookup.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+			return lookup.get(RESOLVE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -87,12 +88,12 @@ final class HostName {
 		}
 	}
 
-	private static String resolve() {
+	private static String resolveLocalHostName() {
 		try {
 			return InetAddress.getLocalHost().getHostName();
 		}
 		catch (UnknownHostException ex) {
-			return of(ex);
+			return extractHostName(ex);
 		}
 	}
 

@@ -31,7 +31,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class JdbcSeedsFactory implements SeedProviderFactory, SmartInitializingSingleton, AopInfrastructureBean {
 
-	private static final String DEDICATED = "membershipDataSource";
+	private static final String DATA_SOURCE_BEAN_NAME = "membershipDataSource";
 
 	private static final Duration MIN_EXPIRY = Duration.ofSeconds(3);
 
@@ -52,7 +52,7 @@ final class JdbcSeedsFactory implements SeedProviderFactory, SmartInitializingSi
 		if (!jdbc.enabled()) {
 			return null;
 		}
-		check(jdbc);
+		validateProperties(jdbc);
 		Predicate<String> initializes = switch (jdbc.initializeSchema()) {
 			case ALWAYS -> (url) -> true;
 			case EMBEDDED -> SeedSchema::isEmbedded;
@@ -64,7 +64,7 @@ final class JdbcSeedsFactory implements SeedProviderFactory, SmartInitializingSi
 				StringUtils.hasText(label) ? label.strip() : "default", jdbc.expiry());
 	}
 
-	private void check(SeedsProperties.Jdbc jdbc) {
+	private void validateProperties(SeedsProperties.Jdbc jdbc) {
 		if (!ClassUtils.isPresent("org.springframework.jdbc.datasource.init.ScriptUtils",
 				this.context.getClassLoader())) {
 			throw new ConfigException("seeds.jdbc.enabled", "it requires spring-jdbc, which is not on the class path.",
@@ -95,12 +95,13 @@ final class JdbcSeedsFactory implements SeedProviderFactory, SmartInitializingSi
 	}
 
 	private DataSource findDataSource() {
-		DataSource found = this.context.containsBean(DEDICATED) ? this.context.getBean(DEDICATED, DataSource.class)
+		DataSource found = this.context.containsBean(DATA_SOURCE_BEAN_NAME)
+				? this.context.getBean(DATA_SOURCE_BEAN_NAME, DataSource.class)
 				: this.context.getBeanProvider(DataSource.class).getIfUnique();
 		if (found == null) {
 			throw new ConfigException("seeds.jdbc.enabled",
 					"it requires a DataSource, and the application has none, or several of which none is primary.",
-					"Set spring.datasource.url, or name the DataSource bean to use '" + DEDICATED + "'.");
+					"Set spring.datasource.url, or name the DataSource bean to use '" + DATA_SOURCE_BEAN_NAME + "'.");
 		}
 		return found;
 	}

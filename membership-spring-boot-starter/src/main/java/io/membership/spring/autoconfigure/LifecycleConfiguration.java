@@ -33,14 +33,14 @@ class LifecycleConfiguration {
 	MembershipTransportLifecycle membershipTransportLifecycle(ClusterRuntime runtime) {
 		MembershipProperties properties = runtime.properties();
 		Duration waitForJoin = Objects.requireNonNullElse(properties.waitForJoin(), Duration.ZERO);
-		SettingRules.notNegative("wait-for-join", waitForJoin);
+		SettingRules.requireNotNegative("wait-for-join", waitForJoin);
 		if (properties.failFast() && waitForJoin.isZero()) {
 			throw new ConfigException("fail-fast",
 					"it is true, but wait-for-join is 0s or not set, so startup does not wait for other members.",
 					"Set membership.wait-for-join to the longest time that joining may take, or membership.fail-fast to false.");
 		}
 		int minMembers = properties.start().minMembers();
-		SettingRules.between("start.min-members", minMembers, 1, Integer.MAX_VALUE);
+		SettingRules.requireBetween("start.min-members", minMembers, 1, Integer.MAX_VALUE);
 		if (minMembers > 2 && waitForJoin.isZero()) {
 			throw new ConfigException("start.min-members",
 					"it is " + minMembers
@@ -66,7 +66,7 @@ class LifecycleConfiguration {
 		@Bean
 		MemberLeave membershipMemberLeave(ClusterRuntime runtime) {
 			Duration timeout = runtime.properties().leave().timeout();
-			SettingRules.notNegative("leave.timeout", timeout);
+			SettingRules.requireNotNegative("leave.timeout", timeout);
 			return new MemberLeave(runtime.node(), timeout);
 		}
 

@@ -3,7 +3,7 @@ package io.membership.spring.autoconfigure;
 import io.membership.gossip.Memberlist;
 import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.spring.internal.event.MembershipEventPublisher;
-import io.membership.spring.internal.event.ParentEvents;
+import io.membership.spring.internal.event.ParentEventForwarder;
 import io.membership.spring.internal.handler.QueryThreads;
 import io.membership.spring.internal.properties.MembershipProperties;
 
@@ -23,7 +23,7 @@ class LocalNodeConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	ClusterRuntime membershipClusterRuntime(ClusterRuntimeFactory factory) {
-		return factory.runtime();
+		return factory.createRuntime();
 	}
 
 	@Bean
@@ -36,8 +36,8 @@ class LocalNodeConfiguration {
 
 	/** Defined in every context, because a child does not receive its parent's events. */
 	@Bean
-	ParentEvents membershipParentEvents(ConfigurableApplicationContext context) {
-		return new ParentEvents(context);
+	ParentEventForwarder membershipParentEvents(ConfigurableApplicationContext context) {
+		return new ParentEventForwarder(context);
 	}
 
 }

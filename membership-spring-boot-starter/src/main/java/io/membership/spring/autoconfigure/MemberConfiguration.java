@@ -32,7 +32,7 @@ class MemberConfiguration {
 
 	@Bean
 	static TransportPreparation membershipTransportPreparation() {
-		return new TransportPreparation(NettyTransportFactory::prepare);
+		return new TransportPreparation(NettyTransportFactory::preloadClasses);
 	}
 
 	@Bean
@@ -50,7 +50,7 @@ class MemberConfiguration {
 	@Bean
 	@ConditionalOnMissingBean({ Memberlist.class, TransportFactory.class })
 	TransportFactory membershipTransportFactory(ClusterRuntimeFactory factory) {
-		return factory.transports();
+		return factory.transportFactory();
 	}
 
 	@Bean

@@ -32,7 +32,7 @@ import org.springframework.util.StringUtils;
  * Maps the properties to the core's settings. An unset property has the profile's
  * default.
  */
-record MembershipConfigMapper(MembershipProperties properties, MembershipConnectionDetails connection) {
+record MembershipConfigMapper(MembershipProperties properties, MembershipConnectionDetails connectionDetails) {
 
 	MembershipConfigMapper(MembershipProperties properties) {
 		this(properties, new PropertiesMembershipConnectionDetails(properties));
@@ -45,109 +45,111 @@ record MembershipConfigMapper(MembershipProperties properties, MembershipConnect
 			case WAN -> MemberlistConfig.wan(nodeName);
 			case LOCAL -> MemberlistConfig.local(nodeName);
 		};
-		return preset.withLabel(or(from.clusterName(), "").strip())
-			.withMetadata(or(from.metadata(), "").getBytes(StandardCharsets.UTF_8))
+		return preset.withLabel(valueOrDefault(from.clusterName(), "").strip())
+			.withMetadata(valueOrDefault(from.metadata(), "").getBytes(StandardCharsets.UTF_8))
 			.withEventQueueCapacity(from.events().queueCapacity())
-			.withNetwork(this::network)
-			.withSeeds(this::seeds)
-			.withEncryption(this::encryption)
-			.withGossip(this::gossip)
-			.withProbe(this::probe)
-			.withSuspicion(this::suspicion)
-			.withPushPull((pushPull) -> pushPull.withInterval(or(from.pushPull().interval(), pushPull.interval())))
-			.withTransport(this::transport)
-			.withMembers(this::members)
+			.withNetwork(this::mapNetwork)
+			.withSeeds(this::mapSeeds)
+			.withEncryption(this::mapEncryption)
+			.withGossip(this::mapGossip)
+			.withProbe(this::mapProbe)
+			.withSuspicion(this::mapSuspicion)
+			.withPushPull((pushPull) -> pushPull
+				.withInterval(valueOrDefault(from.pushPull().interval(), pushPull.interval())))
+			.withTransport(this::mapTransport)
+			.withMembers(this::mapMemberTable)
 			.withVersions((versions) -> versions.withGossip(from.versions().gossip()))
 			.withLimits((limits) -> limits.withMemory(from.limits().memory().toBytes()));
 	}
 
 	/** Maps only the addresses; the other settings have their defaults. */
 	MemberlistConfig mapIdentity(String nodeName) {
-		return MemberlistConfig.lan(nodeName).withNetwork(this::network);
+		return MemberlistConfig.lan(nodeName).withNetwork(this::mapNetwork);
 	}
 
-	private NetworkConfig network(NetworkConfig preset) {
+	private NetworkConfig mapNetwork(NetworkConfig preset) {
 		MembershipProperties from = this.properties;
 		String advertise = from.advertiseAddress();
-		return preset.withBindAddress(or(bindAddress(), preset.bindAddress()))
+		return preset.withBindAddress(valueOrDefault(resolveBindAddress(), preset.bindAddress()))
 			.withBindPort(from.bindPort())
 			.withAdvertiseAddress(StringUtils.hasText(advertise)
-					? AddressProperty.resolveReachable("advertise-address", advertise) : preset.advertiseAddress())
+					? AddressProperty.resolveNonWildcard("advertise-address", advertise) : preset.advertiseAddress())
 			.withAdvertisePort(from.advertisePort());
 	}
 
-	private @Nullable InetAddress bindAddress() {
+	private @Nullable InetAddress resolveBindAddress() {
 		String text = this.properties.bindAddress();
 		InetAddress address = StringUtils.hasText(text) ? AddressProperty.resolve("bind-address", text) : null;
 		String nic = this.properties.bindInterface();
-		return StringUtils.hasText(nic) ? BindInterface.address(nic, address) : address;
+		return StringUtils.hasText(nic) ? BindInterface.selectAddress(nic, address) : address;
 	}
 
-	private SeedsConfig seeds(SeedsConfig preset) {
+	private SeedsConfig mapSeeds(SeedsConfig preset) {
 		SeedsProperties.Retry from = this.properties.seeds().retry();
-		return preset.withAddresses(PropertyValues.withText(this.connection.getJoin()))
+		return preset.withAddresses(PropertyValues.stripAndDropBlanks(this.connectionDetails.getJoin()))
 			.withRetry((retry) -> retry.withEnabled(from.enabled())
 				.withInitialDelay(from.initialDelay())
 				.withMaxDelay(from.maxDelay())
-				.withInterval(or(from.interval(), retry.interval())));
+				.withInterval(valueOrDefault(from.interval(), retry.interval())));
 	}
 
-	private EncryptionConfig encryption(EncryptionConfig preset) {
+	private EncryptionConfig mapEncryption(EncryptionConfig preset) {
 		EncryptionProperties from = this.properties.encryption();
-		return preset.withKeyring(EncryptionKeys.keyring(from, this.connection.getEncryptionKeys()))
+		return preset.withKeyring(EncryptionKeys.loadKeyring(from, this.connectionDetails.getEncryptionKeys()))
 			.withVerifyIncoming(from.verifyIncoming())
 			.withVerifyOutgoing(from.verifyOutgoing());
 	}
 
-	private GossipConfig gossip(GossipConfig preset) {
+	private GossipConfig mapGossip(GossipConfig preset) {
 		GossipProperties from = this.properties.gossip();
-		return preset.withInterval(or(from.interval(), preset.interval()))
-			.withNodes(or(from.nodes(), preset.nodes()))
-			.withToTheDeadTime(or(from.toTheDeadTime(), preset.toTheDeadTime()))
-			.withRetransmitMultiplier(or(from.retransmitMultiplier(), preset.retransmitMultiplier()))
-			.withUdpBufferSize(PacketSizes.bytes("gossip.udp-buffer-size", from.udpBufferSize()))
+		return preset.withInterval(valueOrDefault(from.interval(), preset.interval()))
+			.withNodes(valueOrDefault(from.nodes(), preset.nodes()))
+			.withToTheDeadTime(valueOrDefault(from.toTheDeadTime(), preset.toTheDeadTime()))
+			.withRetransmitMultiplier(valueOrDefault(from.retransmitMultiplier(), preset.retransmitMultiplier()))
+			.withUdpBufferSize(PacketSizes.toIntBytes("gossip.udp-buffer-size", from.udpBufferSize()))
 			.withMaxBroadcasts(from.maxBroadcasts())
 			.withDirect(from.direct())
 			.withBandwidth((from.bandwidth() != null) ? from.bandwidth().toBytes() : null);
 	}
 
-	private ProbeConfig probe(ProbeConfig preset) {
+	private ProbeConfig mapProbe(ProbeConfig preset) {
 		ProbeProperties from = this.properties.probe();
-		return preset.withInterval(or(from.interval(), preset.interval()))
-			.withTimeout(or(from.timeout(), preset.timeout()))
-			.withIndirectChecks(or(from.indirectChecks(), preset.indirectChecks()))
+		return preset.withInterval(valueOrDefault(from.interval(), preset.interval()))
+			.withTimeout(valueOrDefault(from.timeout(), preset.timeout()))
+			.withIndirectChecks(valueOrDefault(from.indirectChecks(), preset.indirectChecks()))
 			.withTcpFallback(from.tcpFallback())
 			.withTcpFallbackDisabledFor(from.tcpFallbackDisabledFor())
 			.withAwarenessMaxMultiplier(from.awarenessMaxMultiplier())
 			.withExitWatch(from.exitWatch());
 	}
 
-	private SuspicionConfig suspicion(SuspicionConfig preset) {
+	private SuspicionConfig mapSuspicion(SuspicionConfig preset) {
 		SuspicionProperties from = this.properties.suspicion();
-		return preset.withMultiplier(or(from.multiplier(), preset.multiplier()))
+		return preset.withMultiplier(valueOrDefault(from.multiplier(), preset.multiplier()))
 			.withMaxTimeoutMultiplier(from.maxTimeoutMultiplier())
 			.withStallGuard(from.stallGuard());
 	}
 
-	private TransportConfig transport(TransportConfig preset) {
+	private TransportConfig mapTransport(TransportConfig preset) {
 		TransportProperties from = this.properties.transport();
-		return preset.withTcpTimeout(or(from.tcpTimeout(), preset.tcpTimeout()))
+		return preset.withTcpTimeout(valueOrDefault(from.tcpTimeout(), preset.tcpTimeout()))
 			.withCompression(from.compression())
-			.withCidrsAllowed(PropertyValues.withText(from.cidrsAllowed()).stream().map(CidrBlock::parse).toList())
+			.withCidrsAllowed(
+					PropertyValues.stripAndDropBlanks(from.cidrsAllowed()).stream().map(CidrBlock::parse).toList())
 			.withSkipInboundLabelCheck(from.skipInboundLabelCheck())
 			.withMaxInboundStreams(from.maxInboundStreams())
 			.withMaxInboundStreamsPerAddress(from.maxInboundStreamsPerAddress())
 			.withPackets(from.packets());
 	}
 
-	private MemberTableConfig members(MemberTableConfig preset) {
+	private MemberTableConfig mapMemberTable(MemberTableConfig preset) {
 		MembersProperties from = this.properties.members();
 		return preset.withMax(from.max())
-			.withDeadNodeReclaimTime(or(from.deadNodeReclaimTime(), preset.deadNodeReclaimTime()))
+			.withDeadNodeReclaimTime(valueOrDefault(from.deadNodeReclaimTime(), preset.deadNodeReclaimTime()))
 			.withDeadMemberRetention(from.deadMemberRetention());
 	}
 
-	private static <T> T or(@Nullable T value, T preset) {
+	private static <T> T valueOrDefault(@Nullable T value, T preset) {
 		return (value != null) ? value : preset;
 	}
 

@@ -5,7 +5,7 @@ import io.membership.spring.ClusterTemplate;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.internal.DefaultClusterTemplate;
-import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.PayloadConverter;
 import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.spring.internal.handler.HandlerMethodDispatcher;
 import io.membership.spring.internal.handler.QueryThreads;
@@ -32,13 +32,13 @@ class MessagingConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	Payloads membershipPayloads(ObjectProvider<PayloadCodec> codec) {
-		return new Payloads(codec.getIfAvailable());
+	PayloadConverter membershipPayloads(ObjectProvider<PayloadCodec> codec) {
+		return new PayloadConverter(codec.getIfAvailable());
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterTemplate membershipClusterTemplate(ClusterRuntime runtime, Payloads payloads,
+	ClusterTemplate membershipClusterTemplate(ClusterRuntime runtime, PayloadConverter payloads,
 			ObjectProvider<MessageObserver> observer) {
 		return new DefaultClusterTemplate(runtime.node().membership(), payloads,
 				observer.getIfAvailable(() -> MessageObserver.NONE));
@@ -50,7 +50,7 @@ class MessagingConfiguration {
 	@Bean
 	@ConditionalOnSingleCandidate(Cluster.class)
 	HandlerMethodDispatcher membershipHandlerMethodDispatcher(ConfigurableApplicationContext context,
-			ObjectProvider<ClusterRuntime> runtime, Payloads payloads, ObjectProvider<MessageObserver> observer,
+			ObjectProvider<ClusterRuntime> runtime, PayloadConverter payloads, ObjectProvider<MessageObserver> observer,
 			MembershipProperties properties) {
 		return new HandlerMethodDispatcher(context, () -> runtime.getObject().cluster(), payloads,
 				observer.getIfAvailable(() -> MessageObserver.NONE),

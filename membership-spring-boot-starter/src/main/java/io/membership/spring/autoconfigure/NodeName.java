@@ -25,9 +25,9 @@ final class NodeName {
 	 * Applies to the application name and the host name; member names are limited to 255
 	 * bytes.
 	 */
-	private static final int MAX_PART = 100;
+	private static final int MAX_PART_LENGTH = 100;
 
-	private static final String APPLICATION_NAME = "spring.application.name";
+	private static final String APPLICATION_NAME_PROPERTY = "spring.application.name";
 
 	private static final Logger logger = LoggerFactory.getLogger(NodeName.class);
 
@@ -49,32 +49,33 @@ final class NodeName {
 	}
 
 	static String of(Environment environment, String host, int bindPort) {
-		String application = environment.getProperty(APPLICATION_NAME, "");
-		String suffix = (bindPort != 0) ? Integer.toString(bindPort) : suffix(environment);
-		return part(application, () -> "application") + "-" + part(host, NodeName::random) + "-" + suffix;
+		String application = environment.getProperty(APPLICATION_NAME_PROPERTY, "");
+		String suffix = (bindPort != 0) ? Integer.toString(bindPort) : serverPortOrRandomSuffix(environment);
+		return sanitizePart(application, () -> "application") + "-" + sanitizePart(host, NodeName::randomHex) + "-"
+				+ suffix;
 	}
 
-	private static String suffix(Environment environment) {
+	private static String serverPortOrRandomSuffix(Environment environment) {
 		String serverPort = environment.getProperty("server.port", "").strip();
 		if (serverPort.matches("[1-9][0-9]{0,4}")) {
 			return serverPort;
 		}
-		return random();
+		return randomHex();
 	}
 
-	private static String random() {
+	private static String randomHex() {
 		byte[] random = new byte[4];
 		new SecureRandom().nextBytes(random);
 		return HexFormat.of().formatHex(random);
 	}
 
 	/** Replaces characters that are unsafe in a log, a URL or a host name. */
-	private static String part(String text, Supplier<String> fallback) {
+	private static String sanitizePart(String text, Supplier<String> fallback) {
 		String plain = text.replaceAll("[^A-Za-z0-9._-]+", "-").replaceAll("^-+|-+$", "");
 		if (plain.isEmpty()) {
 			return fallback.get();
 		}
-		return (plain.length() > MAX_PART) ? plain.substring(0, MAX_PART) : plain;
+		return (plain.length() > MAX_PART_LENGTH) ? plain.substring(0, MAX_PART_LENGTH) : plain;
 	}
 
 }

@@ -13,11 +13,11 @@ import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBind
  * A module that the starter does not depend on. It announces its presence with a resource
  * that is named after it, such as {@code META-INF/membership/membership-bus}.
  *
- * @param artifact the Maven artifact ID
- * @param features its property prefixes, without {@code membership.}
- * @param endpoints the IDs of its actuator endpoints
+ * @param artifactId the Maven artifact ID
+ * @param propertyPrefixes its property prefixes, without {@code membership.}
+ * @param endpointIds the IDs of its actuator endpoints
  */
-record OptionalModule(String artifact, List<String> features, List<String> endpoints) {
+record OptionalModule(String artifactId, List<String> propertyPrefixes, List<String> endpointIds) {
 
 	static final List<OptionalModule> ALL = List.of(
 			// Serf's RPC, event handlers and mDNS
@@ -36,17 +36,17 @@ record OptionalModule(String artifact, List<String> features, List<String> endpo
 			new OptionalModule("membership-leadership", List.of("leadership"), List.of("clusterleadership")));
 
 	boolean isPresent(ClassLoader classes) {
-		return classes.getResource("META-INF/membership/" + this.artifact) != null;
+		return classes.getResource("META-INF/membership/" + this.artifactId) != null;
 	}
 
 	/** Fails if an endpoint of this module, which is missing, is configured. */
-	void checkEndpoints(Binder binder) {
-		for (String id : this.endpoints) {
-			checkEndpoint(binder, id);
+	void rejectConfiguredEndpoints(Binder binder) {
+		for (String id : this.endpointIds) {
+			rejectEndpointIfConfigured(binder, id);
 		}
 	}
 
-	private void checkEndpoint(Binder binder, String id) {
+	private void rejectEndpointIfConfigured(Binder binder, String id) {
 		String prefix = "management.endpoint." + id;
 		Map<String, String> settings = binder
 			.bind(prefix, Bindable.mapOf(String.class, String.class), new IgnoreErrorsBindHandler())
@@ -60,19 +60,19 @@ record OptionalModule(String artifact, List<String> features, List<String> endpo
 			String exposure = "management.endpoints." + technology + ".exposure.include";
 			for (String exposed : binder.bind(exposure, Bindable.listOf(String.class)).orElse(List.of())) {
 				if (exposed.replace("-", "").equalsIgnoreCase(id)) {
-					throw missing(exposure, subject);
+					throw missingModuleException(exposure, subject);
 				}
 			}
 		}
 		if (!settings.isEmpty()) {
-			throw missing(prefix + "." + settings.keySet().iterator().next(), subject);
+			throw missingModuleException(prefix + "." + settings.keySet().iterator().next(), subject);
 		}
 	}
 
-	ConfigException missing(String property, String subject) {
+	ConfigException missingModuleException(String property, String subject) {
 		return new ConfigException(property,
-				subject + " requires " + this.artifact + ", which is not on the class path.",
-				"Add the dependency io.membership:" + this.artifact + ".");
+				subject + " requires " + this.artifactId + ", which is not on the class path.",
+				"Add the dependency io.membership:" + this.artifactId + ".");
 	}
 
 }

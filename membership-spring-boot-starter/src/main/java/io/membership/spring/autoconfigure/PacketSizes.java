@@ -14,7 +14,7 @@ final class PacketSizes {
 	 * Converts a size to a number of bytes.
 	 * @throws ConfigException if it is negative or too large for an {@code int}
 	 */
-	static int bytes(String setting, DataSize size) {
+	static int toIntBytes(String setting, DataSize size) {
 		if (size.toBytes() < 0 || size.toBytes() > Integer.MAX_VALUE) {
 			throw new ConfigException(setting, size + " is out of range.", "Use a size such as 1400B.");
 		}

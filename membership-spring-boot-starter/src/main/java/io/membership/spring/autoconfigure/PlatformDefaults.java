@@ -25,11 +25,11 @@ import org.springframework.core.env.Environment;
  */
 final class PlatformDefaults implements EnvironmentPostProcessor, Ordered {
 
-	private static final String RETENTION = "5m";
+	private static final String FORMER_MEMBER_RETENTION = "5m";
 
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-		if (platform(environment) != null) {
+		if (detectPlatform(environment) != null) {
 			setDefaults(environment);
 		}
 	}
@@ -37,29 +37,30 @@ final class PlatformDefaults implements EnvironmentPostProcessor, Ordered {
 	private static void setDefaults(ConfigurableEnvironment environment) {
 		for (String name : List.of("membership.members.reconnect-timeout", "membership.members.tombstone-timeout")) {
 			if (!environment.containsProperty(name)) {
-				DefaultPropertiesPropertySource.addOrMerge(Map.of(name, RETENTION), environment.getPropertySources());
+				DefaultPropertiesPropertySource.addOrMerge(Map.of(name, FORMER_MEMBER_RETENTION),
+						environment.getPropertySources());
 			}
 		}
 	}
 
 	/** Logs the retention that is in effect, if a platform is detected. */
-	static void log(MembershipProperties properties, Environment environment) {
-		CloudPlatform platform = platform(environment);
+	static void logRetention(MembershipProperties properties, Environment environment) {
+		CloudPlatform platform = detectPlatform(environment);
 		if (platform != null) {
 			MembersProperties members = properties.members();
 			LoggerFactory.getLogger(PlatformDefaults.class)
 				.info("Detected the platform {}: failed members are listed for {} "
 						+ "(membership.members.reconnect-timeout) and left members for {} "
-						+ "(membership.members.tombstone-timeout)", platform, text(members.reconnectTimeout()),
-						text(members.tombstoneTimeout()));
+						+ "(membership.members.tombstone-timeout)", platform,
+						formatDuration(members.reconnectTimeout()), formatDuration(members.tombstoneTimeout()));
 		}
 	}
 
-	private static String text(Duration duration) {
+	private static String formatDuration(Duration duration) {
 		return duration.toString().substring(2).toLowerCase(Locale.ROOT);
 	}
 
-	private static @Nullable CloudPlatform platform(Environment environment) {
+	private static @Nullable CloudPlatform detectPlatform(Environment environment) {
 		CloudPlatform platform = CloudPlatform.getActive(environment);
 		return (platform != CloudPlatform.NONE) ? platform : null;
 	}

@@ -34,11 +34,11 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 	private static final Logger logger = LoggerFactory.getLogger(PropertyCheck.class);
 
 	/** Features that memberlist's protocol does not have. */
-	private static final List<String> SERF_FEATURES = List.of("snapshot.path", "encryption.keyring-file", "seeds.mdns",
-			"rpc.enabled", "event-handlers");
+	private static final List<String> SERF_ONLY_PROPERTIES = List.of("snapshot.path", "encryption.keyring-file",
+			"seeds.mdns", "rpc.enabled", "event-handlers");
 
 	/** System properties of the test tools, which have no metadata. */
-	private static final List<String> TEST_TOOLS = List.of("simulation", "interop");
+	private static final List<String> TEST_TOOL_PREFIXES = List.of("simulation", "interop");
 
 	private final Environment environment;
 
@@ -50,7 +50,7 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
 		// a native image has no metadata; it was checked when it was built
 		if (!NativeDetector.inNativeImage()) {
-			check(Objects.requireNonNullElse(beanFactory.getBeanClassLoader(), getClass().getClassLoader()))
+			checkSettings(Objects.requireNonNullElse(beanFactory.getBeanClassLoader(), getClass().getClassLoader()))
 				.forEach(logger::warn);
 		}
 	}
@@ -60,32 +60,34 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 	 * @return the warnings
 	 * @throws ConfigException if the startup must not continue
 	 */
-	List<String> check(ClassLoader classes) {
+	List<String> checkSettings(ClassLoader classes) {
 		List<Setting> settings = effectiveSettings();
 		PropertyNames names = new PropertyNames(classes);
 		// a shaded jar retains the metadata of only one of its parts
 		boolean namesAreComplete = names.contains("enabled");
-		List<String> unchecked = new ArrayList<>(TEST_TOOLS);
+		List<String> unchecked = new ArrayList<>(TEST_TOOL_PREFIXES);
 		for (OptionalModule module : OptionalModule.ALL) {
 			if (module.isPresent(classes)) {
-				namesAreComplete &= module.features().stream().allMatch(names::contains);
+				namesAreComplete &= module.propertyPrefixes().stream().allMatch(names::contains);
 			}
 			else {
-				module.features().forEach((feature) -> refuseWithoutModule(module, feature, settings));
-				module.checkEndpoints(Binder.get(this.environment));
-				unchecked.addAll(module.features());
+				module.propertyPrefixes()
+					.forEach((feature) -> rejectSettingsOfMissingModule(module, feature, settings));
+				module.rejectConfiguredEndpoints(Binder.get(this.environment));
+				unchecked.addAll(module.propertyPrefixes());
 			}
 		}
-		refuseOtherProtocol(settings);
-		if (is("tags", settings, (setting) -> setting.elements().size() == 1 && !setting.value().isEmpty())) {
+		rejectSettingsOfOtherProtocol(settings);
+		if (effectiveSettingMatches("tags", settings,
+				(setting) -> setting.nameElements().size() == 1 && !setting.value().isEmpty())) {
 			throw new ConfigException("tags", "it is a map, not a single value.",
 					"Set one property for each tag, such as membership.tags.zone=eu-1.");
 		}
 		List<String> warnings = new ArrayList<>();
 		for (Setting setting : settings) {
-			if (namesAreComplete && names.find(setting) == null
-					&& unchecked.stream().allMatch((prefix) -> setting.after(prefix) == null)) {
-				checkUnknown(setting, names, warnings);
+			if (namesAreComplete && names.findProperty(setting) == null
+					&& unchecked.stream().allMatch((prefix) -> setting.elementsAfter(prefix) == null)) {
+				reportUnknownSetting(setting, names, warnings);
 			}
 		}
 		return warnings;
@@ -94,33 +96,34 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 	/** Returns the setting with the highest precedence for each key. */
 	private List<Setting> effectiveSettings() {
 		Set<ConfigurationPropertyName> seen = new HashSet<>();
-		return Setting.all(this.environment)
+		return Setting.findAll(this.environment)
 			.stream()
-			.filter((setting) -> !setting.isServiceLink() && seen.add(setting.property().getName()))
+			.filter((setting) -> !setting.isKubernetesServiceLink() && seen.add(setting.property().getName()))
 			.toList();
 	}
 
 	/** Returns whether the setting of a property that takes precedence matches. */
-	private static boolean is(String name, List<Setting> settings, Predicate<Setting> condition) {
-		return settings.stream().filter((setting) -> setting.after(name) != null).limit(1).anyMatch(condition);
+	private static boolean effectiveSettingMatches(String name, List<Setting> settings, Predicate<Setting> condition) {
+		return settings.stream().filter((setting) -> setting.elementsAfter(name) != null).limit(1).anyMatch(condition);
 	}
 
-	private void refuseWithoutModule(OptionalModule module, String feature, List<Setting> settings) {
-		if (is(feature + ".enabled", settings, Setting::isOff)) {
+	private void rejectSettingsOfMissingModule(OptionalModule module, String feature, List<Setting> settings) {
+		if (effectiveSettingMatches(feature + ".enabled", settings, Setting::isEmptyOrFalse)) {
 			return;
 		}
 		for (Setting setting : settings) {
-			List<String> rest = setting.after(feature);
-			if (rest != null && !setting.value().isEmpty() && !setting.isTestDefault() && !isPlaceholder(setting)) {
+			List<String> rest = setting.elementsAfter(feature);
+			if (rest != null && !setting.value().isEmpty() && !setting.isTestDefault()
+					&& !isReferencedByPlaceholder(setting)) {
 				ConfigurationPropertyName name = setting.property().getName();
 				String separator = (rest.isEmpty() || PropertyNames.isIndex(rest)) ? "" : ".";
-				throw module.missing(feature + separator + name.subName(name.getNumberOfElements() - rest.size()),
-						"it");
+				throw module.missingModuleException(
+						feature + separator + name.subName(name.getNumberOfElements() - rest.size()), "it");
 			}
 		}
 	}
 
-	private void checkUnknown(Setting setting, PropertyNames names, List<String> warnings) {
+	private void reportUnknownSetting(Setting setting, PropertyNames names, List<String> warnings) {
 		String group = names.findGroup(setting);
 		if (group != null && setting.value().isEmpty()) {
 			return;
@@ -129,21 +132,21 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 			throw new ConfigException(setting.name(), "it is a group of properties, not a list of addresses.",
 					"Use membership.join for the addresses of other members.");
 		}
-		String nearest = names.nearest(setting);
+		String nearest = names.findNearestName(setting);
 		if (group != null) {
 			throw new ConfigException(setting.name(), "it is a group of properties and has no value.",
 					"Set a property of the group, such as membership." + nearest + ".");
 		}
-		if (isPlaceholder(setting)) {
+		if (isReferencedByPlaceholder(setting)) {
 			return;
 		}
-		List<String> rest = setting.after(nearest);
+		List<String> rest = setting.elementsAfter(nearest);
 		if (rest != null && PropertyNames.isIndex(rest)) {
 			throw new ConfigException(nearest, "it is a list.", "Set a single value.");
 		}
 		String suggestion = "The nearest valid name is membership." + nearest + ".";
-		if (isSecurity(String.join("", setting.elements()))
-				|| (isSecurity(nearest.replace(".", "")) && PropertyNames.distance(setting, nearest) < 300)) {
+		if (isSecurityProperty(String.join("", setting.nameElements())) || (isSecurityProperty(nearest.replace(".", ""))
+				&& PropertyNames.typoDistance(setting, nearest) < 300)) {
 			throw new ConfigException(setting.name(),
 					"there is no such property, and ignoring it could leave the cluster unprotected.", suggestion);
 		}
@@ -151,19 +154,19 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 				+ setting.origin() + ".");
 	}
 
-	private static boolean isSecurity(String letters) {
+	private static boolean isSecurityProperty(String letters) {
 		return letters.matches("(leadership)?(encrypt|ssl|tls).*");
 	}
 
 	/** A key such as {@code MEMBERSHIP_ENCRYPTION_KEY} may feed another property. */
-	private boolean isPlaceholder(Setting setting) {
-		String placeholder = "${" + letters(setting.toString());
+	private boolean isReferencedByPlaceholder(Setting setting) {
+		String placeholder = "${" + normalizeName(setting.toString());
 		if (this.environment instanceof ConfigurableEnvironment configurable) {
 			for (PropertySource<?> source : configurable.getPropertySources()) {
 				if (source instanceof MapPropertySource map) {
 					for (String name : map.getPropertyNames()) {
-						String text = (map.getProperty(name) instanceof CharSequence value) ? letters(value.toString())
-								: "";
+						String text = (map.getProperty(name) instanceof CharSequence value)
+								? normalizeName(value.toString()) : "";
 						if (text.contains(placeholder + "}") || text.contains(placeholder + ":")) {
 							return true;
 						}
@@ -174,25 +177,26 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 		return false;
 	}
 
-	private static String letters(String text) {
+	private static String normalizeName(String text) {
 		return text.replaceAll("[-_.\\[\\]]", "").toLowerCase(Locale.ROOT);
 	}
 
-	private static void refuseOtherProtocol(List<Setting> settings) {
+	private static void rejectSettingsOfOtherProtocol(List<Setting> settings) {
 		Predicate<Setting> hasValue = (setting) -> !setting.value().isEmpty();
-		if (!is("protocol", settings, (setting) -> setting.value().equalsIgnoreCase("memberlist"))) {
-			if (is("metadata", settings, hasValue)) {
+		if (!effectiveSettingMatches("protocol", settings,
+				(setting) -> setting.value().equalsIgnoreCase("memberlist"))) {
+			if (effectiveSettingMatches("metadata", settings, hasValue)) {
 				throw new ConfigException("metadata", "Serf's protocol uses the metadata for its tags.",
 						"Use membership.tags, or set membership.protocol=memberlist.");
 			}
 			return;
 		}
-		if (is("tags", settings, hasValue)) {
+		if (effectiveSettingMatches("tags", settings, hasValue)) {
 			throw new ConfigException("tags", "memberlist's protocol has no tags.",
 					"Use membership.metadata, or set membership.protocol=serf.");
 		}
-		for (String feature : SERF_FEATURES) {
-			if (is(feature, settings, (setting) -> !setting.isOff())) {
+		for (String feature : SERF_ONLY_PROPERTIES) {
+			if (effectiveSettingMatches(feature, settings, (setting) -> !setting.isEmptyOrFalse())) {
 				throw new ConfigException(feature, "memberlist's protocol does not have this feature.",
 						"Remove it, or set membership.protocol=serf.");
 			}

@@ -25,32 +25,32 @@ final class PropertyNames {
 	 * The start of a property or group, as the annotation processor writes it. Jackson is
 	 * not used, because applications can exclude it and it would slow down startup.
 	 */
-	private static final Pattern ITEM = Pattern
+	private static final Pattern METADATA_ITEM_PATTERN = Pattern
 		.compile("\"name\": \"membership\\.([^\"]+)\",\\s*\"type\": \"([^\"]+)\"");
 
-	private static final String METADATA = "classpath*:META-INF/spring-configuration-metadata.json";
+	private static final String METADATA_LOCATION = "classpath*:META-INF/spring-configuration-metadata.json";
 
-	private final Map<String, String> types = new TreeMap<>();
+	private final Map<String, String> typesByName = new TreeMap<>();
 
 	private final Set<String> groups = new HashSet<>();
 
 	PropertyNames(ClassLoader classes) {
 		try {
-			for (Resource resource : new PathMatchingResourcePatternResolver(classes).getResources(METADATA)) {
+			for (Resource resource : new PathMatchingResourcePatternResolver(classes).getResources(METADATA_LOCATION)) {
 				// mostly Spring Boot's own metadata, which a Reader would copy five times
-				ITEM.matcher(new String(resource.getContentAsByteArray(), StandardCharsets.UTF_8))
+				METADATA_ITEM_PATTERN.matcher(new String(resource.getContentAsByteArray(), StandardCharsets.UTF_8))
 					.results()
-					.forEach((item) -> add(item.group(1), item.group(2)));
+					.forEach((item) -> addProperty(item.group(1), item.group(2)));
 			}
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException("Failed to read the configuration metadata", ex);
 		}
-		this.types.keySet().removeAll(this.groups);
+		this.typesByName.keySet().removeAll(this.groups);
 	}
 
-	private void add(String name, String type) {
-		this.types.put(name, type);
+	private void addProperty(String name, String type) {
+		this.typesByName.put(name, type);
 		for (int dot = name.indexOf('.'); dot > 0; dot = name.indexOf('.', dot + 1)) {
 			this.groups.add(name.substring(0, dot));
 		}
@@ -58,13 +58,13 @@ final class PropertyNames {
 
 	/** Returns whether there is a property or a group with this name. */
 	boolean contains(String name) {
-		return this.types.containsKey(name) || this.groups.contains(name);
+		return this.typesByName.containsKey(name) || this.groups.contains(name);
 	}
 
 	/** Returns the property that a setting is bound to, or {@code null} for none. */
-	@Nullable String find(Setting setting) {
-		for (Map.Entry<String, String> entry : this.types.entrySet()) {
-			List<String> rest = setting.after(entry.getKey());
+	@Nullable String findProperty(Setting setting) {
+		for (Map.Entry<String, String> entry : this.typesByName.entrySet()) {
+			List<String> rest = setting.elementsAfter(entry.getKey());
 			if (rest != null && (rest.isEmpty() || entry.getValue().startsWith("java.util.Map")
 					|| (entry.getValue().matches("java\\.util\\.(List|Set).*") && isIndex(rest)))) {
 				return entry.getKey();
@@ -76,7 +76,7 @@ final class PropertyNames {
 	/** Returns the group that a setting assigns a value to, or {@code null} for none. */
 	@Nullable String findGroup(Setting setting) {
 		for (String group : this.groups) {
-			List<String> rest = setting.after(group);
+			List<String> rest = setting.elementsAfter(group);
 			if (rest != null && (rest.isEmpty() || isIndex(rest))) {
 				return group;
 			}
@@ -89,11 +89,11 @@ final class PropertyNames {
 	}
 
 	/** Returns the valid name that is nearest to an unknown one. */
-	String nearest(Setting setting) {
+	String findNearestName(Setting setting) {
 		String nearest = "";
 		int least = Integer.MAX_VALUE;
-		for (String name : this.types.keySet()) {
-			int distance = distance(setting, name);
+		for (String name : this.typesByName.keySet()) {
+			int distance = typoDistance(setting, name);
 			if (distance < least) {
 				nearest = name;
 				least = distance;
@@ -106,10 +106,10 @@ final class PropertyNames {
 	 * Returns 100 for each typo between two names. A name that is cut short, is too long
 	 * or is in the wrong group counts as two.
 	 */
-	static int distance(Setting setting, String name) {
-		String written = String.join("", setting.elements()).replaceAll("\\d+$", "");
+	static int typoDistance(Setting setting, String name) {
+		String written = String.join("", setting.nameElements()).replaceAll("\\d+$", "");
 		String valid = name.replace("-", "").replace(".", "");
-		int edits = edits(written, valid);
+		int edits = levenshteinDistance(written, valid);
 		boolean overlaps = valid.startsWith(written) || valid.endsWith(written) || written.startsWith(valid)
 				|| written.endsWith(valid);
 		// the number of edits breaks ties
@@ -117,7 +117,7 @@ final class PropertyNames {
 	}
 
 	/** The Levenshtein distance. */
-	private static int edits(String from, String to) {
+	private static int levenshteinDistance(String from, String to) {
 		int[] row = new int[to.length() + 1];
 		for (int j = 0; j < row.length; j++) {
 			row[j] = j;

@@ -28,19 +28,19 @@ final class SeedsMapper {
 	 * @param announcing the providers that modules contribute
 	 * @return all of them combined, or {@code null} if there are none
 	 */
-	static @Nullable JoinDiscovery discovery(MembershipProperties from, List<SeedProvider> beans,
+	static @Nullable JoinDiscovery createJoinDiscovery(MembershipProperties from, List<SeedProvider> beans,
 			List<AnnouncingSeedProvider> announcing) {
 		SeedsProperties seeds = from.seeds();
 		List<SeedProvider> providers = new ArrayList<>(seeds.beans() ? beans : List.of());
-		List<String> servers = PropertyValues.withText(seeds.nameServers());
-		for (String name : PropertyValues.withText(seeds.dns())) {
-			providers.add(PropertyValues.valid("seeds.dns", "Write it as host or host:port.", () -> {
+		List<String> servers = PropertyValues.stripAndDropBlanks(seeds.nameServers());
+		for (String name : PropertyValues.stripAndDropBlanks(seeds.dns())) {
+			providers.add(PropertyValues.createOrRejectProperty("seeds.dns", "Write it as host or host:port.", () -> {
 				JoinAddress address = JoinAddress.parse(name, 0);
 				return DnsSeeds.ofAddresses(address.host(), address.port(), servers);
 			}));
 		}
-		for (String name : PropertyValues.withText(seeds.srv())) {
-			providers.add(PropertyValues.valid("seeds.srv", "Use a name with SRV records.",
+		for (String name : PropertyValues.stripAndDropBlanks(seeds.srv())) {
+			providers.add(PropertyValues.createOrRejectProperty("seeds.srv", "Use a name with SRV records.",
 					() -> DnsSeeds.ofServices(name, servers)));
 		}
 		Path file = seeds.file();

@@ -21,30 +21,31 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 /**
  * A {@code membership.*} key as the application has written it.
  *
- * @param elements the elements of the name after {@code membership.}, in lower case
+ * @param nameElements the elements of the name after {@code membership.}, in lower case
  * without dashes
  * @param property the key and its raw value
  * @param value the value with placeholders resolved; may be a secret
- * @param source the name of its property source
- * @param variable whether it is an environment variable
+ * @param propertySourceName the name of its property source
+ * @param fromEnvironmentVariable whether it is an environment variable
  */
-record Setting(List<String> elements, ConfigurationProperty property, String value, String source, boolean variable) {
+record Setting(List<String> nameElements, ConfigurationProperty property, String value, String propertySourceName,
+		boolean fromEnvironmentVariable) {
 
-	private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("membership");
+	private static final ConfigurationPropertyName ROOT_PREFIX = ConfigurationPropertyName.of("membership");
 
 	/** For example {@code MEMBERSHIP_SERVICE_HOST}, also for a Service with a suffix. */
-	private static final Pattern SERVICE_LINK = Pattern
+	private static final Pattern KUBERNETES_SERVICE_LINK_PATTERN = Pattern
 		.compile(".*\\.(service\\.(host|port)(\\..+)?|port\\[\\d+]\\.(tcp|udp|sctp)(\\.(proto|port|addr))?)");
 
 	/** Returns all settings, those with the highest precedence first. */
-	static List<Setting> all(Environment environment) {
+	static List<Setting> findAll(Environment environment) {
 		List<Setting> settings = new ArrayList<>();
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
 			if (source instanceof IterableConfigurationPropertySource names
 					&& source.getUnderlyingSource() instanceof PropertySource<?> underlying) {
 				for (ConfigurationPropertyName name : names) {
-					ConfigurationProperty property = ROOT.isAncestorOf(name) ? source.getConfigurationProperty(name)
-							: null;
+					ConfigurationProperty property = ROOT_PREFIX.isAncestorOf(name)
+							? source.getConfigurationProperty(name) : null;
 					if (property != null) {
 						settings.add(of(property, underlying, environment));
 					}
@@ -64,12 +65,12 @@ record Setting(List<String> elements, ConfigurationProperty property, String val
 		Object raw = property.getValue();
 		// JSON has empty maps and lists
 		String value = (raw instanceof CharSequence || raw instanceof Boolean || raw instanceof Number)
-				? resolve(raw.toString(), environment) : "";
+				? resolvePlaceholders(raw.toString(), environment) : "";
 		return new Setting(elements, property, value, source.getName(),
 				source instanceof SystemEnvironmentPropertySource);
 	}
 
-	private static String resolve(String text, Environment environment) {
+	private static String resolvePlaceholders(String text, Environment environment) {
 		try {
 			return environment.resolvePlaceholders(text).strip();
 		}
@@ -85,20 +86,20 @@ record Setting(List<String> elements, ConfigurationProperty property, String val
 	 * @return the elements after that name, or {@code null} if this one does not begin
 	 * with it
 	 */
-	@Nullable List<String> after(String canonical) {
-		if (!canonical.regionMatches(0, this.elements.get(0), 0, 1)) {
+	@Nullable List<String> elementsAfter(String canonical) {
+		if (!canonical.regionMatches(0, this.nameElements.get(0), 0, 1)) {
 			return null;
 		}
-		List<String> rest = skip(canonical.replace("-", ""));
+		List<String> rest = stripPrefix(canonical.replace("-", ""));
 		// MEMBERSHIP_BIND_PORT is bound like MEMBERSHIP_BINDPORT
-		return (rest == null && this.variable) ? skip(canonical.replace('-', '.')) : rest;
+		return (rest == null && this.fromEnvironmentVariable) ? stripPrefix(canonical.replace('-', '.')) : rest;
 	}
 
-	private @Nullable List<String> skip(String dotted) {
+	private @Nullable List<String> stripPrefix(String dotted) {
 		List<String> prefix = List.of(dotted.split("\\.", -1));
-		int size = this.elements.size();
-		return (prefix.size() <= size && this.elements.subList(0, prefix.size()).equals(prefix))
-				? this.elements.subList(prefix.size(), size) : null;
+		int size = this.nameElements.size();
+		return (prefix.size() <= size && this.nameElements.subList(0, prefix.size()).equals(prefix))
+				? this.nameElements.subList(prefix.size(), size) : null;
 	}
 
 	/** Returns the name as it is written, without {@code membership.}. */
@@ -107,22 +108,22 @@ record Setting(List<String> elements, ConfigurationProperty property, String val
 	}
 
 	String origin() {
-		return Objects.toString(this.property.getOrigin(), this.source);
+		return Objects.toString(this.property.getOrigin(), this.propertySourceName);
 	}
 
 	/** Returns whether Kubernetes has injected this variable for a Service. */
-	boolean isServiceLink() {
+	boolean isKubernetesServiceLink() {
 		String name = this.property.getName().toString();
-		return this.variable && (SERVICE_LINK.matcher(name).matches()
+		return this.fromEnvironmentVariable && (KUBERNETES_SERVICE_LINK_PATTERN.matcher(name).matches()
 				|| (name.endsWith(".port") && this.value.matches("(tcp|udp|sctp)://.*")));
 	}
 
 	/** Returns whether the test starter has set this, whichever modules are present. */
 	boolean isTestDefault() {
-		return this.source.equals("membershipTestDefaults");
+		return this.propertySourceName.equals("membershipTestDefaults");
 	}
 
-	boolean isOff() {
+	boolean isEmptyOrFalse() {
 		return this.value.isEmpty() || isFalse(this.value);
 	}
 

@@ -12,41 +12,41 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.NativeDetector;
 
 /**
- * {@linkplain NettyTransportFactory#prepare() Initializes Netty} on another thread while
- * the context creates the web server and the beans of the application. Follows the rules
- * of Spring Boot's background preinitialization, but runs only if the starter defines the
- * transport.
+ * {@linkplain NettyTransportFactory#preloadClasses() Initializes Netty} on another thread
+ * while the context creates the web server and the beans of the application. Follows the
+ * rules of Spring Boot's background preinitialization, but runs only if the starter
+ * defines the transport.
  */
 final class TransportPreparation implements BeanFactoryPostProcessor, DisposableBean, AopInfrastructureBean {
 
 	private static final Logger logger = LoggerFactory.getLogger(TransportPreparation.class);
 
-	private final Runnable work;
+	private final Runnable preparationTask;
 
 	private volatile @Nullable Thread thread;
 
-	TransportPreparation(Runnable work) {
-		this.work = work;
+	TransportPreparation(Runnable preparationTask) {
+		this.preparationTask = preparationTask;
 	}
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-		if (beans.containsBeanDefinition("membershipTransportFactory") && isWorthwhile()) {
-			Thread created = new Thread(this::run, "membership-prepare");
+		if (beans.containsBeanDefinition("membershipTransportFactory") && isBackgroundInitializationEnabled()) {
+			Thread created = new Thread(this::runPreparation, "membership-prepare");
 			created.setDaemon(true);
 			created.start();
 			this.thread = created;
 		}
 	}
 
-	private static boolean isWorthwhile() {
+	private static boolean isBackgroundInitializationEnabled() {
 		return !Boolean.getBoolean("spring.backgroundpreinitializer.ignore") && !NativeDetector.inNativeImage()
 				&& Runtime.getRuntime().availableProcessors() > 1;
 	}
 
-	private void run() {
+	private void runPreparation() {
 		try {
-			this.work.run();
+			this.preparationTask.run();
 		}
 		catch (RuntimeException | LinkageError ex) {
 			// the member reports the failure if it has the same one

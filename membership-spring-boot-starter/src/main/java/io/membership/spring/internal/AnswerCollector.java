@@ -24,33 +24,33 @@ final class AnswerCollector implements QueryListener {
 
 	private static final Logger logger = LoggerFactory.getLogger(AnswerCollector.class);
 
-	private final String query;
+	private final String queryName;
 
-	private final Set<String> awaited;
+	private final Set<String> awaitedMembers;
 
-	private final Consumer<QueryAnswer> answers;
+	private final Consumer<QueryAnswer> answerConsumer;
 
-	private final CompletableFuture<@Nullable Void> complete = new CompletableFuture<>();
+	private final CompletableFuture<@Nullable Void> allReplied = new CompletableFuture<>();
 
-	AnswerCollector(String query, List<ClusterMember> expected, Consumer<QueryAnswer> answers) {
-		this.query = query;
-		this.awaited = expected.stream().map(ClusterMember::name).collect(Collectors.toCollection(HashSet::new));
-		this.answers = answers;
+	AnswerCollector(String queryName, List<ClusterMember> expected, Consumer<QueryAnswer> answerConsumer) {
+		this.queryName = queryName;
+		this.awaitedMembers = expected.stream().map(ClusterMember::name).collect(Collectors.toCollection(HashSet::new));
+		this.answerConsumer = answerConsumer;
 		if (expected.isEmpty()) {
-			this.complete.complete(null);
+			this.allReplied.complete(null);
 		}
 	}
 
 	/** Replies may arrive before this method is called. */
-	void end(PendingQuery pending) {
-		this.complete.thenRun(pending::cancel);
+	void cancelWhenAllReplied(PendingQuery pending) {
+		this.allReplied.thenRun(pending::cancel);
 	}
 
 	@Override
 	public void answered(QueryAnswer answer) {
 		try {
-			this.answers.accept(answer);
-			replied(answer.from());
+			this.answerConsumer.accept(answer);
+			recordReply(answer.from());
 		}
 		catch (IllegalArgumentException ex) {
 			refused(answer.from(), SafeText.of(String.valueOf(ex.getMessage())));
@@ -60,14 +60,14 @@ final class AnswerCollector implements QueryListener {
 	@Override
 	public void refused(String from, String reason) {
 		if (!reason.isEmpty()) {
-			logger.warn("Member '{}' could not answer the query '{}': {}", SafeText.of(from), this.query, reason);
+			logger.warn("Member '{}' could not answer the query '{}': {}", SafeText.of(from), this.queryName, reason);
 		}
-		replied(from);
+		recordReply(from);
 	}
 
-	private void replied(String from) {
-		if (this.awaited.remove(from) && this.awaited.isEmpty()) {
-			this.complete.complete(null);
+	private void recordReply(String from) {
+		if (this.awaitedMembers.remove(from) && this.awaitedMembers.isEmpty()) {
+			this.allReplied.complete(null);
 		}
 	}
 

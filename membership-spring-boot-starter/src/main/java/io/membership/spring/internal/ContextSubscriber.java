@@ -52,7 +52,7 @@ public abstract class ContextSubscriber
 	 * @param paused the subscription, which must be paused
 	 * @return the subscription, so the caller can end it earlier
 	 */
-	protected final synchronized Subscription add(Subscription paused) {
+	protected final synchronized Subscription addSubscription(Subscription paused) {
 		switch (this.phase) {
 			case STARTING -> this.subscriptions.add(paused);
 			case READY -> {
@@ -74,7 +74,7 @@ public abstract class ContextSubscriber
 			this.context.publishEvent(event);
 		}
 		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
-			node.memberlist().metrics().listeners().failed(ex);
+			node.memberlist().metrics().listenerMetrics().recordFailure(ex);
 			logger.warn("A listener of {} has failed", event, ex);
 		}
 	}
@@ -88,15 +88,15 @@ public abstract class ContextSubscriber
 			return;
 		}
 		if (event instanceof ContextRefreshedEvent) {
-			resume();
+			resumeSubscriptions();
 		}
 		else if (event instanceof ContextClosedEvent) {
-			closing();
+			onContextClosing();
 		}
 	}
 
 	/** Called when the context begins to close. Ends the subscriptions by default. */
-	protected void closing() {
+	protected void onContextClosing() {
 		close();
 	}
 
@@ -114,7 +114,7 @@ public abstract class ContextSubscriber
 		close();
 	}
 
-	private synchronized void resume() {
+	private synchronized void resumeSubscriptions() {
 		if (this.phase == Phase.STARTING) {
 			this.phase = Phase.READY;
 			this.subscriptions.forEach(Subscription::resume);

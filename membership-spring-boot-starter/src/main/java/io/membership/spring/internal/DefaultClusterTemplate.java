@@ -42,13 +42,13 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 
 	private final LocalNode node;
 
-	private final Payloads payloads;
+	private final PayloadConverter payloadConverter;
 
 	private final MessageObserver observer;
 
-	public DefaultClusterTemplate(Membership membership, Payloads payloads, MessageObserver observer) {
+	public DefaultClusterTemplate(Membership membership, PayloadConverter payloadConverter, MessageObserver observer) {
 		this.node = new LocalNode(membership);
-		this.payloads = payloads;
+		this.payloadConverter = payloadConverter;
 		this.observer = observer;
 	}
 
@@ -75,19 +75,19 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 
 	@Override
 	public void updateTags(Map<String, String> tags) {
-		await(cluster().updateTags(tags));
+		await(requireRunningCluster().updateTags(tags));
 	}
 
 	@Override
 	public void removeTags(String... names) {
-		await(cluster().updateTags(Map.of(), List.of(names)));
+		await(requireRunningCluster().updateTags(Map.of(), List.of(names)));
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> publish(String name, @Nullable Object payload) {
-		byte[] encoded = this.payloads.encode(payload);
-		InternalCluster cluster = cluster();
-		CompletableFuture<@Nullable Void> sent = this.observer.publish(name,
+		byte[] encoded = this.payloadConverter.encode(payload);
+		InternalCluster cluster = requireRunningCluster();
+		CompletableFuture<@Nullable Void> sent = this.observer.observePublish(name,
 				(span) -> cluster.publish(name, encoded, false, span));
 		// whether a full queue is known by now depends on timing, so that error stays in
 		// the future
@@ -102,31 +102,32 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 
 	@Override
 	public QuerySpec query(String name) {
-		return new Spec(this, List.of(), name, Map.of(), null, null);
+		return new RequestSpec(this, List.of(), name, Map.of(), null, null);
 	}
 
 	@Override
 	public AskSpec ask(String member, String name) {
-		return new Spec(this, List.of(member), name, Map.of(), null, null);
+		return new RequestSpec(this, List.of(member), name, Map.of(), null, null);
 	}
 
-	private <T> CompletableFuture<@Nullable T> call(QueryRequest request, Type type) {
-		return send(request, (traced) -> {
-			PendingQuery call = cluster().query(traced, new QueryListener() {
+	private <T> CompletableFuture<@Nullable T> askMember(QueryRequest request, Type type) {
+		return sendObservedQuery(request, (traced) -> {
+			PendingQuery call = requireRunningCluster().query(traced, new QueryListener() {
 			});
-			return new Call(call, call.sent(), call.result().handle((result, failure) -> {
+			return new PendingAsk(call, call.sent(), call.result().handle((result, failure) -> {
 				if (result == null || result.answers().isEmpty()) {
-					throw noAnswer(request.nodes().get(0), request, result, failure);
+					throw noAnswerException(request.nodes().get(0), request, result, failure);
 				}
 				return result;
 			}));
 		}).result().<@Nullable T>thenApply((result) -> {
 			byte[] answer = result.answers().get(0).payload();
-			return (answer.length > 0 || Payloads.hasEmptyValue(type)) ? read(answer, type) : null;
+			return (answer.length > 0 || PayloadConverter.acceptsEmptyPayload(type)) ? decodeAnswer(answer, type)
+					: null;
 		});
 	}
 
-	private QueryException noAnswer(String member, QueryRequest request, @Nullable QueryResult result,
+	private QueryException noAnswerException(String member, QueryRequest request, @Nullable QueryResult result,
 			@Nullable Throwable failure) {
 		String subject = "Member '" + SafeText.of(member) + "' did not answer '" + request.name() + "'";
 		if (result != null && !result.refusals().isEmpty()) {
@@ -142,20 +143,21 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 						+ ". Its @OnQuery method is slow, or the network is congested");
 	}
 
-	private <T> PendingQuery collect(Map<String, String> tags, QueryRequest request, Type type,
+	private <T> PendingQuery collectAnswers(Map<String, String> tags, QueryRequest request, Type type,
 			BiConsumer<String, T> answers) {
 		Map<String, String> expressions = new TreeMap<>(tags);
 		expressions.replaceAll((tag, value) -> "^" + value.replaceAll("\\p{Punct}", "\\\\$0") + "$");
 		AnswerCollector collector = new AnswerCollector(request.name(), members(tags),
-				(answer) -> Optional.<T>ofNullable(read(answer.payload(), type))
+				(answer) -> Optional.<T>ofNullable(decodeAnswer(answer.payload(), type))
 					.ifPresent((value) -> answers.accept(answer.from(), value)));
-		PendingQuery pending = send(request.toTags(expressions), (traced) -> cluster().query(traced, collector));
-		collector.end(pending);
+		PendingQuery pending = sendObservedQuery(request.toTags(expressions),
+				(traced) -> requireRunningCluster().query(traced, collector));
+		collector.cancelWhenAllReplied(pending);
 		return pending;
 	}
 
-	private PendingQuery send(QueryRequest request, Function<QueryRequest, PendingQuery> sender) {
-		PendingQuery pending = this.observer.query(request.name(),
+	private PendingQuery sendObservedQuery(QueryRequest request, Function<QueryRequest, PendingQuery> sender) {
+		PendingQuery pending = this.observer.observeQuery(request.name(),
 				(span) -> sender.apply(request.withTraceParent(span)));
 		// callers often ignore a future, so an error that is known now must not be left
 		// in it
@@ -167,11 +169,11 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 
 	// The type is that of a ParameterizedTypeReference<T>
 	@SuppressWarnings({ "unchecked", "TypeParameterUnusedInFormals" })
-	private <T> @Nullable T read(byte[] answer, Type type) {
-		return (T) this.payloads.decode(answer, type);
+	private <T> @Nullable T decodeAnswer(byte[] answer, Type type) {
+		return (T) this.payloadConverter.decode(answer, type);
 	}
 
-	private InternalCluster cluster() {
+	private InternalCluster requireRunningCluster() {
 		Assert.state(this.node.memberlist().isRunning(),
 				"The member is not running. Send messages after the application context has started and before its beans are destroyed");
 		return this.node.cluster()
@@ -180,10 +182,10 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 	}
 
 	private static <T extends @Nullable Object> T await(CompletableFuture<T> future) {
-		return interruptibly(future::get);
+		return callBlocking(future::get);
 	}
 
-	private static <T extends @Nullable Object> T interruptibly(Callable<T> wait) {
+	private static <T extends @Nullable Object> T callBlocking(Callable<T> wait) {
 		try {
 			return wait.call();
 		}
@@ -201,7 +203,7 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 	}
 
 	/** A query whose result fails without an answer, so that observers see the error. */
-	private record Call(PendingQuery query, CompletableFuture<@Nullable Void> sent,
+	private record PendingAsk(PendingQuery query, CompletableFuture<@Nullable Void> sent,
 			CompletableFuture<QueryResult> result) implements PendingQuery {
 
 		@Override
@@ -212,22 +214,24 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 	}
 
 	/** A call to one member if it has a target, and otherwise a query to all. */
-	private record Spec(DefaultClusterTemplate template, List<String> nodes, String name, Map<String, String> tags,
-			@Nullable Object payload, @Nullable Duration timeout) implements AskSpec, QuerySpec {
+	private record RequestSpec(DefaultClusterTemplate template, List<String> targetMembers, String name,
+			Map<String, String> tags, @Nullable Object payload,
+			@Nullable Duration timeout) implements AskSpec, QuerySpec {
 
 		@Override
-		public Spec tags(Map<String, String> tags) {
-			return new Spec(this.template, this.nodes, this.name, Map.copyOf(tags), this.payload, this.timeout);
+		public RequestSpec tags(Map<String, String> tags) {
+			return new RequestSpec(this.template, this.targetMembers, this.name, Map.copyOf(tags), this.payload,
+					this.timeout);
 		}
 
 		@Override
-		public Spec payload(@Nullable Object payload) {
-			return new Spec(this.template, this.nodes, this.name, this.tags, payload, this.timeout);
+		public RequestSpec payload(@Nullable Object payload) {
+			return new RequestSpec(this.template, this.targetMembers, this.name, this.tags, payload, this.timeout);
 		}
 
 		@Override
-		public Spec timeout(Duration timeout) {
-			return new Spec(this.template, this.nodes, this.name, this.tags, this.payload, timeout);
+		public RequestSpec timeout(Duration timeout) {
+			return new RequestSpec(this.template, this.targetMembers, this.name, this.tags, this.payload, timeout);
 		}
 
 		@Override
@@ -237,7 +241,8 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 
 		@Override
 		public <T> CompletableFuture<@Nullable T> answerAsync(ParameterizedTypeReference<T> reference) {
-			return this.template.call(request().toNodes(this.nodes), Payloads.answerType(reference));
+			return this.template.askMember(buildRequest().toNodes(this.targetMembers),
+					PayloadConverter.validateAnswerType(reference));
 		}
 
 		@Override
@@ -247,29 +252,30 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 
 		@Override
 		public <T> CompletableFuture<Map<String, T>> answersAsync(ParameterizedTypeReference<T> reference) {
-			Type type = Payloads.answerType(reference);
+			Type type = PayloadConverter.validateAnswerType(reference);
 			Map<String, T> answers = new TreeMap<>();
-			return this.template.<T>collect(this.tags, request(), type, answers::put)
+			return this.template.<T>collectAnswers(this.tags, buildRequest(), type, answers::put)
 				.result()
 				.thenApply((result) -> Collections.unmodifiableMap(answers));
 		}
 
 		@Override
 		public <T> Stream<Map.Entry<String, T>> stream(ParameterizedTypeReference<T> reference) {
-			Type type = Payloads.answerType(reference);
+			Type type = PayloadConverter.validateAnswerType(reference);
 			BlockingQueue<Optional<Map.Entry<String, T>>> answers = new LinkedBlockingQueue<>();
-			PendingQuery pending = this.template.<T>collect(this.tags, request(), type,
+			PendingQuery pending = this.template.<T>collectAnswers(this.tags, buildRequest(), type,
 					(from, value) -> answers.add(Optional.of(Map.entry(from, value))));
 			pending.result().whenComplete((result, failure) -> answers.add(Optional.empty()));
-			return Stream.generate(() -> interruptibly(answers::take))
+			return Stream.generate(() -> callBlocking(answers::take))
 				.takeWhile(Optional::isPresent)
 				.map(Optional::orElseThrow)
 				.onClose(pending::cancel);
 		}
 
-		private QueryRequest request() {
-			return QueryRequest.of(this.name, this.template.payloads.encode(this.payload))
-				.withTimeout((this.timeout != null) ? this.timeout : this.template.cluster().defaultQueryTimeout());
+		private QueryRequest buildRequest() {
+			return QueryRequest.of(this.name, this.template.payloadConverter.encode(this.payload))
+				.withTimeout((this.timeout != null) ? this.timeout
+						: this.template.requireRunningCluster().defaultQueryTimeout());
 		}
 
 	}

@@ -41,15 +41,15 @@ public record LocalNode(InternalMembership membership) {
 				: memberlist().member(name).map(Member::toClusterMember);
 	}
 
-	public Counts counts() {
+	public Counts memberCounts() {
 		int suspect = memberlist().count(MemberStatus.SUSPECT);
 		// Serf's count of alive members includes the suspected ones
-		int alive = count(MemberStatus.ALIVE) + (cluster().isPresent() ? 0 : suspect);
-		return new Counts(alive, suspect, count(MemberStatus.LEAVING), count(MemberStatus.LEFT),
-				count(MemberStatus.FAILED));
+		int alive = countMembers(MemberStatus.ALIVE) + (cluster().isPresent() ? 0 : suspect);
+		return new Counts(alive, suspect, countMembers(MemberStatus.LEAVING), countMembers(MemberStatus.LEFT),
+				countMembers(MemberStatus.FAILED));
 	}
 
-	private int count(MemberStatus status) {
+	private int countMembers(MemberStatus status) {
 		return (this.membership instanceof InternalCluster cluster) ? cluster.metrics().members(status)
 				: memberlist().count(status);
 	}
@@ -61,7 +61,7 @@ public record LocalNode(InternalMembership membership) {
 	 * the network coordinates of both members are known, and always with memberlist's
 	 * protocol
 	 */
-	public Optional<Duration> roundTrip(String name) {
+	public Optional<Duration> estimateRoundTripTime(String name) {
 		if (!(this.membership instanceof InternalCluster cluster) || name.equals(cluster.name())
 				|| cluster.member(name).filter(ClusterMember::isPresent).isEmpty()) {
 			return Optional.empty();
@@ -92,7 +92,7 @@ public record LocalNode(InternalMembership membership) {
 	 * @param timeout the leave timeout
 	 * @return the timeout plus the time for which the member keeps answering afterward
 	 */
-	public Duration leaveLimit(Duration timeout) {
+	public Duration maxLeaveDuration(Duration timeout) {
 		return (this.membership instanceof InternalCluster cluster)
 				? timeout.plus(cluster.config().leave().propagateDelay()) : timeout;
 	}

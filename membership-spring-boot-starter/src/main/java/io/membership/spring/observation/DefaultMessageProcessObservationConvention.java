@@ -23,19 +23,19 @@ public class DefaultMessageProcessObservationConvention implements MessageProces
 
 	@Override
 	public String getContextualName(MessageProcessObservationContext context) {
-		return name(context) + " process";
+		return messageNameOrWildcard(context) + " process";
 	}
 
 	@Override
 	public KeyValues getLowCardinalityKeyValues(MessageProcessObservationContext context) {
 		KeyValues keys = KeyValues.of(LowCardinalityKey.METHOD.withValue(context.getMethod()),
-				LowCardinalityKey.NAME.withValue(name(context)),
+				LowCardinalityKey.NAME.withValue(messageNameOrWildcard(context)),
 				LowCardinalityKey.TYPE.withValue(context.getType().value()));
 		String cluster = context.getCluster();
 		return (cluster != null) ? keys.and(LowCardinalityKey.CLUSTER.withValue(cluster)) : keys;
 	}
 
-	private static String name(MessageProcessObservationContext context) {
+	private static String messageNameOrWildcard(MessageProcessObservationContext context) {
 		return Objects.requireNonNullElse(context.getMessageName(), "*");
 	}
 

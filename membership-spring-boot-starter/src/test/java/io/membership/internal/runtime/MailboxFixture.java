@@ -8,9 +8,9 @@ public final class MailboxFixture {
 
 	/** Counts everything but drops, which have a reason of their own. */
 	public static void countEverything(MailboxMetrics figures) {
-		figures.delivered(1);
-		figures.merged(1);
-		figures.failed(new IllegalStateException("counted"));
+		figures.recordDelivered(1);
+		figures.recordMerged(1);
+		figures.recordFailure(new IllegalStateException("counted"));
 	}
 
 }

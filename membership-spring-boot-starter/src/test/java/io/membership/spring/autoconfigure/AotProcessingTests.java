@@ -77,8 +77,9 @@ class AotProcessingTests {
 				EventsProperties.Coalesce.class, QueriesProperties.class, SnapshotProperties.class, Deployment.class,
 				Load.class, Stock.class, MemberDescriptor.Protocol.class, MemberDescriptor.Clocks.class,
 				ClusterKeysEndpoint.Keys.class, ClusterKeysEndpoint.Rotation.class, ClusterKeysEndpoint.Key.class,
-				ClusterEndpointWebExtension.Answered.class, ClusterEndpointWebExtension.Answer.class,
-				ClusterEndpointWebExtension.Published.class, ClusterEndpointWebExtension.Joined.class }) {
+				ClusterEndpointWebExtension.QueryResultDescriptor.class, ClusterEndpointWebExtension.Answer.class,
+				ClusterEndpointWebExtension.PublishedEventDescriptor.class,
+				ClusterEndpointWebExtension.JoinDescriptor.class }) {
 			assertThat(RuntimeHintsPredicates.reflection().onType(type)).as(type.getName()).accepts(hints);
 		}
 		assertThat(RuntimeHintsPredicates.reflection().onMethodInvocation(method("deploy", Deployment.class)))

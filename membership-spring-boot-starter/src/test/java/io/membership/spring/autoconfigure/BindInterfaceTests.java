@@ -25,26 +25,27 @@ class BindInterfaceTests {
 
 	@Test
 	void theIpv4AddressOfTheInterfaceIsBound() {
-		assertThat(BindInterface.address(this.loopback, null).getHostAddress()).isEqualTo("127.0.0.1");
+		assertThat(BindInterface.selectAddress(this.loopback, null).getHostAddress()).isEqualTo("127.0.0.1");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "0.0.0.0", "::" })
 	void aWildcardAddressIsIgnoredIfAnInterfaceIsSet(String wildcard) throws UnknownHostException {
-		assertThat(BindInterface.address(this.loopback, InetAddress.getByName(wildcard)).getHostAddress())
+		assertThat(BindInterface.selectAddress(this.loopback, InetAddress.getByName(wildcard)).getHostAddress())
 			.isEqualTo("127.0.0.1");
 	}
 
 	@Test
 	void anAddressOfTheInterfaceMayAlsoBeConfigured() throws UnknownHostException {
 		InetAddress address = InetAddress.getByName("127.0.0.1");
-		assertThat(BindInterface.address(this.loopback, address)).isEqualTo(address);
+		assertThat(BindInterface.selectAddress(this.loopback, address)).isEqualTo(address);
 	}
 
 	@Test
 	void anAddressOfAnotherInterfaceIsRefused() throws UnknownHostException {
 		InetAddress address = InetAddress.getByName("192.0.2.7");
-		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> BindInterface.address(this.loopback, address))
+		assertThatExceptionOfType(ConfigException.class)
+			.isThrownBy(() -> BindInterface.selectAddress(this.loopback, address))
 			.withMessageContaining("bind-interface")
 			.withMessageContaining("127.0.0.1")
 			.withMessageContaining("membership.bind-address 192.0.2.7");
@@ -52,7 +53,7 @@ class BindInterfaceTests {
 
 	@Test
 	void anInterfaceThatDoesNotExistIsRefusedWithTheNamesOfThoseThatDo() {
-		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> BindInterface.address("eth77", null))
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> BindInterface.selectAddress("eth77", null))
 			.withMessageContaining("'eth77' is not a network interface of this machine")
 			.withMessageContaining(this.loopback);
 	}

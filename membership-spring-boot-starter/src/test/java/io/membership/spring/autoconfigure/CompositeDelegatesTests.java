@@ -31,19 +31,19 @@ class CompositeDelegatesTests {
 
 	@Test
 	void aKindWithoutABeanStaysAbsent() {
-		assertThat(CompositeDelegates.events(Stream.empty())).isNull();
-		assertThat(CompositeDelegates.user(Stream.empty())).isNull();
-		assertThat(CompositeDelegates.conflict(Stream.empty())).isNull();
-		assertThat(CompositeDelegates.merge(Stream.empty())).isNull();
-		assertThat(CompositeDelegates.alive(Stream.empty())).isNull();
-		assertThat(CompositeDelegates.ping(Stream.empty())).isNull();
-		assertThat(CompositeDelegates.observer(Stream.empty())).isNull();
+		assertThat(CompositeDelegates.combineEventDelegates(Stream.empty())).isNull();
+		assertThat(CompositeDelegates.combineUserDelegates(Stream.empty())).isNull();
+		assertThat(CompositeDelegates.combineConflictDelegates(Stream.empty())).isNull();
+		assertThat(CompositeDelegates.combineMergeDelegates(Stream.empty())).isNull();
+		assertThat(CompositeDelegates.combineAliveDelegates(Stream.empty())).isNull();
+		assertThat(CompositeDelegates.combinePingDelegates(Stream.empty())).isNull();
+		assertThat(CompositeDelegates.combineObservers(Stream.empty())).isNull();
 	}
 
 	@Test
 	void theSourcesOfBroadcastsShareThePacket() {
 		List<Integer> limits = new ArrayList<>();
-		var delegate = CompositeDelegates.broadcasts(Stream.of((overhead, limit) -> {
+		var delegate = CompositeDelegates.combineBroadcastDelegates(Stream.of((overhead, limit) -> {
 			limits.add(limit);
 			return List.of(new byte[10], new byte[20]);
 		}, (overhead, limit) -> {
@@ -58,10 +58,11 @@ class CompositeDelegatesTests {
 
 	@Test
 	void onlyOneBeanCanProvideTheMetadata() {
-		assertThat(CompositeDelegates.metadata(Stream.of((limit) -> new byte[] { 1 })).metadata(512))
+		assertThat(CompositeDelegates.selectMetadataDelegate(Stream.of((limit) -> new byte[] { 1 })).metadata(512))
 			.containsExactly(1);
-		assertThatIllegalStateException().isThrownBy(
-				() -> CompositeDelegates.metadata(Stream.of((limit) -> new byte[] { 1 }, (limit) -> new byte[] { 2 })))
+		assertThatIllegalStateException()
+			.isThrownBy(() -> CompositeDelegates
+				.selectMetadataDelegate(Stream.of((limit) -> new byte[] { 1 }, (limit) -> new byte[] { 2 })))
 			.withMessageContaining("Declare one MetadataDelegate");
 	}
 
@@ -79,7 +80,7 @@ class CompositeDelegatesTests {
 
 	@Test
 	void everyEventDelegateIsNotifiedInOrderEvenIfOneThrows() {
-		var delegate = CompositeDelegates.events(Stream.of((event) -> this.told.add("1"), (event) -> {
+		var delegate = CompositeDelegates.combineEventDelegates(Stream.of((event) -> this.told.add("1"), (event) -> {
 			throw new IllegalArgumentException("broken");
 		}, (event) -> this.told.add("3")));
 		assertThatIllegalArgumentException()
@@ -90,24 +91,28 @@ class CompositeDelegatesTests {
 
 	@Test
 	void theFirstVetoOfANodeWins() {
-		assertThat(CompositeDelegates.alive(Stream.of((member) -> null, (member) -> "no", (member) -> "never"))
+		assertThat(CompositeDelegates
+			.combineAliveDelegates(Stream.of((member) -> null, (member) -> "no", (member) -> "never"))
 			.vetoAlive(this.member)).isEqualTo("no");
-		assertThat(CompositeDelegates.alive(Stream.of((member) -> null)).vetoAlive(this.member)).isNull();
+		assertThat(CompositeDelegates.combineAliveDelegates(Stream.of((member) -> null)).vetoAlive(this.member))
+			.isNull();
 	}
 
 	@Test
 	void theFirstVetoOfAMergeWins() {
-		assertThat(CompositeDelegates.merge(Stream.of((members) -> null, (members) -> "no"))
+		assertThat(CompositeDelegates.combineMergeDelegates(Stream.of((members) -> null, (members) -> "no"))
 			.vetoMerge(List.of(this.member))).isEqualTo("no");
-		assertThat(CompositeDelegates.merge(Stream.of((members) -> null)).vetoMerge(List.of())).isNull();
+		assertThat(CompositeDelegates.combineMergeDelegates(Stream.of((members) -> null)).vetoMerge(List.of()))
+			.isNull();
 	}
 
 	@Test
 	void everyConflictAndPingDelegateIsNotified() {
-		CompositeDelegates.conflict(Stream.of((one, other) -> this.told.add("1"), (one, other) -> this.told.add("2")))
+		CompositeDelegates
+			.combineConflictDelegates(Stream.of((one, other) -> this.told.add("1"), (one, other) -> this.told.add("2")))
 			.conflict(this.member, this.member);
 		CompositeDelegates
-			.ping(Stream.of((member, time, payload) -> payload[0] = 9,
+			.combinePingDelegates(Stream.of((member, time, payload) -> payload[0] = 9,
 					(member, time, payload) -> this.told.add("payload " + payload[0])))
 			.pingCompleted(this.member, Duration.ZERO, new byte[] { 5 });
 		assertThat(this.told).containsExactly("1", "2", "payload 5");
@@ -123,7 +128,7 @@ class CompositeDelegatesTests {
 			}
 
 		};
-		GossipObserver both = CompositeDelegates.observer(Stream.of(observer, observer));
+		GossipObserver both = CompositeDelegates.combineObservers(Stream.of(observer, observer));
 		both.probeRoundTrip(Duration.ZERO);
 		assertThat(this.told).containsExactly("probe", "probe");
 	}
@@ -156,7 +161,7 @@ class CompositeDelegatesTests {
 			}
 
 		};
-		UserDelegate both = CompositeDelegates.user(Stream.of(greedy, other));
+		UserDelegate both = CompositeDelegates.combineUserDelegates(Stream.of(greedy, other));
 		both.message(new byte[] { 1 });
 		both.mergeRemoteState(new byte[] { 2 }, true);
 		assertThat(this.told).containsExactly("message 1", "state 2");
@@ -167,14 +172,14 @@ class CompositeDelegatesTests {
 	void theLocalStateComesFromTheDelegateThatProvidesOne() {
 		UserDelegate without = new UserDelegate() {
 		};
-		UserDelegate both = CompositeDelegates.user(Stream.of(without, new WithState(), without));
+		UserDelegate both = CompositeDelegates.combineUserDelegates(Stream.of(without, new WithState(), without));
 		assertThat(both.localState(false)).containsExactly(7);
 	}
 
 	@Test
 	void severalLocalStatesAreAnErrorThatNamesTheClasses() {
 		assertThatIllegalStateException()
-			.isThrownBy(() -> CompositeDelegates.user(Stream.of(new WithState(), new WithState())))
+			.isThrownBy(() -> CompositeDelegates.combineUserDelegates(Stream.of(new WithState(), new WithState())))
 			.withMessageContaining("Only one UserDelegate bean")
 			.withMessageContaining(WithState.class.getName());
 	}

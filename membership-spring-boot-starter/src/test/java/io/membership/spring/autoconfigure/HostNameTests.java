@@ -15,7 +15,7 @@ class HostNameTests {
 
 	@Test
 	void theFirstSourceWithANameWinsAndTheOthersAreNotConsulted() {
-		assertThat(HostName.firstOf(List.of(() -> "", () -> " box-1.example\n", () -> {
+		assertThat(HostName.firstUniqueName(List.of(() -> "", () -> " box-1.example\n", () -> {
 			throw new IllegalStateException("this one asks a name server");
 		}))).isEqualTo("box-1.example");
 	}
@@ -36,13 +36,14 @@ class HostNameTests {
 
 	@Test
 	void theNameIsExtractedFromAResolutionError() {
-		assertThat(HostName.of(new UnknownHostException("box-3: box-3: Name or service not known"))).isEqualTo("box-3");
-		assertThat(HostName.of(new UnknownHostException("box-3"))).isEmpty();
-		assertThat(HostName.of(new UnknownHostException())).isEmpty();
+		assertThat(HostName.extractHostName(new UnknownHostException("box-3: box-3: Name or service not known")))
+			.isEqualTo("box-3");
+		assertThat(HostName.extractHostName(new UnknownHostException("box-3"))).isEmpty();
+		assertThat(HostName.extractHostName(new UnknownHostException())).isEmpty();
 	}
 
 	private static String firstOf(String... names) {
-		return HostName.firstOf(Arrays.stream(names).map((name) -> (Supplier<String>) () -> name).toList());
+		return HostName.firstUniqueName(Arrays.stream(names).map((name) -> (Supplier<String>) () -> name).toList());
 	}
 
 }

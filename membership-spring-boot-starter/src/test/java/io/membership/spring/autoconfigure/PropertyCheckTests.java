@@ -146,7 +146,7 @@ class PropertyCheckTests {
 	void withoutMetadataNoKeyIsUnknown() throws IOException {
 		MockEnvironment environment = new MockEnvironment().withProperty("membership.encryption.keys", "a");
 		try (URLClassLoader shaded = new URLClassLoader(new URL[0], null)) {
-			assertThat(new PropertyCheck(environment).check(shaded)).isEmpty();
+			assertThat(new PropertyCheck(environment).checkSettings(shaded)).isEmpty();
 		}
 	}
 
@@ -192,7 +192,7 @@ class PropertyCheckTests {
 	}
 
 	private static List<String> check(MockEnvironment environment) {
-		return new PropertyCheck(environment).check(PropertyCheckTests.class.getClassLoader());
+		return new PropertyCheck(environment).checkSettings(PropertyCheckTests.class.getClassLoader());
 	}
 
 }

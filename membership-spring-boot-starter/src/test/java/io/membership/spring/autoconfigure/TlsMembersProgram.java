@@ -105,7 +105,7 @@ final class TlsMembersProgram {
 
 	private String startMember(int index) throws Exception {
 		InetAddress address = InetAddress.getByName("127.1." + index / 250 + "." + (index % 250 + 1));
-		TlsEngines engines = new CountingEngines(BundleEnginesTests.createEngines(this.bundles), this.createdEngines,
+		TlsEngines engines = new CountingEngines(SslBundleEnginesTests.createEngines(this.bundles), this.createdEngines,
 				this.clock);
 		Cluster member = Cluster.create(ClusterConfig.of(MemberlistConfig.lan("member-" + index)
 			.withNetwork((network) -> network.withBindAddress(address).withBindPort(this.port))

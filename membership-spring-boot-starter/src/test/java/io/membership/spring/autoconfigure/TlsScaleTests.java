@@ -88,7 +88,7 @@ class TlsScaleTests {
 				System.getProperty("java.class.path"), TlsMembersProgram.class.getName(), keyStore(),
 				Integer.toString(Ports.reserve()));
 		for (int i = 0; i <= JVMS; i++) {
-			this.processes.add(TestProcess.startConversation("jvm-" + i, this.folder.resolve(i + ".log"), command));
+			this.processes.add(TestProcess.startInteractive("jvm-" + i, this.folder.resolve(i + ".log"), command));
 		}
 	}
 

@@ -40,8 +40,8 @@ class TransportPreparationTests {
 
 	@Test
 	void nettyCanBePreparedRepeatedly() {
-		NettyTransportFactory.prepare();
-		assertThatNoException().isThrownBy(NettyTransportFactory::prepare);
+		NettyTransportFactory.preloadClasses();
+		assertThatNoException().isThrownBy(NettyTransportFactory::preloadClasses);
 	}
 
 }

@@ -89,7 +89,7 @@ final class Alertmanager extends ServerProcess {
 	}
 
 	@Override
-	protected boolean forgetPorts() {
+	protected boolean tryResetPorts() {
 		this.port = Ports.reserve();
 		this.webPort = Ports.reserve();
 		return true;

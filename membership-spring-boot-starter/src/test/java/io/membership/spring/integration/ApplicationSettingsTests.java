@@ -73,7 +73,7 @@ class ApplicationSettingsTests {
 			.withPropertyValues("spring.threads.virtual.enabled=true", "membership.bind-address=127.0.0.1",
 					"membership.bind-port=0")
 			.run((context) -> {
-				Executor executor = InternalCluster.of(context.getBean(Cluster.class)).runtime().blocking();
+				Executor executor = InternalCluster.of(context.getBean(Cluster.class)).runtime().blockingExecutor();
 				Thread thread = CompletableFuture.supplyAsync(Thread::currentThread, executor).join();
 				assertThat(thread.getClass().getName()).doesNotContain("Virtual");
 			});

@@ -40,8 +40,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 
 import static io.membership.testing.Eventually.await;
+import static io.membership.testing.Eventually.awaitLatch;
 import static io.membership.testing.Eventually.eventually;
-import static io.membership.testing.Eventually.open;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Real applications that form a cluster of memberlist on the loopback interface. */
@@ -129,7 +129,7 @@ class ClusterIntegrationTests {
 			}
 		}));
 		ConfigurableApplicationContext second = start(application, "second", joining(first));
-		open(blocked, "the listener to be called");
+		awaitLatch(blocked, "the listener to be called");
 		Memberlist one = first.getBean(Memberlist.class);
 		await("the members").until(() -> one.gossipMembers().size() == 2);
 		awaitProbes(one, second.getBean(Memberlist.class));
@@ -209,7 +209,7 @@ class ClusterIntegrationTests {
 
 	private static void awaitUninterruptibly(CountDownLatch latch) {
 		try {
-			latch.await(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
+			latch.await(Eventually.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -56,7 +56,7 @@ import static org.mockito.Mockito.mock;
 /** The one bean that applications use, on real members. */
 class ClusterTemplateTests {
 
-	private static final Duration LIMIT = Eventually.LIMIT;
+	private static final Duration LIMIT = Eventually.TIMEOUT;
 
 	private static final Duration FOREVER = Duration.ofHours(1);
 

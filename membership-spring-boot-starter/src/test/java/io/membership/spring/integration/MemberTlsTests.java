@@ -155,8 +155,9 @@ class MemberTlsTests {
 	@Tag("slow")
 	void aCertificateOfAnotherAuthorityKeepsAMemberOutUntilItsBundleIsReloaded(CapturedOutput output) {
 		Cluster one = start("one", TestCertificates.MEMBER);
-		Cluster two = start("two", TestCertificates.STRANGER, join(one), "membership.seeds.retry.initial-delay=100ms",
-				"membership.seeds.retry.max-delay=1s", "spring.ssl.bundle.pem.members.reload-on-update=true",
+		Cluster two = start("two", TestCertificates.OTHER_AUTHORITY, join(one),
+				"membership.seeds.retry.initial-delay=100ms", "membership.seeds.retry.max-delay=1s",
+				"spring.ssl.bundle.pem.members.reload-on-update=true",
 				"spring.ssl.bundle.watch.file.quiet-period=100ms");
 		await("the refusal").until(() -> output.getOut().contains("do not accept each other's certificates"));
 		assertThat(two.allMembers()).hasSize(1);

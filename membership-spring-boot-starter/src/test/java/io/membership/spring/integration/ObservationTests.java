@@ -46,7 +46,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /** Observations of the messages that an application sends and handles. */
 class ObservationTests {
 
-	private static final Duration DEADLINE = Eventually.LIMIT;
+	private static final Duration DEADLINE = Eventually.TIMEOUT;
 
 	private final Recorder recorder = new Recorder();
 

@@ -11,7 +11,7 @@ import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.OnQuery;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.PayloadConverter;
 import io.membership.testing.Eventually;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.PropertyNamingStrategies;
@@ -63,8 +63,9 @@ class PayloadFormatTests {
 			assertThat(ask(context, "text", "null", Room.class)).isNull();
 			assertThat(ask(context, "echo", "null", Room.class)).isNull();
 			ClusterTemplate template = context.getBean(ClusterTemplate.class);
-			assertThat(template.query("text").payload("null").timeout(Eventually.LIMIT).answers(Room.class)).isEmpty();
-			assertThat(template.query("text").payload("null").timeout(Eventually.LIMIT).stream(Room.class)).isEmpty();
+			assertThat(template.query("text").payload("null").timeout(Eventually.TIMEOUT).answers(Room.class))
+				.isEmpty();
+			assertThat(template.query("text").payload("null").timeout(Eventually.TIMEOUT).stream(Room.class)).isEmpty();
 			assertThatIllegalArgumentException().isThrownBy(() -> decode(context, "null", int.class));
 			assertThatIllegalArgumentException().isThrownBy(() -> decode(context, "1.5", int.class));
 		});
@@ -106,12 +107,12 @@ class PayloadFormatTests {
 		return context.getBean(ClusterTemplate.class)
 			.ask("self", name)
 			.payload(payload)
-			.timeout(Eventually.LIMIT)
+			.timeout(Eventually.TIMEOUT)
 			.answer(type);
 	}
 
 	private static Object decode(ApplicationContext context, String json, Class<?> type) {
-		return context.getBean(Payloads.class).decode(json.getBytes(StandardCharsets.UTF_8), type);
+		return context.getBean(PayloadConverter.class).decode(json.getBytes(StandardCharsets.UTF_8), type);
 	}
 
 	record OldRoom(String roomName, int seats) {

@@ -129,7 +129,7 @@ class SerfIntegrationTests {
 		await("the members")
 			.until(() -> cluster(first).allMembers().size() == 2 && cluster(second).allMembers().size() == 2);
 		ClusterTemplate template = first.getBean(ClusterTemplate.class);
-		assertThat(template.query("name").timeout(Eventually.LIMIT).answers(String.class))
+		assertThat(template.query("name").timeout(Eventually.TIMEOUT).answers(String.class))
 			.isEqualTo(Map.of("first", "I am first", "second", "I am second"));
 		eventually(() -> assertThat(events(second, QueryEvent.class)).singleElement()
 			.satisfies((event) -> assertThat(event.getSourceMember()).isEqualTo("first")));
@@ -143,7 +143,7 @@ class SerfIntegrationTests {
 			.until(() -> cluster(first).allMembers().size() == 2 && cluster(second).allMembers().size() == 2);
 		assertThat(first.getBean(ClusterTemplate.class)
 			.query("report")
-			.timeout(Eventually.LIMIT)
+			.timeout(Eventually.TIMEOUT)
 			.answers(byte[].class)
 			.values()).extracting((answer) -> answer.length).containsExactly(100_000, 100_000);
 	}

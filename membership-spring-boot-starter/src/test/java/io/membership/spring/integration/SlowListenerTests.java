@@ -138,7 +138,7 @@ class SlowListenerTests {
 	}
 
 	private static long merged(ConfigurableApplicationContext context) {
-		return InternalMemberlist.of(context.getBean(Memberlist.class)).metrics().listeners().merged();
+		return InternalMemberlist.of(context.getBean(Memberlist.class)).metrics().listenerMetrics().merged();
 	}
 
 	/** Returns when the burst waits behind the one event whose listener blocks. */

@@ -126,7 +126,7 @@ class TerminationTests {
 
 	private static void terminate(ApplicationProcess application) {
 		application.process().terminate();
-		application.process().awaitEnd();
+		application.process().awaitExit();
 	}
 
 	private void awaitJoin() {

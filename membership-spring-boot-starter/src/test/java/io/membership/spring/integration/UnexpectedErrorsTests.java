@@ -18,9 +18,9 @@ class UnexpectedErrorsTests {
 	void onlyAnErrorOfThisLibraryFailsATest() {
 		new SpringApplicationBuilder(Object.class).web(WebApplicationType.NONE).run().close();
 		LoggerFactory.getLogger("io.membership.gossip.internal.delegate.DelegateDispatcher").error("first");
-		LoggerFactory.getLogger("io.membership.internal.netty.Boundary").error("second");
-		LoggerFactory.getLogger("io.membership.internal.netty.Boundary").warn("ignored ERROR");
-		LoggerFactory.getLogger("com.example.Shop").error("ignored io.membership.internal.netty.Boundary");
+		LoggerFactory.getLogger("io.membership.internal.netty.ErrorBoundary").error("second");
+		LoggerFactory.getLogger("io.membership.internal.netty.ErrorBoundary").warn("ignored ERROR");
+		LoggerFactory.getLogger("com.example.Shop").error("ignored io.membership.internal.netty.ErrorBoundary");
 		assertThatThrownBy(() -> new UnexpectedErrors().afterEach(mock(ExtensionContext.class)))
 			.hasMessageContainingAll("first", "second")
 			.hasMessageNotContaining("ignored");

@@ -10,7 +10,7 @@ import java.util.List;
 
 import io.membership.testing.BlockableDisk;
 import io.membership.testing.JavaCommand;
-import io.membership.testing.Patience;
+import io.membership.testing.LoadScaledTimeout;
 import io.membership.testing.ProcessorQuota;
 import io.membership.testing.RequiresVirtualNetwork;
 import io.membership.testing.Supervisor;
@@ -57,7 +57,7 @@ class RestartStormTests {
 		this.disk = new BlockableDisk(this.folder);
 		this.network = new VirtualNetwork();
 		for (int i = 1; i <= 3; i++) {
-			VirtualHost host = this.network.host("app" + i)
+			VirtualHost host = this.network.addHost("app" + i)
 				.connect("eth0", "lan", "10.20.30." + i + "/24")
 				.connect("eth1", "management", "10.20.40." + i + "/24");
 			this.hosts.add(host);
@@ -76,7 +76,7 @@ class RestartStormTests {
 
 	@AfterEach
 	void removeNetwork() {
-		this.disk.release();
+		this.disk.unblock();
 		this.network.close();
 		this.disk.close();
 	}
@@ -89,14 +89,15 @@ class RestartStormTests {
 		int before = supervisor.log().length();
 		this.hosts.forEach((host) -> host.ip("link", "set", "eth0", "down"));
 		awaitRounds(supervisor, ROUNDS);
-		eventually(() -> assertThat(supervisor.log().substring(before)).contains(Supervisor.KILL + health(1, "naive"),
-				Supervisor.KILL + health(2, "naive"), Supervisor.KILL + health(3, "naive")));
+		eventually(() -> assertThat(supervisor.log().substring(before)).contains(
+				Supervisor.KILL_LINE_PREFIX + health(1, "naive"), Supervisor.KILL_LINE_PREFIX + health(2, "naive"),
+				Supervisor.KILL_LINE_PREFIX + health(3, "naive")));
 		this.hosts.forEach((host) -> host.ip("link", "set", "eth0", "up"));
 		eventually(() -> assertThat(lastRound(supervisor)).as(supervisor::describeLog).doesNotContain("fails"));
 		requireThatAllAreLeftAlone(supervisor);
 		try (ProcessorQuota quota = new ProcessorQuota(Duration.ofMillis(50))) {
 			quota.add(this.applications.get(0));
-			quota.burn(this.hosts.get(0));
+			quota.startBusyLoop(this.hosts.get(0));
 			awaitRounds(supervisor, ROUNDS);
 		}
 		requireThatAllAreLeftAlone(supervisor);
@@ -112,7 +113,7 @@ class RestartStormTests {
 		eventually(() -> assertThat(lastRound(supervisor)).contains(health(1, "naive") + " fails"));
 		awaitRounds(supervisor, ROUNDS);
 		assertThat(contentOf(snapshot(1))).isEqualTo(before);
-		this.disk.release();
+		this.disk.unblock();
 		eventually(() -> assertThat(contentOf(snapshot(1))).isNotEqualTo(before));
 	}
 
@@ -131,19 +132,19 @@ class RestartStormTests {
 
 	private static void requireThatAllAreLeftAlone(TestProcess supervisor) {
 		for (int i = 1; i <= 3; i++) {
-			assertThat(supervisor.log()).doesNotContain(Supervisor.KILL + health(i, "liveness"),
-					Supervisor.KILL + health(i, "readiness"));
+			assertThat(supervisor.log()).doesNotContain(Supervisor.KILL_LINE_PREFIX + health(i, "liveness"),
+					Supervisor.KILL_LINE_PREFIX + health(i, "readiness"));
 		}
 	}
 
 	private TestProcess startSupervisor() {
 		List<String> command = new ArrayList<>(List.of(JavaCommand.JAVA, "-Xmx48m", "-XX:TieredStopAtLevel=1",
 				"-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Supervisor.class.getName(),
-				Long.toString(Patience.of(Duration.ofSeconds(1)).toMillis())));
+				Long.toString(LoadScaledTimeout.of(Duration.ofSeconds(1)).toMillis())));
 		for (int i = 1; i <= 3; i++) {
 			command.addAll(List.of(health(i, "liveness"), health(i, "readiness"), health(i, "naive")));
 		}
-		return this.network.host("supervisor")
+		return this.network.addHost("supervisor")
 			.connect("eth0", "management", "10.20.40.9/24")
 			.start(this.folder.resolve("supervisor.log"), command);
 	}
@@ -161,12 +162,12 @@ class RestartStormTests {
 	}
 
 	private static long rounds(TestProcess supervisor) {
-		return supervisor.log().lines().filter((line) -> line.startsWith(Supervisor.ROUND)).count();
+		return supervisor.log().lines().filter((line) -> line.startsWith(Supervisor.ROUND_LINE_PREFIX)).count();
 	}
 
 	/** Returns what the supervisor has found in its last complete round. */
 	private static String lastRound(TestProcess supervisor) {
-		String[] rounds = supervisor.log().split(Supervisor.ROUND);
+		String[] rounds = supervisor.log().split(Supervisor.ROUND_LINE_PREFIX);
 		return (rounds.length < 2) ? "fails: nothing yet" : rounds[rounds.length - 2];
 	}
 

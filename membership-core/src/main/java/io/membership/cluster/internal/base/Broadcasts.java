@@ -27,17 +27,17 @@ public final class Broadcasts {
 		IntSupplier limit = () -> (limits.minDepth() > 0) ? Math.max(limits.minDepth(), 2 * members.getAsInt())
 				: limits.maxDepth();
 		// gossip drains its queues in the order of their creation
-		this.intents = new SerfBroadcastQueue("intent", gossip.broadcasts().newUpdateQueue(), limit, maxBytes, context,
-				ClusterMetrics.Gauge.INTENT_QUEUE);
-		this.queries = new SerfBroadcastQueue("query", gossip.broadcasts().newMessageQueue(false), limit, maxBytes,
+		this.intents = new SerfBroadcastQueue("intent", gossip.broadcastQueues().newUpdateQueue(), limit, maxBytes,
+				context, ClusterMetrics.Gauge.INTENT_QUEUE);
+		this.queries = new SerfBroadcastQueue("query", gossip.broadcastQueues().newMessageQueue(false), limit, maxBytes,
 				context, ClusterMetrics.Gauge.QUERY_QUEUE);
-		this.events = new SerfBroadcastQueue("event", gossip.broadcasts().newMessageQueue(true), limit, maxBytes,
+		this.events = new SerfBroadcastQueue("event", gossip.broadcastQueues().newMessageQueue(true), limit, maxBytes,
 				context, ClusterMetrics.Gauge.EVENT_QUEUE);
 	}
 
 	/** Starts the periodic check of the queue depths. */
 	public void start() {
-		this.context.after(this.context.config().broadcasts().checkInterval(), this::check);
+		this.context.schedule(this.context.config().broadcasts().checkInterval(), this::checkQueueDepths);
 	}
 
 	public SerfBroadcastQueue intents() {
@@ -52,10 +52,10 @@ public final class Broadcasts {
 		return this.events;
 	}
 
-	private void check() {
+	private void checkQueueDepths() {
 		int depthWarning = this.context.config().broadcasts().depthWarning();
 		long now = this.context.now();
-		List.of(this.intents, this.queries, this.events).forEach((queue) -> queue.check(depthWarning, now));
+		List.of(this.intents, this.queries, this.events).forEach((queue) -> queue.checkDepth(depthWarning, now));
 		start();
 	}
 

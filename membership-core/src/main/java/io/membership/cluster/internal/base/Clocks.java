@@ -18,12 +18,12 @@ public record Clocks(LamportClock member, LamportClock event, LamportClock query
 	public static Clocks create(ClusterContext context) {
 		ClusterCounters metrics = context.metrics();
 		LongSupplier wallClock = () -> context.runtime().wallClock().toEpochMilli();
-		Runnable refused = () -> context.drops().accept(GossipDrop.CLOCK_JUMP);
+		Runnable refused = () -> context.dropCounter().accept(GossipDrop.CLOCK_JUMP);
 		Clocks clocks = new Clocks(new LamportClock(wallClock, refused), new LamportClock(wallClock, refused),
 				new LamportClock(wallClock, refused));
-		metrics.observe(ClusterMetrics.Gauge.MEMBER_TIME, clocks.member::time);
-		metrics.observe(ClusterMetrics.Gauge.EVENT_TIME, clocks.event::time);
-		metrics.observe(ClusterMetrics.Gauge.QUERY_TIME, clocks.query::time);
+		metrics.registerGauge(ClusterMetrics.Gauge.MEMBER_TIME, clocks.member::time);
+		metrics.registerGauge(ClusterMetrics.Gauge.EVENT_TIME, clocks.event::time);
+		metrics.registerGauge(ClusterMetrics.Gauge.QUERY_TIME, clocks.query::time);
 		return clocks;
 	}
 

@@ -15,10 +15,10 @@ import io.membership.internal.runtime.NodeRuntime;
  * @param runtime the event loop, the clock and the randomness
  * @param metrics counters and gauges
  * @param memory the memory budget
- * @param drops counts rejected input
+ * @param dropCounter counts rejected input
  */
 public record ClusterContext(ClusterConfig config, NodeRuntime runtime, ClusterCounters metrics, MemoryBudget memory,
-		Consumer<DropReason> drops) {
+		Consumer<DropReason> dropCounter) {
 
 	/** Returns the name of this member. */
 	public String name() {
@@ -31,7 +31,7 @@ public record ClusterContext(ClusterConfig config, NodeRuntime runtime, ClusterC
 	}
 
 	/** Runs a task on the event loop after a delay. */
-	public void after(Duration delay, Runnable task) {
+	public void schedule(Duration delay, Runnable task) {
 		this.runtime.schedule(delay.toNanos(), task);
 	}
 

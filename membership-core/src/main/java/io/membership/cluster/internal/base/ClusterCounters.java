@@ -17,12 +17,12 @@ public final class ClusterCounters implements ClusterMetrics {
 
 	private final Map<Gauge, LongSupplier> gauges = new ConcurrentHashMap<>();
 
-	private final ToIntFunction<MemberStatus> members;
+	private final ToIntFunction<MemberStatus> memberCountByStatus;
 
-	private final MailboxMetrics listeners = new MailboxMetrics();
+	private final MailboxMetrics listenerMetrics = new MailboxMetrics();
 
-	public ClusterCounters(ToIntFunction<MemberStatus> members) {
-		this.members = members;
+	public ClusterCounters(ToIntFunction<MemberStatus> memberCountByStatus) {
+		this.memberCountByStatus = memberCountByStatus;
 	}
 
 	@Override
@@ -37,12 +37,12 @@ public final class ClusterCounters implements ClusterMetrics {
 
 	@Override
 	public int members(MemberStatus state) {
-		return this.members.applyAsInt(state);
+		return this.memberCountByStatus.applyAsInt(state);
 	}
 
 	@Override
 	public MailboxMetrics listeners() {
-		return this.listeners;
+		return this.listenerMetrics;
 	}
 
 	public void increment(Counter counter) {
@@ -54,7 +54,7 @@ public final class ClusterCounters implements ClusterMetrics {
 	}
 
 	/** Sets the source of a gauge, which any thread may call. */
-	public void observe(Gauge gauge, LongSupplier source) {
+	public void registerGauge(Gauge gauge, LongSupplier source) {
 		this.gauges.put(gauge, source);
 	}
 

@@ -32,7 +32,7 @@ public final class ClusterSnapshot {
 
 	private final boolean rejoinAfterLeave;
 
-	private Snapshot before = Snapshot.EMPTY;
+	private Snapshot previousRun = Snapshot.EMPTY;
 
 	private @Nullable SnapshotWriter writer;
 
@@ -53,7 +53,7 @@ public final class ClusterSnapshot {
 			return;
 		}
 		try {
-			this.before = this.file.read(this.rejoinAfterLeave);
+			this.previousRun = this.file.read(this.rejoinAfterLeave);
 		}
 		catch (IOException ex) {
 			throw new ConfigException("snapshot.path",
@@ -69,14 +69,14 @@ public final class ClusterSnapshot {
 	 * @param eventsBefore marks all user events before a Lamport time as old
 	 * @param queriesBefore marks all queries before a Lamport time as old
 	 */
-	public void restore(Clocks clocks, LongConsumer eventsBefore, LongConsumer queriesBefore) {
-		clocks.member().adopt(this.before.clock());
+	public void restoreClocks(Clocks clocks, LongConsumer eventsBefore, LongConsumer queriesBefore) {
+		clocks.member().adopt(this.previousRun.memberClock());
 		// a time at the end of the range is garbage and would make every later event old
-		if (clocks.event().adopt(this.before.eventClock())) {
-			eventsBefore.accept(this.before.eventClock() + 1);
+		if (clocks.event().adopt(this.previousRun.eventClock())) {
+			eventsBefore.accept(this.previousRun.eventClock() + 1);
 		}
-		if (clocks.query().adopt(this.before.queryClock())) {
-			queriesBefore.accept(this.before.queryClock() + 1);
+		if (clocks.query().adopt(this.previousRun.queryClock())) {
+			queriesBefore.accept(this.previousRun.queryClock() + 1);
 		}
 	}
 
@@ -86,9 +86,9 @@ public final class ClusterSnapshot {
 	 * @param self name of this member, which is left out
 	 * @return addresses as {@code host:port}, by name
 	 */
-	public Map<String, String> others(String self) {
-		Map<String, String> others = new LinkedHashMap<>(this.before.alive());
-		others.putAll(this.before.failed());
+	public Map<String, String> previousPeers(String self) {
+		Map<String, String> others = new LinkedHashMap<>(this.previousRun.aliveMembers());
+		others.putAll(this.previousRun.failedMembers());
 		others.remove(self);
 		return others;
 	}
@@ -101,30 +101,30 @@ public final class ClusterSnapshot {
 	 */
 	public void start(NodeRuntime runtime, LongSupplier memberClock, Runnable failed) {
 		if (this.file != null) {
-			this.writer = new SnapshotWriter(runtime, this.file, this.before, this.rejoinAfterLeave, memberClock,
+			this.writer = new SnapshotWriter(runtime, this.file, this.previousRun, this.rejoinAfterLeave, memberClock,
 					failed);
 			this.writer.start();
 		}
 	}
 
-	void event(SerfEvent event) {
+	void recordEvent(SerfEvent event) {
 		SnapshotWriter to = this.writer;
 		if (to == null) {
 			return;
 		}
 		if (event instanceof SerfEvent.User user) {
-			to.userEvent(user.time());
+			to.recordUserEvent(user.time());
 		}
 		else if (event instanceof SerfEvent.MembersChanged change && !change.statusOnly()) {
 			for (ClusterMember member : change.members()) {
 				if (member.status().isPresent() && change.type() != MemberChange.REAPED) {
-					to.memberAlive(member.name(), member.address());
+					to.recordAlive(member.name(), member.address());
 				}
 				else if (change.type() == MemberChange.FAILED) {
-					to.memberFailed(member.name());
+					to.recordFailed(member.name());
 				}
 				else {
-					to.memberGone(member.name());
+					to.recordGone(member.name());
 				}
 			}
 		}
@@ -134,9 +134,9 @@ public final class ClusterSnapshot {
 	 * Records a query that was delivered, to the application or within the cluster layer.
 	 * @param time its Lamport time, unsigned
 	 */
-	void query(long time) {
+	void recordQuery(long time) {
 		if (this.writer != null) {
-			this.writer.query(time);
+			this.writer.recordQuery(time);
 		}
 	}
 
@@ -146,16 +146,16 @@ public final class ClusterSnapshot {
 	 * restart.
 	 * @param known names of all known members, including those that are gone
 	 */
-	public void retain(Set<String> known) {
+	public void retainMembers(Set<String> known) {
 		if (this.writer != null) {
-			this.writer.retain(known);
+			this.writer.retainMembers(known);
 		}
 	}
 
 	/** Records that this member leaves. Does not wait for the disk. */
-	public void leave() {
+	public void recordLeave() {
 		if (this.writer != null) {
-			this.writer.leave();
+			this.writer.recordLeave();
 		}
 	}
 

@@ -13,21 +13,21 @@ final class CoalesceWindow {
 
 	private boolean open;
 
-	private long first;
+	private long firstEventNanos;
 
-	private long last;
+	private long lastEventNanos;
 
 	CoalesceWindow(long periodNanos, long quiescentNanos) {
 		this.periodNanos = periodNanos;
 		this.quiescentNanos = quiescentNanos;
 	}
 
-	void event(long now) {
+	void recordEvent(long now) {
 		if (!this.open) {
 			this.open = true;
-			this.first = now;
+			this.firstEventNanos = now;
 		}
-		this.last = now;
+		this.lastEventNanos = now;
 	}
 
 	/** Returns whether there are collected events. */
@@ -39,8 +39,8 @@ final class CoalesceWindow {
 	 * Returns the nanoseconds until the next flush; zero or negative if it is due. Call
 	 * only if open.
 	 */
-	long remaining(long now) {
-		return Math.min(this.first - now + this.periodNanos, this.last - now + this.quiescentNanos);
+	long nanosUntilFlush(long now) {
+		return Math.min(this.firstEventNanos - now + this.periodNanos, this.lastEventNanos - now + this.quiescentNanos);
 	}
 
 	/** Called when all collected events were flushed. */

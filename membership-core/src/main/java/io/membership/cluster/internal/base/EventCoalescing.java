@@ -25,11 +25,11 @@ public final class EventCoalescing {
 	 * Treats members that differ only in timestamps as equal, since that is not an
 	 * update.
 	 */
-	private record Seen(ClusterMember member) {
+	private record MemberContent(ClusterMember member) {
 
 		@Override
 		public boolean equals(@Nullable Object other) {
-			return other instanceof Seen that && this.member.address().equals(that.member.address())
+			return other instanceof MemberContent that && this.member.address().equals(that.member.address())
 					&& this.member.tags().equals(that.member.tags())
 					&& MemberDetails.of(this.member).versions().equals(MemberDetails.of(that.member).versions());
 		}
@@ -43,122 +43,125 @@ public final class EventCoalescing {
 
 	private final NodeRuntime runtime;
 
-	private final Consumer<SerfEvent> next;
+	private final Consumer<SerfEvent> downstream;
 
-	private final @Nullable MemberEventCoalescer<Seen> members;
+	private final @Nullable MemberEventCoalescer<MemberContent> memberCoalescer;
 
-	private final @Nullable UserEventCoalescer<SerfEvent.User> users;
+	private final @Nullable UserEventCoalescer<SerfEvent.User> userEventCoalescer;
 
-	private final Window memberWindow;
+	private final FlushTimer memberFlushTimer;
 
-	private final Window userWindow;
+	private final FlushTimer userEventFlushTimer;
 
 	private boolean closed;
 
-	public EventCoalescing(NodeRuntime runtime, EventsConfig.Coalescing settings, Consumer<SerfEvent> next) {
+	public EventCoalescing(NodeRuntime runtime, EventsConfig.Coalescing settings, Consumer<SerfEvent> downstream) {
 		this.runtime = runtime;
-		this.next = next;
-		MemberEventCoalescer<Seen> forMembers = settings.memberPeriod().isZero() ? null
+		this.downstream = downstream;
+		MemberEventCoalescer<MemberContent> forMembers = settings.memberPeriod().isZero() ? null
 				: new MemberEventCoalescer<>(settings.memberPeriod().toNanos(),
 						settings.memberQuiescentPeriod().toNanos(), (seen) -> seen.member().status());
 		UserEventCoalescer<SerfEvent.User> forUsers = settings.userPeriod().isZero() ? null
 				: new UserEventCoalescer<>(settings.userPeriod().toNanos(), settings.userQuiescentPeriod().toNanos());
-		this.members = forMembers;
-		this.users = forUsers;
-		this.memberWindow = (forMembers == null) ? new Window(() -> false, (now) -> 0, () -> {
-		}) : new Window(forMembers::isWaiting, forMembers::remaining, () -> forMembers.flush().forEach(this::pass));
-		this.userWindow = (forUsers == null) ? new Window(() -> false, (now) -> 0, () -> {
-		}) : new Window(forUsers::isWaiting, forUsers::remaining, () -> forUsers.flush().forEach(this.next));
+		this.memberCoalescer = forMembers;
+		this.userEventCoalescer = forUsers;
+		this.memberFlushTimer = (forMembers == null) ? new FlushTimer(() -> false, (now) -> 0, () -> {
+		}) : new FlushTimer(forMembers::hasPendingEvents, forMembers::nanosUntilFlush,
+				() -> forMembers.flush().forEach(this::deliverGroup));
+		this.userEventFlushTimer = (forUsers == null) ? new FlushTimer(() -> false, (now) -> 0, () -> {
+		}) : new FlushTimer(forUsers::hasPendingEvents, forUsers::nanosUntilFlush,
+				() -> forUsers.flush().forEach(this.downstream));
 	}
 
 	void put(SerfEvent event) {
-		if (!this.closed && this.members != null && event instanceof SerfEvent.MembersChanged change) {
+		if (!this.closed && this.memberCoalescer != null && event instanceof SerfEvent.MembersChanged change) {
 			if (change.statusOnly()) {
-				passImmediately(change, this.members);
+				deliverStatusChange(change, this.memberCoalescer);
 				return;
 			}
 			long now = this.runtime.nanoTime();
 			for (ClusterMember member : change.members()) {
-				this.members.add(change.type(), member.name(), new Seen(member), now);
+				this.memberCoalescer.add(change.type(), member.name(), new MemberContent(member), now);
 			}
-			this.memberWindow.scheduleFlush();
+			this.memberFlushTimer.scheduleFlush();
 		}
-		else if (!this.closed && this.users != null && event instanceof SerfEvent.User user && user.coalesce()) {
-			this.users.add(user.name(), user.time(), user, this.runtime.nanoTime());
-			this.userWindow.scheduleFlush();
+		else if (!this.closed && this.userEventCoalescer != null && event instanceof SerfEvent.User user
+				&& user.coalesce()) {
+			this.userEventCoalescer.add(user.name(), user.time(), user, this.runtime.nanoTime());
+			this.userEventFlushTimer.scheduleFlush();
 		}
 		else {
-			this.next.accept(event);
+			this.downstream.accept(event);
 		}
 	}
 
 	/**
 	 * Passes a change of status, which must not overtake earlier events of its member.
 	 */
-	private void passImmediately(SerfEvent.MembersChanged change, MemberEventCoalescer<Seen> coalescer) {
+	private void deliverStatusChange(SerfEvent.MembersChanged change, MemberEventCoalescer<MemberContent> coalescer) {
 		for (ClusterMember member : change.members()) {
-			if (coalescer.isWaiting(member.name())) {
-				this.memberWindow.end();
+			if (coalescer.hasPendingEvents(member.name())) {
+				this.memberFlushTimer.flushNow();
 			}
-			coalescer.delivered(member.name(), new Seen(member));
+			coalescer.recordDelivery(member.name(), new MemberContent(member));
 		}
-		this.next.accept(change);
+		this.downstream.accept(change);
 	}
 
 	/** Delivers all buffered events. */
 	public void close() {
 		this.closed = true;
-		this.memberWindow.end();
-		this.userWindow.end();
+		this.memberFlushTimer.flushNow();
+		this.userEventFlushTimer.flushNow();
 	}
 
-	private void pass(MemberEventCoalescer.Group<Seen> group) {
-		List<ClusterMember> changed = group.members().stream().map(Seen::member).toList();
+	private void deliverGroup(MemberEventCoalescer.Group<MemberContent> group) {
+		List<ClusterMember> changed = group.members().stream().map(MemberContent::member).toList();
 		// the member may have been leaving rather than suspected
 		boolean statusOnly = group.type() == MemberChange.RECOVERED;
-		this.next.accept(
+		this.downstream.accept(
 				new SerfEvent.MembersChanged(statusOnly ? MemberChange.UPDATED : group.type(), changed, statusOnly));
 	}
 
 	/** Schedules the flush of a coalescer, with one timer at most. */
-	private final class Window {
+	private final class FlushTimer {
 
-		private final BooleanSupplier waiting;
+		private final BooleanSupplier hasPendingEvents;
 
-		private final LongUnaryOperator remaining;
+		private final LongUnaryOperator nanosUntilFlush;
 
-		private final Runnable flush;
+		private final Runnable flushAction;
 
-		private boolean timed;
+		private boolean flushScheduled;
 
-		private Window(BooleanSupplier waiting, LongUnaryOperator remaining, Runnable flush) {
-			this.waiting = waiting;
-			this.remaining = remaining;
-			this.flush = flush;
+		private FlushTimer(BooleanSupplier hasPendingEvents, LongUnaryOperator nanosUntilFlush, Runnable flushAction) {
+			this.hasPendingEvents = hasPendingEvents;
+			this.nanosUntilFlush = nanosUntilFlush;
+			this.flushAction = flushAction;
 		}
 
 		private void scheduleFlush() {
-			if (!this.waiting.getAsBoolean()) {
+			if (!this.hasPendingEvents.getAsBoolean()) {
 				return;
 			}
-			long left = this.remaining.applyAsLong(EventCoalescing.this.runtime.nanoTime());
+			long left = this.nanosUntilFlush.applyAsLong(EventCoalescing.this.runtime.nanoTime());
 			if (left <= 0) {
-				this.flush.run();
+				this.flushAction.run();
 			}
-			else if (!this.timed) {
+			else if (!this.flushScheduled) {
 				// a window is only ever extended, so a timer set earlier never fires too
 				// late
-				this.timed = true;
+				this.flushScheduled = true;
 				EventCoalescing.this.runtime.schedule(left, () -> {
-					this.timed = false;
+					this.flushScheduled = false;
 					scheduleFlush();
 				});
 			}
 		}
 
-		private void end() {
-			if (this.waiting.getAsBoolean()) {
-				this.flush.run();
+		private void flushNow() {
+			if (this.hasPendingEvents.getAsBoolean()) {
+				this.flushAction.run();
 			}
 		}
 

@@ -7,16 +7,16 @@ public final class EventDispatcher {
 
 	private final ClusterSnapshot snapshot;
 
-	private final EventCoalescing listeners;
+	private final EventCoalescing coalescing;
 
-	public EventDispatcher(ClusterSnapshot snapshot, EventCoalescing listeners) {
+	public EventDispatcher(ClusterSnapshot snapshot, EventCoalescing coalescing) {
 		this.snapshot = snapshot;
-		this.listeners = listeners;
+		this.coalescing = coalescing;
 	}
 
 	public void dispatch(SerfEvent event) {
-		this.snapshot.event(event);
-		this.listeners.put(event);
+		this.snapshot.recordEvent(event);
+		this.coalescing.put(event);
 	}
 
 	/**
@@ -24,8 +24,8 @@ public final class EventDispatcher {
 	 * listener receives.
 	 * @param time its Lamport time, unsigned
 	 */
-	public void queried(long time) {
-		this.snapshot.query(time);
+	public void recordQuery(long time) {
+		this.snapshot.recordQuery(time);
 	}
 
 }

@@ -43,7 +43,7 @@ public final class LamportBuffer<K, E> {
 	 */
 	static final long MAX_BYTES = 8 * 1024 * 1024;
 
-	private static final int ENTRY_BYTES = 256;
+	private static final int ENTRY_OVERHEAD_BYTES = 256;
 
 	/** How to handle an entry. */
 	public enum Verdict {
@@ -61,7 +61,7 @@ public final class LamportBuffer<K, E> {
 		TOO_FAR_AHEAD,
 
 		/** Too many entries of this time, or of this and later times. */
-		CROWDED
+		BUFFER_FULL
 
 	}
 
@@ -74,15 +74,15 @@ public final class LamportBuffer<K, E> {
 	public record Slot<E>(long time, List<E> entries) {
 	}
 
-	private static final class Seen<K, E> {
+	private static final class MutableSlot<K, E> {
 
 		private final long time;
 
 		private final Map<K, E> entries = new LinkedHashMap<>(2);
 
-		private long bytes;
+		private long usedBytes;
 
-		private Seen(long time) {
+		private MutableSlot(long time) {
 			this.time = time;
 		}
 
@@ -90,12 +90,12 @@ public final class LamportBuffer<K, E> {
 
 	private final LamportClock clock;
 
-	private final int size;
+	private final int slotCount;
 
 	/** Empty until the first message: many clusters never see an event or a query. */
-	private @Nullable Seen<K, E>[] slots;
+	private @Nullable MutableSlot<K, E>[] slots;
 
-	private final ToIntFunction<E> length;
+	private final ToIntFunction<E> entrySizeFunction;
 
 	private final MemoryBudget.Share memory;
 
@@ -103,22 +103,23 @@ public final class LamportBuffer<K, E> {
 
 	private long minTime;
 
-	private long bytes;
+	private long usedBytes;
 
 	/**
 	 * Creates an empty buffer.
 	 * @param clock the clock of the events or queries
-	 * @param size the number of slots
-	 * @param length computes the size in bytes of an entry and its key
+	 * @param slotCount the number of slots
+	 * @param entrySizeFunction computes the size in bytes of an entry and its key
 	 * @param memory the memory for all entries, of which it uses {@value #MAX_BYTES}
 	 * bytes at most
 	 */
 	@SuppressWarnings({ "unchecked", "rawtypes" })
-	public LamportBuffer(LamportClock clock, int size, ToIntFunction<E> length, MemoryBudget.Share memory) {
+	public LamportBuffer(LamportClock clock, int slotCount, ToIntFunction<E> entrySizeFunction,
+			MemoryBudget.Share memory) {
 		this.clock = clock;
-		this.size = size;
-		this.slots = new Seen[0];
-		this.length = length;
+		this.slotCount = slotCount;
+		this.slots = new MutableSlot[0];
+		this.entrySizeFunction = entrySizeFunction;
 		this.memory = memory;
 		this.maxBytes = Math.min(MAX_BYTES, memory.limit());
 	}
@@ -135,45 +136,45 @@ public final class LamportBuffer<K, E> {
 		if (!this.clock.witness(time)) {
 			return Verdict.TOO_FAR_AHEAD;
 		}
-		if (Long.compareUnsigned(time, floor()) < 0) {
+		if (Long.compareUnsigned(time, oldestAcceptedTime()) < 0) {
 			return Verdict.OLD;
 		}
 		if (this.slots.length == 0) {
-			this.slots = Arrays.copyOf(this.slots, this.size);
+			this.slots = Arrays.copyOf(this.slots, this.slotCount);
 		}
-		int index = (int) Long.remainderUnsigned(time, this.size);
-		Seen<K, E> seen = this.slots[index];
+		int index = (int) Long.remainderUnsigned(time, this.slotCount);
+		MutableSlot<K, E> seen = this.slots[index];
 		if (seen == null || seen.time != time) {
-			free(index);
-			seen = new Seen<>(time);
+			clearSlot(index);
+			seen = new MutableSlot<>(time);
 			this.slots[index] = seen;
 		}
 		if (seen.entries.containsKey(key)) {
 			return Verdict.DUPLICATE;
 		}
-		long needed = (long) ENTRY_BYTES + this.length.applyAsInt(entry);
-		if (seen.entries.size() >= MAX_PER_SLOT || !makeRoom(needed, time)) {
-			return Verdict.CROWDED;
+		long needed = (long) ENTRY_OVERHEAD_BYTES + this.entrySizeFunction.applyAsInt(entry);
+		if (seen.entries.size() >= MAX_PER_SLOT || !evictUntilFits(needed, time)) {
+			return Verdict.BUFFER_FULL;
 		}
 		seen.entries.put(key, entry);
-		seen.bytes += needed;
-		this.bytes += needed;
-		this.memory.add(needed);
+		seen.usedBytes += needed;
+		this.usedBytes += needed;
+		this.memory.adjustUsed(needed);
 		return Verdict.NEW;
 	}
 
 	/** Drops the earliest slots until there is room. */
-	private boolean makeRoom(long needed, long time) {
-		while (this.bytes + needed > this.maxBytes) {
-			int earliest = earliestBefore(time);
+	private boolean evictUntilFits(long needed, long time) {
+		while (this.usedBytes + needed > this.maxBytes) {
+			int earliest = findEarliestSlotBefore(time);
 			if (earliest < 0) {
 				return false;
 			}
-			Seen<K, E> seen = this.slots[earliest];
+			MutableSlot<K, E> seen = this.slots[earliest];
 			if (seen != null) {
 				ignoreBefore(seen.time + 1);
 			}
-			free(earliest);
+			clearSlot(earliest);
 		}
 		return true;
 	}
@@ -181,11 +182,11 @@ public final class LamportBuffer<K, E> {
 	/**
 	 * Returns the slot of the earliest time if that is before a given one; otherwise -1.
 	 */
-	private int earliestBefore(long time) {
+	private int findEarliestSlotBefore(long time) {
 		int earliest = -1;
 		long found = time;
 		for (int i = 0; i < this.slots.length; i++) {
-			Seen<K, E> seen = this.slots[i];
+			MutableSlot<K, E> seen = this.slots[i];
 			if (seen != null && Long.compareUnsigned(seen.time, found) < 0) {
 				earliest = i;
 				found = seen.time;
@@ -194,19 +195,19 @@ public final class LamportBuffer<K, E> {
 		return earliest;
 	}
 
-	private void free(int index) {
-		Seen<K, E> seen = this.slots[index];
+	private void clearSlot(int index) {
+		MutableSlot<K, E> seen = this.slots[index];
 		if (seen != null) {
-			this.bytes -= seen.bytes;
-			this.memory.add(-seen.bytes);
+			this.usedBytes -= seen.usedBytes;
+			this.memory.adjustUsed(-seen.usedBytes);
 			this.slots[index] = null;
 		}
 	}
 
 	/** Returns an unsigned Lamport time. */
-	public long floor() {
+	public long oldestAcceptedTime() {
 		long now = this.clock.time();
-		long first = (Long.compareUnsigned(now, this.size) > 0) ? now - this.size : 0;
+		long first = (Long.compareUnsigned(now, this.slotCount) > 0) ? now - this.slotCount : 0;
 		return (Long.compareUnsigned(first, this.minTime) > 0) ? first : this.minTime;
 	}
 
@@ -234,7 +235,7 @@ public final class LamportBuffer<K, E> {
 	/** Returns the slots that hold entries, earliest first, for a push/pull. */
 	public List<Slot<E>> slots() {
 		List<Slot<E>> filled = new ArrayList<>();
-		for (Seen<K, E> seen : this.slots) {
+		for (MutableSlot<K, E> seen : this.slots) {
 			if (seen != null) {
 				filled.add(new Slot<>(seen.time, List.copyOf(seen.entries.values())));
 			}

@@ -23,7 +23,7 @@ public final class LamportClock {
 	 * Limit at the start of 1970, which grows by one per millisecond. High enough for a
 	 * device whose wall clock is wrong.
 	 */
-	public static final long LIMIT_AT_EPOCH = 1L << 41;
+	public static final long TIME_LIMIT_AT_EPOCH = 1L << 41;
 
 	private final LongSupplier wallClockMillis;
 
@@ -32,7 +32,7 @@ public final class LamportClock {
 	/** Written on the event loop, and read by gauges on any thread. */
 	private volatile long time = 1;
 
-	private boolean started;
+	private boolean synchronizedWithCluster;
 
 	LamportClock(LongSupplier wallClockMillis, Runnable onRefused) {
 		this.wallClockMillis = wallClockMillis;
@@ -46,7 +46,7 @@ public final class LamportClock {
 
 	/** Returns the new time, unsigned. */
 	public long increment() {
-		correct();
+		resetIfBeyondLimit();
 		long next = this.time + 1;
 		this.time = next;
 		return next;
@@ -60,17 +60,17 @@ public final class LamportClock {
 	 * message with that time should be dropped
 	 */
 	public boolean witness(long seen) {
-		correct();
+		resetIfBeyondLimit();
 		if (Long.compareUnsigned(seen, this.time) < 0) {
 			return true;
 		}
-		boolean tooFar = this.started && Long.compareUnsigned(seen - this.time, MAX_JUMP) > 0;
-		if (tooFar || Long.compareUnsigned(seen, limitFor(seen)) >= 0) {
+		boolean tooFar = this.synchronizedWithCluster && Long.compareUnsigned(seen - this.time, MAX_JUMP) > 0;
+		if (tooFar || Long.compareUnsigned(seen, plausibilityLimitFor(seen)) >= 0) {
 			this.onRefused.run();
 			return false;
 		}
 		// This member's own time comes back, too; only a later one is another member's.
-		this.started |= seen != this.time;
+		this.synchronizedWithCluster |= seen != this.time;
 		this.time = seen + 1;
 		return true;
 	}
@@ -82,10 +82,10 @@ public final class LamportClock {
 	 * @return {@code false} if it was refused because no cluster can have reached it
 	 */
 	public boolean adopt(long known) {
-		boolean before = this.started;
-		this.started = false;
+		boolean before = this.synchronizedWithCluster;
+		this.synchronizedWithCluster = false;
 		boolean adopted = witness(known);
-		this.started |= before;
+		this.synchronizedWithCluster |= before;
 		return adopted;
 	}
 
@@ -93,17 +93,17 @@ public final class LamportClock {
 	 * Resets the clock if peers would reject its time, which happens when the wall clock
 	 * was far ahead and has since been corrected.
 	 */
-	private void correct() {
-		if (Long.compareUnsigned(this.time, limitFor(this.time)) > 0) {
+	private void resetIfBeyondLimit() {
+		if (Long.compareUnsigned(this.time, plausibilityLimitFor(this.time)) > 0) {
 			this.time = 1;
-			this.started = false;
+			this.synchronizedWithCluster = false;
 		}
 	}
 
 	/** Reads the wall clock only for a time that may exceed the limit. */
-	private long limitFor(long checked) {
-		boolean usual = Long.compareUnsigned(checked, LIMIT_AT_EPOCH) < 0;
-		return LIMIT_AT_EPOCH + (usual ? 0 : Math.max(0, this.wallClockMillis.getAsLong()));
+	private long plausibilityLimitFor(long checked) {
+		boolean usual = Long.compareUnsigned(checked, TIME_LIMIT_AT_EPOCH) < 0;
+		return TIME_LIMIT_AT_EPOCH + (usual ? 0 : Math.max(0, this.wallClockMillis.getAsLong()));
 	}
 
 }

@@ -16,7 +16,7 @@ public final class Lifecycle {
 	}
 
 	/** Returns whether this member is running and not leaving. */
-	public boolean isStaying() {
+	public boolean isAlive() {
 		return state() == LifecycleState.ALIVE;
 	}
 
@@ -24,12 +24,12 @@ public final class Lifecycle {
 	 * Moves from one state to another.
 	 * @return whether the member was in the first state
 	 */
-	public boolean change(LifecycleState from, LifecycleState to) {
+	public boolean tryTransition(LifecycleState from, LifecycleState to) {
 		return this.state.compareAndSet(from, to);
 	}
 
 	/** Prepares a restart. The member must not be running. */
-	public void renew() {
+	public void resetForRestart() {
 		this.state.set(LifecycleState.NEW);
 	}
 
@@ -37,7 +37,7 @@ public final class Lifecycle {
 	 * Moves to {@link LifecycleState#SHUTDOWN} from any state.
 	 * @return the state before
 	 */
-	public LifecycleState end() {
+	public LifecycleState markShutDown() {
 		LifecycleState before = this.state.getAndSet(LifecycleState.SHUTDOWN);
 		return (before != null) ? before : LifecycleState.NEW;
 	}

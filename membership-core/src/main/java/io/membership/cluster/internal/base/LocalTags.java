@@ -10,7 +10,7 @@ public final class LocalTags {
 	private volatile Map<String, String> tags;
 
 	public LocalTags(Map<String, String> tags) {
-		this.tags = sorted(tags);
+		this.tags = sortedCopy(tags);
 	}
 
 	/** Returns the tags sorted by name. */
@@ -19,10 +19,10 @@ public final class LocalTags {
 	}
 
 	public void set(Map<String, String> changed) {
-		this.tags = sorted(changed);
+		this.tags = sortedCopy(changed);
 	}
 
-	private static Map<String, String> sorted(Map<String, String> tags) {
+	private static Map<String, String> sortedCopy(Map<String, String> tags) {
 		return Collections.unmodifiableMap(new TreeMap<>(tags));
 	}
 

@@ -44,33 +44,33 @@ final class MemberEventCoalescer<M> {
 	}
 
 	/** The changes of one member since the last flush. */
-	private static final class Pending<M> {
+	private static final class PendingChanges<M> {
 
-		private MemberChange last;
+		private MemberChange lastChange;
 
 		private M member;
 
-		private @Nullable M joined;
+		private @Nullable M joinedMember;
 
-		private @Nullable Reported<M> departed;
+		private @Nullable Reported<M> departure;
 
 		private boolean updated;
 
-		private Pending(MemberChange type, M member) {
-			this.last = type;
+		private PendingChanges(MemberChange type, M member) {
+			this.lastChange = type;
 			this.member = member;
 		}
 
 		private void add(MemberChange type, M member) {
-			this.last = type;
+			this.lastChange = type;
 			this.member = member;
 			switch (type) {
-				case JOINED -> this.joined = member;
+				case JOINED -> this.joinedMember = member;
 				case UPDATED -> {
 					this.updated = true;
-					this.joined = (this.joined != null) ? member : null;
+					this.joinedMember = (this.joinedMember != null) ? member : null;
 				}
-				case LEFT, FAILED -> this.departed = new Reported<>(type, member);
+				case LEFT, FAILED -> this.departure = new Reported<>(type, member);
 				case SUSPECTED, RECOVERED, REAPED -> {
 					// the last event is sufficient
 				}
@@ -81,45 +81,45 @@ final class MemberEventCoalescer<M> {
 
 	private final CoalesceWindow window;
 
-	private final Function<M, ?> status;
+	private final Function<M, ?> statusExtractor;
 
-	private final Map<String, Pending<M>> pending = new LinkedHashMap<>();
+	private final Map<String, PendingChanges<M>> pendingChanges = new LinkedHashMap<>();
 
 	/** The state known to the application; only JOINED, LEFT and FAILED occur. */
-	private final Map<String, Reported<M>> reported = new HashMap<>();
+	private final Map<String, Reported<M>> lastReported = new HashMap<>();
 
-	MemberEventCoalescer(long periodNanos, long quiescentNanos, Function<M, ?> status) {
-		this.status = status;
+	MemberEventCoalescer(long periodNanos, long quiescentNanos, Function<M, ?> statusExtractor) {
+		this.statusExtractor = statusExtractor;
 		this.window = new CoalesceWindow(periodNanos, quiescentNanos);
 	}
 
 	/** Collects an event; {@code now} is in nanoseconds. */
 	void add(MemberChange type, String name, M member, long now) {
-		Pending<M> changes = this.pending.remove(name);
+		PendingChanges<M> changes = this.pendingChanges.remove(name);
 		if (changes == null) {
-			changes = new Pending<>(type, member);
+			changes = new PendingChanges<>(type, member);
 		}
 		changes.add(type, member);
-		this.pending.put(name, changes);
-		this.window.event(now);
+		this.pendingChanges.put(name, changes);
+		this.window.recordEvent(now);
 	}
 
-	boolean isWaiting(String name) {
-		return this.pending.containsKey(name);
+	boolean hasPendingEvents(String name) {
+		return this.pendingChanges.containsKey(name);
 	}
 
 	/** Records the state of a present member that was delivered without coalescing. */
-	void delivered(String name, M member) {
-		this.reported.replace(name, new Reported<>(MemberChange.JOINED, member));
+	void recordDelivery(String name, M member) {
+		this.lastReported.replace(name, new Reported<>(MemberChange.JOINED, member));
 	}
 
-	boolean isWaiting() {
+	boolean hasPendingEvents() {
 		return this.window.isOpen();
 	}
 
 	/** Zero or negative if a flush is due. Call only if events are pending. */
-	long remaining(long now) {
-		return this.window.remaining(now);
+	long nanosUntilFlush(long now) {
+		return this.window.nanosUntilFlush(now);
 	}
 
 	/**
@@ -128,51 +128,52 @@ final class MemberEventCoalescer<M> {
 	 */
 	List<Group<M>> flush() {
 		Map<MemberChange, List<M>> groups = new EnumMap<>(MemberChange.class);
-		this.pending.forEach((name, changes) -> report(name, changes, groups));
-		this.pending.clear();
+		this.pendingChanges.forEach((name, changes) -> collectNetChanges(name, changes, groups));
+		this.pendingChanges.clear();
 		this.window.close();
 		List<Group<M>> flushed = new ArrayList<>();
 		groups.forEach((type, members) -> flushed.add(new Group<>(type, List.copyOf(members))));
 		return flushed;
 	}
 
-	private void report(String name, Pending<M> changes, Map<MemberChange, List<M>> groups) {
-		Reported<M> before = this.reported.get(name);
-		switch (changes.last) {
-			case JOINED, UPDATED, SUSPECTED, RECOVERED -> notifyPresent(name, changes, before, groups);
-			case LEFT, FAILED -> notifyDeparted(name, changes, before, groups);
+	private void collectNetChanges(String name, PendingChanges<M> changes, Map<MemberChange, List<M>> groups) {
+		Reported<M> before = this.lastReported.get(name);
+		switch (changes.lastChange) {
+			case JOINED, UPDATED, SUSPECTED, RECOVERED -> collectJoinOrUpdate(name, changes, before, groups);
+			case LEFT, FAILED -> collectDeparture(name, changes, before, groups);
 			case REAPED -> {
-				notifyDeparted(name, changes, before, groups);
-				add(groups, MemberChange.REAPED, changes.member);
-				this.reported.remove(name);
+				collectDeparture(name, changes, before, groups);
+				addToGroup(groups, MemberChange.REAPED, changes.member);
+				this.lastReported.remove(name);
 			}
 		}
 	}
 
-	private void notifyPresent(String name, Pending<M> changes, @Nullable Reported<M> before,
+	private void collectJoinOrUpdate(String name, PendingChanges<M> changes, @Nullable Reported<M> before,
 			Map<MemberChange, List<M>> groups) {
-		MemberChange net = (changes.joined == null || isPresent(before)) ? MemberChange.UPDATED : MemberChange.JOINED;
+		MemberChange net = (changes.joinedMember == null || isPresent(before)) ? MemberChange.UPDATED
+				: MemberChange.JOINED;
 		if (net == MemberChange.JOINED || changes.updated || before == null
 				|| !Objects.equals(before.member(), changes.member)) {
-			add(groups, net, changes.member);
+			addToGroup(groups, net, changes.member);
 		}
-		else if (!this.status.apply(before.member()).equals(this.status.apply(changes.member))) {
-			add(groups, MemberChange.RECOVERED, changes.member);
+		else if (!this.statusExtractor.apply(before.member()).equals(this.statusExtractor.apply(changes.member))) {
+			addToGroup(groups, MemberChange.RECOVERED, changes.member);
 		}
-		this.reported.put(name, new Reported<>(MemberChange.JOINED, changes.member));
+		this.lastReported.put(name, new Reported<>(MemberChange.JOINED, changes.member));
 	}
 
-	private void notifyDeparted(String name, Pending<M> changes, @Nullable Reported<M> before,
+	private void collectDeparture(String name, PendingChanges<M> changes, @Nullable Reported<M> before,
 			Map<MemberChange, List<M>> groups) {
-		Reported<M> departed = changes.departed;
-		if (before == null && changes.joined != null) {
-			add(groups, MemberChange.JOINED, changes.joined);
+		Reported<M> departed = changes.departure;
+		if (before == null && changes.joinedMember != null) {
+			addToGroup(groups, MemberChange.JOINED, changes.joinedMember);
 		}
 		if (departed != null) {
 			if (before == null || before.type() != departed.type()) {
-				add(groups, departed.type(), departed.member());
+				addToGroup(groups, departed.type(), departed.member());
 			}
-			this.reported.put(name, departed);
+			this.lastReported.put(name, departed);
 		}
 	}
 
@@ -180,7 +181,7 @@ final class MemberEventCoalescer<M> {
 		return reported != null && reported.type() == MemberChange.JOINED;
 	}
 
-	private static <M> void add(Map<MemberChange, List<M>> groups, MemberChange type, M member) {
+	private static <M> void addToGroup(Map<MemberChange, List<M>> groups, MemberChange type, M member) {
 		groups.computeIfAbsent(type, (key) -> new ArrayList<>()).add(member);
 	}
 

@@ -23,28 +23,28 @@ public final class SerfBroadcastQueue {
 	private static final Logger logger = LoggerFactory.getLogger(SerfBroadcastQueue.class);
 
 	/** Limits repeated warnings: the gauges show a queue that stays deep. */
-	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(10));
+	private final RateLimit warningRateLimit = new RateLimit(Duration.ofMinutes(10));
 
 	private final String name;
 
 	private final BroadcastQueue queue;
 
-	private final IntSupplier limit;
+	private final IntSupplier maxDepth;
 
-	private final IntSupplier maxBytes;
+	private final IntSupplier maxMessageBytes;
 
 	private final ClusterContext context;
 
-	private boolean expiring;
+	private boolean expiryScheduled;
 
-	SerfBroadcastQueue(String name, BroadcastQueue queue, IntSupplier limit, IntSupplier maxBytes,
+	SerfBroadcastQueue(String name, BroadcastQueue queue, IntSupplier maxDepth, IntSupplier maxMessageBytes,
 			ClusterContext context, ClusterMetrics.Gauge gauge) {
 		this.context = context;
 		this.name = name;
 		this.queue = queue;
-		this.limit = limit;
-		this.maxBytes = maxBytes;
-		context.metrics().observe(gauge, queue::size);
+		this.maxDepth = maxDepth;
+		this.maxMessageBytes = maxMessageBytes;
+		context.metrics().registerGauge(gauge, queue::size);
 	}
 
 	/**
@@ -54,21 +54,21 @@ public final class SerfBroadcastQueue {
 	 * @param packetBytes the configured packet size
 	 * @throws IllegalArgumentException if it is too large
 	 */
-	public void requireRoom(byte[] encoded, int packetBytes) {
-		if (!fits(encoded)) {
+	public void requireFitsInPacket(byte[] encoded, int packetBytes) {
+		if (!fitsInPacket(encoded)) {
 			throw new IllegalArgumentException(this.name + " of " + encoded.length + " bytes exceeds the "
-					+ this.maxBytes.getAsInt() + " bytes that a packet carries;" + " raise gossip.udp-buffer-size ("
-					+ packetBytes + " bytes) on every member, or send less");
+					+ this.maxMessageBytes.getAsInt() + " bytes that a packet carries;"
+					+ " raise gossip.udp-buffer-size (" + packetBytes + " bytes) on every member, or send less");
 		}
 	}
 
 	/** Returns whether new messages should wait, so that none has to be dropped. */
 	public boolean isBacklogged() {
-		return this.queue.isBacklogged() || this.queue.size() > this.limit.getAsInt() / 2;
+		return this.queue.isBacklogged() || this.queue.size() > this.maxDepth.getAsInt() / 2;
 	}
 
-	public boolean fits(byte[] encoded) {
-		return encoded.length <= this.maxBytes.getAsInt();
+	public boolean fitsInPacket(byte[] encoded) {
+		return encoded.length <= this.maxMessageBytes.getAsInt();
 	}
 
 	/**
@@ -78,8 +78,8 @@ public final class SerfBroadcastQueue {
 	 * @param expired whether its gossip should end early; {@code null} for never
 	 */
 	public void originate(byte[] encoded, @Nullable Runnable finished, @Nullable BooleanSupplier expired) {
-		this.queue.originate(wrap(encoded), null, finished, expired);
-		trim(expired != null);
+		this.queue.gossipAndSendDirect(encodeAsUserMessage(encoded), null, finished, expired);
+		pruneAndScheduleExpiry(expired != null);
 	}
 
 	/**
@@ -89,9 +89,9 @@ public final class SerfBroadcastQueue {
 	 * @param expired whether its gossip should end early; {@code null} for never
 	 */
 	public void relay(byte[] encoded, @Nullable BooleanSupplier expired) {
-		if (fits(encoded)) {
-			this.queue.gossip(wrap(encoded), null, null, expired);
-			trim(expired != null);
+		if (fitsInPacket(encoded)) {
+			this.queue.gossip(encodeAsUserMessage(encoded), null, null, expired);
+			pruneAndScheduleExpiry(expired != null);
 		}
 		else {
 			logger.debug("A message of {} bytes is larger than a packet and is not relayed", encoded.length);
@@ -99,18 +99,18 @@ public final class SerfBroadcastQueue {
 	}
 
 	/** Enforces the limit, and looks for expired messages in each gossip interval. */
-	private void trim(boolean mayExpire) {
-		this.queue.prune(this.limit.getAsInt());
-		if (mayExpire && !this.expiring) {
-			this.expiring = true;
-			this.context.after(this.context.config().memberlist().gossip().interval(), () -> {
-				this.expiring = false;
-				trim(this.queue.expire());
+	private void pruneAndScheduleExpiry(boolean mayExpire) {
+		this.queue.prune(this.maxDepth.getAsInt());
+		if (mayExpire && !this.expiryScheduled) {
+			this.expiryScheduled = true;
+			this.context.schedule(this.context.config().memberlist().gossip().interval(), () -> {
+				this.expiryScheduled = false;
+				pruneAndScheduleExpiry(this.queue.removeExpired());
 			});
 		}
 	}
 
-	private static byte[] wrap(byte[] payload) {
+	private static byte[] encodeAsUserMessage(byte[] payload) {
 		return MessageCodec.encode(new Message.User(payload));
 	}
 
@@ -118,8 +118,8 @@ public final class SerfBroadcastQueue {
 	 * Queues messages if they fit into one packet together.
 	 * @param encoded the bytes of each
 	 */
-	public void queueFew(List<byte[]> encoded, BooleanSupplier expired) {
-		if (encoded.stream().mapToInt((message) -> message.length).sum() <= this.maxBytes.getAsInt()) {
+	public void relayIfAllFitInPacket(List<byte[]> encoded, BooleanSupplier expired) {
+		if (encoded.stream().mapToInt((message) -> message.length).sum() <= this.maxMessageBytes.getAsInt()) {
 			encoded.forEach((message) -> relay(message, expired));
 		}
 	}
@@ -128,10 +128,10 @@ public final class SerfBroadcastQueue {
 	 * Checks the depth of the queue.
 	 * @return whether it logged a warning
 	 */
-	boolean check(int depthWarning, long now) {
+	boolean checkDepth(int depthWarning, long now) {
 		// the limit shrinks with the cluster
-		this.queue.prune(this.limit.getAsInt());
-		if (this.queue.size() < depthWarning || !this.warnings.tryAcquire(now)) {
+		this.queue.prune(this.maxDepth.getAsInt());
+		if (this.queue.size() < depthWarning || !this.warningRateLimit.tryAcquire(now)) {
 			return false;
 		}
 		logger.warn("The {} queue has {} broadcasts waiting to be gossiped", this.name, this.queue.size());

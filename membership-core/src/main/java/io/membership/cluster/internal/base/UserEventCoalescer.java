@@ -17,16 +17,16 @@ import java.util.Map;
 final class UserEventCoalescer<E> {
 
 	/** Number of pending events that triggers an immediate flush. */
-	static final int MAX_HELD = 4096;
+	static final int MAX_PENDING_EVENTS = 4096;
 
 	private record Latest<E>(long time, List<E> events) {
 	}
 
 	private final CoalesceWindow window;
 
-	private final Map<String, Latest<E>> latest = new LinkedHashMap<>();
+	private final Map<String, Latest<E>> latestByName = new LinkedHashMap<>();
 
-	private int held;
+	private int pendingCount;
 
 	UserEventCoalescer(long periodNanos, long quiescentNanos) {
 		this.window = new CoalesceWindow(periodNanos, quiescentNanos);
@@ -40,28 +40,28 @@ final class UserEventCoalescer<E> {
 	 * @param now the time in nanoseconds
 	 */
 	void add(String name, long time, E event, long now) {
-		this.window.event(now);
-		Latest<E> known = this.latest.get(name);
+		this.window.recordEvent(now);
+		Latest<E> known = this.latestByName.get(name);
 		int order = (known != null) ? Long.compareUnsigned(time, known.time()) : 1;
 		if (order < 0) {
 			return;
 		}
 		if (known == null || order > 0) {
-			this.held -= (known != null) ? known.events().size() : 0;
+			this.pendingCount -= (known != null) ? known.events().size() : 0;
 			known = new Latest<>(time, new ArrayList<>(1));
-			this.latest.put(name, known);
+			this.latestByName.put(name, known);
 		}
 		known.events().add(event);
-		this.held++;
+		this.pendingCount++;
 	}
 
-	boolean isWaiting() {
+	boolean hasPendingEvents() {
 		return this.window.isOpen();
 	}
 
 	/** Zero or negative if a flush is due. Call only if events are pending. */
-	long remaining(long now) {
-		return (this.held >= MAX_HELD) ? 0 : this.window.remaining(now);
+	long nanosUntilFlush(long now) {
+		return (this.pendingCount >= MAX_PENDING_EVENTS) ? 0 : this.window.nanosUntilFlush(now);
 	}
 
 	/**
@@ -69,10 +69,10 @@ final class UserEventCoalescer<E> {
 	 * @return the events to deliver, in the order of their Lamport times
 	 */
 	List<E> flush() {
-		List<Latest<E>> ordered = new ArrayList<>(this.latest.values());
+		List<Latest<E>> ordered = new ArrayList<>(this.latestByName.values());
 		ordered.sort(Comparator.comparing(Latest::time, Long::compareUnsigned));
-		this.latest.clear();
-		this.held = 0;
+		this.latestByName.clear();
+		this.pendingCount = 0;
 		this.window.close();
 		List<E> flushed = new ArrayList<>();
 		ordered.forEach((each) -> flushed.addAll(each.events()));

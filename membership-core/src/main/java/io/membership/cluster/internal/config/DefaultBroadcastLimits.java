@@ -22,10 +22,10 @@ public abstract class DefaultBroadcastLimits implements BroadcastLimits, Setting
 
 	@Override
 	public void check() {
-		SettingRules.positive("BroadcastLimits.checkInterval", checkInterval());
-		SettingRules.between("BroadcastLimits.depthWarning", depthWarning(), 1, Integer.MAX_VALUE);
-		SettingRules.between("BroadcastLimits.maxDepth", maxDepth(), 1, Integer.MAX_VALUE);
-		SettingRules.between("BroadcastLimits.minDepth", minDepth(), 0, Integer.MAX_VALUE);
+		SettingRules.requirePositive("BroadcastLimits.checkInterval", checkInterval());
+		SettingRules.requireBetween("BroadcastLimits.depthWarning", depthWarning(), 1, Integer.MAX_VALUE);
+		SettingRules.requireBetween("BroadcastLimits.maxDepth", maxDepth(), 1, Integer.MAX_VALUE);
+		SettingRules.requireBetween("BroadcastLimits.minDepth", minDepth(), 0, Integer.MAX_VALUE);
 	}
 
 }

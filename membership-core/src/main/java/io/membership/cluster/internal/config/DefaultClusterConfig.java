@@ -25,7 +25,7 @@ public abstract class DefaultClusterConfig implements ClusterConfig {
 
 	@Override
 	public void check() {
-		SettingRules.between("versions.serf", protocolVersion(), PROTOCOL_MIN, PROTOCOL_MAX);
+		SettingRules.requireBetween("versions.serf", protocolVersion(), PROTOCOL_MIN, PROTOCOL_MAX);
 		SettingRules.check(members(), events(), queries(), broadcasts(), leave());
 		encodeTags(tags(), protocolVersion());
 	}

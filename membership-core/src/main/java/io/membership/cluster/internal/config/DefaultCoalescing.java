@@ -32,10 +32,10 @@ public abstract class DefaultCoalescing implements Coalescing, SettingRules.Grou
 
 	@Override
 	public void check() {
-		SettingRules.notNegative("events.coalesce.member-period", memberPeriod());
-		SettingRules.notNegative("events.coalesce.member-quiescent-period", memberQuiescentPeriod());
-		SettingRules.notNegative("events.coalesce.user-period", userPeriod());
-		SettingRules.notNegative("events.coalesce.user-quiescent-period", userQuiescentPeriod());
+		SettingRules.requireNotNegative("events.coalesce.member-period", memberPeriod());
+		SettingRules.requireNotNegative("events.coalesce.member-quiescent-period", memberQuiescentPeriod());
+		SettingRules.requireNotNegative("events.coalesce.user-period", userPeriod());
+		SettingRules.requireNotNegative("events.coalesce.user-quiescent-period", userQuiescentPeriod());
 	}
 
 }

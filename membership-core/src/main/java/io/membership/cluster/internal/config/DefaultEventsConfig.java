@@ -10,10 +10,10 @@ import org.immutables.value.Value;
 public abstract class DefaultEventsConfig implements EventsConfig, SettingRules.Group {
 
 	/** Highest size limit that can be configured. */
-	public static final int SANE_SIZE_LIMIT = 9216;
+	public static final int MAX_SIZE_LIMIT_BYTES = 9216;
 
 	/** Limited because the buffer travels in every push/pull. */
-	static final int MAX_BUFFER = 1 << 16;
+	static final int MAX_BUFFER_SLOTS = 1 << 16;
 
 	public static EventsConfig defaults() {
 		return ImmutableEventsConfig.builder()
@@ -27,14 +27,14 @@ public abstract class DefaultEventsConfig implements EventsConfig, SettingRules.
 
 	@Override
 	public void check() {
-		if (sizeLimit() > SANE_SIZE_LIMIT) {
+		if (sizeLimit() > MAX_SIZE_LIMIT_BYTES) {
 			throw new ConfigException("events.size-limit",
-					"user event size limit exceeds limit of " + SANE_SIZE_LIMIT + " bytes.",
-					"Use at most " + SANE_SIZE_LIMIT + " bytes. Send larger data reliably.");
+					"user event size limit exceeds limit of " + MAX_SIZE_LIMIT_BYTES + " bytes.",
+					"Use at most " + MAX_SIZE_LIMIT_BYTES + " bytes. Send larger data reliably.");
 		}
-		SettingRules.between("events.size-limit", sizeLimit(), 1, SANE_SIZE_LIMIT);
-		SettingRules.between("events.buffer", buffer(), 1, MAX_BUFFER);
-		SettingRules.between("events.queue-capacity", queueCapacity(), 16, 100_000_000);
+		SettingRules.requireBetween("events.size-limit", sizeLimit(), 1, MAX_SIZE_LIMIT_BYTES);
+		SettingRules.requireBetween("events.buffer", buffer(), 1, MAX_BUFFER_SLOTS);
+		SettingRules.requireBetween("events.queue-capacity", queueCapacity(), 16, 100_000_000);
 		SettingRules.check(coalescing());
 	}
 

@@ -19,8 +19,8 @@ public abstract class DefaultLeaveConfig implements LeaveConfig, SettingRules.Gr
 
 	@Override
 	public void check() {
-		SettingRules.positive("LeaveConfig.broadcastTimeout", broadcastTimeout());
-		SettingRules.notNegative("LeaveConfig.propagateDelay", propagateDelay());
+		SettingRules.requirePositive("LeaveConfig.broadcastTimeout", broadcastTimeout());
+		SettingRules.requireNotNegative("LeaveConfig.propagateDelay", propagateDelay());
 	}
 
 }

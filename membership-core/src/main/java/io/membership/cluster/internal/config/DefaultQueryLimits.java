@@ -27,11 +27,12 @@ public abstract class DefaultQueryLimits implements QueryLimits, SettingRules.Gr
 
 	@Override
 	public void check() {
-		SettingRules.between("queries.size-limit", sizeLimit(), 1, MAX_PACKET_BYTES);
-		SettingRules.between("queries.response-size-limit", responseSizeLimit(), 1, MAX_PACKET_BYTES);
-		SettingRules.between("queries.stream-response-size-limit", streamResponseSizeLimit(), 0, MAX_STREAM_BYTES);
-		SettingRules.between("queries.timeout-multiplier", timeoutMultiplier(), 1, 1_000_000);
-		SettingRules.between("queries.buffer", buffer(), 1, DefaultEventsConfig.MAX_BUFFER);
+		SettingRules.requireBetween("queries.size-limit", sizeLimit(), 1, MAX_PACKET_BYTES);
+		SettingRules.requireBetween("queries.response-size-limit", responseSizeLimit(), 1, MAX_PACKET_BYTES);
+		SettingRules.requireBetween("queries.stream-response-size-limit", streamResponseSizeLimit(), 0,
+				MAX_STREAM_BYTES);
+		SettingRules.requireBetween("queries.timeout-multiplier", timeoutMultiplier(), 1, 1_000_000);
+		SettingRules.requireBetween("queries.buffer", buffer(), 1, DefaultEventsConfig.MAX_BUFFER_SLOTS);
 	}
 
 }

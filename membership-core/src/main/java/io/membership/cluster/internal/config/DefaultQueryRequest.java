@@ -29,7 +29,7 @@ public abstract class DefaultQueryRequest implements QueryRequest {
 		return ImmutableQueryRequest.copyOf(this)
 			.withNodes(List.copyOf(nodes()))
 			.withTags(Map.copyOf(tags()))
-			.withTraceParent(TraceParent.orNull(traceParent()));
+			.withTraceParent(TraceParent.validOrNull(traceParent()));
 	}
 
 	@Override

@@ -24,10 +24,10 @@ public abstract class DefaultRetentionConfig implements RetentionConfig, Setting
 
 	@Override
 	public void check() {
-		SettingRules.positive("RetentionConfig.reapInterval", reapInterval());
-		SettingRules.positive("members.reconnect-timeout", reconnectTimeout());
-		SettingRules.positive("members.tombstone-timeout", tombstoneTimeout());
-		SettingRules.positive("RetentionConfig.recentIntentTimeout", recentIntentTimeout());
+		SettingRules.requirePositive("RetentionConfig.reapInterval", reapInterval());
+		SettingRules.requirePositive("members.reconnect-timeout", reconnectTimeout());
+		SettingRules.requirePositive("members.tombstone-timeout", tombstoneTimeout());
+		SettingRules.requirePositive("RetentionConfig.recentIntentTimeout", recentIntentTimeout());
 	}
 
 }

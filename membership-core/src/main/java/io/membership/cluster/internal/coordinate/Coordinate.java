@@ -18,15 +18,15 @@ public final class Coordinate {
 	 * Distance below which two positions count as equal, as a direction would have no
 	 * meaning.
 	 */
-	static final double ZERO = 1.0e-6;
+	static final double ZERO_THRESHOLD = 1.0e-6;
 
 	/**
 	 * Limit for honest coordinates: no round trip over 10 s is accepted, so none comes
 	 * near it.
 	 */
-	private static final double PLAUSIBLE_SECONDS = 3600;
+	private static final double MAX_PLAUSIBLE_SECONDS = 3600;
 
-	private static final long NANOS = 1_000_000_000;
+	private static final long NANOS_PER_SECOND = 1_000_000_000;
 
 	private final double[] vector;
 
@@ -48,7 +48,7 @@ public final class Coordinate {
 	 * @param config the parameters
 	 * @return the origin, with the largest error and the smallest height
 	 */
-	public static Coordinate start(CoordinateConfig config) {
+	public static Coordinate origin(CoordinateConfig config) {
 		return new Coordinate(new double[config.dimensions()], config.errorMax(), 0, config.heightMin());
 	}
 
@@ -92,8 +92,9 @@ public final class Coordinate {
 	 * members that learn from it.
 	 */
 	boolean isPlausible() {
-		return this.error >= 0 && this.height >= 0 && this.height <= PLAUSIBLE_SECONDS
-				&& Math.abs(this.adjustment) <= PLAUSIBLE_SECONDS && magnitude(this.vector) <= PLAUSIBLE_SECONDS;
+		return this.error >= 0 && this.height >= 0 && this.height <= MAX_PLAUSIBLE_SECONDS
+				&& Math.abs(this.adjustment) <= MAX_PLAUSIBLE_SECONDS
+				&& magnitude(this.vector) <= MAX_PLAUSIBLE_SECONDS;
 	}
 
 	/**
@@ -109,12 +110,12 @@ public final class Coordinate {
 	private long distanceNanos(Coordinate other) {
 		double distance = rawDistanceTo(other);
 		double adjusted = distance + this.adjustment + other.adjustment;
-		return (long) (((adjusted > 0) ? adjusted : distance) * NANOS);
+		return (long) (((adjusted > 0) ? adjusted : distance) * NANOS_PER_SECOND);
 	}
 
 	/** Returns the distance in Serf's precision: rounded down to nanoseconds. */
 	double distanceSecondsTo(Coordinate other) {
-		return seconds(distanceNanos(other));
+		return nanosToSeconds(distanceNanos(other));
 	}
 
 	/** Returns the distance without the adjustments. */
@@ -125,11 +126,11 @@ public final class Coordinate {
 	/**
 	 * Moves this coordinate away from another, or towards it if the force is negative.
 	 */
-	Coordinate push(CoordinateConfig config, double force, Coordinate other, RandomGenerator random) {
+	Coordinate applyForce(CoordinateConfig config, double force, Coordinate other, RandomGenerator random) {
 		double[] direction = difference(this.vector, other.vector);
 		double distance = magnitude(direction);
 		double newHeight = this.height;
-		if (distance > ZERO) {
+		if (distance > ZERO_THRESHOLD) {
 			scale(direction, 1.0 / distance);
 			newHeight = Math.max(config.heightMin(), (this.height + other.height) * force / distance + this.height);
 		}
@@ -152,9 +153,9 @@ public final class Coordinate {
 	}
 
 	/** Converts a duration as Go does, so that the last bit is the same. */
-	static double seconds(long nanos) {
-		long whole = nanos / NANOS;
-		return whole + (nanos % NANOS) / (double) NANOS;
+	static double nanosToSeconds(long nanos) {
+		long whole = nanos / NANOS_PER_SECOND;
+		return whole + (nanos % NANOS_PER_SECOND) / (double) NANOS_PER_SECOND;
 	}
 
 	/** Returns a random unit vector, to separate two members at the same position. */
@@ -164,7 +165,7 @@ public final class Coordinate {
 			direction[i] = random.nextDouble() - 0.5;
 		}
 		double length = magnitude(direction);
-		if (length > ZERO) {
+		if (length > ZERO_THRESHOLD) {
 			scale(direction, 1.0 / length);
 			return direction;
 		}

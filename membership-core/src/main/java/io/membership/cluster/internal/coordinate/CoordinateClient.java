@@ -33,9 +33,9 @@ public final class CoordinateClient {
 
 	private final RandomGenerator random;
 
-	private final LatencyFilter latencies;
+	private final LatencyFilter latencyFilter;
 
-	private final double[] adjustments;
+	private final double[] adjustmentSamples;
 
 	private final Coordinate origin;
 
@@ -43,7 +43,7 @@ public final class CoordinateClient {
 
 	private int adjustmentIndex;
 
-	private long resets;
+	private long resetCount;
 
 	/**
 	 * Creates a client at the origin.
@@ -53,9 +53,9 @@ public final class CoordinateClient {
 	public CoordinateClient(CoordinateConfig config, RandomGenerator random) {
 		this.config = config;
 		this.random = random;
-		this.latencies = new LatencyFilter(config.latencyFilterSize());
-		this.adjustments = new double[config.adjustmentWindow()];
-		this.origin = Coordinate.start(config);
+		this.latencyFilter = new LatencyFilter(config.latencyFilterSize());
+		this.adjustmentSamples = new double[config.adjustmentWindow()];
+		this.origin = Coordinate.origin(config);
 		this.coordinate = this.origin;
 	}
 
@@ -70,7 +70,7 @@ public final class CoordinateClient {
 	 * finite
 	 */
 	void moveTo(Coordinate place) {
-		String fault = fault(place);
+		String fault = findValidationError(place);
 		if (fault != null) {
 			throw new IllegalArgumentException(fault);
 		}
@@ -86,7 +86,7 @@ public final class CoordinateClient {
 	 * words; in that case the coordinate of the member should not be kept either
 	 */
 	public @Nullable String update(String node, Coordinate other, Duration roundTrip) {
-		String fault = fault(other);
+		String fault = findValidationError(other);
 		if (fault != null) {
 			return fault;
 		}
@@ -94,59 +94,59 @@ public final class CoordinateClient {
 			return "round trip time not in valid range, duration " + GoDuration.format(roundTrip)
 					+ " is not a positive value less than " + GoDuration.format(MAX_ROUND_TRIP) + " ";
 		}
-		double seconds = this.latencies.add(node, Coordinate.seconds(roundTrip.toNanos()));
+		double seconds = this.latencyFilter.addAndGetMedian(node, Coordinate.nanosToSeconds(roundTrip.toNanos()));
 		applyVivaldi(other, seconds);
-		adjust(other, seconds);
+		updateAdjustment(other, seconds);
 		applyGravity();
 		if (!this.coordinate.isValid()) {
-			reset();
+			resetToOrigin();
 		}
 		return null;
 	}
 
 	private void applyVivaldi(Coordinate other, double measured) {
 		double estimated = this.coordinate.distanceSecondsTo(other);
-		double seconds = Math.max(measured, Coordinate.ZERO);
+		double seconds = Math.max(measured, Coordinate.ZERO_THRESHOLD);
 		double wrongness = Math.abs(estimated - seconds) / seconds;
 		double error = this.coordinate.error();
-		double weight = error / Math.max(error + other.error(), Coordinate.ZERO);
+		double weight = error / Math.max(error + other.error(), Coordinate.ZERO_THRESHOLD);
 		double errorWeight = this.config.errorWeight();
 		error = Math.min(errorWeight * weight * wrongness + error * (1.0 - errorWeight * weight),
 				this.config.errorMax());
 		double force = this.config.positionWeight() * weight * (seconds - estimated);
-		this.coordinate = this.coordinate.withError(error).push(this.config, force, other, this.random);
+		this.coordinate = this.coordinate.withError(error).applyForce(this.config, force, other, this.random);
 	}
 
-	private void adjust(Coordinate other, double measured) {
-		if (this.adjustments.length == 0) {
+	private void updateAdjustment(Coordinate other, double measured) {
+		if (this.adjustmentSamples.length == 0) {
 			return;
 		}
-		this.adjustments[this.adjustmentIndex] = measured - this.coordinate.rawDistanceTo(other);
-		this.adjustmentIndex = (this.adjustmentIndex + 1) % this.adjustments.length;
+		this.adjustmentSamples[this.adjustmentIndex] = measured - this.coordinate.rawDistanceTo(other);
+		this.adjustmentIndex = (this.adjustmentIndex + 1) % this.adjustmentSamples.length;
 		double sum = 0;
-		for (double adjustment : this.adjustments) {
+		for (double adjustment : this.adjustmentSamples) {
 			sum += adjustment;
 		}
-		this.coordinate = this.coordinate.withAdjustment(sum / (2.0 * this.adjustments.length));
+		this.coordinate = this.coordinate.withAdjustment(sum / (2.0 * this.adjustmentSamples.length));
 	}
 
 	private void applyGravity() {
 		double distance = this.origin.distanceSecondsTo(this.coordinate);
 		double pull = distance / this.config.gravityRho();
-		this.coordinate = this.coordinate.push(this.config, -(pull * pull), this.origin, this.random);
+		this.coordinate = this.coordinate.applyForce(this.config, -(pull * pull), this.origin, this.random);
 	}
 
 	/**
 	 * Resets the coordinate and the adjustments. Serf keeps the adjustments, and an
 	 * infinite one makes the coordinate invalid again.
 	 */
-	private void reset() {
-		this.resets++;
+	private void resetToOrigin() {
+		this.resetCount++;
 		this.coordinate = this.origin;
-		Arrays.fill(this.adjustments, 0);
+		Arrays.fill(this.adjustmentSamples, 0);
 	}
 
-	private @Nullable String fault(Coordinate other) {
+	private @Nullable String findValidationError(Coordinate other) {
 		if (other.dimensions() != this.config.dimensions()) {
 			return "dimensions aren't compatible";
 		}
@@ -154,16 +154,16 @@ public final class CoordinateClient {
 	}
 
 	public void forget(String node) {
-		this.latencies.forget(node);
+		this.latencyFilter.forget(node);
 	}
 
 	/** Returns how often the coordinate was reset because it was no longer finite. */
-	public long resets() {
-		return this.resets;
+	public long resetCount() {
+		return this.resetCount;
 	}
 
-	int measuredNodes() {
-		return this.latencies.nodes();
+	int measuredNodeCount() {
+		return this.latencyFilter.nodeCount();
 	}
 
 }

@@ -19,23 +19,23 @@ final class GoDuration {
 		String sign = duration.isNegative() ? "-" : "";
 		Duration size = duration.abs();
 		if (size.getSeconds() == 0) {
-			return sign + fraction(size.toNanos());
+			return sign + formatSubsecond(size.toNanos());
 		}
 		BigDecimal seconds = BigDecimal.valueOf(size.toSecondsPart()).add(BigDecimal.valueOf(size.getNano(), 9));
 		String minutes = (size.toMinutes() > 0) ? size.toMinutesPart() + "m" : "";
 		String hours = (size.toHours() > 0) ? size.toHours() + "h" : "";
-		return sign + hours + minutes + plain(seconds) + "s";
+		return sign + hours + minutes + formatDecimal(seconds) + "s";
 	}
 
-	private static String fraction(long nanos) {
+	private static String formatSubsecond(long nanos) {
 		if (nanos < 1000) {
 			return nanos + "ns";
 		}
-		return (nanos < 1_000_000) ? plain(BigDecimal.valueOf(nanos, 3)) + "\u00b5s"
-				: plain(BigDecimal.valueOf(nanos, 6)) + "ms";
+		return (nanos < 1_000_000) ? formatDecimal(BigDecimal.valueOf(nanos, 3)) + "\u00b5s"
+				: formatDecimal(BigDecimal.valueOf(nanos, 6)) + "ms";
 	}
 
-	private static String plain(BigDecimal number) {
+	private static String formatDecimal(BigDecimal number) {
 		return (number.signum() == 0) ? "0" : number.stripTrailingZeros().toPlainString();
 	}
 

@@ -10,17 +10,17 @@ import java.util.Map;
  */
 final class LatencyFilter {
 
-	private final int size;
+	private final int windowSize;
 
 	private final Map<String, double[]> samples = new HashMap<>();
 
-	LatencyFilter(int size) {
-		this.size = size;
+	LatencyFilter(int windowSize) {
+		this.windowSize = windowSize;
 	}
 
-	double add(String node, double seconds) {
+	double addAndGetMedian(String node, double seconds) {
 		double[] known = this.samples.getOrDefault(node, new double[0]);
-		int kept = Math.min(known.length, this.size - 1);
+		int kept = Math.min(known.length, this.windowSize - 1);
 		double[] latest = new double[kept + 1];
 		System.arraycopy(known, known.length - kept, latest, 0, kept);
 		latest[kept] = seconds;
@@ -34,7 +34,7 @@ final class LatencyFilter {
 		this.samples.remove(node);
 	}
 
-	int nodes() {
+	int nodeCount() {
 		return this.samples.size();
 	}
 

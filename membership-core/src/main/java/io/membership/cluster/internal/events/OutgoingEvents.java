@@ -11,7 +11,7 @@ import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.LamportBuffer;
 import io.membership.cluster.internal.members.Members;
-import io.membership.internal.runtime.Backlog;
+import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.LoopCalls;
 import io.membership.internal.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
@@ -34,10 +34,10 @@ public final class OutgoingEvents {
 	 * This member's events may occupy a quarter of the receivers' buffer, leaving room
 	 * for other publishers.
 	 */
-	private static final int SHARE = 4;
+	private static final int RECEIVER_BUFFER_DIVISOR = 4;
 
 	/** How often to check whether the local listeners and gossip have caught up. */
-	private static final Duration POLL = Duration.ofMillis(2);
+	private static final Duration BACKLOG_POLL_INTERVAL = Duration.ofMillis(2);
 
 	private final ClusterContext context;
 
@@ -45,38 +45,39 @@ public final class OutgoingEvents {
 
 	private final Members members;
 
-	private final BooleanSupplier backlogged;
+	private final BooleanSupplier listenersBacklogged;
 
-	/** Counts the events in {@link #waiting} and {@link #unsent}. */
-	private final Backlog backlog;
+	/** Counts the events in {@link #sendQueue} and {@link #retainedWhileAlone}. */
+	private final BacklogCounter backlog;
 
-	private final int window;
+	private final int maxInFlight;
 
-	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(1));
+	private final RateLimit warningRateLimit = new RateLimit(Duration.ofMinutes(1));
 
-	private final Deque<Draft> waiting = new ArrayDeque<>();
+	private final Deque<QueuedEvent> sendQueue = new ArrayDeque<>();
 
 	/** Recent events that were published before there was another member, in order. */
-	private final Deque<Unsent> unsent = new ArrayDeque<>();
+	private final Deque<RetainedEvent> retainedWhileAlone = new ArrayDeque<>();
 
-	/** Number of older events that did not fit into {@link #unsent}. */
-	private long forgotten;
+	/** Number of older events that did not fit into {@link #retainedWhileAlone}. */
+	private long droppedWhileAloneCount;
 
-	private int inFlight;
+	private int inFlightCount;
 
 	/** Runs when no event is left to send. */
-	private @Nullable Runnable whenSent;
+	private @Nullable Runnable onAllSent;
 
-	private boolean scheduled;
+	private boolean sendScheduled;
 
-	public OutgoingEvents(ClusterContext context, UserEvents events, Members members, BooleanSupplier backlogged,
-			Backlog backlog) {
+	public OutgoingEvents(ClusterContext context, UserEvents events, Members members,
+			BooleanSupplier listenersBacklogged, BacklogCounter backlog) {
 		this.context = context;
 		this.events = events;
 		this.members = members;
-		this.backlogged = backlogged;
+		this.listenersBacklogged = listenersBacklogged;
 		this.backlog = backlog;
-		this.window = Math.max(1, Math.min(LamportBuffer.DEFAULT_SIZE, context.config().events().buffer()) / SHARE);
+		this.maxInFlight = Math.max(1,
+				Math.min(LamportBuffer.DEFAULT_SIZE, context.config().events().buffer()) / RECEIVER_BUFFER_DIVISOR);
 	}
 
 	/**
@@ -85,26 +86,26 @@ public final class OutgoingEvents {
 	 * queue is full
 	 */
 	public void publish(EventContent content, LoopCalls.Result<@Nullable Void> result) {
-		if (this.waiting.size() >= this.context.config().events().queueCapacity()) {
-			refuse(result);
+		if (this.sendQueue.size() >= this.context.config().events().queueCapacity()) {
+			rejectAsQueueFull(result);
 			return;
 		}
-		this.waiting.add(new Draft(content, result));
+		this.sendQueue.add(new QueuedEvent(content, result));
 		this.backlog.add(content.size());
-		advance();
+		sendQueuedEvents();
 	}
 
 	/**
 	 * Throws an {@link IllegalArgumentException} if an event is too large. Any thread.
 	 */
-	public void check(EventContent content) {
+	public void checkSize(EventContent content) {
 		this.events.checkSize(content);
 	}
 
 	/** Runs an action once all events have been sent and gossiped. */
-	public void whenSent(Runnable action) {
-		this.whenSent = action;
-		advance();
+	public void whenAllSent(Runnable action) {
+		this.onAllSent = action;
+		sendQueuedEvents();
 	}
 
 	/**
@@ -112,91 +113,92 @@ public final class OutgoingEvents {
 	 * it was alone. They get a new time, because members that joined later would ignore
 	 * the old one.
 	 */
-	public void met() {
-		expire();
-		if (this.forgotten > 0) {
-			this.context.metrics().add(ClusterMetrics.Counter.EVENTS_NOT_SENT, this.forgotten);
-			logger
-				.warn("{} user events that this member published while it was alone are not sent to the other members, "
-						+ "which receive only the latest {}", this.forgotten, this.unsent.size());
-			this.forgotten = 0;
+	public void onStateExchanged() {
+		expireRetainedEvents();
+		if (this.droppedWhileAloneCount > 0) {
+			this.context.metrics().add(ClusterMetrics.Counter.EVENTS_NOT_SENT, this.droppedWhileAloneCount);
+			logger.warn(
+					"{} user events that this member published while it was alone are not sent to the other members, "
+							+ "which receive only the latest {}",
+					this.droppedWhileAloneCount, this.retainedWhileAlone.size());
+			this.droppedWhileAloneCount = 0;
 		}
-		while (!this.unsent.isEmpty()) {
-			this.waiting.addFirst(new Draft(this.unsent.removeLast().content(), null));
+		while (!this.retainedWhileAlone.isEmpty()) {
+			this.sendQueue.addFirst(new QueuedEvent(this.retainedWhileAlone.removeLast().content(), null));
 		}
 		// after the others have become members
-		advanceAfter(Duration.ZERO);
+		scheduleSend(Duration.ZERO);
 	}
 
 	/** Abandons the queued events. Their futures fail on shutdown. */
 	public void close() {
-		int left = this.waiting.size();
-		this.waiting.forEach((draft) -> this.backlog.remove(draft.content().size()));
-		this.waiting.clear();
+		int left = this.sendQueue.size();
+		this.sendQueue.forEach((draft) -> this.backlog.remove(draft.content().size()));
+		this.sendQueue.clear();
 		if (left > 0) {
 			this.context.metrics().add(ClusterMetrics.Counter.EVENTS_NOT_SENT, left);
 			logger.warn("This member stops with {} unsent user events", left);
 		}
 	}
 
-	private void refuse(LoopCalls.Result<@Nullable Void> result) {
+	private void rejectAsQueueFull(LoopCalls.Result<@Nullable Void> result) {
 		this.context.metrics().increment(ClusterMetrics.Counter.EVENTS_NOT_SENT);
-		String problem = "User event refused: " + this.waiting.size()
+		String problem = "User event refused: " + this.sendQueue.size()
 				+ " events wait to be sent, the limit of membership.events.queue-capacity. "
 				+ "Wait for the futures of earlier events before you publish more, or raise the limit";
-		if (this.warnings.tryAcquire(this.context.now())) {
+		if (this.warningRateLimit.tryAcquire(this.context.now())) {
 			logger.warn("{}", problem);
 		}
 		result.fail(new IllegalStateException(problem));
 	}
 
-	private void advance() {
+	private void sendQueuedEvents() {
 		// the gossip of an event does not end while it has no receiver
-		boolean alone = !this.members.hasOthers();
-		while (!this.waiting.isEmpty() && (this.inFlight < this.window || alone)) {
+		boolean alone = !this.members.hasOtherMembers();
+		while (!this.sendQueue.isEmpty() && (this.inFlightCount < this.maxInFlight || alone)) {
 			// an event that a full queue drops would free its place in the window
-			if (this.backlogged.getAsBoolean() || (!alone && this.events.isBacklogged())) {
-				advanceAfter(POLL);
+			if (this.listenersBacklogged.getAsBoolean() || (!alone && this.events.isBacklogged())) {
+				scheduleSend(BACKLOG_POLL_INTERVAL);
 				return;
 			}
-			Draft draft = this.waiting.remove();
+			QueuedEvent draft = this.sendQueue.remove();
 			this.backlog.remove(draft.content().size());
-			release(draft.content(), draft.result());
+			sendOrRetain(draft.content(), draft.result());
 		}
-		Runnable action = this.whenSent;
-		if (action != null && this.waiting.isEmpty() && (this.inFlight == 0 || alone)) {
-			this.whenSent = null;
+		Runnable action = this.onAllSent;
+		if (action != null && this.sendQueue.isEmpty() && (this.inFlightCount == 0 || alone)) {
+			this.onAllSent = null;
 			action.run();
 		}
 	}
 
 	/** Called when a member has gone, which may have been the last receiver. */
-	public void memberGone() {
-		advanceAfter(Duration.ZERO);
+	public void onMemberGone() {
+		scheduleSend(Duration.ZERO);
 	}
 
-	private void advanceAfter(Duration delay) {
-		if (!this.scheduled && (!this.waiting.isEmpty() || this.whenSent != null)) {
-			this.scheduled = true;
-			this.context.after(delay, () -> {
-				this.scheduled = false;
-				advance();
+	private void scheduleSend(Duration delay) {
+		if (!this.sendScheduled && (!this.sendQueue.isEmpty() || this.onAllSent != null)) {
+			this.sendScheduled = true;
+			this.context.schedule(delay, () -> {
+				this.sendScheduled = false;
+				sendQueuedEvents();
 			});
 		}
 	}
 
-	private void release(EventContent content, LoopCalls.@Nullable Result<@Nullable Void> result) {
+	private void sendOrRetain(EventContent content, LoopCalls.@Nullable Result<@Nullable Void> result) {
 		try {
 			// a failed member gets the events by push/pull when it returns
-			if (!this.members.hasOthers() && this.members.in(MemberStatus.FAILED).isEmpty()) {
+			if (!this.members.hasOtherMembers() && this.members.withStatus(MemberStatus.FAILED).isEmpty()) {
 				if (result != null) {
-					this.events.deliverHere(content);
+					this.events.deliverLocally(content);
 				}
-				keep(content);
+				retainUntilPeerJoins(content);
 			}
 			else {
-				this.events.send(content, result != null, this::finished);
-				this.inFlight++;
+				this.events.send(content, result != null, this::onGossipFinished);
+				this.inFlightCount++;
 			}
 			if (result != null) {
 				result.complete(null);
@@ -207,37 +209,37 @@ public final class OutgoingEvents {
 		}
 	}
 
-	private void keep(EventContent content) {
-		if (this.unsent.isEmpty()) {
-			this.context.after(UserEvents.MAX_WAIT, this::expireRepeatedly);
+	private void retainUntilPeerJoins(EventContent content) {
+		if (this.retainedWhileAlone.isEmpty()) {
+			this.context.schedule(UserEvents.MAX_WAIT_FOR_FIRST_PEER, this::expireRetainedEventsPeriodically);
 		}
-		this.unsent.add(new Unsent(content, this.context.now()));
+		this.retainedWhileAlone.add(new RetainedEvent(content, this.context.now()));
 		this.backlog.add(content.size());
-		if (this.unsent.size() > LamportBuffer.DEFAULT_SIZE) {
-			this.backlog.remove(this.unsent.remove().content().size());
-			this.forgotten++;
+		if (this.retainedWhileAlone.size() > LamportBuffer.DEFAULT_SIZE) {
+			this.backlog.remove(this.retainedWhileAlone.remove().content().size());
+			this.droppedWhileAloneCount++;
 		}
 	}
 
-	private void expireRepeatedly() {
-		expire();
-		if (!this.unsent.isEmpty()) {
-			this.context.after(UserEvents.MAX_WAIT, this::expireRepeatedly);
+	private void expireRetainedEventsPeriodically() {
+		expireRetainedEvents();
+		if (!this.retainedWhileAlone.isEmpty()) {
+			this.context.schedule(UserEvents.MAX_WAIT_FOR_FIRST_PEER, this::expireRetainedEventsPeriodically);
 		}
 	}
 
 	/** An expired event is not lost: it has reached the only member of its time. */
-	private void expire() {
-		while (!this.unsent.isEmpty()
-				&& this.context.now() - this.unsent.element().published() >= UserEvents.MAX_WAIT.toNanos()) {
-			this.backlog.remove(this.unsent.remove().content().size());
-			this.forgotten = 0;
+	private void expireRetainedEvents() {
+		while (!this.retainedWhileAlone.isEmpty() && this.context.now() - this.retainedWhileAlone.element()
+			.publishedAtNanos() >= UserEvents.MAX_WAIT_FOR_FIRST_PEER.toNanos()) {
+			this.backlog.remove(this.retainedWhileAlone.remove().content().size());
+			this.droppedWhileAloneCount = 0;
 		}
 	}
 
-	private void finished() {
-		this.inFlight--;
-		advanceAfter(Duration.ZERO);
+	private void onGossipFinished() {
+		this.inFlightCount--;
+		scheduleSend(Duration.ZERO);
 	}
 
 	/**
@@ -247,10 +249,10 @@ public final class OutgoingEvents {
 	 * @param result completed on release; {@code null} if the event was already delivered
 	 * while this member was alone
 	 */
-	private record Draft(EventContent content, LoopCalls.@Nullable Result<@Nullable Void> result) {
+	private record QueuedEvent(EventContent content, LoopCalls.@Nullable Result<@Nullable Void> result) {
 	}
 
-	private record Unsent(EventContent content, long published) {
+	private record RetainedEvent(EventContent content, long publishedAtNanos) {
 	}
 
 }

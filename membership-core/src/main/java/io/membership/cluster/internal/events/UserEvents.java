@@ -43,7 +43,7 @@ public final class UserEvents {
 	 * How long an event waits for its first receiver: long enough for members that start
 	 * together, but not for one that starts later.
 	 */
-	static final Duration MAX_WAIT = Duration.ofSeconds(10);
+	static final Duration MAX_WAIT_FOR_FIRST_PEER = Duration.ofSeconds(10);
 
 	/** Identifies an event among those of the same time: name and payload. */
 	private record Key(String name, ByteBuffer payload) {
@@ -58,33 +58,33 @@ public final class UserEvents {
 
 	private final EventDispatcher dispatcher;
 
-	private final BooleanSupplier hasOthers;
+	private final BooleanSupplier hasOtherMembers;
 
-	/** The times from {@link #checked} on for which an event has arrived. */
-	private final NavigableSet<Long> times = new TreeSet<>(Long::compareUnsigned);
+	/** The times from {@link #firstUncheckedTime} on for which an event has arrived. */
+	private final NavigableSet<Long> receivedLamportTimes = new TreeSet<>(Long::compareUnsigned);
 
 	/** The first time that has not been checked for a missing event. */
-	private long checked;
+	private long firstUncheckedTime;
 
-	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(1));
+	private final RateLimit warningRateLimit = new RateLimit(Duration.ofMinutes(1));
 
 	private final LamportBuffer<Key, SerfMessage.Event> buffer;
 
 	/** Whether this member has been in a cluster, in this run or before it. */
-	private boolean joined;
+	private boolean hasEverJoined;
 
 	/** Whether this member has exchanged its state in this run. */
-	private boolean settled;
+	private boolean stateExchanged;
 
 	public UserEvents(ClusterContext context, Clocks clocks, Broadcasts broadcasts, EventDispatcher dispatcher,
-			BooleanSupplier hasOthers) {
-		this.hasOthers = hasOthers;
+			BooleanSupplier hasOtherMembers) {
+		this.hasOtherMembers = hasOtherMembers;
 		this.context = context;
 		this.clocks = clocks;
 		this.broadcasts = broadcasts;
 		this.dispatcher = dispatcher;
 		// a restarted member has already seen the earlier events
-		this.checked = clocks.event().time();
+		this.firstUncheckedTime = clocks.event().time();
 		this.buffer = new LamportBuffer<>(clocks.event(), context.config().events().buffer(),
 				(event) -> 2 * event.name().length() + WireBytes.orEmpty(event.payload()).length,
 				context.memory().share(MemoryBudget.Use.EVENTS));
@@ -97,12 +97,14 @@ public final class UserEvents {
 	 * @throws IllegalArgumentException if it is too large
 	 */
 	void send(EventContent content, boolean includeSelf, Runnable finished) {
-		SerfMessage.UserEvent event = next(content);
-		this.broadcasts.events().originate(includeSelf ? encode(event) : encoded(event), finished, expiry());
+		SerfMessage.UserEvent event = createMessage(content);
+		this.broadcasts.events()
+			.originate(includeSelf ? encodeAndCheckSize(event) : encodeWithTraceIfFits(event), finished,
+					createExpiryCondition());
 		this.clocks.event().increment();
-		remember(event);
+		recordIfNew(event);
 		if (includeSelf) {
-			deliver(event);
+			dispatchEvent(event);
 		}
 	}
 
@@ -111,13 +113,13 @@ public final class UserEvents {
 	 * {@link #send}, once there are any.
 	 * @throws IllegalArgumentException if it is too large
 	 */
-	void deliverHere(EventContent content) {
-		SerfMessage.UserEvent event = next(content);
-		encode(event);
+	void deliverLocally(EventContent content) {
+		SerfMessage.UserEvent event = createMessage(content);
+		encodeAndCheckSize(event);
 		this.clocks.event().increment();
-		this.times.add(event.ltime());
-		countMissing();
-		deliver(event);
+		this.receivedLamportTimes.add(event.ltime());
+		countMissedEvents();
+		dispatchEvent(event);
 	}
 
 	/** Returns whether another event could push one out of the broadcast queue. */
@@ -125,35 +127,37 @@ public final class UserEvents {
 		return this.broadcasts.events().isBacklogged();
 	}
 
-	private BooleanSupplier expiry() {
+	private BooleanSupplier createExpiryCondition() {
 		long queued = this.context.now();
-		return () -> this.context.now() - queued > MAX_WAIT.toNanos() && !this.hasOthers.getAsBoolean();
+		return () -> this.context.now() - queued > MAX_WAIT_FOR_FIRST_PEER.toNanos()
+				&& !this.hasOtherMembers.getAsBoolean();
 	}
 
-	private SerfMessage.UserEvent next(EventContent content) {
+	private SerfMessage.UserEvent createMessage(EventContent content) {
 		String span = content.traceParent();
 		return new SerfMessage.UserEvent(this.clocks.event().time(), content.name(), content.payload(),
 				content.coalesce(), (span != null) ? span : "");
 	}
 
 	/** Encodes an event, without its span if the two are too large together. */
-	private byte[] encoded(SerfMessage.UserEvent event) {
+	private byte[] encodeWithTraceIfFits(SerfMessage.UserEvent event) {
 		byte[] encoded = SerfCodec.encode(event);
 		boolean fits = encoded.length <= this.context.config().events().sizeLimit()
-				&& this.broadcasts.events().fits(encoded);
+				&& this.broadcasts.events().fitsInPacket(encoded);
 		return fits ? encoded : SerfCodec
 			.encode(new SerfMessage.UserEvent(event.ltime(), event.name(), event.payload(), event.coalesce()));
 	}
 
-	private byte[] encode(SerfMessage.UserEvent event) {
-		byte[] encoded = encoded(event);
+	private byte[] encodeAndCheckSize(SerfMessage.UserEvent event) {
+		byte[] encoded = encodeWithTraceIfFits(event);
 		int limit = this.context.config().events().sizeLimit();
 		if (encoded.length > limit) {
 			throw new MessageTooLargeException(
 					"encoded user event exceeds configured limit of " + limit + " bytes after encoding",
-					advice(event.name(), encoded.length));
+					sizeLimitAdvice(event.name(), encoded.length));
 		}
-		this.broadcasts.events().requireRoom(encoded, this.context.config().memberlist().gossip().udpBufferSize());
+		this.broadcasts.events()
+			.requireFitsInPacket(encoded, this.context.config().memberlist().gossip().udpBufferSize());
 		return encoded;
 	}
 
@@ -167,12 +171,12 @@ public final class UserEvents {
 		if (size > limit) {
 			throw new MessageTooLargeException(
 					"user event exceeds configured limit of " + limit + " bytes before encoding",
-					advice(content.name(), size));
+					sizeLimitAdvice(content.name(), size));
 		}
-		encode(next(content));
+		encodeAndCheckSize(createMessage(content));
 	}
 
-	private static String advice(String name, int size) {
+	private static String sizeLimitAdvice(String name, int size) {
 		return "'" + SafeText.of(name) + "' has " + size
 				+ " bytes. Send less, use a remote event, or raise membership.events.size-limit";
 	}
@@ -182,9 +186,9 @@ public final class UserEvents {
 	 * @param message its bytes, which are relayed unchanged if it is new
 	 */
 	public void receive(SerfMessage.UserEvent event, byte[] message) {
-		if (!isOversized(event) && remember(event)) {
-			deliver(event);
-			this.broadcasts.events().relay(message, expiry());
+		if (!dropIfOversized(event) && recordIfNew(event)) {
+			dispatchEvent(event);
+			this.broadcasts.events().relay(message, createExpiryCondition());
 		}
 	}
 
@@ -192,29 +196,29 @@ public final class UserEvents {
 	 * No member can be configured to send that much, and the buffer would retain it for a
 	 * long time.
 	 */
-	private boolean isOversized(SerfMessage.UserEvent event) {
+	private boolean dropIfOversized(SerfMessage.UserEvent event) {
 		boolean oversized = event.name().length()
-				+ WireBytes.orEmpty(event.payload()).length > DefaultEventsConfig.SANE_SIZE_LIMIT;
+				+ WireBytes.orEmpty(event.payload()).length > DefaultEventsConfig.MAX_SIZE_LIMIT_BYTES;
 		if (oversized) {
-			this.context.drops().accept(GossipDrop.SERF_MESSAGE_INVALID);
+			this.context.dropCounter().accept(GossipDrop.SERF_MESSAGE_INVALID);
 		}
 		return oversized;
 	}
 
-	private void deliver(SerfMessage.UserEvent event) {
+	private void dispatchEvent(SerfMessage.UserEvent event) {
 		this.dispatcher.dispatch(new SerfEvent.User(event.ltime(), event.name(), WireBytes.orEmpty(event.payload()),
-				event.coalesce(), TraceParent.orNull(event.traceParent())));
+				event.coalesce(), TraceParent.validOrNull(event.traceParent())));
 	}
 
 	/** Adds an event to the Lamport buffer, and returns whether it is new there. */
-	private boolean remember(SerfMessage.UserEvent event) {
+	private boolean recordIfNew(SerfMessage.UserEvent event) {
 		boolean unseen = this.buffer.offer(event.ltime(),
 				new Key(event.name(), ByteBuffer.wrap(WireBytes.orEmpty(event.payload()))),
 				new SerfMessage.Event(event.name(), event.payload())) == LamportBuffer.Verdict.NEW;
 		if (unseen) {
-			this.times.add(event.ltime());
+			this.receivedLamportTimes.add(event.ltime());
 		}
-		countMissing();
+		countMissedEvents();
 		return unseen;
 	}
 
@@ -222,12 +226,12 @@ public final class UserEvents {
 	 * Counts the times that leave the buffer without an event. Every time has one, and
 	 * gossip cannot deliver it anymore.
 	 */
-	private void countMissing() {
-		long missing = skipTo(this.buffer.floor());
-		if (missing > 0 && (this.joined || this.settled)) {
+	private void countMissedEvents() {
+		long missing = stopExpectingEventsBefore(this.buffer.oldestAcceptedTime());
+		if (missing > 0 && (this.hasEverJoined || this.stateExchanged)) {
 			this.context.metrics().add(ClusterMetrics.Counter.EVENTS_TOO_OLD, missing);
 			long total = this.context.metrics().count(ClusterMetrics.Counter.EVENTS_TOO_OLD);
-			if (this.warnings.tryAcquire(this.context.now())) {
+			if (this.warningRateLimit.tryAcquire(this.context.now())) {
 				logger.warn(
 						"User events did not reach this member before they were too old: {} so far. This member was cut off, or others publish faster than the cluster gossips. Raise membership.events.buffer to keep more events",
 						total);
@@ -239,17 +243,20 @@ public final class UserEvents {
 	 * Stops expecting the events before a time, and returns how many of those times had
 	 * none.
 	 */
-	private long skipTo(long time) {
-		long missing = (Long.compareUnsigned(time, this.checked) > 0) ? time - this.checked : 0;
-		for (; !this.times.isEmpty() && Long.compareUnsigned(this.times.first(), time) < 0; this.times.pollFirst()) {
-			missing -= (Long.compareUnsigned(this.times.first(), this.checked) >= 0) ? 1 : 0;
+	private long stopExpectingEventsBefore(long time) {
+		long missing = (Long.compareUnsigned(time, this.firstUncheckedTime) > 0) ? time - this.firstUncheckedTime : 0;
+		for (; !this.receivedLamportTimes.isEmpty()
+				&& Long.compareUnsigned(this.receivedLamportTimes.first(), time) < 0; this.receivedLamportTimes
+					.pollFirst()) {
+			missing -= (Long.compareUnsigned(this.receivedLamportTimes.first(), this.firstUncheckedTime) >= 0) ? 1 : 0;
 		}
-		this.checked = (Long.compareUnsigned(time, this.checked) > 0) ? time : this.checked;
+		this.firstUncheckedTime = (Long.compareUnsigned(time, this.firstUncheckedTime) > 0) ? time
+				: this.firstUncheckedTime;
 		return missing;
 	}
 
 	/** Returns the events for a push/pull: always the whole buffer, as Serf expects. */
-	public List<SerfMessage.@Nullable EventSlot> slots() {
+	public List<SerfMessage.@Nullable EventSlot> slotsForPushPull() {
 		List<SerfMessage.@Nullable EventSlot> slots = new ArrayList<>(this.context.config().events().buffer());
 		for (LamportBuffer.Slot<SerfMessage.Event> slot : this.buffer.slots()) {
 			slots.add(new SerfMessage.EventSlot(slot.time(), slot.entries()));
@@ -263,8 +270,8 @@ public final class UserEvents {
 	/** Marks all events before a time as old, as recorded by a snapshot. */
 	public void ignoreBefore(long time) {
 		this.buffer.ignoreBefore(time);
-		skipTo(time);
-		this.joined = Long.compareUnsigned(time, 1) > 0;
+		stopExpectingEventsBefore(time);
+		this.hasEverJoined = Long.compareUnsigned(time, 1) > 0;
 	}
 
 	/**
@@ -276,38 +283,38 @@ public final class UserEvents {
 	 * @param ignoreOld whether this member is joining and ignores earlier events
 	 */
 	public void merge(SerfMessage.PushPull remote, boolean join, boolean ignoreOld) {
-		boolean first = !this.joined;
+		boolean first = !this.hasEverJoined;
 		boolean ignore = ignoreOld && (join || first);
-		long start = ignore ? remote.eventLtime() : earliest(remote);
+		long start = ignore ? remote.eventLtime() : earliestEventTime(remote);
 		// a later time is one that the clock has refused
 		if ((ignore || first) && Long.compareUnsigned(start, this.clocks.event().time()) <= 0) {
-			skipTo(start);
+			stopExpectingEventsBefore(start);
 			if (ignore) {
 				this.buffer.ignoreBefore(start);
 			}
 		}
-		this.joined |= join;
-		countMissing();
+		this.hasEverJoined |= join;
+		countMissedEvents();
 		List<byte[]> missed = new ArrayList<>();
 		for (SerfMessage.EventSlot slot : remote.events()) {
 			if (slot != null) {
 				for (SerfMessage.Event event : slot.events()) {
 					SerfMessage.UserEvent one = new SerfMessage.UserEvent(slot.ltime(), event.name(), event.payload(),
 							false);
-					if (!isOversized(one) && remember(one)) {
-						deliver(one);
+					if (!dropIfOversized(one) && recordIfNew(one)) {
+						dispatchEvent(one);
 						missed.add(SerfCodec.encode(one));
 					}
 				}
 			}
 		}
-		if (this.settled) {
-			this.broadcasts.events().queueFew(missed, expiry());
+		if (this.stateExchanged) {
+			this.broadcasts.events().relayIfAllFitInPacket(missed, createExpiryCondition());
 		}
-		this.settled = true;
+		this.stateExchanged = true;
 	}
 
-	private static long earliest(SerfMessage.PushPull remote) {
+	private static long earliestEventTime(SerfMessage.PushPull remote) {
 		return remote.events()
 			.stream()
 			.filter(Objects::nonNull)

@@ -20,7 +20,7 @@ import java.util.Set;
 public final class DurableFile {
 
 	/** Mode 0600: only the owner reads and writes. */
-	public static final Set<PosixFilePermission> PRIVATE = Set.of(PosixFilePermission.OWNER_READ,
+	public static final Set<PosixFilePermission> OWNER_ONLY_PERMISSIONS = Set.of(PosixFilePermission.OWNER_READ,
 			PosixFilePermission.OWNER_WRITE);
 
 	private DurableFile() {

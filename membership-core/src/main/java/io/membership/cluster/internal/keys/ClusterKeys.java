@@ -19,48 +19,48 @@ public final class ClusterKeys implements KeyManager {
 
 	private final KeyQueries queries;
 
-	private final Supplier<Set<String>> present;
+	private final Supplier<Set<String>> presentMembers;
 
-	private final Supplier<Set<String>> failed;
+	private final Supplier<Set<String>> failedMembers;
 
-	private final Predicate<String> gone;
+	private final Predicate<String> hasLeftOrIsUnknown;
 
 	private final AtomicBoolean rotating = new AtomicBoolean();
 
 	/** The present members include the local one. */
-	public ClusterKeys(KeyTransport transport, Supplier<Set<String>> present, Supplier<Set<String>> failed,
-			Predicate<String> gone) {
+	public ClusterKeys(KeyTransport transport, Supplier<Set<String>> presentMembers,
+			Supplier<Set<String>> failedMembers, Predicate<String> hasLeftOrIsUnknown) {
 		this.queries = new KeyQueries(transport);
-		this.present = present;
-		this.failed = failed;
-		this.gone = gone;
+		this.presentMembers = presentMembers;
+		this.failedMembers = failedMembers;
+		this.hasLeftOrIsUnknown = hasLeftOrIsUnknown;
 	}
 
 	@Override
 	public CompletableFuture<KeyResult> install(String key) {
-		return change(KeyOperation.INSTALL, key);
+		return requestKeyChange(KeyOperation.INSTALL, key);
 	}
 
 	@Override
 	public CompletableFuture<KeyResult> use(String key) {
-		return change(KeyOperation.USE, key);
+		return requestKeyChange(KeyOperation.USE, key);
 	}
 
 	@Override
 	public CompletableFuture<KeyResult> remove(String key) {
-		return change(KeyOperation.REMOVE, key);
+		return requestKeyChange(KeyOperation.REMOVE, key);
 	}
 
 	@Override
 	public CompletableFuture<KeyResult> list() {
-		return ask(KeyOperation.LIST, new byte[0]);
+		return queryAllMembers(KeyOperation.LIST, new byte[0]);
 	}
 
 	@Override
 	public CompletableFuture<KeyRotation> rotate(String newKey, Collection<String> givenUp) {
 		byte[] key;
 		try {
-			key = decode(newKey);
+			key = decodeKey(newKey);
 		}
 		catch (IllegalArgumentException ex) {
 			return CompletableFuture.failedFuture(ex);
@@ -70,31 +70,33 @@ public final class ClusterKeys implements KeyManager {
 					"this member is already running another rotation", List.of()));
 		}
 		Set<String> given = Set.copyOf(givenUp);
-		return new KeyRotator(this.queries, this.present, () -> without(this.failed.get(), given), this.gone, key).run()
+		return new KeyRotator(this.queries, this.presentMembers, () -> difference(this.failedMembers.get(), given),
+				this.hasLeftOrIsUnknown, key)
+			.run()
 			.whenComplete((rotation, failure) -> this.rotating.set(false));
 	}
 
-	private static Set<String> without(Set<String> names, Set<String> others) {
+	private static Set<String> difference(Set<String> names, Set<String> others) {
 		Set<String> rest = new LinkedHashSet<>(names);
 		rest.removeAll(others);
 		return rest;
 	}
 
-	private CompletableFuture<KeyResult> change(KeyOperation operation, String key) {
+	private CompletableFuture<KeyResult> requestKeyChange(KeyOperation operation, String key) {
 		try {
-			return ask(operation, decode(key));
+			return queryAllMembers(operation, decodeKey(key));
 		}
 		catch (IllegalArgumentException ex) {
 			return CompletableFuture.failedFuture(ex);
 		}
 	}
 
-	private CompletableFuture<KeyResult> ask(KeyOperation operation, byte[] key) {
-		return this.queries.ask(operation, key, this.present.get()).thenApply(KeyAnswers::toResult);
+	private CompletableFuture<KeyResult> queryAllMembers(KeyOperation operation, byte[] key) {
+		return this.queries.sendRequest(operation, key, this.presentMembers.get()).thenApply(KeyAnswers::toResult);
 	}
 
 	/** Decodes a key; the exception does not quote it. */
-	private static byte[] decode(String key) {
+	private static byte[] decodeKey(String key) {
 		return Keyring.ofBase64(List.of(key)).keys().get(0);
 	}
 

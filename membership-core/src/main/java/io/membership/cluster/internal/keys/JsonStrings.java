@@ -37,18 +37,18 @@ final class JsonStrings {
 	static List<String> parse(String text) {
 		List<String> strings = new ArrayList<>();
 		try (JsonParser parser = mapper.createParser(text)) {
-			expect(JsonToken.START_ARRAY, parser.nextToken(), parser);
+			expectToken(JsonToken.START_ARRAY, parser.nextToken(), parser);
 			JsonToken token = parser.nextToken();
 			while (token != JsonToken.END_ARRAY) {
-				expect(JsonToken.VALUE_STRING, token, parser);
+				expectToken(JsonToken.VALUE_STRING, token, parser);
 				strings.add(parser.getString());
 				token = parser.nextToken();
 			}
-			expect(null, parser.nextToken(), parser);
+			expectToken(null, parser.nextToken(), parser);
 		}
 		catch (JacksonException ex) {
 			// no cause: its message quotes the content
-			throw malformed((ex.getLocation() != null) ? ex.getLocation().getCharOffset() : 0);
+			throw malformedJsonException((ex.getLocation() != null) ? ex.getLocation().getCharOffset() : 0);
 		}
 		return strings;
 	}
@@ -58,13 +58,13 @@ final class JsonStrings {
 		return mapper.writeValueAsString(strings);
 	}
 
-	private static void expect(@Nullable JsonToken expected, @Nullable JsonToken found, JsonParser parser) {
+	private static void expectToken(@Nullable JsonToken expected, @Nullable JsonToken found, JsonParser parser) {
 		if (found != expected) {
-			throw malformed(parser.currentTokenLocation().getCharOffset());
+			throw malformedJsonException(parser.currentTokenLocation().getCharOffset());
 		}
 	}
 
-	private static IllegalArgumentException malformed(long offset) {
+	private static IllegalArgumentException malformedJsonException(long offset) {
 		return new IllegalArgumentException(
 				"expected a JSON array of strings, but found something else at character " + (Math.max(0, offset) + 1));
 	}

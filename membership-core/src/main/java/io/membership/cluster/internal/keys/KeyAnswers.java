@@ -16,10 +16,10 @@ import io.membership.internal.wire.WireException;
 /**
  * The answers to one key request, member by member. Immutable.
  *
- * @param expected names of the members that had to answer
+ * @param expectedMembers names of the members that had to answer
  * @param responses the first answer of each member; <strong>secret</strong>
  */
-record KeyAnswers(Set<String> expected, Map<String, SerfMessage.KeyResponse> responses) {
+record KeyAnswers(Set<String> expectedMembers, Map<String, SerfMessage.KeyResponse> responses) {
 
 	/**
 	 * Decodes answers.
@@ -51,20 +51,20 @@ record KeyAnswers(Set<String> expected, Map<String, SerfMessage.KeyResponse> res
 	}
 
 	/** Returns these answers, completed by those of a further attempt. */
-	KeyAnswers and(KeyAnswers later) {
+	KeyAnswers mergeWith(KeyAnswers later) {
 		Map<String, SerfMessage.KeyResponse> both = new LinkedHashMap<>(later.responses);
 		both.putAll(this.responses);
-		Set<String> all = new LinkedHashSet<>(this.expected);
-		all.addAll(later.expected);
+		Set<String> all = new LinkedHashSet<>(this.expectedMembers);
+		all.addAll(later.expectedMembers);
 		return new KeyAnswers(all, both);
 	}
 
 	/** Returns the names of the members that had to answer and did not. */
-	List<String> missing() {
-		return this.expected.stream().filter((name) -> !this.responses.containsKey(name)).toList();
+	List<String> missingMembers() {
+		return this.expectedMembers.stream().filter((name) -> !this.responses.containsKey(name)).toList();
 	}
 
-	List<String> failed() {
+	List<String> membersReportingFailure() {
 		List<String> failed = new ArrayList<>();
 		this.responses.forEach((name, response) -> {
 			if (!response.result()) {
@@ -89,14 +89,14 @@ record KeyAnswers(Set<String> expected, Map<String, SerfMessage.KeyResponse> res
 				primaryKeys.merge(response.primaryKey(), 1, Integer::sum);
 			}
 		});
-		return new KeyResult(this.expected.size(), this.responses.size(), failed().size(), messages, keys, primaryKeys,
-				missing());
+		return new KeyResult(this.expectedMembers.size(), this.responses.size(), membersReportingFailure().size(),
+				messages, keys, primaryKeys, missingMembers());
 	}
 
 	/** Omits the keys. */
 	@Override
 	public String toString() {
-		return "KeyAnswers[" + this.responses.size() + " of " + this.expected.size() + "]";
+		return "KeyAnswers[" + this.responses.size() + " of " + this.expectedMembers.size() + "]";
 	}
 
 }

@@ -12,16 +12,16 @@ enum KeyOperation {
 
 	LIST("list-keys");
 
-	private final String text;
+	private final String queryName;
 
-	KeyOperation(String text) {
-		this.text = text;
+	KeyOperation(String queryName) {
+		this.queryName = queryName;
 	}
 
 	/** Returns the name of Serf's query without its prefix. */
 	@Override
 	public String toString() {
-		return this.text;
+		return this.queryName;
 	}
 
 }

@@ -19,8 +19,8 @@ record KeyQueries(KeyTransport transport) {
 	 * @param expected names of the members that have to answer
 	 * @return completes when all of them have answered, or at the deadline
 	 */
-	CompletableFuture<KeyAnswers> ask(KeyOperation operation, byte[] key, Collection<String> expected) {
-		return ask(operation, key, expected, List.of(), 0);
+	CompletableFuture<KeyAnswers> sendRequest(KeyOperation operation, byte[] key, Collection<String> expected) {
+		return sendRequest(operation, key, expected, List.of(), 0);
 	}
 
 	/**
@@ -32,11 +32,11 @@ record KeyQueries(KeyTransport transport) {
 	 * @param relayFactor number of other members that relay each answer
 	 * @return completes when all expected members have answered, or at the deadline
 	 */
-	CompletableFuture<KeyAnswers> ask(KeyOperation operation, byte[] key, Collection<String> expected,
+	CompletableFuture<KeyAnswers> sendRequest(KeyOperation operation, byte[] key, Collection<String> expected,
 			List<String> nodes, int relayFactor) {
 		Set<String> names = new LinkedHashSet<>(expected);
 		byte[] payload = SerfCodec.encode(new SerfMessage.KeyRequest(key));
-		return this.transport.ask(new KeyTransport.Request(operation.toString(), payload, names, nodes, relayFactor))
+		return this.transport.send(new KeyTransport.Request(operation.toString(), payload, names, nodes, relayFactor))
 			.thenApply((answers) -> KeyAnswers.of(names, answers));
 	}
 

@@ -10,7 +10,7 @@ public interface KeyQuery {
 	/** Returns a copy of the encoded request, which is untrusted. */
 	byte[] payload();
 
-	boolean fits(byte[] answer);
+	boolean fitsResponseLimit(byte[] answer);
 
 	/** The future completes when the answer has been sent. */
 	CompletableFuture<@Nullable Void> respond(byte[] answer);

@@ -29,11 +29,11 @@ import org.slf4j.LoggerFactory;
 public final class KeyRequests {
 
 	/** Serf's estimate for the smallest size of an encoded key. */
-	private static final int MIN_ENCODED_KEY = 25;
+	private static final int MIN_ENCODED_KEY_BYTES = 25;
 
-	private static final String NOTHING_TO_MODIFY = "No keyring to modify (encryption not enabled)";
+	private static final String NO_KEYRING_MESSAGE = "No keyring to modify (encryption not enabled)";
 
-	private static final String NOTHING_TO_LIST = "Keyring is empty (encryption not enabled)";
+	private static final String EMPTY_KEYRING_MESSAGE = "Keyring is empty (encryption not enabled)";
 
 	private static final Logger logger = LoggerFactory.getLogger(KeyRequests.class);
 
@@ -56,9 +56,9 @@ public final class KeyRequests {
 	 * @param responseLimit largest encoded answer in bytes
 	 * @param registry takes the name of an operation and its handler
 	 */
-	public void register(int responseLimit, BiConsumer<String, Consumer<KeyQuery>> registry) {
+	public void registerHandlers(int responseLimit, BiConsumer<String, Consumer<KeyQuery>> registry) {
 		for (KeyOperation operation : KeyOperation.values()) {
-			registry.accept(operation.toString(), (query) -> asked(operation, query, responseLimit));
+			registry.accept(operation.toString(), (query) -> onKeyQuery(operation, query, responseLimit));
 		}
 	}
 
@@ -70,7 +70,7 @@ public final class KeyRequests {
 	 */
 	CompletableFuture<SerfMessage.KeyResponse> handle(KeyOperation operation, byte[] payload) {
 		if (operation == KeyOperation.LIST) {
-			return CompletableFuture.completedFuture(list());
+			return CompletableFuture.completedFuture(listKeys());
 		}
 		byte[] key;
 		try {
@@ -82,26 +82,26 @@ public final class KeyRequests {
 		catch (WireException ex) {
 			// the message could quote a key
 			logger.debug("A key request ({}) cannot be decoded", operation);
-			return CompletableFuture.completedFuture(refused(""));
+			return CompletableFuture.completedFuture(failureResponse(""));
 		}
 		if (this.keyring.isEmpty()) {
-			return CompletableFuture.completedFuture(refused(NOTHING_TO_MODIFY));
+			return CompletableFuture.completedFuture(failureResponse(NO_KEYRING_MESSAGE));
 		}
 		try {
-			change(operation, key);
+			applyToKeyring(operation, key);
 		}
 		catch (IllegalArgumentException ex) {
 			logger.info("Rejected {} request (key fingerprint {}): {}", operation, Keyring.fingerprint(key),
 					ex.getMessage());
-			return CompletableFuture.completedFuture(refused(String.valueOf(ex.getMessage())));
+			return CompletableFuture.completedFuture(failureResponse(String.valueOf(ex.getMessage())));
 		}
 		logger.info("Applied {} to the keyring (key fingerprint {})", operation, Keyring.fingerprint(key));
-		return saved().thenApply((problem) -> (problem == null) ? done() : refused(problem));
+		return saveKeyring().thenApply((problem) -> (problem == null) ? successResponse() : failureResponse(problem));
 	}
 
-	private void asked(KeyOperation operation, KeyQuery query, int limit) {
+	private void onKeyQuery(KeyOperation operation, KeyQuery query, int limit) {
 		handle(operation, query.payload()).thenAccept((response) -> {
-			byte[] payload = encode(response, limit, query::fits);
+			byte[] payload = encodeWithinLimit(response, limit, query::fitsResponseLimit);
 			if (payload == null) {
 				logger.debug("The answer to a key request ({}) exceeds the response size limit and is not sent",
 						operation);
@@ -114,7 +114,7 @@ public final class KeyRequests {
 		});
 	}
 
-	private void change(KeyOperation operation, byte[] key) {
+	private void applyToKeyring(KeyOperation operation, byte[] key) {
 		switch (operation) {
 			case INSTALL -> this.keyring.add(key);
 			case USE -> this.keyring.use(key);
@@ -127,25 +127,25 @@ public final class KeyRequests {
 	 * Writes the keys even if nothing changed: an earlier attempt may have failed to
 	 * write.
 	 */
-	private CompletableFuture<@Nullable String> saved() {
+	private CompletableFuture<@Nullable String> saveKeyring() {
 		return (this.saver != null) ? this.saver.save() : CompletableFuture.completedFuture(null);
 	}
 
-	private SerfMessage.KeyResponse list() {
+	private SerfMessage.KeyResponse listKeys() {
 		List<byte[]> keys = this.keyring.keys();
 		if (keys.isEmpty()) {
-			return refused(NOTHING_TO_LIST);
+			return failureResponse(EMPTY_KEYRING_MESSAGE);
 		}
 		Base64.Encoder base64 = Base64.getEncoder();
 		List<String> texts = keys.stream().map(base64::encodeToString).toList();
 		return new SerfMessage.KeyResponse(true, "", texts, texts.get(0));
 	}
 
-	private static SerfMessage.KeyResponse done() {
+	private static SerfMessage.KeyResponse successResponse() {
 		return new SerfMessage.KeyResponse(true, "", List.of(), "");
 	}
 
-	private static SerfMessage.KeyResponse refused(String why) {
+	private static SerfMessage.KeyResponse failureResponse(String why) {
 		return new SerfMessage.KeyResponse(false, why, List.of(), "");
 	}
 
@@ -157,13 +157,13 @@ public final class KeyRequests {
 	 * @param fits tests whether an answer with this payload is within the limit
 	 * @return the payload, or {@code null} if not even one key fits
 	 */
-	static byte @Nullable [] encode(SerfMessage.KeyResponse response, int limit, Predicate<byte[]> fits) {
+	static byte @Nullable [] encodeWithinLimit(SerfMessage.KeyResponse response, int limit, Predicate<byte[]> fits) {
 		byte[] whole = SerfCodec.encode(response);
 		if (fits.test(whole)) {
 			return whole;
 		}
 		int all = response.keys().size();
-		for (int first = Math.min(all, limit / MIN_ENCODED_KEY); first > 0; first--) {
+		for (int first = Math.min(all, limit / MIN_ENCODED_KEY_BYTES); first > 0; first--) {
 			String message = "truncated key list response, showing first " + first + " of " + all + " keys";
 			byte[] part = SerfCodec.encode(new SerfMessage.KeyResponse(response.result(), message,
 					new ArrayList<>(response.keys().subList(0, first)), response.primaryKey()));

@@ -36,9 +36,9 @@ final class KeyRotator {
 	private static final Logger logger = LoggerFactory.getLogger(KeyRotator.class);
 
 	/** Number of attempts for a member that does not answer. */
-	static final int ATTEMPTS = 3;
+	static final int MAX_ATTEMPTS = 3;
 
-	private static final int RELAYS = 3;
+	private static final int RETRY_RELAY_FACTOR = 3;
 
 	/**
 	 * Most names that fit into a query comfortably; with more, all members are asked
@@ -50,115 +50,118 @@ final class KeyRotator {
 	 * Number of times that the keys are listed again to find old ones that did not fit
 	 * into an answer.
 	 */
-	private static final int MAX_ROUNDS = 20;
+	private static final int MAX_REMOVAL_ROUNDS = 20;
 
 	private static final byte[] NO_KEY = {};
 
 	private final KeyQueries queries;
 
-	private final Supplier<Set<String>> present;
+	private final Supplier<Set<String>> presentMembers;
 
-	private final Supplier<Set<String>> failed;
+	private final Supplier<Set<String>> failedMembers;
 
-	private final Predicate<String> gone;
+	private final Predicate<String> hasLeftOrIsUnknown;
 
-	private final byte[] key;
+	private final byte[] newKey;
 
-	private final String keyText;
+	private final String newKeyBase64;
 
-	private final Set<String> seen = new LinkedHashSet<>();
+	private final Set<String> participants = new LinkedHashSet<>();
 
 	private final List<KeyRotation.Step> steps = new ArrayList<>();
 
 	private Phase phase = Phase.INSTALL;
 
-	private @Nullable String problem;
+	private @Nullable String stopReason;
 
-	private List<String> culprits = List.of();
+	private List<String> blockingMembers = List.of();
 
-	KeyRotator(KeyQueries queries, Supplier<Set<String>> present, Supplier<Set<String>> failed, Predicate<String> gone,
-			byte[] key) {
+	KeyRotator(KeyQueries queries, Supplier<Set<String>> presentMembers, Supplier<Set<String>> failedMembers,
+			Predicate<String> hasLeftOrIsUnknown, byte[] newKey) {
 		this.queries = queries;
-		this.present = present;
-		this.failed = failed;
-		this.gone = gone;
-		this.key = key;
-		this.keyText = Base64.getEncoder().encodeToString(key);
+		this.presentMembers = presentMembers;
+		this.failedMembers = failedMembers;
+		this.hasLeftOrIsUnknown = hasLeftOrIsUnknown;
+		this.newKey = newKey;
+		this.newKeyBase64 = Base64.getEncoder().encodeToString(newKey);
 	}
 
 	CompletableFuture<KeyRotation> run() {
-		logger.info("Key rotation to {} begins", Keyring.fingerprint(this.key));
-		List<String> lost = List.copyOf(this.failed.get());
+		logger.info("Key rotation to {} begins", Keyring.fingerprint(this.newKey));
+		List<String> lost = List.copyOf(this.failedMembers.get());
 		if (!lost.isEmpty()) {
-			stop(lost.size() + " nodes have failed and would return with the old keys only; repeat the rotation when "
+			stopRotation(lost.size()
+					+ " nodes have failed and would return with the old keys only; repeat the rotation when "
 					+ "they are back, or name them as gone", lost);
-			return CompletableFuture.completedFuture(end());
+			return CompletableFuture.completedFuture(finishRotation());
 		}
-		return step(Phase.INSTALL, KeyOperation.INSTALL, this.key)
-			.thenCompose((done) -> next(done, () -> step(Phase.VERIFY_INSTALLED, KeyOperation.LIST, NO_KEY)))
-			.thenApply((listed) -> check(listed, this::hasNewKey, "does not list the new key"))
+		return runStep(Phase.INSTALL, KeyOperation.INSTALL, this.newKey)
+			.thenCompose((done) -> continueUnlessStopped(done,
+					() -> runStep(Phase.VERIFY_INSTALLED, KeyOperation.LIST, NO_KEY)))
+			.thenApply((listed) -> verifyAllResponses(listed, this::hasNewKey, "does not list the new key"))
 			.thenApply(this::stopIfMembersJoined)
-			.thenCompose((done) -> next(done, () -> step(Phase.USE, KeyOperation.USE, this.key)))
-			.thenCompose((done) -> next(done, () -> step(Phase.VERIFY_USED, KeyOperation.LIST, NO_KEY)))
-			.thenApply((listed) -> check(listed, this::usesNewKey, "does not use the new key"))
+			.thenCompose((done) -> continueUnlessStopped(done, () -> runStep(Phase.USE, KeyOperation.USE, this.newKey)))
+			.thenCompose(
+					(done) -> continueUnlessStopped(done, () -> runStep(Phase.VERIFY_USED, KeyOperation.LIST, NO_KEY)))
+			.thenApply((listed) -> verifyAllResponses(listed, this::usesNewKey, "does not use the new key"))
 			.thenApply(this::stopIfMembersJoined)
-			.thenCompose((listed) -> next(listed, () -> removeOld(listed, MAX_ROUNDS)))
-			.thenApply((done) -> end());
+			.thenCompose((listed) -> continueUnlessStopped(listed, () -> removeOldKeys(listed, MAX_REMOVAL_ROUNDS)))
+			.thenApply((done) -> finishRotation());
 	}
 
-	private CompletableFuture<@Nullable KeyAnswers> next(@Nullable KeyAnswers done,
+	private CompletableFuture<@Nullable KeyAnswers> continueUnlessStopped(@Nullable KeyAnswers done,
 			Supplier<CompletableFuture<@Nullable KeyAnswers>> step) {
 		return (done != null) ? step.get() : CompletableFuture.completedFuture(null);
 	}
 
-	private KeyRotation end() {
-		boolean complete = this.problem == null;
-		logger.info("Key rotation to {} ended in phase {}: {}", Keyring.fingerprint(this.key), this.phase,
-				complete ? "complete" : this.problem);
-		return new KeyRotation(this.phase, complete, this.steps, this.problem, this.culprits);
+	private KeyRotation finishRotation() {
+		boolean complete = this.stopReason == null;
+		logger.info("Key rotation to {} ended in phase {}: {}", Keyring.fingerprint(this.newKey), this.phase,
+				complete ? "complete" : this.stopReason);
+		return new KeyRotation(this.phase, complete, this.steps, this.stopReason, this.blockingMembers);
 	}
 
 	/** Executes one step; the result is {@code null} if the rotation stops. */
-	private CompletableFuture<@Nullable KeyAnswers> step(Phase next, KeyOperation operation, byte[] requestKey) {
+	private CompletableFuture<@Nullable KeyAnswers> runStep(Phase next, KeyOperation operation, byte[] requestKey) {
 		this.phase = next;
-		this.seen.addAll(this.present.get());
-		this.seen.removeIf(this.gone);
-		Set<String> expected = Set.copyOf(this.seen);
-		return this.queries.ask(operation, requestKey, expected)
-			.thenCompose((answers) -> again(answers, operation, requestKey, ATTEMPTS - 1))
-			.thenApply(this::judge);
+		this.participants.addAll(this.presentMembers.get());
+		this.participants.removeIf(this.hasLeftOrIsUnknown);
+		Set<String> expected = Set.copyOf(this.participants);
+		return this.queries.sendRequest(operation, requestKey, expected)
+			.thenCompose((answers) -> retryMissingMembers(answers, operation, requestKey, MAX_ATTEMPTS - 1))
+			.thenApply(this::evaluateAnswers);
 	}
 
-	private CompletableFuture<KeyAnswers> again(KeyAnswers answers, KeyOperation operation, byte[] requestKey,
-			int left) {
-		List<String> missing = missing(answers);
+	private CompletableFuture<KeyAnswers> retryMissingMembers(KeyAnswers answers, KeyOperation operation,
+			byte[] requestKey, int left) {
+		List<String> missing = missingMembers(answers);
 		if (left == 0 || missing.isEmpty()) {
 			return CompletableFuture.completedFuture(answers);
 		}
 		boolean fits = missing.stream().mapToInt(String::length).sum() <= MAX_FILTER_CHARACTERS;
-		return this.queries.ask(operation, requestKey, missing, fits ? missing : List.of(), RELAYS)
-			.thenCompose((later) -> again(answers.and(later), operation, requestKey, left - 1));
+		return this.queries.sendRequest(operation, requestKey, missing, fits ? missing : List.of(), RETRY_RELAY_FACTOR)
+			.thenCompose((later) -> retryMissingMembers(answers.mergeWith(later), operation, requestKey, left - 1));
 	}
 
-	private @Nullable KeyAnswers judge(KeyAnswers answers) {
-		List<String> failed = answers.failed();
-		List<String> missing = missing(answers);
-		this.seen.addAll(answers.responses().keySet());
+	private @Nullable KeyAnswers evaluateAnswers(KeyAnswers answers) {
+		List<String> failed = answers.membersReportingFailure();
+		List<String> missing = missingMembers(answers);
+		this.participants.addAll(answers.responses().keySet());
 		int members = answers.responses().size() + missing.size();
 		this.steps.add(new KeyRotation.Step(this.phase, members, answers.responses().size(), failed.size()));
 		if (!failed.isEmpty()) {
 			List<String> both = new ArrayList<>(failed);
 			both.addAll(missing);
-			return stop(failed.size() + "/" + members + " nodes reported failure", both);
+			return stopRotation(failed.size() + "/" + members + " nodes reported failure", both);
 		}
 		if (!missing.isEmpty()) {
-			return stop(answers.responses().size() + "/" + members + " nodes reported success", missing);
+			return stopRotation(answers.responses().size() + "/" + members + " nodes reported success", missing);
 		}
 		return answers;
 	}
 
-	private @Nullable KeyAnswers check(@Nullable KeyAnswers listed, Predicate<SerfMessage.KeyResponse> good,
-			String what) {
+	private @Nullable KeyAnswers verifyAllResponses(@Nullable KeyAnswers listed,
+			Predicate<SerfMessage.KeyResponse> good, String what) {
 		if (listed == null) {
 			return null;
 		}
@@ -168,7 +171,8 @@ final class KeyRotator {
 				bad.add(name);
 			}
 		});
-		return bad.isEmpty() ? listed : stop(bad.size() + "/" + listed.responses().size() + " nodes: " + what, bad);
+		return bad.isEmpty() ? listed
+				: stopRotation(bad.size() + "/" + listed.responses().size() + " nodes: " + what, bad);
 	}
 
 	/**
@@ -179,22 +183,22 @@ final class KeyRotator {
 		if (checked == null) {
 			return null;
 		}
-		List<String> joined = this.present.get()
+		List<String> joined = this.presentMembers.get()
 			.stream()
-			.filter((name) -> !checked.responses().containsKey(name) && !this.gone.test(name))
+			.filter((name) -> !checked.responses().containsKey(name) && !this.hasLeftOrIsUnknown.test(name))
 			.toList();
-		return joined.isEmpty() ? checked
-				: stop(joined.size() + " nodes joined meanwhile and may lack the new key; repeat the rotation", joined);
+		return joined.isEmpty() ? checked : stopRotation(
+				joined.size() + " nodes joined meanwhile and may lack the new key; repeat the rotation", joined);
 	}
 
-	private @Nullable KeyAnswers stop(String why, List<String> names) {
-		this.problem = why;
-		this.culprits = names;
+	private @Nullable KeyAnswers stopRotation(String why, List<String> names) {
+		this.stopReason = why;
+		this.blockingMembers = names;
 		return null;
 	}
 
 	/** Removes keys one by one, because a request holds one key. */
-	private CompletableFuture<@Nullable KeyAnswers> removeOld(@Nullable KeyAnswers listed, int roundsLeft) {
+	private CompletableFuture<@Nullable KeyAnswers> removeOldKeys(@Nullable KeyAnswers listed, int roundsLeft) {
 		this.phase = Phase.REMOVE;
 		if (listed == null) {
 			return CompletableFuture.completedFuture(null);
@@ -206,7 +210,7 @@ final class KeyRotator {
 			texts.addAll(response.keys());
 			truncated |= isTruncated(response);
 		}
-		texts.remove(this.keyText);
+		texts.remove(this.newKeyBase64);
 		for (String text : texts) {
 			try {
 				old.add(Keyring.ofBase64(List.of(text)).keys().get(0));
@@ -218,23 +222,24 @@ final class KeyRotator {
 		}
 		if (truncated && roundsLeft == 0) {
 			return CompletableFuture
-				.completedFuture(stop("there are too many old keys; repeat the rotation", List.of()));
+				.completedFuture(stopRotation("there are too many old keys; repeat the rotation", List.of()));
 		}
-		CompletableFuture<@Nullable KeyAnswers> removed = remove(old, listed);
+		CompletableFuture<@Nullable KeyAnswers> removed = removeKeysOneByOne(old, listed);
 		if (!truncated) {
 			return removed;
 		}
-		return removed.thenCompose((done) -> next(done, () -> step(Phase.REMOVE, KeyOperation.LIST, NO_KEY)))
-			.thenCompose((rest) -> removeOld(rest, roundsLeft - 1));
+		return removed
+			.thenCompose((done) -> continueUnlessStopped(done, () -> runStep(Phase.REMOVE, KeyOperation.LIST, NO_KEY)))
+			.thenCompose((rest) -> removeOldKeys(rest, roundsLeft - 1));
 	}
 
-	private CompletableFuture<@Nullable KeyAnswers> remove(Deque<byte[]> old, KeyAnswers before) {
+	private CompletableFuture<@Nullable KeyAnswers> removeKeysOneByOne(Deque<byte[]> old, KeyAnswers before) {
 		byte[] one = old.poll();
 		if (one == null) {
 			return CompletableFuture.completedFuture(before);
 		}
-		return step(Phase.REMOVE, KeyOperation.REMOVE, one)
-			.thenCompose((done) -> next(done, () -> remove(old, before)));
+		return runStep(Phase.REMOVE, KeyOperation.REMOVE, one)
+			.thenCompose((done) -> continueUnlessStopped(done, () -> removeKeysOneByOne(old, before)));
 	}
 
 	/**
@@ -242,23 +247,23 @@ final class KeyRotator {
 	 * one omits the latest keys.
 	 */
 	private boolean hasNewKey(SerfMessage.KeyResponse response) {
-		return response.keys().contains(this.keyText) || isTruncated(response);
+		return response.keys().contains(this.newKeyBase64) || isTruncated(response);
 	}
 
 	/** Returns whether the new key is primary; old senders list the primary key first. */
 	private boolean usesNewKey(SerfMessage.KeyResponse response) {
 		if (response.primaryKey().isEmpty()) {
-			return !response.keys().isEmpty() && response.keys().get(0).equals(this.keyText);
+			return !response.keys().isEmpty() && response.keys().get(0).equals(this.newKeyBase64);
 		}
-		return response.primaryKey().equals(this.keyText);
+		return response.primaryKey().equals(this.newKeyBase64);
 	}
 
 	private static boolean isTruncated(SerfMessage.KeyResponse response) {
 		return response.message().startsWith("truncated ");
 	}
 
-	private List<String> missing(KeyAnswers answers) {
-		return answers.missing().stream().filter((name) -> !this.gone.test(name)).toList();
+	private List<String> missingMembers(KeyAnswers answers) {
+		return answers.missingMembers().stream().filter((name) -> !this.hasLeftOrIsUnknown.test(name)).toList();
 	}
 
 }

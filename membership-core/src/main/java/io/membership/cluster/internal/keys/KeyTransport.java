@@ -19,18 +19,19 @@ public interface KeyTransport {
 	 * completes when all expected members have answered, or at the deadline. Fails with
 	 * an {@link IllegalStateException} if this member is not running
 	 */
-	CompletableFuture<Map<String, byte[]>> ask(Request request);
+	CompletableFuture<Map<String, byte[]>> send(Request request);
 
 	/**
 	 * A key request.
 	 *
 	 * @param operation the name of the operation
 	 * @param payload the encoded request; <strong>secret</strong>
-	 * @param expected names of the members that have to answer
-	 * @param nodes names of the members that receive the request; empty for all
+	 * @param expectedMembers names of the members that have to answer
+	 * @param recipients names of the members that receive the request; empty for all
 	 * @param relayFactor number of other members that relay each answer
 	 */
-	record Request(String operation, byte[] payload, Set<String> expected, List<String> nodes, int relayFactor) {
+	record Request(String operation, byte[] payload, Set<String> expectedMembers, List<String> recipients,
+			int relayFactor) {
 
 		/** Omits the key. */
 		@Override

@@ -31,7 +31,7 @@ public final class KeyringFile {
 
 	private static final Logger logger = LoggerFactory.getLogger(KeyringFile.class);
 
-	private static final String NEW = ".new";
+	private static final String TEMP_FILE_SUFFIX = ".new";
 
 	private static final long MAX_BYTES = 1024 * 1024;
 
@@ -60,7 +60,7 @@ public final class KeyringFile {
 		if (Files.size(this.path) > MAX_BYTES) {
 			throw new IOException("The keyring file " + this + " is larger than " + MAX_BYTES + " bytes");
 		}
-		String text = new String(bytes(), StandardCharsets.UTF_8);
+		String text = new String(readBytes(), StandardCharsets.UTF_8);
 		warnIfOthersMayRead();
 		try {
 			List<String> keys = JsonStrings.parse(text);
@@ -74,7 +74,7 @@ public final class KeyringFile {
 		throw new IOException("The keyring file " + this + " contains no keys");
 	}
 
-	private byte[] bytes() throws IOException {
+	private byte[] readBytes() throws IOException {
 		try {
 			return Files.readAllBytes(this.path);
 		}
@@ -91,7 +91,8 @@ public final class KeyringFile {
 	public void save(Keyring keyring) throws IOException {
 		Base64.Encoder base64 = Base64.getEncoder();
 		String text = JsonStrings.write(keyring.keys().stream().map(base64::encodeToString).toList());
-		DurableFile.replace(this.path, NEW, text.getBytes(StandardCharsets.UTF_8), DurableFile.PRIVATE);
+		DurableFile.replace(this.path, TEMP_FILE_SUFFIX, text.getBytes(StandardCharsets.UTF_8),
+				DurableFile.OWNER_ONLY_PERMISSIONS);
 	}
 
 	private void warnIfOthersMayRead() throws IOException {
@@ -99,7 +100,7 @@ public final class KeyringFile {
 			return;
 		}
 		Set<PosixFilePermission> mode = Files.getPosixFilePermissions(this.path);
-		if (!DurableFile.PRIVATE.containsAll(mode)
+		if (!DurableFile.OWNER_ONLY_PERMISSIONS.containsAll(mode)
 				&& (mode.contains(PosixFilePermission.GROUP_READ) || mode.contains(PosixFilePermission.OTHERS_READ))) {
 			logger.warn("Users other than the owner can read the keyring file {}; set its mode to 0600", this);
 		}

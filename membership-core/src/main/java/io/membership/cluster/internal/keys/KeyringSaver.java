@@ -23,12 +23,12 @@ final class KeyringSaver {
 
 	private final KeyringFile file;
 
-	private final Executor writes;
+	private final Executor writeExecutor;
 
 	KeyringSaver(Keyring keyring, Path path, Executor blocking) {
 		this.keyring = keyring;
 		this.file = new KeyringFile(path);
-		this.writes = new LimitedExecutor(blocking, 1);
+		this.writeExecutor = new LimitedExecutor(blocking, 1);
 	}
 
 	/**
@@ -38,11 +38,11 @@ final class KeyringSaver {
 	 */
 	CompletableFuture<@Nullable String> save() {
 		CompletableFuture<@Nullable String> saved = new CompletableFuture<>();
-		this.writes.execute(() -> saved.complete(write()));
+		this.writeExecutor.execute(() -> saved.complete(tryWriteFile()));
 		return saved;
 	}
 
-	private @Nullable String write() {
+	private @Nullable String tryWriteFile() {
 		try {
 			this.file.save(this.keyring);
 			return null;

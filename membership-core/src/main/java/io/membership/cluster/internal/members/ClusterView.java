@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The table of members, for the event loop and for readers on other threads. It survives
  * a restart of this member. Thread-safe; only the event loop writes, except for
- * {@link #started}.
+ * {@link #addLocalMember}.
  */
 public final class ClusterView {
 
@@ -34,7 +34,7 @@ public final class ClusterView {
 	 * Adds the local member as soon as it has started, unless the event loop has added it
 	 * already. It keeps the status time of its previous run.
 	 */
-	public void started(Member self, Map<String, String> tags) {
+	public void addLocalMember(Member self, Map<String, String> tags) {
 		this.members.compute(self.name(), (name, before) -> (before != null && before.isPresent()) ? before
 				: MemberEntry.alive(self, AnnouncedTags.of(tags), (before != null) ? before.statusTime() : 0));
 		this.version.incrementAndGet();
@@ -69,7 +69,7 @@ public final class ClusterView {
 		return this.members.size();
 	}
 
-	public List<MemberEntry> sorted() {
+	public List<MemberEntry> sortedByName() {
 		return all().stream().sorted(Comparator.comparing(MemberEntry::name)).toList();
 	}
 

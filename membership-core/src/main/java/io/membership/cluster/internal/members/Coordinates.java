@@ -21,54 +21,56 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Maintains network coordinates: the local one, which every answered ping refines, and
- * the latest one of each peer. Confined to the event loop, except for {@link #of}.
+ * the latest one of each peer. Confined to the event loop, except for
+ * {@link #coordinateOf}.
  */
 public final class Coordinates {
 
 	private static final Logger logger = LoggerFactory.getLogger(Coordinates.class);
 
-	private final String self;
+	private final String localName;
 
-	private final CoordinateClient own;
+	private final CoordinateClient localClient;
 
-	private final Map<String, Coordinate> others = new ConcurrentHashMap<>();
+	private final Map<String, Coordinate> peerCoordinates = new ConcurrentHashMap<>();
 
-	private final Consumer<byte[]> ackPayload;
+	private final Consumer<byte[]> ackPayloadSetter;
 
 	private final ClusterCounters metrics;
 
-	public Coordinates(String self, RandomGenerator random, Consumer<byte[]> ackPayload, ClusterCounters metrics) {
-		this.self = self;
-		this.own = new CoordinateClient(CoordinateConfig.defaults(), random);
-		this.ackPayload = ackPayload;
+	public Coordinates(String localName, RandomGenerator random, Consumer<byte[]> ackPayloadSetter,
+			ClusterCounters metrics) {
+		this.localName = localName;
+		this.localClient = new CoordinateClient(CoordinateConfig.defaults(), random);
+		this.ackPayloadSetter = ackPayloadSetter;
 		this.metrics = metrics;
 	}
 
 	/** Starts to send this member's coordinate in its acks. */
 	public void start() {
-		publish();
+		publishLocalCoordinate();
 	}
 
-	public @Nullable Coordinate of(String name) {
-		return name.equals(this.self) ? this.own.coordinate() : this.others.get(name);
+	public @Nullable Coordinate coordinateOf(String name) {
+		return name.equals(this.localName) ? this.localClient.coordinate() : this.peerCoordinates.get(name);
 	}
 
 	void forget(String name) {
-		this.others.remove(name);
-		this.own.forget(name);
+		this.peerCoordinates.remove(name);
+		this.localClient.forget(name);
 	}
 
-	public void pinged(Member member, Duration roundTrip, byte[] payload) {
+	public void onPingCompleted(Member member, Duration roundTrip, byte[] payload) {
 		try {
 			CoordinatePayload decoded = CoordinatePayload.decode(payload);
 			if (decoded == null) {
 				return;
 			}
 			Coordinate other = new Coordinate(decoded.vec(), decoded.error(), decoded.adjustment(), decoded.height());
-			String rejected = this.own.update(member.name(), other, roundTrip);
+			String rejected = this.localClient.update(member.name(), other, roundTrip);
 			if (rejected == null) {
-				this.others.put(member.name(), other);
-				publish();
+				this.peerCoordinates.put(member.name(), other);
+				publishLocalCoordinate();
 				return;
 			}
 			logger.debug("Coordinate of {} rejected: {}", SafeText.of(member.name()), rejected);
@@ -78,11 +80,11 @@ public final class Coordinates {
 		}
 	}
 
-	private void publish() {
-		Coordinate now = this.own.coordinate();
-		long resets = this.own.resets();
-		this.metrics.observe(ClusterMetrics.Gauge.COORDINATE_RESETS, () -> resets);
-		this.ackPayload
+	private void publishLocalCoordinate() {
+		Coordinate now = this.localClient.coordinate();
+		long resets = this.localClient.resetCount();
+		this.metrics.registerGauge(ClusterMetrics.Gauge.COORDINATE_RESETS, () -> resets);
+		this.ackPayloadSetter
 			.accept(new CoordinatePayload(now.vector(), now.error(), now.adjustment(), now.height()).encode());
 	}
 

@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 final class FormerMembers {
 
 	/** Memory for a member in this layer, without its name and tags. */
-	private static final int MEMBER_BYTES = 800;
+	private static final int MEMBER_OVERHEAD_BYTES = 800;
 
 	/** How often this layer holds a byte of the name or of the tags. */
-	private static final int COPIES = 3;
+	private static final int NAME_AND_TAG_COPIES = 3;
 
 	private final MemoryBudget.Share memory;
 
 	/** The cost of each member that is gone, by name; the longest gone first. */
-	private final Map<String, Integer> gone = new LinkedHashMap<>();
+	private final Map<String, Integer> bytesByMember = new LinkedHashMap<>();
 
 	FormerMembers(MemoryBudget.Share memory) {
 		this.memory = memory;
@@ -30,23 +30,24 @@ final class FormerMembers {
 	/** Records that a member is gone. */
 	void add(MemberEntry entry) {
 		remove(entry.name());
-		int cost = MEMBER_BYTES + COPIES * (entry.name().length() + entry.member().metadata().length);
-		this.memory.add(cost);
-		this.gone.put(entry.name(), cost);
+		int cost = MEMBER_OVERHEAD_BYTES
+				+ NAME_AND_TAG_COPIES * (entry.name().length() + entry.member().metadata().length);
+		this.memory.adjustUsed(cost);
+		this.bytesByMember.put(entry.name(), cost);
 	}
 
 	/** Records that a member has returned or was reaped. */
 	void remove(String name) {
-		Integer cost = this.gone.remove(name);
+		Integer cost = this.bytesByMember.remove(name);
 		if (cost != null) {
-			this.memory.add(-cost);
+			this.memory.adjustUsed(-cost);
 		}
 	}
 
 	/** Returns the member to evict, or {@code null} if all fit into the budget. */
-	@Nullable String surplus() {
+	@Nullable String nextToEvict() {
 		boolean full = this.memory.used() > this.memory.limit();
-		return (full && !this.gone.isEmpty()) ? this.gone.keySet().iterator().next() : null;
+		return (full && !this.bytesByMember.isEmpty()) ? this.bytesByMember.keySet().iterator().next() : null;
 	}
 
 }

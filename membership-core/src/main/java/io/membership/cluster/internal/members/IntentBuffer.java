@@ -30,14 +30,14 @@ public final class IntentBuffer {
 	 * An intent.
 	 *
 	 * @param type the intention
-	 * @param time its Lamport time, unsigned
-	 * @param storedAt arrival time, in nanoseconds of the event loop's clock
+	 * @param lamportTime its Lamport time, unsigned
+	 * @param storedAtNanos arrival time, in nanoseconds of the event loop's clock
 	 */
-	public record Intent(Type type, long time, long storedAt) {
+	public record Intent(Type type, long lamportTime, long storedAtNanos) {
 	}
 
 	/** Estimated memory of an intent without the name. */
-	private static final int INTENT_BYTES = 200;
+	private static final int INTENT_OVERHEAD_BYTES = 200;
 
 	private final MemoryBudget.Share memory;
 
@@ -58,11 +58,11 @@ public final class IntentBuffer {
 	 */
 	public boolean store(Type type, String node, long time, long now) {
 		Intent known = this.intents.get(node);
-		if (known != null && Long.compareUnsigned(time, known.time()) <= 0) {
+		if (known != null && Long.compareUnsigned(time, known.lamportTime()) <= 0) {
 			return false;
 		}
 		remove(node);
-		while (this.intents.size() >= MAX_INTENTS || !this.memory.take(costOf(node))) {
+		while (this.intents.size() >= MAX_INTENTS || !this.memory.tryReserve(estimateBytes(node))) {
 			if (this.intents.isEmpty()) {
 				return false;
 			}
@@ -79,12 +79,12 @@ public final class IntentBuffer {
 
 	void remove(String node) {
 		if (this.intents.remove(node) != null) {
-			this.memory.add(-costOf(node));
+			this.memory.adjustUsed(-estimateBytes(node));
 		}
 	}
 
-	private static int costOf(String node) {
-		return INTENT_BYTES + node.length();
+	private static int estimateBytes(String node) {
+		return INTENT_OVERHEAD_BYTES + node.length();
 	}
 
 	/**
@@ -93,11 +93,11 @@ public final class IntentBuffer {
 	 * @param timeoutNanos maximum age of an intent
 	 * @return the number of removed intents
 	 */
-	int expire(long now, long timeoutNanos) {
+	int removeExpired(long now, long timeoutNanos) {
 		int before = this.intents.size();
 		List<String> old = this.intents.entrySet()
 			.stream()
-			.filter((entry) -> now - entry.getValue().storedAt() > timeoutNanos)
+			.filter((entry) -> now - entry.getValue().storedAtNanos() > timeoutNanos)
 			.map(Map.Entry::getKey)
 			.toList();
 		old.forEach(this::remove);

@@ -27,44 +27,44 @@ public final class IntentRules {
 
 	private final Members members;
 
-	private final IntentBuffer intents;
+	private final IntentBuffer earlyIntents;
 
-	private final Runnable refutation;
+	private final Runnable refuteAction;
 
 	public IntentRules(ClusterContext context, LamportClock clock, Lifecycle lifecycle, Members members,
-			IntentBuffer intents, Runnable refutation) {
+			IntentBuffer earlyIntents, Runnable refuteAction) {
 		this.context = context;
 		this.clock = clock;
 		this.lifecycle = lifecycle;
 		this.members = members;
-		this.intents = intents;
-		this.refutation = refutation;
+		this.earlyIntents = earlyIntents;
+		this.refuteAction = refuteAction;
 	}
 
 	/**
 	 * Applies a leave intent, sent by the member itself or forced by another one.
 	 * @return whether the intent is new and should be relayed
 	 */
-	boolean leave(SerfMessage.Leave leave) {
-		if (isImpossible(leave.node()) || !this.clock.witness(leave.ltime())) {
+	boolean applyLeave(SerfMessage.Leave leave) {
+		if (isInvalidName(leave.node()) || !this.clock.witness(leave.ltime())) {
 			return false;
 		}
 		MemberEntry entry = this.members.get(leave.node());
 		if (entry == null) {
-			return this.intents.store(IntentBuffer.Type.LEAVE, leave.node(), leave.ltime(), this.context.now());
+			return this.earlyIntents.store(IntentBuffer.Type.LEAVE, leave.node(), leave.ltime(), this.context.now());
 		}
 		if (Long.compareUnsigned(leave.ltime(), entry.statusTime()) <= 0) {
 			return false;
 		}
-		if (leave.node().equals(this.context.name()) && this.lifecycle.isStaying()) {
-			this.refutation.run();
+		if (leave.node().equals(this.context.name()) && this.lifecycle.isAlive()) {
+			this.refuteAction.run();
 			return false;
 		}
 		MemberEntry timed = entry.withStatusTime(leave.ltime(), true);
 		switch (entry.state()) {
 			case ALIVE, SUSPECT, LEAVING -> {
-				this.members.show(this.members.leaving(timed));
-				pruneIfWanted(leave,
+				this.members.storeEntry(this.members.markLeaving(timed));
+				schedulePruneIfRequested(leave,
 						this.context.config()
 							.leave()
 							.broadcastTimeout()
@@ -72,12 +72,12 @@ public final class IntentRules {
 			}
 			case FAILED -> {
 				// the retention period runs from the failure
-				this.members.changed(timed.withState(MemberStatus.LEFT), MemberChange.LEFT);
-				pruneIfWanted(leave, Duration.ZERO);
+				this.members.storeAndPublish(timed.withState(MemberStatus.LEFT), MemberChange.LEFT);
+				schedulePruneIfRequested(leave, Duration.ZERO);
 			}
 			case LEFT -> {
-				this.members.show(timed);
-				pruneIfWanted(leave, Duration.ZERO);
+				this.members.storeEntry(timed);
+				schedulePruneIfRequested(leave, Duration.ZERO);
 			}
 		}
 		return true;
@@ -87,19 +87,19 @@ public final class IntentRules {
 	 * Applies a join intent.
 	 * @return whether the intent is new and should be relayed
 	 */
-	boolean join(SerfMessage.Join join) {
-		if (isImpossible(join.node()) || !this.clock.witness(join.ltime())) {
+	boolean applyJoin(SerfMessage.Join join) {
+		if (isInvalidName(join.node()) || !this.clock.witness(join.ltime())) {
 			return false;
 		}
 		MemberEntry entry = this.members.get(join.node());
 		if (entry == null) {
-			return this.intents.store(IntentBuffer.Type.JOIN, join.node(), join.ltime(), this.context.now());
+			return this.earlyIntents.store(IntentBuffer.Type.JOIN, join.node(), join.ltime(), this.context.now());
 		}
 		if (Long.compareUnsigned(join.ltime(), entry.statusTime()) <= 0) {
 			return false;
 		}
 		MemberEntry timed = entry.withStatusTime(join.ltime(), false);
-		this.members.show((entry.state() == MemberStatus.LEAVING) ? timed.withState(MemberStatus.ALIVE) : timed);
+		this.members.storeEntry((entry.state() == MemberStatus.LEAVING) ? timed.withState(MemberStatus.ALIVE) : timed);
 		return true;
 	}
 
@@ -129,55 +129,55 @@ public final class IntentRules {
 			if (!mayBeNew(name, time)) {
 				return;
 			}
-			if (name.equals(this.context.name()) && this.lifecycle.isStaying()) {
-				mergeSelf(time, left.contains(name));
+			if (name.equals(this.context.name()) && this.lifecycle.isAlive()) {
+				refuteIfSuperseded(time, left.contains(name));
 			}
 			else if (left.contains(name)) {
-				leftElsewhere(name, time);
+				mergeLeftMember(name, time);
 			}
 			else {
-				join(new SerfMessage.Join(time, name));
+				applyJoin(new SerfMessage.Join(time, name));
 			}
 		});
 	}
 
-	private void mergeSelf(long time, boolean left) {
+	private void refuteIfSuperseded(long time, boolean left) {
 		MemberEntry self = this.members.get(this.context.name());
 		int later = (self != null) ? Long.compareUnsigned(time, self.statusTime()) : 0;
 		if ((later > 0 || (left && later == 0)) && this.clock.witness(time)) {
-			this.refutation.run();
+			this.refuteAction.run();
 		}
 	}
 
-	private void leftElsewhere(String name, long time) {
-		if (isImpossible(name) || !this.clock.witness(time)) {
+	private void mergeLeftMember(String name, long time) {
+		if (isInvalidName(name) || !this.clock.witness(time)) {
 			return;
 		}
 		MemberEntry entry = this.members.get(name);
 		if (entry == null) {
 			// if it joins, it has returned: only the time counts
-			this.intents.store(IntentBuffer.Type.JOIN, name, time, this.context.now());
+			this.earlyIntents.store(IntentBuffer.Type.JOIN, name, time, this.context.now());
 		}
 		else if (!entry.isPresent() && Long.compareUnsigned(time, entry.statusTime()) >= 0) {
 			MemberEntry left = entry.withStatusTime(time, true).withState(MemberStatus.LEFT);
 			if (entry.hasFailed()) {
-				this.members.changed(left, MemberChange.LEFT);
+				this.members.storeAndPublish(left, MemberChange.LEFT);
 			}
-			else if (time != entry.statusTime() || !entry.status().leaveTime()) {
-				this.members.show(left);
+			else if (time != entry.statusTime() || !entry.status().hasLeaveIntent()) {
+				this.members.storeEntry(left);
 			}
 		}
 	}
 
 	/** Returns whether gossip would reject this name, so no member can have it. */
-	private static boolean isImpossible(String name) {
+	private static boolean isInvalidName(String name) {
 		return name.isEmpty() || name.length() > MAX_NAME_LENGTH;
 	}
 
-	private void pruneIfWanted(SerfMessage.Leave leave, Duration delay) {
+	private void schedulePruneIfRequested(SerfMessage.Leave leave, Duration delay) {
 		if (leave.prune()) {
 			// a member that is still present is not pruned
-			this.context.after(delay, () -> this.members.forgetGone(leave.node()));
+			this.context.schedule(delay, () -> this.members.reapIfDeparted(leave.node()));
 		}
 	}
 

@@ -41,17 +41,17 @@ public final class Intents {
 	 * Announces that this member intends to be a member, after a join. Gossip is enough,
 	 * because the other members already consider it one.
 	 */
-	public void join() {
-		this.broadcasts.intents().relay(joinIntent(), null);
+	public void broadcastJoin() {
+		this.broadcasts.intents().relay(applyAndEncodeJoin(), null);
 	}
 
-	public void refute() {
-		this.broadcasts.intents().originate(joinIntent(), null, null);
+	public void refuteLeave() {
+		this.broadcasts.intents().originate(applyAndEncodeJoin(), null, null);
 	}
 
-	private byte[] joinIntent() {
+	private byte[] applyAndEncodeJoin() {
 		SerfMessage.Join join = new SerfMessage.Join(this.clocks.member().time(), this.context.name());
-		this.rules.join(join);
+		this.rules.applyJoin(join);
 		return SerfCodec.encode(join);
 	}
 
@@ -59,16 +59,16 @@ public final class Intents {
 	 * Announces that this member leaves.
 	 * @param announced called when the announcement has been sent and gossiped
 	 */
-	public void leave(Runnable announced) {
-		this.snapshot.leave();
-		leave(this.context.name(), false, announced);
+	public void broadcastLeave(Runnable announced) {
+		this.snapshot.recordLeave();
+		broadcastLeave(this.context.name(), false, announced);
 	}
 
 	/**
 	 * Announces that a member leaves.
 	 * @param announced called when the announcement has been sent and gossiped
 	 */
-	public void leave(String node, boolean prune, Runnable announced) {
+	public void broadcastLeave(String node, boolean prune, Runnable announced) {
 		if (!node.equals(this.context.name())) {
 			// A Serf agent that learns of a leave through push/pull adds one to its time,
 			// and ignores an intent that is not later.
@@ -76,8 +76,8 @@ public final class Intents {
 		}
 		SerfMessage.Leave leave = new SerfMessage.Leave(this.clocks.member().time(), node, prune);
 		this.clocks.member().increment();
-		this.rules.leave(leave);
-		boolean alone = this.members.in(MemberStatus.ALIVE)
+		this.rules.applyLeave(leave);
+		boolean alone = this.members.withStatus(MemberStatus.ALIVE)
 			.stream()
 			.allMatch((entry) -> entry.name().equals(this.context.name()));
 		if (alone) {
@@ -93,7 +93,7 @@ public final class Intents {
 	 * @param message its bytes, which are relayed unchanged if the intent is new
 	 */
 	public void receive(SerfMessage.Join join, byte[] message) {
-		if (this.rules.join(join)) {
+		if (this.rules.applyJoin(join)) {
 			this.broadcasts.intents().relay(message, null);
 		}
 	}
@@ -103,7 +103,7 @@ public final class Intents {
 	 * @param message its bytes, which are relayed unchanged if the intent is new
 	 */
 	public void receive(SerfMessage.Leave leave, byte[] message) {
-		if (this.rules.leave(leave)) {
+		if (this.rules.applyLeave(leave)) {
 			this.broadcasts.intents().relay(message, null);
 		}
 	}

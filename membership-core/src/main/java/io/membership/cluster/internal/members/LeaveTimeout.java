@@ -15,7 +15,7 @@ import io.membership.gossip.Memberlist;
  */
 public final class LeaveTimeout {
 
-	private static final Duration LONGEST_LEAVE = Duration.ofSeconds(15);
+	private static final Duration MAX_LEAVE_DURATION = Duration.ofSeconds(15);
 
 	private final ClusterContext context;
 
@@ -34,24 +34,24 @@ public final class LeaveTimeout {
 	 * @param member the member with the time of its intent
 	 * @param stays called if it answers although it should have left
 	 */
-	void begin(MemberEntry member, Consumer<MemberEntry> stays) {
-		this.context.after(LONGEST_LEAVE, () -> ifLeaving(member.name(), (entry) -> {
+	void schedule(MemberEntry member, Consumer<MemberEntry> stays) {
+		this.context.schedule(MAX_LEAVE_DURATION, () -> ifLeaving(member.name(), (entry) -> {
 			if (entry.statusTime() == member.statusTime()) {
-				ping(entry, stays);
+				pingLeavingMember(entry, stays);
 			}
 			else {
-				begin(entry, stays);
+				schedule(entry, stays);
 			}
 		}));
 	}
 
-	private void ping(MemberEntry asked, Consumer<MemberEntry> stays) {
+	private void pingLeavingMember(MemberEntry asked, Consumer<MemberEntry> stays) {
 		this.memberlist.ping(asked.member()).whenComplete((roundTrip, failure) -> ifLeaving(asked.name(), (entry) -> {
 			if (failure == null) {
 				stays.accept(entry);
 			}
 			else {
-				begin(entry, stays);
+				schedule(entry, stays);
 			}
 		}));
 	}

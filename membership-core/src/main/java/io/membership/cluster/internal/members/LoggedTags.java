@@ -13,21 +13,21 @@ import io.membership.internal.SafeText;
  */
 final class LoggedTags {
 
-	private static final String HIDDEN = "******";
+	private static final String MASK = "******";
 
-	private static final Pattern SECRET = Pattern
+	private static final Pattern SENSITIVE_KEY_PATTERN = Pattern
 		.compile(".*(password|passwd|secret|token|credential|vcap_services).*|.*key");
 
-	private static final Pattern USER_INFO = Pattern.compile("(?<=://)[^/@]*:[^/@]*(?=@)");
+	private static final Pattern URL_CREDENTIALS_PATTERN = Pattern.compile("(?<=://)[^/@]*:[^/@]*(?=@)");
 
 	private LoggedTags() {
 	}
 
-	static String of(Map<String, String> tags) {
+	static String format(Map<String, String> tags) {
 		Map<String, String> shown = new TreeMap<>();
-		tags.forEach(
-				(name, value) -> shown.put(SafeText.of(name), SECRET.matcher(name.toLowerCase(Locale.ROOT)).matches()
-						? HIDDEN : SafeText.of(USER_INFO.matcher(value).replaceAll(HIDDEN))));
+		tags.forEach((name, value) -> shown.put(SafeText.of(name),
+				SENSITIVE_KEY_PATTERN.matcher(name.toLowerCase(Locale.ROOT)).matches() ? MASK
+						: SafeText.of(URL_CREDENTIALS_PATTERN.matcher(value).replaceAll(MASK))));
 		return shown.toString();
 	}
 

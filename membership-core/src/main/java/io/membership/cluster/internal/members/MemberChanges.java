@@ -19,51 +19,51 @@ public final class MemberChanges {
 
 	private final MemberReader reader;
 
-	private final BiConsumer<ClusterMember, Boolean> extension;
+	private final BiConsumer<ClusterMember, Boolean> extensionListener;
 
 	private final @Nullable Coordinates coordinates;
 
 	private final EventDispatcher eventDispatcher;
 
-	public MemberChanges(ClusterView view, MemberReader reader, BiConsumer<ClusterMember, Boolean> extension,
+	public MemberChanges(ClusterView view, MemberReader reader, BiConsumer<ClusterMember, Boolean> extensionListener,
 			@Nullable Coordinates coordinates, EventDispatcher eventDispatcher) {
 		this.view = view;
 		this.reader = reader;
-		this.extension = extension;
+		this.extensionListener = extensionListener;
 		this.coordinates = coordinates;
 		this.eventDispatcher = eventDispatcher;
 	}
 
 	/** Publishes the current state of a member without notifying the listeners. */
-	void show(MemberEntry member) {
+	void updateView(MemberEntry member) {
 		this.view.put(member);
-		this.extension.accept(member.toMember(), true);
+		this.extensionListener.accept(member.toMember(), true);
 	}
 
 	/** Publishes the current state of a member and notifies the listeners. */
-	void changed(MemberEntry member, MemberChange type) {
-		show(member);
+	void publishChange(MemberEntry member, MemberChange type) {
+		updateView(member);
 		this.eventDispatcher.dispatch(new SerfEvent.MembersChanged(type, List.of(member.toMember())));
 	}
 
 	/** Notifies the listeners that a member has announced or withdrawn its leave. */
-	void intentChanged(String name) {
-		ClusterMember member = this.reader.named(name).orElseThrow();
+	void publishIntentChange(String name) {
+		ClusterMember member = this.reader.findByName(name).orElseThrow();
 		this.eventDispatcher.dispatch(new SerfEvent.MembersChanged(MemberChange.UPDATED, List.of(member), true));
 	}
 
 	/** Notifies the listeners that gossip suspects a member, or no longer does. */
-	void suspicion(MemberChange type, ClusterMember member) {
+	void publishSuspicionChange(MemberChange type, ClusterMember member) {
 		this.eventDispatcher.dispatch(new SerfEvent.MembersChanged(type, List.of(member)));
 	}
 
 	/** Removes a member and notifies the listeners. */
-	void forgotten(MemberEntry last) {
+	void removeAndPublishReap(MemberEntry last) {
 		this.view.remove(last.name());
 		if (this.coordinates != null) {
 			this.coordinates.forget(last.name());
 		}
-		this.extension.accept(last.toMember(), false);
+		this.extensionListener.accept(last.toMember(), false);
 		this.eventDispatcher.dispatch(new SerfEvent.MembersChanged(MemberChange.REAPED, List.of(last.toMember())));
 	}
 

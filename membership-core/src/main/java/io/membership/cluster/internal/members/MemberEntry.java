@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * other threads share one entry.
  *
  * @param member the member at its latest join, update or confirmed failure
- * @param announced its tags
+ * @param announcedTags its tags
  * @param status its state, with the details that few members need
  * @param statusTime Lamport time of the latest change of the state, unsigned
  */
-public record MemberEntry(Member member, AnnouncedTags announced, Status status, long statusTime) {
+public record MemberEntry(Member member, AnnouncedTags announcedTags, Status status, long statusTime) {
 
 	/** Returns the entry of a member that has joined. */
 	static MemberEntry alive(Member member, AnnouncedTags tags, long statusTime) {
@@ -36,39 +36,39 @@ public record MemberEntry(Member member, AnnouncedTags announced, Status status,
 	}
 
 	MemberEntry withState(MemberStatus state) {
-		return with(this.status.with(state, this.status.leaveTime()), this.statusTime);
+		return withStatus(this.status.withState(state, this.status.hasLeaveIntent()), this.statusTime);
 	}
 
 	MemberEntry withStatusTime(long time, boolean leave) {
-		return with(this.status.with(state(), leave), time);
+		return withStatus(this.status.withState(state(), leave), time);
 	}
 
-	MemberEntry gone(MemberStatus state, long now, Instant wallClock) {
-		return with(new Status(state, this.status.leaveTime(), now, wallClock, null), this.statusTime);
+	MemberEntry withDeparture(MemberStatus state, long now, Instant wallClock) {
+		return withStatus(new Status(state, this.status.hasLeaveIntent(), now, wallClock, null), this.statusTime);
 	}
 
 	/** Returns a copy that records whether gossip has confirmed the failure. */
-	MemberEntry confirmedBy(Member failed) {
-		return failed.failureConfirmed() ? new MemberEntry(failed, this.announced, this.status, this.statusTime) : this;
+	MemberEntry withFailureConfirmation(Member failed) {
+		return failed.failureConfirmed() ? new MemberEntry(failed, this.announcedTags, this.status, this.statusTime)
+				: this;
 	}
 
 	/** Returns a copy with the time at which the member will be reaped. */
-	MemberEntry reapedAfter(Duration timeout) {
-		Instant gone = this.status.gone();
-		return (gone == null) ? this
-				: with(new Status(state(), this.status.leaveTime(), this.status.goneNanos(), gone, gone.plus(timeout)),
-						this.statusTime);
+	MemberEntry withReapTimeout(Duration timeout) {
+		Instant gone = this.status.departedAt();
+		return (gone == null) ? this : withStatus(new Status(state(), this.status.hasLeaveIntent(),
+				this.status.departedAtNanos(), gone, gone.plus(timeout)), this.statusTime);
 	}
 
-	private MemberEntry with(Status newStatus, long time) {
-		return new MemberEntry(this.member, this.announced, newStatus, time);
+	private MemberEntry withStatus(Status newStatus, long time) {
+		return new MemberEntry(this.member, this.announcedTags, newStatus, time);
 	}
 
 	/** Returns the member as readers see it. */
 	public MemberDetails toMember() {
-		Instant gone = this.status.gone();
+		Instant gone = this.status.departedAt();
 		return new MemberDetails(name(), address(), tags(), state(), false, (gone != null) ? gone : this.member.since(),
-				this.statusTime, this.member.versions(), this.status.reapAt(), channels(), runId(),
+				this.statusTime, this.member.versions(), this.status.reapAt(), supportsChannels(), runId(),
 				this.member.failureConfirmed());
 	}
 
@@ -81,15 +81,15 @@ public record MemberEntry(Member member, AnnouncedTags announced, Status status,
 	}
 
 	public Map<String, String> tags() {
-		return this.announced.own();
+		return this.announcedTags.applicationTags();
 	}
 
-	public boolean channels() {
-		return this.announced.channels();
+	public boolean supportsChannels() {
+		return this.announcedTags.supportsChannels();
 	}
 
 	public long runId() {
-		return this.announced.runId();
+		return this.announcedTags.runId();
 	}
 
 	public boolean isPresent() {
@@ -113,19 +113,19 @@ public record MemberEntry(Member member, AnnouncedTags announced, Status status,
 	 * The state of a member. Nearly all members share {@link #ALIVE}.
 	 *
 	 * @param state the state
-	 * @param leaveTime whether the status time is that of a leave
-	 * @param goneNanos when the member left or failed, by the event loop's clock
-	 * @param gone the same by the wall clock; {@code null} while it is present
+	 * @param hasLeaveIntent whether the status time is that of a leave
+	 * @param departedAtNanos when the member left or failed, by the event loop's clock
+	 * @param departedAt the same by the wall clock; {@code null} while it is present
 	 * @param reapAt when it will be forgotten; {@code null} while it is present
 	 */
-	public record Status(MemberStatus state, boolean leaveTime, long goneNanos, @Nullable Instant gone,
+	public record Status(MemberStatus state, boolean hasLeaveIntent, long departedAtNanos, @Nullable Instant departedAt,
 			@Nullable Instant reapAt) {
 
 		private static final Status ALIVE = new Status(MemberStatus.ALIVE, false, 0, null, null);
 
-		private Status with(MemberStatus newState, boolean leave) {
+		private Status withState(MemberStatus newState, boolean leave) {
 			return (newState == MemberStatus.ALIVE && !leave) ? ALIVE
-					: new Status(newState, leave, this.goneNanos, this.gone, this.reapAt);
+					: new Status(newState, leave, this.departedAtNanos, this.departedAt, this.reapAt);
 		}
 
 	}

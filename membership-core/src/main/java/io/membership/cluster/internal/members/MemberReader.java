@@ -19,10 +19,10 @@ public final class MemberReader {
 	 * The members at one moment.
 	 *
 	 * @param version the version of the view
-	 * @param ofGossip the gossip layer's list, which is replaced on every change
+	 * @param gossipMembers the gossip layer's list, which is replaced on every change
 	 * @param members the result
 	 */
-	private record Snapshot(long version, List<Member> ofGossip, List<ClusterMember> members) {
+	private record Snapshot(long version, List<Member> gossipMembers, List<ClusterMember> members) {
 	}
 
 	private final ClusterView view;
@@ -30,7 +30,7 @@ public final class MemberReader {
 	private final Memberlist memberlist;
 
 	/** Weak, because the memory budget does not cover it. */
-	private volatile WeakReference<Snapshot> latest = new WeakReference<>(null);
+	private volatile WeakReference<Snapshot> cachedSnapshot = new WeakReference<>(null);
 
 	public MemberReader(ClusterView view, Memberlist memberlist) {
 		this.view = view;
@@ -46,23 +46,24 @@ public final class MemberReader {
 		// read first: a change while the list is built makes the next caller rebuild it
 		long version = this.view.version();
 		List<Member> ofGossip = this.memberlist.gossipMembers();
-		Snapshot snapshot = this.latest.get();
-		if (snapshot == null || snapshot.version() != version || snapshot.ofGossip() != ofGossip) {
-			snapshot = new Snapshot(version, ofGossip, this.view.sorted().stream().map(this::seenByGossip).toList());
-			this.latest = new WeakReference<>(snapshot);
+		Snapshot snapshot = this.cachedSnapshot.get();
+		if (snapshot == null || snapshot.version() != version || snapshot.gossipMembers() != ofGossip) {
+			snapshot = new Snapshot(version, ofGossip,
+					this.view.sortedByName().stream().map(this::toMemberWithSuspicion).toList());
+			this.cachedSnapshot = new WeakReference<>(snapshot);
 		}
 		return snapshot.members();
 	}
 
-	public Optional<ClusterMember> named(String name) {
-		return Optional.ofNullable(this.view.get(name)).map(this::seenByGossip);
+	public Optional<ClusterMember> findByName(String name) {
+		return Optional.ofNullable(this.view.get(name)).map(this::toMemberWithSuspicion);
 	}
 
 	/** Adds whether gossip suspects the member; Serf has no status for that. */
-	private ClusterMember seenByGossip(MemberEntry entry) {
+	private ClusterMember toMemberWithSuspicion(MemberEntry entry) {
 		MemberDetails member = entry.toMember();
 		return this.memberlist.member(member.name())
-			.map((seen) -> member.seenAs(seen.status(), seen.since()))
+			.map((seen) -> member.withSuspicion(seen.status(), seen.since()))
 			.orElse(member);
 	}
 

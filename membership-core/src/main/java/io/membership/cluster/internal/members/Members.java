@@ -17,8 +17,8 @@ import io.membership.gossip.Member;
 import io.membership.gossip.internal.DefaultMember;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.LruMap;
 import io.membership.internal.runtime.MemoryBudget;
-import io.membership.internal.runtime.RecentMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,26 +40,26 @@ public final class Members {
 
 	private final MemberChanges changes;
 
-	private final LeaveTimeout leavings;
+	private final LeaveTimeout leaveTimeout;
 
 	private final ClusterView entries;
 
-	private final IntentBuffer intents;
+	private final IntentBuffer earlyIntents;
 
-	private final FormerMembers former;
+	private final FormerMembers formerMembers;
 
 	/** Recently decoded tags by their metadata, which many members have in common. */
-	private final Map<ByteBuffer, AnnouncedTags> recentTags = new RecentMap<>(16);
+	private final Map<ByteBuffer, AnnouncedTags> decodedTagsCache = new LruMap<>(16);
 
 	public Members(ClusterContext context, ClusterView entries, Retention retention, MemberChanges changes,
-			LeaveTimeout leavings, IntentBuffer intents) {
+			LeaveTimeout leaveTimeout, IntentBuffer earlyIntents) {
 		this.context = context;
 		this.entries = entries;
 		this.retention = retention;
 		this.changes = changes;
-		this.leavings = leavings;
-		this.intents = intents;
-		this.former = new FormerMembers(context.memory().share(MemoryBudget.Use.FORMER_MEMBERS));
+		this.leaveTimeout = leaveTimeout;
+		this.earlyIntents = earlyIntents;
+		this.formerMembers = new FormerMembers(context.memory().share(MemoryBudget.Use.FORMER_MEMBERS));
 	}
 
 	public @Nullable MemberEntry get(String name) {
@@ -70,7 +70,7 @@ public final class Members {
 		return this.entries.all();
 	}
 
-	public List<MemberEntry> in(MemberStatus state) {
+	public List<MemberEntry> withStatus(MemberStatus state) {
 		return this.entries.all().stream().filter((entry) -> entry.state() == state).toList();
 	}
 
@@ -84,7 +84,7 @@ public final class Members {
 	}
 
 	/** Returns whether any member but the local one is alive or leaving. */
-	public boolean hasOthers() {
+	public boolean hasOtherMembers() {
 		return this.entries.anyMatch((entry) -> entry.isPresent() && !entry.name().equals(this.context.name()));
 	}
 
@@ -92,102 +92,104 @@ public final class Members {
 	 * Inherits the members from the previous run. Gossip does the same, and reports only
 	 * what has changed since.
 	 */
-	public void takeOver() {
-		this.entries.all().stream().filter((entry) -> !entry.isPresent()).forEach(this.former::add);
+	public void inheritFormerMembers() {
+		this.entries.all().stream().filter((entry) -> !entry.isPresent()).forEach(this.formerMembers::add);
 	}
 
-	public void joined(Member member) {
+	public void onJoined(Member member) {
 		MemberEntry before = this.entries.get(member.name());
 		MemberEntry entry = MemberEntry.alive(member, tagsOf(member), (before != null) ? before.statusTime() : 0);
 		if (before == null) {
 			entry = withEarlyIntent(entry);
 		}
 		else {
-			this.former.remove(member.name());
+			this.formerMembers.remove(member.name());
 		}
-		changed(entry, MemberChange.JOINED);
+		storeAndPublish(entry, MemberChange.JOINED);
 	}
 
 	private AnnouncedTags tagsOf(Member member) {
-		return this.recentTags.computeIfAbsent(ByteBuffer.wrap(member.metadata()),
+		return this.decodedTagsCache.computeIfAbsent(ByteBuffer.wrap(member.metadata()),
 				(metadata) -> AnnouncedTags.of(AnnouncedTags.decode(member)));
 	}
 
 	private MemberEntry withEarlyIntent(MemberEntry entry) {
-		IntentBuffer.Intent intent = this.intents.get(entry.name());
+		IntentBuffer.Intent intent = this.earlyIntents.get(entry.name());
 		if (intent == null) {
 			return entry;
 		}
-		this.intents.remove(entry.name());
+		this.earlyIntents.remove(entry.name());
 		boolean leave = intent.type() == IntentBuffer.Type.LEAVE;
-		MemberEntry timed = entry.withStatusTime(intent.time(), leave);
-		return leave ? leaving(timed) : timed;
+		MemberEntry timed = entry.withStatusTime(intent.lamportTime(), leave);
+		return leave ? markLeaving(timed) : timed;
 	}
 
-	public void gone(Member member) {
+	public void onLeftOrFailed(Member member) {
 		MemberEntry entry = this.entries.get(member.name());
 		if (entry == null) {
 			return;
 		}
 		if (!entry.isPresent()) {
 			if (member.failureConfirmed()) {
-				show(entry.confirmedBy(member));
+				storeEntry(entry.withFailureConfirmation(member));
 			}
 			return;
 		}
 		// a member that announced its own departure has not failed, even if that message
 		// overtakes its leave intent
 		boolean left = entry.state() == MemberStatus.LEAVING || member.status() == MemberStatus.LEFT;
-		changed(entry.confirmedBy(member)
-			.gone(left ? MemberStatus.LEFT : MemberStatus.FAILED, this.context.now(),
+		storeAndPublish(entry.withFailureConfirmation(member)
+			.withDeparture(left ? MemberStatus.LEFT : MemberStatus.FAILED, this.context.now(),
 					this.context.runtime().wallClock()),
 				left ? MemberChange.LEFT : MemberChange.FAILED);
-		remember(entry);
+		retainFormerMember(entry);
 	}
 
-	private void remember(MemberEntry entry) {
-		this.former.add(entry);
-		for (String surplus = this.former.surplus(); surplus != null; surplus = this.former.surplus()) {
-			this.former.remove(surplus);
-			forgetGone(surplus);
+	private void retainFormerMember(MemberEntry entry) {
+		this.formerMembers.add(entry);
+		for (String surplus = this.formerMembers.nextToEvict(); surplus != null; surplus = this.formerMembers
+			.nextToEvict()) {
+			this.formerMembers.remove(surplus);
+			reapIfDeparted(surplus);
 		}
 	}
 
 	/** Reports that gossip suspects a node, or no longer does. */
-	public void suspicion(MemberChange type, Member member) {
+	public void onSuspicionChanged(MemberChange type, Member member) {
 		MemberEntry entry = this.entries.get(member.name());
 		ClusterMember known = (entry != null) ? entry.toMember() : member.toClusterMember();
-		this.changes.suspicion(type, MemberDetails.of(known).seenAs(member.status(), member.since()));
+		this.changes.publishSuspicionChange(type,
+				MemberDetails.of(known).withSuspicion(member.status(), member.since()));
 	}
 
 	/**
 	 * Applies an update reported by gossip. A member that has only opened its first
 	 * channel, or closed its last one, does not concern the listeners.
 	 */
-	public void updated(Member member) {
+	public void onUpdated(Member member) {
 		MemberEntry before = this.entries.get(member.name());
 		if (before == null) {
 			return;
 		}
 		MemberEntry entry = before.withMember(member, tagsOf(member));
 		if (onlyChannelsDiffer(before, entry)) {
-			show(entry);
+			storeEntry(entry);
 		}
 		else {
-			changed(entry, MemberChange.UPDATED);
+			storeAndPublish(entry, MemberChange.UPDATED);
 		}
 	}
 
 	private static boolean onlyChannelsDiffer(MemberEntry before, MemberEntry after) {
-		return !before.announced().equals(after.announced()) && before.tags().equals(after.tags())
+		return !before.announcedTags().equals(after.announcedTags()) && before.tags().equals(after.tags())
 				&& before.address().equals(after.address())
 				&& before.member().versions().equals(after.member().versions());
 	}
 
 	/** Marks a live member as leaving and starts its leave timeout. */
-	MemberEntry leaving(MemberEntry entry) {
+	MemberEntry markLeaving(MemberEntry entry) {
 		if (entry.state() != MemberStatus.LEAVING && !entry.name().equals(this.context.name())) {
-			this.leavings.begin(entry, (staying) -> show(staying.withState(MemberStatus.ALIVE)));
+			this.leaveTimeout.schedule(entry, (staying) -> storeEntry(staying.withState(MemberStatus.ALIVE)));
 		}
 		return entry.withState(MemberStatus.LEAVING);
 	}
@@ -200,59 +202,60 @@ public final class Members {
 	}
 
 	/** Reaps expired members and old intents. */
-	void reap() {
+	void reapExpired() {
 		long now = this.context.now();
 		List<MemberEntry> expired = new ArrayList<>();
 		for (MemberEntry entry : this.entries.all()) {
-			if (!entry.isPresent() && now - entry.status().goneNanos() > this.retention.timeout(entry).toNanos()) {
+			if (!entry.isPresent()
+					&& now - entry.status().departedAtNanos() > this.retention.timeout(entry).toNanos()) {
 				expired.add(entry);
 			}
 		}
-		expired.forEach(this::forget);
-		this.intents.expire(now, this.context.config().members().recentIntentTimeout().toNanos());
+		expired.forEach(this::reapMember);
+		this.earlyIntents.removeExpired(now, this.context.config().members().recentIntentTimeout().toNanos());
 	}
 
 	/** Removes a failed or left member immediately. Returns whether there was one. */
-	public boolean forgetGone(String name) {
+	public boolean reapIfDeparted(String name) {
 		MemberEntry entry = this.entries.get(name);
 		if (entry == null || entry.isPresent()) {
 			return false;
 		}
-		forget(entry);
+		reapMember(entry);
 		return true;
 	}
 
-	private void forget(MemberEntry entry) {
-		this.former.remove(entry.name());
-		this.changes.forgotten(this.retention.withReapTime(entry));
-		log(entry, MemberChange.REAPED);
+	private void reapMember(MemberEntry entry) {
+		this.formerMembers.remove(entry.name());
+		this.changes.removeAndPublishReap(this.retention.withReapTime(entry));
+		logChange(entry, MemberChange.REAPED);
 	}
 
 	/** Stores a changed entry, and publishes it as an event. */
-	void changed(MemberEntry entry, MemberChange type) {
-		this.changes.changed(this.retention.withReapTime(entry), type);
-		log(entry, type);
+	void storeAndPublish(MemberEntry entry, MemberChange type) {
+		this.changes.publishChange(this.retention.withReapTime(entry), type);
+		logChange(entry, type);
 	}
 
 	/**
 	 * Stores a changed entry. That causes an event only if the member has announced or
 	 * withdrawn its leave.
 	 */
-	void show(MemberEntry entry) {
+	void storeEntry(MemberEntry entry) {
 		MemberEntry before = this.entries.get(entry.name());
-		this.changes.show(this.retention.withReapTime(entry));
+		this.changes.updateView(this.retention.withReapTime(entry));
 		if (before != null && before.state() != entry.state()) {
-			this.changes.intentChanged(entry.name());
+			this.changes.publishIntentChange(entry.name());
 			logger.info("Member {} ({}) {}", SafeText.of(entry.name()), Addresses.format(entry.address()),
 					(entry.state() == MemberStatus.LEAVING) ? "is leaving" : "is no longer leaving");
 		}
 	}
 
-	private static void log(MemberEntry entry, MemberChange type) {
+	private static void logChange(MemberEntry entry, MemberChange type) {
 		if (!logger.isInfoEnabled()) {
 			return;
 		}
-		String tags = LoggedTags.of(entry.tags());
+		String tags = LoggedTags.format(entry.tags());
 		logger.info("Member {} ({}) {}, tags {}", SafeText.of(entry.name()), Addresses.format(entry.address()),
 				describeChange(entry, type), tags);
 	}

@@ -17,11 +17,11 @@ public final class Reaper {
 	}
 
 	public void start() {
-		this.context.after(this.context.config().members().reapInterval(), this::run);
+		this.context.schedule(this.context.config().members().reapInterval(), this::reapAndReschedule);
 	}
 
-	private void run() {
-		this.members.reap();
+	private void reapAndReschedule() {
+		this.members.reapExpired();
 		start();
 	}
 

@@ -25,7 +25,9 @@ public final class Retention {
 		}
 		Duration usual = this.config.members().reconnectTimeout();
 		try {
-			return this.config.members().reconnectTimeoutOverride().timeout(entry.reapedAfter(usual).toMember(), usual);
+			return this.config.members()
+				.reconnectTimeoutOverride()
+				.timeout(entry.withReapTimeout(usual).toMember(), usual);
 		}
 		catch (RuntimeException ex) {
 			logger.warn("The override of the reconnect timeout threw an exception", ex);
@@ -35,7 +37,7 @@ public final class Retention {
 
 	/** Returns the entry with the time at which it will be forgotten, if it is gone. */
 	MemberEntry withReapTime(MemberEntry entry) {
-		return entry.isPresent() ? entry : entry.reapedAfter(timeout(entry));
+		return entry.isPresent() ? entry : entry.withReapTimeout(timeout(entry));
 	}
 
 }

@@ -39,7 +39,7 @@ public final class TagAnnouncer implements ChannelSupport {
 	 * Held while an announcement is encoded and queued. The application and the event
 	 * loop both announce, and the last announcement must have the latest tags of both.
 	 */
-	private final Object announcing = new Object();
+	private final Object announceLock = new Object();
 
 	private final long runId;
 
@@ -48,7 +48,7 @@ public final class TagAnnouncer implements ChannelSupport {
 	 * was opened. Peers can thus distinguish a member that closed its channels from one
 	 * that restarted without any.
 	 */
-	private volatile long channels;
+	private volatile long channelsTagValue;
 
 	public TagAnnouncer(ClusterContext context, Memberlist memberlist, ClusterView view, LocalTags tags) {
 		this.context = context;
@@ -59,47 +59,47 @@ public final class TagAnnouncer implements ChannelSupport {
 	}
 
 	/** Changes the tags set by the application, see {@link Cluster#updateTags(Map)}. */
-	public CompletableFuture<Void> change(Map<String, String> set, Predicate<String> remove) {
-		synchronized (this.announcing) {
+	public CompletableFuture<Void> updateTags(Map<String, String> set, Predicate<String> remove) {
+		synchronized (this.announceLock) {
 			Map<String, String> wanted = new TreeMap<>(this.tags.get());
 			wanted.keySet().removeIf(remove);
 			wanted.putAll(set);
-			byte[] encoded = encode(withTag(wanted, this.channels));
+			byte[] encoded = encode(withChannelsTag(wanted, this.channelsTagValue));
 			this.tags.set(wanted);
 			return this.memberlist.updateMetadata(encoded);
 		}
 	}
 
 	@Override
-	public void requireRoom() {
+	public void checkTagFits() {
 		int protocol = this.context.config().protocolVersion();
 		if (protocol < FIRST_PROTOCOL_WITH_TAGS) {
 			throw new IllegalStateException("A channel needs Serf protocol " + FIRST_PROTOCOL_WITH_TAGS
 					+ " or higher, but it is set to " + protocol);
 		}
 		// the longer of both values
-		encode(withTag(this.tags.get(), -this.runId));
+		encode(withChannelsTag(this.tags.get(), -this.runId));
 	}
 
 	@Override
-	public void want(boolean wanted) {
+	public void setTagRequired(boolean wanted) {
 		if (wanted) {
-			this.channels = this.runId;
+			this.channelsTagValue = this.runId;
 		}
-		else if (this.channels != 0) {
-			this.channels = -this.runId;
+		else if (this.channelsTagValue != 0) {
+			this.channelsTagValue = -this.runId;
 		}
 	}
 
 	@Override
-	public void announce() {
+	public void announceTagChange() {
 		MemberEntry self = this.view.get(this.context.name());
-		if (self == null || (self.channels() ? self.runId() : -self.runId()) == this.channels) {
+		if (self == null || (self.supportsChannels() ? self.runId() : -self.runId()) == this.channelsTagValue) {
 			return;
 		}
 		try {
-			synchronized (this.announcing) {
-				this.memberlist.updateMetadata(encode(withTag(this.tags.get(), this.channels)));
+			synchronized (this.announceLock) {
+				this.memberlist.updateMetadata(encode(withChannelsTag(this.tags.get(), this.channelsTagValue)));
 			}
 		}
 		catch (IllegalArgumentException ex) {
@@ -113,10 +113,10 @@ public final class TagAnnouncer implements ChannelSupport {
 		return DefaultClusterConfig.encodeTags(announced, this.context.config().protocolVersion());
 	}
 
-	private static Map<String, String> withTag(Map<String, String> tags, long channels) {
+	private static Map<String, String> withChannelsTag(Map<String, String> tags, long channels) {
 		Map<String, String> all = new TreeMap<>(tags);
 		if (channels != 0) {
-			all.put(ChannelSupport.TAG, AnnouncedTags.channelsTag(channels));
+			all.put(ChannelSupport.TAG, AnnouncedTags.formatChannelsTag(channels));
 		}
 		return all;
 	}

@@ -58,7 +58,7 @@ final class ClusterCore implements ProtocolLayer {
 
 	private final ClusterCounters metrics;
 
-	private final PersistentParts persistent;
+	private final PersistentParts persistentParts;
 
 	private @Nullable InternalMemberlist memberlist;
 
@@ -77,32 +77,33 @@ final class ClusterCore implements ProtocolLayer {
 		ClusterView view = new ClusterView();
 		this.metrics = new ClusterCounters(view::count);
 		Subscribers<SerfEvent> subscribers = new Subscribers<>(
-				Mailbox.Limits.of(config.events().queueCapacity(), memory), new EventRule(), this.metrics.listeners(),
-				(work) -> running().listeners().execute(work), () -> running().context().now());
-		this.persistent = new PersistentParts(new Lifecycle(), new LocalTags(config.tags()), view, subscribers,
+				Mailbox.Limits.of(config.events().queueCapacity(), memory), new EventOverflowRule(),
+				this.metrics.listeners(), (work) -> requireParts().listenerExecutor().execute(work),
+				() -> requireParts().context().now());
+		this.persistentParts = new PersistentParts(new Lifecycle(), new LocalTags(config.tags()), view, subscribers,
 				new ClusterSnapshot(config.snapshot().path(), config.snapshot().rejoinAfterLeave()),
 				new LoopCalls("Member '" + config.memberlist().name() + "' is not running"), new AtomicReference<>(""));
 	}
 
-	void memberlist(InternalMemberlist created) {
+	void setMemberlist(InternalMemberlist created) {
 		this.memberlist = created;
 	}
 
 	/** Starts the member. Blocks. */
 	void start() throws IOException {
 		if (!memberlist().isRunning()) {
-			this.persistent.lifecycle().renew();
-			this.persistent.snapshot().read();
+			this.persistentParts.lifecycle().resetForRestart();
+			this.persistentParts.snapshot().read();
 		}
 		memberlist().start();
-		this.persistent.view().started(memberlist().localMember(), this.persistent.tags().get());
+		this.persistentParts.view().addLocalMember(memberlist().localMember(), this.persistentParts.tags().get());
 	}
 
 	/**
 	 * Returns whether the member has been started and not shut down, and has its name.
 	 */
 	boolean isRunning() {
-		LifecycleState state = this.persistent.lifecycle().state();
+		LifecycleState state = this.persistentParts.lifecycle().state();
 		return this.parts != null && memberlist().isRunning() && state != LifecycleState.SHUTDOWN
 				&& state != LifecycleState.NAME_LOST;
 	}
@@ -112,7 +113,7 @@ final class ClusterCore implements ProtocolLayer {
 	 * @return completes when the gossip layer may be shut down
 	 */
 	CompletableFuture<Void> stop() {
-		LifecycleState before = this.persistent.lifecycle().end();
+		LifecycleState before = this.persistentParts.lifecycle().markShutDown();
 		ClusterParts present = this.parts;
 		if (before == LifecycleState.NEW || present == null) {
 			return CompletableFuture.completedFuture(null);
@@ -130,8 +131,8 @@ final class ClusterCore implements ProtocolLayer {
 		this.config = before.withMemberlist((gossip) -> gossip.withName(name).withNetwork((former) -> network));
 	}
 
-	PersistentParts persistent() {
-		return this.persistent;
+	PersistentParts persistentParts() {
+		return this.persistentParts;
 	}
 
 	ClusterCounters metrics() {
@@ -148,13 +149,13 @@ final class ClusterCore implements ProtocolLayer {
 	@Override
 	public Delegates delegates() {
 		return Delegates.none()
-			.withEvents(this::memberEvent)
-			.withUser(new Messages())
-			.withConflict((existing, other) -> running().conflicts().conflict(existing, other))
+			.withEvents(this::onMemberEvent)
+			.withUser(new SerfMessageDelegate())
+			.withConflict((existing, other) -> requireParts().nameConflicts().onConflict(existing, other))
 			.withPing((member, roundTrip, payload) -> {
-				Coordinates coordinates = running().coordinates();
+				Coordinates coordinates = requireParts().coordinates();
 				if (coordinates != null) {
-					coordinates.pinged(member, roundTrip, payload);
+					coordinates.onPingCompleted(member, roundTrip, payload);
 				}
 			})
 			.withMerge(this.hooks.merge())
@@ -163,52 +164,53 @@ final class ClusterCore implements ProtocolLayer {
 	}
 
 	@Override
-	public MailboxMetrics listeners() {
+	public MailboxMetrics listenerMetrics() {
 		return this.metrics.listeners();
 	}
 
 	@Override
-	public void bound(NodeRuntime runtime, LayerContext context) {
+	public void onBound(NodeRuntime runtime, LayerContext context) {
 		this.parts = new ClusterParts(
 				new ClusterContext(this.config, runtime, this.metrics, context.memory(),
 						context.memberlist().metrics()::increment),
-				context, context.memberlist(), this.persistent,
-				new LimitedExecutor(runtime.blocking(), LISTENER_THREADS),
-				new LimitedExecutor(runtime.blocking(), REPLY_THREADS), this.parts);
-		this.persistent.calls().open(runtime, new LimitedExecutor(runtime.blocking(), COMPLETION_THREADS));
-		this.persistent.lifecycle().change(LifecycleState.NEW, LifecycleState.ALIVE);
+				context, context.memberlist(), this.persistentParts,
+				new LimitedExecutor(runtime.blockingExecutor(), LISTENER_THREADS),
+				new LimitedExecutor(runtime.blockingExecutor(), REPLY_THREADS), this.parts);
+		this.persistentParts.loopCalls()
+			.open(runtime, new LimitedExecutor(runtime.blockingExecutor(), COMPLETION_THREADS));
+		this.persistentParts.lifecycle().tryTransition(LifecycleState.NEW, LifecycleState.ALIVE);
 	}
 
 	@Override
-	public void started() {
-		running().start();
+	public void onStarted() {
+		requireParts().start();
 	}
 
 	@Override
-	public void joining() {
-		running().arrivals().joining();
+	public void onJoinAttemptStarted() {
+		requireParts().joinCoordinator().onInitialJoinStarted();
 	}
 
 	@Override
-	public void joined(int reached) {
-		running().arrivals().joined(reached);
+	public void onJoinAttemptEnded(int reached) {
+		requireParts().joinCoordinator().onInitialJoinCompleted(reached);
 	}
 
-	private void memberEvent(MemberlistEvent event) {
+	private void onMemberEvent(MemberlistEvent event) {
 		Member member = event.member();
 		switch (event.type()) {
-			case JOINED -> running().members().joined(member);
-			case UPDATED -> running().members().updated(member);
+			case JOINED -> requireParts().members().onJoined(member);
+			case UPDATED -> requireParts().members().onUpdated(member);
 			case LEFT, FAILED -> {
-				running().members().gone(member);
-				running().outgoing().memberGone();
+				requireParts().members().onLeftOrFailed(member);
+				requireParts().outgoingEvents().onMemberGone();
 			}
-			case SUSPECTED, RECOVERED -> running().members().suspicion(event.type(), member);
+			case SUSPECTED, RECOVERED -> requireParts().members().onSuspicionChanged(event.type(), member);
 			case REAPED -> throw new IllegalStateException("The gossip layer does not report reaped members");
 		}
 	}
 
-	private ClusterParts running() {
+	private ClusterParts requireParts() {
 		return Objects.requireNonNull(this.parts, "The member is not started");
 	}
 
@@ -217,21 +219,21 @@ final class ClusterCore implements ProtocolLayer {
 	}
 
 	/** Receives messages and states that other members send through gossip. */
-	private final class Messages implements UserDelegate {
+	private final class SerfMessageDelegate implements UserDelegate {
 
 		@Override
 		public void message(byte[] message) {
-			running().inbox().receive(message);
+			requireParts().inbox().receive(message);
 		}
 
 		@Override
 		public byte[] localState(boolean join) {
-			return running().exchange().local();
+			return requireParts().stateExchange().encodeLocalState();
 		}
 
 		@Override
 		public void mergeRemoteState(byte[] remote, boolean join) {
-			running().exchange().merge(remote, join);
+			requireParts().stateExchange().mergeRemoteState(remote, join);
 		}
 
 	}

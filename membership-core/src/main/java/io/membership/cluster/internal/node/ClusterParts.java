@@ -35,7 +35,7 @@ import io.membership.cluster.internal.members.Retention;
 import io.membership.cluster.internal.members.TagAnnouncer;
 import io.membership.cluster.internal.query.IncomingQuery;
 import io.membership.cluster.internal.query.NameConflicts;
-import io.membership.cluster.internal.query.NameRetreat;
+import io.membership.cluster.internal.query.NameLossHandler;
 import io.membership.cluster.internal.query.PendingQueries;
 import io.membership.cluster.internal.query.QueryReceiver;
 import io.membership.cluster.internal.query.QuerySender;
@@ -64,9 +64,9 @@ final class ClusterParts {
 
 	private final ClusterSnapshot snapshot;
 
-	private final Executor listeners;
+	private final Executor listenerExecutor;
 
-	private final TagAnnouncer tags;
+	private final TagAnnouncer tagAnnouncer;
 
 	private final @Nullable Coordinates coordinates;
 
@@ -76,25 +76,25 @@ final class ClusterParts {
 
 	private final Intents intents;
 
-	private final UserEvents events;
+	private final UserEvents userEvents;
 
-	private final OutgoingEvents outgoing;
+	private final OutgoingEvents outgoingEvents;
 
 	private final QueryReceiver queryReceiver;
 
-	private final QuerySender queries;
+	private final QuerySender querySender;
 
-	private final NameConflicts conflicts;
+	private final NameConflicts nameConflicts;
 
 	private final Shutdown shutdown;
 
 	private final Inbox inbox;
 
-	private final StateExchange exchange;
+	private final StateExchange stateExchange;
 
-	private final Arrivals arrivals;
+	private final JoinCoordinator joinCoordinator;
 
-	private final Departures departures;
+	private final LeaveCoordinator leaveCoordinator;
 
 	private final Reaper reaper;
 
@@ -104,12 +104,12 @@ final class ClusterParts {
 	 * @param gossip the operations that the gossip layer offers
 	 * @param memberlist the gossip layer
 	 * @param persistent the parts that exist since the creation of the member
-	 * @param listeners runs the listeners of the application
+	 * @param listenerExecutor runs the listeners of the application
 	 * @param replyListeners runs the listeners of this member's queries
 	 * @param before the parts of the member's previous run, if there was one
 	 */
 	ClusterParts(ClusterContext context, LayerContext gossip, InternalMemberlist memberlist, PersistentParts persistent,
-			Executor listeners, Executor replyListeners, @Nullable ClusterParts before) {
+			Executor listenerExecutor, Executor replyListeners, @Nullable ClusterParts before) {
 		ClusterConfig config = context.config();
 		Lifecycle lifecycle = persistent.lifecycle();
 		this.context = context;
@@ -117,94 +117,99 @@ final class ClusterParts {
 		this.clocks = (before != null) ? before.clocks : Clocks.create(context);
 		this.restarted = before != null;
 		this.snapshot = persistent.snapshot();
-		this.listeners = listeners;
-		LoopCalls calls = persistent.calls();
+		this.listenerExecutor = listenerExecutor;
+		LoopCalls calls = persistent.loopCalls();
 		EventCoalescing coalescing = new EventCoalescing(context.runtime(), config.events().coalescing(), (event) -> {
 			int count = persistent.subscribers().publish(event);
 			if (event instanceof SerfEvent.Query query && query.query() instanceof IncomingQuery incoming) {
-				incoming.addListeners(count);
+				incoming.adjustPendingListeners(count);
 			}
 		});
 		EventDispatcher eventDispatcher = new EventDispatcher(this.snapshot, coalescing);
 
-		this.tags = new TagAnnouncer(context, memberlist, persistent.view(), persistent.tags());
+		this.tagAnnouncer = new TagAnnouncer(context, memberlist, persistent.view(), persistent.tags());
 		this.coordinates = config.coordinates() ? new Coordinates(context.name(), context.runtime().random(),
 				memberlist::setAckPayload, context.metrics()) : null;
 		MemberReader reader = new MemberReader(persistent.view(), memberlist);
 		MemberChanges changes = new MemberChanges(persistent.view(), reader,
-				gossip.exposeMembers(
+				gossip.exposeMembersToExtension(
 						() -> persistent.view().all().stream().<ClusterMember>map(MemberEntry::toMember).toList(),
-						this.tags),
+						this.tagAnnouncer),
 				this.coordinates, eventDispatcher);
 		IntentBuffer early = new IntentBuffer(context.memory().share(MemoryBudget.Use.INTENTS));
 		this.members = new Members(context, persistent.view(), new Retention(config), changes,
 				new LeaveTimeout(context, memberlist, persistent.view()), early);
 		IntentRules rules = new IntentRules(context, this.clocks.member(), lifecycle, this.members, early,
-				this::refute);
+				this::refuteLeave);
 		this.broadcasts = new Broadcasts(context, gossip, () -> this.members.size(), memberlist::maxBroadcastBytes);
 		this.intents = new Intents(context, this.clocks, this.members, rules, this.broadcasts, this.snapshot);
-		this.events = new UserEvents(context, this.clocks, this.broadcasts, eventDispatcher, this.members::hasOthers);
-		this.outgoing = new OutgoingEvents(context, this.events, this.members, persistent.subscribers()::isBacklogged,
-				gossip.backlog());
+		this.userEvents = new UserEvents(context, this.clocks, this.broadcasts, eventDispatcher,
+				this.members::hasOtherMembers);
+		this.outgoingEvents = new OutgoingEvents(context, this.userEvents, this.members,
+				persistent.subscribers()::isBacklogged, gossip.backlog());
 
 		PendingQueries pending = new PendingQueries(context.name());
 		QueryStreams streams = new QueryStreams(context, memberlist);
-		Replies replies = new Replies(context, memberlist, this.members, pending, streams, calls, this::receive);
+		Replies replies = new Replies(context, memberlist, this.members, pending, streams, calls, this::receiveMessage);
 		this.queryReceiver = new QueryReceiver(context, this.clocks.query(), persistent.tags(), this.broadcasts,
 				replies, eventDispatcher);
-		this.queries = new QuerySender(context, this.clocks, memberlist, this.members, this.broadcasts, pending,
-				this.queryReceiver, calls, streams, gossip::runOf, replyListeners);
-		this.shutdown = new Shutdown(context, pending, this.outgoing, coalescing, this.snapshot);
-		NameRetreat retreat = new NameRetreat(context, lifecycle, gossip, this.members, this::join);
-		this.conflicts = new NameConflicts(context, lifecycle, memberlist, this.members, this.queries, eventDispatcher,
-				gossip, retreat::begin);
-		this.queryReceiver.handle(NameConflicts.QUERY, this.conflicts::asked);
-		this.queryReceiver.handle("ping", (query) -> {
+		this.querySender = new QuerySender(context, this.clocks, memberlist, this.members, this.broadcasts, pending,
+				this.queryReceiver, calls, streams, gossip::runIdOf, replyListeners);
+		this.shutdown = new Shutdown(context, pending, this.outgoingEvents, coalescing, this.snapshot);
+		NameLossHandler retreat = new NameLossHandler(context, lifecycle, gossip, this.members, this::rejoinCluster);
+		this.nameConflicts = new NameConflicts(context, lifecycle, memberlist, this.members, this.querySender,
+				eventDispatcher, gossip, retreat::withdraw);
+		this.queryReceiver.registerInternalHandler(NameConflicts.QUERY_NAME, this.nameConflicts::onConflictQuery);
+		this.queryReceiver.registerInternalHandler("ping", (query) -> {
 			// for an ordinary ping, the ack is the answer
 			if (Arrays.equals(query.payload(), ViewReport.REQUEST.payload())) {
-				query.respond(ViewReport.of(reader.all(), Objects.requireNonNull(persistent.console().get())).encode());
+				query.respond(ViewReport.of(reader.all(), Objects.requireNonNull(persistent.consoleLocation().get()))
+					.encode());
 			}
 		});
 		KeyRequests
-			.create(config.memberlist().encryption().keyring(), config.keyringFile(), context.runtime().blocking())
-			.register(config.queries().responseSizeLimit(),
-					(operation, handler) -> this.queryReceiver.handle(operation, handler::accept));
-		this.inbox = new Inbox(context, this.intents, this.events, pending, this.queryReceiver, replies,
+			.create(config.memberlist().encryption().keyring(), config.keyringFile(),
+					context.runtime().blockingExecutor())
+			.registerHandlers(config.queries().responseSizeLimit(),
+					(operation, handler) -> this.queryReceiver.registerInternalHandler(operation, handler::accept));
+		this.inbox = new Inbox(context, this.intents, this.userEvents, pending, this.queryReceiver, replies,
 				memberlist.metrics());
 
-		this.exchange = new StateExchange(context.drops(), this.clocks, this.members, rules, this.events, this.outgoing,
-				gossip::isClaimed);
-		this.arrivals = new Arrivals(context, lifecycle, memberlist, this.exchange, this.intents, calls);
-		this.departures = new Departures(context, lifecycle, gossip, this.intents, this.outgoing, calls);
+		this.stateExchange = new StateExchange(context.dropCounter(), this.clocks, this.members, rules, this.userEvents,
+				this.outgoingEvents, gossip::hasPendingNameClaim);
+		this.joinCoordinator = new JoinCoordinator(context, lifecycle, memberlist, this.stateExchange, this.intents,
+				calls);
+		this.leaveCoordinator = new LeaveCoordinator(context, lifecycle, gossip, this.intents, this.outgoingEvents,
+				calls);
 		this.reaper = new Reaper(context, this.members);
 	}
 
 	/** Starts the periodic tasks. Event loop only. */
 	void start() {
 		ClusterConfig config = this.context.config();
-		this.snapshot.restore(this.clocks, this.events::ignoreBefore, this.queryReceiver::ignoreBefore);
+		this.snapshot.restoreClocks(this.clocks, this.userEvents::ignoreBefore, this.queryReceiver::ignoreBefore);
 		if (this.restarted) {
-			this.members.takeOver();
-			this.events.ignoreBefore(this.clocks.event().time());
+			this.members.inheritFormerMembers();
+			this.userEvents.ignoreBefore(this.clocks.event().time());
 			this.queryReceiver.ignoreBefore(this.clocks.query().time());
 		}
 		this.snapshot.start(this.context.runtime(), this.clocks.member()::time,
 				() -> this.context.metrics().increment(Counter.SNAPSHOT_ERRORS));
-		this.context.after(config.members().reconnectTimeout(), () -> this.snapshot
-			.retain(this.members.all().stream().map(MemberEntry::name).collect(Collectors.toSet())));
+		this.context.schedule(config.members().reconnectTimeout(), () -> this.snapshot
+			.retainMembers(this.members.all().stream().map(MemberEntry::name).collect(Collectors.toSet())));
 		if (this.coordinates != null) {
 			this.coordinates.start();
 		}
 		this.reaper.start();
 		this.broadcasts.start();
-		this.exchange.newcomer(!this.restarted && !config.events().replayOnJoin()
-				&& this.snapshot.others(this.context.name()).isEmpty());
-		this.snapshot.others(this.context.name()).forEach(this.gossip::lookFor);
+		this.stateExchange.setIgnoreOldEventsOnInitialJoin(!this.restarted && !config.events().replayOnJoin()
+				&& this.snapshot.previousPeers(this.context.name()).isEmpty());
+		this.snapshot.previousPeers(this.context.name()).forEach(this.gossip::addSnapshotMember);
 	}
 
 	boolean forgetMember(String name) {
 		this.gossip.stopReconnecting(name);
-		return this.members.forgetGone(name);
+		return this.members.reapIfDeparted(name);
 	}
 
 	ClusterContext context() {
@@ -212,12 +217,12 @@ final class ClusterParts {
 	}
 
 	/** Returns the executor of the application's listeners; it keeps no order. */
-	Executor listeners() {
-		return this.listeners;
+	Executor listenerExecutor() {
+		return this.listenerExecutor;
 	}
 
-	TagAnnouncer tags() {
-		return this.tags;
+	TagAnnouncer tagAnnouncer() {
+		return this.tagAnnouncer;
 	}
 
 	@Nullable Coordinates coordinates() {
@@ -228,16 +233,16 @@ final class ClusterParts {
 		return this.members;
 	}
 
-	OutgoingEvents outgoing() {
-		return this.outgoing;
+	OutgoingEvents outgoingEvents() {
+		return this.outgoingEvents;
 	}
 
-	QuerySender queries() {
-		return this.queries;
+	QuerySender querySender() {
+		return this.querySender;
 	}
 
-	NameConflicts conflicts() {
-		return this.conflicts;
+	NameConflicts nameConflicts() {
+		return this.nameConflicts;
 	}
 
 	Shutdown shutdown() {
@@ -248,27 +253,27 @@ final class ClusterParts {
 		return this.inbox;
 	}
 
-	StateExchange exchange() {
-		return this.exchange;
+	StateExchange stateExchange() {
+		return this.stateExchange;
 	}
 
-	Arrivals arrivals() {
-		return this.arrivals;
+	JoinCoordinator joinCoordinator() {
+		return this.joinCoordinator;
 	}
 
-	Departures departures() {
-		return this.departures;
+	LeaveCoordinator leaveCoordinator() {
+		return this.leaveCoordinator;
 	}
 
-	private void refute() {
-		this.intents.refute();
+	private void refuteLeave() {
+		this.intents.refuteLeave();
 	}
 
-	private void join(List<String> addresses) {
-		this.arrivals.join(addresses, false);
+	private void rejoinCluster(List<String> addresses) {
+		this.joinCoordinator.join(addresses, false);
 	}
 
-	private void receive(byte[] message) {
+	private void receiveMessage(byte[] message) {
 		this.inbox.receive(message);
 	}
 

@@ -40,7 +40,7 @@ import io.membership.cluster.internal.members.Coordinates;
 import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.MemberReader;
 import io.membership.cluster.internal.query.IncomingQuery;
-import io.membership.cluster.internal.query.KeyRounds;
+import io.membership.cluster.internal.query.QueryKeyTransport;
 import io.membership.cluster.internal.query.QueryTimeout;
 import io.membership.cluster.internal.query.RefusedQuery;
 import io.membership.cluster.keys.KeyManager;
@@ -67,27 +67,27 @@ public final class DefaultCluster implements InternalCluster {
 
 	private final InternalMemberlist memberlist;
 
-	private final MemberReader reader;
+	private final MemberReader memberReader;
 
 	private final KeyManager keys;
 
 	/** The shutdown of the current run, or of the previous one until the next start. */
-	private volatile End end = new End();
+	private volatile ShutdownState shutdownState = new ShutdownState();
 
-	private static final class End {
+	private static final class ShutdownState {
 
-		private final AtomicBoolean begun = new AtomicBoolean();
+		private final AtomicBoolean started = new AtomicBoolean();
 
-		private final CompletableFuture<Void> reached = new CompletableFuture<>();
+		private final CompletableFuture<Void> completion = new CompletableFuture<>();
 
 	}
 
 	private DefaultCluster(ClusterCore core, InternalMemberlist memberlist) {
 		this.core = core;
 		this.memberlist = memberlist;
-		this.reader = new MemberReader(core.persistent().view(), memberlist);
-		this.keys = new ClusterKeys(new KeyRounds(this::query, memberlist.config().encryption()), this::presentNames,
-				this::failedNames, this::isGoneForGood);
+		this.memberReader = new MemberReader(core.persistentParts().view(), memberlist);
+		this.keys = new ClusterKeys(new QueryKeyTransport(this::query, memberlist.config().encryption()),
+				this::presentMemberNames, this::failedMemberNames, this::hasLeftOrIsUnknown);
 	}
 
 	public static InternalCluster create(ClusterConfig config, GossipHooks hooks, TransportFactory transports) {
@@ -100,7 +100,7 @@ public final class DefaultCluster implements InternalCluster {
 				.withDelegateMax(DefaultClusterConfig.PROTOCOL_MAX)
 				.withDelegateCurrent(config.protocolVersion()));
 		InternalMemberlist memberlist = DefaultMemberlist.create(gossip, core, transports);
-		core.memberlist(memberlist);
+		core.setMemberlist(memberlist);
 		InternalCluster cluster = new DefaultCluster(core, memberlist);
 		memberlist.whenFailed((cause) -> cluster.shutdown());
 		return cluster;
@@ -108,13 +108,13 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public void start() throws IOException {
-		End last = this.end;
-		if (last.begun.get()) {
-			if (!last.reached.isDone()) {
+		ShutdownState last = this.shutdownState;
+		if (last.started.get()) {
+			if (!last.completion.isDone()) {
 				throw new IllegalStateException("Member '" + this.core.config().memberlist().name()
 						+ "' is shutting down; wait until the future of shutdown() completes");
 			}
-			this.end = new End();
+			this.shutdownState = new ShutdownState();
 		}
 		this.core.start();
 	}
@@ -126,12 +126,12 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public CompletableFuture<JoinResult> join(Collection<String> addresses, boolean ignoreOld) {
-		return onParts((parts) -> parts.arrivals().join(addresses, ignoreOld));
+		return callIfStarted((parts) -> parts.joinCoordinator().join(addresses, ignoreOld));
 	}
 
 	@Override
 	public List<ClusterMember> allMembers() {
-		return this.reader.all();
+		return this.memberReader.all();
 	}
 
 	@Override
@@ -152,7 +152,7 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public Optional<ClusterMember> member(String name) {
-		return this.reader.named(name);
+		return this.memberReader.findByName(name);
 	}
 
 	@Override
@@ -166,11 +166,11 @@ public final class DefaultCluster implements InternalCluster {
 	}
 
 	private CompletableFuture<Void> changeTags(Map<String, String> tags, Predicate<String> remove) {
-		return onParts((parts) -> {
+		return callIfStarted((parts) -> {
 			if (!this.core.isRunning()) {
-				return CompletableFuture.failedFuture(calls().notRunning());
+				return CompletableFuture.failedFuture(loopCalls().notRunningException());
 			}
-			return calls().follow(parts.tags().change(tags, remove));
+			return loopCalls().completeOffLoop(parts.tagAnnouncer().updateTags(tags, remove));
 		});
 	}
 
@@ -182,46 +182,46 @@ public final class DefaultCluster implements InternalCluster {
 	@Override
 	public CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce,
 			@Nullable String traceParent) {
-		EventContent content = new EventContent(name, payload.clone(), coalesce, TraceParent.orNull(traceParent));
-		return onParts((running) -> {
-			running.outgoing().check(content);
-			return call((parts, result) -> parts.outgoing().publish(content, result));
+		EventContent content = new EventContent(name, payload.clone(), coalesce, TraceParent.validOrNull(traceParent));
+		return callIfStarted((running) -> {
+			running.outgoingEvents().checkSize(content);
+			return callOnEventLoop((parts, result) -> parts.outgoingEvents().publish(content, result));
 		});
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> announceLeave() {
-		return onParts((parts) -> parts.departures().announceLeave());
+		return callIfStarted((parts) -> parts.leaveCoordinator().announceLeave());
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> leave() {
-		return onParts((parts) -> parts.departures().leave());
+		return callIfStarted((parts) -> parts.leaveCoordinator().leave());
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> forceLeave(String name, boolean prune) {
-		return onParts((parts) -> this.core.isRunning() ? parts.departures().force(name, prune)
-				: CompletableFuture.failedFuture(calls().notRunning()));
+		return callIfStarted((parts) -> this.core.isRunning() ? parts.leaveCoordinator().forceLeave(name, prune)
+				: CompletableFuture.failedFuture(loopCalls().notRunningException()));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> forget(String name) {
-		return call((parts, result) -> result.complete(parts.forgetMember(name)));
+		return callOnEventLoop((parts, result) -> result.complete(parts.forgetMember(name)));
 	}
 
 	@Override
 	public Optional<Coordinate> coordinate(String name) {
 		ClusterParts parts = this.core.parts();
 		Coordinates coordinates = (parts != null) ? parts.coordinates() : null;
-		return Optional.ofNullable((coordinates != null) ? coordinates.of(name) : null);
+		return Optional.ofNullable((coordinates != null) ? coordinates.coordinateOf(name) : null);
 	}
 
 	@Override
 	public PendingQuery query(QueryRequest request, QueryListener listener) {
 		ClusterParts parts = this.core.parts();
-		return (parts != null && this.core.isRunning()) ? parts.queries().ask(request, listener)
-				: new RefusedQuery(calls().notRunning());
+		return (parts != null && this.core.isRunning()) ? parts.querySender().sendQuery(request, listener)
+				: new RefusedQuery(loopCalls().notRunningException());
 	}
 
 	@Override
@@ -231,16 +231,16 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public Subscription subscribe(SerfListener listener) {
-		return this.core.persistent()
+		return this.core.persistentParts()
 			.subscribers()
-			.add(listener.getClass().getName(), (event) -> deliver(event, listener), false);
+			.add(listener.getClass().getName(), (event) -> deliverUnlessExpired(event, listener), false);
 	}
 
 	@Override
 	public Subscription subscribePaused(SerfListener listener, Set<Class<? extends SerfEvent>> kinds) {
-		return this.core.persistent()
+		return this.core.persistentParts()
 			.subscribers()
-			.add(listener.getClass().getName(), (event) -> deliver(event, listener), true,
+			.add(listener.getClass().getName(), (event) -> deliverUnlessExpired(event, listener), true,
 					(event) -> kinds.contains(event.getClass()));
 	}
 
@@ -251,17 +251,17 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public LifecycleState state() {
-		return this.core.persistent().lifecycle().state();
+		return this.core.persistentParts().lifecycle().state();
 	}
 
 	@Override
 	public Map<String, String> tags() {
-		return this.core.persistent().tags().get();
+		return this.core.persistentParts().tags().get();
 	}
 
 	@Override
 	public void setConsole(String location) {
-		this.core.persistent().console().set(location);
+		this.core.persistentParts().consoleLocation().set(location);
 	}
 
 	@Override
@@ -299,19 +299,19 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public CompletableFuture<Void> shutdown() {
-		End present = this.end;
-		if (present.begun.compareAndSet(false, true)) {
+		ShutdownState present = this.shutdownState;
+		if (present.started.compareAndSet(false, true)) {
 			this.core.stop().thenCompose((drained) -> this.memberlist.shutdown()).whenComplete((ok, failure) -> {
-				calls().close();
-				present.reached.complete(null);
+				loopCalls().close();
+				present.completion.complete(null);
 			});
 		}
-		return present.reached;
+		return present.completion;
 	}
 
 	@Override
 	public void whenShutDown(Runnable action) {
-		this.end.reached.thenRun(action);
+		this.shutdownState.completion.thenRun(action);
 	}
 
 	@Override
@@ -320,48 +320,49 @@ public final class DefaultCluster implements InternalCluster {
 	}
 
 	/** Calls the parts; the future fails if the member was not started. */
-	private <T extends @Nullable Object> CompletableFuture<T> onParts(
+	private <T extends @Nullable Object> CompletableFuture<T> callIfStarted(
 			Function<ClusterParts, CompletableFuture<T>> operation) {
 		ClusterParts parts = this.core.parts();
-		return (parts != null) ? Futures.attempt(() -> operation.apply(parts))
-				: CompletableFuture.failedFuture(calls().notRunning());
+		return (parts != null) ? Futures.callCatching(() -> operation.apply(parts))
+				: CompletableFuture.failedFuture(loopCalls().notRunningException());
 	}
 
 	/** Runs a call on the event loop; the future fails if the member is not running. */
-	private <T extends @Nullable Object> CompletableFuture<T> call(BiConsumer<ClusterParts, LoopCalls.Result<T>> work) {
-		return onParts((parts) -> this.core.isRunning() ? calls().call((result) -> work.accept(parts, result))
-				: CompletableFuture.failedFuture(calls().notRunning()));
+	private <T extends @Nullable Object> CompletableFuture<T> callOnEventLoop(
+			BiConsumer<ClusterParts, LoopCalls.Result<T>> work) {
+		return callIfStarted((parts) -> this.core.isRunning() ? loopCalls().call((result) -> work.accept(parts, result))
+				: CompletableFuture.failedFuture(loopCalls().notRunningException()));
 	}
 
 	/** A query can expire while it waits in the mailbox. */
-	private static void deliver(SerfEvent event, SerfListener listener) {
+	private static void deliverUnlessExpired(SerfEvent event, SerfListener listener) {
 		boolean expired = event instanceof SerfEvent.Query query && query.query() instanceof IncomingQuery incoming
-				&& incoming.expire();
+				&& incoming.skipIfExpired();
 		if (!expired) {
 			listener.clusterEvent(event);
 		}
 	}
 
-	private LoopCalls calls() {
-		return this.core.persistent().calls();
+	private LoopCalls loopCalls() {
+		return this.core.persistentParts().loopCalls();
 	}
 
-	private boolean isGoneForGood(String name) {
-		MemberEntry member = this.core.persistent().view().get(name);
+	private boolean hasLeftOrIsUnknown(String name) {
+		MemberEntry member = this.core.persistentParts().view().get(name);
 		return member == null || member.state() == MemberStatus.LEFT;
 	}
 
-	private Set<String> failedNames() {
-		return this.core.persistent()
+	private Set<String> failedMemberNames() {
+		return this.core.persistentParts()
 			.view()
-			.sorted()
+			.sortedByName()
 			.stream()
 			.filter((member) -> member.state() == MemberStatus.FAILED)
 			.map(MemberEntry::name)
 			.collect(Collectors.toCollection(LinkedHashSet::new));
 	}
 
-	private Set<String> presentNames() {
+	private Set<String> presentMemberNames() {
 		Set<String> names = new LinkedHashSet<>();
 		this.memberlist.gossipMembers().forEach((member) -> names.add(member.name()));
 		return names;

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
  * Decodes messages of other members and dispatches each to its handler. Handlers relay
  * messages unchanged, byte for byte. Confined to the event loop.
  */
-record Inbox(ClusterContext context, Intents intents, UserEvents events, PendingQueries pending, QueryReceiver queries,
-		Replies replies, MemberlistMetrics gossip) {
+record Inbox(ClusterContext context, Intents intents, UserEvents events, PendingQueries pendingQueries,
+		QueryReceiver queryReceiver, Replies replies, MemberlistMetrics gossipMetrics) {
 
 	private static final Logger logger = LoggerFactory.getLogger(Inbox.class);
 
@@ -32,15 +32,15 @@ record Inbox(ClusterContext context, Intents intents, UserEvents events, Pending
 				case LEAVE -> this.intents.receive((SerfMessage.Leave) message, bytes);
 				case JOIN -> this.intents.receive((SerfMessage.Join) message, bytes);
 				case USER_EVENT -> this.events.receive((SerfMessage.UserEvent) message, bytes);
-				case QUERY -> this.queries.receive((SerfMessage.Query) message, bytes, pause());
-				case QUERY_RESPONSE -> this.pending.receive((SerfMessage.QueryResponse) message);
+				case QUERY -> this.queryReceiver.receive((SerfMessage.Query) message, bytes, currentPauseNanos());
+				case QUERY_RESPONSE -> this.pendingQueries.receive((SerfMessage.QueryResponse) message);
 				case RELAY -> this.replies.relay((SerfMessage.Relay) message);
 				case PUSH_PULL, CONFLICT_RESPONSE, KEY_REQUEST, KEY_RESPONSE ->
 					throw new WireException(WireDrop.NESTING, message.type() + " is valid only inside another message");
 			}
 		}
 		catch (WireException ex) {
-			this.context.drops().accept(GossipDrop.SERF_MESSAGE_INVALID);
+			this.context.dropCounter().accept(GossipDrop.SERF_MESSAGE_INVALID);
 			logger.debug("A Serf message cannot be decoded: {}", ex.getMessage());
 		}
 	}
@@ -49,8 +49,9 @@ record Inbox(ClusterContext context, Intents intents, UserEvents events, Pending
 	 * Returns how long a packet may have waited in the socket, if the event loop is just
 	 * resuming from a pause.
 	 */
-	private long pause() {
-		return Math.max(0, this.context.now() - this.gossip.heartbeatNanoTime() - 2 * PauseDetector.HEARTBEAT_NANOS);
+	private long currentPauseNanos() {
+		return Math.max(0, this.context.now() - this.gossipMetrics.heartbeatNanoTime()
+				- 2 * PauseDetector.HEARTBEAT_INTERVAL_NANOS);
 	}
 
 }

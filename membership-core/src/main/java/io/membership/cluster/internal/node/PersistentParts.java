@@ -18,9 +18,9 @@ import io.membership.internal.runtime.Subscribers;
  * @param view the table of members
  * @param subscribers the listeners
  * @param snapshot the snapshot of an earlier run
- * @param calls passes calls from other threads to the event loop
- * @param console the location of the member's console
+ * @param loopCalls passes calls from other threads to the event loop
+ * @param consoleLocation the location of the member's console
  */
 record PersistentParts(Lifecycle lifecycle, LocalTags tags, ClusterView view, Subscribers<SerfEvent> subscribers,
-		ClusterSnapshot snapshot, LoopCalls calls, AtomicReference<String> console) {
+		ClusterSnapshot snapshot, LoopCalls loopCalls, AtomicReference<String> consoleLocation) {
 }

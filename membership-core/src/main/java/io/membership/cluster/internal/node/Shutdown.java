@@ -17,7 +17,7 @@ import io.membership.cluster.internal.query.PendingQueries;
 final class Shutdown {
 
 	/** Maximum time to wait for the disk. */
-	private static final Duration DRAIN = Duration.ofMillis(250);
+	private static final Duration DRAIN_TIMEOUT = Duration.ofMillis(250);
 
 	private final ClusterContext context;
 
@@ -48,7 +48,7 @@ final class Shutdown {
 	CompletableFuture<Void> begin() {
 		boolean nothingToKeep = this.context.config().snapshot().path() == null
 				&& this.context.config().events().coalescing().equals(DefaultCoalescing.off());
-		this.context.runtime().execute(this::drain);
+		this.context.runtime().execute(this::flushAndClose);
 		this.context.runtime().failure().thenRun(() -> this.drained.complete(null));
 		if (nothingToKeep) {
 			this.drained.complete(null);
@@ -56,12 +56,12 @@ final class Shutdown {
 		return this.drained;
 	}
 
-	private void drain() {
+	private void flushAndClose() {
 		this.queries.closeAll();
 		this.events.close();
 		this.coalescing.close();
 		this.snapshot.close().whenComplete((ok, failure) -> this.drained.complete(null));
-		this.context.after(DRAIN, () -> this.drained.complete(null));
+		this.context.schedule(DRAIN_TIMEOUT, () -> this.drained.complete(null));
 	}
 
 }

@@ -29,43 +29,43 @@ final class StateExchange {
 
 	private static final Logger logger = LoggerFactory.getLogger(StateExchange.class);
 
-	private final Consumer<DropReason> drops;
+	private final Consumer<DropReason> dropCounter;
 
 	private final Clocks clocks;
 
 	private final Members members;
 
-	private final IntentRules rules;
+	private final IntentRules intentRules;
 
 	private final UserEvents events;
 
-	private final OutgoingEvents outgoing;
+	private final OutgoingEvents outgoingEvents;
 
-	private final Predicate<String> isClaimed;
+	private final Predicate<String> isNameClaimed;
 
-	private int ignoringOld;
+	private int joinsIgnoringOldEvents;
 
-	private boolean newcomer;
+	private boolean ignoreOldEventsOnInitialJoin;
 
 	/**
 	 * Whether the first join through the seeds is under way and has reached no member.
 	 */
-	private boolean joiningFirst;
+	private boolean ignoreOldEventsInNextMerge;
 
-	StateExchange(Consumer<DropReason> drops, Clocks clocks, Members members, IntentRules rules, UserEvents events,
-			OutgoingEvents outgoing, Predicate<String> isClaimed) {
-		this.drops = drops;
+	StateExchange(Consumer<DropReason> dropCounter, Clocks clocks, Members members, IntentRules intentRules,
+			UserEvents events, OutgoingEvents outgoingEvents, Predicate<String> isNameClaimed) {
+		this.dropCounter = dropCounter;
 		this.clocks = clocks;
 		this.members = members;
-		this.rules = rules;
+		this.intentRules = intentRules;
 		this.events = events;
-		this.outgoing = outgoing;
-		this.isClaimed = isClaimed;
+		this.outgoingEvents = outgoingEvents;
+		this.isNameClaimed = isNameClaimed;
 	}
 
 	/** Whether this member ignores user events from before its first join. */
-	void newcomer(boolean ignore) {
-		this.newcomer = ignore;
+	void setIgnoreOldEventsOnInitialJoin(boolean ignore) {
+		this.ignoreOldEventsOnInitialJoin = ignore;
 	}
 
 	/**
@@ -73,53 +73,53 @@ final class StateExchange {
 	 * new member ignores earlier events; a restarted one receives those since its
 	 * snapshot.
 	 */
-	void joining(boolean begins) {
-		this.joiningFirst = begins && this.newcomer;
+	void setInitialJoinInProgress(boolean begins) {
+		this.ignoreOldEventsInNextMerge = begins && this.ignoreOldEventsOnInitialJoin;
 	}
 
 	/** Called when a join that ignores old events begins or ends. */
-	void ignoreOld(boolean begin) {
-		this.ignoringOld += begin ? 1 : -1;
+	void trackJoinIgnoringOldEvents(boolean begin) {
+		this.joinsIgnoringOldEvents += begin ? 1 : -1;
 	}
 
-	byte[] local() {
+	byte[] encodeLocalState() {
 		List<String> left = new ArrayList<>();
-		this.members.in(MemberStatus.LEFT).forEach((entry) -> {
+		this.members.withStatus(MemberStatus.LEFT).forEach((entry) -> {
 			// a Serf agent would apply the leave to the member's next run
-			if (entry.status().leaveTime() && !this.isClaimed.test(entry.name())) {
+			if (entry.status().hasLeaveIntent() && !this.isNameClaimed.test(entry.name())) {
 				left.add(entry.name());
 			}
 		});
 		return SerfCodec.encode(new SerfMessage.PushPull(this.clocks.member().time(), this.members.statusTimes(), left,
-				this.clocks.event().time(), this.events.slots(), this.clocks.query().time()));
+				this.clocks.event().time(), this.events.slotsForPushPull(), this.clocks.query().time()));
 	}
 
-	void merge(byte[] state, boolean join) {
+	void mergeRemoteState(byte[] state, boolean join) {
 		SerfMessage.PushPull remote;
 		try {
 			if (!(SerfCodec.decode(state) instanceof SerfMessage.PushPull decoded)) {
-				this.drops.accept(GossipDrop.SERF_MESSAGE_INVALID);
+				this.dropCounter.accept(GossipDrop.SERF_MESSAGE_INVALID);
 				return;
 			}
 			remote = decoded;
 		}
 		catch (WireException ex) {
-			this.drops.accept(GossipDrop.SERF_MESSAGE_INVALID);
+			this.dropCounter.accept(GossipDrop.SERF_MESSAGE_INVALID);
 			logger.warn("The Serf state received in a push/pull cannot be decoded: {}", ex.getMessage());
 			return;
 		}
-		adopt(this.clocks.member(), remote.ltime());
-		adopt(this.clocks.event(), remote.eventLtime());
-		adopt(this.clocks.query(), remote.queryLtime());
-		this.rules.merge(remote);
-		this.events.merge(remote, join, this.ignoringOld > 0 || this.joiningFirst);
+		adoptRemoteTime(this.clocks.member(), remote.ltime());
+		adoptRemoteTime(this.clocks.event(), remote.eventLtime());
+		adoptRemoteTime(this.clocks.query(), remote.queryLtime());
+		this.intentRules.merge(remote);
+		this.events.merge(remote, join, this.joinsIgnoringOldEvents > 0 || this.ignoreOldEventsInNextMerge);
 		// the join may still wait for a seed that does not answer; events from now on
 		// count
-		this.joiningFirst = false;
-		this.outgoing.met();
+		this.ignoreOldEventsInNextMerge = false;
+		this.outgoingEvents.onStateExchanged();
 	}
 
-	private static void adopt(LamportClock clock, long time) {
+	private static void adoptRemoteTime(LamportClock clock, long time) {
 		if (time != 0) {
 			clock.adopt(time - 1);
 		}

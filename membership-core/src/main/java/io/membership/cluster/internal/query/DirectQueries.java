@@ -26,46 +26,46 @@ import org.jspecify.annotations.Nullable;
 final class DirectQueries {
 
 	/** How long after its first transmission a query may still start running. */
-	static final Duration START_PERIOD = Duration.ofMinutes(1);
+	static final Duration MAX_QUERY_START_DELAY = Duration.ofMinutes(1);
 
 	/**
 	 * Number of start periods for which an idle sender is remembered. They are counted
 	 * rather than measured, so that a pause of this member expires nothing.
 	 */
-	private static final int IDLE_PERIODS = 3;
+	private static final int MAX_IDLE_PERIODS = 3;
 
-	private static final int MAX_WINDOW = 1 << 18;
+	private static final int MAX_WINDOW_BITS = 1 << 18;
 
 	/** Estimated memory of a sender without its window. */
-	private static final int SENDER_BYTES = 512;
+	private static final int SENDER_OVERHEAD_BYTES = 512;
 
 	/** Estimated memory of a cached reply without its bytes. */
-	private static final int REPLY_BYTES = 256;
+	private static final int REPLY_OVERHEAD_BYTES = 256;
 
-	private final Map<Sender, Window> windows = new HashMap<>();
+	private final Map<Sender, ReplayWindow> replayWindows = new HashMap<>();
 
 	/** The oldest reply comes first. */
-	private final Map<Call, byte[]> replies = new LinkedHashMap<>();
+	private final Map<QueryKey, byte[]> cachedReplies = new LinkedHashMap<>();
 
-	private final RateLimit aging = new RateLimit(START_PERIOD);
+	private final RateLimit idleSweepRateLimit = new RateLimit(MAX_QUERY_START_DELAY);
 
 	private final MemoryBudget.Share memory;
 
-	private final long run;
+	private final long localRunId;
 
-	DirectQueries(MemoryBudget.Share memory, long run) {
+	DirectQueries(MemoryBudget.Share memory, long localRunId) {
 		this.memory = memory;
-		this.run = run;
+		this.localRunId = localRunId;
 		// the table of an earlier run is gone
-		memory.add(-memory.used());
+		memory.adjustUsed(-memory.used());
 	}
 
 	/** Records a query, and returns whether it may run. */
-	Verdict offer(SerfMessage.Query query, long now) {
+	Verdict recordQuery(SerfMessage.Query query, long now) {
 		Sender sender = new Sender(query.sourceNode(), query.run());
-		Window window = this.windows.get(sender);
+		ReplayWindow window = this.replayWindows.get(sender);
 		if (window == null) {
-			window = admit(sender, now);
+			window = admitSender(sender, now);
 		}
 		if (window == null) {
 			return Verdict.FULL;
@@ -75,51 +75,52 @@ final class DirectQueries {
 		if (window.contains(query.id())) {
 			return Verdict.DUPLICATE;
 		}
-		if (query.isForSpecificRun() && query.toRun() != this.run) {
+		if (query.isForSpecificRun() && query.toRun() != this.localRunId) {
 			return Verdict.OTHER_RUN;
 		}
 		window.add(query.id());
-		trim();
+		evictOldestReplies();
 		return Verdict.NEW;
 	}
 
-	byte @Nullable [] reply(SerfMessage.Query query) {
-		return this.replies.get(call(query));
+	byte @Nullable [] cachedReply(SerfMessage.Query query) {
+		return this.cachedReplies.get(queryKeyOf(query));
 	}
 
-	void replied(SerfMessage.Query query, byte[] reply) {
-		Call call = call(query);
-		if (this.windows.containsKey(call.sender())) {
-			byte[] previous = this.replies.put(call, reply);
-			this.memory.add(reply.length + ((previous != null) ? -previous.length : REPLY_BYTES));
-			trim();
+	void cacheReply(SerfMessage.Query query, byte[] reply) {
+		QueryKey call = queryKeyOf(query);
+		if (this.replayWindows.containsKey(call.sender())) {
+			byte[] previous = this.cachedReplies.put(call, reply);
+			this.memory.adjustUsed(reply.length + ((previous != null) ? -previous.length : REPLY_OVERHEAD_BYTES));
+			evictOldestReplies();
 		}
 	}
 
-	private static Call call(SerfMessage.Query query) {
-		return new Call(new Sender(query.sourceNode(), query.run()), query.id());
+	private static QueryKey queryKeyOf(SerfMessage.Query query) {
+		return new QueryKey(new Sender(query.sourceNode(), query.run()), query.id());
 	}
 
-	private @Nullable Window admit(Sender sender, long now) {
-		if (this.aging.tryAcquire(now)) {
-			this.windows.values().removeIf(Window::age);
+	private @Nullable ReplayWindow admitSender(Sender sender, long now) {
+		if (this.idleSweepRateLimit.tryAcquire(now)) {
+			this.replayWindows.values().removeIf(ReplayWindow::ageAndCheckExpired);
 		}
-		if (this.windows.size() >= this.memory.limit() / 4 / SENDER_BYTES || MessageChecks.isTooLong(sender.name())) {
+		if (this.replayWindows.size() >= this.memory.limit() / 4 / SENDER_OVERHEAD_BYTES
+				|| MessageChecks.isNameTooLong(sender.name())) {
 			return null;
 		}
-		Window window = new Window();
-		this.windows.put(sender, window);
-		this.memory.add(window.bytes());
-		if (Integer.bitCount(this.windows.size()) == 1) {
-			this.windows.values().forEach(Window::shrink);
+		ReplayWindow window = new ReplayWindow();
+		this.replayWindows.put(sender, window);
+		this.memory.adjustUsed(window.estimateBytes());
+		if (Integer.bitCount(this.replayWindows.size()) == 1) {
+			this.replayWindows.values().forEach(ReplayWindow::shrink);
 		}
 		return window;
 	}
 
-	private void trim() {
-		Iterator<byte[]> oldest = this.replies.values().iterator();
+	private void evictOldestReplies() {
+		Iterator<byte[]> oldest = this.cachedReplies.values().iterator();
 		while (oldest.hasNext() && this.memory.used() > this.memory.limit()) {
-			this.memory.add(-oldest.next().length - REPLY_BYTES);
+			this.memory.adjustUsed(-oldest.next().length - REPLY_OVERHEAD_BYTES);
 			oldest.remove();
 		}
 	}
@@ -140,55 +141,56 @@ final class DirectQueries {
 
 	}
 
-	private record Sender(String name, long run) {
+	private record Sender(String name, long runId) {
 	}
 
-	private record Call(Sender sender, long id) {
+	private record QueryKey(Sender sender, long id) {
 	}
 
 	/** The IDs of one sender that have arrived. */
-	private final class Window {
+	private final class ReplayWindow {
 
 		/** The ID of the first bit. All earlier IDs count as arrived. */
-		private long first;
+		private long firstId;
 
-		private BitSet bits = new BitSet();
+		private BitSet seenIds = new BitSet();
 
 		private int idlePeriods;
 
 		boolean contains(long id) {
-			return id < this.first || (id - this.first < this.bits.length() && this.bits.get((int) (id - this.first)));
+			return id < this.firstId
+					|| (id - this.firstId < this.seenIds.length() && this.seenIds.get((int) (id - this.firstId)));
 		}
 
 		void add(long id) {
-			long before = bytes();
+			long before = estimateBytes();
 			// the windows are halved whenever the number of senders doubles
-			long size = Math.min(MAX_WINDOW,
-					DirectQueries.this.memory.limit() / 2 / Integer.highestOneBit(DirectQueries.this.windows.size()));
-			if (id - this.first >= size) {
-				long shift = id - this.first - size / 2;
-				this.bits = this.bits.get((int) Math.min(shift, this.bits.length()), this.bits.length());
-				this.first += shift;
+			long size = Math.min(MAX_WINDOW_BITS, DirectQueries.this.memory.limit() / 2
+					/ Integer.highestOneBit(DirectQueries.this.replayWindows.size()));
+			if (id - this.firstId >= size) {
+				long shift = id - this.firstId - size / 2;
+				this.seenIds = this.seenIds.get((int) Math.min(shift, this.seenIds.length()), this.seenIds.length());
+				this.firstId += shift;
 			}
-			this.bits.set((int) (id - this.first));
-			DirectQueries.this.memory.add(bytes() - before);
+			this.seenIds.set((int) (id - this.firstId));
+			DirectQueries.this.memory.adjustUsed(estimateBytes() - before);
 		}
 
 		void shrink() {
-			if (!this.bits.isEmpty()) {
-				add(this.first + this.bits.length() - 1);
+			if (!this.seenIds.isEmpty()) {
+				add(this.firstId + this.seenIds.length() - 1);
 			}
 		}
 
 		/** Counts an idle period, and returns whether the window has expired. */
-		boolean age() {
-			boolean expired = ++this.idlePeriods > IDLE_PERIODS;
-			DirectQueries.this.memory.add(expired ? -bytes() : 0);
+		boolean ageAndCheckExpired() {
+			boolean expired = ++this.idlePeriods > MAX_IDLE_PERIODS;
+			DirectQueries.this.memory.adjustUsed(expired ? -estimateBytes() : 0);
 			return expired;
 		}
 
-		long bytes() {
-			return (long) SENDER_BYTES + this.bits.size() / Byte.SIZE;
+		long estimateBytes() {
+			return (long) SENDER_OVERHEAD_BYTES + this.seenIds.size() / Byte.SIZE;
 		}
 
 	}

@@ -27,9 +27,9 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 	private static final Logger logger = LoggerFactory.getLogger(IncomingQuery.class);
 
 	/** Estimated memory of a query besides its fields of variable length. */
-	private static final int FIXED_BYTES = 512;
+	private static final int OVERHEAD_BYTES = 512;
 
-	private static final Duration MAX_TIME = Duration.ofDays(1);
+	private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
 	private final ClusterContext context;
 
@@ -37,21 +37,21 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 
 	private final SerfMessage.Query message;
 
-	private final long received;
+	private final long receivedAtNanos;
 
-	private final long timeout;
+	private final long timeoutNanos;
 
 	private final AtomicBoolean answered = new AtomicBoolean();
 
 	/** The number of listeners that may still answer; not positive until it is known. */
-	private final AtomicInteger listeners = new AtomicInteger();
+	private final AtomicInteger pendingListenerCount = new AtomicInteger();
 
 	IncomingQuery(ClusterContext context, Replies replies, SerfMessage.Query message, long ageNanos) {
 		this.context = context;
 		this.replies = replies;
 		this.message = message;
-		this.received = context.now() - ageNanos;
-		this.timeout = Math.max(0, Math.min(message.timeoutNanos(), MAX_TIME.toNanos()));
+		this.receivedAtNanos = context.now() - ageNanos;
+		this.timeoutNanos = Math.max(0, Math.min(message.timeoutNanos(), MAX_TIMEOUT.toNanos()));
 	}
 
 	SerfMessage.Query message() {
@@ -59,7 +59,7 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 	}
 
 	@Override
-	public boolean expire() {
+	public boolean skipIfExpired() {
 		boolean expired = remaining().isZero();
 		if (expired) {
 			skip("its deadline has passed");
@@ -92,21 +92,21 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 	}
 
 	static int sizeOf(SerfMessage.Query query) {
-		return FIXED_BYTES + query.name().length() + query.sourceNode().length() + query.traceParent().length()
+		return OVERHEAD_BYTES + query.name().length() + query.sourceNode().length() + query.traceParent().length()
 				+ WireBytes.orEmpty(query.addr()).length + WireBytes.orEmpty(query.payload()).length
 				+ query.filters().stream().mapToInt((filter) -> WireBytes.orEmpty(filter).length).sum();
 	}
 
 	/** Adds to the listeners that may answer, and notifies the sender if none is left. */
-	public void addListeners(int count) {
-		if (this.listeners.addAndGet(count) == 0) {
+	public void adjustPendingListeners(int count) {
+		if (this.pendingListenerCount.addAndGet(count) == 0) {
 			refuse(isDirect() ? "it has no handler for this query" : "");
 		}
 	}
 
 	@Override
 	public void ignore() {
-		addListeners(-1);
+		adjustPendingListeners(-1);
 	}
 
 	@Override
@@ -142,28 +142,30 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 
 	@Override
 	public Duration remaining() {
-		return Duration.ofNanos(Math.max(0, this.received + this.timeout - this.context.now()));
+		return Duration.ofNanos(Math.max(0, this.receivedAtNanos + this.timeoutNanos - this.context.now()));
 	}
 
 	@Override
 	public Optional<String> traceParent() {
-		return Optional.ofNullable(TraceParent.orNull(this.message.traceParent()));
+		return Optional.ofNullable(TraceParent.validOrNull(this.message.traceParent()));
 	}
 
 	@Override
-	public boolean fits(byte[] payload) {
-		return encode(payload).length <= limits().responseSizeLimit();
+	public boolean fitsResponseLimit(byte[] payload) {
+		return encodeResponse(payload).length <= limits().responseSizeLimit();
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> respond(byte[] payload) {
-		byte[] encoded = encode(payload);
+		byte[] encoded = encodeResponse(payload);
 		boolean packet = encoded.length <= limits().responseSizeLimit();
-		boolean stream = this.message.takesStreams() && limits().streamResponseSizeLimit() > 0;
+		boolean stream = this.message.acceptsStreamedAnswers() && limits().streamResponseSizeLimit() > 0;
 		if (!packet && !(stream && payload.length <= limits().streamResponseSizeLimit())) {
-			String problem = stream ? OutgoingQuery.tooLarge(limits().streamResponseSizeLimit(), payload.length)
-					: OutgoingQuery.tooLarge(limits().responseSizeLimit(), encoded.length);
-			this.replies.tooLarge(this.message, problem, stream ? "stream-response-size-limit" : "response-size-limit");
+			String problem = stream
+					? OutgoingQuery.describeOversizedResponse(limits().streamResponseSizeLimit(), payload.length)
+					: OutgoingQuery.describeOversizedResponse(limits().responseSizeLimit(), encoded.length);
+			this.replies.reportOversizedAnswer(this.message, problem,
+					stream ? "stream-response-size-limit" : "response-size-limit");
 			return CompletableFuture.failedFuture(new IllegalArgumentException(SafeText.of(problem)));
 		}
 		if (!this.answered.compareAndSet(false, true)) {
@@ -172,7 +174,7 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 		if (remaining().isZero()) {
 			return CompletableFuture.failedFuture(new IllegalStateException("response is past the deadline"));
 		}
-		CompletableFuture<@Nullable Void> sent = (packet || this.replies.isRepeatable(this.message, encoded))
+		CompletableFuture<@Nullable Void> sent = (packet || this.replies.fitsRetransmittedPacket(this.message, encoded))
 				? this.replies.send(this.message, encoded) : this.replies.sendReliable(this.message, encoded);
 		return sent.whenComplete((ok, failure) -> {
 			if (failure != null) {
@@ -184,7 +186,7 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 	@Override
 	public void refuse(String reason) {
 		if (!this.answered.get()) {
-			this.replies.refuse(this.message, SafeText.of(reason));
+			this.replies.sendRefusal(this.message, SafeText.of(reason));
 		}
 	}
 
@@ -192,7 +194,7 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 		return this.context.config().queries();
 	}
 
-	private byte[] encode(byte[] payload) {
+	private byte[] encodeResponse(byte[] payload) {
 		return SerfCodec.encode(this.message.reply(this.context.name(), 0, payload));
 	}
 

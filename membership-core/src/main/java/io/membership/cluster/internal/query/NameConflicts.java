@@ -51,7 +51,7 @@ public final class NameConflicts {
 
 	private static final Logger logger = LoggerFactory.getLogger(NameConflicts.class);
 
-	public static final String QUERY = "conflict";
+	public static final String QUERY_NAME = "conflict";
 
 	private final ClusterContext context;
 
@@ -61,73 +61,74 @@ public final class NameConflicts {
 
 	private final Members members;
 
-	private final QuerySender queries;
+	private final QuerySender querySender;
 
 	private final EventDispatcher eventDispatcher;
 
 	private final LayerContext gossip;
 
-	private final Consumer<InetSocketAddress> retreat;
+	private final Consumer<InetSocketAddress> onNameLost;
 
 	/** Limits log lines about an ongoing conflict. */
-	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(10));
+	private final RateLimit warningRateLimit = new RateLimit(Duration.ofMinutes(10));
 
-	private boolean warns;
+	private boolean logVoteAsWarning;
 
-	private boolean deciding;
+	private boolean resolutionInProgress;
 
 	public NameConflicts(ClusterContext context, Lifecycle lifecycle, Memberlist memberlist, Members members,
-			QuerySender queries, EventDispatcher eventDispatcher, LayerContext gossip,
-			Consumer<InetSocketAddress> retreat) {
+			QuerySender querySender, EventDispatcher eventDispatcher, LayerContext gossip,
+			Consumer<InetSocketAddress> onNameLost) {
 		this.context = context;
 		this.lifecycle = lifecycle;
 		this.memberlist = memberlist;
 		this.members = members;
-		this.queries = queries;
+		this.querySender = querySender;
 		this.eventDispatcher = eventDispatcher;
 		this.gossip = gossip;
-		this.retreat = retreat;
+		this.onNameLost = onNameLost;
 	}
 
 	/** Called when another node claims the name of a known member. */
-	public void conflict(Member existing, Member other) {
+	public void onConflict(Member existing, Member other) {
 		if (!existing.name().equals(this.context.name())) {
 			// gossip has logged it
 			return;
 		}
 		this.context.metrics().increment(ClusterMetrics.Counter.NAME_CONFLICTS);
-		if (!this.context.config().members().nameConflictResolution() || !this.lifecycle.isStaying() || this.deciding) {
+		if (!this.context.config().members().nameConflictResolution() || !this.lifecycle.isAlive()
+				|| this.resolutionInProgress) {
 			return;
 		}
-		this.deciding = true;
-		this.gossip.askForOwnName(other.address(), (lives) -> {
+		this.resolutionInProgress = true;
+		this.gossip.checkLocalNameInUseAt(other.address(), (lives) -> {
 			if (lives) {
-				vote(other.address());
+				startVote(other.address());
 				return;
 			}
-			this.deciding = false;
+			this.resolutionInProgress = false;
 			logger.info("The cluster still knows this member at {}, where no node answers to its name; this member "
 					+ "keeps the name", Addresses.format(other.address()));
 		});
 	}
 
-	private void vote(InetSocketAddress other) {
-		this.warns = this.warnings.tryAcquire(this.context.now());
-		logger.atLevel(this.warns ? Level.WARN : Level.DEBUG)
+	private void startVote(InetSocketAddress other) {
+		this.logVoteAsWarning = this.warningRateLimit.tryAcquire(this.context.now());
+		logger.atLevel(this.logVoteAsWarning ? Level.WARN : Level.DEBUG)
 			.log("The node at {} uses the name of this member, {}; asking the cluster which of the two it knows",
 					Addresses.format(other), SafeText.of(this.context.name()));
-		QueryRequest request = QueryRequest.of(DefaultQueryRequest.INTERNAL_PREFIX + QUERY,
+		QueryRequest request = QueryRequest.of(DefaultQueryRequest.INTERNAL_PREFIX + QUERY_NAME,
 				this.context.name().getBytes(StandardCharsets.UTF_8));
-		this.queries.ask(request, new QueryListener() {
+		this.querySender.sendQuery(request, new QueryListener() {
 		}).result().whenComplete((result, failure) -> this.context.runtime().execute(() -> {
-			this.deciding = false;
-			if (failure == null && this.lifecycle.isStaying()) {
-				decide(other, result.answers());
+			this.resolutionInProgress = false;
+			if (failure == null && this.lifecycle.isAlive()) {
+				evaluateVotes(other, result.answers());
 			}
 		}));
 	}
 
-	private void decide(InetSocketAddress other, List<QueryAnswer> answers) {
+	private void evaluateVotes(InetSocketAddress other, List<QueryAnswer> answers) {
 		InetSocketAddress own = this.memberlist.localMember().address();
 		int votes = 0;
 		int forThisMember = 0;
@@ -152,7 +153,7 @@ public final class NameConflicts {
 			}
 		}
 		boolean lost = votes > 0 && forThisMember < votes / 2 + 1;
-		logger.atLevel((lost || this.warns) ? Level.WARN : Level.DEBUG)
+		logger.atLevel((lost || this.logVoteAsWarning) ? Level.WARN : Level.DEBUG)
 			.log(lost
 					? "Name conflict lost to the node at {}; this member withdraws from the cluster "
 							+ "({} of {} votes for this member)"
@@ -161,14 +162,14 @@ public final class NameConflicts {
 		this.eventDispatcher
 			.dispatch(new SerfEvent.NameConflict(this.context.name(), other, votes, forThisMember, lost));
 		if (lost) {
-			this.retreat.accept(other);
+			this.onNameLost.accept(other);
 		}
 	}
 
 	/**
 	 * Answers the query of another member for the node that this member knows by a name.
 	 */
-	public void asked(IncomingQuery query) {
+	public void onConflictQuery(IncomingQuery query) {
 		String name = new String(query.payload(), StandardCharsets.UTF_8);
 		if (name.equals(this.context.name())) {
 			// no member votes about its own name
@@ -187,7 +188,7 @@ public final class NameConflicts {
 		Member member = entry.member();
 		ProtocolVersions versions = member.versions();
 		return new SerfMessage.MemberRecord(member.name(), member.address().getAddress().getAddress(),
-				member.address().getPort(), AnnouncedTags.decode(member), StatusCodes.serf(entry.state()),
+				member.address().getPort(), AnnouncedTags.decode(member), StatusCodes.toSerfCode(entry.state()),
 				versions.protocolMin(), versions.protocolMax(), versions.protocolCurrent(), versions.delegateMin(),
 				versions.delegateMax(), versions.delegateCurrent());
 	}

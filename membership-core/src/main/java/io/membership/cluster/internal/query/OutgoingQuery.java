@@ -36,10 +36,10 @@ final class OutgoingQuery implements PendingQuery {
 	 * Number of answers accepted beyond two per member, for members that join during the
 	 * query.
 	 */
-	private static final int SLACK = 16;
+	private static final int EXTRA_REPLIES_ALLOWED = 16;
 
 	/** Unbounded, because the number of accepted answers is limited. */
-	private static final Mailbox.Limits UNLIMITED = new Mailbox.Limits(Integer.MAX_VALUE, Long.MAX_VALUE);
+	private static final Mailbox.Limits UNBOUNDED_MAILBOX = new Mailbox.Limits(Integer.MAX_VALUE, Long.MAX_VALUE);
 
 	private final QueryRequest request;
 
@@ -50,7 +50,7 @@ final class OutgoingQuery implements PendingQuery {
 
 	private final Runnable onCancel;
 
-	private final LoopCalls calls;
+	private final LoopCalls loopCalls;
 
 	private final QueryLimits limits;
 
@@ -62,7 +62,7 @@ final class OutgoingQuery implements PendingQuery {
 
 	private final Set<String> acks = new LinkedHashSet<>();
 
-	private final Set<String> answered = new LinkedHashSet<>();
+	private final Set<String> answeredMembers = new LinkedHashSet<>();
 
 	private final List<QueryAnswer> answers = new ArrayList<>();
 
@@ -74,37 +74,37 @@ final class OutgoingQuery implements PendingQuery {
 	private Runnable onClosed = () -> {
 	};
 
-	private long time;
+	private long lamportTime;
 
 	private long id;
 
-	private long run;
+	private long runId;
 
-	private int limit;
+	private int maxReplies;
 
 	/** The memory that large answers take until the query ends. */
-	private long reserved;
+	private long reservedBytes;
 
-	OutgoingQuery(QueryRequest request, QueryListener listener, LoopCalls calls, Executor listeners,
+	OutgoingQuery(QueryRequest request, QueryListener listener, LoopCalls loopCalls, Executor listeners,
 			ClusterContext context, Consumer<OutgoingQuery> onCancel) {
 		this.request = request;
 		this.listener = listener;
-		this.mailbox = new Mailbox<>(listener.getClass().getName(), Runnable::run, listeners, UNLIMITED,
-				Mailbox.Rule.independent(), context.metrics().listeners(), context::now);
-		this.calls = calls;
+		this.mailbox = new Mailbox<>(listener.getClass().getName(), Runnable::run, listeners, UNBOUNDED_MAILBOX,
+				Mailbox.OverflowPolicy.dropWhenFull(), context.metrics().listeners(), context::now);
+		this.loopCalls = loopCalls;
 		this.limits = context.config().queries();
 		this.memory = context.memory().share(MemoryBudget.Use.ANSWERS);
 		this.onCancel = () -> onCancel.accept(this);
-		calls.guard(this.sent);
-		calls.guard(this.result);
+		loopCalls.failOnClose(this.sent);
+		loopCalls.failOnClose(this.result);
 	}
 
 	QueryRequest request() {
 		return this.request;
 	}
 
-	long time() {
-		return this.time;
+	long lamportTime() {
+		return this.lamportTime;
 	}
 
 	long id() {
@@ -112,11 +112,11 @@ final class OutgoingQuery implements PendingQuery {
 	}
 
 	/** Called before the query is sent. */
-	void sending(SerfMessage.Query message, int members) {
-		this.time = message.ltime();
+	void prepareForSend(SerfMessage.Query message, int members) {
+		this.lamportTime = message.ltime();
 		this.id = message.id();
-		this.run = message.run();
-		this.limit = 2 * members + SLACK;
+		this.runId = message.run();
+		this.maxReplies = 2 * members + EXTRA_REPLIES_ALLOWED;
 	}
 
 	/** Sets the action that runs on the event loop when the query ends. */
@@ -125,28 +125,28 @@ final class OutgoingQuery implements PendingQuery {
 	}
 
 	/** Called when the send queue has accepted the query. */
-	void queued() {
-		this.calls.release(this.sent);
+	void onQueued() {
+		this.loopCalls.untrack(this.sent);
 		this.mailbox.put(() -> this.sent.complete(null));
 	}
 
 	/** Handles a reply with the ID of this query. */
-	void received(SerfMessage.QueryResponse response) {
+	void onResponse(SerfMessage.QueryResponse response) {
 		String from = response.from();
-		if (this.closed || response.ltime() != this.time || response.isForOtherRunThan(this.run)
+		if (this.closed || response.ltime() != this.lamportTime || response.isForOtherRunThan(this.runId)
 				|| (this.request.isDirect() && !this.request.nodes().contains(from))) {
 			return;
 		}
-		if (response.ack()) {
-			if (addFirst(this.acks, from)) {
+		if (response.isAck()) {
+			if (addIfNewWithinLimit(this.acks, from)) {
 				this.mailbox.put(() -> this.listener.acknowledged(from));
 			}
 		}
-		else if (response.refused()) {
-			refused(from, new String(WireBytes.orEmpty(response.payload()), StandardCharsets.UTF_8));
+		else if (response.isRefusal()) {
+			recordRefusal(from, new String(WireBytes.orEmpty(response.payload()), StandardCharsets.UTF_8));
 		}
 		else {
-			answered(from, WireBytes.orEmpty(response.payload()));
+			onAnswer(from, WireBytes.orEmpty(response.payload()));
 		}
 	}
 
@@ -159,12 +159,12 @@ final class OutgoingQuery implements PendingQuery {
 		return this.request.isDirect() && replied && !(this.request.ack() && this.acks.isEmpty());
 	}
 
-	private void answered(String from, byte[] payload) {
+	private void onAnswer(String from, byte[] payload) {
 		boolean large = payload.length > this.limits.responseSizeLimit();
-		if (large && !this.answered.contains(from) && !reserve(from, payload.length)) {
+		if (large && !this.answeredMembers.contains(from) && !tryReserveMemory(from, payload.length)) {
 			return;
 		}
-		if (addFirst(this.answered, from)) {
+		if (addIfNewWithinLimit(this.answeredMembers, from)) {
 			QueryAnswer answer = new QueryAnswer(from, payload);
 			this.answers.add(answer);
 			this.refusals.remove(from);
@@ -173,46 +173,46 @@ final class OutgoingQuery implements PendingQuery {
 	}
 
 	/** Reserves the memory for a large answer, or records why it is rejected. */
-	private boolean reserve(String from, int size) {
+	private boolean tryReserveMemory(String from, int size) {
 		int max = Math.max(this.limits.responseSizeLimit(), this.limits.streamResponseSizeLimit());
 		if (size > max) {
-			refused(from, tooLarge(max, size));
+			recordRefusal(from, describeOversizedResponse(max, size));
 			return false;
 		}
-		if (!this.memory.take(size)) {
-			refused(from, "the sender of the query has no memory for a response of " + size + " bytes");
+		if (!this.memory.tryReserve(size)) {
+			recordRefusal(from, "the sender of the query has no memory for a response of " + size + " bytes");
 			return false;
 		}
-		this.reserved += size;
+		this.reservedBytes += size;
 		return true;
 	}
 
 	/** Describes an oversized answer in Serf's words. */
-	static String tooLarge(int limit, int size) {
+	static String describeOversizedResponse(int limit, int size) {
 		return "response exceeds limit of " + limit + " bytes: it has " + size;
 	}
 
 	/** Records why the answer of a member is missing. */
-	private void refused(String from, String reason) {
+	private void recordRefusal(String from, String reason) {
 		String safe = SafeText.of(reason);
-		if (this.refusals.size() < this.limit && this.refusals.putIfAbsent(from, safe) == null) {
+		if (this.refusals.size() < this.maxReplies && this.refusals.putIfAbsent(from, safe) == null) {
 			this.mailbox.put(() -> this.listener.refused(from, safe));
 		}
 	}
 
 	/** Adds a member to a bounded set, and returns whether it is new there. */
-	private boolean addFirst(Set<String> known, String from) {
-		return known.size() < this.limit && known.add(from);
+	private boolean addIfNewWithinLimit(Set<String> known, String from) {
+		return known.size() < this.maxReplies && known.add(from);
 	}
 
 	/** Called if the query was not sent. */
-	void refuse(Throwable why) {
+	void fail(Throwable why) {
 		if (!this.closed) {
 			this.closed = true;
 			this.onClosed.run();
 			this.mailbox.put(this.listener::closed);
-			this.calls.release(this.sent);
-			this.calls.release(this.result);
+			this.loopCalls.untrack(this.sent);
+			this.loopCalls.untrack(this.result);
 			this.mailbox.put(() -> {
 				this.sent.completeExceptionally(why);
 				this.result.completeExceptionally(why);
@@ -225,11 +225,11 @@ final class OutgoingQuery implements PendingQuery {
 		if (!this.closed) {
 			this.closed = true;
 			this.onClosed.run();
-			this.memory.add(-this.reserved);
+			this.memory.adjustUsed(-this.reservedBytes);
 			this.refusals.values().removeIf(String::isEmpty);
 			QueryResult all = new QueryResult(List.copyOf(this.acks), this.answers, this.refusals);
 			this.mailbox.put(this.listener::closed);
-			this.calls.release(this.result);
+			this.loopCalls.untrack(this.result);
 			this.mailbox.put(() -> this.result.complete(all));
 		}
 	}

@@ -15,49 +15,49 @@ public final class PendingQueries {
 
 	private static final Logger logger = LoggerFactory.getLogger(PendingQueries.class);
 
-	private final String self;
+	private final String localName;
 
 	/** Queries by ID. Direct queries share their Lamport time. */
-	private final Map<Long, OutgoingQuery> pending = new HashMap<>();
+	private final Map<Long, OutgoingQuery> queriesById = new HashMap<>();
 
-	public PendingQueries(String self) {
-		this.self = self;
+	public PendingQueries(String localName) {
+		this.localName = localName;
 	}
 
 	void add(OutgoingQuery query) {
-		this.pending.put(query.id(), query);
+		this.queriesById.put(query.id(), query);
 	}
 
 	/** Returns a query that accepts answers. */
 	@Nullable OutgoingQuery get(long id) {
-		return this.pending.get(id);
+		return this.queriesById.get(id);
 	}
 
 	/** Accepts no more answers for a query and completes it. */
 	void close(OutgoingQuery query) {
-		this.pending.remove(query.id(), query);
+		this.queriesById.remove(query.id(), query);
 		query.close();
 	}
 
 	/** Completes all queries with their replies so far. */
 	public void closeAll() {
-		List.copyOf(this.pending.values()).forEach(this::close);
+		List.copyOf(this.queriesById.values()).forEach(this::close);
 	}
 
 	/** Returns whether a query is one of this member and accepts answers. */
 	boolean contains(SerfMessage.Query query) {
-		OutgoingQuery own = this.pending.get(query.id());
-		return own != null && own.time() == query.ltime() && query.sourceNode().equals(this.self);
+		OutgoingQuery own = this.queriesById.get(query.id());
+		return own != null && own.lamportTime() == query.ltime() && query.sourceNode().equals(this.localName);
 	}
 
 	/** Handles a received answer or ack. */
 	public void receive(SerfMessage.QueryResponse response) {
-		OutgoingQuery query = this.pending.get(response.id());
+		OutgoingQuery query = this.queriesById.get(response.id());
 		if (query == null) {
 			logger.trace("Answer of {} to a query that is not pending", SafeText.of(response.from()));
 		}
 		else {
-			query.received(response);
+			query.onResponse(response);
 			if (query.isComplete()) {
 				close(query);
 			}

@@ -19,15 +19,15 @@ import io.membership.internal.wire.WireException;
  * one matches no member. As in Serf, expressions use RE2 syntax and match anywhere in the
  * value. An overly expensive expression matches no member either.
  *
- * @param named whether the filters by name let this member answer
- * @param tags the filters by tag
+ * @param nameMatches whether the filters by name let this member answer
+ * @param tagFilters the filters by tag
  */
-record QueryFilters(boolean named, List<SerfMessage.TagFilter> tags) {
+record QueryFilters(boolean nameMatches, List<SerfMessage.TagFilter> tagFilters) {
 
 	/** A query with more filters matches no member. */
 	private static final int MAX_FILTERS = 64;
 
-	private static final QueryFilters NO_MEMBER = new QueryFilters(false, List.of());
+	private static final QueryFilters MATCH_NONE = new QueryFilters(false, List.of());
 
 	/**
 	 * Encodes the filters of a query.
@@ -39,7 +39,7 @@ record QueryFilters(boolean named, List<SerfMessage.TagFilter> tags) {
 			filters.add(SerfCodec.encodeFilter(new SerfMessage.NodeFilter(request.nodes())));
 		}
 		new TreeMap<>(request.tags()).forEach((tag, expression) -> {
-			check(tag, expression);
+			validateExpression(tag, expression);
 			filters.add(SerfCodec.encodeFilter(new SerfMessage.TagFilter(tag, expression)));
 		});
 		if (filters.size() > MAX_FILTERS) {
@@ -51,7 +51,7 @@ record QueryFilters(boolean named, List<SerfMessage.TagFilter> tags) {
 	/** Decodes the filters of a received query, and evaluates the cheap ones. */
 	static QueryFilters decode(List<byte[]> filters, String self) {
 		if (filters.size() > MAX_FILTERS) {
-			return NO_MEMBER;
+			return MATCH_NONE;
 		}
 		List<SerfMessage.TagFilter> tags = new ArrayList<>();
 		for (byte[] encoded : filters) {
@@ -61,11 +61,11 @@ record QueryFilters(boolean named, List<SerfMessage.TagFilter> tags) {
 					tags.add(tag);
 				}
 				else if (!(filter instanceof SerfMessage.NodeFilter nodes && nodes.nodes().contains(self))) {
-					return NO_MEMBER;
+					return MATCH_NONE;
 				}
 			}
 			catch (WireException ex) {
-				return NO_MEMBER;
+				return MATCH_NONE;
 			}
 		}
 		return new QueryFilters(true, tags);
@@ -74,16 +74,17 @@ record QueryFilters(boolean named, List<SerfMessage.TagFilter> tags) {
 	/**
 	 * Returns whether the tags of this member match. Must be called off the event loop.
 	 */
-	boolean match(Map<String, String> own) {
-		for (SerfMessage.TagFilter filter : this.tags) {
-			if (!RegexCost.isCheap(filter.expr()) || !find(filter.expr(), own.getOrDefault(filter.tag(), ""))) {
+	boolean matchesTags(Map<String, String> own) {
+		for (SerfMessage.TagFilter filter : this.tagFilters) {
+			if (!RegexCost.isCheap(filter.expr())
+					|| !containsMatch(filter.expr(), own.getOrDefault(filter.tag(), ""))) {
 				return false;
 			}
 		}
 		return true;
 	}
 
-	private static boolean find(String expression, String value) {
+	private static boolean containsMatch(String expression, String value) {
 		try {
 			return Pattern.compile(expression).matcher(value).find();
 		}
@@ -92,7 +93,7 @@ record QueryFilters(boolean named, List<SerfMessage.TagFilter> tags) {
 		}
 	}
 
-	private static void check(String tag, String expression) {
+	private static void validateExpression(String tag, String expression) {
 		if (!RegexCost.isCheap(expression)) {
 			throw new IllegalArgumentException("The expression for tag '" + SafeText.of(tag) + "' is too complex");
 		}

@@ -36,7 +36,7 @@ public final class QueryReceiver {
 	 * Maximum number of queries waiting for their tag filters to be evaluated. Any more
 	 * are not answered.
 	 */
-	private static final int MAX_MATCHING = 1024;
+	private static final int MAX_QUERIES_AWAITING_FILTER = 1024;
 
 	private final ClusterContext context;
 
@@ -48,16 +48,16 @@ public final class QueryReceiver {
 
 	private final EventDispatcher eventDispatcher;
 
-	private final LamportBuffer<Key, Key> seen;
+	private final LamportBuffer<Key, Key> seenQueries;
 
 	/** The handlers by the name of their query without its prefix. */
-	private final Map<String, Consumer<IncomingQuery>> internal = new HashMap<>();
+	private final Map<String, Consumer<IncomingQuery>> internalHandlers = new HashMap<>();
 
 	/** Matches tags off the event loop, because expressions take time. */
-	private final Executor matcher;
+	private final Executor tagFilterExecutor;
 
 	/** The memory of the queries that wait for the matcher. */
-	private long matching;
+	private long bytesAwaitingFilter;
 
 	public QueryReceiver(ClusterContext context, LamportClock clock, LocalTags tags, Broadcasts broadcasts,
 			Replies replies, EventDispatcher eventDispatcher) {
@@ -66,9 +66,9 @@ public final class QueryReceiver {
 		this.broadcasts = broadcasts;
 		this.replies = replies;
 		this.eventDispatcher = eventDispatcher;
-		this.seen = new LamportBuffer<>(clock, context.config().queries().buffer(), (key) -> key.sender().length(),
-				context.memory().share(MemoryBudget.Use.QUERIES));
-		this.matcher = new LimitedExecutor(context.runtime().blocking(), 1);
+		this.seenQueries = new LamportBuffer<>(clock, context.config().queries().buffer(),
+				(key) -> key.sender().length(), context.memory().share(MemoryBudget.Use.QUERIES));
+		this.tagFilterExecutor = new LimitedExecutor(context.runtime().blockingExecutor(), 1);
 	}
 
 	/**
@@ -76,13 +76,13 @@ public final class QueryReceiver {
 	 * @param suffix the name of the query without its prefix
 	 * @param handler called on the event loop; may answer later and on any thread
 	 */
-	public void handle(String suffix, Consumer<IncomingQuery> handler) {
-		this.internal.put(suffix, handler);
+	public void registerInternalHandler(String suffix, Consumer<IncomingQuery> handler) {
+		this.internalHandlers.put(suffix, handler);
 	}
 
 	/** Marks all queries before a time as old, as recorded by a snapshot. */
 	public void ignoreBefore(long time) {
-		this.seen.ignoreBefore(time);
+		this.seenQueries.ignoreBefore(time);
 	}
 
 	/**
@@ -91,7 +91,7 @@ public final class QueryReceiver {
 	 * @param ageNanos how long it is known to have been on its way
 	 */
 	public void receive(SerfMessage.Query query, byte[] encoded, long ageNanos) {
-		if (accept(query, ageNanos) && !query.noBroadcast()) {
+		if (processIfNew(query, ageNanos) && !query.noBroadcast()) {
 			long sent = this.context.now() - ageNanos;
 			long timeout = query.timeoutNanos();
 			this.broadcasts.queries().relay(encoded, () -> this.context.now() - sent >= timeout);
@@ -102,49 +102,49 @@ public final class QueryReceiver {
 	 * Delivers a query if its filters match.
 	 * @return whether it is new and has not expired
 	 */
-	boolean accept(SerfMessage.Query query, long ageNanos) {
+	boolean processIfNew(SerfMessage.Query query, long ageNanos) {
 		Key key = new Key(query.sourceNode(), query.id());
-		boolean isNew = query.isSequencedDirectQuery() ? this.replies.admit(query)
-				: this.seen.offer(query.ltime(), key, key) == LamportBuffer.Verdict.NEW;
+		boolean isNew = query.isSequencedDirectQuery() ? this.replies.admitDirectQuery(query)
+				: this.seenQueries.offer(query.ltime(), key, key) == LamportBuffer.Verdict.NEW;
 		if (!isNew) {
 			return false;
 		}
 		IncomingQuery incoming = new IncomingQuery(this.context, this.replies, query, ageNanos);
-		if (KeyRounds.isUnsafe(query, this.context.config().memberlist().encryption())) {
+		if (QueryKeyTransport.isUntrustedKeyRequest(query, this.context.config().memberlist().encryption())) {
 			incoming.skip("membership.encryption.verify-incoming or verify-outgoing is false");
 			return false;
 		}
-		if (ageNanos > 0 && incoming.expire()) {
+		if (ageNanos > 0 && incoming.skipIfExpired()) {
 			return false;
 		}
 		this.context.metrics().increment(ClusterMetrics.Counter.QUERIES);
-		filter(incoming, QueryFilters.decode(query.filters(), this.context.name()));
+		applyFilters(incoming, QueryFilters.decode(query.filters(), this.context.name()));
 		return true;
 	}
 
-	private void filter(IncomingQuery incoming, QueryFilters filters) {
-		if (!filters.named()) {
+	private void applyFilters(IncomingQuery incoming, QueryFilters filters) {
+		if (!filters.nameMatches()) {
 			return;
 		}
 		int limit = Math.max(this.context.config().queries().streamResponseSizeLimit(),
 				this.context.config().memberlist().gossip().udpBufferSize());
 		long memory = this.context.memory().share(MemoryBudget.Use.LISTENERS).limit();
-		long size = Math.max(incoming.size(), memory / MAX_MATCHING);
+		long size = Math.max(incoming.size(), memory / MAX_QUERIES_AWAITING_FILTER);
 		if (WireBytes.orEmpty(incoming.message().payload()).length > limit) {
 			incoming.reject("the request exceeds membership.queries.stream-response-size-limit, " + limit + " bytes");
 		}
-		else if (filters.tags().isEmpty()) {
-			matched(incoming);
+		else if (filters.tagFilters().isEmpty()) {
+			acknowledgeAndDispatch(incoming);
 		}
-		else if (this.matching < memory) {
-			this.matching += size;
+		else if (this.bytesAwaitingFilter < memory) {
+			this.bytesAwaitingFilter += size;
 			Map<String, String> own = this.tags.get();
-			this.matcher.execute(() -> {
-				boolean match = filters.match(own);
+			this.tagFilterExecutor.execute(() -> {
+				boolean match = filters.matchesTags(own);
 				this.context.runtime().execute(() -> {
-					this.matching -= size;
+					this.bytesAwaitingFilter -= size;
 					if (match) {
-						matched(incoming);
+						acknowledgeAndDispatch(incoming);
 					}
 				});
 			});
@@ -154,20 +154,20 @@ public final class QueryReceiver {
 		}
 	}
 
-	private void matched(IncomingQuery incoming) {
+	private void acknowledgeAndDispatch(IncomingQuery incoming) {
 		SerfMessage.Query query = incoming.message();
-		if (query.ack()) {
+		if (query.requestsAck()) {
 			this.replies.send(query,
 					SerfCodec.encode(query.reply(this.context.name(), SerfMessage.QueryResponse.FLAG_ACK, null)));
 		}
 		if (!query.noBroadcast()) {
-			this.eventDispatcher.queried(query.ltime());
+			this.eventDispatcher.recordQuery(query.ltime());
 		}
 		if (!query.name().startsWith(DefaultQueryRequest.INTERNAL_PREFIX)) {
 			this.eventDispatcher.dispatch(new SerfEvent.Query(incoming));
 			return;
 		}
-		Consumer<IncomingQuery> handler = this.internal
+		Consumer<IncomingQuery> handler = this.internalHandlers
 			.get(query.name().substring(DefaultQueryRequest.INTERNAL_PREFIX.length()));
 		if (handler != null) {
 			handler.accept(incoming);

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QuerySender {
 
-	private static final int FIRST_PROTOCOL = 4;
+	private static final int FIRST_PROTOCOL_WITH_QUERIES = 4;
 
 	private static final long ID_BOUND = 1L << 31;
 
@@ -43,7 +43,7 @@ public final class QuerySender {
 	 * The first repetition of a direct query follows after this part of the gossip
 	 * interval.
 	 */
-	private static final int REPEAT_DIVISOR = 4;
+	private static final int RETRANSMIT_DELAY_DIVISOR = 4;
 
 	private final ClusterContext context;
 
@@ -55,17 +55,17 @@ public final class QuerySender {
 
 	private final Broadcasts broadcasts;
 
-	private final PendingQueries pending;
+	private final PendingQueries pendingQueries;
 
 	private final QueryReceiver receiver;
 
-	private final LoopCalls calls;
+	private final LoopCalls loopCalls;
 
-	private final Executor listeners;
+	private final Executor listenerExecutor;
 
 	private final QueryStreams streams;
 
-	private final ToLongFunction<String> runs;
+	private final ToLongFunction<String> runIdLookup;
 
 	/**
 	 * Numbers the queries. It starts at random, because Serf agents identify a query by
@@ -74,45 +74,47 @@ public final class QuerySender {
 	private long sequence = -1;
 
 	public QuerySender(ClusterContext context, Clocks clocks, Memberlist memberlist, Members members,
-			Broadcasts broadcasts, PendingQueries pending, QueryReceiver receiver, LoopCalls calls,
-			QueryStreams streams, ToLongFunction<String> runs, Executor listeners) {
+			Broadcasts broadcasts, PendingQueries pendingQueries, QueryReceiver receiver, LoopCalls loopCalls,
+			QueryStreams streams, ToLongFunction<String> runIdLookup, Executor listenerExecutor) {
 		this.streams = streams;
-		this.runs = runs;
+		this.runIdLookup = runIdLookup;
 		this.context = context;
 		this.clocks = clocks;
 		this.memberlist = memberlist;
 		this.members = members;
 		this.broadcasts = broadcasts;
-		this.pending = pending;
+		this.pendingQueries = pendingQueries;
 		this.receiver = receiver;
-		this.calls = calls;
-		this.listeners = listeners;
+		this.loopCalls = loopCalls;
+		this.listenerExecutor = listenerExecutor;
 	}
 
 	/** Sends a query. An invalid one has failed when this method returns. Any thread. */
-	public PendingQuery ask(QueryRequest request, QueryListener listener) {
+	public PendingQuery sendQuery(QueryRequest request, QueryListener listener) {
 		Duration wanted = request.timeout();
 		Duration timeout = (wanted != null && !wanted.isZero()) ? wanted
 				: QueryTimeout.of(this.context.config(), this.memberlist);
 		try {
 			int protocol = this.context.config().protocolVersion();
-			if (protocol < FIRST_PROTOCOL) {
-				throw new IllegalStateException(
-						"Queries need Serf protocol " + FIRST_PROTOCOL + " or higher, but membership.versions.serf is "
-								+ protocol + ". Raise it, or remove the property");
+			if (protocol < FIRST_PROTOCOL_WITH_QUERIES) {
+				throw new IllegalStateException("Queries need Serf protocol " + FIRST_PROTOCOL_WITH_QUERIES
+						+ " or higher, but membership.versions.serf is " + protocol
+						+ ". Raise it, or remove the property");
 			}
 			if (request.relayFactor() < 0 || request.relayFactor() > 255 || timeout.isNegative()) {
 				throw new IllegalArgumentException(
 						"A query must have a relay factor from 0 to 255 and a timeout that is not negative");
 			}
 			List<byte[]> filters = QueryFilters.encode(request);
-			long flags = flags(request)
+			long flags = flagsFor(request)
 					| (needsStream(request, filters, timeout) ? SerfMessage.Query.FLAG_ON_STREAM : 0);
-			OutgoingQuery query = new OutgoingQuery(request, listener, this.calls, this.listeners, this.context,
-					(cancelled) -> this.context.runtime().execute(() -> this.pending.close(cancelled)));
+			OutgoingQuery query = new OutgoingQuery(request, listener, this.loopCalls, this.listenerExecutor,
+					this.context,
+					(cancelled) -> this.context.runtime().execute(() -> this.pendingQueries.close(cancelled)));
 			this.context.runtime().execute(() -> {
-				long toRun = request.isDirect() ? this.runs.applyAsLong(request.nodes().get(0)) : 0;
-				send(query, message(request, nextNumber(), filters, flags, timeout, toRun));
+				long toRun = request.isDirect() ? this.runIdLookup.applyAsLong(request.nodes().get(0)) : 0;
+				registerAndTransmit(query,
+						createMessage(request, nextSequenceNumber(), filters, flags, timeout, toRun));
 			});
 			return query;
 		}
@@ -127,12 +129,12 @@ public final class QuerySender {
 	 */
 	private boolean needsStream(QueryRequest request, List<byte[]> filters, Duration timeout) {
 		QueryLimits limits = this.context.config().queries();
-		SerfMessage.Query message = message(request, ID_BOUND - 1, filters, flags(request), timeout,
+		SerfMessage.Query message = createMessage(request, ID_BOUND - 1, filters, flagsFor(request), timeout,
 				request.isDirect() ? SerfMessage.Query.NO_RUN : 0)
 			.withoutTrace();
 		byte[] encoded = SerfCodec.encode(message);
 
-		if (fits(message, encoded)) {
+		if (fitsInPacket(message, encoded)) {
 			return false;
 		}
 		if (request.isDirect()) {
@@ -149,23 +151,24 @@ public final class QuerySender {
 					+ SafeText.of(request.name()) + "' has " + encoded.length
 					+ " bytes when encoded. Send less, ask one member at a time, or raise membership.queries.size-limit");
 		}
-		this.broadcasts.queries().requireRoom(encoded, this.context.config().memberlist().gossip().udpBufferSize());
+		this.broadcasts.queries()
+			.requireFitsInPacket(encoded, this.context.config().memberlist().gossip().udpBufferSize());
 		return false;
 	}
 
 	/** The size limit protects gossip, so a direct query can fill its packet. */
-	private boolean fits(SerfMessage.Query message, byte[] encoded) {
+	private boolean fitsInPacket(SerfMessage.Query message, byte[] encoded) {
 		return (message.noBroadcast() || encoded.length <= this.context.config().queries().sizeLimit())
-				&& this.broadcasts.queries().fits(encoded);
+				&& this.broadcasts.queries().fitsInPacket(encoded);
 	}
 
-	private long nextNumber() {
+	private long nextSequenceNumber() {
 		this.sequence = (this.sequence < 0) ? this.context.runtime().random().nextLong(ID_BOUND / 2)
 				: this.sequence + 1;
 		return this.sequence;
 	}
 
-	private SerfMessage.Query message(QueryRequest request, long number, List<byte[]> filters, long flags,
+	private SerfMessage.Query createMessage(QueryRequest request, long number, List<byte[]> filters, long flags,
 			Duration timeout, long toRun) {
 		InetSocketAddress own = this.memberlist.localMember().address();
 		// IDs never repeat within a run, so the run changes when they wrap around
@@ -175,29 +178,29 @@ public final class QuerySender {
 				request.name(), request.payload(), Objects.requireNonNullElse(request.traceParent(), ""), run, toRun);
 	}
 
-	private long flags(QueryRequest request) {
+	private long flagsFor(QueryRequest request) {
 		boolean streams = this.context.config().queries().streamResponseSizeLimit() > 0;
 		return SerfMessage.Query.FLAG_REFUSALS | (streams ? SerfMessage.Query.FLAG_STREAMS : 0)
 				| (request.ack() ? SerfMessage.Query.FLAG_ACK : 0)
 				| (request.isDirect() ? SerfMessage.Query.FLAG_NO_BROADCAST : 0);
 	}
 
-	private void send(OutgoingQuery query, SerfMessage.Query message) {
+	private void registerAndTransmit(OutgoingQuery query, SerfMessage.Query message) {
 		byte[] traced = SerfCodec.encode(message);
-		byte[] encoded = (message.isOnStream() || fits(message, traced)) ? traced
+		byte[] encoded = (message.isOnStream() || fitsInPacket(message, traced)) ? traced
 				: SerfCodec.encode(message.withoutTrace());
 		long id = message.id();
-		query.sending(message, this.members.presentCount());
-		this.pending.add(query);
-		query.queued();
+		query.prepareForSend(message, this.members.presentCount());
+		this.pendingQueries.add(query);
+		query.onQueued();
 		// by ID, so that the timer does not retain the payload and the answers
-		this.context.after(Duration.ofNanos(message.timeoutNanos()), () -> close(id));
+		this.context.schedule(Duration.ofNanos(message.timeoutNanos()), () -> closeQuery(id));
 		if (!query.request().isDirect()) {
-			this.broadcasts.queries().originate(encoded, null, () -> this.pending.get(id) == null);
-			this.receiver.accept(message, 0);
+			this.broadcasts.queries().originate(encoded, null, () -> this.pendingQueries.get(id) == null);
+			this.receiver.processIfNew(message, 0);
 		}
 		else if (query.request().nodes().contains(this.context.name())) {
-			this.receiver.accept(message, 0);
+			this.receiver.processIfNew(message, 0);
 		}
 		else {
 			sendDirect(query, message, encoded);
@@ -205,47 +208,48 @@ public final class QuerySender {
 	}
 
 	private void sendDirect(OutgoingQuery query, SerfMessage.Query message, byte[] encoded) {
-		Member target = target(query);
+		Member target = findRecipient(query);
 		if (target == null) {
-			this.pending.close(query);
+			this.pendingQueries.close(query);
 			return;
 		}
-		Duration delay = this.context.config().memberlist().gossip().interval().dividedBy(REPEAT_DIVISOR);
+		Duration delay = this.context.config().memberlist().gossip().interval().dividedBy(RETRANSMIT_DELAY_DIVISOR);
 		if (message.isOnStream()) {
 			CompletableFuture<@Nullable Void> sent = this.streams.send(target.address(), encoded);
 			query.whenClosed(() -> sent.cancel(false));
 			sent.exceptionally((failure) -> {
-				query.refuse(failure);
-				this.pending.close(query);
+				query.fail(failure);
+				this.pendingQueries.close(query);
 				return null;
 			});
-			repeat(query.id(), delay, null);
+			scheduleRetransmission(query.id(), delay, null);
 			return;
 		}
 		this.memberlist.sendBestEffort(target, encoded);
 		// a process that may be new, or may have forgotten this sender, must not start it
-		long startBy = this.context.now() + (message.isForSpecificRun() ? DirectQueries.START_PERIOD.toNanos() : 0);
-		repeat(query.id(), delay,
-				() -> (this.context.now() - startBy < 0) ? encoded : SerfCodec.encode(message.forNoRun()));
+		long startBy = this.context.now()
+				+ (message.isForSpecificRun() ? DirectQueries.MAX_QUERY_START_DELAY.toNanos() : 0);
+		scheduleRetransmission(query.id(), delay, () -> (this.context.now() - startBy < 0) ? encoded
+				: SerfCodec.encode(message.asReplyOnlyRetransmission()));
 	}
 
 	/**
 	 * Repeats the packet of a direct query, if it has one, at growing intervals. Ends the
 	 * query when its member is gone.
 	 */
-	private void repeat(long id, Duration delay, @Nullable Supplier<byte[]> packet) {
-		this.context.after(delay, () -> {
-			OutgoingQuery query = this.pending.get(id);
-			Member target = (query != null) ? target(query) : null;
+	private void scheduleRetransmission(long id, Duration delay, @Nullable Supplier<byte[]> packet) {
+		this.context.schedule(delay, () -> {
+			OutgoingQuery query = this.pendingQueries.get(id);
+			Member target = (query != null) ? findRecipient(query) : null;
 			if (target == null) {
-				close(id);
+				closeQuery(id);
 				return;
 			}
 			if (packet != null) {
 				this.memberlist.sendBestEffort(target, packet.get());
 			}
 			Duration max = this.context.config().memberlist().probe().timeout();
-			repeat(id, Collections.min(List.of(delay.multipliedBy(2), max)), packet);
+			scheduleRetransmission(id, Collections.min(List.of(delay.multipliedBy(2), max)), packet);
 		});
 	}
 
@@ -253,17 +257,17 @@ public final class QuerySender {
 	 * Returns the member unless it is gone. After its leave, it still answers for a
 	 * moment.
 	 */
-	private @Nullable Member target(OutgoingQuery query) {
+	private @Nullable Member findRecipient(OutgoingQuery query) {
 		MemberEntry entry = this.members.get(query.request().nodes().get(0));
 		boolean answers = entry != null && (entry.isPresent() || (entry.hasLeft() && this.context.now()
-				- entry.status().goneNanos() < this.context.config().leave().propagateDelay().toNanos()));
+				- entry.status().departedAtNanos() < this.context.config().leave().propagateDelay().toNanos()));
 		return (entry != null && answers) ? entry.member() : null;
 	}
 
-	private void close(long id) {
-		OutgoingQuery query = this.pending.get(id);
+	private void closeQuery(long id) {
+		OutgoingQuery query = this.pendingQueries.get(id);
 		if (query != null) {
-			this.pending.close(query);
+			this.pendingQueries.close(query);
 		}
 	}
 

@@ -24,14 +24,15 @@ public final class QueryStreams {
 
 	private final Memberlist memberlist;
 
-	private final Executor loop;
+	private final Executor eventLoop;
 
-	private final int limit;
+	private final int maxStreamsPerRecipient;
 
 	public QueryStreams(ClusterContext context, Memberlist memberlist) {
 		this.memberlist = memberlist;
-		this.loop = context.runtime()::execute;
-		this.limit = Math.max(1, context.config().memberlist().transport().maxInboundStreamsPerAddress() / 4);
+		this.eventLoop = context.runtime()::execute;
+		this.maxStreamsPerRecipient = Math.max(1,
+				context.config().memberlist().transport().maxInboundStreamsPerAddress() / 4);
 	}
 
 	/**
@@ -44,30 +45,30 @@ public final class QueryStreams {
 		Transfer transfer = new Transfer(message, new CompletableFuture<>());
 		queue.add(transfer);
 		transfer.sent().whenComplete((sent, failure) -> {
-			if (transfer.sent().isCancelled() && queue.indexOf(transfer) >= this.limit) {
+			if (transfer.sent().isCancelled() && queue.indexOf(transfer) >= this.maxStreamsPerRecipient) {
 				queue.remove(transfer);
 			}
 		});
-		if (queue.size() <= this.limit) {
-			start(to, queue, transfer);
+		if (queue.size() <= this.maxStreamsPerRecipient) {
+			startTransfer(to, queue, transfer);
 		}
 		return transfer.sent();
 	}
 
-	private void start(InetSocketAddress to, List<Transfer> queue, Transfer transfer) {
+	private void startTransfer(InetSocketAddress to, List<Transfer> queue, Transfer transfer) {
 		// asynchronously, because a member that is stopping fails each message
 		// immediately
 		this.memberlist.sendReliable(to, transfer.message()).whenCompleteAsync((sent, failure) -> {
 			queue.remove(transfer);
-			if (queue.size() >= this.limit) {
-				start(to, queue, queue.get(this.limit - 1));
+			if (queue.size() >= this.maxStreamsPerRecipient) {
+				startTransfer(to, queue, queue.get(this.maxStreamsPerRecipient - 1));
 			}
 			this.transfers.remove(to, List.of());
 			if (failure != null) {
 				transfer.sent().completeExceptionally(failure);
 			}
 			transfer.sent().complete(null);
-		}, this.loop);
+		}, this.eventLoop);
 	}
 
 	private record Transfer(byte[] message, CompletableFuture<@Nullable Void> sent) {

@@ -40,11 +40,11 @@ public final class Replies {
 	private static final Logger logger = LoggerFactory.getLogger(Replies.class);
 
 	/** First memberlist protocol version whose peers are known to relay. */
-	private static final int RELAY_SINCE = 5;
+	private static final int FIRST_PROTOCOL_WITH_RELAY = 5;
 
 	private static final Duration WARN_INTERVAL = Duration.ofMinutes(1);
 
-	private final RateLimit warnings = new RateLimit(WARN_INTERVAL);
+	private final RateLimit warningRateLimit = new RateLimit(WARN_INTERVAL);
 
 	private final ClusterContext context;
 
@@ -52,26 +52,26 @@ public final class Replies {
 
 	private final Members members;
 
-	private final PendingQueries queries;
+	private final PendingQueries pendingQueries;
 
-	private final DirectQueries direct;
+	private final DirectQueries directQueries;
 
 	private final QueryStreams streams;
 
-	private final LoopCalls calls;
+	private final LoopCalls loopCalls;
 
-	private final Consumer<byte[]> inbox;
+	private final Consumer<byte[]> localInbox;
 
-	public Replies(ClusterContext context, Memberlist memberlist, Members members, PendingQueries queries,
-			QueryStreams streams, LoopCalls calls, Consumer<byte[]> inbox) {
+	public Replies(ClusterContext context, Memberlist memberlist, Members members, PendingQueries pendingQueries,
+			QueryStreams streams, LoopCalls loopCalls, Consumer<byte[]> localInbox) {
 		this.streams = streams;
 		this.context = context;
 		this.memberlist = memberlist;
 		this.members = members;
-		this.queries = queries;
-		this.direct = new DirectQueries(context.memory().share(MemoryBudget.Use.CALLS), memberlist.runId());
-		this.calls = calls;
-		this.inbox = inbox;
+		this.pendingQueries = pendingQueries;
+		this.directQueries = new DirectQueries(context.memory().share(MemoryBudget.Use.CALLS), memberlist.runId());
+		this.loopCalls = loopCalls;
+		this.localInbox = localInbox;
 	}
 
 	/**
@@ -87,10 +87,10 @@ public final class Replies {
 	}
 
 	private CompletableFuture<@Nullable Void> sendPacket(SerfMessage.Query query, byte[] encoded) {
-		return deliver(query, encoded, (address) -> {
-			this.direct.replied(query, encoded);
-			CompletableFuture<Void> sent = send(query.sourceNode(), address, encoded);
-			relay(query, address, encoded);
+		return deliverToSender(query, encoded, (address) -> {
+			this.directQueries.cacheReply(query, encoded);
+			CompletableFuture<Void> sent = sendBestEffort(query.sourceNode(), address, encoded);
+			sendThroughRelays(query, address, encoded);
 			return sent;
 		});
 	}
@@ -106,17 +106,17 @@ public final class Replies {
 		SerfMessage.Query query = request.withoutContent();
 		MemoryBudget.Share memory = this.context.memory().share(MemoryBudget.Use.ANSWERS);
 		long size = (long) encoded.length + IncomingQuery.sizeOf(query);
-		return deliver(query, encoded, (address) -> {
-			if (!memory.take(size)) {
+		return deliverToSender(query, encoded, (address) -> {
+			if (!memory.tryReserve(size)) {
 				String reason = "no memory for a response of " + encoded.length + " bytes";
-				sendPacket(query, refusal(query, reason));
+				sendPacket(query, encodeRefusal(query, reason));
 				return CompletableFuture
 					.failedFuture(new IOException("There is " + reason + "; raise membership.limits.memory"));
 			}
 			return this.streams.send(address, encoded).whenComplete((sent, failure) -> {
-				memory.add(-size);
+				memory.adjustUsed(-size);
 				if (failure != null) {
-					sendPacket(query, refusal(query, "the response could not be sent over TCP: "
+					sendPacket(query, encodeRefusal(query, "the response could not be sent over TCP: "
 							+ SafeText.of(String.valueOf(failure.getMessage()))));
 				}
 			});
@@ -127,7 +127,7 @@ public final class Replies {
 	 * Returns whether an answer fits into a packet that is repeated if it is lost, which
 	 * is much cheaper than a stream. Any thread.
 	 */
-	boolean isRepeatable(SerfMessage.Query query, byte[] encoded) {
+	boolean fitsRetransmittedPacket(SerfMessage.Query query, byte[] encoded) {
 		return query.noBroadcast() && !query.isOnStream() && encoded.length <= this.memberlist.maxBroadcastBytes();
 	}
 
@@ -135,13 +135,13 @@ public final class Replies {
 	 * Returns whether a direct query must run. Otherwise repeats its reply if there is
 	 * one, or refuses it. Event loop only.
 	 */
-	boolean admit(SerfMessage.Query query) {
-		DirectQueries.Verdict verdict = this.direct.offer(query, this.context.now());
+	boolean admitDirectQuery(SerfMessage.Query query) {
+		DirectQueries.Verdict verdict = this.directQueries.recordQuery(query, this.context.now());
 		byte[] reply = switch (verdict) {
 			case NEW -> null;
-			case DUPLICATE -> this.direct.reply(query);
-			case OTHER_RUN -> refusal(query, "it may have restarted since the request was sent");
-			case FULL -> refusal(query, "it has no memory for more callers; raise membership.limits.memory");
+			case DUPLICATE -> this.directQueries.cachedReply(query);
+			case OTHER_RUN -> encodeRefusal(query, "it may have restarted since the request was sent");
+			case FULL -> encodeRefusal(query, "it has no memory for more callers; raise membership.limits.memory");
 		};
 		if (reply != null) {
 			send(query, reply);
@@ -149,20 +149,20 @@ public final class Replies {
 		return verdict == DirectQueries.Verdict.NEW;
 	}
 
-	private CompletableFuture<@Nullable Void> deliver(SerfMessage.Query query, byte[] encoded,
+	private CompletableFuture<@Nullable Void> deliverToSender(SerfMessage.Query query, byte[] encoded,
 			Function<InetSocketAddress, CompletableFuture<Void>> transport) {
-		return this.calls.call((sent) -> {
-			if (this.queries.contains(query)) {
-				this.inbox.accept(encoded);
+		return this.loopCalls.call((sent) -> {
+			if (this.pendingQueries.contains(query)) {
+				this.localInbox.accept(encoded);
 				sent.complete(null);
 				return;
 			}
 			InetSocketAddress address = AddressRules.ofWire(query.addr(), query.port());
 			if (address == null) {
-				sent.fail(refused(query));
+				sent.fail(reportInvalidAddress(query));
 				return;
 			}
-			transport.apply(address).whenComplete(sent::settle);
+			transport.apply(address).whenComplete(sent::completeOrFail);
 		});
 	}
 
@@ -172,32 +172,32 @@ public final class Replies {
 	 * @param reason the size and the limit
 	 * @param property the name of the limit below {@code membership.queries}
 	 */
-	void tooLarge(SerfMessage.Query query, String reason, String property) {
-		if (this.warnings.tryAcquire(this.context.now())) {
+	void reportOversizedAnswer(SerfMessage.Query query, String reason, String property) {
+		if (this.warningRateLimit.tryAcquire(this.context.now())) {
 			logger.warn(
 					"The answer to the query '{}' is not sent: {}. Answer with less, or raise membership.queries.{}",
 					SafeText.of(query.name()), reason, property);
 		}
-		refuse(query, reason);
+		sendRefusal(query, reason);
 	}
 
 	/**
 	 * Sends the query's sender the reason for declining, if it supports that.
 	 * Thread-safe.
 	 */
-	void refuse(SerfMessage.Query query, String reason) {
-		if (query.takesRefusals()) {
-			send(query, refusal(query, reason));
+	void sendRefusal(SerfMessage.Query query, String reason) {
+		if (query.acceptsRefusals()) {
+			send(query, encodeRefusal(query, reason));
 		}
 	}
 
-	private byte[] refusal(SerfMessage.Query query, String reason) {
+	private byte[] encodeRefusal(SerfMessage.Query query, String reason) {
 		return SerfCodec.encode(query.reply(this.context.name(), SerfMessage.QueryResponse.FLAG_REFUSED,
 				reason.getBytes(StandardCharsets.UTF_8)));
 	}
 
-	private IOException refused(SerfMessage.Query query) {
-		this.context.drops().accept(GossipDrop.REPLY_REFUSED);
+	private IOException reportInvalidAddress(SerfMessage.Query query) {
+		this.context.dropCounter().accept(GossipDrop.REPLY_REFUSED);
 		String why = "The answer to query '" + SafeText.of(query.name()) + "' of '" + SafeText.of(query.sourceNode())
 				+ "' is not sent: the address in the query is invalid";
 		logger.debug("{}", why);
@@ -205,7 +205,7 @@ public final class Replies {
 	}
 
 	/** Sends a reply over other members as well, unless it is too large. */
-	private void relay(SerfMessage.Query query, InetSocketAddress address, byte[] encoded) {
+	private void sendThroughRelays(SerfMessage.Query query, InetSocketAddress address, byte[] encoded) {
 		int factor = query.relayFactor();
 		if (factor == 0 || this.members.size() < factor + 1) {
 			return;
@@ -216,17 +216,17 @@ public final class Replies {
 			logger.debug("An answer of {} bytes is too large to be relayed", encoded.length);
 			return;
 		}
-		for (Member helper : helpers(factor, query.sourceNode())) {
+		for (Member helper : pickRelayMembers(factor, query.sourceNode())) {
 			this.memberlist.sendBestEffort(helper, wrapped);
 		}
 	}
 
-	private List<Member> helpers(int count, String asker) {
+	private List<Member> pickRelayMembers(int count, String asker) {
 		List<Member> possible = new ArrayList<>();
-		for (MemberEntry entry : this.members.in(MemberStatus.ALIVE)) {
+		for (MemberEntry entry : this.members.withStatus(MemberStatus.ALIVE)) {
 			String name = entry.name();
-			if (entry.member().versions().protocolMax() >= RELAY_SINCE && !name.equals(this.context.name())
-					&& !name.equals(asker)) {
+			if (entry.member().versions().protocolMax() >= FIRST_PROTOCOL_WITH_RELAY
+					&& !name.equals(this.context.name()) && !name.equals(asker)) {
 				possible.add(entry.member());
 			}
 		}
@@ -244,19 +244,19 @@ public final class Replies {
 	/** Relays a reply on behalf of another member. Event loop only. */
 	public void relay(SerfMessage.Relay relay) throws WireException {
 		if (!(SerfCodec.decode(relay.message()) instanceof SerfMessage.QueryResponse)) {
-			this.context.drops().accept(GossipDrop.REPLY_REFUSED);
+			this.context.dropCounter().accept(GossipDrop.REPLY_REFUSED);
 			return;
 		}
 		InetSocketAddress address = AddressRules.ofWire(relay.destAddr(), relay.destPort());
 		InetSocketAddress own = this.memberlist.localMember().address();
 		if (own.equals(address)) {
-			this.inbox.accept(relay.message());
+			this.localInbox.accept(relay.message());
 		}
 		else if (address != null && isMember(relay.destName(), address)) {
-			send(relay.destName(), address, relay.message());
+			sendBestEffort(relay.destName(), address, relay.message());
 		}
 		else {
-			this.context.drops().accept(GossipDrop.REPLY_REFUSED);
+			this.context.dropCounter().accept(GossipDrop.REPLY_REFUSED);
 		}
 	}
 
@@ -269,7 +269,7 @@ public final class Replies {
 		return entry != null && entry.address().equals(address);
 	}
 
-	private CompletableFuture<Void> send(String name, InetSocketAddress address, byte[] encoded) {
+	private CompletableFuture<Void> sendBestEffort(String name, InetSocketAddress address, byte[] encoded) {
 		Member member = this.memberlist.member(name).orElse(null);
 		return (member != null && member.address().equals(address)) ? this.memberlist.sendBestEffort(member, encoded)
 				: this.memberlist.sendBestEffort(address, encoded);

@@ -22,67 +22,67 @@ import io.membership.Addresses;
 final class SnapshotChanges {
 
 	/** Number of outdated names above which the file is rewritten. */
-	static final int MAX_CHANGED = 2048;
+	static final int MAX_CHANGED_NAMES = 2048;
 
-	private final Map<String, String> alive;
+	private final Map<String, String> aliveMembers;
 
-	private final Map<String, String> failed;
+	private final Map<String, String> failedMembers;
 
-	private final Set<String> changed = new LinkedHashSet<>();
+	private final Set<String> changedNames = new LinkedHashSet<>();
 
-	private long clock;
+	private long memberClock;
 
 	private long eventClock;
 
 	private long queryClock;
 
-	private boolean clockChanged;
+	private boolean memberClockChanged;
 
 	private boolean eventClockChanged;
 
 	private boolean queryClockChanged;
 
-	private boolean left;
+	private boolean hasLeft;
 
-	private boolean leftChanged;
+	private boolean leaveLinePending;
 
-	private boolean rewrite;
+	private boolean rewriteNeeded;
 
 	SnapshotChanges(Snapshot initial) {
-		this.alive = new LinkedHashMap<>(initial.alive());
-		this.failed = new LinkedHashMap<>(initial.failed());
-		this.clock = initial.clock();
+		this.aliveMembers = new LinkedHashMap<>(initial.aliveMembers());
+		this.failedMembers = new LinkedHashMap<>(initial.failedMembers());
+		this.memberClock = initial.memberClock();
 		this.eventClock = initial.eventClock();
 		this.queryClock = initial.queryClock();
 	}
 
 	/** Ignores a member whose name cannot be written on one line. */
-	void alive(String name, InetSocketAddress address) {
+	void recordAlive(String name, InetSocketAddress address) {
 		String text = Addresses.formatWithoutScope(address);
-		if (this.left || !isWritable(name) || text.equals(this.alive.get(name))) {
+		if (this.hasLeft || !isWritableName(name) || text.equals(this.aliveMembers.get(name))) {
 			return;
 		}
-		this.alive.put(name, text);
-		this.failed.remove(name);
-		changed(name);
+		this.aliveMembers.put(name, text);
+		this.failedMembers.remove(name);
+		markChanged(name);
 	}
 
 	/** Records that a member has failed, but may return. */
-	void failed(String name) {
-		String address = this.left ? null : this.alive.remove(name);
+	void recordFailed(String name) {
+		String address = this.hasLeft ? null : this.aliveMembers.remove(name);
 		if (address != null) {
-			this.failed.put(name, address);
-			changed(name);
+			this.failedMembers.put(name, address);
+			markChanged(name);
 		}
 	}
 
 	/** Records that a member has left or was reaped. */
-	void gone(String name) {
-		boolean known = this.alive.containsKey(name) || this.failed.containsKey(name);
-		if (!this.left && known) {
-			this.alive.remove(name);
-			this.failed.remove(name);
-			changed(name);
+	void recordGone(String name) {
+		boolean known = this.aliveMembers.containsKey(name) || this.failedMembers.containsKey(name);
+		if (!this.hasLeft && known) {
+			this.aliveMembers.remove(name);
+			this.failedMembers.remove(name);
+			markChanged(name);
 		}
 	}
 
@@ -90,16 +90,22 @@ final class SnapshotChanges {
 	 * Forgets members of an earlier run that the cluster does not know any more.
 	 * @param known names of all known members, including those that are gone
 	 */
-	void retain(Set<String> known) {
-		List.copyOf(this.alive.keySet()).stream().filter((name) -> !known.contains(name)).forEach(this::gone);
-		List.copyOf(this.failed.keySet()).stream().filter((name) -> !known.contains(name)).forEach(this::gone);
+	void retainMembers(Set<String> known) {
+		List.copyOf(this.aliveMembers.keySet())
+			.stream()
+			.filter((name) -> !known.contains(name))
+			.forEach(this::recordGone);
+		List.copyOf(this.failedMembers.keySet())
+			.stream()
+			.filter((name) -> !known.contains(name))
+			.forEach(this::recordGone);
 	}
 
-	private void changed(String name) {
-		this.changed.remove(name);
-		this.changed.add(name);
-		if (this.changed.size() > MAX_CHANGED) {
-			this.rewrite = true;
+	private void markChanged(String name) {
+		this.changedNames.remove(name);
+		this.changedNames.add(name);
+		if (this.changedNames.size() > MAX_CHANGED_NAMES) {
+			this.rewriteNeeded = true;
 		}
 	}
 
@@ -107,10 +113,10 @@ final class SnapshotChanges {
 	 * Records that the membership's clock has reached a time.
 	 * @param time the time, unsigned; one that is not later has no effect
 	 */
-	void clock(long time) {
-		if (!this.left && Long.compareUnsigned(time, this.clock) > 0) {
-			this.clock = time;
-			this.clockChanged = true;
+	void recordMemberClock(long time) {
+		if (!this.hasLeft && Long.compareUnsigned(time, this.memberClock) > 0) {
+			this.memberClock = time;
+			this.memberClockChanged = true;
 		}
 	}
 
@@ -118,8 +124,8 @@ final class SnapshotChanges {
 	 * Records that a user event was delivered.
 	 * @param time its Lamport time, unsigned; one that is not later has no effect
 	 */
-	void eventClock(long time) {
-		if (!this.left && Long.compareUnsigned(time, this.eventClock) > 0) {
+	void recordEventClock(long time) {
+		if (!this.hasLeft && Long.compareUnsigned(time, this.eventClock) > 0) {
 			this.eventClock = time;
 			this.eventClockChanged = true;
 		}
@@ -129,8 +135,8 @@ final class SnapshotChanges {
 	 * Records that a query was delivered.
 	 * @param time its Lamport time, unsigned; one that is not later has no effect
 	 */
-	void queryClock(long time) {
-		if (!this.left && Long.compareUnsigned(time, this.queryClock) > 0) {
+	void recordQueryClock(long time) {
+		if (!this.hasLeft && Long.compareUnsigned(time, this.queryClock) > 0) {
 			this.queryClock = time;
 			this.queryClockChanged = true;
 		}
@@ -141,39 +147,40 @@ final class SnapshotChanges {
 	 * follows the {@code leave}: in Serf one does, and so survives it.
 	 * @param keep whether to keep the recorded members, for a rejoin
 	 */
-	void leave(boolean keep) {
-		if (this.left) {
+	void recordLeave(boolean keep) {
+		if (this.hasLeft) {
 			return;
 		}
-		this.left = true;
-		this.leftChanged = true;
+		this.hasLeft = true;
+		this.leaveLinePending = true;
 		if (!keep) {
-			this.alive.clear();
-			this.failed.clear();
-			this.clock = 0;
+			this.aliveMembers.clear();
+			this.failedMembers.clear();
+			this.memberClock = 0;
 			this.eventClock = 0;
 			this.queryClock = 0;
 			clearChanges();
-			this.leftChanged = true;
+			this.leaveLinePending = true;
 		}
 	}
 
 	/** Returns whether there is nothing to write. */
 	boolean isEmpty() {
-		return this.changed.isEmpty() && !this.clockChanged && !this.eventClockChanged && !this.queryClockChanged
-				&& !this.leftChanged;
+		return this.changedNames.isEmpty() && !this.memberClockChanged && !this.eventClockChanged
+				&& !this.queryClockChanged && !this.leaveLinePending;
 	}
 
-	boolean wantsRewrite() {
-		return this.rewrite;
+	boolean needsRewrite() {
+		return this.rewriteNeeded;
 	}
 
-	int members() {
-		return this.alive.size() + this.failed.size();
+	int memberCount() {
+		return this.aliveMembers.size() + this.failedMembers.size();
 	}
 
-	Snapshot whole() {
-		return new Snapshot(this.alive, this.failed, this.clock, this.eventClock, this.queryClock, this.left);
+	Snapshot toSnapshot() {
+		return new Snapshot(this.aliveMembers, this.failedMembers, this.memberClock, this.eventClock, this.queryClock,
+				this.hasLeft);
 	}
 
 	/**
@@ -181,49 +188,49 @@ final class SnapshotChanges {
 	 * them.
 	 * @return whole lines
 	 */
-	byte[] takeLines() {
+	byte[] drainPendingLines() {
 		StringBuilder text = new StringBuilder();
-		for (String name : this.changed) {
-			String address = this.alive.get(name);
+		for (String name : this.changedNames) {
+			String address = this.aliveMembers.get(name);
 			if (address != null) {
-				Snapshot.memberLine(text, Snapshot.ALIVE, name, address);
+				Snapshot.appendMemberLine(text, Snapshot.ALIVE_PREFIX, name, address);
 				continue;
 			}
-			Snapshot.notAliveLine(text, name);
-			String last = this.failed.get(name);
+			Snapshot.appendNotAliveLine(text, name);
+			String last = this.failedMembers.get(name);
 			if (last != null) {
-				Snapshot.memberLine(text, Snapshot.FAILED, name, last);
+				Snapshot.appendMemberLine(text, Snapshot.FAILED_PREFIX, name, last);
 			}
 		}
-		if (this.clockChanged) {
-			Snapshot.clockLine(text, Snapshot.CLOCK, this.clock);
+		if (this.memberClockChanged) {
+			Snapshot.appendClockLine(text, Snapshot.CLOCK_PREFIX, this.memberClock);
 		}
 		if (this.eventClockChanged) {
-			Snapshot.clockLine(text, Snapshot.EVENT_CLOCK, this.eventClock);
+			Snapshot.appendClockLine(text, Snapshot.EVENT_CLOCK_PREFIX, this.eventClock);
 		}
 		if (this.queryClockChanged) {
-			Snapshot.clockLine(text, Snapshot.QUERY_CLOCK, this.queryClock);
+			Snapshot.appendClockLine(text, Snapshot.QUERY_CLOCK_PREFIX, this.queryClock);
 		}
-		if (this.leftChanged) {
-			text.append(Snapshot.LEAVE).append('\n');
+		if (this.leaveLinePending) {
+			text.append(Snapshot.LEAVE_LINE).append('\n');
 		}
 		clearChanges();
 		return text.toString().getBytes(StandardCharsets.UTF_8);
 	}
 
 	private void clearChanges() {
-		this.changed.clear();
-		this.clockChanged = false;
+		this.changedNames.clear();
+		this.memberClockChanged = false;
 		this.eventClockChanged = false;
 		this.queryClockChanged = false;
-		this.leftChanged = false;
-		this.rewrite = false;
+		this.leaveLinePending = false;
+		this.rewriteNeeded = false;
 	}
 
 	/**
 	 * Returns whether a text fits on one line; a line feed would inject a forged line.
 	 */
-	private static boolean isWritable(String name) {
+	private static boolean isWritableName(String name) {
 		return !name.isEmpty() && name.indexOf('\n') < 0 && StandardCharsets.UTF_8.newEncoder().canEncode(name);
 	}
 

@@ -32,13 +32,13 @@ public final class SnapshotFile {
 	private static final Logger logger = LoggerFactory.getLogger(SnapshotFile.class);
 
 	/** Serf's name for a new, incomplete file. */
-	private static final String NEW = ".compact";
+	private static final String TEMP_FILE_SUFFIX = ".compact";
 
-	private static final Set<PosixFilePermission> MAY_KEEP = PosixFilePermissions.fromString("rw-r--r--");
+	private static final Set<PosixFilePermission> MAX_PERMISSIONS = PosixFilePermissions.fromString("rw-r--r--");
 
 	private final Path path;
 
-	private boolean unsynced;
+	private boolean hasUnsyncedWrites;
 
 	private boolean damaged;
 
@@ -56,18 +56,18 @@ public final class SnapshotFile {
 	 */
 	public Snapshot read(boolean rejoinAfterLeave) throws IOException {
 		SnapshotReader reader = new SnapshotReader(rejoinAfterLeave);
-		if (!read(this.path, reader)) {
-			this.damaged = read(this.path.resolveSibling(this.path.getFileName() + NEW), reader);
+		if (!readIfExists(this.path, reader)) {
+			this.damaged = readIfExists(this.path.resolveSibling(this.path.getFileName() + TEMP_FILE_SUFFIX), reader);
 		}
-		this.damaged |= reader.isTorn();
-		if (reader.skipped() > 0 || reader.isTorn()) {
+		this.damaged |= reader.isLastLineIncomplete();
+		if (reader.skippedLines() > 0 || reader.isLastLineIncomplete()) {
 			logger.warn("The snapshot file {} is damaged: {} of its lines cannot be read, the others are used", this,
-					reader.skipped() + (reader.isTorn() ? 1 : 0));
+					reader.skippedLines() + (reader.isLastLineIncomplete() ? 1 : 0));
 		}
 		return reader.snapshot();
 	}
 
-	private static boolean read(Path path, SnapshotReader reader) throws IOException {
+	private static boolean readIfExists(Path path, SnapshotReader reader) throws IOException {
 		try (InputStream in = new BufferedInputStream(Files.newInputStream(path))) {
 			reader.read(in);
 			return true;
@@ -95,11 +95,11 @@ public final class SnapshotFile {
 	long append(byte[] lines) throws IOException {
 		// Counts as damaged until the write completes, in case of an exception.
 		this.damaged = true;
-		try (FileChannel channel = open()) {
+		try (FileChannel channel = openForAppend()) {
 			DurableFile.write(channel, lines);
 		}
 		this.damaged = false;
-		this.unsynced = true;
+		this.hasUnsyncedWrites = true;
 		return Files.size(this.path);
 	}
 
@@ -113,19 +113,19 @@ public final class SnapshotFile {
 	long replace(Snapshot snapshot) throws IOException {
 		// Earlier lines that failed to be appended may be in the new content only.
 		this.damaged = true;
-		DurableFile.replace(this.path, NEW, snapshot.render(), mode());
-		this.unsynced = false;
+		DurableFile.replace(this.path, TEMP_FILE_SUFFIX, snapshot.encode(), permissionsForRewrite());
+		this.hasUnsyncedWrites = false;
 		this.damaged = false;
 		return Files.size(this.path);
 	}
 
-	private Set<PosixFilePermission> mode() throws IOException {
+	private Set<PosixFilePermission> permissionsForRewrite() throws IOException {
 		if (!DurableFile.isPosix(this.path) || !Files.exists(this.path)) {
-			return DurableFile.PRIVATE;
+			return DurableFile.OWNER_ONLY_PERMISSIONS;
 		}
-		Set<PosixFilePermission> mode = EnumSet.copyOf(DurableFile.PRIVATE);
+		Set<PosixFilePermission> mode = EnumSet.copyOf(DurableFile.OWNER_ONLY_PERMISSIONS);
 		mode.addAll(Files.getPosixFilePermissions(this.path));
-		mode.retainAll(MAY_KEEP);
+		mode.retainAll(MAX_PERMISSIONS);
 		return mode;
 	}
 
@@ -134,18 +134,18 @@ public final class SnapshotFile {
 	 * @throws IOException if that fails
 	 */
 	void sync() throws IOException {
-		if (this.unsynced) {
-			try (FileChannel channel = open()) {
+		if (this.hasUnsyncedWrites) {
+			try (FileChannel channel = openForAppend()) {
 				channel.force(true);
 			}
 			DurableFile.syncDirectoryOf(this.path);
-			this.unsynced = false;
+			this.hasUnsyncedWrites = false;
 		}
 	}
 
-	private FileChannel open() throws IOException {
-		return DurableFile.open(this.path, DurableFile.PRIVATE, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
-				StandardOpenOption.APPEND);
+	private FileChannel openForAppend() throws IOException {
+		return DurableFile.open(this.path, DurableFile.OWNER_ONLY_PERMISSIONS, StandardOpenOption.CREATE,
+				StandardOpenOption.WRITE, StandardOpenOption.APPEND);
 	}
 
 	@Override

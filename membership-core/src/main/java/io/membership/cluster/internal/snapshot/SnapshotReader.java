@@ -22,29 +22,29 @@ import java.util.regex.Pattern;
 final class SnapshotReader {
 
 	/** Longer lines are skipped; names have at most 255 bytes. */
-	private static final int MAX_LINE = 4096;
+	private static final int MAX_LINE_BYTES = 4096;
 
-	private static final Pattern ADDRESS = Pattern.compile("(?:[0-9.]+|\\[[0-9a-fA-F:.]+\\]):([0-9]{1,5})");
+	private static final Pattern ADDRESS_PATTERN = Pattern.compile("(?:[0-9.]+|\\[[0-9a-fA-F:.]+\\]):([0-9]{1,5})");
 
-	private static final Pattern NUMBER = Pattern.compile("[0-9]{1,20}");
+	private static final Pattern NUMBER_PATTERN = Pattern.compile("[0-9]{1,20}");
 
 	private final boolean rejoinAfterLeave;
 
-	private final Map<String, String> alive = new LinkedHashMap<>();
+	private final Map<String, String> aliveMembers = new LinkedHashMap<>();
 
-	private final Map<String, String> failed = new LinkedHashMap<>();
+	private final Map<String, String> failedMembers = new LinkedHashMap<>();
 
-	private long clock;
+	private long memberClock;
 
 	private long eventClock;
 
 	private long queryClock;
 
-	private boolean left;
+	private boolean hasLeft;
 
-	private boolean torn;
+	private boolean lastLineIncomplete;
 
-	private int skipped;
+	private int skippedLines;
 
 	SnapshotReader(boolean rejoinAfterLeave) {
 		this.rejoinAfterLeave = rejoinAfterLeave;
@@ -55,76 +55,79 @@ final class SnapshotReader {
 		ByteArrayOutputStream line = new ByteArrayOutputStream();
 		for (int next = in.read(); next >= 0; next = in.read()) {
 			if (next == '\n') {
-				replay(line.toByteArray());
+				replayLine(line.toByteArray());
 				line.reset();
 			}
-			else if (line.size() <= MAX_LINE) {
+			else if (line.size() <= MAX_LINE_BYTES) {
 				line.write(next);
 			}
 		}
-		this.torn = line.size() > 0;
+		this.lastLineIncomplete = line.size() > 0;
 	}
 
 	Snapshot snapshot() {
-		return new Snapshot(this.alive, this.failed, this.clock, this.eventClock, this.queryClock, this.left);
+		return new Snapshot(this.aliveMembers, this.failedMembers, this.memberClock, this.eventClock, this.queryClock,
+				this.hasLeft);
 	}
 
-	int skipped() {
-		return this.skipped;
+	int skippedLines() {
+		return this.skippedLines;
 	}
 
 	/** Nothing may be appended to such a file. */
-	boolean isTorn() {
-		return this.torn;
+	boolean isLastLineIncomplete() {
+		return this.lastLineIncomplete;
 	}
 
-	private void replay(byte[] bytes) {
+	private void replayLine(byte[] bytes) {
 		try {
 			String line = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-			if (bytes.length > MAX_LINE || !replay(line)) {
-				this.skipped++;
+			if (bytes.length > MAX_LINE_BYTES || !replayLine(line)) {
+				this.skippedLines++;
 			}
 		}
 		catch (CharacterCodingException ex) {
-			this.skipped++;
+			this.skippedLines++;
 		}
 	}
 
 	/** Applies a line; returns whether it is valid. */
-	private boolean replay(String line) {
-		if (line.startsWith(Snapshot.ALIVE)) {
-			boolean valid = member(line.substring(Snapshot.ALIVE.length()), this.alive, this.failed);
-			this.left &= !valid;
+	private boolean replayLine(String line) {
+		if (line.startsWith(Snapshot.ALIVE_PREFIX)) {
+			boolean valid = applyMemberLine(line.substring(Snapshot.ALIVE_PREFIX.length()), this.aliveMembers,
+					this.failedMembers);
+			this.hasLeft &= !valid;
 			return valid;
 		}
-		if (line.startsWith(Snapshot.FAILED)) {
-			return member(line.substring(Snapshot.FAILED.length()), this.failed, this.alive);
+		if (line.startsWith(Snapshot.FAILED_PREFIX)) {
+			return applyMemberLine(line.substring(Snapshot.FAILED_PREFIX.length()), this.failedMembers,
+					this.aliveMembers);
 		}
-		if (line.startsWith(Snapshot.NOT_ALIVE)) {
-			String name = line.substring(Snapshot.NOT_ALIVE.length());
-			this.alive.remove(name);
-			this.failed.remove(name);
+		if (line.startsWith(Snapshot.NOT_ALIVE_PREFIX)) {
+			String name = line.substring(Snapshot.NOT_ALIVE_PREFIX.length());
+			this.aliveMembers.remove(name);
+			this.failedMembers.remove(name);
 			return true;
 		}
-		if (line.equals(Snapshot.LEAVE)) {
-			leave();
+		if (line.equals(Snapshot.LEAVE_LINE)) {
+			applyLeaveLine();
 			return true;
 		}
 		// Older versions of Serf kept the coordinate here.
-		return clock(line) || line.startsWith("#") || line.startsWith("coordinate: ");
+		return applyClockLine(line) || line.startsWith("#") || line.startsWith("coordinate: ");
 	}
 
-	private boolean clock(String line) {
+	private boolean applyClockLine(String line) {
 		int colon = line.indexOf(':');
 		String text = (colon > 0) ? line.substring(Math.min(colon + 2, line.length())) : "";
-		if (!isTime(text)) {
+		if (!isLamportTime(text)) {
 			return false;
 		}
 		long time = Long.parseUnsignedLong(text);
 		switch (line.substring(0, line.length() - text.length())) {
-			case Snapshot.CLOCK -> this.clock = later(this.clock, time);
-			case Snapshot.EVENT_CLOCK -> this.eventClock = later(this.eventClock, time);
-			case Snapshot.QUERY_CLOCK -> this.queryClock = later(this.queryClock, time);
+			case Snapshot.CLOCK_PREFIX -> this.memberClock = maxUnsigned(this.memberClock, time);
+			case Snapshot.EVENT_CLOCK_PREFIX -> this.eventClock = maxUnsigned(this.eventClock, time);
+			case Snapshot.QUERY_CLOCK_PREFIX -> this.queryClock = maxUnsigned(this.queryClock, time);
 			default -> {
 				return false;
 			}
@@ -132,7 +135,7 @@ final class SnapshotReader {
 		return true;
 	}
 
-	private static boolean member(String nameAndAddress, Map<String, String> to, Map<String, String> from) {
+	private static boolean applyMemberLine(String nameAndAddress, Map<String, String> to, Map<String, String> from) {
 		int space = nameAndAddress.lastIndexOf(' ');
 		if (space <= 0 || !isAddress(nameAndAddress.substring(space + 1))) {
 			return false;
@@ -144,19 +147,19 @@ final class SnapshotReader {
 		return true;
 	}
 
-	private void leave() {
-		this.left = true;
+	private void applyLeaveLine() {
+		this.hasLeft = true;
 		if (!this.rejoinAfterLeave) {
-			this.alive.clear();
-			this.failed.clear();
-			this.clock = 0;
+			this.aliveMembers.clear();
+			this.failedMembers.clear();
+			this.memberClock = 0;
 			this.eventClock = 0;
 			this.queryClock = 0;
 		}
 	}
 
 	private static boolean isAddress(String text) {
-		Matcher matcher = ADDRESS.matcher(text);
+		Matcher matcher = ADDRESS_PATTERN.matcher(text);
 		if (!matcher.matches()) {
 			return false;
 		}
@@ -164,13 +167,14 @@ final class SnapshotReader {
 		return port > 0 && port <= 65535;
 	}
 
-	private static long later(long known, long time) {
+	private static long maxUnsigned(long known, long time) {
 		return (Long.compareUnsigned(time, known) > 0) ? time : known;
 	}
 
-	private static boolean isTime(String text) {
+	private static boolean isLamportTime(String text) {
 		// 20 digits may exceed 64 bits
-		return NUMBER.matcher(text).matches() && (text.length() < 20 || text.compareTo("18446744073709551615") <= 0);
+		return NUMBER_PATTERN.matcher(text).matches()
+				&& (text.length() < 20 || text.compareTo("18446744073709551615") <= 0);
 	}
 
 }

@@ -32,9 +32,9 @@ public final class SnapshotWriter {
 	/** Time between writes of changes. */
 	static final long FLUSH_MILLIS = 500;
 
-	private static final long FLUSH_NANOS = Duration.ofMillis(FLUSH_MILLIS).toNanos();
+	private static final long FLUSH_INTERVAL_NANOS = Duration.ofMillis(FLUSH_MILLIS).toNanos();
 
-	private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
+	private static final long RETRY_INTERVAL_NANOS = Duration.ofSeconds(30).toNanos();
 
 	/** A file up to this size is never compacted. */
 	static final long MIN_COMPACTION_BYTES = 128 * 1024;
@@ -50,27 +50,27 @@ public final class SnapshotWriter {
 
 	private final LongSupplier memberClock;
 
-	private final Runnable countError;
+	private final Runnable errorCounter;
 
 	private final SnapshotChanges changes;
 
 	/** Completes with the last disk operation; operations run one after the other. */
-	private CompletableFuture<Void> work = CompletableFuture.completedFuture(null);
+	private CompletableFuture<Void> lastDiskOperation = CompletableFuture.completedFuture(null);
 
-	private boolean writing;
+	private boolean writeInProgress;
 
-	private boolean rewrite;
+	private boolean rewriteNeeded;
 
-	private boolean failing;
+	private boolean lastWriteFailed;
 
-	private boolean left;
+	private boolean hasLeft;
 
 	private boolean closed;
 
 	/** Earliest time of the next replacement. */
-	private long retryAt;
+	private long retryAtNanos;
 
-	private long compactedBytes;
+	private long bytesAfterCompaction;
 
 	/**
 	 * Creates a writer that does nothing before {@link #start()}.
@@ -79,66 +79,66 @@ public final class SnapshotWriter {
 	 * @param initial the content that was read
 	 * @param rejoinAfterLeave whether the file keeps the members to join after a leave
 	 * @param memberClock supplies the current time of the membership's Lamport clock
-	 * @param countError called on any thread for each write that fails
+	 * @param errorCounter called on any thread for each write that fails
 	 */
 	public SnapshotWriter(NodeRuntime runtime, SnapshotFile file, Snapshot initial, boolean rejoinAfterLeave,
-			LongSupplier memberClock, Runnable countError) {
+			LongSupplier memberClock, Runnable errorCounter) {
 		this.runtime = runtime;
 		this.file = file;
 		this.rejoinAfterLeave = rejoinAfterLeave;
 		this.memberClock = memberClock;
-		this.countError = countError;
+		this.errorCounter = errorCounter;
 		this.changes = new SnapshotChanges(initial);
-		this.rewrite = file.isDamaged();
-		this.retryAt = runtime.nanoTime();
+		this.rewriteNeeded = file.isDamaged();
+		this.retryAtNanos = runtime.nanoTime();
 	}
 
 	public void start() {
-		this.runtime.schedule(FLUSH_NANOS, () -> {
+		this.runtime.schedule(FLUSH_INTERVAL_NANOS, () -> {
 			if (!this.closed) {
-				flush();
+				flushChanges();
 				start();
 			}
 		});
 	}
 
 	/** Records that a member is alive, or has a new address. */
-	public void memberAlive(String name, InetSocketAddress address) {
-		this.changes.alive(name, address);
+	public void recordAlive(String name, InetSocketAddress address) {
+		this.changes.recordAlive(name, address);
 	}
 
 	/** Records that a member has failed, but may return. */
-	public void memberFailed(String name) {
-		this.changes.failed(name);
+	public void recordFailed(String name) {
+		this.changes.recordFailed(name);
 	}
 
 	/** Records that a member has left or was reaped. */
-	public void memberGone(String name) {
-		this.changes.gone(name);
+	public void recordGone(String name) {
+		this.changes.recordGone(name);
 	}
 
 	/**
 	 * Forgets members of an earlier run that the cluster does not know any more.
 	 * @param known names of all known members, including those that are gone
 	 */
-	public void retain(Set<String> known) {
-		this.changes.retain(known);
+	public void retainMembers(Set<String> known) {
+		this.changes.retainMembers(known);
 	}
 
 	/**
 	 * Records that a user event was delivered.
 	 * @param time its Lamport time, unsigned
 	 */
-	public void userEvent(long time) {
-		this.changes.eventClock(time);
+	public void recordUserEvent(long time) {
+		this.changes.recordEventClock(time);
 	}
 
 	/**
 	 * Records that a query was delivered, to the application or within the cluster layer.
 	 * @param time its Lamport time, unsigned
 	 */
-	public void query(long time) {
-		this.changes.queryClock(time);
+	public void recordQuery(long time) {
+		this.changes.recordQueryClock(time);
 	}
 
 	/**
@@ -146,14 +146,14 @@ public final class SnapshotWriter {
 	 * @return completes off the event loop when the leave is on the disk or writing it
 	 * has failed; never exceptionally because of a disk error
 	 */
-	public CompletionStage<Void> leave() {
-		if (!this.left && !this.closed) {
-			this.left = true;
+	public CompletionStage<Void> recordLeave() {
+		if (!this.hasLeft && !this.closed) {
+			this.hasLeft = true;
 			recordClock();
-			this.changes.leave(this.rejoinAfterLeave);
+			this.changes.recordLeave(this.rejoinAfterLeave);
 			writeDurably();
 		}
-		return this.work;
+		return this.lastDiskOperation;
 	}
 
 	/**
@@ -167,38 +167,38 @@ public final class SnapshotWriter {
 			recordClock();
 			writeDurably();
 		}
-		return this.work;
+		return this.lastDiskOperation;
 	}
 
 	boolean isFailing() {
-		return this.failing;
+		return this.lastWriteFailed;
 	}
 
 	private void recordClock() {
 		long time = this.memberClock.getAsLong();
 		if (time != 0) {
 			// the clock holds the next time
-			this.changes.clock(time - 1);
+			this.changes.recordMemberClock(time - 1);
 		}
 	}
 
-	private void flush() {
+	private void flushChanges() {
 		recordClock();
-		boolean whole = this.rewrite || this.changes.wantsRewrite();
-		boolean mustWait = this.failing && this.runtime.nanoTime() - this.retryAt < 0;
-		if (this.writing || mustWait || (!whole && this.changes.isEmpty())) {
+		boolean whole = this.rewriteNeeded || this.changes.needsRewrite();
+		boolean mustWait = this.lastWriteFailed && this.runtime.nanoTime() - this.retryAtNanos < 0;
+		if (this.writeInProgress || mustWait || (!whole && this.changes.isEmpty())) {
 			return;
 		}
-		Snapshot snapshot = whole ? this.changes.whole() : null;
-		byte[] lines = this.changes.takeLines();
+		Snapshot snapshot = whole ? this.changes.toSnapshot() : null;
+		byte[] lines = this.changes.drainPendingLines();
 		if (whole) {
-			this.rewrite = false;
-			this.retryAt = this.runtime.nanoTime() + RETRY_NANOS;
+			this.rewriteNeeded = false;
+			this.retryAtNanos = this.runtime.nanoTime() + RETRY_INTERVAL_NANOS;
 		}
-		this.writing = true;
-		submit(() -> {
+		this.writeInProgress = true;
+		submitDiskWork(() -> {
 			long size = (snapshot != null) ? this.file.replace(snapshot) : this.file.append(lines);
-			this.runtime.execute(() -> written(size, snapshot != null));
+			this.runtime.execute(() -> onWriteCompleted(size, snapshot != null));
 		});
 	}
 
@@ -207,10 +207,10 @@ public final class SnapshotWriter {
 	 * damaged, replaces it immediately.
 	 */
 	private void writeDurably() {
-		Snapshot snapshot = this.changes.whole();
-		boolean whole = this.rewrite || this.failing;
-		byte[] lines = this.changes.takeLines();
-		submit(() -> {
+		Snapshot snapshot = this.changes.toSnapshot();
+		boolean whole = this.rewriteNeeded || this.lastWriteFailed;
+		byte[] lines = this.changes.drainPendingLines();
+		submitDiskWork(() -> {
 			if (whole || this.file.isDamaged()) {
 				this.file.replace(snapshot);
 			}
@@ -221,42 +221,42 @@ public final class SnapshotWriter {
 		});
 	}
 
-	private void submit(DiskWork task) {
-		this.work = this.work.handleAsync((done, failure) -> {
+	private void submitDiskWork(DiskWork task) {
+		this.lastDiskOperation = this.lastDiskOperation.handleAsync((done, failure) -> {
 			try {
 				task.run();
 			}
 			catch (IOException | RuntimeException | OutOfMemoryError ex) {
-				this.runtime.execute(this::failed);
-				this.countError.run();
+				this.runtime.execute(this::onWriteFailed);
+				this.errorCounter.run();
 				logger.warn(
 						"The snapshot file {} cannot be written: {}; after a restart this member may not know any member "
 								+ "to join",
 						this.file, (ex instanceof IOException io) ? FileProblem.of(io) : ex.toString(), ex);
 			}
 			return null;
-		}, this.runtime.blocking());
+		}, this.runtime.blockingExecutor());
 	}
 
-	private void written(long size, boolean compacted) {
-		this.writing = false;
-		if (this.failing) {
-			this.failing = false;
+	private void onWriteCompleted(long size, boolean compacted) {
+		this.writeInProgress = false;
+		if (this.lastWriteFailed) {
+			this.lastWriteFailed = false;
 			logger.info("The snapshot file {} can be written again", this.file);
 		}
 		if (compacted) {
-			this.compactedBytes = size;
+			this.bytesAfterCompaction = size;
 		}
-		long limit = Math.max(MIN_COMPACTION_BYTES, this.changes.members() * COMPACTION_BYTES_PER_MEMBER);
+		long limit = Math.max(MIN_COMPACTION_BYTES, this.changes.memberCount() * COMPACTION_BYTES_PER_MEMBER);
 		// With long names, even the shortest file may exceed the limit.
-		this.rewrite = size > Math.max(limit, 2 * this.compactedBytes);
+		this.rewriteNeeded = size > Math.max(limit, 2 * this.bytesAfterCompaction);
 	}
 
-	private void failed() {
-		this.writing = false;
+	private void onWriteFailed() {
+		this.writeInProgress = false;
 		// The lines to append are gone by now; only the whole file contains them.
-		this.rewrite = true;
-		this.failing = true;
+		this.rewriteNeeded = true;
+		this.lastWriteFailed = true;
 	}
 
 	/** A disk operation, which may fail. */

@@ -30,10 +30,10 @@ record AddressPicker(HostNetwork network) {
 	/**
 	 * Addresses for documentation (RFC 5737, RFC 3849): only a default route leads there.
 	 */
-	private static final List<String> FAR_AWAY = List.of("192.0.2.1", "2001:db8::1");
+	private static final List<String> DOCUMENTATION_ADDRESSES = List.of("192.0.2.1", "2001:db8::1");
 
 	/** Interfaces that connect to containers and virtual machines on this host only. */
-	private static final Pattern BRIDGE = Pattern
+	private static final Pattern VIRTUAL_INTERFACE_NAME = Pattern
 		.compile("(docker|br-|virbr|cni|podman|veth|lxc|lxdbr|flannel|cali|kube|vmnet|vboxnet|vEthernet).*");
 
 	/**
@@ -44,95 +44,96 @@ record AddressPicker(HostNetwork network) {
 	 */
 	Choice pick(InetAddress bound, Collection<InetSocketAddress> seeds) {
 		boolean ipv4Only = bound instanceof Inet4Address;
-		Choice choice = ofPod(ipv4Only);
+		Choice choice = pickPodIp(ipv4Only);
 		if (choice == null) {
-			choice = ofRoutes(ipv4Only, seeds);
+			choice = pickByRouteToSeeds(ipv4Only, seeds);
 		}
 		if (choice == null) {
-			choice = ofDefaultRoute(ipv4Only);
+			choice = pickByDefaultRoute(ipv4Only);
 		}
-		return (choice != null) ? choice : ofInterfaces(ipv4Only);
+		return (choice != null) ? choice : pickFromInterfaces(ipv4Only);
 	}
 
-	private @Nullable Choice ofPod(boolean ipv4Only) {
+	private @Nullable Choice pickPodIp(boolean ipv4Only) {
 		String text = this.network.podIp();
 		if (text == null || text.isBlank()) {
 			return null;
 		}
 		InetAddress address = Addresses.literal(text.strip());
-		if (address == null || !isFit(address, ipv4Only) || !this.network.isOwn(address)) {
+		if (address == null || !isAdvertisable(address, ipv4Only) || !this.network.isLocalAddress(address)) {
 			logger.warn("The environment variable POD_IP is '{}', which is not a usable address of this machine; "
 					+ "ignoring it", SafeText.of(text));
 			return null;
 		}
-		return choice(address, "POD_IP");
+		return createChoice(address, "POD_IP");
 	}
 
 	/**
 	 * Prefers seeds on other machines. The seed list may include this member, possibly
 	 * with an address on a network that the others cannot reach.
 	 */
-	private @Nullable Choice ofRoutes(boolean ipv4Only, Collection<InetSocketAddress> seeds) {
+	private @Nullable Choice pickByRouteToSeeds(boolean ipv4Only, Collection<InetSocketAddress> seeds) {
 		List<InetSocketAddress> othersFirst = seeds.stream()
-			.sorted(Comparator.comparing((seed) -> this.network.isOwn(seed.getAddress())))
+			.sorted(Comparator.comparing((seed) -> this.network.isLocalAddress(seed.getAddress())))
 			.toList();
 		for (InetSocketAddress seed : othersFirst) {
-			InetAddress source = this.network.sourceTo(seed);
-			if (source != null && isFit(source, ipv4Only)) {
-				return choice(source, "the route to " + Addresses.format(seed));
+			InetAddress source = this.network.sourceAddressFor(seed);
+			if (source != null && isAdvertisable(source, ipv4Only)) {
+				return createChoice(source, "the route to " + Addresses.format(seed));
 			}
 		}
 		return null;
 	}
 
-	private @Nullable Choice ofDefaultRoute(boolean ipv4Only) {
-		for (String far : FAR_AWAY) {
+	private @Nullable Choice pickByDefaultRoute(boolean ipv4Only) {
+		for (String far : DOCUMENTATION_ADDRESSES) {
 			InetAddress destination = Addresses.literal(far);
-			InetAddress source = (destination != null) ? this.network.sourceTo(new InetSocketAddress(destination, 9))
-					: null;
-			if (source != null && isFit(source, ipv4Only)) {
-				return choice(source, "the default route");
+			InetAddress source = (destination != null)
+					? this.network.sourceAddressFor(new InetSocketAddress(destination, 9)) : null;
+			if (source != null && isAdvertisable(source, ipv4Only)) {
+				return createChoice(source, "the default route");
 			}
 		}
 		return null;
 	}
 
-	private Choice ofInterfaces(boolean ipv4Only) {
-		return this.network.links()
+	private Choice pickFromInterfaces(boolean ipv4Only) {
+		return this.network.interfaces()
 			.stream()
-			.sorted(Comparator.comparing((HostNetwork.Link link) -> BRIDGE.matcher(link.name()).matches())
+			.sorted(Comparator
+				.comparing((HostNetwork.Link link) -> VIRTUAL_INTERFACE_NAME.matcher(link.name()).matches())
 				.thenComparing(HostNetwork.Link::index))
 			.flatMap((link) -> link.addresses().stream())
-			.filter((address) -> isFit(address, ipv4Only))
-			.min(Comparator.comparingInt(AddressPicker::rank))
-			.map((address) -> choice(address, "no route leads to a seed, and there is no default route"))
-			.orElseGet(() -> ofLoopback(ipv4Only));
+			.filter((address) -> isAdvertisable(address, ipv4Only))
+			.min(Comparator.comparingInt(AddressPicker::preferenceRank))
+			.map((address) -> createChoice(address, "no route leads to a seed, and there is no default route"))
+			.orElseGet(() -> pickLoopback(ipv4Only));
 	}
 
-	private Choice ofLoopback(boolean ipv4Only) {
-		InetAddress loopback = this.network.links()
+	private Choice pickLoopback(boolean ipv4Only) {
+		InetAddress loopback = this.network.interfaces()
 			.stream()
 			.flatMap((link) -> link.addresses().stream())
 			.filter((address) -> address.isLoopbackAddress() && (!ipv4Only || address instanceof Inet4Address))
-			.min(Comparator.comparingInt(AddressPicker::rank))
+			.min(Comparator.comparingInt(AddressPicker::preferenceRank))
 			.orElseGet(InetAddress::getLoopbackAddress);
 		logger.warn("This machine has no {}address but loopback: members on other machines cannot reach this one{}",
 				ipv4Only ? "IPv4 " : "",
 				ipv4Only ? ". Remove membership.bind-address, or set it to an address that the others reach" : "");
-		return choice(loopback, "no other address");
+		return createChoice(loopback, "no other address");
 	}
 
-	private Choice choice(InetAddress address, String reason) {
-		String link = this.network.linkOf(address);
+	private Choice createChoice(InetAddress address, String reason) {
+		String link = this.network.interfaceNameOf(address);
 		return new Choice(address, link.isEmpty() ? reason : link + ", " + reason);
 	}
 
-	private static boolean isFit(InetAddress address, boolean ipv4Only) {
+	private static boolean isAdvertisable(InetAddress address, boolean ipv4Only) {
 		return !address.isAnyLocalAddress() && !address.isMulticastAddress() && !address.isLinkLocalAddress()
 				&& !address.isLoopbackAddress() && (!ipv4Only || address instanceof Inet4Address);
 	}
 
-	private static int rank(InetAddress address) {
+	private static int preferenceRank(InetAddress address) {
 		if (address instanceof Inet4Address) {
 			return address.isSiteLocalAddress() ? 0 : 1;
 		}

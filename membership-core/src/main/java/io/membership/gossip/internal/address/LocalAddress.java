@@ -67,7 +67,7 @@ public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound
 	 * Returns the address that an alive message names; {@code null} if it is not usable.
 	 * Protocol 1 has no ports: all members use the same one.
 	 */
-	public @Nullable InetSocketAddress ofMember(Message.Alive alive, MemberlistConfig config) {
+	public @Nullable InetSocketAddress memberAddressOf(Message.Alive alive, MemberlistConfig config) {
 		int port = (alive.port() == 0 || config.versions().gossip() < 2) ? boundPort() : alive.port();
 		return AddressRules.ofWire(alive.addr(), port);
 	}
@@ -82,12 +82,12 @@ public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound
 	 * milliseconds.
 	 * @param target a resolved address
 	 */
-	public boolean isReachedBy(InetSocketAddress target) {
+	public boolean isOwnAddress(InetSocketAddress target) {
 		if (target.equals(this.advertised) || target.equals(this.bound)) {
 			return true;
 		}
 		return this.bound.getAddress().isAnyLocalAddress() && target.getPort() == this.bound.getPort()
-				&& !target.isUnresolved() && this.network.isOwn(target.getAddress());
+				&& !target.isUnresolved() && this.network.isLocalAddress(target.getAddress());
 	}
 
 }

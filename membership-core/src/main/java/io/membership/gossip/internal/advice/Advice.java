@@ -12,7 +12,7 @@ import io.membership.gossip.Diagnosis;
  */
 public record Advice(String problem, String action) {
 
-	public Diagnosis.Finding at(Instant time) {
+	public Diagnosis.Finding toFinding(Instant time) {
 		return new Diagnosis.Finding(this.problem, this.action, time);
 	}
 

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 /** Explains why a certificate is rejected. Pure functions. */
 public final class CertificateAdvice {
 
-	private static final String SERVER = "1.3.6.1.5.5.7.3.1";
+	private static final String SERVER_AUTH_OID = "1.3.6.1.5.5.7.3.1";
 
-	private static final String CLIENT = "1.3.6.1.5.5.7.3.2";
+	private static final String CLIENT_AUTH_OID = "1.3.6.1.5.5.7.3.2";
 
-	private static final String ANY = "2.5.29.37.0";
+	private static final String ANY_KEY_USAGE_OID = "2.5.29.37.0";
 
-	private static final int MAX_CAUSES = 10;
+	private static final int MAX_CAUSE_DEPTH = 10;
 
 	private CertificateAdvice() {
 	}
@@ -29,22 +29,22 @@ public final class CertificateAdvice {
 	 * @param tls its engines, if it uses TLS
 	 * @return why peers must reject it; {@code null} if no reason is known
 	 */
-	public static @Nullable Advice ofOwn(@Nullable TlsEngines tls, Instant now) {
+	public static @Nullable Advice checkLocalCertificate(@Nullable TlsEngines tls, Instant now) {
 		List<X509Certificate> own = (tls != null) ? tls.certificates() : List.of();
 		if (!own.isEmpty()
 				&& own.stream().allMatch((certificate) -> certificate.getNotAfter().toInstant().isBefore(now))) {
 			return new Advice("The certificate of this member expired at " + own.get(0).getNotAfter().toInstant() + ".",
 					"Renew the certificate in the bundle that membership.ssl.bundle names.");
 		}
-		return ofUsage(own);
+		return checkExtendedKeyUsage(own);
 	}
 
-	private static @Nullable Advice ofUsage(List<X509Certificate> own) {
-		for (String usage : List.of(CLIENT, SERVER)) {
-			if (!own.isEmpty() && own.stream().noneMatch((certificate) -> permits(certificate, usage))) {
+	private static @Nullable Advice checkExtendedKeyUsage(List<X509Certificate> own) {
+		for (String usage : List.of(CLIENT_AUTH_OID, SERVER_AUTH_OID)) {
+			if (!own.isEmpty() && own.stream().noneMatch((certificate) -> permitsKeyUsage(certificate, usage))) {
 				return new Advice(
 						"The extended key usage of this member's certificate lacks "
-								+ (usage.equals(CLIENT) ? "clientAuth." : "serverAuth."),
+								+ (usage.equals(CLIENT_AUTH_OID) ? "clientAuth." : "serverAuth."),
 						"Members are both TLS clients and servers: use a certificate with serverAuth and clientAuth in membership.ssl.bundle.");
 			}
 		}
@@ -52,10 +52,10 @@ public final class CertificateAdvice {
 	}
 
 	/** Explains a handshake that this member has started. */
-	static Advice ofHandshake(IOException failure, String peer, @Nullable TlsEngines tls) {
+	static Advice explainHandshakeFailure(IOException failure, String peer, @Nullable TlsEngines tls) {
 		String problem = peer + " and this member do not accept each other's certificates. ";
 		Throwable cause = failure;
-		for (int i = 0; i < MAX_CAUSES && cause != null; i++, cause = cause.getCause()) {
+		for (int i = 0; i < MAX_CAUSE_DEPTH && cause != null; i++, cause = cause.getCause()) {
 			if (cause instanceof CertificateException) {
 				return new Advice(
 						problem + "This member rejects the peer's: " + SafeText.of(String.valueOf(cause.getMessage()))
@@ -63,7 +63,7 @@ public final class CertificateAdvice {
 						"Check that the truststore of membership.ssl.bundle has the peer's authority, and that the peer's certificate is valid.");
 			}
 		}
-		Advice own = (tls != null) ? ofUsage(tls.certificates()) : null;
+		Advice own = (tls != null) ? checkExtendedKeyUsage(tls.certificates()) : null;
 		if (own != null) {
 			return new Advice(problem + own.problem(), own.action());
 		}
@@ -77,10 +77,10 @@ public final class CertificateAdvice {
 				"Compare the certificates, protocols and ciphers in membership.ssl.bundle of both members.");
 	}
 
-	private static boolean permits(X509Certificate certificate, String usage) {
+	private static boolean permitsKeyUsage(X509Certificate certificate, String usage) {
 		try {
 			List<String> usages = certificate.getExtendedKeyUsage();
-			return usages == null || usages.contains(usage) || usages.contains(ANY);
+			return usages == null || usages.contains(usage) || usages.contains(ANY_KEY_USAGE_OID);
 		}
 		catch (CertificateException ex) {
 			// the handshake will report it

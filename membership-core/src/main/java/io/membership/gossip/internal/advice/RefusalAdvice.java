@@ -20,15 +20,15 @@ import static java.util.Map.entry;
  */
 public final class RefusalAdvice {
 
-	private static final String CLOSED = "Its log may have the reason. Check the port in membership.join; Serf and "
+	private static final String CONNECTION_CLOSED_ACTION = "Its log may have the reason. Check the port in membership.join; Serf and "
 			+ "memberlist agents also do this if membership.cluster-name differs from their label.";
 
-	private static final String GOSSIP_PORT = "Set membership.join to the gossip port of that member (its membership.bind-port, 7946 by default).";
+	private static final String WRONG_PORT_ACTION = "Set membership.join to the gossip port of that member (its membership.bind-port, 7946 by default).";
 
-	private static final String ALL_OR_NONE = "Set membership.ssl.bundle of all members, or of none.";
+	private static final String TLS_MISMATCH_ACTION = "Set membership.ssl.bundle of all members, or of none.";
 
 	/** Explanation and advice for each reason to drop a peer's traffic. */
-	private static final Map<DropReason, Advice> PEERS = Map.ofEntries(
+	private static final Map<DropReason, Advice> ADVICE_BY_DROP_REASON = Map.ofEntries(
 			entry(WireDrop.DECRYPTION_FAILED,
 					new Advice("uses another encryption key", "Compare membership.encryption.keys of both members.")),
 			entry(WireDrop.NOT_ENCRYPTED,
@@ -60,8 +60,10 @@ public final class RefusalAdvice {
 			entry(GossipDrop.WATCH_FAILED,
 					new Advice("cannot be watched, so its crash may take seconds to detect",
 							"Let TCP pass between the members in both directions.")),
-			entry(TransportDrop.NOT_ENCRYPTED, new Advice("speaks no TLS, but this member requires it", ALL_OR_NONE)),
-			entry(TransportDrop.UNEXPECTED_ENCRYPTION, new Advice("speaks TLS, but this member does not", ALL_OR_NONE)),
+			entry(TransportDrop.NOT_ENCRYPTED,
+					new Advice("speaks no TLS, but this member requires it", TLS_MISMATCH_ACTION)),
+			entry(TransportDrop.UNEXPECTED_ENCRYPTION,
+					new Advice("speaks TLS, but this member does not", TLS_MISMATCH_ACTION)),
 			entry(TransportDrop.TLS_REFUSED, new Advice("and this member do not accept each other's certificates",
 					"Check membership.ssl.bundle of both: each certificate must be valid, come from an authority that the other trusts, and have the key usages serverAuth and clientAuth.")),
 			entry(TransportDrop.VERSION_INVALID,
@@ -86,7 +88,7 @@ public final class RefusalAdvice {
 	 * @return the explanation; {@code null} if it is not a mistake of an operator
 	 */
 	public static @Nullable Advice of(DropReason reason, String peer, MemberlistConfig config) {
-		Advice advice = PEERS.get(reason);
+		Advice advice = ADVICE_BY_DROP_REASON.get(reason);
 		if (reason == GossipDrop.ADDRESS_NOT_ALLOWED) {
 			advice = config.transport().cidrsAllowed().isEmpty()
 					? new Advice("advertises an unusable address", "Set membership.advertise-address there.")
@@ -108,20 +110,20 @@ public final class RefusalAdvice {
 	 */
 	public static @Nullable Advice of(IOException cause, String peer, MemberlistConfig config) {
 		if (cause instanceof EOFException) {
-			return new Advice(peer + " closes the connection without an answer.", CLOSED);
+			return new Advice(peer + " closes the connection without an answer.", CONNECTION_CLOSED_ACTION);
 		}
 		if (!(cause instanceof FrameRefusedException refusal)) {
 			return null;
 		}
 		DropReason reason = refusal.reason();
 		if (reason == TransportDrop.TLS_REFUSED) {
-			return CertificateAdvice.ofHandshake(cause, peer, config.transport().tls());
+			return CertificateAdvice.explainHandshakeFailure(cause, peer, config.transport().tls());
 		}
 		if (reason == TransportDrop.HTTP) {
-			return new Advice(peer + " is an HTTP port, not a gossip port.", GOSSIP_PORT);
+			return new Advice(peer + " is an HTTP port, not a gossip port.", WRONG_PORT_ACTION);
 		}
 		if (reason == WireDrop.UNKNOWN_TYPE) {
-			return new Advice(peer + " responds, but not in the gossip protocol.", GOSSIP_PORT);
+			return new Advice(peer + " responds, but not in the gossip protocol.", WRONG_PORT_ACTION);
 		}
 		return of(reason, peer, config);
 	}

@@ -27,13 +27,13 @@ public abstract class DefaultGossipConfig implements GossipConfig, SettingRules.
 
 	@Override
 	public void check() {
-		SettingRules.positive("gossip.interval", interval());
-		SettingRules.between("gossip.nodes", nodes(), 0, 1000);
-		SettingRules.notNegative("gossip.to-the-dead-time", toTheDeadTime());
-		SettingRules.between("gossip.retransmit-multiplier", retransmitMultiplier(), 1, 1000);
-		SettingRules.between("gossip.udp-buffer-size", udpBufferSize(), 1000, 65507);
-		SettingRules.between("GossipConfig.userBroadcastShare", userBroadcastShare(), 0, 90);
-		SettingRules.between("gossip.max-broadcasts", maxBroadcasts(), 1, 10_000_000);
+		SettingRules.requirePositive("gossip.interval", interval());
+		SettingRules.requireBetween("gossip.nodes", nodes(), 0, 1000);
+		SettingRules.requireNotNegative("gossip.to-the-dead-time", toTheDeadTime());
+		SettingRules.requireBetween("gossip.retransmit-multiplier", retransmitMultiplier(), 1, 1000);
+		SettingRules.requireBetween("gossip.udp-buffer-size", udpBufferSize(), 1000, 65507);
+		SettingRules.requireBetween("GossipConfig.userBroadcastShare", userBroadcastShare(), 0, 90);
+		SettingRules.requireBetween("gossip.max-broadcasts", maxBroadcasts(), 1, 10_000_000);
 		Long bandwidth = bandwidth();
 		if (bandwidth != null && bandwidth < 0) {
 			throw new ConfigException("gossip.bandwidth", bandwidth + " is negative.",

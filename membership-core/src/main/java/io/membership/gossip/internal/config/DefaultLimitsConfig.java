@@ -10,7 +10,7 @@ import org.immutables.value.Value;
 public abstract class DefaultLimitsConfig implements LimitsConfig, SettingRules.Group {
 
 	/** A smaller budget could not hold a single message of the maximum size. */
-	private static final long LEAST = 4 * 1024 * 1024;
+	private static final long MIN_MEMORY_BYTES = 4 * 1024 * 1024;
 
 	public static LimitsConfig defaults() {
 		return ImmutableLimitsConfig.builder().memory(0).build();
@@ -18,7 +18,7 @@ public abstract class DefaultLimitsConfig implements LimitsConfig, SettingRules.
 
 	@Override
 	public void check() {
-		if (memory() != 0 && memory() < LEAST) {
+		if (memory() != 0 && memory() < MIN_MEMORY_BYTES) {
 			throw new ConfigException("limits.memory", memory() + " bytes is too little.",
 					"Set at least 4MB, or 0 for a quarter of the heap.");
 		}

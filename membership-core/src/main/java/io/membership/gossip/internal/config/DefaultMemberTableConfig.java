@@ -20,9 +20,9 @@ public abstract class DefaultMemberTableConfig implements MemberTableConfig, Set
 
 	@Override
 	public void check() {
-		SettingRules.between("members.max", max(), 2, 10_000_000);
-		SettingRules.notNegative("members.dead-node-reclaim-time", deadNodeReclaimTime());
-		SettingRules.notNegative("members.dead-member-retention", deadMemberRetention());
+		SettingRules.requireBetween("members.max", max(), 2, 10_000_000);
+		SettingRules.requireNotNegative("members.dead-node-reclaim-time", deadNodeReclaimTime());
+		SettingRules.requireNotNegative("members.dead-member-retention", deadMemberRetention());
 	}
 
 }

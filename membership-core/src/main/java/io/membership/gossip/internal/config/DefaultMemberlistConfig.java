@@ -38,7 +38,7 @@ public abstract class DefaultMemberlistConfig implements MemberlistConfig {
 	@Override
 	public void check() {
 		checkIdentity();
-		SettingRules.between("events.queue-capacity", eventQueueCapacity(), 16, 100_000_000);
+		SettingRules.requireBetween("events.queue-capacity", eventQueueCapacity(), 16, 100_000_000);
 		SettingRules.check(network(), seeds(), gossip(), probe(), suspicion(), pushPull(), transport(), members(),
 				versions(), limits());
 	}

@@ -16,29 +16,33 @@ public abstract class DefaultNetworkConfig implements NetworkConfig, SettingRule
 	public static final int DEFAULT_PORT = 7946;
 
 	public static NetworkConfig defaults() {
-		return ImmutableNetworkConfig.builder().bindAddress(wildcard()).bindPort(DEFAULT_PORT).advertisePort(0).build();
+		return ImmutableNetworkConfig.builder()
+			.bindAddress(ipv6WildcardAddress())
+			.bindPort(DEFAULT_PORT)
+			.advertisePort(0)
+			.build();
 	}
 
 	@Override
 	public void check() {
-		SettingRules.between("bind-port", bindPort(), 0, 65535);
-		SettingRules.between("advertise-port", advertisePort(), 0, 65535);
+		SettingRules.requireBetween("bind-port", bindPort(), 0, 65535);
+		SettingRules.requireBetween("advertise-port", advertisePort(), 0, 65535);
 		InetAddress advertised = advertiseAddress();
-		if (advertised != null && !takes(bindAddress(), advertised)) {
+		if (advertised != null && !canReceiveAt(bindAddress(), advertised)) {
 			throw new ConfigException("advertise-address",
-					advertised.getHostAddress() + " is " + family(advertised) + ", but bind-address "
-							+ bindAddress().getHostAddress() + " takes only " + family(bindAddress()) + ".",
+					advertised.getHostAddress() + " is " + addressFamilyName(advertised) + ", but bind-address "
+							+ bindAddress().getHostAddress() + " takes only " + addressFamilyName(bindAddress()) + ".",
 					"Use addresses of one family, or remove bind-address to take both.");
 		}
 	}
 
 	/** Whether a socket bound to one address can receive packets sent to another. */
-	private static boolean takes(InetAddress bound, InetAddress advertised) {
+	private static boolean canReceiveAt(InetAddress bound, InetAddress advertised) {
 		boolean sameFamily = (bound instanceof Inet4Address) == (advertised instanceof Inet4Address);
 		return sameFamily || (bound.isAnyLocalAddress() && !(bound instanceof Inet4Address));
 	}
 
-	private static InetAddress wildcard() {
+	private static InetAddress ipv6WildcardAddress() {
 		try {
 			return InetAddress.getByAddress(new byte[16]);
 		}
@@ -47,7 +51,7 @@ public abstract class DefaultNetworkConfig implements NetworkConfig, SettingRule
 		}
 	}
 
-	private static String family(InetAddress address) {
+	private static String addressFamilyName(InetAddress address) {
 		return (address instanceof Inet4Address) ? "IPv4" : "IPv6";
 	}
 

@@ -31,19 +31,19 @@ public abstract class DefaultProbeConfig implements ProbeConfig, SettingRules.Gr
 
 	@Override
 	public void check() {
-		SettingRules.positive("probe.interval", interval());
+		SettingRules.requirePositive("probe.interval", interval());
 		if (interval().compareTo(Duration.ofDays(1)) > 0) {
 			throw new ConfigException("probe.interval", interval() + " is out of range.", "Probe at least once a day.");
 		}
-		SettingRules.positive("probe.timeout", timeout());
+		SettingRules.requirePositive("probe.timeout", timeout());
 		if (timeout().compareTo(interval()) >= 0) {
 			throw new ConfigException("probe.timeout",
 					timeout() + " is not shorter than probe.interval " + interval() + ".",
 					"Shorten the timeout or lengthen the interval, so that indirect probes have time to answer. "
 							+ "A number without a unit is in milliseconds.");
 		}
-		SettingRules.between("probe.indirect-checks", indirectChecks(), 0, 100);
-		SettingRules.between("probe.awareness-max-multiplier", awarenessMaxMultiplier(), 1, 1000);
+		SettingRules.requireBetween("probe.indirect-checks", indirectChecks(), 0, 100);
+		SettingRules.requireBetween("probe.awareness-max-multiplier", awarenessMaxMultiplier(), 1, 1000);
 	}
 
 }

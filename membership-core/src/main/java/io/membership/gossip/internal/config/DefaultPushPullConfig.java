@@ -19,8 +19,8 @@ public abstract class DefaultPushPullConfig implements PushPullConfig, SettingRu
 
 	@Override
 	public void check() {
-		SettingRules.notNegative("push-pull.interval", interval());
-		SettingRules.positive("PushPullConfig.userStateTimeout", userStateTimeout());
+		SettingRules.requireNotNegative("push-pull.interval", interval());
+		SettingRules.requirePositive("PushPullConfig.userStateTimeout", userStateTimeout());
 	}
 
 }

@@ -22,8 +22,8 @@ public abstract class DefaultRetry implements Retry, SettingRules.Group {
 
 	@Override
 	public void check() {
-		SettingRules.positive("seeds.retry.initial-delay", initialDelay());
-		SettingRules.positive("seeds.retry.interval", interval());
+		SettingRules.requirePositive("seeds.retry.initial-delay", initialDelay());
+		SettingRules.requirePositive("seeds.retry.interval", interval());
 		if (maxDelay().compareTo(initialDelay()) < 0) {
 			throw new ConfigException("seeds.retry.max-delay",
 					maxDelay() + " is shorter than seeds.retry.initial-delay " + initialDelay() + ".",

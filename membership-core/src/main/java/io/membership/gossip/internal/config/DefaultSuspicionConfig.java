@@ -19,9 +19,9 @@ public abstract class DefaultSuspicionConfig implements SuspicionConfig, Setting
 
 	@Override
 	public void check() {
-		SettingRules.between("suspicion.multiplier", multiplier(), 1, 100);
-		SettingRules.between("suspicion.max-timeout-multiplier", maxTimeoutMultiplier(), 1, 100);
-		SettingRules.between("SuspicionConfig.accusationShare", accusationShare(), 1, 100);
+		SettingRules.requireBetween("suspicion.multiplier", multiplier(), 1, 100);
+		SettingRules.requireBetween("suspicion.max-timeout-multiplier", maxTimeoutMultiplier(), 1, 100);
+		SettingRules.requireBetween("SuspicionConfig.accusationShare", accusationShare(), 1, 100);
 	}
 
 }

@@ -32,9 +32,10 @@ public abstract class DefaultTransportConfig implements TransportConfig, Setting
 
 	@Override
 	public void check() {
-		SettingRules.positive("transport.tcp-timeout", tcpTimeout());
-		SettingRules.between("transport.max-inbound-streams", maxInboundStreams(), 1, 65535);
-		SettingRules.between("transport.max-inbound-streams-per-address", maxInboundStreamsPerAddress(), 1, 65535);
+		SettingRules.requirePositive("transport.tcp-timeout", tcpTimeout());
+		SettingRules.requireBetween("transport.max-inbound-streams", maxInboundStreams(), 1, 65535);
+		SettingRules.requireBetween("transport.max-inbound-streams-per-address", maxInboundStreamsPerAddress(), 1,
+				65535);
 		if (tls() != null && packets() == PacketProtocol.UDP) {
 			throw new ConfigException("transport.packets", "it is udp, but TLS cannot protect UDP packets.",
 					"Remove it: with TLS, packets travel by TCP.");

@@ -21,9 +21,9 @@ public abstract class DefaultVersionsConfig implements VersionsConfig, SettingRu
 
 	@Override
 	public void check() {
-		SettingRules.between("versions.gossip", gossip(), ProtocolVersions.MIN, ProtocolVersions.MAX);
-		SettingRules.between("VersionsConfig.delegateMin", delegateMin(), 0, 255);
-		SettingRules.between("VersionsConfig.delegateMax", delegateMax(), delegateMin(), 255);
+		SettingRules.requireBetween("versions.gossip", gossip(), ProtocolVersions.MIN, ProtocolVersions.MAX);
+		SettingRules.requireBetween("VersionsConfig.delegateMin", delegateMin(), 0, 255);
+		SettingRules.requireBetween("VersionsConfig.delegateMax", delegateMax(), delegateMin(), 255);
 		if (delegateCurrent() < delegateMin() || delegateCurrent() > delegateMax()) {
 			throw new ConfigException("VersionsConfig.delegateCurrent",
 					delegateCurrent() + " is not among the versions that this member understands, " + delegateMin()

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 
 import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.MemberlistMetrics;
-import io.membership.internal.runtime.Backlog;
+import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.internal.runtime.MemoryBudget;
@@ -28,11 +28,11 @@ public final class GossipCounters implements MemberlistMetrics {
 
 	private final AtomicLongArray messagesIn = new AtomicLongArray(MessageType.values().length);
 
-	private final AtomicLongArray bytes = new AtomicLongArray(2);
+	private final AtomicLongArray bytesByDirection = new AtomicLongArray(2);
 
 	private final List<Runnable> newDropReasonActions = new CopyOnWriteArrayList<>();
 
-	private final MailboxMetrics listeners;
+	private final MailboxMetrics listenerMetrics;
 
 	private volatile int healthScore;
 
@@ -40,7 +40,7 @@ public final class GossipCounters implements MemberlistMetrics {
 
 	private volatile long queueBytes;
 
-	private volatile Backlog backlog = new Backlog();
+	private volatile BacklogCounter backlog = new BacklogCounter();
 
 	private volatile long maxStallNanos;
 
@@ -58,11 +58,11 @@ public final class GossipCounters implements MemberlistMetrics {
 
 	private volatile boolean unreachable;
 
-	private volatile MemoryBudget memory = new MemoryBudget(0);
+	private volatile MemoryBudget memoryBudget = new MemoryBudget(0);
 
-	public GossipCounters(long nanoTime, MailboxMetrics listeners) {
-		this.listeners = listeners;
-		begin(nanoTime);
+	public GossipCounters(long nanoTime, MailboxMetrics listenerMetrics) {
+		this.listenerMetrics = listenerMetrics;
+		resetForNewRun(nanoTime);
 	}
 
 	@Override
@@ -84,7 +84,7 @@ public final class GossipCounters implements MemberlistMetrics {
 	public long drops(DropReason reason) {
 		AtomicLong count = this.drops.get(reason.name());
 		long counted = (count != null) ? count.get() : 0;
-		return (reason == GossipDrop.APPLICATION_QUEUE_FULL) ? counted + this.listeners.dropped() : counted;
+		return (reason == GossipDrop.APPLICATION_QUEUE_FULL) ? counted + this.listenerMetrics.dropped() : counted;
 	}
 
 	@Override
@@ -99,7 +99,7 @@ public final class GossipCounters implements MemberlistMetrics {
 
 	@Override
 	public long bytes(Direction direction) {
-		return this.bytes.get(direction.ordinal());
+		return this.bytesByDirection.get(direction.ordinal());
 	}
 
 	@Override
@@ -118,8 +118,8 @@ public final class GossipCounters implements MemberlistMetrics {
 	}
 
 	@Override
-	public MailboxMetrics listeners() {
-		return this.listeners;
+	public MailboxMetrics listenerMetrics() {
+		return this.listenerMetrics;
 	}
 
 	@Override
@@ -138,17 +138,17 @@ public final class GossipCounters implements MemberlistMetrics {
 	}
 
 	@Override
-	public boolean stalled() {
+	public boolean isStalled() {
 		return this.stalled;
 	}
 
 	@Override
-	public boolean addressLost() {
+	public boolean isAddressLost() {
 		return this.addressLost;
 	}
 
 	@Override
-	public boolean unreachable() {
+	public boolean isUnreachable() {
 		return this.unreachable;
 	}
 
@@ -164,16 +164,16 @@ public final class GossipCounters implements MemberlistMetrics {
 
 	@Override
 	public long memoryUsed() {
-		return this.memory.used();
+		return this.memoryBudget.used();
 	}
 
 	@Override
 	public long memoryLimit() {
-		return this.memory.limit();
+		return this.memoryBudget.limit();
 	}
 
-	public void memory(MemoryBudget budget) {
-		this.memory = budget;
+	public void setMemoryBudget(MemoryBudget budget) {
+		this.memoryBudget = budget;
 	}
 
 	public void increment(Counter counter) {
@@ -201,48 +201,48 @@ public final class GossipCounters implements MemberlistMetrics {
 		}
 	}
 
-	public void messageReceived(MessageType type) {
+	public void countReceivedMessage(MessageType type) {
 		add(this.messagesIn, type.ordinal(), 1);
 	}
 
-	public void packet(Direction direction, int bytes) {
-		add(this.bytes, direction.ordinal(), bytes);
+	public void addPacketBytes(Direction direction, int bytes) {
+		add(this.bytesByDirection, direction.ordinal(), bytes);
 	}
 
-	public void stream(Direction direction, int bytes) {
-		add(this.bytes, direction.ordinal(), bytes);
+	public void addStreamBytes(Direction direction, int bytes) {
+		add(this.bytesByDirection, direction.ordinal(), bytes);
 	}
 
-	public void healthScore(int value) {
+	public void setHealthScore(int value) {
 		this.healthScore = value;
 	}
 
 	/** Returns the backlog of the current run. */
-	public Backlog backlog() {
+	public BacklogCounter backlog() {
 		return this.backlog;
 	}
 
-	public void queues(int depth, long bytes) {
+	public void setBroadcastQueueSize(int depth, long bytes) {
 		this.queueDepth = depth;
 		this.queueBytes = bytes;
 	}
 
 	/** Called on every start of the member; counters are not reset. */
-	public void begin(long nanoTime) {
+	public void resetForNewRun(long nanoTime) {
 		this.heartbeatNanoTime = nanoTime;
 		this.lastPushPullNanoTime = nanoTime;
-		this.backlog = new Backlog();
+		this.backlog = new BacklogCounter();
 		this.stalled = false;
 		this.addressLost = false;
 		this.unreachable = false;
 		this.healthScore = 0;
 	}
 
-	public void heartbeat(long nanoTime) {
+	public void recordHeartbeat(long nanoTime) {
 		this.heartbeatNanoTime = nanoTime;
 	}
 
-	public void stall(long nanos) {
+	public void recordStall(long nanos) {
 		increment(Counter.STALLS);
 		this.lastStallNanos = nanos;
 		this.totalStallNanos.addAndGet(nanos);
@@ -251,19 +251,19 @@ public final class GossipCounters implements MemberlistMetrics {
 		}
 	}
 
-	public void stalled(boolean value) {
+	public void setStalled(boolean value) {
 		this.stalled = value;
 	}
 
-	public void addressLost(boolean value) {
+	public void setAddressLost(boolean value) {
 		this.addressLost = value;
 	}
 
-	public void unreachable(boolean value) {
+	public void setUnreachable(boolean value) {
 		this.unreachable = value;
 	}
 
-	public void pushPullSucceeded(long nanoTime) {
+	public void recordPushPullSuccess(long nanoTime) {
 		this.lastPushPullNanoTime = nanoTime;
 	}
 

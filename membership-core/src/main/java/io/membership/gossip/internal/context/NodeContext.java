@@ -1,7 +1,7 @@
 package io.membership.gossip.internal.context;
 
 import io.membership.gossip.MemberlistConfig;
-import io.membership.internal.runtime.Backlog;
+import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
 
@@ -15,15 +15,16 @@ import io.membership.internal.runtime.NodeRuntime;
  * @param refusals counts inbound traffic that it drops, and logs its senders
  * @param memory the memory budget
  * @param backlog counts the messages that wait outside of the gossip queues
- * @param pauses schedules the timers of the protocol and measures how late they fire
+ * @param pauseDetector schedules the timers of the protocol and measures how late they
+ * fire
  * @param runId the id of this run, see {@link io.membership.gossip.Membership#runId()}
  */
 public record NodeContext(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics, Refusals refusals,
-		MemoryBudget memory, Backlog backlog, PauseDetector pauses, long runId) {
+		MemoryBudget memory, BacklogCounter backlog, PauseDetector pauseDetector, long runId) {
 
 	public static NodeContext create(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics,
 			MemoryBudget memory) {
-		metrics.begin(runtime.nanoTime());
+		metrics.resetForNewRun(runtime.nanoTime());
 		return new NodeContext(config, runtime, metrics, new Refusals(config, runtime, metrics), memory,
 				metrics.backlog(), new PauseDetector(runtime, metrics, config.probe().timeout().toNanos()),
 				Math.max(1, runtime.wallClock().toEpochMilli()));

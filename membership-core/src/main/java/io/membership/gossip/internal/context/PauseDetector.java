@@ -14,7 +14,7 @@ import org.slf4j.event.Level;
  * Detects and measures pauses of the local member: a stopped process, a long garbage
  * collection, a throttled container or CPU starvation.
  * <p>
- * Every failure detection timer goes through {@link #after}. A timer that fires much
+ * Every failure detection timer goes through {@link #schedule}. A timer that fires much
  * later than scheduled indicates a pause, which is recorded before the timer's task runs,
  * since that task may be about to suspect a member. A heartbeat ensures that a timer is
  * always due soon. Transports deliver packets waiting in the socket before timers, so
@@ -23,17 +23,17 @@ import org.slf4j.event.Level;
  */
 public final class PauseDetector {
 
-	public static final long HEARTBEAT_NANOS = 200_000_000L;
+	public static final long HEARTBEAT_INTERVAL_NANOS = 200_000_000L;
 
 	private static final long MIN_THRESHOLD_NANOS = 250_000_000L;
 
 	/** Pauses of this length are always logged at INFO. */
-	private static final long LONG_NANOS = 1_000_000_000L;
+	private static final long LONG_PAUSE_NANOS = 1_000_000_000L;
 
 	/** Short pauses are added up over this time. */
-	private static final long WINDOW_NANOS = 1_000_000_000L;
+	private static final long SHORT_PAUSE_WINDOW_NANOS = 1_000_000_000L;
 
-	private static final int CLEAN_BEATS = 3;
+	private static final int HEARTBEATS_TO_RECOVER = 3;
 
 	private static final Logger logger = LoggerFactory.getLogger(PauseDetector.class);
 
@@ -43,43 +43,43 @@ public final class PauseDetector {
 
 	private final long thresholdNanos;
 
-	private final RateLimit shortPauseLog = new RateLimit(Duration.ofMinutes(1));
+	private final RateLimit shortPauseLogLimit = new RateLimit(Duration.ofMinutes(1));
 
-	private long coveredUntil;
+	private long lastCheckNanos;
 
-	private long totalNanos;
+	private long totalPauseNanos;
 
-	private @Nullable Pause lastLong;
+	private @Nullable Pause lastLongPause;
 
-	private int cleanBeats = CLEAN_BEATS;
+	private int heartbeatsSincePause = HEARTBEATS_TO_RECOVER;
 
-	private long windowStart;
+	private long windowStartNanos;
 
-	private long pausedMark;
+	private long runtimePauseNanosAtWindowStart;
 
-	private long stalledMark;
+	private long totalPauseNanosAtWindowStart;
 
-	private boolean starved;
+	private boolean cpuStarved;
 
 	PauseDetector(NodeRuntime runtime, GossipCounters metrics, long probeTimeoutNanos) {
 		this.runtime = runtime;
 		this.metrics = metrics;
 		this.thresholdNanos = Math.max(MIN_THRESHOLD_NANOS, probeTimeoutNanos / 2);
-		this.coveredUntil = runtime.nanoTime();
+		this.lastCheckNanos = runtime.nanoTime();
 	}
 
 	/** Starts the heartbeat. */
 	public void start() {
-		this.windowStart = this.runtime.nanoTime();
-		this.pausedMark = this.runtime.pausedNanos();
-		atNextMultiple(HEARTBEAT_NANOS, this::beat);
+		this.windowStartNanos = this.runtime.nanoTime();
+		this.runtimePauseNanosAtWindowStart = this.runtime.pausedNanos();
+		scheduleAligned(HEARTBEAT_INTERVAL_NANOS, this::onHeartbeat);
 	}
 
 	/** Runs a task on the event loop after a delay, and checks how late it runs. */
-	public void after(long delayNanos, Runnable task) {
+	public void schedule(long delayNanos, Runnable task) {
 		long due = this.runtime.nanoTime() + Math.max(0, delayNanos);
 		this.runtime.schedule(delayNanos, () -> {
-			observe(due);
+			recordPauseIfLate(due);
 			task.run();
 		});
 	}
@@ -88,23 +88,23 @@ public final class PauseDetector {
 	 * Runs a task at the next multiple of a period. Aligned tasks, including those of
 	 * other members, share one wakeup of the event loop.
 	 */
-	public void atNextMultiple(long periodNanos, Runnable task) {
-		after(periodNanos - Math.floorMod(this.runtime.nanoTime(), periodNanos), task);
+	public void scheduleAligned(long periodNanos, Runnable task) {
+		schedule(periodNanos - Math.floorMod(this.runtime.nanoTime(), periodNanos), task);
 	}
 
 	/**
 	 * Runs a task after a delay, unless it has become unnecessary by the next heartbeat,
 	 * which saves a wakeup of the event loop.
 	 */
-	public void afterUnless(long delayNanos, BooleanSupplier unnecessary, Runnable task) {
-		if (delayNanos <= HEARTBEAT_NANOS) {
-			after(delayNanos, task);
+	public void scheduleUnless(long delayNanos, BooleanSupplier unnecessary, Runnable task) {
+		if (delayNanos <= HEARTBEAT_INTERVAL_NANOS) {
+			schedule(delayNanos, task);
 			return;
 		}
 		long due = this.runtime.nanoTime() + delayNanos;
-		atNextMultiple(HEARTBEAT_NANOS, () -> {
+		scheduleAligned(HEARTBEAT_INTERVAL_NANOS, () -> {
 			if (!unnecessary.getAsBoolean()) {
-				after(due - this.runtime.nanoTime(), task);
+				schedule(due - this.runtime.nanoTime(), task);
 			}
 		});
 	}
@@ -113,18 +113,18 @@ public final class PauseDetector {
 	 * Returns the total duration of the pauses that were long enough to make a response
 	 * late.
 	 */
-	public long totalNanos() {
-		return this.totalNanos;
+	public long totalPauseNanos() {
+		return this.totalPauseNanos;
 	}
 
 	/** Returns the latest pause of a second or more. */
-	public @Nullable Pause lastLong() {
-		return this.lastLong;
+	public @Nullable Pause lastLongPause() {
+		return this.lastLongPause;
 	}
 
 	/** Returns whether this member ran for less than half of the latest second. */
-	public boolean isStarved() {
-		return this.starved;
+	public boolean isCpuStarved() {
+		return this.cpuStarved;
 	}
 
 	/**
@@ -132,21 +132,21 @@ public final class PauseDetector {
 	 * before the timers that would reveal it.
 	 */
 	public void recordEndedPause() {
-		long due = this.metrics.heartbeatNanoTime() + HEARTBEAT_NANOS;
+		long due = this.metrics.heartbeatNanoTime() + HEARTBEAT_INTERVAL_NANOS;
 		if (this.runtime.nanoTime() - due > this.thresholdNanos) {
-			observe(due);
+			recordPauseIfLate(due);
 		}
 	}
 
-	private void observe(long due) {
+	private void recordPauseIfLate(long due) {
 		long now = this.runtime.nanoTime();
 		// timers that became due during the same pause count it only once
-		long from = Math.max(due, this.coveredUntil);
+		long from = Math.max(due, this.lastCheckNanos);
 		if (now - from > this.thresholdNanos) {
-			this.totalNanos += now - from;
-			stalled(now - from);
+			this.totalPauseNanos += now - from;
+			recordPause(now - from);
 		}
-		this.coveredUntil = now;
+		this.lastCheckNanos = now;
 	}
 
 	/**
@@ -154,55 +154,58 @@ public final class PauseDetector {
 	 * than half of the time is reported as stalled. It still receives its responses in
 	 * time, so failure detection ignores these pauses.
 	 */
-	private void observeShortPauses() {
+	private void detectShortPauses() {
 		long now = this.runtime.nanoTime();
-		long elapsed = now - this.windowStart;
-		if (Math.floorDiv(now, WINDOW_NANOS) == Math.floorDiv(this.windowStart, WINDOW_NANOS)) {
+		long elapsed = now - this.windowStartNanos;
+		if (Math.floorDiv(now, SHORT_PAUSE_WINDOW_NANOS) == Math.floorDiv(this.windowStartNanos,
+				SHORT_PAUSE_WINDOW_NANOS)) {
 			return;
 		}
 		long pausedNanos = this.runtime.pausedNanos();
-		long unnoticed = Math.min(elapsed, pausedNanos - this.pausedMark) - (this.totalNanos - this.stalledMark);
+		long unnoticed = Math.min(elapsed, pausedNanos - this.runtimePauseNanosAtWindowStart)
+				- (this.totalPauseNanos - this.totalPauseNanosAtWindowStart);
 		if (unnoticed > Math.max(this.thresholdNanos, elapsed / 2)) {
-			stalled(unnoticed);
+			recordPause(unnoticed);
 		}
-		this.starved = pausedNanos - this.pausedMark > elapsed / 2;
-		this.windowStart = now;
-		this.pausedMark = pausedNanos;
-		this.stalledMark = this.totalNanos;
+		this.cpuStarved = pausedNanos - this.runtimePauseNanosAtWindowStart > elapsed / 2;
+		this.windowStartNanos = now;
+		this.runtimePauseNanosAtWindowStart = pausedNanos;
+		this.totalPauseNanosAtWindowStart = this.totalPauseNanos;
 	}
 
-	private void stalled(long length) {
+	private void recordPause(long length) {
 
-		if (length >= LONG_NANOS) {
-			this.lastLong = new Pause(this.runtime.nanoTime(), length);
+		if (length >= LONG_PAUSE_NANOS) {
+			this.lastLongPause = new Pause(this.runtime.nanoTime(), length);
 		}
-		this.cleanBeats = 0;
-		this.metrics.stall(length);
-		this.metrics.stalled(true);
+		this.heartbeatsSincePause = 0;
+		this.metrics.recordStall(length);
+		this.metrics.setStalled(true);
 		logger
-			.atLevel((length >= LONG_NANOS || this.shortPauseLog.tryAcquire(this.runtime.nanoTime())) ? Level.INFO
-					: Level.DEBUG)
+			.atLevel((length >= LONG_PAUSE_NANOS || this.shortPauseLogLimit.tryAcquire(this.runtime.nanoTime()))
+					? Level.INFO : Level.DEBUG)
 			.log("This member was stalled for {} ms; responses missed during the pause do not cause suspicions"
-					+ ((length >= LONG_NANOS) ? "" : ". Pauses under a second are reported at most once a minute"),
+					+ ((length >= LONG_PAUSE_NANOS) ? ""
+							: ". Pauses under a second are reported at most once a minute"),
 					length / 1_000_000);
 	}
 
-	private void beat() {
-		this.metrics.heartbeat(this.runtime.nanoTime());
-		if (this.cleanBeats < CLEAN_BEATS && ++this.cleanBeats == CLEAN_BEATS) {
-			this.metrics.stalled(false);
+	private void onHeartbeat() {
+		this.metrics.recordHeartbeat(this.runtime.nanoTime());
+		if (this.heartbeatsSincePause < HEARTBEATS_TO_RECOVER && ++this.heartbeatsSincePause == HEARTBEATS_TO_RECOVER) {
+			this.metrics.setStalled(false);
 		}
-		observeShortPauses();
-		atNextMultiple(HEARTBEAT_NANOS, this::beat);
+		detectShortPauses();
+		scheduleAligned(HEARTBEAT_INTERVAL_NANOS, this::onHeartbeat);
 	}
 
 	/**
 	 * A pause.
 	 *
 	 * @param endNanos when it ended
-	 * @param nanos its length
+	 * @param durationNanos its length
 	 */
-	public record Pause(long endNanos, long nanos) {
+	public record Pause(long endNanos, long durationNanos) {
 
 	}
 

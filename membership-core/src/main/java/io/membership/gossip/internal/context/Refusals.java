@@ -15,9 +15,9 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.advice.Advice;
 import io.membership.gossip.internal.advice.RefusalAdvice;
 import io.membership.internal.runtime.DropReason;
+import io.membership.internal.runtime.LruMap;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.RateLimit;
-import io.membership.internal.runtime.RecentMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,11 +32,11 @@ public final class Refusals {
 
 	static final Duration LOG_INTERVAL = Duration.ofSeconds(5);
 
-	static final Duration REPEAT_INTERVAL = Duration.ofMinutes(10);
+	static final Duration SAME_PEER_LOG_INTERVAL = Duration.ofMinutes(10);
 
-	static final int MAX_PEERS = 64;
+	static final int MAX_PEERS_PER_REASON = 64;
 
-	private static final int SHOWN_PEERS = 5;
+	private static final int MAX_REPORTED_PEERS = 5;
 
 	private static final Logger logger = LoggerFactory.getLogger(Refusals.class);
 
@@ -46,7 +46,7 @@ public final class Refusals {
 
 	private final GossipCounters metrics;
 
-	private final Map<DropReason, Peers> peers = new TreeMap<>((a, b) -> a.name().compareTo(b.name()));
+	private final Map<DropReason, Peers> peersByReason = new TreeMap<>((a, b) -> a.name().compareTo(b.name()));
 
 	Refusals(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics) {
 		this.config = config;
@@ -59,10 +59,10 @@ public final class Refusals {
 	 * @param reason the reason
 	 * @param peer the sender, safe to display; {@code null} if there is none
 	 */
-	public void dropped(DropReason reason, @Nullable String peer) {
+	public void recordDrop(DropReason reason, @Nullable String peer) {
 		this.metrics.increment(reason);
 		if (peer != null) {
-			report(reason, peer, "");
+			logRefusal(reason, peer, "");
 		}
 	}
 
@@ -72,9 +72,9 @@ public final class Refusals {
 	 * @param peer the sender, safe to display
 	 * @param details more about the reason, safe to display
 	 */
-	public void report(DropReason reason, String peer, String details) {
-		Peers known = this.peers.computeIfAbsent(reason, (name) -> new Peers());
-		if (!known.shouldLog(peer, this.runtime.nanoTime())) {
+	public void logRefusal(DropReason reason, String peer, String details) {
+		Peers known = this.peersByReason.computeIfAbsent(reason, (name) -> new Peers());
+		if (!known.recordDropAndAcquireLogPermit(peer, this.runtime.nanoTime())) {
 			return;
 		}
 		Advice advice = RefusalAdvice.of(reason, peer, this.config);
@@ -87,21 +87,21 @@ public final class Refusals {
 	}
 
 	/** Returns the reasons so far, each with its latest peers. */
-	public List<Diagnosis.Refusal> latest() {
+	public List<Diagnosis.Refusal> summarizeByReason() {
 		List<Diagnosis.Refusal> all = new ArrayList<>();
-		this.peers.forEach((reason, known) -> all
-			.add(new Diagnosis.Refusal(reason.name(), this.metrics.drops(reason), known.latest())));
+		this.peersByReason.forEach((reason, known) -> all
+			.add(new Diagnosis.Refusal(reason.name(), this.metrics.drops(reason), known.mostRecentPeers())));
 		return all;
 	}
 
 	/** Returns the latest drops of each reason, newest first. */
-	public List<Drop> drops() {
+	public List<Drop> recentDrops() {
 		List<Drop> all = new ArrayList<>();
-		this.peers.forEach((reason, known) -> known.seen.entrySet()
+		this.peersByReason.forEach((reason, known) -> known.lastDropNanosByPeer.entrySet()
 			.stream()
-			.skip(Math.max(0, known.seen.size() - SHOWN_PEERS))
+			.skip(Math.max(0, known.lastDropNanosByPeer.size() - MAX_REPORTED_PEERS))
 			.forEach((peer) -> all.add(new Drop(reason, peer.getKey(), peer.getValue()))));
-		all.sort(Comparator.comparingLong(Drop::nanos).reversed());
+		all.sort(Comparator.comparingLong(Drop::droppedAtNanos).reversed());
 		return all;
 	}
 
@@ -110,14 +110,14 @@ public final class Refusals {
 	 *
 	 * @param reason the reason
 	 * @param peer the sender, safe to display
-	 * @param nanos when it happened
+	 * @param droppedAtNanos when it happened
 	 */
-	public record Drop(DropReason reason, String peer, long nanos) {
+	public record Drop(DropReason reason, String peer, long droppedAtNanos) {
 
 		/** Returns whether the sender may be the node at an address. */
 		public boolean isFrom(InetSocketAddress address) {
 			String text = Addresses.format(address);
-			return Peers.isSame(this.peer, text) || this.peer.endsWith("(" + text + ")");
+			return Peers.isSamePeer(this.peer, text) || this.peer.endsWith("(" + text + ")");
 		}
 
 	}
@@ -125,21 +125,22 @@ public final class Refusals {
 	/** The latest peers of one reason, and when each was logged. */
 	private static final class Peers {
 
-		private final Map<String, Long> seen = new RecentMap<>(MAX_PEERS);
+		private final Map<String, Long> lastDropNanosByPeer = new LruMap<>(MAX_PEERS_PER_REASON);
 
-		private final Map<String, Long> logged = new RecentMap<>(MAX_PEERS);
+		private final Map<String, Long> lastLogNanosByPeer = new LruMap<>(MAX_PEERS_PER_REASON);
 
-		private final RateLimit lines = new RateLimit(LOG_INTERVAL);
+		private final RateLimit logLimit = new RateLimit(LOG_INTERVAL);
 
-		private boolean shouldLog(String peer, long now) {
-			this.seen.put(peer, now);
-			boolean repeated = this.logged.entrySet()
+		private boolean recordDropAndAcquireLogPermit(String peer, long now) {
+			this.lastDropNanosByPeer.put(peer, now);
+			boolean repeated = this.lastLogNanosByPeer.entrySet()
 				.stream()
-				.anyMatch((line) -> now - line.getValue() < REPEAT_INTERVAL.toNanos() && isSame(peer, line.getKey()));
-			if (repeated || !this.lines.tryAcquire(now)) {
+				.anyMatch((line) -> now - line.getValue() < SAME_PEER_LOG_INTERVAL.toNanos()
+						&& isSamePeer(peer, line.getKey()));
+			if (repeated || !this.logLimit.tryAcquire(now)) {
 				return false;
 			}
-			this.logged.put(peer, now);
+			this.lastLogNanosByPeer.put(peer, now);
 			return true;
 		}
 
@@ -147,18 +148,18 @@ public final class Refusals {
 		 * A packet reveals the sender's port, but a connection does not, so a peer
 		 * without a port matches any peer on its host.
 		 */
-		private static boolean isSame(String peer, String other) {
-			return peer.equals(other) || peer.equals(host(other)) || other.equals(host(peer));
+		private static boolean isSamePeer(String peer, String other) {
+			return peer.equals(other) || peer.equals(hostOf(other)) || other.equals(hostOf(peer));
 		}
 
-		private static String host(String peer) {
+		private static String hostOf(String peer) {
 			return peer.replaceFirst(":\\d+$", "").replaceAll("[\\[\\]]", "");
 		}
 
-		private List<String> latest() {
-			List<String> latest = new ArrayList<>(this.seen.keySet());
+		private List<String> mostRecentPeers() {
+			List<String> latest = new ArrayList<>(this.lastDropNanosByPeer.keySet());
 			Collections.reverse(latest);
-			return List.copyOf(latest.subList(0, Math.min(SHOWN_PEERS, latest.size())));
+			return List.copyOf(latest.subList(0, Math.min(MAX_REPORTED_PEERS, latest.size())));
 		}
 
 	}

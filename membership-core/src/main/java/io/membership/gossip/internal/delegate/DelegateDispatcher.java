@@ -44,71 +44,72 @@ public final class DelegateDispatcher {
 
 	private final Subscribers<Notice> subscribers;
 
-	private final Vetoes vetoes;
+	private final VetoRunner vetoRunner;
 
-	private final boolean layered;
+	private final boolean hasProtocolLayer;
 
-	private final Measurements measurements;
+	private final ObserverNotifier observerNotifier;
 
-	private final Mailbox<Notice> application;
+	private final Mailbox<Notice> applicationMailbox;
 
-	private final Consumer<Notice> outlet;
+	private final Consumer<Notice> delegateNotifier;
 
 	/** Receives each change on the event loop, unless there is a layer. */
 	private final Consumer<Member> onChanged;
 
-	public DelegateDispatcher(NodeContext context, Delegates delegates, Subscribers<Notice> subscribers, Vetoes vetoes,
-			boolean layered, Consumer<Member> onChanged) {
+	public DelegateDispatcher(NodeContext context, Delegates delegates, Subscribers<Notice> subscribers,
+			VetoRunner vetoRunner, boolean hasProtocolLayer, Consumer<Member> onChanged) {
 		this.context = context;
 		this.delegates = delegates;
 		this.subscribers = subscribers;
-		this.vetoes = vetoes;
-		this.layered = layered;
-		this.measurements = new Measurements(context, delegates.observer());
-		this.application = new Mailbox<>("delegates", this::deliver, context.runtime().blocking(),
-				Mailbox.Limits.of(context.config().eventQueueCapacity(), context.memory()), new Notice.Rule(),
-				context.metrics().listeners(), context::now);
+		this.vetoRunner = vetoRunner;
+		this.hasProtocolLayer = hasProtocolLayer;
+		this.observerNotifier = new ObserverNotifier(context, delegates.observer());
+		this.applicationMailbox = new Mailbox<>("delegates", this::deliverToDelegate,
+				context.runtime().blockingExecutor(),
+				Mailbox.Limits.of(context.config().eventQueueCapacity(), context.memory()), new Notice.OverflowRule(),
+				context.metrics().listenerMetrics(), context::now);
 		this.onChanged = onChanged;
-		this.outlet = layered ? this::notifyLayer : this.application::put;
+		this.delegateNotifier = hasProtocolLayer ? this::notifyLayer : this.applicationMailbox::put;
 	}
 
 	/** Returns the level for changes of members; a layer logs them itself. */
-	public Level changeLevel() {
-		return this.layered ? Level.DEBUG : Level.INFO;
+	public Level memberChangeLogLevel() {
+		return this.hasProtocolLayer ? Level.DEBUG : Level.INFO;
 	}
 
-	public void event(MemberChange type, Member member) {
-		if (!this.layered) {
+	public void publishMemberEvent(MemberChange type, Member member) {
+		if (!this.hasProtocolLayer) {
 			this.onChanged.accept(member);
 		}
 		Notice change = new Notice.Change(new MemberlistEvent(type, member));
 		if (this.delegates.events() != null) {
-			this.outlet.accept(change);
+			this.delegateNotifier.accept(change);
 		}
 		this.subscribers.publish(change);
 	}
 
 	/** Reports that a failure has been confirmed later. Listeners get no second event. */
-	public void confirmed(Member member) {
-		if (!this.layered) {
+	public void reportConfirmedFailure(Member member) {
+		if (!this.hasProtocolLayer) {
 			this.onChanged.accept(member);
 		}
 		else {
-			this.outlet.accept(new Notice.Change(new MemberlistEvent(MemberChange.FAILED, member)));
+			this.delegateNotifier.accept(new Notice.Change(new MemberlistEvent(MemberChange.FAILED, member)));
 		}
 	}
 
 	/** Runs an application callback that takes no data. Thread-safe. */
-	public void callback(Runnable callback) {
-		this.application.put(new Notice.Call(callback, 0));
+	public void enqueueCallback(Runnable callback) {
+		this.applicationMailbox.put(new Notice.Call(callback, 0));
 	}
 
 	/** Delivers a message sent by another member's application. */
-	public void userMessage(byte[] payload) {
+	public void deliverUserMessage(byte[] payload) {
 
 		Notice message = new Notice.Message(payload);
 		if (this.delegates.user() != null) {
-			this.outlet.accept(message);
+			this.delegateNotifier.accept(message);
 		}
 		this.subscribers.publish(message);
 	}
@@ -117,7 +118,7 @@ public final class DelegateDispatcher {
 	public void mergeUserState(byte[] state, boolean join) {
 		UserDelegate user = this.delegates.user();
 		if (user != null) {
-			call(() -> user.mergeRemoteState(state, join), state.length);
+			dispatchCall(() -> user.mergeRemoteState(state, join), state.length);
 		}
 	}
 
@@ -127,14 +128,14 @@ public final class DelegateDispatcher {
 	 * @param answer receives the reason for a veto, or {@code null}; called on the event
 	 * loop, immediately if there is no delegate
 	 */
-	public void askMerge(Supplier<List<Member>> members, Consumer<@Nullable String> answer) {
+	public void checkMergeVeto(Supplier<List<Member>> members, Consumer<@Nullable String> answer) {
 		MergeDelegate merge = this.delegates.merge();
 		if (merge == null) {
 			answer.accept(null);
 			return;
 		}
 		List<Member> asked = members.get();
-		this.vetoes.ask(() -> merge.vetoMerge(asked), answer);
+		this.vetoRunner.callDelegateAsync(() -> merge.vetoMerge(asked), answer);
 	}
 
 	/** Reports that another address claims the name of a known node. */
@@ -145,27 +146,27 @@ public final class DelegateDispatcher {
 		}
 		Member existing = node.member();
 		Member other = new DefaultMember(alive.node(), address, MemberStatus.ALIVE, WireBytes.orEmpty(alive.meta()),
-				alive.incarnation(), VersionRules.versions(alive.vsn()), this.context.runtime().wallClock());
-		call(() -> conflict.conflict(existing, other), 0);
+				alive.incarnation(), VersionRules.ofWireOrUnknown(alive.vsn()), this.context.runtime().wallClock());
+		dispatchCall(() -> conflict.conflict(existing, other), 0);
 	}
 
 	/** Reports a direct ping that was answered. */
 	public void reportPing(NodeRecord node, Duration roundTrip, byte @Nullable [] payload) {
-		this.measurements.roundTrip(roundTrip);
+		this.observerNotifier.reportRoundTrip(roundTrip);
 		PingDelegate ping = this.delegates.ping();
 		if (ping != null) {
 			Member member = node.member();
 			byte[] bytes = WireBytes.orEmpty(payload);
-			call(() -> ping.pingCompleted(member, roundTrip, bytes), bytes.length);
+			dispatchCall(() -> ping.pingCompleted(member, roundTrip, bytes), bytes.length);
 		}
 	}
 
 	/** Calls the application through its mailbox, or the upper layer immediately. */
-	private void call(Runnable work, int bytes) {
-		this.outlet.accept(new Notice.Call(work, bytes));
+	private void dispatchCall(Runnable work, int bytes) {
+		this.delegateNotifier.accept(new Notice.Call(work, bytes));
 	}
 
-	private void deliver(Notice notice) {
+	private void deliverToDelegate(Notice notice) {
 		if (notice instanceof Notice.Change change && this.delegates.events() != null) {
 			this.delegates.events().memberEvent(change.event());
 		}
@@ -183,10 +184,10 @@ public final class DelegateDispatcher {
 	 */
 	private void notifyLayer(Notice notice) {
 		try {
-			deliver(notice);
+			deliverToDelegate(notice);
 		}
 		catch (Exception | StackOverflowError | AssertionError | LinkageError ex) {
-			this.context.metrics().listeners().failed(ex);
+			this.context.metrics().listenerMetrics().recordFailure(ex);
 			logger.error("The Serf protocol layer failed to handle a gossip notification", ex);
 		}
 	}

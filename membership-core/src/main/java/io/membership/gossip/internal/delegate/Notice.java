@@ -53,7 +53,7 @@ public sealed interface Notice {
 	 * Decides what happens to notices when a mailbox is full: merges changes of one
 	 * member into their net effect, and drops all others.
 	 */
-	final class Rule implements Mailbox.Rule<Notice> {
+	final class OverflowRule implements Mailbox.OverflowPolicy<Notice> {
 
 		@Override
 		public @Nullable Object key(Notice notice) {
@@ -61,7 +61,7 @@ public sealed interface Notice {
 		}
 
 		@Override
-		public long bytes(Notice notice) {
+		public long sizeInBytes(Notice notice) {
 			if (notice instanceof Message message) {
 				return message.payload().length;
 			}

@@ -23,48 +23,50 @@ public final class AddressMonitor {
 
 	private static final Logger logger = LoggerFactory.getLogger(AddressMonitor.class);
 
-	private static final long INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
+	private static final long CHECK_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
 	private final NodeContext context;
 
-	private final LocalAddress local;
+	private final LocalAddress localAddress;
 
-	private final Consumer<Boolean> detach;
+	private final Consumer<Boolean> setDetached;
 
 	private final MemberTable table;
 
-	public AddressMonitor(NodeContext context, LocalAddress local, MemberTable table, Consumer<Boolean> detach) {
+	public AddressMonitor(NodeContext context, LocalAddress localAddress, MemberTable table,
+			Consumer<Boolean> setDetached) {
 		this.table = table;
-		this.detach = detach;
+		this.setDetached = setDetached;
 		this.context = context;
-		this.local = local;
+		this.localAddress = localAddress;
 	}
 
 	public void start() {
-		if (this.context.config().network().advertiseAddress() == null && this.local.network() != HostNetwork.NONE) {
+		if (this.context.config().network().advertiseAddress() == null
+				&& this.localAddress.network() != HostNetwork.NONE) {
 			scheduleCheck();
 		}
 	}
 
 	private void scheduleCheck() {
 		NodeRuntime runtime = this.context.runtime();
-		runtime.schedule(INTERVAL_NANOS, () -> runtime.blocking().execute(() -> {
+		runtime.schedule(CHECK_INTERVAL_NANOS, () -> runtime.blockingExecutor().execute(() -> {
 			// no interface at all means that the lookup has failed
-			boolean lost = !this.local.network().isOwn(this.local.advertised().getAddress())
-					&& !this.local.network().links().isEmpty();
+			boolean lost = !this.localAddress.network().isLocalAddress(this.localAddress.advertised().getAddress())
+					&& !this.localAddress.network().interfaces().isEmpty();
 			runtime.execute(() -> onChecked(lost));
 		}));
 	}
 
 	private void onChecked(boolean lost) {
 		scheduleCheck();
-		if (lost == this.context.metrics().addressLost()) {
+		if (lost == this.context.metrics().isAddressLost()) {
 			return;
 		}
-		this.context.metrics().addressLost(lost);
-		this.context.metrics().unreachable(lost && this.table.all().stream().anyMatch(this::mayBeRunningPeer));
-		this.detach.accept(lost);
-		String address = this.local.advertised().getAddress().getHostAddress();
+		this.context.metrics().setAddressLost(lost);
+		this.context.metrics().setUnreachable(lost && this.table.all().stream().anyMatch(this::mayBeRunningPeer));
+		this.setDetached.accept(lost);
+		String address = this.localAddress.advertised().getAddress().getHostAddress();
 		if (lost) {
 			logger.warn("This machine no longer has the address {}, so this member withdraws from the cluster. "
 					+ "Restart the application to use the new address", address);

@@ -33,16 +33,16 @@ import org.slf4j.LoggerFactory;
 public final class Diagnoser {
 
 	/** Time after the start in which a seed should have been reached. */
-	static final Duration PATIENCE = Duration.ofSeconds(30);
+	static final Duration JOIN_WARNING_DELAY = Duration.ofSeconds(30);
 
 	/** Probe intervals after a join in which a peer should have probed this member. */
-	private static final int PROBE_INTERVALS = 5;
+	private static final int INTERVALS_TO_AWAIT_FIRST_PROBE = 5;
 
 	private static final Logger logger = LoggerFactory.getLogger(Diagnoser.class);
 
 	private final NodeContext context;
 
-	private final LocalAddress local;
+	private final LocalAddress localAddress;
 
 	private final MemberTable table;
 
@@ -52,23 +52,23 @@ public final class Diagnoser {
 
 	private final Joiner joiner;
 
-	private final SeedCheck.Tools tools;
+	private final SeedCheck.Dependencies seedCheckDependencies;
 
 	/** Whether this member has lost its name and stopped all traffic. */
 	private final BooleanSupplier withdrawn;
 
 	/** Callers waiting for the running check. */
-	private final List<Consumer<Diagnosis>> waiting = new ArrayList<>();
+	private final List<Consumer<Diagnosis>> pendingCallbacks = new ArrayList<>();
 
-	public Diagnoser(NodeContext context, LocalAddress local, MemberTable table, LocalMember self, SeedSource seeds,
-			Joiner joiner, SeedCheck.Tools tools, BooleanSupplier withdrawn) {
+	public Diagnoser(NodeContext context, LocalAddress localAddress, MemberTable table, LocalMember self,
+			SeedSource seeds, Joiner joiner, SeedCheck.Dependencies seedCheckDependencies, BooleanSupplier withdrawn) {
 		this.context = context;
-		this.local = local;
+		this.localAddress = localAddress;
 		this.table = table;
 		this.self = self;
 		this.seeds = seeds;
 		this.joiner = joiner;
-		this.tools = tools;
+		this.seedCheckDependencies = seedCheckDependencies;
 		this.withdrawn = withdrawn;
 	}
 
@@ -78,12 +78,12 @@ public final class Diagnoser {
 	 */
 	public void start() {
 		if (!this.seeds.isEmpty()) {
-			this.context.pauses().after(PATIENCE.toNanos(), () -> {
-				if (isAlone() && !hasMetOthers()) {
-					diagnose(this::warn);
+			this.context.pauseDetector().schedule(JOIN_WARNING_DELAY.toNanos(), () -> {
+				if (isAlone() && !hasKnownPeers()) {
+					diagnose(this::warnIfStillAlone);
 				}
 			});
-			awaitProbe(false);
+			scheduleInboundProbeCheck(false);
 		}
 	}
 
@@ -91,30 +91,30 @@ public final class Diagnoser {
 	 * A seed answers a join before it accepts the member, so the first probe by a peer is
 	 * the only proof of membership.
 	 */
-	private void awaitProbe(boolean joined) {
+	private void scheduleInboundProbeCheck(boolean joined) {
 		long interval = Math.max(Duration.ofSeconds(1).toNanos(), this.context.config().probe().interval().toNanos());
-		this.context.pauses().after(interval * PROBE_INTERVALS, () -> {
+		this.context.pauseDetector().schedule(interval * INTERVALS_TO_AWAIT_FIRST_PROBE, () -> {
 			if (this.context.metrics().messagesReceived(MessageType.PING) > 0 || this.self.isLeaving()
 					|| this.withdrawn.getAsBoolean()) {
 				return;
 			}
 			if (joined && !isAlone()) {
-				diagnose(this::warnOfNoProbe);
+				diagnose(this::warnIfNeverProbed);
 			}
 			else {
-				awaitProbe(!isAlone());
+				scheduleInboundProbeCheck(!isAlone());
 			}
 		});
 	}
 
-	private void warnOfNoProbe(Diagnosis diagnosis) {
+	private void warnIfNeverProbed(Diagnosis diagnosis) {
 		if (!diagnosis.findings().isEmpty() && this.context.metrics().messagesReceived(MessageType.PING) == 0) {
 			logger.warn("Member {} has reached a cluster, but no other member has contacted it since.{}",
-					diagnosis.self().name(), list(diagnosis));
+					diagnosis.self().name(), formatFindings(diagnosis));
 		}
 	}
 
-	private static String list(Diagnosis diagnosis) {
+	private static String formatFindings(Diagnosis diagnosis) {
 		return diagnosis.findings()
 			.stream()
 			.map((finding) -> System.lineSeparator() + "  - " + finding)
@@ -122,20 +122,22 @@ public final class Diagnoser {
 	}
 
 	/**
-	 * Contacts the seeds; takes up to {@link SeedCheck#LIMIT}.
+	 * Contacts the seeds; takes up to {@link SeedCheck#MAX_DURATION}.
 	 * @param done receives the result; concurrent calls share one check
 	 */
 	public void diagnose(Consumer<Diagnosis> done) {
-		this.waiting.add(done);
-		if (this.waiting.size() == 1) {
-			new SeedCheck(this.context, this.local, this.tools, this.seeds.known(), this::checked).start();
+		this.pendingCallbacks.add(done);
+		if (this.pendingCallbacks.size() == 1) {
+			new SeedCheck(this.context, this.localAddress, this.seedCheckDependencies, this.seeds.knownSeeds(),
+					this::onSeedsChecked)
+				.start();
 		}
 	}
 
-	private void checked(List<SeedCheck.Seed> checked) {
-		Diagnosis diagnosis = describe(checked);
-		List<Consumer<Diagnosis>> all = List.copyOf(this.waiting);
-		this.waiting.clear();
+	private void onSeedsChecked(List<SeedCheck.Seed> checked) {
+		Diagnosis diagnosis = buildDiagnosis(checked);
+		List<Consumer<Diagnosis>> all = List.copyOf(this.pendingCallbacks);
+		this.pendingCallbacks.clear();
 		all.forEach((done) -> done.accept(diagnosis));
 	}
 
@@ -143,32 +145,32 @@ public final class Diagnoser {
 		return this.table.clusterSize() <= 1 && !this.self.isLeaving();
 	}
 
-	private boolean hasMetOthers() {
+	private boolean hasKnownPeers() {
 		return this.table.size() > 1;
 	}
 
-	private Diagnosis describe(List<SeedCheck.Seed> checked) {
+	private Diagnosis buildDiagnosis(List<SeedCheck.Seed> checked) {
 		MemberlistConfig config = this.context.config();
 		GossipCounters metrics = this.context.metrics();
-		Diagnosis.Self self = new Diagnosis.Self(config.name(), Addresses.format(this.local.bound()),
-				Addresses.format(this.local.advertised()), this.local.reason(), this.table.clusterSize());
+		Diagnosis.Self self = new Diagnosis.Self(config.name(), Addresses.format(this.localAddress.bound()),
+				Addresses.format(this.localAddress.advertised()), this.localAddress.reason(), this.table.clusterSize());
 		Diagnosis.Condition condition = new Diagnosis.Condition(this.context.runtime().wallClock(),
 				metrics.healthScore(), metrics.count(Counter.STALLS), Duration.ofNanos(metrics.maxStallNanos()));
-		Findings findings = new Findings(this.context, this.local, this.table, this.joiner, isAlone());
-		findings.ofCertificate();
-		findings.ofProviders(this.seeds.providers());
+		Findings findings = new Findings(this.context, this.localAddress, this.table, this.joiner, isAlone());
+		findings.checkCertificate();
+		findings.checkSeedProviders(this.seeds.providerResults());
 		if (this.withdrawn.getAsBoolean()) {
-			findings.ofWithdrawal();
+			findings.addWithdrawalCause();
 		}
 		else {
-			findings.ofSeeds(checked);
-			findings.ofRefusals(checked);
-			findings.ofMembers();
+			findings.checkSeeds(checked);
+			findings.checkDroppedTraffic(checked);
+			findings.checkMembers();
 		}
-		findings.ofPauses();
-		return new Diagnosis(self, checked.stream().map((seed) -> seed.describe(this.joiner::lastAttempt)).toList(),
-				this.seeds.providers(), this.context.refusals().latest(), condition, fingerprints(config),
-				findings.all());
+		findings.checkPauses();
+		return new Diagnosis(self, checked.stream().map((seed) -> seed.toDiagnosis(this.joiner::lastAttempt)).toList(),
+				this.seeds.providerResults(), this.context.refusals().summarizeByReason(), condition,
+				fingerprints(config), findings.toRankedList());
 	}
 
 	private static Diagnosis.Fingerprints fingerprints(MemberlistConfig config) {
@@ -178,16 +180,16 @@ public final class Diagnoser {
 	}
 
 	/** Stays silent for a member that is meant to be the first of its cluster. */
-	private void warn(Diagnosis diagnosis) {
-		if (!isAlone() || hasMetOthers()
+	private void warnIfStillAlone(Diagnosis diagnosis) {
+		if (!isAlone() || hasKnownPeers()
 				|| diagnosis.findings()
 					.stream()
-					.anyMatch((finding) -> finding.problem().equals(Findings.ONLY_SELF.problem()))) {
+					.anyMatch((finding) -> finding.problem().equals(Findings.ALL_SEEDS_ARE_SELF.problem()))) {
 			return;
 		}
 		logger.warn("Member {} has reached no other member within {} s. It advertises the address {} ({}).{}",
-				diagnosis.self().name(), PATIENCE.toSeconds(), diagnosis.self().advertised(), diagnosis.self().reason(),
-				list(diagnosis));
+				diagnosis.self().name(), JOIN_WARNING_DELAY.toSeconds(), diagnosis.self().advertised(),
+				diagnosis.self().reason(), formatFindings(diagnosis));
 	}
 
 	static boolean isLoopback(InetSocketAddress address) {

@@ -23,43 +23,43 @@ public final class EncryptionMonitor {
 	/**
 	 * Number of messages after which a key should be replaced: half of the safe number.
 	 */
-	public static final long WARN_AT = 1L << 31;
+	public static final long KEY_USAGE_WARNING_THRESHOLD = 1L << 31;
 
 	private static final Logger logger = LoggerFactory.getLogger(EncryptionMonitor.class);
 
-	private static final long INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
+	private static final long CHECK_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
 
-	private static final int REMIND_AFTER_ROUNDS = 60;
+	private static final int CHECKS_PER_REMINDER = 60;
 
 	private final NodeContext context;
 
 	private final MemberTable table;
 
-	private final long warnAt;
+	private final long keyUsageWarningThreshold;
 
-	private int rounds;
+	private int checkCount;
 
-	private boolean warned;
+	private boolean keyUsageWarningLogged;
 
-	public EncryptionMonitor(NodeContext context, MemberTable table, long warnAt) {
+	public EncryptionMonitor(NodeContext context, MemberTable table, long keyUsageWarningThreshold) {
 		this.context = context;
 		this.table = table;
-		this.warnAt = warnAt;
+		this.keyUsageWarningThreshold = keyUsageWarningThreshold;
 	}
 
 	public void start() {
-		this.context.pauses().after(INTERVAL_NANOS, this::check);
+		this.context.pauseDetector().schedule(CHECK_INTERVAL_NANOS, this::checkKeyUsageAndTransition);
 	}
 
-	private void check() {
-		this.context.pauses().after(INTERVAL_NANOS, this::check);
-		this.rounds++;
+	private void checkKeyUsageAndTransition() {
+		this.context.pauseDetector().schedule(CHECK_INTERVAL_NANOS, this::checkKeyUsageAndTransition);
+		this.checkCount++;
 		MemberlistConfig config = this.context.config();
 		Keyring keyring = config.encryption().keyring();
-		boolean remind = this.rounds % REMIND_AFTER_ROUNDS == 0;
+		boolean remind = this.checkCount % CHECKS_PER_REMINDER == 0;
 		long estimate = keyring.encryptions() * this.table.clusterSize();
-		if (estimate >= this.warnAt && (remind || !this.warned)) {
-			this.warned = true;
+		if (estimate >= this.keyUsageWarningThreshold && (remind || !this.keyUsageWarningLogged)) {
+			this.keyUsageWarningLogged = true;
 			logger.warn("The primary encryption key is approaching its usage limit; rotate it (about {} messages)",
 					estimate);
 		}

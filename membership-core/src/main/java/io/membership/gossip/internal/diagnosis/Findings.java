@@ -38,26 +38,26 @@ import io.membership.internal.SafeText;
 public final class Findings {
 
 	/** Expected for the first member of a cluster. */
-	public static final Advice ONLY_SELF = new Advice("All seeds lead to this member itself.",
+	public static final Advice ALL_SEEDS_ARE_SELF = new Advice("All seeds lead to this member itself.",
 			"Add the address of another member to membership.join.");
 
 	/**
 	 * Longer than the default delay between two joins.
 	 */
-	public static final Duration RECENT = Duration.ofSeconds(90);
+	public static final Duration MAX_OBSERVATION_AGE = Duration.ofSeconds(90);
 
-	private static final String ALLOW_UDP = "Allow UDP to membership.bind-port in both directions, "
+	private static final String ALLOW_UDP_ACTION = "Allow UDP to membership.bind-port in both directions, "
 			+ "or set membership.transport.packets=tcp on all members.";
 
-	private static final String ALLOW_TCP = "Allow TCP to membership.bind-port in both directions.";
+	private static final String ALLOW_TCP_ACTION = "Allow TCP to membership.bind-port in both directions.";
 
-	private static final String UNIQUE_NAME = "Give each member a unique membership.node-name.";
+	private static final String UNIQUE_NAME_ACTION = "Give each member a unique membership.node-name.";
 
-	private static final int MAX_MEMBERS = 5;
+	private static final int MAX_MEMBER_FINDINGS = 5;
 
 	private final NodeContext context;
 
-	private final LocalAddress local;
+	private final LocalAddress localAddress;
 
 	private final MemberTable table;
 
@@ -67,11 +67,11 @@ public final class Findings {
 
 	private final Instant now;
 
-	private final Map<Rank, Map<Advice, Instant>> all = new EnumMap<>(Rank.class);
+	private final Map<Rank, Map<Advice, Instant>> findingsByRank = new EnumMap<>(Rank.class);
 
-	Findings(NodeContext context, LocalAddress local, MemberTable table, Joiner joiner, boolean alone) {
+	Findings(NodeContext context, LocalAddress localAddress, MemberTable table, Joiner joiner, boolean alone) {
 		this.context = context;
-		this.local = local;
+		this.localAddress = localAddress;
 		this.table = table;
 		this.joiner = joiner;
 		this.alone = alone;
@@ -79,31 +79,32 @@ public final class Findings {
 	}
 
 	/** Returns the distinct problems, causes before symptoms. */
-	List<Diagnosis.Finding> all() {
+	List<Diagnosis.Finding> toRankedList() {
 		Map<Advice, Instant> distinct = new LinkedHashMap<>();
-		this.all.values().forEach((rank) -> rank.forEach(distinct::putIfAbsent));
-		return distinct.entrySet().stream().map((found) -> found.getKey().at(found.getValue())).toList();
+		this.findingsByRank.values().forEach((rank) -> rank.forEach(distinct::putIfAbsent));
+		return distinct.entrySet().stream().map((found) -> found.getKey().toFinding(found.getValue())).toList();
 	}
 
-	void ofCertificate() {
-		Advice advice = CertificateAdvice.ofOwn(this.context.config().transport().tls(), this.now);
+	void checkCertificate() {
+		Advice advice = CertificateAdvice.checkLocalCertificate(this.context.config().transport().tls(), this.now);
 		if (advice != null) {
 			add(Rank.CAUSE, advice, this.now);
 		}
 	}
 
-	void ofWithdrawal() {
-		if (this.context.metrics().addressLost()) {
+	void addWithdrawalCause() {
+		if (this.context.metrics().isAddressLost()) {
 			add(Rank.CAUSE,
 					"This member has withdrawn from the cluster, because this machine no longer has the address "
-							+ this.local.advertised().getAddress().getHostAddress() + ".",
+							+ this.localAddress.advertised().getAddress().getHostAddress() + ".",
 					"Restart the application to use the new address.");
 			return;
 		}
-		add(Rank.CAUSE, "This member has withdrawn from the cluster, because its name is already in use.", UNIQUE_NAME);
+		add(Rank.CAUSE, "This member has withdrawn from the cluster, because its name is already in use.",
+				UNIQUE_NAME_ACTION);
 	}
 
-	void ofProviders(List<Diagnosis.Provider> providers) {
+	void checkSeedProviders(List<Diagnosis.Provider> providers) {
 		for (Diagnosis.Provider provider : providers) {
 			if (provider.last().error() != null) {
 				add(Rank.SYMPTOM, new Advice(
@@ -117,68 +118,68 @@ public final class Findings {
 		}
 	}
 
-	void ofSeeds(List<SeedCheck.Seed> seeds) {
-		if (this.context.metrics().unreachable()) {
-			addUnreachable();
+	void checkSeeds(List<SeedCheck.Seed> seeds) {
+		if (this.context.metrics().isUnreachable()) {
+			addSelfUnreachable();
 		}
 		if (seeds.isEmpty() && this.context.config().seeds().isEmpty() && this.alone) {
 			add(Rank.SYMPTOM, "No member to join is configured.",
 					"Set membership.join to the address of another member.");
 		}
-		if (this.alone && !seeds.isEmpty() && seeds.stream().allMatch(Findings::leadsOnlyHere)) {
-			add(Rank.SYMPTOM, ONLY_SELF, this.now);
+		if (this.alone && !seeds.isEmpty() && seeds.stream().allMatch(Findings::resolvesOnlyToSelf)) {
+			add(Rank.SYMPTOM, ALL_SEEDS_ARE_SELF, this.now);
 		}
 		for (SeedCheck.Seed seed : seeds) {
-			if (seed.error != null) {
-				add(Rank.SYMPTOM, "The seed " + SafeText.of(seed.text) + " leads to no address: " + seed.error + ".",
-						"Correct membership.join, or check the name server.");
+			if (seed.lookupError != null) {
+				add(Rank.SYMPTOM, "The seed " + SafeText.of(seed.configuredAddress) + " leads to no address: "
+						+ seed.lookupError + ".", "Correct membership.join, or check the name server.");
 			}
-			seed.targets.stream().filter((target) -> !target.isSelf).forEach(this::ofTarget);
+			seed.targets.stream().filter((target) -> !target.isSelf).forEach(this::checkSeedAddress);
 		}
 	}
 
-	private static boolean leadsOnlyHere(SeedCheck.Seed seed) {
-		return seed.error == null && seed.targets.stream().allMatch((target) -> target.isSelf);
+	private static boolean resolvesOnlyToSelf(SeedCheck.Seed seed) {
+		return seed.lookupError == null && seed.targets.stream().allMatch((target) -> target.isSelf);
 	}
 
-	private void ofTarget(SeedCheck.Target target) {
+	private void checkSeedAddress(SeedCheck.Target target) {
 		String address = Addresses.format(target.address);
-		if (!this.local.canSendTo(target.address)) {
+		if (!this.localAddress.canSendTo(target.address)) {
 			add(Rank.CAUSE, address + " is an IPv6 address, but this member is bound to IPv4.",
 					"Remove membership.bind-address, or join by IPv4 addresses.");
 		}
-		if (Diagnoser.isLoopback(this.local.advertised()) && !Diagnoser.isLoopback(target.address)) {
+		if (Diagnoser.isLoopback(this.localAddress.advertised()) && !Diagnoser.isLoopback(target.address)) {
 			add(Rank.CAUSE,
-					"This member advertises " + Addresses.format(this.local.advertised())
+					"This member advertises " + Addresses.format(this.localAddress.advertised())
 							+ ", which leads other members to their own machine.",
 					"Set membership.advertise-address, or remove membership.bind-address.");
 		}
-		if (target.tcp != null) {
-			ofAnswers(target, address);
+		if (target.tcpRoundTrip != null) {
+			checkRespondingSeed(target, address);
 		}
-		else if (this.local.canSendTo(target.address)) {
-			ofFailure(target, address);
+		else if (this.localAddress.canSendTo(target.address)) {
+			explainTcpPingFailure(target, address);
 		}
 	}
 
-	private void ofFailure(SeedCheck.Target target, String address) {
+	private void explainTcpPingFailure(SeedCheck.Target target, String address) {
 		IOException failure = target.tcpFailure;
 		Advice refusal = (failure != null) ? RefusalAdvice.of(failure, address, this.context.config()) : null;
 		if (refusal != null) {
 			add((failure instanceof EOFException) ? Rank.SYMPTOM : Rank.CAUSE, refusal, this.now);
 		}
-		else if (failure instanceof ConnectException && target.udp == null) {
+		else if (failure instanceof ConnectException && target.udpRoundTrip == null) {
 			add(Rank.SYMPTOM, "There is no member at " + address + ": the connection is refused.",
 					"Start it, or correct its address in membership.join.");
 		}
-		else if (failure != null && !(failure instanceof SocketTimeoutException) && target.udp == null) {
+		else if (failure != null && !(failure instanceof SocketTimeoutException) && target.udpRoundTrip == null) {
 			add(Rank.SYMPTOM, "A ping to " + address + " has failed: " + failure.getMessage() + ".",
 					"Check that address in membership.join, and the log of that member.");
 		}
-		else if (target.udp != null) {
-			add(Rank.SYMPTOM, address + " answers by UDP, but not by TCP.", ALLOW_TCP);
+		else if (target.udpRoundTrip != null) {
+			add(Rank.SYMPTOM, address + " answers by UDP, but not by TCP.", ALLOW_TCP_ACTION);
 		}
-		else if (target.connected) {
+		else if (target.tcpConnected) {
 			add(Rank.SYMPTOM, address + " accepts the connection, but does not respond.",
 					"Check that the port in membership.join is a gossip port, and that the member is not paused.");
 		}
@@ -189,36 +190,37 @@ public final class Findings {
 	}
 
 	/** Checks a seed that answers by TCP. */
-	private void ofAnswers(SeedCheck.Target target, String address) {
+	private void checkRespondingSeed(SeedCheck.Target target, String address) {
 		SeedView view = this.table.isSelfPresent() ? target.view : null;
-		InetSocketAddress advertised = this.local.advertised();
-		InetSocketAddress listedAt = (view != null) ? view.presentAt() : null;
+		InetSocketAddress advertised = this.localAddress.advertised();
+		InetSocketAddress listedAt = (view != null) ? view.listedAddressOfLocalMember() : null;
 		boolean unlisted = view != null && listedAt == null;
 		Diagnosis.Attempt join = this.joiner.lastAttempt(target.address);
-		boolean joined = (join != null) ? join.error() == null : this.table.knowsAnySocket(List.of(target.address));
-		if (view != null && view.incompatibility() != null) {
-			add(Rank.CAUSE, address + " speaks another version of the protocol: " + view.incompatibility() + ".",
+		boolean joined = (join != null) ? join.error() == null : this.table.containsAnyAddress(List.of(target.address));
+		if (view != null && view.versionIncompatibility() != null) {
+			add(Rank.CAUSE, address + " speaks another version of the protocol: " + view.versionIncompatibility() + ".",
 					"Compare membership.protocol and membership.versions of both members.");
 		}
 		else if (listedAt != null && !listedAt.equals(advertised)) {
 			add(Rank.CAUSE, "The name of this member is already in use at " + Addresses.format(listedAt) + ".",
-					UNIQUE_NAME);
+					UNIQUE_NAME_ACTION);
 		}
-		else if (this.context.metrics().unreachable() || (target.udp == null && target.answersToSource)
-				|| (target.selfUnreachable && view != null && joined && !view.listsAlive(advertised))
-				|| (target.selfUnreachable && target.udp == null && hasPacketsByTcp())) {
-			addUnreachable();
+		else if (this.context.metrics().isUnreachable()
+				|| (target.udpRoundTrip == null && target.ackReceivedAtSourceAddress)
+				|| (target.selfUnreachable && view != null && joined && !view.listsLocalMemberAliveAt(advertised))
+				|| (target.selfUnreachable && target.udpRoundTrip == null && sendsPacketsOverTcp())) {
+			addSelfUnreachable();
 		}
-		else if (target.udp == null && hasPacketsByTcp()) {
+		else if (target.udpRoundTrip == null && sendsPacketsOverTcp()) {
 			// the first packet waits for a connection, so a late answer is expected
 			add(Rank.SYMPTOM, address + " responds over TCP, but did not connect back to this member in time.",
-					ALLOW_TCP);
+					ALLOW_TCP_ACTION);
 		}
-		else if (target.udp == null) {
-			add(Rank.SYMPTOM, address + " answers by TCP, but not by UDP.", ALLOW_UDP);
+		else if (target.udpRoundTrip == null) {
+			add(Rank.SYMPTOM, address + " answers by TCP, but not by UDP.", ALLOW_UDP_ACTION);
 		}
-		else if (unlisted && joined && view != null && view.agent() != null) {
-			add(Rank.CAUSE, address + " is " + view.agent() + " and has not accepted this member.",
+		else if (unlisted && joined && view != null && view.foreignAgentDescription() != null) {
+			add(Rank.CAUSE, address + " is " + view.foreignAgentDescription() + " and has not accepted this member.",
 					"Remove it from membership.join, or correct membership.tags; its log has the reason.");
 		}
 		else if (unlisted && joined) {
@@ -232,19 +234,19 @@ public final class Findings {
 		}
 	}
 
-	private void addUnreachable() {
+	private void addSelfUnreachable() {
 		add(Rank.CAUSE,
 				"This member cannot be reached at the address that it advertises, "
-						+ Addresses.format(this.local.advertised()) + ".",
+						+ Addresses.format(this.localAddress.advertised()) + ".",
 				"Set membership.advertise-address and membership.advertise-port to an address that other members can reach by TCP and UDP.");
 	}
 
 	/** Reports dropped traffic, unless its sender has since joined or answered. */
-	void ofRefusals(List<SeedCheck.Seed> seeds) {
-		for (Refusals.Drop drop : this.context.refusals().drops()) {
+	void checkDroppedTraffic(List<SeedCheck.Seed> seeds) {
+		for (Refusals.Drop drop : this.context.refusals().recentDrops()) {
 			Advice advice = RefusalAdvice.of(drop.reason(), drop.peer(), this.context.config());
-			if (advice != null && !hasJoinedSince(drop) && !isAnswered(drop, seeds)) {
-				addRecent(Rank.REFUSAL, advice, drop.nanos());
+			if (advice != null && !hasJoinedSince(drop) && !isFromRespondingSeed(drop, seeds)) {
+				addIfRecent(Rank.REFUSAL, advice, drop.droppedAtNanos());
 			}
 		}
 	}
@@ -252,64 +254,65 @@ public final class Findings {
 	private boolean hasJoinedSince(Refusals.Drop drop) {
 		return this.table.all()
 			.stream()
-			.anyMatch((node) -> node.status() == MemberStatus.ALIVE && node.statusChangedNanos() - drop.nanos() > 0
-					&& drop.isFrom(node.address()));
+			.anyMatch((node) -> node.status() == MemberStatus.ALIVE
+					&& node.statusChangedNanos() - drop.droppedAtNanos() > 0 && drop.isFrom(node.address()));
 	}
 
 	/** A peer without a port may be another process on the host of the seed. */
-	private static boolean isAnswered(Refusals.Drop drop, List<SeedCheck.Seed> seeds) {
+	private static boolean isFromRespondingSeed(Refusals.Drop drop, List<SeedCheck.Seed> seeds) {
 		return seeds.stream()
 			.flatMap((seed) -> seed.targets.stream())
-			.anyMatch((target) -> target.udp != null && target.tcp != null
+			.anyMatch((target) -> target.udpRoundTrip != null && target.tcpRoundTrip != null
 					&& drop.peer().equals(Addresses.format(target.address)));
 	}
 
-	void ofMembers() {
+	void checkMembers() {
 		int reported = 0;
 		for (NodeRecord node : this.table.all()) {
-			if (reported >= MAX_MEMBERS || !node.status().isPresent()) {
+			if (reported >= MAX_MEMBER_FINDINGS || !node.status().isPresent()) {
 				continue;
 			}
 			NameDispute.Conflict conflict = node.latestConflict();
-			if (conflict != null && !node.isAt(conflict.claimant()) && !hasOtherName(conflict.claimant())) {
-				reported += addRecent(Rank.REFUSAL,
+			if (conflict != null && !node.isAt(conflict.claimant()) && !isAddressOfPresentMember(conflict.claimant())) {
+				reported += addIfRecent(Rank.REFUSAL,
 						new Advice("Another node at " + Addresses.format(conflict.claimant())
-								+ " claims the name of member " + node.describe() + ".", UNIQUE_NAME),
+								+ " claims the name of member " + node.describe() + ".", UNIQUE_NAME_ACTION),
 						conflict.atNanos());
 			}
-			if (node.udpBlockedAtNanos() != 0 && !hasPacketsByTcp()) {
-				reported += addRecent(Rank.SYMPTOM,
-						new Advice(Addresses.format(node.address()) + " answers by TCP, but not by UDP.", ALLOW_UDP),
+			if (node.udpBlockedAtNanos() != 0 && !sendsPacketsOverTcp()) {
+				reported += addIfRecent(Rank.SYMPTOM,
+						new Advice(Addresses.format(node.address()) + " answers by TCP, but not by UDP.",
+								ALLOW_UDP_ACTION),
 						node.udpBlockedAtNanos());
 			}
 		}
 	}
 
-	private boolean hasOtherName(InetSocketAddress rival) {
+	private boolean isAddressOfPresentMember(InetSocketAddress rival) {
 		return this.table.presentAddresses().contains(rival);
 	}
 
 	/** Reports a pause that was long enough for peers to declare this member failed. */
-	void ofPauses() {
+	void checkPauses() {
 		MemberlistConfig config = this.context.config();
 		long tolerated = config.probe().interval().toNanos() * config.suspicion().multiplier();
-		PauseDetector.Pause pause = this.context.pauses().lastLong();
-		if (pause != null && pause.nanos() >= tolerated) {
-			addRecent(Rank.CONDITION,
-					new Advice("This member was stalled for " + Duration.ofNanos(pause.nanos()).toMillis() + " ms.",
-							"Look for long garbage collections, CPU limits, and suspended machines."),
+		PauseDetector.Pause pause = this.context.pauseDetector().lastLongPause();
+		if (pause != null && pause.durationNanos() >= tolerated) {
+			addIfRecent(Rank.LOCAL_HEALTH,
+					new Advice("This member was stalled for " + Duration.ofNanos(pause.durationNanos()).toMillis()
+							+ " ms.", "Look for long garbage collections, CPU limits, and suspended machines."),
 					pause.endNanos());
 		}
 	}
 
-	private boolean hasPacketsByTcp() {
+	private boolean sendsPacketsOverTcp() {
 		return this.context.config().transport().packetProtocol() == PacketProtocol.TCP;
 	}
 
 	/** Adds an observation unless it is outdated, and returns the number added. */
-	private int addRecent(Rank rank, Advice advice, long nanos) {
+	private int addIfRecent(Rank rank, Advice advice, long nanos) {
 		long age = this.context.now() - nanos;
-		if (age > RECENT.toNanos()) {
+		if (age > MAX_OBSERVATION_AGE.toNanos()) {
 			return 0;
 		}
 		add(rank, advice, this.now.minusNanos(age));
@@ -321,7 +324,7 @@ public final class Findings {
 	}
 
 	private void add(Rank rank, Advice advice, Instant at) {
-		this.all.computeIfAbsent(rank, (key) -> new LinkedHashMap<>()).putIfAbsent(advice, at);
+		this.findingsByRank.computeIfAbsent(rank, (key) -> new LinkedHashMap<>()).putIfAbsent(advice, at);
 	}
 
 	/** The order of findings. */
@@ -337,7 +340,7 @@ public final class Findings {
 		SYMPTOM,
 
 		/** The health of this process. */
-		CONDITION
+		LOCAL_HEALTH
 
 	}
 

@@ -30,156 +30,162 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SeedCheck {
 
-	static final Duration LIMIT = Duration.ofSeconds(5);
+	static final Duration MAX_DURATION = Duration.ofSeconds(5);
 
 	private static final Duration TCP_TIMEOUT = Duration.ofSeconds(4);
 
 	/** Maximum number of addresses that one check pings. */
-	private static final int MAX_TARGETS = SeedSource.MAX_PROVIDED;
+	private static final int MAX_TARGETS = SeedSource.MAX_DISCOVERED_SEEDS;
 
 	/** With TLS, the first ping and its ack each wait for a handshake. */
-	private static final int PINGS_WITH_TLS = 6;
+	private static final int PING_ATTEMPTS_WITH_TLS = 6;
 
-	private static final int PINGS = 3;
+	private static final int PING_ATTEMPTS = 3;
 
-	private static final int MAX_VIEWS = 3;
+	private static final int MAX_STATE_FETCHES = 3;
 
 	/** Time in which a seed should have added a member that has just joined. */
-	private static final Duration SETTLING = Duration.ofSeconds(1);
+	private static final Duration STATE_REFETCH_DELAY = Duration.ofSeconds(1);
 
-	private static final Duration SELF_TIMEOUT = Duration.ofSeconds(2);
+	private static final Duration SELF_PING_TIMEOUT = Duration.ofSeconds(2);
 
-	private static final String NO_ANSWER = "no answer in time";
+	private static final String TIMEOUT_ERROR = "no answer in time";
 
 	private final NodeContext context;
 
-	private final LocalAddress local;
+	private final LocalAddress localAddress;
 
-	private final Tools tools;
+	private final Dependencies dependencies;
 
 	private final List<Seed> seeds = new ArrayList<>();
 
-	private final Consumer<List<Seed>> done;
+	private final Consumer<List<Seed>> onComplete;
 
-	private int targets;
+	private int targetCount;
 
-	private int views;
+	private int tcpReplyCount;
 
 	/** Outstanding answers, plus one until all pings have been started. */
-	private int pending = 1;
+	private int pendingOperations = 1;
 
-	private boolean over;
+	private boolean finished;
 
-	SeedCheck(NodeContext context, LocalAddress local, Tools tools, List<String> seeds, Consumer<List<Seed>> done) {
+	SeedCheck(NodeContext context, LocalAddress localAddress, Dependencies dependencies, List<String> seeds,
+			Consumer<List<Seed>> onComplete) {
 		this.context = context;
-		this.local = local;
-		this.tools = tools;
-		this.done = done;
+		this.localAddress = localAddress;
+		this.dependencies = dependencies;
+		this.onComplete = onComplete;
 		seeds.forEach((seed) -> this.seeds.add(new Seed(seed)));
 	}
 
 	void start() {
-		this.context.pauses().after(LIMIT.toNanos(), this::end);
-		this.pending += this.seeds.size();
-		this.seeds.forEach(this::resolve);
-		answered();
+		this.context.pauseDetector().schedule(MAX_DURATION.toNanos(), this::finishCheck);
+		this.pendingOperations += this.seeds.size();
+		this.seeds.forEach(this::resolveSeed);
+		onOperationComplete();
 	}
 
-	private void resolve(Seed seed) {
-		this.tools.resolver().resolve(seed.text).thenAcceptAsync((lookup) -> {
+	private void resolveSeed(Seed seed) {
+		this.dependencies.resolver().resolve(seed.configuredAddress).thenAcceptAsync((lookup) -> {
 			List<Target> found = lookup.addresses()
 				.stream()
-				.map((address) -> new Target(address, this.local.isReachedBy(address)))
+				.map((address) -> new Target(address, this.localAddress.isOwnAddress(address)))
 				.toList();
-			this.context.runtime().execute(() -> resolved(seed, found, lookup.error()));
-		}, this.context.runtime().blocking());
+			this.context.runtime().execute(() -> onSeedResolved(seed, found, lookup.error()));
+		}, this.context.runtime().blockingExecutor());
 	}
 
-	private void resolved(Seed seed, List<Target> found, @Nullable String error) {
-		if (this.over) {
+	private void onSeedResolved(Seed seed, List<Target> found, @Nullable String error) {
+		if (this.finished) {
 			return;
 		}
-		seed.error = error;
+		seed.lookupError = error;
 		for (Target target : found) {
-			if (this.targets++ < MAX_TARGETS) {
+			if (this.targetCount++ < MAX_TARGETS) {
 				seed.targets.add(target);
 				if (!target.isSelf) {
-					this.pending += 2;
-					ping(target, (this.context.config().transport().tls() != null) ? PINGS_WITH_TLS : PINGS);
-					pingByStream(target);
+					this.pendingOperations += 2;
+					pingOverUdp(target,
+							(this.context.config().transport().tls() != null) ? PING_ATTEMPTS_WITH_TLS : PING_ATTEMPTS);
+					pingOverTcp(target);
 				}
 			}
 		}
-		answered();
+		onOperationComplete();
 	}
 
-	private void ping(Target target, int attempts) {
+	private void pingOverUdp(Target target, int attempts) {
 		// every node answers a ping that carries no name
-		this.tools.pinger().ping("", target.address, (roundTrip) -> {
-			target.udp = roundTrip;
-			answered();
+		this.dependencies.pinger().ping("", target.address, (roundTrip) -> {
+			target.udpRoundTrip = roundTrip;
+			onOperationComplete();
 		}, (cause) -> {
-			if (cause instanceof PingTimeoutException && attempts > 1 && !this.over && target.tcpFailure == null) {
-				ping(target, attempts - 1);
-				this.pending++;
-				this.tools.pinger().pingFromSource(target.address, () -> {
-					target.answersToSource = true;
-					answered();
-				}, this::answered);
+			if (cause instanceof PingTimeoutException && attempts > 1 && !this.finished && target.tcpFailure == null) {
+				pingOverUdp(target, attempts - 1);
+				this.pendingOperations++;
+				this.dependencies.pinger().pingWithoutReplyAddress(target.address, () -> {
+					target.ackReceivedAtSourceAddress = true;
+					onOperationComplete();
+				}, this::onOperationComplete);
 				return;
 			}
-			target.udpError = (cause instanceof PingTimeoutException) ? NO_ANSWER : String.valueOf(cause.getMessage());
-			if (target.tcp != null && this.context.config().transport().packetProtocol() == PacketProtocol.TCP) {
+			target.udpError = (cause instanceof PingTimeoutException) ? TIMEOUT_ERROR
+					: String.valueOf(cause.getMessage());
+			if (target.tcpRoundTrip != null
+					&& this.context.config().transport().packetProtocol() == PacketProtocol.TCP) {
 				pingSelf(target);
 			}
-			answered();
+			onOperationComplete();
 		});
 	}
 
-	private void pingByStream(Target target) {
+	private void pingOverTcp(Target target) {
 		long start = this.context.now();
-		Message.Ping ping = this.tools.pinger().newPing(0, "");
-		this.tools.streams().probe(target.address, ping, TCP_TIMEOUT, new Streams.ReplyHandler() {
+		Message.Ping ping = this.dependencies.pinger().newPing(0, "");
+		this.dependencies.streams()
+			.exchangeWithUnknownService(target.address, ping, TCP_TIMEOUT, new Streams.ReplyHandler() {
 
-			@Override
-			public boolean connected() {
-				target.connected = true;
-				return true;
-			}
-
-			@Override
-			public void replied(Message reply) {
-				target.tcp = Duration.ofNanos(Math.max(1, SeedCheck.this.context.now() - start));
-				if (SeedCheck.this.views++ < MAX_VIEWS) {
-					SeedCheck.this.pending++;
-					peek(target, true);
+				@Override
+				public boolean onConnected() {
+					target.tcpConnected = true;
+					return true;
 				}
-				answered();
-			}
 
-			@Override
-			public void failed(IOException cause) {
-				target.tcpFailure = cause;
-				answered();
-			}
+				@Override
+				public void onReply(Message reply) {
+					target.tcpRoundTrip = Duration.ofNanos(Math.max(1, SeedCheck.this.context.now() - start));
+					if (SeedCheck.this.tcpReplyCount++ < MAX_STATE_FETCHES) {
+						SeedCheck.this.pendingOperations++;
+						fetchSeedView(target, true);
+					}
+					onOperationComplete();
+				}
 
-		});
+				@Override
+				public void onFailure(IOException cause) {
+					target.tcpFailure = cause;
+					onOperationComplete();
+				}
+
+			});
 	}
 
 	/** Fetches the state of a seed, twice if it does not list this member as alive. */
-	private void peek(Target target, boolean first) {
-		this.tools.pushPull().peek(target.address, handler((reply) -> {
+	private void fetchSeedView(Target target, boolean first) {
+		this.dependencies.pushPull().fetchRemoteState(target.address, toReplyHandler((reply) -> {
 			if (reply instanceof Message.PushPull state) {
 				SeedView view = SeedView.of(state.nodes(), target.address, this.context.config());
-				boolean listed = view.listsAlive(this.local.advertised());
-				if (first && !listed && view.incompatibility() == null) {
+				boolean listed = view.listsLocalMemberAliveAt(this.localAddress.advertised());
+				if (first && !listed && view.versionIncompatibility() == null) {
 					pingSelf(target);
-					this.context.pauses().after(SETTLING.toNanos(), () -> peek(target, false));
+					this.context.pauseDetector()
+						.schedule(STATE_REFETCH_DELAY.toNanos(), () -> fetchSeedView(target, false));
 					return;
 				}
 				target.view = view;
 			}
-			answered();
+			onOperationComplete();
 		}));
 	}
 
@@ -188,77 +194,77 @@ public final class SeedCheck {
 	 * need not route a host to itself.
 	 */
 	private void pingSelf(Target target) {
-		if (this.local.advertised().equals(this.local.bound())) {
+		if (this.localAddress.advertised().equals(this.localAddress.bound())) {
 			return;
 		}
-		this.pending++;
-		this.tools.streams()
-			.exchange(this.local.advertised(), this.tools.pinger().newPing(0, this.context.name()), SELF_TIMEOUT,
-					handler((reply) -> {
+		this.pendingOperations++;
+		this.dependencies.streams()
+			.exchange(this.localAddress.advertised(), this.dependencies.pinger().newPing(0, this.context.name()),
+					SELF_PING_TIMEOUT, toReplyHandler((reply) -> {
 						target.selfUnreachable = reply == null;
-						answered();
+						onOperationComplete();
 					}));
 	}
 
-	private static Streams.ReplyHandler handler(Consumer<@Nullable Message> result) {
+	private static Streams.ReplyHandler toReplyHandler(Consumer<@Nullable Message> result) {
 		return new Streams.ReplyHandler() {
 
 			@Override
-			public void replied(Message reply) {
+			public void onReply(Message reply) {
 				result.accept(reply);
 			}
 
 			@Override
-			public void failed(IOException cause) {
+			public void onFailure(IOException cause) {
 				result.accept(null);
 			}
 
 		};
 	}
 
-	private void answered() {
-		this.pending--;
-		if (this.pending == 0) {
-			end();
+	private void onOperationComplete() {
+		this.pendingOperations--;
+		if (this.pendingOperations == 0) {
+			finishCheck();
 		}
 	}
 
-	private void end() {
-		if (!this.over) {
-			this.over = true;
-			this.done.accept(this.seeds);
+	private void finishCheck() {
+		if (!this.finished) {
+			this.finished = true;
+			this.onComplete.accept(this.seeds);
 		}
 	}
 
 	/**
 	 * The collaborators that contact other members.
-	 * 
+	 *
 	 * @param resolver resolves host names
 	 * @param pinger pings by UDP
 	 * @param streams pings by TCP
 	 * @param pushPull fetches the state of a seed
 	 */
-	public record Tools(SeedResolver resolver, Pinger pinger, Streams streams, PushPull pushPull) {
+	public record Dependencies(SeedResolver resolver, Pinger pinger, Streams streams, PushPull pushPull) {
 
 	}
 
 	/** A seed and the result so far. */
 	static final class Seed {
 
-		final String text;
+		final String configuredAddress;
 
 		final List<Target> targets = new ArrayList<>();
 
-		@Nullable String error = "the DNS lookup timed out";
+		@Nullable String lookupError = "the DNS lookup timed out";
 
-		Seed(String text) {
-			this.text = text;
+		Seed(String configuredAddress) {
+			this.configuredAddress = configuredAddress;
 		}
 
-		Diagnosis.Seed describe(Function<InetSocketAddress, Diagnosis.@Nullable Attempt> lastJoin) {
-			return new Diagnosis.Seed(SafeText.of(this.text),
-					this.targets.stream().map((target) -> target.describe(lastJoin.apply(target.address))).toList(),
-					this.error);
+		Diagnosis.Seed toDiagnosis(Function<InetSocketAddress, Diagnosis.@Nullable Attempt> lastJoin) {
+			return new Diagnosis.Seed(SafeText.of(this.configuredAddress),
+					this.targets.stream().map((target) -> target.toDiagnosis(lastJoin.apply(target.address))).toList(),
+					this.lookupError);
 		}
 
 	}
@@ -270,18 +276,18 @@ public final class SeedCheck {
 
 		final boolean isSelf;
 
-		@Nullable Duration udp;
+		@Nullable Duration udpRoundTrip;
 
-		String udpError = NO_ANSWER;
+		String udpError = TIMEOUT_ERROR;
 
-		@Nullable Duration tcp;
+		@Nullable Duration tcpRoundTrip;
 
 		@Nullable IOException tcpFailure;
 
-		boolean connected;
+		boolean tcpConnected;
 
 		/** Whether an ack has arrived that was not sent to the advertised address. */
-		boolean answersToSource;
+		boolean ackReceivedAtSourceAddress;
 
 		/** Whether this member failed to reach its own advertised address. */
 		boolean selfUnreachable;
@@ -293,15 +299,15 @@ public final class SeedCheck {
 			this.isSelf = isSelf;
 		}
 
-		private Diagnosis.Target describe(Diagnosis.@Nullable Attempt lastJoin) {
+		private Diagnosis.Target toDiagnosis(Diagnosis.@Nullable Attempt lastJoin) {
 			IOException failure = this.tcpFailure;
-			String tcpError = (failure != null) ? String.valueOf(failure.getMessage()) : NO_ANSWER;
+			String tcpError = (failure != null) ? String.valueOf(failure.getMessage()) : TIMEOUT_ERROR;
 			return new Diagnosis.Target(Addresses.format(this.address), this.isSelf,
-					this.isSelf ? null : answer(this.udp, this.udpError),
-					this.isSelf ? null : answer(this.tcp, tcpError), lastJoin);
+					this.isSelf ? null : toAnswer(this.udpRoundTrip, this.udpError),
+					this.isSelf ? null : toAnswer(this.tcpRoundTrip, tcpError), lastJoin);
 		}
 
-		private static Diagnosis.Answer answer(@Nullable Duration roundTrip, String error) {
+		private static Diagnosis.Answer toAnswer(@Nullable Duration roundTrip, String error) {
 			return new Diagnosis.Answer(roundTrip, (roundTrip != null) ? null : error);
 		}
 

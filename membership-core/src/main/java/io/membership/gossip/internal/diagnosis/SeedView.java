@@ -15,11 +15,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the state of a seed says about this member.
  *
- * @param entry its entry with the name of this member, if it has one
- * @param agent describes the seed if it is a Consul or Nomad agent
- * @param incompatibility why this member cannot merge the state, if it cannot
+ * @param localMemberEntry its entry with the name of this member, if it has one
+ * @param foreignAgentDescription describes the seed if it is a Consul or Nomad agent
+ * @param versionIncompatibility why this member cannot merge the state, if it cannot
  */
-record SeedView(Message.@Nullable NodeState entry, @Nullable String agent, @Nullable String incompatibility) {
+record SeedView(Message.@Nullable NodeState localMemberEntry, @Nullable String foreignAgentDescription,
+		@Nullable String versionIncompatibility) {
 
 	static SeedView of(List<Message.NodeState> nodes, InetSocketAddress seed, MemberlistConfig config) {
 		Message.NodeState entry = null;
@@ -33,18 +34,19 @@ record SeedView(Message.@Nullable NodeState entry, @Nullable String agent, @Null
 			}
 		}
 		return new SeedView(entry, agent,
-				VersionRules.incompatibility(nodes, config.name(), VersionRules.announced(config)));
+				VersionRules.findClusterIncompatibility(nodes, config.name(), VersionRules.localVersions(config)));
 	}
 
-	boolean listsAlive(InetSocketAddress advertised) {
-		return advertised.equals(presentAt()) && this.entry != null
-				&& this.entry.state() == StatusCodes.memberlist(MemberStatus.ALIVE);
+	boolean listsLocalMemberAliveAt(InetSocketAddress advertised) {
+		return advertised.equals(listedAddressOfLocalMember()) && this.localMemberEntry != null
+				&& this.localMemberEntry.state() == StatusCodes.toMemberlistCode(MemberStatus.ALIVE);
 	}
 
 	/** Returns the address of the alive or suspected member with this member's name. */
-	@Nullable InetSocketAddress presentAt() {
-		return (this.entry != null && this.entry.state() < StatusCodes.memberlist(MemberStatus.FAILED))
-				? AddressRules.ofWire(this.entry.addr(), this.entry.port()) : null;
+	@Nullable InetSocketAddress listedAddressOfLocalMember() {
+		return (this.localMemberEntry != null
+				&& this.localMemberEntry.state() < StatusCodes.toMemberlistCode(MemberStatus.FAILED))
+						? AddressRules.ofWire(this.localMemberEntry.addr(), this.localMemberEntry.port()) : null;
 	}
 
 }

@@ -22,18 +22,18 @@ public interface ChannelSupport {
 	 * @throws IllegalStateException if it speaks a protocol without tags
 	 * @throws ConfigException if there is no room for the tag
 	 */
-	default void requireRoom() {
+	default void checkTagFits() {
 	}
 
 	/**
 	 * Sets whether this member should have the tag; tags that the application sets later
 	 * must leave room for it. May be called on any thread.
 	 */
-	default void want(boolean wanted) {
+	default void setTagRequired(boolean wanted) {
 	}
 
 	/** Announces the support or its end, unless already done. Event loop only. */
-	default void announce() {
+	default void announceTagChange() {
 	}
 
 }

@@ -46,11 +46,11 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	private final GossipCore core;
 
-	private volatile Sorted sorted = new Sorted(List.of(), List.of());
+	private volatile SortedMembers sortedMembersCache = new SortedMembers(List.of(), List.of());
 
-	private final Calls calls;
+	private final MemberlistCalls calls;
 
-	DefaultMemberlist(GossipCore core, Calls calls) {
+	DefaultMemberlist(GossipCore core, MemberlistCalls calls) {
 		this.core = core;
 		this.calls = calls;
 	}
@@ -102,28 +102,28 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	@Override
 	public List<Member> gossipMembers() {
-		return this.core.view().present();
+		return this.core.memberView().present();
 	}
 
 	@Override
 	@SuppressWarnings("ReferenceEquality") // The view replaces its list on every change.
 	public List<ClusterMember> allMembers() {
-		List<Member> all = this.core.view().all();
-		Sorted current = this.sorted;
+		List<Member> all = this.core.memberView().all();
+		SortedMembers current = this.sortedMembersCache;
 		if (current.source() != all) {
-			current = new Sorted(all,
+			current = new SortedMembers(all,
 					all.stream()
 						.map(Member::toClusterMember)
 						.sorted(Comparator.comparing(ClusterMember::name))
 						.toList());
-			this.sorted = current;
+			this.sortedMembersCache = current;
 		}
 		return current.members();
 	}
 
 	@Override
 	public boolean isActive() {
-		return isRunning() && localMember().status().isPresent() && !metrics().unreachable();
+		return isRunning() && localMember().status().isPresent() && !metrics().isUnreachable();
 	}
 
 	@Override
@@ -145,12 +145,12 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	@Override
 	public int count(MemberStatus status) {
-		return this.core.view().count(status);
+		return this.core.memberView().count(status);
 	}
 
 	@Override
 	public Optional<Member> member(String name) {
-		return Optional.ofNullable(this.core.view().get(name));
+		return Optional.ofNullable(this.core.memberView().get(name));
 	}
 
 	@Override
@@ -160,12 +160,12 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	@Override
 	public CompletableFuture<Void> updateMetadata(byte[] metadata) {
-		return Futures.attempt(() -> this.calls.updateMetadata(metadata));
+		return Futures.callCatching(() -> this.calls.updateMetadata(metadata));
 	}
 
 	@Override
 	public CompletableFuture<Void> updateMetadata() {
-		return this.calls.updateMetadata(this.core::metadata);
+		return this.calls.updateMetadata(this.core::fetchLocalMetadata);
 	}
 
 	@Override
@@ -200,12 +200,12 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	@Override
 	public CompletableFuture<Void> sendBestEffort(Member to, byte[] message) {
-		return Futures.attempt(() -> this.calls.sendBestEffort(to.address(), to.name(), message));
+		return Futures.callCatching(() -> this.calls.sendBestEffort(to.address(), to.name(), message));
 	}
 
 	@Override
 	public CompletableFuture<Void> sendBestEffort(InetSocketAddress to, byte[] message) {
-		return Futures.attempt(() -> this.calls.sendBestEffort(to, "", message));
+		return Futures.callCatching(() -> this.calls.sendBestEffort(to, "", message));
 	}
 
 	@Override
@@ -215,7 +215,7 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	@Override
 	public CompletableFuture<Void> sendReliable(InetSocketAddress to, byte[] message) {
-		return Futures.attempt(() -> this.calls.sendReliable(to, message));
+		return Futures.callCatching(() -> this.calls.sendReliable(to, message));
 	}
 
 	@Override
@@ -234,8 +234,8 @@ public final class DefaultMemberlist implements InternalMemberlist {
 	}
 
 	@Override
-	public ProtocolExtension extension(Supplier<? extends ProtocolExtension> factory) {
-		return this.core.extension(factory);
+	public ProtocolExtension getOrCreateExtension(Supplier<? extends ProtocolExtension> factory) {
+		return this.core.getOrCreateExtension(factory);
 	}
 
 	@Override
@@ -303,7 +303,7 @@ public final class DefaultMemberlist implements InternalMemberlist {
 		return "Memberlist[" + this.core.config().name() + "]";
 	}
 
-	private record Sorted(List<Member> source, List<ClusterMember> members) {
+	private record SortedMembers(List<Member> source, List<ClusterMember> members) {
 	}
 
 }

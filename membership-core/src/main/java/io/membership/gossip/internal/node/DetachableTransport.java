@@ -20,96 +20,96 @@ import org.jspecify.annotations.Nullable;
  */
 final class DetachableTransport implements Transport {
 
-	private final Transport network;
+	private final Transport delegate;
 
-	private boolean nameLost;
+	private boolean nameConflictLost;
 
 	private boolean addressLost;
 
-	DetachableTransport(Transport network) {
-		this.network = network;
+	DetachableTransport(Transport delegate) {
+		this.delegate = delegate;
 	}
 
 	/** Returns the underlying transport, which is always attached. */
-	Transport network() {
-		return this.network;
+	Transport delegate() {
+		return this.delegate;
 	}
 
 	/** Stops or resumes all traffic in both directions. */
-	void detach(boolean detach) {
-		this.nameLost = detach;
+	void setNameConflictLost(boolean detach) {
+		this.nameConflictLost = detach;
 	}
 
 	/**
 	 * Detaches the member while it cannot receive, because its refutations would make it
 	 * flap.
 	 */
-	void addressLost(boolean lost) {
+	void setAddressLost(boolean lost) {
 		this.addressLost = lost;
 	}
 
 	boolean isDetached() {
-		return this.nameLost || this.addressLost;
+		return this.nameConflictLost || this.addressLost;
 	}
 
 	@Override
 	public NodeRuntime runtime() {
-		return this.network.runtime();
+		return this.delegate.runtime();
 	}
 
 	@Override
 	public InetSocketAddress boundAddress() {
-		return this.network.boundAddress();
+		return this.delegate.boundAddress();
 	}
 
 	@Override
 	public HostNetwork hostNetwork() {
-		return this.network.hostNetwork();
+		return this.delegate.hostNetwork();
 	}
 
 	@Override
 	public void start(TransportHandler handler) {
-		this.network.start(new Handler(handler));
+		this.delegate.start(new Handler(handler));
 	}
 
 	@Override
 	public void sendPacket(InetSocketAddress to, byte[] packet, @Nullable FailureCallback onFailure) {
 		if (!isDetached()) {
-			this.network.sendPacket(to, packet, onFailure);
+			this.delegate.sendPacket(to, packet, onFailure);
 		}
 	}
 
 	@Override
 	public void reconnect(InetSocketAddress peer) {
-		this.network.reconnect(peer);
+		this.delegate.reconnect(peer);
 	}
 
 	@Override
 	public void sendFrame(InetSocketAddress to, byte[] frame, Duration timeout, ExchangeCallback callback) {
 		if (isDetached()) {
-			refuse(callback);
+			failExchange(callback);
 		}
 		else {
-			this.network.sendFrame(to, frame, timeout, callback);
+			this.delegate.sendFrame(to, frame, timeout, callback);
 		}
 	}
 
 	@Override
 	public void exchange(InetSocketAddress to, byte[] request, Duration timeout, ExchangeCallback callback) {
 		if (isDetached()) {
-			refuse(callback);
+			failExchange(callback);
 		}
 		else {
-			this.network.exchange(to, request, timeout, callback);
+			this.delegate.exchange(to, request, timeout, callback);
 		}
 	}
 
 	@Override
 	public CompletionStage<Void> close() {
-		return this.network.close();
+		return this.delegate.close();
 	}
 
-	private void refuse(ExchangeCallback callback) {
+	private void failExchange(ExchangeCallback callback) {
 		runtime().execute(() -> callback.failed(new IOException(
 				"This member has withdrawn from the cluster after a name conflict or the loss of its address")));
 	}
@@ -117,42 +117,42 @@ final class DetachableTransport implements Transport {
 	/** Drops inbound traffic while the member is detached. */
 	private final class Handler implements TransportHandler {
 
-		private final TransportHandler member;
+		private final TransportHandler delegateHandler;
 
-		Handler(TransportHandler member) {
-			this.member = member;
+		Handler(TransportHandler delegateHandler) {
+			this.delegateHandler = delegateHandler;
 		}
 
 		@Override
-		public void packet(InetSocketAddress from, byte[] packet) {
+		public void onPacket(InetSocketAddress from, byte[] packet) {
 			if (!isDetached()) {
-				this.member.packet(from, packet);
+				this.delegateHandler.onPacket(from, packet);
 			}
 		}
 
 		@Override
-		public void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+		public void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
 			if (isDetached()) {
 				reply.close();
 			}
 			else {
-				this.member.frame(from, frame, reply);
+				this.delegateHandler.onFrame(from, frame, reply);
 			}
 		}
 
 		@Override
-		public void dropped(DropReason reason, @Nullable InetSocketAddress from) {
-			this.member.dropped(reason, from);
+		public void onDropped(DropReason reason, @Nullable InetSocketAddress from) {
+			this.delegateHandler.onDropped(reason, from);
 		}
 
 		@Override
 		public FrameScanner requestScanner() {
-			return this.member.requestScanner();
+			return this.delegateHandler.requestScanner();
 		}
 
 		@Override
 		public FrameScanner replyScanner() {
-			return this.member.replyScanner();
+			return this.delegateHandler.replyScanner();
 		}
 
 	}

@@ -18,7 +18,7 @@ public interface ExtensionHandler {
 	 * Called for each change of another node in the gossip layer's table.
 	 * @param state its state, with its capabilities and its run
 	 */
-	default void nodeChanged(Message.NodeState state, InetSocketAddress address, MemberStatus status) {
+	default void onNodeChanged(Message.NodeState state, InetSocketAddress address, MemberStatus status) {
 	}
 
 	/**
@@ -26,7 +26,7 @@ public interface ExtensionHandler {
 	 * @param member the member after the change
 	 * @param known {@code false} if it has been forgotten
 	 */
-	default void memberChanged(ClusterMember member, boolean known) {
+	default void onMemberChanged(ClusterMember member, boolean known) {
 	}
 
 	/**

@@ -13,31 +13,32 @@ import io.membership.internal.wire.Message;
 
 /**
  * The parts of one run of a member that its {@link ProtocolExtension} may use. Confined
- * to the event loop, except for {@link #node}, {@link #calls} and {@link #support}.
+ * to the event loop, except for {@link #nodeContext}, {@link #loopCalls} and
+ * {@link #channelSupport}.
  */
 public final class ExtensionHost {
 
 	private final GossipParts parts;
 
-	private final LoopCalls calls;
+	private final LoopCalls loopCalls;
 
-	ExtensionHost(GossipParts parts, LoopCalls calls) {
+	ExtensionHost(GossipParts parts, LoopCalls loopCalls) {
 		this.parts = parts;
-		this.calls = calls;
+		this.loopCalls = loopCalls;
 	}
 
 	/** Returns the name, run id, runtime and memory budget of the member. */
-	public NodeContext node() {
+	public NodeContext nodeContext() {
 		return this.parts.context;
 	}
 
 	/** Returns the calls whose futures complete off the event loop. */
-	public LoopCalls calls() {
-		return this.calls;
+	public LoopCalls loopCalls() {
+		return this.loopCalls;
 	}
 
 	/** Returns how this member announces that it has an open channel. */
-	public ChannelSupport support() {
+	public ChannelSupport channelSupport() {
 		return this.parts.channelSupport;
 	}
 
@@ -49,7 +50,7 @@ public final class ExtensionHost {
 	/** Returns whether a member has announced the extension. */
 	public boolean isSupportedBy(String member) {
 		NodeRecord node = this.parts.table.get(member);
-		return node != null && node.understands(Message.Alive.CHANNELS);
+		return node != null && node.supportsExtension(Message.Alive.CAPABILITY_CHANNELS);
 	}
 
 	/** Returns whether the first attempt to join through the seeds is in progress. */
@@ -70,7 +71,7 @@ public final class ExtensionHost {
 	/** Sends a message in a packet. */
 	public void sendPacket(InetSocketAddress to, Message.Extension message) {
 		// a packet for the former holder of this address would be forwarded forever
-		if (!to.equals(this.parts.local.advertised())) {
+		if (!to.equals(this.parts.localAddress.advertised())) {
 			this.parts.sender.sendExtension(to, message);
 		}
 	}
@@ -78,12 +79,12 @@ public final class ExtensionHost {
 	/** Sends a message on a stream, and calls one of the callbacks. */
 	public void sendOnStream(InetSocketAddress to, Message.Extension message, Runnable sent,
 			Consumer<IOException> failed) {
-		this.parts.streams.send(to, message, node().config().transport().tcpTimeout(), sent, failed);
+		this.parts.streams.send(to, message, nodeContext().config().transport().tcpTimeout(), sent, failed);
 	}
 
 	/** Sends the alive message of this member to a peer that may not know its run. */
-	public void introduce(String member) {
-		this.parts.stateRepair.introduce(member);
+	public void sendLocalAliveTo(String member) {
+		this.parts.stateRepair.sendLocalAliveTo(member);
 	}
 
 }

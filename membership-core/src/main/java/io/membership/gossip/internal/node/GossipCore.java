@@ -64,7 +64,7 @@ public final class GossipCore {
 	/** One run of the member, from startup until shutdown completes. */
 	private static final class Run {
 
-		private final CompletableFuture<Transport> bound = new CompletableFuture<>();
+		private final CompletableFuture<Transport> boundTransport = new CompletableFuture<>();
 
 		private final AtomicBoolean closing = new AtomicBoolean();
 
@@ -73,11 +73,11 @@ public final class GossipCore {
 	}
 
 	/** The member's extension, and the run that it has to be started in. */
-	private static final class Extension {
+	private static final class ExtensionSlot {
 
-		private @Nullable ProtocolExtension added;
+		private @Nullable ProtocolExtension instance;
 
-		private @Nullable GossipParts running;
+		private @Nullable GossipParts runningParts;
 
 	}
 
@@ -87,14 +87,14 @@ public final class GossipCore {
 
 	private final @Nullable ProtocolLayer layer;
 
-	private final TransportFactory transports;
+	private final TransportFactory transportFactory;
 
 	private final JoinAddress.Resolver resolver;
 
-	private final MemberView view = new MemberView();
+	private final MemberView memberView = new MemberView();
 
 	/** The current run; {@code null} while the member is stopped. */
-	private final AtomicReference<@Nullable Run> run = new AtomicReference<>();
+	private final AtomicReference<@Nullable Run> currentRun = new AtomicReference<>();
 
 	/**
 	 * Passes application calls to the event loop and completes their futures off it.
@@ -104,11 +104,11 @@ public final class GossipCore {
 	/** Passes the layer's calls to the event loop and completes their futures there. */
 	private final LoopCalls layerCalls;
 
-	private final Calls calls;
+	private final MemberlistCalls calls;
 
 	private final GossipCounters metrics;
 
-	private final Guarded<Extension> extension = new Guarded<>(new Extension());
+	private final Guarded<ExtensionSlot> extensionSlot = new Guarded<>(new ExtensionSlot());
 
 	private final Subscribers<Notice> subscribers;
 
@@ -120,24 +120,25 @@ public final class GossipCore {
 	 * Creates a member that is not started.
 	 * @param delegates the callbacks of the application or the layer
 	 * @param layer the protocol above, if there is one
-	 * @param transports binds the sockets
+	 * @param transportFactory binds the sockets
 	 * @param resolver resolves the host names of seeds
 	 */
 	public GossipCore(MemberlistConfig config, Delegates delegates, @Nullable ProtocolLayer layer,
-			TransportFactory transports, JoinAddress.Resolver resolver) {
+			TransportFactory transportFactory, JoinAddress.Resolver resolver) {
 		this.config = config;
 		this.delegates = delegates;
 		this.layer = layer;
-		this.transports = transports;
+		this.transportFactory = transportFactory;
 		this.resolver = resolver;
 		this.applicationCalls = new LoopCalls("Member '" + config.name() + "' is not running");
 		this.layerCalls = new LoopCalls("Member '" + config.name() + "' is not running");
-		this.calls = new Calls(this.applicationCalls, this::parts);
-		MailboxMetrics listeners = (layer != null) ? layer.listeners() : new MailboxMetrics();
+		this.calls = new MemberlistCalls(this.applicationCalls, this::parts);
+		MailboxMetrics listeners = (layer != null) ? layer.listenerMetrics() : new MailboxMetrics();
 		this.metrics = new GossipCounters(0, listeners);
-		this.subscribers = new Subscribers<>(Mailbox.Limits.of(config.eventQueueCapacity(), memory(config, transports)),
-				new Notice.Rule(), listeners, (work) -> parts().context.runtime().blocking().execute(work),
-				() -> parts().context.now());
+		this.subscribers = new Subscribers<>(
+				Mailbox.Limits.of(config.eventQueueCapacity(), createMemoryBudget(config, transportFactory)),
+				new Notice.OverflowRule(), listeners,
+				(work) -> parts().context.runtime().blockingExecutor().execute(work), () -> parts().context.now());
 	}
 
 	/**
@@ -147,35 +148,35 @@ public final class GossipCore {
 	 */
 	public void start() throws IOException {
 		Run started = new Run();
-		if (!this.run.compareAndSet(null, started)) {
+		if (!this.currentRun.compareAndSet(null, started)) {
 			throw new IllegalStateException("Member '" + this.config.name()
 					+ "' is running; shut it down first, and wait until the shutdown has ended");
 		}
 		try {
-			byte[] provided = (this.delegates.metadata() != null) ? metadata() : null;
-			DetachableTransport transport = bind();
+			byte[] provided = (this.delegates.metadata() != null) ? fetchLocalMetadata() : null;
+			DetachableTransport transport = bindTransport();
 			try {
-				start(transport, provided);
+				startOnTransport(transport, provided);
 			}
 			catch (IOException | RuntimeException ex) {
 				transport.close();
 				throw ex;
 			}
-			started.bound.complete(transport);
-			transport.runtime().failure().thenAccept(this::failed);
+			started.boundTransport.complete(transport);
+			transport.runtime().failure().thenAccept(this::onRuntimeFailure);
 		}
 		catch (IOException | RuntimeException ex) {
-			this.run.set(null);
-			started.bound.completeExceptionally(ex);
+			this.currentRun.set(null);
+			started.boundTransport.completeExceptionally(ex);
 			throw ex;
 		}
 	}
 
 	void setIdentity(String name, NetworkConfig network) {
-		if (this.run.get() != null) {
+		if (this.currentRun.get() != null) {
 			throw new IllegalStateException("Member '" + this.config.name() + "' is running; shut it down first");
 		}
-		Member self = this.view.get(this.config.name());
+		Member self = this.memberView.get(this.config.name());
 		byte[] tags = (self != null) ? self.metadata() : this.config.metadata();
 		MemberlistConfig changed = this.config.withName(name).withNetwork((before) -> network).withMetadata(tags);
 		changed.check();
@@ -187,49 +188,50 @@ public final class GossipCore {
 	}
 
 	/** Shuts down, so that pending calls fail instead of waiting for a dead loop. */
-	private void failed(Throwable cause) {
+	private void onRuntimeFailure(Throwable cause) {
 		shutdown();
 		this.failureActions.forEach((action) -> action.accept(cause));
 	}
 
 	/** A port that the system chose stays the same, if it is still free. */
-	private DetachableTransport bind() throws IOException {
+	private DetachableTransport bindTransport() throws IOException {
 		int port = this.config.network().bindPort();
 		GossipParts before = this.parts;
 		if (port == 0 && before != null) {
 			try {
 				return new DetachableTransport(
-						this.transports.bind(transportOptions(before.transport.boundAddress().getPort())));
+						this.transportFactory.bind(transportOptions(before.transport.boundAddress().getPort())));
 			}
 			catch (IOException ex) {
 				logger.debug("The port of the previous run is taken, using another one", ex);
 			}
 		}
-		return new DetachableTransport(this.transports.bind(transportOptions(port)));
+		return new DetachableTransport(this.transportFactory.bind(transportOptions(port)));
 	}
 
-	private void start(DetachableTransport transport, byte @Nullable [] provided) throws UnknownHostException {
-		SeedResolver seeds = new SeedResolver(this.config, this.resolver, transport.runtime().blocking());
+	private void startOnTransport(DetachableTransport transport, byte @Nullable [] provided)
+			throws UnknownHostException {
+		SeedResolver seeds = new SeedResolver(this.config, this.resolver, transport.runtime().blockingExecutor());
 		LocalAddress local = LocalAddress.choose(this.config.network(), transport.boundAddress(),
 				transport.hostNetwork(), seeds::resolveAtStartup);
-		MemoryBudget memory = memory(this.config, this.transports);
-		this.metrics.memory(memory);
+		MemoryBudget memory = createMemoryBudget(this.config, this.transportFactory);
+		this.metrics.setMemoryBudget(memory);
 		GossipParts started = new GossipParts(this.config, memory, local, transport, this.delegates, this.layer,
-				this.view, this.subscribers, this.metrics, seeds, this.parts);
+				this.memberView, this.subscribers, this.metrics, seeds, this.parts);
 		this.parts = started;
 		NodeRuntime runtime = transport.runtime();
-		this.applicationCalls.open(runtime, new LimitedExecutor(runtime.blocking(), COMPLETION_THREADS));
+		this.applicationCalls.open(runtime, new LimitedExecutor(runtime.blockingExecutor(), COMPLETION_THREADS));
 		this.layerCalls.open(runtime, Runnable::run);
 		if (this.layer != null) {
-			InternalMemberlist onLoop = new DefaultMemberlist(this, new Calls(this.layerCalls, this::parts));
-			this.layer.bound(runtime, new LayerContext(onLoop, started));
+			InternalMemberlist onLoop = new DefaultMemberlist(this, new MemberlistCalls(this.layerCalls, this::parts));
+			this.layer.onBound(runtime, new LayerContext(onLoop, started));
 		}
-		setRunning(started);
+		setRunningParts(started);
 		// makes the local member visible to readers; the event loop repeats this
-		this.view.put(new DefaultMember(this.config.name(), local.advertised(), MemberStatus.ALIVE,
-				(provided != null) ? provided : this.config.metadata(), 1, VersionRules.announced(this.config),
+		this.memberView.put(new DefaultMember(this.config.name(), local.advertised(), MemberStatus.ALIVE,
+				(provided != null) ? provided : this.config.metadata(), 1, VersionRules.localVersions(this.config),
 				transport.runtime().wallClock()));
-		transport.runtime().execute(() -> begin(started, provided));
+		transport.runtime().execute(() -> startOnEventLoop(started, provided));
 		warnIfPlaintext(local);
 		logger.info("Cluster member {} started at {} ({}) in {}", this.config.name(),
 				Addresses.format(local.advertised()), local.reason(),
@@ -237,7 +239,7 @@ public final class GossipCore {
 	}
 
 	/** Each run has a new budget, which is first charged with the inherited state. */
-	private static MemoryBudget memory(MemberlistConfig config, TransportFactory transports) {
+	private static MemoryBudget createMemoryBudget(MemberlistConfig config, TransportFactory transports) {
 		return MemoryBudget.of(config.limits().memory(), transports.maxMemory());
 	}
 
@@ -245,16 +247,16 @@ public final class GossipCore {
 	 * Starts the transport and the protocol in one task on the event loop, so that
 	 * neither can run without the other.
 	 */
-	private void begin(GossipParts started, byte @Nullable [] provided) {
+	private void startOnEventLoop(GossipParts started, byte @Nullable [] provided) {
 		started.transport.start(started.inbound);
 		if (this.layer != null) {
-			this.layer.started();
+			this.layer.onStarted();
 		}
 		started.start(provided);
 	}
 
 	/** Returns the local metadata, which may involve calling the application. */
-	byte[] metadata() {
+	byte[] fetchLocalMetadata() {
 		MetadataDelegate delegate = this.delegates.metadata();
 		if (delegate == null) {
 			return this.config.metadata();
@@ -269,12 +271,12 @@ public final class GossipCore {
 	}
 
 	boolean isRunning() {
-		Run current = this.run.get();
+		Run current = this.currentRun.get();
 		return current != null && !current.closing.get();
 	}
 
 	/** Returns the calls whose futures complete off the event loop. */
-	public Calls calls() {
+	public MemberlistCalls calls() {
 		return this.calls;
 	}
 
@@ -290,12 +292,12 @@ public final class GossipCore {
 		}, paused);
 	}
 
-	MemberView view() {
-		return this.view;
+	MemberView memberView() {
+		return this.memberView;
 	}
 
 	Member localMember() {
-		Member self = this.view.get(this.config.name());
+		Member self = this.memberView.get(this.config.name());
 		if (self == null) {
 			throw new IllegalStateException("Member '" + this.config.name() + "' is not started");
 		}
@@ -307,50 +309,51 @@ public final class GossipCore {
 	 * @return completes when the sockets are closed
 	 */
 	CompletableFuture<Void> shutdown() {
-		Run current = this.run.get();
+		Run current = this.currentRun.get();
 		if (current == null) {
 			return CompletableFuture.completedFuture(null);
 		}
 		if (current.closing.compareAndSet(false, true)) {
-			this.applicationCalls.refuse();
-			this.layerCalls.refuse();
-			current.bound.thenCompose((transport) -> {
+			this.applicationCalls.rejectNewCalls();
+			this.layerCalls.rejectNewCalls();
+			current.boundTransport.thenCompose((transport) -> {
 				GossipParts stopping = parts();
-				setRunning(null);
+				setRunningParts(null);
 				transport.runtime().execute(() -> stopping.extension.stop());
 				return transport.close();
 			}).whenComplete((ok, failure) -> {
 				logger.info("Cluster member {} stopped", this.config.name());
 				this.layerCalls.close();
 				this.applicationCalls.close();
-				this.run.compareAndSet(current, null);
+				this.currentRun.compareAndSet(current, null);
 				current.closed.complete(null);
 			});
 		}
 		return current.closed;
 	}
 
-	ProtocolExtension extension(Supplier<? extends ProtocolExtension> factory) {
-		return this.extension.with((slot) -> {
-			if (slot.added == null) {
-				slot.added = factory.get();
-				extend(slot);
+	ProtocolExtension getOrCreateExtension(Supplier<? extends ProtocolExtension> factory) {
+		return this.extensionSlot.withLock((slot) -> {
+			if (slot.instance == null) {
+				slot.instance = factory.get();
+				startExtensionIfReady(slot);
 			}
-			return slot.added;
+			return slot.instance;
 		});
 	}
 
-	private void setRunning(@Nullable GossipParts running) {
-		this.extension.with((slot) -> {
-			slot.running = running;
-			extend(slot);
+	private void setRunningParts(@Nullable GossipParts running) {
+		this.extensionSlot.withLock((slot) -> {
+			slot.runningParts = running;
+			startExtensionIfReady(slot);
 			return slot;
 		});
 	}
 
-	private void extend(Extension slot) {
-		if (slot.added != null && slot.running != null) {
-			slot.running.extend(slot.added.start(new ExtensionHost(slot.running, this.applicationCalls)));
+	private void startExtensionIfReady(ExtensionSlot slot) {
+		if (slot.instance != null && slot.runningParts != null) {
+			slot.runningParts
+				.attachExtension(slot.instance.start(new ExtensionHost(slot.runningParts, this.applicationCalls)));
 		}
 	}
 
@@ -377,20 +380,20 @@ public final class GossipCore {
 		return new TransportOptions(bind, this.config.transport().tcpTimeout(), defaults.maxFrameBytes(),
 				this.config.transport().maxInboundStreams(), this.config.transport().maxInboundStreamsPerAddress(),
 				Math.min(this.config.transport().inboundByteBudget(),
-						memory(this.config, this.transports).share(MemoryBudget.Use.STREAMS).limit()),
+						createMemoryBudget(this.config, this.transportFactory).share(MemoryBudget.Use.STREAMS).limit()),
 				defaults.udpReceiveBufferBytes(), this.config.transport().tls(),
 				this.config.transport().packetProtocol());
 	}
 
 	private void warnIfPlaintext(LocalAddress local) {
-		if (!this.config.isEncrypted() && isReachable(local)) {
+		if (!this.config.isEncrypted() && isReachableFromOtherHosts(local)) {
 			logger.warn("Gossip is not encrypted: every host that reaches this port can read and forge the membership. "
 					+ "Set membership.encryption.keys, or bind to a loopback address");
 		}
 	}
 
 	/** A simulated member has no host network and cannot be reached from outside. */
-	private boolean isReachable(LocalAddress local) {
+	private boolean isReachableFromOtherHosts(LocalAddress local) {
 		if (local.network() == HostNetwork.NONE) {
 			return false;
 		}

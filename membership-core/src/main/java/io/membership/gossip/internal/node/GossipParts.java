@@ -16,7 +16,7 @@ import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.delegate.DelegateDispatcher;
 import io.membership.gossip.internal.delegate.Notice;
-import io.membership.gossip.internal.delegate.Vetoes;
+import io.membership.gossip.internal.delegate.VetoRunner;
 import io.membership.gossip.internal.diagnosis.AddressMonitor;
 import io.membership.gossip.internal.diagnosis.Diagnoser;
 import io.membership.gossip.internal.diagnosis.EncryptionMonitor;
@@ -85,20 +85,20 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 
 	public final NodeContext context;
 
-	final LocalAddress local;
+	final LocalAddress localAddress;
 
 	final DetachableTransport transport;
 
 	public final MemberTable table;
 
 	/** The member table of the previous run; released at startup. */
-	private @Nullable MemberTable former;
+	private @Nullable MemberTable previousRunTable;
 
 	public final AckHandlers acks;
 
 	final BroadcastQueues queues;
 
-	final AliveGate gate;
+	final AliveGate aliveGate;
 
 	final StateRepair stateRepair;
 
@@ -116,23 +116,23 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 	final DelegateDispatcher delegateDispatcher;
 
 	/** Serializes calls to the metadata delegate. */
-	final Executor metadataQuestions;
+	final Executor metadataDelegateExecutor;
 
-	private final @Nullable SuppliedBroadcasts supplied;
+	private final @Nullable SuppliedBroadcasts suppliedBroadcasts;
 
 	final Pinger pinger;
 
 	final NameOwnerCheck nameOwnerCheck;
 
-	final NameClaims claims;
+	final NameClaims nameClaims;
 
-	final LostMembers lost;
+	final LostMembers lostMembers;
 
 	final LocalMember self;
 
-	final StateMachine state;
+	final StateMachine stateMachine;
 
-	final LeaveAnnouncement leaving;
+	final LeaveAnnouncement leaveAnnouncement;
 
 	final PushPull pushPull;
 
@@ -142,11 +142,11 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 
 	final Diagnoser diagnoser;
 
-	public final SocketFailureDetector exits;
+	public final SocketFailureDetector socketFailureDetector;
 
 	final Prober prober;
 
-	final PingResponder pings;
+	final PingResponder pingResponder;
 
 	final Gossiper gossiper;
 
@@ -158,7 +158,7 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 	 * Builds the parts of a member whose sockets are bound.
 	 * @param config the settings
 	 * @param memory the memory budget
-	 * @param local the address of the member
+	 * @param localAddress the address of the member
 	 * @param transport its sockets
 	 * @param delegates the callbacks of the application or the layer
 	 * @param layer the protocol above, which is notified of the first join on the event
@@ -169,99 +169,105 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 	 * @param resolver resolves the host names of seeds
 	 * @param before the parts of the member's previous run, if there was one
 	 */
-	GossipParts(MemberlistConfig config, MemoryBudget memory, LocalAddress local, DetachableTransport transport,
-			Delegates delegates, Reconnector.@Nullable FirstJoin layer, MemberView view,
+	GossipParts(MemberlistConfig config, MemoryBudget memory, LocalAddress localAddress, DetachableTransport transport,
+			Delegates delegates, Reconnector.@Nullable FirstJoinListener layer, MemberView view,
 			Subscribers<Notice> subscribers, GossipCounters metrics, SeedResolver resolver,
 			@Nullable GossipParts before) {
 		NodeRuntime runtime = transport.runtime();
 		boolean layered = layer != null;
 		this.context = NodeContext.create(config, runtime, metrics, memory);
-		this.local = local;
+		this.localAddress = localAddress;
 		this.transport = transport;
-		this.table = new MemberTable(this.context, view, this::nodeChanged);
-		this.former = (before != null) ? before.table : null;
+		this.table = new MemberTable(this.context, view, this::onNodeChanged);
+		this.previousRunTable = (before != null) ? before.table : null;
 
 		// sending
 		CodecSettings settings = codecSettings(config, memory);
 		PacketCodec packetCodec = new PacketCodec(settings);
 		StreamCodec frames = new StreamCodec(settings);
 		this.queues = new BroadcastQueues(config, this.table::clusterSize, () -> 2 * config.members().max(), metrics,
-				this::callBack, memory.share(MemoryBudget.Use.BROADCASTS));
+				this::dispatchCallback, memory.share(MemoryBudget.Use.BROADCASTS));
 		this.sender = new PacketSender(transport, packetCodec, this.queues, view, metrics,
 				config.gossip().udpBufferSize());
 		this.streams = new Streams(transport, frames, metrics);
 		OpenJoins joins = new OpenJoins(this.context);
 
 		// the application
-		Vetoes vetoes = new Vetoes(this.context, new LimitedExecutor(runtime.blocking(), VETO_THREADS));
+		VetoRunner vetoes = new VetoRunner(this.context, new LimitedExecutor(runtime.blockingExecutor(), VETO_THREADS));
 		this.members = () -> view.all().stream().map(Member::toClusterMember).toList();
 		if (!layered) {
-			this.table.onForgotten((member) -> this.extension.memberChanged(member.toClusterMember(), false));
+			this.table.setRemovalListener((member) -> this.extension.onMemberChanged(member.toClusterMember(), false));
 		}
 		this.delegateDispatcher = new DelegateDispatcher(this.context, delegates, subscribers, vetoes, layered,
-				(member) -> this.extension.memberChanged(member.toClusterMember(), true));
+				(member) -> this.extension.onMemberChanged(member.toClusterMember(), true));
 
-		this.metadataQuestions = new LimitedExecutor(runtime.blocking(), 1);
+		this.metadataDelegateExecutor = new LimitedExecutor(runtime.blockingExecutor(), 1);
 		BroadcastDelegate supplier = delegates.broadcasts();
-		this.supplied = (supplier != null)
+		this.suppliedBroadcasts = (supplier != null)
 				? new SuppliedBroadcasts(this.context, this.table, supplier, this.queues, this.sender.maxMessageBytes())
 				: null;
 
 		// member state
 		this.acks = new AckHandlers(0);
-		this.pinger = new Pinger(this.context, local, this.table, this.acks, this.sender, this.delegateDispatcher);
+		this.pinger = new Pinger(this.context, localAddress, this.table, this.acks, this.sender,
+				this.delegateDispatcher);
 		this.nameOwnerCheck = new NameOwnerCheck(this.context, this.pinger,
-				new Streams(transport.network(), frames, metrics));
+				new Streams(transport.delegate(), frames, metrics));
 		Awareness awareness = new Awareness(config.probe().awarenessMaxMultiplier(), metrics);
 		SuspicionLimiter limiter = new SuspicionLimiter(config.suspicion().accusationShare());
 		Suspicions suspicions = new Suspicions(this.context, this.table, limiter, this.pinger, this, this);
 		this.stateRepair = new StateRepair(this.context, this.table, this.sender);
-		this.claims = new NameClaims(this.context, this.table, this.pinger, this.stateRepair, this.delegateDispatcher,
-				this.nameOwnerCheck, this, this);
-		this.lost = new LostMembers(this.context, this.table);
-		Transitions transitions = new Transitions(this.context, local, this.table, suspicions, this.claims, this.lost,
-				this.delegateDispatcher);
-		Reachability reachability = new Reachability(this.context, local, this.table, this);
-		this.self = new LocalMember(this.context, local, this.table, this.queues.updates(), awareness, suspicions,
-				this.lost, transitions, reachability);
+		this.nameClaims = new NameClaims(this.context, this.table, this.pinger, this.stateRepair,
+				this.delegateDispatcher, this.nameOwnerCheck, this, this);
+		this.lostMembers = new LostMembers(this.context, this.table);
+		Transitions transitions = new Transitions(this.context, localAddress, this.table, suspicions, this.nameClaims,
+				this.lostMembers, this.delegateDispatcher);
+		Reachability reachability = new Reachability(this.context, localAddress, this.table, this);
+		this.self = new LocalMember(this.context, localAddress, this.table, this.queues.membershipUpdates(), awareness,
+				suspicions, this.lostMembers, transitions, reachability);
 		MemberCapacity capacity = new MemberCapacity(this.context, this.table, transitions::evict);
 		AliveValidator aliveValidator = new AliveValidator(this.context, this.table, capacity, this);
-		this.state = new StateMachine(this.context, local, this.table, this.queues.updates(), suspicions, this.claims,
-				this.stateRepair, capacity, aliveValidator, transitions, this.self);
-		this.gate = new AliveGate(this.context, local, this.table, vetoes, delegates.alive(), this.state);
+		this.stateMachine = new StateMachine(this.context, localAddress, this.table, this.queues.membershipUpdates(),
+				suspicions, this.nameClaims, this.stateRepair, capacity, aliveValidator, transitions, this.self);
+		this.aliveGate = new AliveGate(this.context, localAddress, this.table, vetoes, delegates.alive(),
+				this.stateMachine);
 
 		// full state synchronization
-		LocalState localState = new LocalState(this.context, this.table, this.claims, delegates.user(), layered);
+		LocalState localState = new LocalState(this.context, this.table, this.nameClaims, delegates.user(), layered);
 		this.pushPull = new PushPull(this.context, this.table, this.streams, localState, new StateMerger(this.context,
-				this.table, this.gate, aliveValidator, this.queues, this.delegateDispatcher));
-		this.joiner = new Joiner(this.context, local, this.table, resolver, this.pushPull, this.lost, joins, this.self);
-		this.leaving = new LeaveAnnouncement(this.context, joins, this.self, this.table);
+				this.table, this.aliveGate, aliveValidator, this.queues, this.delegateDispatcher));
+		this.joiner = new Joiner(this.context, localAddress, this.table, resolver, this.pushPull, this.lostMembers,
+				joins, this.self);
+		this.leaveAnnouncement = new LeaveAnnouncement(this.context, joins, this.self, this.table);
 		SeedSource seeds = new SeedSource(this.context, resolver);
-		this.reconnector = new Reconnector(this.context, this.table, joins, seeds, this.joiner, this.lost,
+		this.reconnector = new Reconnector(this.context, this.table, joins, seeds, this.joiner, this.lostMembers,
 				this.pushPull, layer);
-		this.diagnoser = new Diagnoser(this.context, local, this.table, this.self, seeds, this.joiner,
-				new SeedCheck.Tools(resolver, this.pinger, this.streams, this.pushPull), transport::isDetached);
+		this.diagnoser = new Diagnoser(this.context, localAddress, this.table, this.self, seeds, this.joiner,
+				new SeedCheck.Dependencies(resolver, this.pinger, this.streams, this.pushPull), transport::isDetached);
 
 		// probes and gossip
 		IndirectPinger indirectPinger = new IndirectPinger(this.context, this.table, this.pinger, this.sender,
 				this.streams);
 		SuspicionPolicy suspicionPolicy = new SuspicionPolicy(this.context, this.table, awareness, limiter, suspicions,
-				this.state, this.pushPull);
-		this.exits = new SocketFailureDetector(this.context, this.table, this.pinger, this.streams, this);
-		this.table.onPublished(new NeighborProber(this.context, this.table, this.acks, this.pinger, indirectPinger,
-				suspicionPolicy, this.exits)::changed);
+				this.stateMachine, this.pushPull);
+		this.socketFailureDetector = new SocketFailureDetector(this.context, this.table, this.pinger, this.streams,
+				this);
+		this.table.addPublishListener(new NeighborProber(this.context, this.table, this.acks, this.pinger,
+				indirectPinger, suspicionPolicy, this.socketFailureDetector)::onNodeChanged);
 		this.prober = new Prober(this.context, this.table,
 				(target, observer) -> new ProbeRound(this.context, this.acks, this.pinger, indirectPinger, awareness,
 						suspicionPolicy, this.delegateDispatcher, target,
 						observer.andThen((outcome) -> reachability.onProbe(target, outcome)))
 					.start());
-		this.pings = new PingResponder(this.context, local, this.sender, this.pinger, this.state);
+		this.pingResponder = new PingResponder(this.context, localAddress, this.sender, this.pinger, this.stateMachine);
 		this.gossiper = new Gossiper(this.context, this.table, this.queues, this.sender);
-		this.encryptionMonitor = new EncryptionMonitor(this.context, this.table, EncryptionMonitor.WARN_AT);
-		InboundPackets packets = new InboundPackets(this.context, packetCodec, this.acks, this.pings, this.gate,
-				this.delegateDispatcher, reachability, () -> this.extension);
-		this.inbound = new Inbound(this.context.refusals(), frames, packets, new InboundRequests(this.context, frames,
-				this.pings, this.pushPull, this.delegateDispatcher, this.exits, reachability, () -> this.extension));
+		this.encryptionMonitor = new EncryptionMonitor(this.context, this.table,
+				EncryptionMonitor.KEY_USAGE_WARNING_THRESHOLD);
+		InboundPackets packets = new InboundPackets(this.context, packetCodec, this.acks, this.pingResponder,
+				this.aliveGate, this.delegateDispatcher, reachability, () -> this.extension);
+		this.inbound = new Inbound(this.context.refusals(), frames, packets,
+				new InboundRequests(this.context, frames, this.pingResponder, this.pushPull, this.delegateDispatcher,
+						this.socketFailureDetector, reachability, () -> this.extension));
 	}
 
 	/**
@@ -269,22 +275,22 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 	 * @param metadata the metadata that the application provides, if it has a delegate
 	 */
 	void start(byte @Nullable [] metadata) {
-		if (this.former != null) {
-			this.table.takeOver(this.former);
-			this.former = null;
+		if (this.previousRunTable != null) {
+			this.table.inheritNodes(this.previousRunTable);
+			this.previousRunTable = null;
 		}
-		this.self.begin(metadata);
-		this.context.pauses().start();
+		this.self.announceAtStart(metadata);
+		this.context.pauseDetector().start();
 		this.prober.start();
 
 		this.gossiper.start();
-		if (this.supplied != null) {
-			this.supplied.start();
+		if (this.suppliedBroadcasts != null) {
+			this.suppliedBroadcasts.start();
 		}
 		this.pushPull.start();
 		this.reconnector.start();
 		this.diagnoser.start();
-		new AddressMonitor(this.context, this.local, this.table, this.transport::addressLost).start();
+		new AddressMonitor(this.context, this.localAddress, this.table, this.transport::setAddressLost).start();
 		this.encryptionMonitor.start();
 	}
 
@@ -297,18 +303,18 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 						memory.share(MemoryBudget.Use.STREAMS).limit()));
 	}
 
-	private void callBack(Runnable callback) {
-		this.delegateDispatcher.callback(callback);
+	private void dispatchCallback(Runnable callback) {
+		this.delegateDispatcher.enqueueCallback(callback);
 	}
 
 	/** Attaches an extension, before or during this run. Any thread. */
-	void extend(ExtensionHandler handler) {
+	void attachExtension(ExtensionHandler handler) {
 		Runnable attach = () -> {
 			this.extension = handler;
 			this.table.all()
 				.stream()
 				.filter((node) -> !this.context.isSelf(node.name))
-				.forEach((node) -> nodeChanged(node, node.status()));
+				.forEach((node) -> onNodeChanged(node, node.status()));
 			this.self.announceChannels();
 		};
 		if (this.context.runtime().inEventLoop()) {
@@ -319,28 +325,28 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 		}
 	}
 
-	private void nodeChanged(NodeRecord node, MemberStatus status) {
-		this.extension.nodeChanged(node.state(), node.address(), status);
+	private void onNodeChanged(NodeRecord node, MemberStatus status) {
+		this.extension.onNodeChanged(node.state(), node.address(), status);
 	}
 
 	@Override
 	public void exchangeStateWithRandomPeer() {
-		this.pushPull.now(1);
+		this.pushPull.exchangeNowWithRandomMembers(1);
 	}
 
 	@Override
 	public void exchangeStateWith(InetSocketAddress address) {
-		this.pushPull.ask(address);
+		this.pushPull.exchangeNowWith(address);
 	}
 
 	@Override
 	public void declareDead(Message.Dead dead) {
-		this.state.declareDead(dead);
+		this.stateMachine.declareDead(dead);
 	}
 
 	@Override
 	public void retryClaim(Message.Alive alive) {
-		this.state.alive(alive);
+		this.stateMachine.onAlive(alive);
 	}
 
 }

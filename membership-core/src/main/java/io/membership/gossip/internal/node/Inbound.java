@@ -14,43 +14,43 @@ public final class Inbound implements TransportHandler {
 
 	private final Refusals refusals;
 
-	private final StreamCodec streams;
+	private final StreamCodec streamCodec;
 
 	private final InboundPackets packets;
 
 	private final InboundRequests requests;
 
-	Inbound(Refusals refusals, StreamCodec streams, InboundPackets packets, InboundRequests requests) {
+	Inbound(Refusals refusals, StreamCodec streamCodec, InboundPackets packets, InboundRequests requests) {
 		this.refusals = refusals;
-		this.streams = streams;
+		this.streamCodec = streamCodec;
 		this.packets = packets;
 		this.requests = requests;
 	}
 
 	@Override
-	public void packet(InetSocketAddress from, byte[] packet) {
-		this.packets.packet(from, packet);
+	public void onPacket(InetSocketAddress from, byte[] packet) {
+		this.packets.onPacket(from, packet);
 	}
 
 	@Override
-	public void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
-		this.requests.frame(from, frame, reply);
+	public void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+		this.requests.onFrame(from, frame, reply);
 	}
 
 	@Override
-	public void dropped(DropReason reason, @Nullable InetSocketAddress from) {
+	public void onDropped(DropReason reason, @Nullable InetSocketAddress from) {
 		// the source port differs for each connection
-		this.refusals.dropped(reason, (from != null) ? from.getAddress().getHostAddress() : null);
+		this.refusals.recordDrop(reason, (from != null) ? from.getAddress().getHostAddress() : null);
 	}
 
 	@Override
 	public FrameScanner requestScanner() {
-		return this.streams.requestScanner();
+		return this.streamCodec.requestScanner();
 	}
 
 	@Override
 	public FrameScanner replyScanner() {
-		return this.streams.replyScanner();
+		return this.streamCodec.replyScanner();
 	}
 
 }

@@ -23,51 +23,52 @@ import io.membership.internal.wire.WireException;
  * Decodes packets and dispatches each message to its handler. Malformed packets are
  * counted, never thrown. Confined to the event loop.
  */
-record InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, PingResponder pings, AliveGate gate,
-		DelegateDispatcher delegateDispatcher, Reachability reachability, Supplier<ExtensionHandler> extension) {
+record InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, PingResponder pingResponder,
+		AliveGate aliveGate, DelegateDispatcher delegateDispatcher, Reachability reachability,
+		Supplier<ExtensionHandler> extension) {
 
-	void packet(InetSocketAddress from, byte[] packet) {
-		this.context.metrics().packet(Direction.IN, packet.length);
-		this.codec.decode(packet, new Packet(from));
+	void onPacket(InetSocketAddress from, byte[] packet) {
+		this.context.metrics().addPacketBytes(Direction.IN, packet.length);
+		this.codec.decode(packet, new PacketHandler(from));
 	}
 
-	private void dispatch(InetSocketAddress from, Message message) {
+	private void dispatchMessage(InetSocketAddress from, Message message) {
 		this.reachability.onMessage(message);
 		switch (message.type()) {
-			case PING -> this.pings.ping(from, (Message.Ping) message);
-			case INDIRECT_PING -> this.pings.indirectPing(from, (Message.IndirectPing) message);
-			case ACK -> this.acks.acked(((Message.Ack) message).seqNo(), ((Message.Ack) message).payload());
-			case NACK -> this.acks.nacked(((Message.Nack) message).seqNo());
-			case ALIVE -> this.gate.alive((Message.Alive) message);
-			case SUSPECT -> this.gate.suspect((Message.Suspect) message);
-			case DEAD -> this.gate.dead((Message.Dead) message);
-			case USER -> this.delegateDispatcher.userMessage(((Message.User) message).payload());
-			case EXTENSION -> extension(from, (Message.Extension) message);
-			case PUSH_PULL, ERROR, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC -> drop(from, WireDrop.UNKNOWN_TYPE);
+			case PING -> this.pingResponder.onPing(from, (Message.Ping) message);
+			case INDIRECT_PING -> this.pingResponder.onIndirectPing(from, (Message.IndirectPing) message);
+			case ACK -> this.acks.onAck(((Message.Ack) message).seqNo(), ((Message.Ack) message).payload());
+			case NACK -> this.acks.onNack(((Message.Nack) message).seqNo());
+			case ALIVE -> this.aliveGate.onAlive((Message.Alive) message);
+			case SUSPECT -> this.aliveGate.onSuspect((Message.Suspect) message);
+			case DEAD -> this.aliveGate.onDead((Message.Dead) message);
+			case USER -> this.delegateDispatcher.deliverUserMessage(((Message.User) message).payload());
+			case EXTENSION -> onExtensionMessage(from, (Message.Extension) message);
+			case PUSH_PULL, ERROR, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC -> recordDrop(from, WireDrop.UNKNOWN_TYPE);
 		}
 	}
 
-	private void extension(InetSocketAddress from, Message.Extension extension) {
+	private void onExtensionMessage(InetSocketAddress from, Message.Extension extension) {
 		try {
 			switch (extension.kind()) {
 				case SEGMENT, STATUS -> this.extension.get().receive(extension);
 				case RECIPIENT -> {
 					// checked before the dispatch
 				}
-				case CHANNEL, WATCH -> drop(from, WireDrop.UNKNOWN_TYPE);
+				case CHANNEL, WATCH -> recordDrop(from, WireDrop.UNKNOWN_TYPE);
 			}
 		}
 		catch (WireException ex) {
-			drop(from, ex.reason());
+			recordDrop(from, ex.reason());
 		}
 	}
 
-	private void drop(InetSocketAddress from, DropReason reason) {
-		this.context.refusals().dropped(reason, Addresses.format(from));
+	private void recordDrop(InetSocketAddress from, DropReason reason) {
+		this.context.refusals().recordDrop(reason, Addresses.format(from));
 	}
 
 	/** Handles the messages of one packet. */
-	private final class Packet implements PacketCodec.PacketSink {
+	private final class PacketHandler implements PacketCodec.PacketSink {
 
 		private final InetSocketAddress from;
 
@@ -76,28 +77,29 @@ record InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, 
 		 * this member's address, or memberlist has piggybacked it on the answer to a
 		 * diagnosis, which must not change the member table.
 		 */
-		private boolean ignored;
+		private boolean ignoreRemainingMessages;
 
-		Packet(InetSocketAddress from) {
+		PacketHandler(InetSocketAddress from) {
 			this.from = from;
 		}
 
 		@Override
-		public void message(Message message) {
-			InboundPackets.this.context.metrics().messageReceived(message.type());
-			if (!this.ignored && Recipient.isOtherThan(InboundPackets.this.context.name(), message)) {
-				this.ignored = true;
-				dropped(GossipDrop.WRONG_NODE);
+		public void onMessage(Message message) {
+			InboundPackets.this.context.metrics().countReceivedMessage(message.type());
+			if (!this.ignoreRemainingMessages && Recipient.isOtherThan(InboundPackets.this.context.name(), message)) {
+				this.ignoreRemainingMessages = true;
+				onDropped(GossipDrop.WRONG_NODE);
 			}
-			if (!this.ignored) {
-				dispatch(this.from, message);
-				this.ignored = message instanceof Message.Ack ack && InboundPackets.this.acks.isDiagnostic(ack.seqNo());
+			if (!this.ignoreRemainingMessages) {
+				dispatchMessage(this.from, message);
+				this.ignoreRemainingMessages = message instanceof Message.Ack ack
+						&& InboundPackets.this.acks.isDiagnostic(ack.seqNo());
 			}
 		}
 
 		@Override
-		public void dropped(DropReason reason) {
-			drop(this.from, reason);
+		public void onDropped(DropReason reason) {
+			recordDrop(this.from, reason);
 		}
 
 	}

@@ -36,19 +36,19 @@ final class InboundRequests {
 	private static final int CODEC_THREADS = 2;
 
 	/** Estimated memory of an entry of a push/pull. */
-	private static final int NODE_BYTES = 400;
+	private static final int ESTIMATED_BYTES_PER_NODE = 400;
 
 	private final NodeContext context;
 
 	private final StreamCodec codec;
 
-	private final PingResponder pings;
+	private final PingResponder pingResponder;
 
 	private final PushPull pushPull;
 
 	private final DelegateDispatcher delegateDispatcher;
 
-	private final SocketFailureDetector exits;
+	private final SocketFailureDetector socketFailureDetector;
 
 	private final Reachability reachability;
 
@@ -60,59 +60,60 @@ final class InboundRequests {
 	 * Encodes and decodes frames with limited concurrency, because a small frame can
 	 * expand to a large message.
 	 */
-	private final Executor codecs;
+	private final Executor codecExecutor;
 
-	InboundRequests(NodeContext context, StreamCodec codec, PingResponder pings, PushPull pushPull,
-			DelegateDispatcher delegateDispatcher, SocketFailureDetector exits, Reachability reachability,
-			Supplier<ExtensionHandler> extension) {
+	InboundRequests(NodeContext context, StreamCodec codec, PingResponder pingResponder, PushPull pushPull,
+			DelegateDispatcher delegateDispatcher, SocketFailureDetector socketFailureDetector,
+			Reachability reachability, Supplier<ExtensionHandler> extension) {
 		this.context = context;
 		this.codec = codec;
-		this.pings = pings;
+		this.pingResponder = pingResponder;
 		this.pushPull = pushPull;
 		this.delegateDispatcher = delegateDispatcher;
-		this.exits = exits;
+		this.socketFailureDetector = socketFailureDetector;
 		this.reachability = reachability;
 		this.extension = extension;
 		this.memory = context.memory().share(MemoryBudget.Use.STREAMS);
-		this.codecs = new LimitedExecutor(context.runtime().blocking(), CODEC_THREADS);
+		this.codecExecutor = new LimitedExecutor(context.runtime().blockingExecutor(), CODEC_THREADS);
 	}
 
-	void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
-		this.context.metrics().stream(Direction.IN, frame.length);
-		this.codecs.execute(() -> {
+	void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+		this.context.metrics().addStreamBytes(Direction.IN, frame.length);
+		this.codecExecutor.execute(() -> {
 			try {
-				handle(from, this.codec.decodeRequest(frame), reply);
+				reserveMemoryAndDispatch(from, this.codec.decodeRequest(frame), reply);
 			}
 			catch (FrameRefusedException ex) {
-				this.context.runtime().execute(() -> refuse(from, ex, reply));
+				this.context.runtime().execute(() -> rejectFrame(from, ex, reply));
 			}
 		});
 	}
 
 	/** Passes a message to the event loop if the memory budget allows. */
-	private void handle(InetSocketAddress from, Message message, FrameReply reply) throws FrameRefusedException {
-		long size = sizeOf(message);
-		if (!this.memory.take(size)) {
+	private void reserveMemoryAndDispatch(InetSocketAddress from, Message message, FrameReply reply)
+			throws FrameRefusedException {
+		long size = estimateMemoryBytes(message);
+		if (!this.memory.tryReserve(size)) {
 			throw new FrameRefusedException(TransportDrop.BYTE_BUDGET,
 					"the memory budget for inbound messages is exhausted");
 		}
 		this.context.runtime().execute(() -> {
 			Request request = new Request(from, reply, size);
 			try {
-				this.context.metrics().messageReceived(message.type());
+				this.context.metrics().countReceivedMessage(message.type());
 				this.reachability.onMessage(message);
-				request.dispatch(message);
+				request.dispatchMessage(message);
 			}
 			finally {
-				request.handled();
+				request.releaseMemoryUnlessMerging();
 			}
 			logger.trace("Request from {}: {}", Addresses.format(from), message.type());
 		});
 	}
 
-	private static long sizeOf(Message message) {
+	private static long estimateMemoryBytes(Message message) {
 		if (message instanceof Message.PushPull state) {
-			return state.userState().length + (long) NODE_BYTES * state.nodes().size();
+			return state.userState().length + (long) ESTIMATED_BYTES_PER_NODE * state.nodes().size();
 		}
 		if (message instanceof Message.Extension extension) {
 			return extension.body().length;
@@ -120,16 +121,16 @@ final class InboundRequests {
 		return (message instanceof Message.User user) ? user.payload().length : 0;
 	}
 
-	private void dropped(DropReason reason, InetSocketAddress from) {
+	private void recordDrop(DropReason reason, InetSocketAddress from) {
 		// the source port differs for each connection
-		this.context.refusals().dropped(reason, from.getAddress().getHostAddress());
+		this.context.refusals().recordDrop(reason, from.getAddress().getHostAddress());
 	}
 
-	private void send(FrameReply reply, Message message) {
-		this.codecs.execute(() -> {
+	private void sendReply(FrameReply reply, Message message) {
+		this.codecExecutor.execute(() -> {
 			byte[] frame = this.codec.encodeReply(message);
 			this.context.runtime().execute(() -> {
-				this.context.metrics().stream(Direction.OUT, frame.length);
+				this.context.metrics().addStreamBytes(Direction.OUT, frame.length);
 				reply.send(frame);
 			});
 		});
@@ -139,11 +140,11 @@ final class InboundRequests {
 	 * Rejects a frame. As in memberlist, the response reveals a configuration error to
 	 * the peer, even if it is encrypted with a key that the peer does not have.
 	 */
-	private void refuse(InetSocketAddress from, FrameRefusedException refusal, FrameReply reply) {
-		dropped(refusal.reason(), from);
+	private void rejectFrame(InetSocketAddress from, FrameRefusedException refusal, FrameReply reply) {
+		recordDrop(refusal.reason(), from);
 		if (refusal.reason() == WireDrop.NOT_ENCRYPTED || refusal.reason() == WireDrop.UNEXPECTED_ENCRYPTION
 				|| refusal.reason() == WireDrop.DECRYPTION_FAILED) {
-			send(reply, new Message.ErrorReply(String.valueOf(refusal.getMessage())));
+			sendReply(reply, new Message.ErrorReply(String.valueOf(refusal.getMessage())));
 		}
 		else if (refusal.reason() == WireDrop.LABEL_MISMATCH) {
 			reply.send(StreamCodec.encodeLabelRefusal());
@@ -160,85 +161,85 @@ final class InboundRequests {
 
 		private final FrameReply reply;
 
-		private long memory;
+		private long reservedBytes;
 
 		/** Whether the message is still needed after its handler has returned. */
 		private boolean merging;
 
-		Request(InetSocketAddress from, FrameReply reply, long memory) {
+		Request(InetSocketAddress from, FrameReply reply, long reservedBytes) {
 			this.from = from;
 			this.reply = reply;
-			this.memory = memory;
+			this.reservedBytes = reservedBytes;
 		}
 
-		private void handled() {
+		private void releaseMemoryUnlessMerging() {
 			if (!this.merging) {
-				release();
+				releaseMemory();
 			}
 		}
 
-		private void release() {
-			InboundRequests.this.memory.add(-this.memory);
-			this.memory = 0;
+		private void releaseMemory() {
+			InboundRequests.this.memory.adjustUsed(-this.reservedBytes);
+			this.reservedBytes = 0;
 		}
 
-		private void dispatch(Message message) {
+		private void dispatchMessage(Message message) {
 			if (message instanceof Message.Ping ping) {
-				ping(ping);
+				onPing(ping);
 			}
 			else if (message instanceof Message.PushPull state) {
-				pushPull(state);
+				onPushPull(state);
 			}
 			else if (message instanceof Message.Extension extension) {
-				extension(extension.kind(), extension.body());
+				onExtensionMessage(extension.kind(), extension.body());
 			}
 			else if (message instanceof Message.User user) {
 				this.reply.close();
 				// memberlist does not deliver an empty message on a stream either
 				if (user.payload().length > 0) {
-					InboundRequests.this.delegateDispatcher.userMessage(user.payload());
+					InboundRequests.this.delegateDispatcher.deliverUserMessage(user.payload());
 				}
 			}
 			else {
-				refuse();
+				rejectUnknownType();
 			}
 		}
 
-		private void extension(Message.Extension.Kind kind, byte[] body) {
+		private void onExtensionMessage(Message.Extension.Kind kind, byte[] body) {
 			switch (kind) {
-				case WATCH ->
-					InboundRequests.this.exits.accept(this.from, body, this.reply, InboundRequests.this.codec);
+				case WATCH -> InboundRequests.this.socketFailureDetector.acceptWatchRequest(this.from, body, this.reply,
+						InboundRequests.this.codec);
 				case CHANNEL -> {
 					this.reply.close();
 					try {
 						InboundRequests.this.extension.get().receive(new Message.Extension(kind, body));
 					}
 					catch (WireException ex) {
-						dropped(ex.reason(), this.from);
+						recordDrop(ex.reason(), this.from);
 					}
 				}
-				case SEGMENT, STATUS, RECIPIENT -> refuse();
+				case SEGMENT, STATUS, RECIPIENT -> rejectUnknownType();
 			}
 		}
 
-		private void ping(Message.Ping ping) {
-			Message.Ack ack = InboundRequests.this.pings.streamPing(ping);
+		private void onPing(Message.Ping ping) {
+			Message.Ack ack = InboundRequests.this.pingResponder.answerTcpPing(ping);
 			if (ack == null) {
 				this.reply.close();
 			}
 			else {
-				send(this.reply, ack);
+				sendReply(this.reply, ack);
 			}
 		}
 
-		private void pushPull(Message.PushPull remote) {
-			InboundRequests.this.pushPull.respond(this.from, remote, (state) -> send(this.reply, state),
-					this.reply::close, this::release);
+		private void onPushPull(Message.PushPull remote) {
+			InboundRequests.this.pushPull.respond(this.from, remote, (state) -> sendReply(this.reply, state),
+					this.reply::close, this::releaseMemory);
 			this.merging = true;
 		}
 
-		private void refuse() {
-			dropped(WireDrop.UNKNOWN_TYPE, this.from);
+		private void rejectUnknownType() {
+			recordDrop(WireDrop.UNKNOWN_TYPE, this.from);
 			this.reply.close();
 		}
 

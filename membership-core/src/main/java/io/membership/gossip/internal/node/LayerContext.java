@@ -16,7 +16,7 @@ import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.send.BroadcastQueues;
 import io.membership.gossip.internal.state.NameOwnerCheck;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.internal.runtime.Backlog;
+import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.MemoryBudget;
 
 /** The parts of a member that its {@link ProtocolLayer} may use. */
@@ -52,7 +52,7 @@ public final class LayerContext {
 	 * {@link Memberlist#broadcast}.
 	 * @return the queues, confined to the event loop
 	 */
-	public BroadcastQueues broadcasts() {
+	public BroadcastQueues broadcastQueues() {
 		return this.parts.queues;
 	}
 
@@ -68,17 +68,17 @@ public final class LayerContext {
 	 * Runs a callback when the other members have the messages of the extension.
 	 * @param then called on the event loop
 	 */
-	public void flush(Runnable then) {
+	public void flushExtension(Runnable then) {
 		this.parts.extension.flush(then);
 	}
 
 	/**
-	 * Gives the extension the layer's view. Call it from {@link ProtocolLayer#bound}.
+	 * Gives the extension the layer's view. Call it from {@link ProtocolLayer#onBound}.
 	 * @param members returns the known members
 	 * @param support announces open channels
 	 * @return receives each change of a member, and whether the member is still known
 	 */
-	public BiConsumer<ClusterMember, Boolean> exposeMembers(Supplier<List<ClusterMember>> members,
+	public BiConsumer<ClusterMember, Boolean> exposeMembersToExtension(Supplier<List<ClusterMember>> members,
 			ChannelSupport support) {
 		this.parts.members = members;
 		this.parts.channelSupport = support;
@@ -87,14 +87,14 @@ public final class LayerContext {
 			if (member.hasLeft() || (!known && member.failureConfirmed())) {
 				stopReconnecting(member.name());
 			}
-			this.parts.extension.memberChanged(member, known);
+			this.parts.extension.onMemberChanged(member, known);
 		};
 	}
 
 	/** Stops the attempts to reach a failed member, unless it is a seed. */
 	public void stopReconnecting(String name) {
 		// deferred, because gossip records a loss after it has notified the layer
-		this.parts.context.runtime().execute(() -> this.parts.lost.forget(name));
+		this.parts.context.runtime().execute(() -> this.parts.lostMembers.forget(name));
 	}
 
 	/**
@@ -105,18 +105,18 @@ public final class LayerContext {
 	 * @param done called on the event loop when the other members have been notified
 	 */
 	public void leave(Consumer<Runnable> layerLeave, Duration limit, Runnable done) {
-		this.parts.leaving.announce(layerLeave, limit.toNanos(), done);
+		this.parts.leaveAnnouncement.announce(layerLeave, limit.toNanos(), done);
 	}
 
 	/**
 	 * Adds a member of a snapshot, to rejoin through it. Call it when the layer starts.
 	 * @param address IP address and port, as {@code host:port}
 	 */
-	public void lookFor(String name, String address) {
+	public void addSnapshotMember(String name, String address) {
 		JoinAddress parsed = JoinAddress.parse(address, this.parts.context.config().network().seedPort());
 		InetAddress ip = Addresses.literal(parsed.host());
 		if (ip != null) {
-			this.parts.reconnector.rejoin(name, new InetSocketAddress(ip, parsed.port()));
+			this.parts.reconnector.addSnapshotMember(name, new InetSocketAddress(ip, parsed.port()));
 		}
 	}
 
@@ -124,9 +124,9 @@ public final class LayerContext {
 	 * Returns whether the name of a failed or left member has a pending claim from
 	 * another address.
 	 */
-	public boolean isClaimed(String name) {
+	public boolean hasPendingNameClaim(String name) {
 		NodeRecord node = this.parts.table.get(name);
-		return node != null && this.parts.claims.isClaimed(node);
+		return node != null && this.parts.nameClaims.isClaimed(node);
 	}
 
 	/**
@@ -134,8 +134,8 @@ public final class LayerContext {
 	 * so that it can withdraw temporarily.
 	 * @param detach whether to stop the traffic
 	 */
-	public void detach(boolean detach) {
-		this.parts.transport.detach(detach);
+	public void setDetached(boolean detach) {
+		this.parts.transport.setNameConflictLost(detach);
 	}
 
 	/**
@@ -144,19 +144,19 @@ public final class LayerContext {
 	 * @param address the address of the other node
 	 * @param answer called on the event loop: whether the node is alive and uses the name
 	 */
-	public void askForOwnName(InetSocketAddress address, Consumer<Boolean> answer) {
-		this.parts.nameOwnerCheck.ask(this.parts.context.name(), address,
+	public void checkLocalNameInUseAt(InetSocketAddress address, Consumer<Boolean> answer) {
+		this.parts.nameOwnerCheck.checkOwner(this.parts.context.name(), address,
 				(lives) -> answer.accept(lives == NameOwnerCheck.Answer.YES));
 	}
 
 	/** Returns the run ID of a member, or 0 if it is unknown. */
-	public long runOf(String name) {
+	public long runIdOf(String name) {
 		NodeRecord node = this.parts.table.get(name);
 		return (node != null) ? node.state().run() : 0;
 	}
 
 	/** Returns the counters for the messages that wait outside of the gossip queues. */
-	public Backlog backlog() {
+	public BacklogCounter backlog() {
 		return this.parts.context.backlog();
 	}
 

@@ -13,7 +13,7 @@ import io.membership.internal.runtime.NodeRuntime;
  * the layer must call application code on another thread. The merge and alive delegates,
  * which can veto, and the observer are still called off the event loop.
  */
-public interface ProtocolLayer extends Reconnector.FirstJoin {
+public interface ProtocolLayer extends Reconnector.FirstJoinListener {
 
 	/**
 	 * Returns the callbacks of the layer. Called once.
@@ -25,7 +25,7 @@ public interface ProtocolLayer extends Reconnector.FirstJoin {
 	 * Returns the mailbox metrics of the application listeners that subscribed to the
 	 * layer. They become part of the member's metrics.
 	 */
-	MailboxMetrics listeners();
+	MailboxMetrics listenerMetrics();
 
 	/**
 	 * Called when the sockets of the member are bound, by {@link Memberlist#start()} on
@@ -33,9 +33,9 @@ public interface ProtocolLayer extends Reconnector.FirstJoin {
 	 * @param runtime the member's event loop, clock and randomness
 	 * @param context the parts of the member that the layer may use
 	 */
-	void bound(NodeRuntime runtime, LayerContext context);
+	void onBound(NodeRuntime runtime, LayerContext context);
 
 	/** Called on the event loop when the member has started, before any delegate. */
-	void started();
+	void onStarted();
 
 }

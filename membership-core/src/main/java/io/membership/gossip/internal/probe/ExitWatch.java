@@ -27,16 +27,16 @@ final class ExitWatch {
 	interface Listener {
 
 		/** The process of this run has exited. */
-		void exited(long run);
+		void onProcessExit(long run);
 
 		/**
 		 * The watch could not be opened, or has ended without proof.
 		 * @param wasStable whether it was open for at least a probe interval
 		 */
-		void failed(boolean wasStable);
+		void onWatchFailed(boolean wasStable);
 
 		/** The watch has reached its maximum age. */
-		void expired();
+		void onWatchExpired();
 
 	}
 
@@ -44,73 +44,76 @@ final class ExitWatch {
 
 	private final Listener listener;
 
-	private final Connection orderly = new Connection();
+	private final Connection closeOnExitConnection = new Connection();
 
-	private final Connection abortive = new Connection();
+	private final Connection resetOnExitConnection = new Connection();
 
-	private final long opened;
+	private final long openedAtNanos;
 
 	private boolean ended;
 
 	private ExitWatch(NodeContext context, Listener listener) {
 		this.context = context;
 		this.listener = listener;
-		this.opened = context.now();
+		this.openedAtNanos = context.now();
 	}
 
 	static ExitWatch open(NodeContext context, Streams streams, NodeRecord node, Duration maxAge, Listener listener) {
 		ExitWatch watch = new ExitWatch(context, listener);
 		Duration timeout = context.config().transport().tcpTimeout();
-		streams.exchange(node.address(), message(request(node.name, false)), timeout, watch.orderly);
-		streams.exchange(node.address(), message(request(node.name, true)), timeout, watch.abortive);
-		context.pauses().after(maxAge.toNanos(), () -> watch.end(listener::expired));
+		streams.exchange(node.address(), createWatchMessage(encodeRequest(node.name, false)), timeout,
+				watch.closeOnExitConnection);
+		streams.exchange(node.address(), createWatchMessage(encodeRequest(node.name, true)), timeout,
+				watch.resetOnExitConnection);
+		context.pauseDetector().schedule(maxAge.toNanos(), () -> watch.closeAndReport(listener::onWatchExpired));
 		return watch;
 	}
 
 	/**
 	 * Returns the body of a request: whether to reset on exit, and the watched member.
 	 */
-	static byte[] request(String name, boolean resetOnExit) {
+	static byte[] encodeRequest(String name, boolean resetOnExit) {
 		return new ByteWriter().u8(resetOnExit ? 1 : 0).raw(name.getBytes(StandardCharsets.UTF_8)).toByteArray();
 	}
 
 	/** Returns the acknowledgment of a request, which names the run that is watched. */
-	static Message reply(long run) {
-		return message(ByteBuffer.allocate(Long.BYTES).putLong(run).array());
+	static Message createReply(long run) {
+		return createWatchMessage(ByteBuffer.allocate(Long.BYTES).putLong(run).array());
 	}
 
-	private static Message message(byte[] body) {
+	private static Message createWatchMessage(byte[] body) {
 		return new Message.Extension(Message.Extension.Kind.WATCH, body);
 	}
 
 	void close() {
 		this.ended = true;
-		this.orderly.close();
-		this.abortive.close();
+		this.closeOnExitConnection.close();
+		this.resetOnExitConnection.close();
 	}
 
-	private void end(Runnable report) {
+	private void closeAndReport(Runnable report) {
 		if (!this.ended) {
 			close();
 			report.run();
 		}
 	}
 
-	private void evaluate() {
-		long run = this.orderly.run;
-		if (this.orderly.isAcknowledged() && run == this.abortive.run && this.orderly.end == End.CLOSED
-				&& this.abortive.end == End.RESET) {
-			end(() -> this.listener.exited(run));
+	private void reportExitIfProven() {
+		long run = this.closeOnExitConnection.peerRunId;
+		if (this.closeOnExitConnection.isAcknowledged() && run == this.resetOnExitConnection.peerRunId
+				&& this.closeOnExitConnection.termination == Termination.CLOSED
+				&& this.resetOnExitConnection.termination == Termination.RESET) {
+			closeAndReport(() -> this.listener.onProcessExit(run));
 		}
 	}
 
-	private void fail() {
-		boolean stable = this.orderly.isAcknowledged() && this.abortive.isAcknowledged()
-				&& this.context.now() - this.opened > this.context.config().probe().interval().toNanos();
-		end(() -> this.listener.failed(stable));
+	private void reportWatchFailure() {
+		boolean stable = this.closeOnExitConnection.isAcknowledged() && this.resetOnExitConnection.isAcknowledged()
+				&& this.context.now() - this.openedAtNanos > this.context.config().probe().interval().toNanos();
+		closeAndReport(() -> this.listener.onWatchFailed(stable));
 	}
 
-	private enum End {
+	private enum Termination {
 
 		NONE, CLOSED, RESET
 
@@ -118,54 +121,55 @@ final class ExitWatch {
 
 	private final class Connection implements Streams.ReplyHandler {
 
-		private @Nullable Runnable close;
+		private @Nullable Runnable closeAction;
 
 		/** The run that acknowledged the connection; 0 until then. */
-		private long run;
+		private long peerRunId;
 
-		private End end = End.NONE;
+		private Termination termination = Termination.NONE;
 
 		private void close() {
-			if (this.close != null) {
-				this.close.run();
-				this.close = null;
+			if (this.closeAction != null) {
+				this.closeAction.run();
+				this.closeAction = null;
 			}
 		}
 
 		@Override
 		public boolean keepOpen(Runnable close) {
-			this.close = ExitWatch.this.ended ? null : close;
+			this.closeAction = ExitWatch.this.ended ? null : close;
 			return !ExitWatch.this.ended;
 		}
 
 		@Override
-		public void replied(Message reply) {
+		public void onReply(Message reply) {
 			if (reply instanceof Message.Extension extension && extension.kind() == Message.Extension.Kind.WATCH
 					&& extension.body().length >= Long.BYTES) {
-				this.run = ByteBuffer.wrap(extension.body()).getLong();
-				evaluate();
+				this.peerRunId = ByteBuffer.wrap(extension.body()).getLong();
+				reportExitIfProven();
 			}
 			else {
-				fail();
+				reportWatchFailure();
 			}
 		}
 
 		@Override
-		public void closed(boolean reset) {
-			this.end = reset ? End.RESET : End.CLOSED;
-			evaluate();
+		public void onClosed(boolean reset) {
+			this.termination = reset ? Termination.RESET : Termination.CLOSED;
+			reportExitIfProven();
 			// the end of the other connection may need a retransmission
-			ExitWatch.this.context.pauses()
-				.after(ExitWatch.this.context.config().probe().timeout().toNanos(), ExitWatch.this::fail);
+			ExitWatch.this.context.pauseDetector()
+				.schedule(ExitWatch.this.context.config().probe().timeout().toNanos(),
+						ExitWatch.this::reportWatchFailure);
 		}
 
 		@Override
-		public void failed(IOException cause) {
-			fail();
+		public void onFailure(IOException cause) {
+			reportWatchFailure();
 		}
 
 		boolean isAcknowledged() {
-			return this.run != 0;
+			return this.peerRunId != 0;
 		}
 
 	}

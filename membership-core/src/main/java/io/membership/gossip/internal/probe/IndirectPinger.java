@@ -23,7 +23,7 @@ import io.membership.internal.wire.Message;
  */
 public final class IndirectPinger {
 
-	private static final int NACK_SINCE = 4;
+	private static final int MIN_NACK_PROTOCOL_VERSION = 4;
 
 	private final NodeContext context;
 
@@ -48,14 +48,14 @@ public final class IndirectPinger {
 	 * @param sequence the sequence number of the acks and nacks that they send back
 	 * @return how many of them send a nack if they get no ack either
 	 */
-	int askOthers(NodeRecord target, long sequence) {
-		List<NodeRecord> helpers = this.table.random(this.context.config().probe().indirectChecks(),
+	int requestIndirectPings(NodeRecord target, long sequence) {
+		List<NodeRecord> helpers = this.table.pickRandom(this.context.config().probe().indirectChecks(),
 				(node) -> node.status() == MemberStatus.ALIVE && node != target && !this.context.isSelf(node.name));
 		Message.Ping ping = this.pinger.newPing(sequence, target.name);
 		InetSocketAddress address = target.address();
 		int nacks = 0;
 		for (NodeRecord helper : helpers) {
-			boolean nack = helper.versions().protocolMax() >= NACK_SINCE;
+			boolean nack = helper.versions().protocolMax() >= MIN_NACK_PROTOCOL_VERSION;
 			nacks += nack ? 1 : 0;
 			this.sender.send(helper, new Message.IndirectPing(sequence, address.getAddress().getAddress(),
 					address.getPort(), target.name, nack, ping.sourceAddr(), ping.sourcePort(), ping.sourceNode()),
@@ -71,7 +71,7 @@ public final class IndirectPinger {
 	 * positive
 	 * @param progress notified when the connection is accepted or refused, and of the ack
 	 */
-	void pingByStream(NodeRecord target, long sequence, long timeoutNanos, Consumer<Contact> progress) {
+	void pingOverTcp(NodeRecord target, long sequence, long timeoutNanos, Consumer<PingProgress> progress) {
 		MemberlistConfig config = this.context.config();
 		if (timeoutNanos <= 0 || !config.probe().tcpFallback() || !target.supportsTcpPing()
 				|| config.probe().tcpFallbackDisabledFor().contains(target.name)) {
@@ -81,23 +81,23 @@ public final class IndirectPinger {
 		this.streams.exchange(target.address(), ping, Duration.ofNanos(timeoutNanos), new Streams.ReplyHandler() {
 
 			@Override
-			public boolean connected() {
-				progress.accept(Contact.CONNECTED);
+			public boolean onConnected() {
+				progress.accept(PingProgress.CONNECTED);
 				return true;
 			}
 
 			@Override
-			public void replied(Message reply) {
+			public void onReply(Message reply) {
 				if (reply instanceof Message.Ack ack && ack.seqNo() == sequence) {
-					progress.accept(Contact.ANSWERED);
+					progress.accept(PingProgress.ANSWERED);
 				}
 			}
 
 			@Override
-			public void failed(IOException cause) {
+			public void onFailure(IOException cause) {
 				// any other failure is inconclusive
-				if (Streams.isRefusal(cause)) {
-					progress.accept(Contact.REFUSED);
+				if (Streams.isConnectionRefused(cause)) {
+					progress.accept(PingProgress.REFUSED);
 				}
 			}
 
@@ -110,7 +110,7 @@ public final class IndirectPinger {
 	}
 
 	/** The stage that a ping has reached. */
-	enum Contact {
+	enum PingProgress {
 
 		REFUSED, CONNECTED, ANSWERED
 

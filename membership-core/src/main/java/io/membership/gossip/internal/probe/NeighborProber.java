@@ -6,7 +6,7 @@ import java.util.Objects;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.internal.context.NodeContext;
-import io.membership.gossip.internal.probe.IndirectPinger.Contact;
+import io.membership.gossip.internal.probe.IndirectPinger.PingProgress;
 import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.table.MemberTable;
@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NeighborProber {
 
-	private static final int NEIGHBORS = 5;
+	private static final int NEIGHBORS_PER_ROUND = 5;
 
 	/** The number of neighbors to probe if none of the nearest responds. */
-	private static final int MAX_NEIGHBORS = 20;
+	private static final int MAX_NEIGHBORS_PER_ROUND = 20;
 
 	/** Probe intervals without neighbor probes after a refuted suspicion. */
-	private static final int BACKOFF = 15;
+	private static final int FALSE_ALARM_BACKOFF_INTERVALS = 15;
 
 	private final NodeContext context;
 
@@ -43,80 +43,81 @@ public final class NeighborProber {
 
 	private final IndirectPinger indirectPinger;
 
-	private final SuspicionPolicy policy;
+	private final SuspicionPolicy suspicionPolicy;
 
-	private final Comparator<NodeRecord> ring;
+	private final Comparator<NodeRecord> ringOrder;
 
 	/** The suspect that triggered the latest probes, until its suspicion ends. */
-	private @Nullable NodeRecord cause;
+	private @Nullable NodeRecord triggeringSuspect;
 
-	private boolean sweeping;
+	private boolean probing;
 
-	private long notBefore;
+	private long backoffEndNanos;
 
 	public NeighborProber(NodeContext context, MemberTable table, AckHandlers acks, Pinger pinger,
-			IndirectPinger indirectPinger, SuspicionPolicy policy, SocketFailureDetector exits) {
+			IndirectPinger indirectPinger, SuspicionPolicy suspicionPolicy, SocketFailureDetector exits) {
 		this.context = context;
 		this.table = table;
 		this.acks = acks;
 		this.pinger = pinger;
 		this.indirectPinger = indirectPinger;
-		this.policy = policy;
-		this.ring = Comparator.comparingLong(exits::distance);
-		this.notBefore = context.now();
+		this.suspicionPolicy = suspicionPolicy;
+		this.ringOrder = Comparator.comparingLong(exits::ringDistance);
+		this.backoffEndNanos = context.now();
 	}
 
-	public void changed(NodeRecord node) {
-		if (node == this.cause && node.status() != MemberStatus.SUSPECT) {
-			this.cause = null;
+	public void onNodeChanged(NodeRecord node) {
+		if (node == this.triggeringSuspect && node.status() != MemberStatus.SUSPECT) {
+			this.triggeringSuspect = null;
 			// on a lossy network, more probes would only cause more false alarms
-			this.notBefore = this.context.now() + ((node.status() == MemberStatus.ALIVE) ? BACKOFF * interval() : 0);
+			this.backoffEndNanos = this.context.now() + ((node.status() == MemberStatus.ALIVE)
+					? FALSE_ALARM_BACKOFF_INTERVALS * probeIntervalNanos() : 0);
 		}
 		// more probes would overload starved members and fail live ones
-		if (node.status() == MemberStatus.SUSPECT && !this.sweeping && isAllowed()
-				&& !this.context.pauses().isStarved()) {
-			this.sweeping = true;
-			this.cause = node;
-			this.context.runtime().execute(() -> round(NEIGHBORS));
+		if (node.status() == MemberStatus.SUSPECT && !this.probing && isProbingAllowed()
+				&& !this.context.pauseDetector().isCpuStarved()) {
+			this.probing = true;
+			this.triggeringSuspect = node;
+			this.context.runtime().execute(() -> probeNeighbors(NEIGHBORS_PER_ROUND));
 		}
 	}
 
 	/** Probes the nearest neighbors, and continues past the silent ones. */
-	private void round(int count) {
+	private void probeNeighbors(int count) {
 		List<Probe> probes = this.table.all()
 			.stream()
 			.filter((node) -> node.status().isPresent() && !this.context.isSelf(node.name)
 					&& (node.suspicion() == null || !node.suspicion().wasProbedAsNeighbor()))
-			.sorted(this.ring)
+			.sorted(this.ringOrder)
 			.limit(count)
 			.map(Probe::new)
 			.toList();
-		long pauses = this.context.pauses().totalNanos();
+		long pauses = this.context.pauseDetector().totalPauseNanos();
 		probes.forEach(Probe::start);
-		this.context.pauses().after(interval(), () -> {
+		this.context.pauseDetector().schedule(probeIntervalNanos(), () -> {
 			probes.forEach((probe) -> this.acks.remove(probe.sequence));
 			List<Probe> failed = probes.stream()
-				.filter((probe) -> probe.contact == null || probe.contact == Contact.REFUSED)
+				.filter((probe) -> probe.pingProgress == null || probe.pingProgress == PingProgress.REFUSED)
 				.toList();
-			boolean isolated = probes.stream().allMatch((probe) -> probe.contact == null);
+			boolean isolated = probes.stream().allMatch((probe) -> probe.pingProgress == null);
 			// silence during a pause proves nothing, so the round is repeated
-			boolean paused = pauses != this.context.pauses().totalNanos();
-			this.sweeping = !failed.isEmpty() && isAllowed()
-					&& (paused ? this.cause != null : !isolated || count < MAX_NEIGHBORS);
-			if (this.sweeping) {
+			boolean paused = pauses != this.context.pauseDetector().totalPauseNanos();
+			this.probing = !failed.isEmpty() && isProbingAllowed()
+					&& (paused ? this.triggeringSuspect != null : !isolated || count < MAX_NEIGHBORS_PER_ROUND);
+			if (this.probing) {
 				if (!isolated && !paused) {
-					failed.forEach(Probe::suspect);
+					failed.forEach(Probe::suspectNode);
 				}
-				round((isolated && !paused) ? MAX_NEIGHBORS : NEIGHBORS);
+				probeNeighbors((isolated && !paused) ? MAX_NEIGHBORS_PER_ROUND : NEIGHBORS_PER_ROUND);
 			}
 		});
 	}
 
-	private boolean isAllowed() {
-		return this.context.now() - this.notBefore >= 0 && this.context.config().suspicion().stallGuard();
+	private boolean isProbingAllowed() {
+		return this.context.now() - this.backoffEndNanos >= 0 && this.context.config().suspicion().stallGuard();
 	}
 
-	private long interval() {
+	private long probeIntervalNanos() {
 		return this.context.config().probe().interval().toNanos();
 	}
 
@@ -127,32 +128,33 @@ public final class NeighborProber {
 
 		private final NodeRecord node;
 
-		private final Message.NodeState probed;
+		private final Message.NodeState stateAtProbeStart;
 
-		private @Nullable Contact contact;
+		private @Nullable PingProgress pingProgress;
 
 		Probe(NodeRecord node) {
 			this.node = node;
-			this.probed = node.state();
+			this.stateAtProbeStart = node.state();
 		}
 
 		void start() {
 			long timeout = NeighborProber.this.context.config().probe().timeout().toNanos();
-			NeighborProber.this.acks.register(this.sequence, (payload) -> this.contact = Contact.ANSWERED);
-			NeighborProber.this.pinger.send(this.node, this.sequence, null);
-			NeighborProber.this.context.pauses().after(timeout, () -> {
-				if (this.contact == null) {
-					NeighborProber.this.indirectPinger.askOthers(this.node, this.sequence);
-					NeighborProber.this.indirectPinger.pingByStream(this.node, this.sequence, interval() - timeout,
-							(progress) -> this.contact = Objects.requireNonNullElse(this.contact, progress));
+			NeighborProber.this.acks.register(this.sequence, (payload) -> this.pingProgress = PingProgress.ANSWERED);
+			NeighborProber.this.pinger.sendPing(this.node, this.sequence, null);
+			NeighborProber.this.context.pauseDetector().schedule(timeout, () -> {
+				if (this.pingProgress == null) {
+					NeighborProber.this.indirectPinger.requestIndirectPings(this.node, this.sequence);
+					NeighborProber.this.indirectPinger.pingOverTcp(this.node, this.sequence,
+							probeIntervalNanos() - timeout,
+							(progress) -> this.pingProgress = Objects.requireNonNullElse(this.pingProgress, progress));
 				}
 			});
 		}
 
-		void suspect() {
-			if (this.node.state().hasAddressOf(this.probed)) {
-				NeighborProber.this.policy.suspect(this.node, this.probed.incarnation(),
-						this.contact == Contact.REFUSED);
+		void suspectNode() {
+			if (this.node.state().hasAddressOf(this.stateAtProbeStart)) {
+				NeighborProber.this.suspicionPolicy.suspectMember(this.node, this.stateAtProbeStart.incarnation(),
+						this.pingProgress == PingProgress.REFUSED);
 			}
 			if (this.node.suspicion() != null) {
 				this.node.suspicion().onProbedAsNeighbor();

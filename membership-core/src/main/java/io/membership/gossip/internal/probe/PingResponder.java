@@ -22,58 +22,58 @@ public final class PingResponder {
 
 	private final NodeContext context;
 
-	private final LocalAddress local;
+	private final LocalAddress localAddress;
 
 	private final PacketSender sender;
 
 	private final Pinger pinger;
 
-	private final StateMachine state;
+	private final StateMachine stateMachine;
 
 	private byte @Nullable [] ackPayload;
 
-	public PingResponder(NodeContext context, LocalAddress local, PacketSender sender, Pinger pinger,
-			StateMachine state) {
+	public PingResponder(NodeContext context, LocalAddress localAddress, PacketSender sender, Pinger pinger,
+			StateMachine stateMachine) {
 		this.context = context;
-		this.local = local;
+		this.localAddress = localAddress;
 		this.sender = sender;
 		this.pinger = pinger;
-		this.state = state;
+		this.stateMachine = stateMachine;
 	}
 
 	/** Sets the payload of the acks to direct pings; empty for none. */
-	public void ackPayload(byte[] payload) {
+	public void setAckPayload(byte[] payload) {
 		this.ackPayload = (payload.length == 0) ? null : payload;
 	}
 
 	/** Answers a ping that is meant for this member. */
-	public void ping(InetSocketAddress from, Message.Ping ping) {
+	public void onPing(InetSocketAddress from, Message.Ping ping) {
 		// if the requested reply address is invalid, reply to the source address
 		InetSocketAddress requested = replyAddress(from, ping.sourceAddr(), ping.sourcePort());
 		InetSocketAddress to = (requested != null) ? requested : from;
 		Message.Ack ack = new Message.Ack(ping.seqNo(), this.ackPayload);
 		if (ping.node().isEmpty()) {
 			// a node that does not know this member by name may be in another cluster
-			this.sender.sendAlone(to, MessageCodec.encode(ack), false, null);
+			this.sender.sendWithoutBroadcasts(to, MessageCodec.encode(ack), false, null);
 			return;
 		}
 		this.sender.reply(to, ping.sourceNode(), ack);
 		if (requested != null && !ping.sourceNode().isEmpty()) {
-			this.state.heardFrom(ping.sourceNode(), requested);
+			this.stateMachine.onPingFrom(ping.sourceNode(), requested);
 		}
 	}
 
 	/** Pings a node on behalf of another one and relays the ack, or sends a nack. */
-	public void indirectPing(InetSocketAddress from, Message.IndirectPing request) {
-		int port = (request.port() == 0 || this.context.config().versions().gossip() < 2) ? this.local.boundPort()
-				: request.port();
+	public void onIndirectPing(InetSocketAddress from, Message.IndirectPing request) {
+		int port = (request.port() == 0 || this.context.config().versions().gossip() < 2)
+				? this.localAddress.boundPort() : request.port();
 		InetSocketAddress target = AddressRules.ofWire(request.target(), port);
 		InetSocketAddress requester = replyAddress(from, request.sourceAddr(), request.sourcePort());
 		if (target == null || requester == null) {
 			this.context.metrics().increment(GossipDrop.ADDRESS_NOT_ALLOWED);
 			return;
 		}
-		this.pinger.awaitAck(
+		this.pinger.sendAndExpectAck(
 				(sequence) -> this.sender.send(target, this.pinger.newPing(sequence, request.node()), null),
 				(payload) -> this.sender.reply(requester, request.sourceNode(), new Message.Ack(request.seqNo(), null)),
 				() -> {
@@ -86,14 +86,14 @@ public final class PingResponder {
 	/**
 	 * Creates the answer to a ping on a stream; {@code null} if it is for another node.
 	 */
-	public Message.@Nullable Ack streamPing(Message.Ping ping) {
+	public Message.@Nullable Ack answerTcpPing(Message.Ping ping) {
 		if (Recipient.isOtherThan(this.context.name(), ping)) {
 			this.context.metrics().increment(GossipDrop.WRONG_NODE);
 			return null;
 		}
 		InetSocketAddress source = AddressRules.ofWire(ping.sourceAddr(), ping.sourcePort());
 		if (source != null && !ping.node().isEmpty()) {
-			this.state.heardByTcpFrom(ping.sourceNode(), source);
+			this.stateMachine.onTcpPingFrom(ping.sourceNode(), source);
 		}
 		return new Message.Ack(ping.seqNo(), null);
 	}

@@ -31,7 +31,7 @@ public final class ProbeRound {
 	 * Maximum number of consecutive void probes of one member. Without a limit, a member
 	 * that is throttled every second would never detect a failure.
 	 */
-	private static final int MAX_VOID_PROBES = 3;
+	private static final int MAX_CONSECUTIVE_VOID_PROBES = 3;
 
 	private static final Logger logger = LoggerFactory.getLogger(ProbeRound.class);
 
@@ -49,27 +49,27 @@ public final class ProbeRound {
 
 	private final NodeRecord target;
 
-	private final Consumer<ProbeOutcome> observer;
+	private final Consumer<ProbeOutcome> onOutcome;
 
-	private final long incarnation;
+	private final long probedIncarnation;
 
-	private final InetSocketAddress address;
+	private final InetSocketAddress probedAddress;
 
 	private final long sequence;
 
-	private final long start;
+	private final long startNanos;
 
-	private final long deadline;
+	private final long deadlineNanos;
 
-	private final long stallMark;
+	private final long totalPauseNanosAtStart;
 
-	private boolean indirect;
+	private boolean indirectPhaseStarted;
 
 	private boolean done;
 
-	private boolean answeredByStream;
+	private boolean answeredOverTcp;
 
-	private boolean refused;
+	private boolean connectionRefused;
 
 	private int expectedNacks;
 
@@ -77,7 +77,7 @@ public final class ProbeRound {
 
 	public ProbeRound(NodeContext context, AckHandlers acks, Pinger pinger, IndirectPinger indirectPinger,
 			Awareness awareness, SuspicionPolicy suspicionPolicy, DelegateDispatcher delegateDispatcher,
-			NodeRecord target, Consumer<ProbeOutcome> observer) {
+			NodeRecord target, Consumer<ProbeOutcome> onOutcome) {
 		this.context = context;
 		this.acks = acks;
 		this.pinger = pinger;
@@ -86,106 +86,108 @@ public final class ProbeRound {
 
 		this.delegateDispatcher = delegateDispatcher;
 		this.target = target;
-		this.observer = observer;
-		this.incarnation = target.incarnation();
-		this.address = target.address();
+		this.onOutcome = onOutcome;
+		this.probedIncarnation = target.incarnation();
+		this.probedAddress = target.address();
 		this.sequence = acks.nextSequence();
-		this.start = context.now();
-		this.deadline = this.start + awareness.scale(context.config().probe().interval().toNanos());
-		this.stallMark = context.pauses().totalNanos();
+		this.startNanos = context.now();
+		this.deadlineNanos = this.startNanos + awareness.scaleTimeout(context.config().probe().interval().toNanos());
+		this.totalPauseNanosAtStart = context.pauseDetector().totalPauseNanos();
 	}
 
 	/** Sends the direct ping and starts its timer. */
 	public void start() {
-		this.acks.register(this.sequence, this::acked, () -> this.receivedNacks++);
-		this.context.pauses()
-			.afterUnless(this.context.config().probe().timeout().toNanos(), () -> this.done, this::askOthers);
+		this.acks.register(this.sequence, this::onAck, () -> this.receivedNacks++);
+		this.context.pauseDetector()
+			.scheduleUnless(this.context.config().probe().timeout().toNanos(), () -> this.done,
+					this::startIndirectPhase);
 
-		this.pinger.send(this.target, this.sequence, (cause) -> askOthers());
+		this.pinger.sendPing(this.target, this.sequence, (cause) -> startIndirectPhase());
 	}
 
-	private void acked(byte @Nullable [] payload) {
+	private void onAck(byte @Nullable [] payload) {
 		if (this.done) {
 			return;
 		}
-		this.suspicionPolicy.answered();
+		this.suspicionPolicy.onProbeAnswered();
 		this.target.onProbeAnswered();
 		this.target.resetDiscardedProbes();
-		if (this.indirect) {
+		if (this.indirectPhaseStarted) {
 			this.indirectPinger.reconnect(this.target);
-			end(ProbeOutcome.INDIRECT);
+			completeProbe(ProbeOutcome.INDIRECT);
 			return;
 		}
-		this.delegateDispatcher.reportPing(this.target, Duration.ofNanos(Math.max(1, this.context.now() - this.start)),
-				payload);
-		end(ProbeOutcome.DIRECT);
+		this.delegateDispatcher.reportPing(this.target,
+				Duration.ofNanos(Math.max(1, this.context.now() - this.startNanos)), payload);
+		completeProbe(ProbeOutcome.DIRECT);
 	}
 
-	private void askOthers() {
-		if (this.done || this.indirect) {
+	private void startIndirectPhase() {
+		if (this.done || this.indirectPhaseStarted) {
 			return;
 		}
-		this.indirect = true;
-		this.context.pauses().after(this.deadline - this.context.now(), this::timedOut);
-		this.expectedNacks += this.indirectPinger.askOthers(this.target, this.sequence);
-		this.indirectPinger.pingByStream(this.target, this.sequence, this.deadline - this.context.now(),
-				this::streamPinged);
+		this.indirectPhaseStarted = true;
+		this.context.pauseDetector().schedule(this.deadlineNanos - this.context.now(), this::onTimeout);
+		this.expectedNacks += this.indirectPinger.requestIndirectPings(this.target, this.sequence);
+		this.indirectPinger.pingOverTcp(this.target, this.sequence, this.deadlineNanos - this.context.now(),
+				this::onTcpPingResult);
 	}
 
-	private void streamPinged(IndirectPinger.Contact contact) {
-		this.answeredByStream |= contact == IndirectPinger.Contact.ANSWERED;
-		if (this.done || contact != IndirectPinger.Contact.REFUSED) {
+	private void onTcpPingResult(IndirectPinger.PingProgress contact) {
+		this.answeredOverTcp |= contact == IndirectPinger.PingProgress.ANSWERED;
+		if (this.done || contact != IndirectPinger.PingProgress.REFUSED) {
 			return;
 		}
-		this.refused = true;
+		this.connectionRefused = true;
 		// the host responds promptly, so local health need not extend the probe
-		long end = this.start + this.context.config().probe().interval().toNanos();
-		this.context.pauses().after(end - this.context.now(), this::timedOut);
+		long end = this.startNanos + this.context.config().probe().interval().toNanos();
+		this.context.pauseDetector().schedule(end - this.context.now(), this::onTimeout);
 
 	}
 
-	private void timedOut() {
+	private void onTimeout() {
 		if (this.done) {
 			return;
 		}
 		this.acks.remove(this.sequence);
-		if (!this.address.equals(this.target.address())) {
+		if (!this.probedAddress.equals(this.target.address())) {
 			// the name has moved: the former holder was silent, not the current one
-			end(ProbeOutcome.VOID);
+			completeProbe(ProbeOutcome.VOID);
 			return;
 		}
-		if (this.answeredByStream) {
+		if (this.answeredOverTcp) {
 			this.target.onProbeAnswered();
 			this.indirectPinger.reconnect(this.target);
-			end(ProbeOutcome.TCP);
+			completeProbe(ProbeOutcome.TCP);
 			return;
 		}
-		if (this.context.config().suspicion().stallGuard() && this.context.pauses().totalNanos() != this.stallMark
-				&& this.target.tryDiscardProbe(MAX_VOID_PROBES)) {
+		if (this.context.config().suspicion().stallGuard()
+				&& this.context.pauseDetector().totalPauseNanos() != this.totalPauseNanosAtStart
+				&& this.target.tryDiscardProbe(MAX_CONSECUTIVE_VOID_PROBES)) {
 			// this member was paused and may have missed the ack
-			this.suspicionPolicy.stalled();
-			end(ProbeOutcome.VOID);
+			this.suspicionPolicy.onPauseDuringProbe();
+			completeProbe(ProbeOutcome.VOID);
 			return;
 		}
 		this.target.resetDiscardedProbes();
-		end(ProbeOutcome.FAILED);
-		if (this.refused) {
-			this.suspicionPolicy.suspect(this.target, this.incarnation, true);
+		completeProbe(ProbeOutcome.FAILED);
+		if (this.connectionRefused) {
+			this.suspicionPolicy.suspectMember(this.target, this.probedIncarnation, true);
 		}
 		else {
-			this.suspicionPolicy.unanswered(this.target, this.incarnation,
+			this.suspicionPolicy.onProbeUnanswered(this.target, this.probedIncarnation,
 					(this.expectedNacks > 0) ? Math.max(0, this.expectedNacks - this.receivedNacks) : 1);
 		}
 	}
 
-	private void end(ProbeOutcome outcome) {
+	private void completeProbe(ProbeOutcome outcome) {
 		this.done = true;
 		if (outcome != ProbeOutcome.DIRECT) {
 			logger.debug("The probe of member {} got no direct ack: outcome {}, {} of {} nacks", this.target.describe(),
 					outcome, this.receivedNacks, this.expectedNacks);
 		}
 		this.context.metrics().increment(outcome);
-		this.observer.accept(outcome);
+		this.onOutcome.accept(outcome);
 	}
 
 }

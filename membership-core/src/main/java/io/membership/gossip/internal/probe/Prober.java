@@ -20,36 +20,36 @@ public final class Prober {
 	private final MemberTable table;
 
 	/** Starts the probe of a member, and reports its outcome later. */
-	private final BiConsumer<NodeRecord, Consumer<ProbeOutcome>> probe;
+	private final BiConsumer<NodeRecord, Consumer<ProbeOutcome>> probeStarter;
 
-	private int nextIndex;
+	private int nextTargetIndex;
 
-	private long nextDue;
+	private long nextProbeNanos;
 
 	private boolean probing;
 
-	private @Nullable NodeRecord again;
+	private @Nullable NodeRecord retryTarget;
 
 	private boolean tickMissed;
 
-	public Prober(NodeContext context, MemberTable table, BiConsumer<NodeRecord, Consumer<ProbeOutcome>> probe) {
+	public Prober(NodeContext context, MemberTable table, BiConsumer<NodeRecord, Consumer<ProbeOutcome>> probeStarter) {
 		this.context = context;
 		this.table = table;
-		this.probe = probe;
+		this.probeStarter = probeStarter;
 	}
 
 	/** Starts probing after a random fraction of the interval. */
 	public void start() {
-		long interval = interval();
+		long interval = probeIntervalNanos();
 		long stagger = this.context.runtime().random().nextLong(interval);
-		this.nextDue = this.context.now() + stagger;
-		this.context.pauses().after(stagger, this::tick);
+		this.nextProbeNanos = this.context.now() + stagger;
+		this.context.pauseDetector().schedule(stagger, this::onProbeTimer);
 	}
 
-	private void tick() {
+	private void onProbeTimer() {
 		long now = this.context.now();
-		this.nextDue = Math.max(this.nextDue + interval(), now);
-		this.context.pauses().after(this.nextDue - now, this::tick);
+		this.nextProbeNanos = Math.max(this.nextProbeNanos + probeIntervalNanos(), now);
+		this.context.pauseDetector().schedule(this.nextProbeNanos - now, this::onProbeTimer);
 
 		probeNext();
 	}
@@ -64,14 +64,14 @@ public final class Prober {
 		NodeRecord target = nextTarget();
 		if (target != null) {
 			this.probing = true;
-			this.probe.accept(target, (outcome) -> ended(target, outcome));
+			this.probeStarter.accept(target, (outcome) -> onProbeComplete(target, outcome));
 		}
 	}
 
-	private void ended(NodeRecord target, ProbeOutcome outcome) {
+	private void onProbeComplete(NodeRecord target, ProbeOutcome outcome) {
 		if (outcome == ProbeOutcome.VOID) {
 			// the result does not count: the next round probes the same member
-			this.again = target;
+			this.retryTarget = target;
 		}
 		this.probing = false;
 		if (this.tickMissed) {
@@ -81,21 +81,21 @@ public final class Prober {
 	}
 
 	private @Nullable NodeRecord nextTarget() {
-		NodeRecord repeated = this.again;
-		this.again = null;
+		NodeRecord repeated = this.retryTarget;
+		this.retryTarget = null;
 		if (repeated != null && isCandidate(repeated)) {
 			return repeated;
 		}
 		for (int checked = 0; checked <= this.table.size(); checked++) {
-			if (this.nextIndex >= this.table.size()) {
-				this.table.purge();
-				this.table.shuffle();
-				this.nextIndex = 0;
+			if (this.nextTargetIndex >= this.table.size()) {
+				this.table.purgeExpired();
+				this.table.shuffleProbeOrder();
+				this.nextTargetIndex = 0;
 				if (this.table.size() == 0) {
 					return null;
 				}
 			}
-			NodeRecord node = this.table.at(this.nextIndex++);
+			NodeRecord node = this.table.atProbeIndex(this.nextTargetIndex++);
 			if (isCandidate(node)) {
 				return node;
 			}
@@ -107,7 +107,7 @@ public final class Prober {
 		return node.status().isPresent() && !this.context.isSelf(node.name) && this.table.get(node.name) == node;
 	}
 
-	private long interval() {
+	private long probeIntervalNanos() {
 		return this.context.config().probe().interval().toNanos();
 	}
 

@@ -37,25 +37,25 @@ import io.membership.internal.wire.StreamCodec;
 public final class SocketFailureDetector {
 
 	/** Number of members that watch each member. One of them must survive it. */
-	static final int WATCHERS = 5;
+	static final int WATCHERS_PER_MEMBER = 5;
 
 	/** Maximum number of connections held for other members. */
-	static final int MAX_HELD = 32;
+	static final int MAX_WATCHER_CONNECTIONS = 32;
 
 	/**
 	 * Watches are renewed before the idle timeout of common NAT gateways, four minutes.
 	 */
-	private static final Duration RENEWAL = Duration.ofMinutes(3);
+	private static final Duration WATCH_RENEWAL_INTERVAL = Duration.ofMinutes(3);
 
 	/** How long a live member may be unwatched before that is reported. */
-	private static final Duration PATIENCE = Duration.ofSeconds(10);
+	private static final Duration WATCH_FAILURE_REPORT_DELAY = Duration.ofSeconds(10);
 
 	private static final int MAX_BACKOFF_DOUBLINGS = 5;
 
 	/**
 	 * Number of short delays after which watches are opened even if the cluster grows.
 	 */
-	private static final int MAX_DELAYS = 10;
+	private static final int MAX_UPDATE_DEFERRALS = 10;
 
 	private final NodeContext context;
 
@@ -68,17 +68,19 @@ public final class SocketFailureDetector {
 	private final FailureDeclarer failures;
 
 	/** The members that this one watches, by name. */
-	private final Map<String, Neighbor> neighbors = new LinkedHashMap<>();
+	private final Map<String, Neighbor> watchedNeighbors = new LinkedHashMap<>();
 
 	/** The connections of this member's watchers, the oldest first; some are closed. */
-	private final Deque<FrameReply> held = new ArrayDeque<>();
+	private final Deque<FrameReply> watcherConnections = new ArrayDeque<>();
 
-	/** The distance of the farthest neighbor, if there are {@value #WATCHERS}. */
-	private long reach = Long.MAX_VALUE;
+	/**
+	 * The distance of the farthest neighbor, if there are {@value #WATCHERS_PER_MEMBER}.
+	 */
+	private long farthestNeighborDistance = Long.MAX_VALUE;
 
-	private boolean updatePending;
+	private boolean watchUpdatePending;
 
-	private boolean left;
+	private boolean localMemberLeft;
 
 	public SocketFailureDetector(NodeContext context, MemberTable table, Pinger pinger, Streams streams,
 			FailureDeclarer failures) {
@@ -88,21 +90,21 @@ public final class SocketFailureDetector {
 		this.streams = streams;
 		this.failures = failures;
 		if (context.config().probe().exitWatch()) {
-			table.onPublished(this::changed);
+			table.addPublishListener(this::onNodeChanged);
 		}
 	}
 
-	private void changed(NodeRecord node) {
+	private void onNodeChanged(NodeRecord node) {
 		if (this.context.isSelf(node.name) && node.status() == MemberStatus.LEFT) {
 			// a watcher that the leave has not reached yet would report the exit as a
 			// failure
-			this.left = true;
-			this.held.forEach(FrameReply::close);
-			this.held.clear();
+			this.localMemberLeft = true;
+			this.watcherConnections.forEach(FrameReply::close);
+			this.watcherConnections.clear();
 		}
-		if (!this.updatePending && distance(node) <= this.reach) {
-			this.updatePending = true;
-			updateWhenSettled(MAX_DELAYS);
+		if (!this.watchUpdatePending && ringDistance(node) <= this.farthestNeighborDistance) {
+			this.watchUpdatePending = true;
+			updateWatchesWhenStable(MAX_UPDATE_DEFERRALS);
 		}
 	}
 
@@ -110,49 +112,52 @@ public final class SocketFailureDetector {
 	 * Waits while the cluster grows, because a wave of joins would replace most of the
 	 * connections that are opened during it.
 	 */
-	private void updateWhenSettled(int delays) {
+	private void updateWatchesWhenStable(int delays) {
 		int size = this.table.clusterSize();
-		this.context.pauses().after(shortDelay(), () -> {
+		this.context.pauseDetector().schedule(baseDelayNanos(), () -> {
 			if (delays > 1 && this.table.clusterSize() > size) {
-				updateWhenSettled(delays - 1);
+				updateWatchesWhenStable(delays - 1);
 			}
 			else {
-				update();
+				updateWatches();
 			}
 		});
 	}
 
-	private long shortDelay() {
+	private long baseDelayNanos() {
 		return this.context.config().probe().interval().toNanos() / 5;
 	}
 
-	private void update() {
-		this.updatePending = false;
-		List<NodeRecord> nearest = this.table.isSelfPresent() ? predecessors() : List.of();
-		this.reach = (nearest.size() == WATCHERS) ? distance(nearest.get(WATCHERS - 1)) : Long.MAX_VALUE;
-		for (Neighbor neighbor : List.copyOf(this.neighbors.values())) {
-			if (!nearest.contains(neighbor.node) || !neighbor.isCurrent()) {
-				this.neighbors.remove(neighbor.node.name);
+	private void updateWatches() {
+		this.watchUpdatePending = false;
+		List<NodeRecord> nearest = this.table.isSelfPresent() ? nearestWatchablePredecessors() : List.of();
+		this.farthestNeighborDistance = (nearest.size() == WATCHERS_PER_MEMBER)
+				? ringDistance(nearest.get(WATCHERS_PER_MEMBER - 1)) : Long.MAX_VALUE;
+		for (Neighbor neighbor : List.copyOf(this.watchedNeighbors.values())) {
+			if (!nearest.contains(neighbor.node) || !neighbor.hasSameAddressAndRun()) {
+				this.watchedNeighbors.remove(neighbor.node.name);
 				neighbor.watch.close();
 			}
 		}
 		for (int rank = 0; rank < nearest.size(); rank++) {
 			NodeRecord node = nearest.get(rank);
-			this.neighbors.computeIfAbsent(node.name, (name) -> new Neighbor(node)).rank = rank;
+			this.watchedNeighbors.computeIfAbsent(node.name, (name) -> new Neighbor(node)).watcherRank = rank;
 		}
 	}
 
 	/** Returns the nearest members before this one on the ring that can be watched. */
-	private List<NodeRecord> predecessors() {
-		Comparator<NodeRecord> distance = Comparator.comparingLong(this::distance).thenComparing((other) -> other.name);
+	private List<NodeRecord> nearestWatchablePredecessors() {
+		Comparator<NodeRecord> distance = Comparator.comparingLong(this::ringDistance)
+			.thenComparing((other) -> other.name);
 		List<NodeRecord> nearest = new ArrayList<>();
 		for (NodeRecord other : this.table.all()) {
 			// the distance comes first, because it rules out most nodes
-			boolean nearer = nearest.size() < WATCHERS || distance.compare(other, nearest.get(WATCHERS - 1)) < 0;
+			boolean nearer = nearest.size() < WATCHERS_PER_MEMBER
+					|| distance.compare(other, nearest.get(WATCHERS_PER_MEMBER - 1)) < 0;
 			if (nearer && !this.context.isSelf(other.name) && other.status().isPresent()
-					&& other.understands(Message.Alive.EXIT_WATCH)) {
-				if (nearest.size() == WATCHERS) {
-					nearest.remove(WATCHERS - 1);
+					&& other.supportsExtension(Message.Alive.CAPABILITY_EXIT_WATCH)) {
+				if (nearest.size() == WATCHERS_PER_MEMBER) {
+					nearest.remove(WATCHERS_PER_MEMBER - 1);
 				}
 				nearest.add(other);
 				nearest.sort(distance);
@@ -162,7 +167,7 @@ public final class SocketFailureDetector {
 	}
 
 	/** Returns how far a node is before this member on the ring. */
-	long distance(NodeRecord node) {
+	long ringDistance(NodeRecord node) {
 		// names often differ in their last character only
 		return Integer.toUnsignedLong((this.context.name().hashCode() - node.name.hashCode()) * 0x9e3779b9);
 	}
@@ -171,23 +176,23 @@ public final class SocketFailureDetector {
 	 * Holds a connection of a watcher. The watcher's identity does not matter: its source
 	 * address may be translated, and this member may be too new to know it.
 	 */
-	public void accept(InetSocketAddress from, byte[] request, FrameReply connection, StreamCodec codec) {
-		boolean resetOnExit = Arrays.equals(request, ExitWatch.request(this.context.name(), true));
-		if (!resetOnExit && !Arrays.equals(request, ExitWatch.request(this.context.name(), false))) {
-			this.context.refusals().dropped(GossipDrop.WATCH_REFUSED, from.getAddress().getHostAddress());
+	public void acceptWatchRequest(InetSocketAddress from, byte[] request, FrameReply connection, StreamCodec codec) {
+		boolean resetOnExit = Arrays.equals(request, ExitWatch.encodeRequest(this.context.name(), true));
+		if (!resetOnExit && !Arrays.equals(request, ExitWatch.encodeRequest(this.context.name(), false))) {
+			this.context.refusals().recordDrop(GossipDrop.WATCH_REFUSED, from.getAddress().getHostAddress());
 			connection.close();
 			return;
 		}
-		if (this.left) {
+		if (this.localMemberLeft) {
 			connection.close();
 			return;
 		}
-		byte[] frame = codec.encodeReply(ExitWatch.reply(this.context.runId()));
-		this.context.metrics().stream(Direction.OUT, frame.length);
-		connection.hold(frame, resetOnExit);
-		this.held.add(connection);
-		if (this.held.size() > MAX_HELD) {
-			this.held.remove().close();
+		byte[] frame = codec.encodeReply(ExitWatch.createReply(this.context.runId()));
+		this.context.metrics().addStreamBytes(Direction.OUT, frame.length);
+		connection.sendAndKeepOpen(frame, resetOnExit);
+		this.watcherConnections.add(connection);
+		if (this.watcherConnections.size() > MAX_WATCHER_CONNECTIONS) {
+			this.watcherConnections.remove().close();
 		}
 	}
 
@@ -198,59 +203,62 @@ public final class SocketFailureDetector {
 
 		private final InetSocketAddress address;
 
-		private final long run;
+		private final long runId;
 
 		private ExitWatch watch;
 
 		/** The number of the member's watchers that are nearer to it. */
-		private int rank;
+		private int watcherRank;
 
-		private int failures;
+		private int consecutiveWatchFailures;
 
-		private long failingSince;
+		private long failingSinceNanos;
 
-		private boolean answered;
+		private boolean pingAnswered;
 
 		private Neighbor(NodeRecord node) {
 			this.node = node;
 			this.address = node.address();
-			this.run = node.state().run();
-			this.watch = open();
+			this.runId = node.state().run();
+			this.watch = openWatch();
 		}
 
-		private boolean isCurrent() {
-			return this.node.isAt(this.address) && this.node.state().run() == this.run;
+		private boolean hasSameAddressAndRun() {
+			return this.node.isAt(this.address) && this.node.state().run() == this.runId;
 		}
 
-		private ExitWatch open() {
+		private ExitWatch openWatch() {
 			return ExitWatch.open(SocketFailureDetector.this.context, SocketFailureDetector.this.streams, this.node,
-					RENEWAL, this);
+					WATCH_RENEWAL_INTERVAL, this);
 		}
 
-		private void reopen() {
-			if (SocketFailureDetector.this.neighbors.get(this.node.name) == this) {
-				this.watch = open();
+		private void reopenWatch() {
+			if (SocketFailureDetector.this.watchedNeighbors.get(this.node.name) == this) {
+				this.watch = openWatch();
 			}
 		}
 
 		@Override
-		public void expired() {
-			this.failures = 0;
-			reopen();
+		public void onWatchExpired() {
+			this.consecutiveWatchFailures = 0;
+			reopenWatch();
 		}
 
 		@Override
-		public void failed(boolean wasStable) {
+		public void onWatchFailed(boolean wasStable) {
 			NodeContext context = SocketFailureDetector.this.context;
-			if (wasStable || this.failures == 0) {
-				this.failures = 0;
-				this.failingSince = context.now();
+			if (wasStable || this.consecutiveWatchFailures == 0) {
+				this.consecutiveWatchFailures = 0;
+				this.failingSinceNanos = context.now();
 			}
-			if (this.failures > 1 && context.now() - this.failingSince > PATIENCE.toNanos()
+			if (this.consecutiveWatchFailures > 1
+					&& context.now() - this.failingSinceNanos > WATCH_FAILURE_REPORT_DELAY.toNanos()
 					&& this.node.status() == MemberStatus.ALIVE) {
-				context.refusals().dropped(GossipDrop.WATCH_FAILED, this.node.describe());
+				context.refusals().recordDrop(GossipDrop.WATCH_FAILED, this.node.describe());
 			}
-			context.pauses().after(shortDelay() << Math.min(this.failures++, MAX_BACKOFF_DOUBLINGS), this::reopen);
+			context.pauseDetector()
+				.schedule(baseDelayNanos() << Math.min(this.consecutiveWatchFailures++, MAX_BACKOFF_DOUBLINGS),
+						this::reopenWatch);
 		}
 
 		/**
@@ -258,17 +266,18 @@ public final class SocketFailureDetector {
 		 * watchers take turns, so that usually only one broadcasts the verdict.
 		 */
 		@Override
-		public void exited(long exitedRun) {
+		public void onProcessExit(long exitedRun) {
 			NodeContext context = SocketFailureDetector.this.context;
-			this.answered = false;
-			SocketFailureDetector.this.pinger.ping(this.node, (acked) -> this.answered |= acked);
-			context.pauses().after(context.config().probe().timeout().toNanos() / 25 * (5 + this.rank), () -> {
-				if (!this.answered && isCurrent() && exitedRun == this.run) {
-					SocketFailureDetector.this.failures.declareDead(
-							new Message.Dead(this.node.incarnation(), this.node.name, context.name(), exitedRun));
-				}
-				failed(true);
-			});
+			this.pingAnswered = false;
+			SocketFailureDetector.this.pinger.ping(this.node, (acked) -> this.pingAnswered |= acked);
+			context.pauseDetector()
+				.schedule(context.config().probe().timeout().toNanos() / 25 * (5 + this.watcherRank), () -> {
+					if (!this.pingAnswered && hasSameAddressAndRun() && exitedRun == this.runId) {
+						SocketFailureDetector.this.failures.declareDead(
+								new Message.Dead(this.node.incarnation(), this.node.name, context.name(), exitedRun));
+					}
+					onWatchFailed(true);
+				});
 		}
 
 	}

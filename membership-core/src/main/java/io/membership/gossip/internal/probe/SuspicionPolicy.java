@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class SuspicionPolicy {
 
 	/** Number of peers with which a member that assumes a local fault exchanges state. */
-	private static final int ADVISERS = 2;
+	private static final int PUSH_PULL_PEERS = 2;
 
 	private static final Logger logger = LoggerFactory.getLogger(SuspicionPolicy.class);
 
@@ -41,31 +41,31 @@ public final class SuspicionPolicy {
 
 	private final Suspicions suspicions;
 
-	private final StateMachine state;
+	private final StateMachine stateMachine;
 
 	private final PushPull pushPull;
 
-	private final RateLimit suspicionLog = new RateLimit(Duration.ofSeconds(10));
+	private final RateLimit suspicionLogLimit = new RateLimit(Duration.ofSeconds(10));
 
 	public SuspicionPolicy(NodeContext context, MemberTable table, Awareness awareness, SuspicionLimiter limiter,
-			Suspicions suspicions, StateMachine state, PushPull pushPull) {
+			Suspicions suspicions, StateMachine stateMachine, PushPull pushPull) {
 		this.context = context;
 		this.table = table;
 		this.awareness = awareness;
 		this.limiter = limiter;
 		this.suspicions = suspicions;
-		this.state = state;
+		this.stateMachine = stateMachine;
 		this.pushPull = pushPull;
 	}
 
-	void answered() {
-		this.awareness.apply(-1);
-		this.limiter.answered(this.table.clusterSize());
+	void onProbeAnswered() {
+		this.awareness.adjustScore(-1);
+		this.limiter.onProbeAnswered(this.table.clusterSize());
 	}
 
 	/** Records a probe that is void because the local member was paused. */
-	void stalled() {
-		this.awareness.apply(1);
+	void onPauseDuringProbe() {
+		this.awareness.adjustScore(1);
 		this.context.metrics().increment(Counter.ACCUSATIONS_SUPPRESSED);
 	}
 
@@ -74,20 +74,20 @@ public final class SuspicionPolicy {
 	 * @param incarnation the incarnation that was probed
 	 * @param missing the number of expected nacks that did not arrive
 	 */
-	void unanswered(NodeRecord target, long incarnation, int missing) {
-		this.awareness.apply(missing);
+	void onProbeUnanswered(NodeRecord target, long incarnation, int missing) {
+		this.awareness.adjustScore(missing);
 		long now = this.context.now();
-		boolean held = this.limiter.remaining(now) > 0;
-		if (missing > 0 && isAlone(target)
-				&& !this.limiter.allows(this.table.clusterSize(), now, this.suspicions.longestTimeout())) {
+		boolean held = this.limiter.remainingBlockNanos(now) > 0;
+		if (missing > 0 && isSoleAccuser(target)
+				&& !this.limiter.tryAcquire(this.table.clusterSize(), now, this.suspicions.longestTimeout())) {
 			this.context.metrics().increment(Counter.ACCUSATIONS_SUPPRESSED);
 			if (!held) {
-				doubt(target);
+				assumeLocalFault(target);
 			}
-			this.pushPull.now(ADVISERS);
+			this.pushPull.exchangeNowWithRandomMembers(PUSH_PULL_PEERS);
 			return;
 		}
-		suspect(target, incarnation, false);
+		suspectMember(target, incarnation, false);
 	}
 
 	/**
@@ -96,25 +96,25 @@ public final class SuspicionPolicy {
 	 * @param refused whether its host refuses connections. That shortens the suspicion,
 	 * but does not prove an exit, because a firewall can do it too
 	 */
-	void suspect(NodeRecord target, long incarnation, boolean refused) {
-		this.state.suspect(new Message.Suspect(incarnation, target.name, this.context.name()));
-		if (target.suspicion() != null && this.suspicionLog.tryAcquire(this.context.now())) {
+	void suspectMember(NodeRecord target, long incarnation, boolean refused) {
+		this.stateMachine.onSuspect(new Message.Suspect(incarnation, target.name, this.context.name()));
+		if (target.suspicion() != null && this.suspicionLogLimit.tryAcquire(this.context.now())) {
 			logger.info("Suspecting member {}: no response to a probe{}", target.describe(),
 					refused ? ", and its host refuses the connection" : "");
 		}
 		if (refused) {
-			this.suspicions.corroborate(target);
+			this.suspicions.confirmFully(target);
 		}
-		this.suspicions.watch(target);
+		this.suspicions.keepPinging(target);
 	}
 
-	private boolean isAlone(NodeRecord target) {
+	private boolean isSoleAccuser(NodeRecord target) {
 		return this.context.config().suspicion().stallGuard()
-				&& (target.suspicion() == null || target.suspicion().isOnlyOf(this.context.name()));
+				&& (target.suspicion() == null || target.suspicion().isOnlyAccuser(this.context.name()));
 	}
 
-	private void doubt(NodeRecord target) {
-		this.awareness.toWorst();
+	private void assumeLocalFault(NodeRecord target) {
+		this.awareness.setWorstScore();
 		this.context.metrics().increment(Counter.ACCUSATION_BRAKES);
 		logger.warn("Several members do not respond, most recently {}. This member may be cut off from them, "
 				+ "so it delays further suspicions", target.describe());

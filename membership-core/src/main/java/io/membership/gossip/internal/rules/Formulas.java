@@ -23,7 +23,7 @@ public final class Formulas {
 	 * multiplier x max(1, log10(n)) x probe interval. The scale is truncated to three
 	 * decimals.
 	 */
-	public static long suspicionTimeout(int multiplier, int nodes, long probeIntervalNanos) {
+	public static long minSuspicionTimeoutNanos(int multiplier, int nodes, long probeIntervalNanos) {
 		double scale = Math.max(1.0, Math.log10(Math.max(1.0, nodes)));
 		long thousandths = (long) (scale * 1000.0);
 		// divides first, because the product would overflow with the largest settings
@@ -34,7 +34,7 @@ public final class Formulas {
 	 * Returns the time between push/pull exchanges: the configured interval up to 32
 	 * nodes, then one more interval for each doubling.
 	 */
-	public static long pushPullInterval(long intervalNanos, int nodes) {
+	public static long pushPullIntervalNanos(long intervalNanos, int nodes) {
 		if (nodes <= PUSH_PULL_SCALE_THRESHOLD) {
 			return intervalNanos;
 		}
@@ -47,7 +47,7 @@ public final class Formulas {
 	 * multiplier minus two, for the accuser and the accused, or 0 in a cluster too small
 	 * to provide them.
 	 */
-	public static int wantedConfirmations(int multiplier, int nodes) {
+	public static int expectedConfirmations(int multiplier, int nodes) {
 		int wanted = multiplier - 2;
 		return (nodes - 2 < wanted) ? 0 : Math.max(0, wanted);
 	}
@@ -57,15 +57,15 @@ public final class Formulas {
 	 * section IV.B): max(min, max - log(c + 1) / log(k + 1) x (max - min)) - elapsed,
 	 * floored to milliseconds.
 	 */
-	public static long remainingSuspicion(int confirmations, int wanted, long elapsedNanos, long minNanos,
+	public static long remainingSuspicionNanos(int confirmations, int wanted, long elapsedNanos, long minNanos,
 			long maxNanos) {
 		double fraction = (wanted == 0) ? 1.0 : Math.log(confirmations + 1.0) / Math.log(wanted + 1.0);
-		double raw = seconds(maxNanos) - fraction * (seconds(maxNanos) - seconds(minNanos));
+		double raw = toSeconds(maxNanos) - fraction * (toSeconds(maxNanos) - toSeconds(minNanos));
 		long timeout = (long) Math.floor(1000.0 * raw) * 1_000_000L;
 		return Math.max(minNanos, timeout) - elapsedNanos;
 	}
 
-	private static double seconds(long nanos) {
+	private static double toSeconds(long nanos) {
 		return nanos / 1e9;
 	}
 

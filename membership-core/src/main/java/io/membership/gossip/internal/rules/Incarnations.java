@@ -15,25 +15,25 @@ public final class Incarnations {
 	public static final long MAX = 0xffff_ffffL;
 
 	/** From this number on, only small increments are accepted. */
-	public static final long RESERVED = 0xfff0_0000L;
+	public static final long RESERVED_RANGE_START = 0xfff0_0000L;
 
 	/** More than a node announces while one member misses its announcements. */
-	private static final long LARGEST_STEP = 1024;
+	private static final long MAX_RESERVED_INCREMENT = 1024;
 
 	private Incarnations() {
 	}
 
 	/** Whether a number is too far ahead of the known one to be accepted. */
 	public static boolean isFarAhead(long incarnation, long known) {
-		return isReserved(incarnation) && incarnation > known + LARGEST_STEP;
+		return isReserved(incarnation) && incarnation > known + MAX_RESERVED_INCREMENT;
 	}
 
 	public static boolean isReserved(long incarnation) {
-		return incarnation >= RESERVED;
+		return incarnation >= RESERVED_RANGE_START;
 	}
 
 	/** Returns the next incarnation; the maximum is followed by the first. */
-	public static long after(long incarnation) {
+	public static long next(long incarnation) {
 		return (incarnation < MAX) ? incarnation + 1 : 1;
 	}
 

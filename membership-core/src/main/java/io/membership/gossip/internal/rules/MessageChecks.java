@@ -23,12 +23,12 @@ public final class MessageChecks {
 	 * @param own the versions of this member
 	 * @return the problem, or {@code null} if there is none
 	 */
-	public static @Nullable DropReason problemOf(Message.Alive alive, ProtocolVersions own) {
+	public static @Nullable DropReason findDropReason(Message.Alive alive, ProtocolVersions own) {
 		// decoding alters a name that is not UTF-8, and this member would gossip it so
-		if (alive.node().isEmpty() || isTooLong(alive.node()) || alive.node().indexOf(REPLACEMENT_CHARACTER) >= 0) {
+		if (alive.node().isEmpty() || isNameTooLong(alive.node()) || alive.node().indexOf(REPLACEMENT_CHARACTER) >= 0) {
 			return GossipDrop.NAME_INVALID;
 		}
-		if (VersionRules.problemOf(alive.vsn(), own) != null) {
+		if (VersionRules.findIncompatibility(alive.vsn(), own) != null) {
 			return WireDrop.VERSION_INVALID;
 		}
 		byte[] meta = alive.meta();
@@ -39,7 +39,7 @@ public final class MessageChecks {
 	}
 
 	/** Whether a name is longer than that of any member. */
-	public static boolean isTooLong(String name) {
+	public static boolean isNameTooLong(String name) {
 		// a character has three bytes at most, so most names need not be encoded
 		return name.length() > DefaultMemberlistConfig.MAX_NAME_BYTES / 3
 				&& name.getBytes(StandardCharsets.UTF_8).length > DefaultMemberlistConfig.MAX_NAME_BYTES;

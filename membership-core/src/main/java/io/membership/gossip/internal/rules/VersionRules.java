@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VersionRules {
 
-	public static final int VECTOR_BYTES = 6;
+	public static final int VERSION_VECTOR_BYTES = 6;
 
-	private static final int MIN_VECTOR_BYTES = 3;
+	private static final int MIN_VERSION_VECTOR_BYTES = 3;
 
 	private VersionRules() {
 	}
 
-	public static ProtocolVersions versions(byte @Nullable [] vsn) {
-		return (vsn != null && vsn.length >= VECTOR_BYTES) ? ofWire(vsn) : ProtocolVersions.UNKNOWN;
+	public static ProtocolVersions ofWireOrUnknown(byte @Nullable [] vsn) {
+		return (vsn != null && vsn.length >= VERSION_VECTOR_BYTES) ? ofWire(vsn) : ProtocolVersions.UNKNOWN;
 	}
 
 	/**
@@ -38,24 +38,24 @@ public final class VersionRules {
 	 * @param own the versions of this member
 	 * @return the problem, or {@code null} if there is none
 	 */
-	public static @Nullable String problemOf(byte @Nullable [] vsn, ProtocolVersions own) {
-		if (vsn == null || vsn.length < MIN_VECTOR_BYTES) {
+	public static @Nullable String findIncompatibility(byte @Nullable [] vsn, ProtocolVersions own) {
+		if (vsn == null || vsn.length < MIN_VERSION_VECTOR_BYTES) {
 			return null;
 		}
-		String problem = problemOf("protocol", vsn[0] & 0xff, vsn[1] & 0xff, vsn[2] & 0xff, own.protocolMin(),
+		String problem = findIncompatibility("protocol", vsn[0] & 0xff, vsn[1] & 0xff, vsn[2] & 0xff, own.protocolMin(),
 				own.protocolMax(), own.protocolCurrent());
 		if (problem == null && vsn[0] == 0) {
 			problem = "protocol version 0 does not exist";
 		}
-		if (problem == null && vsn.length >= VECTOR_BYTES) {
-			problem = problemOf("delegate protocol", vsn[3] & 0xff, vsn[4] & 0xff, vsn[5] & 0xff, own.delegateMin(),
-					own.delegateMax(), own.delegateCurrent());
+		if (problem == null && vsn.length >= VERSION_VECTOR_BYTES) {
+			problem = findIncompatibility("delegate protocol", vsn[3] & 0xff, vsn[4] & 0xff, vsn[5] & 0xff,
+					own.delegateMin(), own.delegateMax(), own.delegateCurrent());
 		}
 		return problem;
 	}
 
-	private static @Nullable String problemOf(String what, int min, int max, int current, int ownMin, int ownMax,
-			int own) {
+	private static @Nullable String findIncompatibility(String what, int min, int max, int current, int ownMin,
+			int ownMax, int own) {
 		if (current < min || current > max) {
 			return "%s version %d is not one of the supported versions, %d to %d".formatted(what, current, min, max);
 		}
@@ -76,11 +76,12 @@ public final class VersionRules {
 	 * @param own the versions of this member
 	 * @return why there is none, although nodes are alive there; otherwise {@code null}
 	 */
-	public static @Nullable String incompatibility(List<Message.NodeState> nodes, String self, ProtocolVersions own) {
+	public static @Nullable String findClusterIncompatibility(List<Message.NodeState> nodes, String self,
+			ProtocolVersions own) {
 		String first = null;
 		for (Message.NodeState node : nodes) {
-			if (node.state() == StatusCodes.memberlist(MemberStatus.ALIVE) && !node.name().equals(self)) {
-				String problem = problemOf(node.vsn(), own);
+			if (node.state() == StatusCodes.toMemberlistCode(MemberStatus.ALIVE) && !node.name().equals(self)) {
+				String problem = findIncompatibility(node.vsn(), own);
 				if (problem == null) {
 					return null;
 				}
@@ -91,7 +92,7 @@ public final class VersionRules {
 	}
 
 	/** Returns the versions that a member with these settings announces. */
-	public static ProtocolVersions announced(MemberlistConfig config) {
+	public static ProtocolVersions localVersions(MemberlistConfig config) {
 		return new ProtocolVersions(ProtocolVersions.MIN, ProtocolVersions.MAX, config.versions().gossip(),
 				config.versions().delegateMin(), config.versions().delegateMax(), config.versions().delegateCurrent());
 	}

@@ -3,7 +3,7 @@ package io.membership.gossip.internal.send;
 import java.util.HashMap;
 import java.util.Map;
 
-import io.membership.internal.runtime.RecentMap;
+import io.membership.internal.runtime.LruMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,24 +17,24 @@ public final class AckHandlers {
 	@FunctionalInterface
 	public interface AckHandler {
 
-		void acked(byte @Nullable [] payload);
+		void onAck(byte @Nullable [] payload);
 
 	}
 
-	private record Entry(AckHandler ack, Runnable nack) {
+	private record Entry(AckHandler ackHandler, Runnable nackHandler) {
 	}
 
 	private static final long SEQUENCE_MASK = 0xffff_ffffL;
 
-	private final Map<Long, Entry> entries = new HashMap<>();
+	private final Map<Long, Entry> handlersBySequence = new HashMap<>();
 
 	/** The latest pings of a diagnosis, kept after their timeout for late acks. */
-	private final Map<Long, Boolean> diagnostic = new RecentMap<>(256);
+	private final Map<Long, Boolean> diagnosticSequences = new LruMap<>(256);
 
-	private long sequence;
+	private long lastSequence;
 
 	public AckHandlers(long firstSequence) {
-		this.sequence = firstSequence;
+		this.lastSequence = firstSequence;
 	}
 
 	/**
@@ -43,10 +43,10 @@ public final class AckHandlers {
 	 */
 	public long nextSequence() {
 		do {
-			this.sequence = (this.sequence + 1) & SEQUENCE_MASK;
+			this.lastSequence = (this.lastSequence + 1) & SEQUENCE_MASK;
 		}
-		while (this.entries.containsKey(this.sequence));
-		return this.sequence;
+		while (this.handlersBySequence.containsKey(this.lastSequence));
+		return this.lastSequence;
 	}
 
 	public void register(long sequence, AckHandler ack) {
@@ -55,7 +55,7 @@ public final class AckHandlers {
 	}
 
 	public void register(long sequence, AckHandler ack, Runnable nack) {
-		this.entries.put(sequence, new Entry(ack, nack));
+		this.handlersBySequence.put(sequence, new Entry(ack, nack));
 	}
 
 	/**
@@ -63,34 +63,34 @@ public final class AckHandlers {
 	 * @return whether it was still pending
 	 */
 	public boolean remove(long sequence) {
-		return this.entries.remove(sequence) != null;
+		return this.handlersBySequence.remove(sequence) != null;
 	}
 
-	public void acked(long sequence, byte @Nullable [] payload) {
-		Entry entry = this.entries.remove(sequence);
+	public void onAck(long sequence, byte @Nullable [] payload) {
+		Entry entry = this.handlersBySequence.remove(sequence);
 		if (entry != null) {
-			entry.ack().acked(payload);
+			entry.ackHandler().onAck(payload);
 		}
 	}
 
 	void markDiagnostic(long sequence) {
-		this.diagnostic.put(sequence, true);
+		this.diagnosticSequences.put(sequence, true);
 	}
 
 	/** Returns whether an ack answers the ping of a diagnosis. */
 	public boolean isDiagnostic(long sequence) {
-		return this.diagnostic.containsKey(sequence);
+		return this.diagnosticSequences.containsKey(sequence);
 	}
 
-	public void nacked(long sequence) {
-		Entry entry = this.entries.get(sequence);
+	public void onNack(long sequence) {
+		Entry entry = this.handlersBySequence.get(sequence);
 		if (entry != null) {
-			entry.nack().run();
+			entry.nackHandler().run();
 		}
 	}
 
 	public int size() {
-		return this.entries.size();
+		return this.handlersBySequence.size();
 	}
 
 }

@@ -13,17 +13,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BroadcastQueue {
 
-	private final DefaultTransmitLimitedQueue gossip;
+	private final DefaultTransmitLimitedQueue gossipQueue;
 
 	/** {@code null} if direct copies are disabled. */
-	private final @Nullable DefaultTransmitLimitedQueue copies;
+	private final @Nullable DefaultTransmitLimitedQueue directCopyQueue;
 
 	private final Runnable onQueued;
 
-	BroadcastQueue(DefaultTransmitLimitedQueue gossip, @Nullable DefaultTransmitLimitedQueue copies,
+	BroadcastQueue(DefaultTransmitLimitedQueue gossipQueue, @Nullable DefaultTransmitLimitedQueue directCopyQueue,
 			Runnable onQueued) {
-		this.gossip = gossip;
-		this.copies = copies;
+		this.gossipQueue = gossipQueue;
+		this.directCopyQueue = directCopyQueue;
 		this.onQueued = onQueued;
 	}
 
@@ -38,14 +38,14 @@ public final class BroadcastQueue {
 	/**
 	 * Gossips a message that may expire.
 	 * @param finished called when the gossip has ended
-	 * @param expired whether {@link #expire()} removes the message; {@code null} for
-	 * never
+	 * @param expired whether {@link #removeExpired()} removes the message; {@code null}
+	 * for never
 	 */
 	public void gossip(byte[] encoded, @Nullable String name, @Nullable Runnable finished,
 			@Nullable BooleanSupplier expired) {
 		QueuedBroadcast item = new QueuedBroadcast(encoded, name, null, finished);
-		item.expired = expired;
-		this.gossip.add(item);
+		item.expiryCheck = expired;
+		this.gossipQueue.add(item);
 		this.onQueued.run();
 	}
 
@@ -54,24 +54,24 @@ public final class BroadcastQueue {
 	 * @param name replaces a queued message of the same name; {@code null} for none
 	 * @param finished called when the copies have been sent and the gossip has ended
 	 */
-	public void originate(byte[] encoded, @Nullable String name, @Nullable Runnable finished) {
-		originate(encoded, name, finished, null);
+	public void gossipAndSendDirect(byte[] encoded, @Nullable String name, @Nullable Runnable finished) {
+		gossipAndSendDirect(encoded, name, finished, null);
 	}
 
-	/** Originates a message whose gossip may {@linkplain #expire() expire}. */
-	public void originate(byte[] encoded, @Nullable String name, @Nullable Runnable finished,
+	/** Originates a message whose gossip may {@linkplain #removeExpired() expire}. */
+	public void gossipAndSendDirect(byte[] encoded, @Nullable String name, @Nullable Runnable finished,
 			@Nullable BooleanSupplier expired) {
-		Runnable each = (this.copies != null && finished != null) ? onSecondCall(finished) : finished;
-		if (this.copies != null) {
-			this.copies.queue(encoded, name, each);
+		Runnable each = (this.directCopyQueue != null && finished != null) ? runOnSecondCall(finished) : finished;
+		if (this.directCopyQueue != null) {
+			this.directCopyQueue.queue(encoded, name, each);
 		}
 		gossip(encoded, name, each, expired);
 	}
 
 	/** Ends the gossip of the expired messages, and returns whether any are left. */
-	public boolean expire() {
+	public boolean removeExpired() {
 		int before = size();
-		boolean left = this.gossip.expire();
+		boolean left = this.gossipQueue.removeExpired();
 		if (size() < before) {
 			// updates the gauges
 			this.onQueued.run();
@@ -79,7 +79,7 @@ public final class BroadcastQueue {
 		return left;
 	}
 
-	private static Runnable onSecondCall(Runnable callback) {
+	private static Runnable runOnSecondCall(Runnable callback) {
 		AtomicBoolean called = new AtomicBoolean();
 		return () -> {
 			if (called.getAndSet(true)) {
@@ -90,17 +90,17 @@ public final class BroadcastQueue {
 
 	/** Drops the most transmitted messages that exceed a limit. */
 	public void prune(int max) {
-		this.gossip.prune(max);
+		this.gossipQueue.prune(max);
 	}
 
 	/** Returns the number of messages that wait to be gossiped. */
 	public int size() {
-		return this.gossip.size();
+		return this.gossipQueue.size();
 	}
 
 	/** Returns whether new messages should wait, so that none has to be dropped. */
 	public boolean isBacklogged() {
-		return this.gossip.isHalfFull() || (this.copies != null && this.copies.isHalfFull());
+		return this.gossipQueue.isHalfFull() || (this.directCopyQueue != null && this.directCopyQueue.isHalfFull());
 	}
 
 }

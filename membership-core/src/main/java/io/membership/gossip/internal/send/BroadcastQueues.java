@@ -25,82 +25,82 @@ import io.membership.internal.runtime.MemoryBudget;
 public final class BroadcastQueues {
 
 	/** Divides half of the memory among the usual five queues. */
-	private static final int QUEUES_IN_MEMORY = 10;
+	private static final int QUEUE_MEMORY_DIVISOR = 10;
 
-	private final DefaultTransmitLimitedQueue membership;
+	private final DefaultTransmitLimitedQueue membershipQueue;
 
 	/** Holds the broadcasts of {@link Memberlist#broadcast}. */
-	private final DefaultTransmitLimitedQueue user;
+	private final DefaultTransmitLimitedQueue userQueue;
 
 	/** The non-membership queues, in the order in which they are drained. */
-	private final List<DefaultTransmitLimitedQueue> lanes = new ArrayList<>();
+	private final List<DefaultTransmitLimitedQueue> nonMembershipQueues = new ArrayList<>();
 
-	private final IntSupplier nodes;
+	private final IntSupplier clusterSize;
 
 	private final MemberlistConfig config;
 
-	private final int multiplier;
+	private final int retransmitMultiplier;
 
-	private final int userShare;
+	private final int userSharePercent;
 
 	private final GossipCounters metrics;
 
 	/** The direct copies of membership updates and intents, which go first. */
-	private final DefaultTransmitLimitedQueue updateCopies;
+	private final DefaultTransmitLimitedQueue directUpdateCopies;
 
 	/** The direct copies of all other messages. */
-	private final DefaultTransmitLimitedQueue messageCopies;
+	private final DefaultTransmitLimitedQueue directMessageCopies;
 
-	private final BroadcastQueue updates;
+	private final BroadcastQueue membershipUpdates;
 
 	private final MemoryBudget.Share memory;
 
 	private Runnable onQueued = () -> {
 	};
 
-	private int credit;
+	private int userCreditBytes;
 
 	private long reportedDrops;
 
 	/**
 	 * Creates empty queues.
-	 * @param nodes returns the size of the cluster
+	 * @param clusterSize returns the size of the cluster
 	 * @param maxMembership returns the capacity of the membership queue
 	 * @param metrics receives the queue depths
 	 * @param callbacks runs the callbacks of {@link Memberlist#broadcast}
 	 * @param memory the memory for all queues
 	 */
-	public BroadcastQueues(MemberlistConfig config, IntSupplier nodes, IntSupplier maxMembership,
+	public BroadcastQueues(MemberlistConfig config, IntSupplier clusterSize, IntSupplier maxMembership,
 			GossipCounters metrics, Executor callbacks, MemoryBudget.Share memory) {
 		this.memory = memory;
 
-		this.multiplier = config.gossip().retransmitMultiplier();
-		this.membership = new DefaultTransmitLimitedQueue(nodes, this.multiplier, maxMembership, memory.limit() / 2,
-				Runnable::run);
-		this.nodes = nodes;
+		this.retransmitMultiplier = config.gossip().retransmitMultiplier();
+		this.membershipQueue = new DefaultTransmitLimitedQueue(clusterSize, this.retransmitMultiplier, maxMembership,
+				memory.limit() / 2, Runnable::run);
+		this.clusterSize = clusterSize;
 		this.config = config;
-		this.user = newQueue(nodes, this.multiplier, callbacks);
-		this.lanes.add(this.user);
-		this.updateCopies = newOrderedQueue(() -> 1, 1);
-		this.messageCopies = newOrderedQueue(() -> 1, 1);
-		this.updates = withCopies(this.membership, this.updateCopies);
-		this.userShare = config.gossip().userBroadcastShare();
+		this.userQueue = newQueue(clusterSize, this.retransmitMultiplier, callbacks);
+		this.nonMembershipQueues.add(this.userQueue);
+		this.directUpdateCopies = newOldestFirstQueue(() -> 1, 1);
+		this.directMessageCopies = newOldestFirstQueue(() -> 1, 1);
+		this.membershipUpdates = withDirectCopies(this.membershipQueue, this.directUpdateCopies);
+		this.userSharePercent = config.gossip().userBroadcastShare();
 		this.metrics = metrics;
 	}
 
 	/** Sets the listener that is called after every new broadcast. */
-	void onQueued(Runnable listener) {
+	void setQueuedListener(Runnable listener) {
 		this.onQueued = listener;
 	}
 
 	/** Returns the queue of the membership updates, which are named after their node. */
-	public BroadcastQueue updates() {
-		return this.updates;
+	public BroadcastQueue membershipUpdates() {
+		return this.membershipUpdates;
 	}
 
 	/** Returns the membership updates that wait to be gossiped. */
-	public DefaultTransmitLimitedQueue membership() {
-		return this.membership;
+	public DefaultTransmitLimitedQueue membershipQueue() {
+		return this.membershipQueue;
 	}
 
 	/**
@@ -108,7 +108,9 @@ public final class BroadcastQueues {
 	 * membership updates.
 	 */
 	public BroadcastQueue newUpdateQueue() {
-		return withCopies(addLane(newQueue(this.nodes, this.multiplier, Runnable::run)), this.updateCopies);
+		return withDirectCopies(
+				addNonMembershipQueue(newQueue(this.clusterSize, this.retransmitMultiplier, Runnable::run)),
+				this.directUpdateCopies);
 	}
 
 	/**
@@ -116,49 +118,52 @@ public final class BroadcastQueues {
 	 * @param oldestFirst whether gossip prefers older messages
 	 */
 	public BroadcastQueue newMessageQueue(boolean oldestFirst) {
-		return withCopies(addLane(oldestFirst ? newOrderedQueue(this.nodes, this.multiplier)
-				: newQueue(this.nodes, this.multiplier, Runnable::run)), this.messageCopies);
+		return withDirectCopies(
+				addNonMembershipQueue(oldestFirst ? newOldestFirstQueue(this.clusterSize, this.retransmitMultiplier)
+						: newQueue(this.clusterSize, this.retransmitMultiplier, Runnable::run)),
+				this.directMessageCopies);
 	}
 
-	private BroadcastQueue withCopies(DefaultTransmitLimitedQueue gossip, DefaultTransmitLimitedQueue copies) {
-		return new BroadcastQueue(gossip, this.config.gossip().direct() ? copies : null, this::queued);
+	private BroadcastQueue withDirectCopies(DefaultTransmitLimitedQueue gossip, DefaultTransmitLimitedQueue copies) {
+		return new BroadcastQueue(gossip, this.config.gossip().direct() ? copies : null, this::onBroadcastQueued);
 	}
 
 	/**
 	 * Queues are drained in the order of their creation, the application's last.
 	 */
-	private DefaultTransmitLimitedQueue addLane(DefaultTransmitLimitedQueue queue) {
-		this.lanes.add(this.lanes.size() - 1, queue);
+	private DefaultTransmitLimitedQueue addNonMembershipQueue(DefaultTransmitLimitedQueue queue) {
+		this.nonMembershipQueues.add(this.nonMembershipQueues.size() - 1, queue);
 		return queue;
 	}
 
-	private DefaultTransmitLimitedQueue newOrderedQueue(IntSupplier size, int multiplier) {
+	private DefaultTransmitLimitedQueue newOldestFirstQueue(IntSupplier size, int multiplier) {
 		return DefaultTransmitLimitedQueue.oldestFirst(size, multiplier, this.config.gossip()::maxBroadcasts,
-				queueMemory());
+				maxBytesPerQueue());
 	}
 
-	boolean hasCopies() {
-		return this.updateCopies.size() > 0 || this.messageCopies.size() > 0;
+	boolean hasDirectCopies() {
+		return this.directUpdateCopies.size() > 0 || this.directMessageCopies.size() > 0;
 	}
 
-	List<byte[]> takeCopies(int overhead, int free) {
-		DefaultTransmitLimitedQueue copies = (this.updateCopies.size() > 0) ? this.updateCopies : this.messageCopies;
+	List<byte[]> takeDirectCopies(int overhead, int free) {
+		DefaultTransmitLimitedQueue copies = (this.directUpdateCopies.size() > 0) ? this.directUpdateCopies
+				: this.directMessageCopies;
 		// the first one always goes, so that it cannot block the others
-		List<byte[]> parts = copies.take(overhead, Math.max(free, copies.firstLength() + overhead));
-		report();
+		List<byte[]> parts = copies.take(overhead, Math.max(free, copies.firstMessageLength() + overhead));
+		updateMetricsAndMemoryUsage();
 		return parts;
 	}
 
 	public DefaultTransmitLimitedQueue newSendOnceQueue() {
-		return addLane(newQueue(() -> 1, 1, Runnable::run));
+		return addNonMembershipQueue(newQueue(() -> 1, 1, Runnable::run));
 	}
 
 	/**
-	 * Returns the queue of the application, which any thread may use. {@link #queued}
-	 * must follow on the event loop.
+	 * Returns the queue of the application, which any thread may use.
+	 * {@link #onBroadcastQueued} must follow on the event loop.
 	 */
-	public DefaultTransmitLimitedQueue user() {
-		return this.user;
+	public DefaultTransmitLimitedQueue userQueue() {
+		return this.userQueue;
 	}
 
 	/** Takes the broadcasts for one packet, which counts toward their transmit limit. */
@@ -177,20 +182,20 @@ public final class BroadcastQueues {
 		if (isEmpty()) {
 			return new ArrayList<>();
 		}
-		int reserved = reserve(overhead, free);
-		List<byte[]> parts = new ArrayList<>(this.membership.take(overhead, free - reserved, counts));
+		int reserved = reserveUserBytes(overhead, free);
+		List<byte[]> parts = new ArrayList<>(this.membershipQueue.take(overhead, free - reserved, counts));
 		int left = free - bytesOf(parts, overhead);
 		int offered = left;
-		for (DefaultTransmitLimitedQueue queue : this.lanes) {
+		for (DefaultTransmitLimitedQueue queue : this.nonMembershipQueues) {
 			for (byte[] part : queue.take(overhead, left, counts)) {
 				parts.add(part);
 				left -= overhead + part.length;
 			}
 		}
 		if (reserved > 0) {
-			this.credit = Math.max(0, this.credit - (offered - left));
+			this.userCreditBytes = Math.max(0, this.userCreditBytes - (offered - left));
 		}
-		report();
+		updateMetricsAndMemoryUsage();
 		return parts;
 	}
 
@@ -204,71 +209,77 @@ public final class BroadcastQueues {
 	}
 
 	boolean isEmpty() {
-		return this.membership.size() == 0 && userSize() == 0;
+		return this.membershipQueue.size() == 0 && nonMembershipCount() == 0;
 	}
 
-	long bytes() {
-		return this.membership.bytes() + sum(DefaultTransmitLimitedQueue::bytes);
+	long queuedBytes() {
+		return this.membershipQueue.messageBytes()
+				+ sumOverNonMembershipQueues(DefaultTransmitLimitedQueue::messageBytes);
 	}
 
 	/** Returns the size of all transmissions of an average queued broadcast. */
-	long bytesPerBroadcast() {
-		int transmits = Formulas.retransmitLimit(this.multiplier, this.nodes.getAsInt());
-		return transmits * bytes() / Math.max(1, this.membership.size() + userSize());
+	long transmittedBytesPerBroadcast() {
+		int transmits = Formulas.retransmitLimit(this.retransmitMultiplier, this.clusterSize.getAsInt());
+		return transmits * queuedBytes() / Math.max(1, this.membershipQueue.size() + nonMembershipCount());
 	}
 
-	private int reserve(int overhead, int free) {
-		int next = this.lanes.stream()
+	private int reserveUserBytes(int overhead, int free) {
+		int next = this.nonMembershipQueues.stream()
 			.filter((queue) -> queue.size() > 0)
-			.mapToInt(DefaultTransmitLimitedQueue::firstLength)
+			.mapToInt(DefaultTransmitLimitedQueue::firstMessageLength)
 			.findFirst()
 			.orElse(0);
 		if (next == 0 || free <= 0) {
-			this.credit = 0;
+			this.userCreditBytes = 0;
 			return 0;
 		}
 		// credit beyond what the queues can use would reserve space that stays empty
-		long usable = Math.min(free, sum(DefaultTransmitLimitedQueue::bytes) + (long) overhead * userSize());
-		this.credit = (int) Math.min(usable, this.credit + free * this.userShare / 100);
-		return (this.credit >= next + overhead) ? this.credit : 0;
+		long usable = Math.min(free, sumOverNonMembershipQueues(DefaultTransmitLimitedQueue::messageBytes)
+				+ (long) overhead * nonMembershipCount());
+		this.userCreditBytes = (int) Math.min(usable, this.userCreditBytes + free * this.userSharePercent / 100);
+		return (this.userCreditBytes >= next + overhead) ? this.userCreditBytes : 0;
 	}
 
 	private DefaultTransmitLimitedQueue newQueue(IntSupplier size, int multiplier, Executor callbacks) {
-		return new DefaultTransmitLimitedQueue(size, multiplier, this.config.gossip()::maxBroadcasts, queueMemory(),
-				callbacks);
+		return new DefaultTransmitLimitedQueue(size, multiplier, this.config.gossip()::maxBroadcasts,
+				maxBytesPerQueue(), callbacks);
 	}
 
 	/** The non-membership queues share the other half of the memory. */
-	private long queueMemory() {
-		return this.memory.limit() / QUEUES_IN_MEMORY;
+	private long maxBytesPerQueue() {
+		return this.memory.limit() / QUEUE_MEMORY_DIVISOR;
 	}
 
-	private int userSize() {
-		return (int) sum(DefaultTransmitLimitedQueue::size);
+	private int nonMembershipCount() {
+		return (int) sumOverNonMembershipQueues(DefaultTransmitLimitedQueue::size);
 	}
 
-	private long sum(ToLongFunction<DefaultTransmitLimitedQueue> metric) {
+	private long sumOverNonMembershipQueues(ToLongFunction<DefaultTransmitLimitedQueue> metric) {
 		long sum = 0;
-		for (DefaultTransmitLimitedQueue queue : this.lanes) {
+		for (DefaultTransmitLimitedQueue queue : this.nonMembershipQueues) {
 			sum += metric.applyAsLong(queue);
 		}
 		return sum;
 	}
 
 	/** Requests the direct copies and an early gossip round for a new broadcast. */
-	public void queued() {
-		report();
+	public void onBroadcastQueued() {
+		updateMetricsAndMemoryUsage();
 		this.onQueued.run();
 	}
 
-	private void report() {
+	private void updateMetricsAndMemoryUsage() {
 		// a message with direct copies is in two queues, and either may drain first
-		this.metrics.queues(
-				Math.max(this.membership.size() + userSize(), this.updateCopies.size() + this.messageCopies.size()),
-				Math.max(bytes(), this.updateCopies.bytes() + this.messageCopies.bytes()));
-		this.memory.add(this.membership.memory() + sum(DefaultTransmitLimitedQueue::memory) + this.updateCopies.memory()
-				+ this.messageCopies.memory() - this.memory.used());
-		long drops = sum(DefaultTransmitLimitedQueue::dropped);
+		this.metrics.setBroadcastQueueSize(
+				Math.max(this.membershipQueue.size() + nonMembershipCount(),
+						this.directUpdateCopies.size() + this.directMessageCopies.size()),
+				Math.max(queuedBytes(),
+						this.directUpdateCopies.messageBytes() + this.directMessageCopies.messageBytes()));
+		this.memory.adjustUsed(this.membershipQueue.estimatedMemoryBytes()
+				+ sumOverNonMembershipQueues(DefaultTransmitLimitedQueue::estimatedMemoryBytes)
+				+ this.directUpdateCopies.estimatedMemoryBytes() + this.directMessageCopies.estimatedMemoryBytes()
+				- this.memory.used());
+		long drops = sumOverNonMembershipQueues(DefaultTransmitLimitedQueue::dropped);
 		this.metrics.add(Counter.BROADCASTS_DROPPED, drops - this.reportedDrops);
 		this.reportedDrops = drops;
 	}

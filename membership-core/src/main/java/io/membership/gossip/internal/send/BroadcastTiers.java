@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The broadcasts of a {@link TransmitLimitedQueue}, in memberlist's order. Not
- * thread-safe. Runs no application code: {@link #takeFinished} returns the callbacks of
- * removed broadcasts.
+ * thread-safe. Runs no application code: {@link #takeFinishedCallbacks} returns the
+ * callbacks of removed broadcasts.
  */
 public final class BroadcastTiers {
 
 	/** A transmit limit which means that the transmission is not counted. */
-	public static final int UNCOUNTED = Integer.MAX_VALUE;
+	public static final int UNCOUNTED_TRANSMISSION = Integer.MAX_VALUE;
 
 	/** Estimated memory of an item besides its message. */
-	private static final int ITEM_BYTES = 250;
+	private static final int ITEM_OVERHEAD_BYTES = 250;
 
 	private final boolean oldestFirst;
 
@@ -35,15 +35,15 @@ public final class BroadcastTiers {
 	private final Map<String, QueuedBroadcast> byName = new HashMap<>();
 
 	/** Items with custom invalidation rules, by id. */
-	private final TreeMap<Long, QueuedBroadcast> custom = new TreeMap<>();
+	private final TreeMap<Long, QueuedBroadcast> customItemsById = new TreeMap<>();
 
-	private List<Runnable> finished = new ArrayList<>();
+	private List<Runnable> finishedCallbacks = new ArrayList<>();
 
 	private long nextId;
 
-	private long bytes;
+	private long messageBytes;
 
-	private long dropped;
+	private long droppedCount;
 
 	/**
 	 * Creates an empty queue.
@@ -64,14 +64,14 @@ public final class BroadcastTiers {
 		long number = this.nextId++;
 		item.id = this.oldestFirst ? -number : number;
 
-		this.bytes += item.message.length;
+		this.messageBytes += item.message.length;
 		this.items.add(item);
-		if (item.custom != null) {
-			this.custom.put(item.id, item);
+		if (item.customBroadcast != null) {
+			this.customItemsById.put(item.id, item);
 		}
 		QueuedBroadcast old = (item.name != null) ? this.byName.put(item.name, item) : null;
 		if (old != null) {
-			finish(old);
+			removeAndCollectCallback(old);
 		}
 		prune(maxItems);
 	}
@@ -84,11 +84,11 @@ public final class BroadcastTiers {
 	 * @param maxItems number of items that the queue holds
 	 * @return the items to compare; the item was added only if there are none
 	 */
-	public List<QueuedBroadcast> addAfterComparing(QueuedBroadcast item, Collection<QueuedBroadcast> invalid,
+	public List<QueuedBroadcast> addOrReturnUncompared(QueuedBroadcast item, Collection<QueuedBroadcast> invalid,
 			long compared, int maxItems) {
-		List<QueuedBroadcast> others = new ArrayList<>(this.custom.tailMap(compared).values());
+		List<QueuedBroadcast> others = new ArrayList<>(this.customItemsById.tailMap(compared).values());
 		if (others.isEmpty()) {
-			remove(invalid);
+			removeIfQueued(invalid);
 			add(item, maxItems);
 		}
 		return others;
@@ -99,7 +99,7 @@ public final class BroadcastTiers {
 	 * @param overhead bytes that each message costs in addition
 	 * @param limit bytes that are free in the packet
 	 * @param transmitLimit number of packets that an item goes into, or
-	 * {@link #UNCOUNTED}
+	 * {@link #UNCOUNTED_TRANSMISSION}
 	 */
 	public List<byte[]> take(int overhead, int limit, int transmitLimit) {
 		if (this.items.size() == 0) {
@@ -113,10 +113,10 @@ public final class BroadcastTiers {
 
 		for (QueuedBroadcast item : taken) {
 			messages.add(item.message);
-			item.transmits += (transmitLimit == UNCOUNTED) ? 0 : 1;
+			item.transmits += (transmitLimit == UNCOUNTED_TRANSMISSION) ? 0 : 1;
 
 			if (item.transmits >= transmitLimit) {
-				finish(item);
+				removeAndCollectCallback(item);
 				continue;
 			}
 			this.items.add(item);
@@ -158,17 +158,19 @@ public final class BroadcastTiers {
 		return this.items.ceiling(longest);
 	}
 
-	private void remove(Collection<QueuedBroadcast> obsolete) {
+	private void removeIfQueued(Collection<QueuedBroadcast> obsolete) {
 		for (QueuedBroadcast item : obsolete) {
 			if (this.items.ceiling(item) == item) {
-				finish(item);
+				removeAndCollectCallback(item);
 			}
 		}
 	}
 
 	/** Removes the expired items. Returns whether any items are left. */
-	public boolean expire() {
-		remove(this.items.stream().filter((item) -> item.expired != null && item.expired.getAsBoolean()).toList());
+	public boolean removeExpired() {
+		removeIfQueued(this.items.stream()
+			.filter((item) -> item.expiryCheck != null && item.expiryCheck.getAsBoolean())
+			.toList());
 		return !this.items.isEmpty();
 	}
 
@@ -176,33 +178,34 @@ public final class BroadcastTiers {
 	public int clear() {
 		int before = this.items.size();
 		while (this.items.size() > 0) {
-			finish(this.items.last());
+			removeAndCollectCallback(this.items.last());
 		}
 		return before;
 	}
 
 	/** Drops the most transmitted, shortest, oldest items down to a number. */
 	public void prune(int max) {
-		while (this.items.size() > max || memory() > this.maxBytes) {
+		while (this.items.size() > max || estimatedMemoryBytes() > this.maxBytes) {
 			QueuedBroadcast item = this.items.last();
-			finish(item);
+			removeAndCollectCallback(item);
 			// an expiring message counts as dropped only if it is unsent and still valid
-			this.dropped += (item.expired == null || (item.transmits == 0 && !item.expired.getAsBoolean())) ? 1 : 0;
+			this.droppedCount += (item.expiryCheck == null || (item.transmits == 0 && !item.expiryCheck.getAsBoolean()))
+					? 1 : 0;
 		}
 	}
 
 	/** Returns the callbacks of the items removed since the last call. */
-	public List<Runnable> takeFinished() {
-		if (this.finished.isEmpty()) {
+	public List<Runnable> takeFinishedCallbacks() {
+		if (this.finishedCallbacks.isEmpty()) {
 			return List.of();
 		}
-		List<Runnable> taken = this.finished;
-		this.finished = new ArrayList<>();
+		List<Runnable> taken = this.finishedCallbacks;
+		this.finishedCallbacks = new ArrayList<>();
 		return taken;
 	}
 
 	/** Returns the length of the first message; 0 if there is none. */
-	public int firstLength() {
+	public int firstMessageLength() {
 		return (this.items.size() == 0) ? 0 : this.items.first().message.length;
 	}
 
@@ -210,34 +213,34 @@ public final class BroadcastTiers {
 		return this.items.size();
 	}
 
-	public long bytes() {
-		return this.bytes;
+	public long messageBytes() {
+		return this.messageBytes;
 	}
 
-	public long memory() {
-		return this.bytes + (long) ITEM_BYTES * this.items.size();
+	public long estimatedMemoryBytes() {
+		return this.messageBytes + (long) ITEM_OVERHEAD_BYTES * this.items.size();
 	}
 
 	/** Returns whether the items exceed half of a number, or half of the memory. */
 	public boolean isHalfFull(int maxItems) {
-		return this.items.size() > maxItems / 2 || memory() > this.maxBytes / 2;
+		return this.items.size() > maxItems / 2 || estimatedMemoryBytes() > this.maxBytes / 2;
 	}
 
-	public long dropped() {
-		return this.dropped;
+	public long droppedCount() {
+		return this.droppedCount;
 	}
 
-	private void finish(QueuedBroadcast item) {
+	private void removeAndCollectCallback(QueuedBroadcast item) {
 		this.items.remove(item);
-		this.bytes -= item.message.length;
-		if (item.finished != null) {
-			this.finished.add(item.finished);
+		this.messageBytes -= item.message.length;
+		if (item.onFinished != null) {
+			this.finishedCallbacks.add(item.onFinished);
 		}
 		if (item.name != null) {
 			this.byName.remove(item.name, item);
 		}
-		if (item.custom != null) {
-			this.custom.remove(item.id);
+		if (item.customBroadcast != null) {
+			this.customItemsById.remove(item.id);
 		}
 	}
 

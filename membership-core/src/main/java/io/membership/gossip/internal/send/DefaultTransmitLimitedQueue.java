@@ -15,21 +15,21 @@ import org.jspecify.annotations.Nullable;
 /** The implementation of {@link TransmitLimitedQueue}. */
 public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 
-	private final IntSupplier members;
+	private final IntSupplier clusterSize;
 
 	private final int retransmitMultiplier;
 
 	private final IntSupplier capacity;
 
-	private final Executor callbacks;
+	private final Executor callbackExecutor;
 
 	private final Guarded<BroadcastTiers> tiers;
 
 	/** Read for every packet, so it is kept outside the lock. */
 	private volatile int size;
 
-	public DefaultTransmitLimitedQueue(IntSupplier members, int retransmitMultiplier, int capacity) {
-		this(members, retransmitMultiplier, () -> capacity, Long.MAX_VALUE, Runnable::run);
+	public DefaultTransmitLimitedQueue(IntSupplier clusterSize, int retransmitMultiplier, int capacity) {
+		this(clusterSize, retransmitMultiplier, () -> capacity, Long.MAX_VALUE, Runnable::run);
 		if (retransmitMultiplier < 1 || capacity < 1) {
 			throw new IllegalArgumentException((retransmitMultiplier < 1)
 					? "retransmitMultiplier must be at least 1, but is " + retransmitMultiplier
@@ -37,17 +37,17 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 		}
 	}
 
-	public DefaultTransmitLimitedQueue(IntSupplier members, int retransmitMultiplier, IntSupplier capacity,
-			long maxBytes, Executor callbacks) {
-		this(members, retransmitMultiplier, capacity, maxBytes, callbacks, false);
+	public DefaultTransmitLimitedQueue(IntSupplier clusterSize, int retransmitMultiplier, IntSupplier capacity,
+			long maxBytes, Executor callbackExecutor) {
+		this(clusterSize, retransmitMultiplier, capacity, maxBytes, callbackExecutor, false);
 	}
 
-	private DefaultTransmitLimitedQueue(IntSupplier members, int retransmitMultiplier, IntSupplier capacity,
-			long maxBytes, Executor callbacks, boolean oldestFirst) {
-		this.members = members;
+	private DefaultTransmitLimitedQueue(IntSupplier clusterSize, int retransmitMultiplier, IntSupplier capacity,
+			long maxBytes, Executor callbackExecutor, boolean oldestFirst) {
+		this.clusterSize = clusterSize;
 		this.retransmitMultiplier = retransmitMultiplier;
 		this.capacity = capacity;
-		this.callbacks = callbacks;
+		this.callbackExecutor = callbackExecutor;
 		this.tiers = new Guarded<>(new BroadcastTiers(oldestFirst, maxBytes));
 	}
 
@@ -69,7 +69,7 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 	/** Queues the encoded message of a broadcast. */
 	public void queue(byte[] encoded, Broadcast broadcast) {
 		QueuedBroadcast item = QueuedBroadcast.of(encoded, broadcast);
-		if (item.custom == null) {
+		if (item.customBroadcast == null) {
 			add(item);
 			return;
 		}
@@ -79,13 +79,14 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 		while (true) {
 			long from = compared;
 			// invalidates() may be slow, so it is called outside the lock
-			List<QueuedBroadcast> others = change((queued) -> queued.addAfterComparing(item, invalid, from, max));
+			List<QueuedBroadcast> others = modifyAndRunCallbacks(
+					(queued) -> queued.addOrReturnUncompared(item, invalid, from, max));
 			if (others.isEmpty()) {
 				return;
 			}
 			for (QueuedBroadcast other : others) {
 				compared = other.id + 1;
-				if (other.custom != null && broadcast.invalidates(other.custom)) {
+				if (other.customBroadcast != null && broadcast.invalidates(other.customBroadcast)) {
 					invalid.add(other);
 				}
 			}
@@ -98,13 +99,13 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 	}
 
 	/** Removes the expired broadcasts, and returns whether any broadcasts are left. */
-	public boolean expire() {
-		return change(BroadcastTiers::expire);
+	public boolean removeExpired() {
+		return modifyAndRunCallbacks(BroadcastTiers::removeExpired);
 	}
 
 	/** Removes all broadcasts, which do not count as dropped. */
 	public void clear() {
-		change(BroadcastTiers::clear);
+		modifyAndRunCallbacks(BroadcastTiers::clear);
 	}
 
 	@Override
@@ -114,14 +115,14 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 
 	/** Takes the broadcasts for one packet, which may not count as a transmission. */
 	public List<byte[]> take(int overhead, int limit, boolean counts) {
-		int transmits = counts ? Formulas.retransmitLimit(this.retransmitMultiplier, this.members.getAsInt())
-				: BroadcastTiers.UNCOUNTED;
-		return change((queued) -> queued.take(overhead, limit, transmits));
+		int transmits = counts ? Formulas.retransmitLimit(this.retransmitMultiplier, this.clusterSize.getAsInt())
+				: BroadcastTiers.UNCOUNTED_TRANSMISSION;
+		return modifyAndRunCallbacks((queued) -> queued.take(overhead, limit, transmits));
 	}
 
 	@Override
 	public void prune(int max) {
-		change((queued) -> {
+		modifyAndRunCallbacks((queued) -> {
 			queued.prune(max);
 			return max;
 		});
@@ -134,45 +135,45 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 
 	@Override
 	public long dropped() {
-		return this.tiers.with(BroadcastTiers::dropped);
+		return this.tiers.withLock(BroadcastTiers::droppedCount);
 	}
 
 	/** Returns the length of the first message; 0 if there is none. */
-	public int firstLength() {
-		return this.tiers.with(BroadcastTiers::firstLength);
+	public int firstMessageLength() {
+		return this.tiers.withLock(BroadcastTiers::firstMessageLength);
 	}
 
-	public long bytes() {
-		return this.tiers.with(BroadcastTiers::bytes);
+	public long messageBytes() {
+		return this.tiers.withLock(BroadcastTiers::messageBytes);
 	}
 
-	public long memory() {
-		return this.tiers.with(BroadcastTiers::memory);
+	public long estimatedMemoryBytes() {
+		return this.tiers.withLock(BroadcastTiers::estimatedMemoryBytes);
 	}
 
 	/** Returns whether more than half of the capacity or the memory is in use. */
 	public boolean isHalfFull() {
 		int max = this.capacity.getAsInt();
-		return this.tiers.with((queued) -> queued.isHalfFull(max));
+		return this.tiers.withLock((queued) -> queued.isHalfFull(max));
 	}
 
 	/** Modifies the queue, then runs the callbacks of the removed broadcasts. */
-	private <R> R change(Function<BroadcastTiers, R> change) {
+	private <R> R modifyAndRunCallbacks(Function<BroadcastTiers, R> change) {
 		List<Runnable> finished = new ArrayList<>(0);
-		R result = this.tiers.with((queued) -> {
+		R result = this.tiers.withLock((queued) -> {
 			R changed = change.apply(queued);
 			this.size = queued.size();
-			finished.addAll(queued.takeFinished());
+			finished.addAll(queued.takeFinishedCallbacks());
 			return changed;
 		});
-		finished.forEach(this.callbacks::execute);
+		finished.forEach(this.callbackExecutor::execute);
 		return result;
 	}
 
 	/** Queues an item, which replaces one of the same name. */
 	public void add(QueuedBroadcast item) {
 		int max = this.capacity.getAsInt();
-		change((queued) -> {
+		modifyAndRunCallbacks((queued) -> {
 			queued.add(item, max);
 			return true;
 		});

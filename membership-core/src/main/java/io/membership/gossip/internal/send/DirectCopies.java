@@ -17,13 +17,13 @@ import io.membership.gossip.internal.table.NodeRecord;
 final class DirectCopies {
 
 	/** Maximum number of packets in 100 ms. */
-	private static final int MAX_PACKETS = 256;
+	private static final int MAX_PACKETS_PER_PERIOD = 256;
 
 	/**
 	 * Size of the largest cluster that gets copies. In a larger one, gossip would arrive
 	 * before the last paced copy.
 	 */
-	private static final int MAX_MEMBERS = 2 * MAX_PACKETS;
+	private static final int MAX_CLUSTER_SIZE = 2 * MAX_PACKETS_PER_PERIOD;
 
 	private final NodeContext context;
 
@@ -36,50 +36,50 @@ final class DirectCopies {
 	private final PacketBudget budget;
 
 	/** The messages of the packet that is being sent. */
-	private List<byte[]> packet = List.of();
+	private List<byte[]> currentMessages = List.of();
 
 	/** The members that have yet to receive that packet. */
-	private Iterator<NodeRecord> recipients = Collections.emptyIterator();
+	private Iterator<NodeRecord> remainingRecipients = Collections.emptyIterator();
 
-	private boolean scheduled;
+	private boolean sendScheduled;
 
 	DirectCopies(NodeContext context, MemberTable table, BroadcastQueues queues, PacketSender sender) {
 		this.context = context;
 		this.table = table;
 		this.queues = queues;
 		this.sender = sender;
-		this.budget = new PacketBudget(MAX_PACKETS, context.now());
+		this.budget = new PacketBudget(MAX_PACKETS_PER_PERIOD, context.now());
 	}
 
 	/**
 	 * Sends after the current event loop task, so that related messages share packets.
 	 */
-	void queued() {
-		if (!this.scheduled && this.queues.hasCopies()) {
-			this.scheduled = true;
-			this.context.runtime().execute(this::send);
+	void onBroadcastQueued() {
+		if (!this.sendScheduled && this.queues.hasDirectCopies()) {
+			this.sendScheduled = true;
+			this.context.runtime().execute(this::sendPendingCopies);
 		}
 	}
 
-	private void send() {
-		while (this.recipients.hasNext() || this.queues.hasCopies()) {
-			long delay = this.budget.delay(this.context.now());
+	private void sendPendingCopies() {
+		while (this.remainingRecipients.hasNext() || this.queues.hasDirectCopies()) {
+			long delay = this.budget.nanosUntilPermit(this.context.now());
 			if (delay > 0) {
-				this.context.runtime().schedule(delay, this::send);
+				this.context.runtime().schedule(delay, this::sendPendingCopies);
 				return;
 			}
-			if (this.recipients.hasNext()) {
-				this.sender.sendAlone(this.recipients.next(), this.packet, null);
-				this.budget.spend();
+			if (this.remainingRecipients.hasNext()) {
+				this.sender.sendWithoutBroadcasts(this.remainingRecipients.next(), this.currentMessages, null);
+				this.budget.consumePermit();
 			}
 			else {
-				this.packet = this.sender.takeCopies();
-				if (this.table.clusterSize() <= MAX_MEMBERS) {
-					this.recipients = this.table.all().stream().filter(this::isRecipient).toList().iterator();
+				this.currentMessages = this.sender.takeDirectCopies();
+				if (this.table.clusterSize() <= MAX_CLUSTER_SIZE) {
+					this.remainingRecipients = this.table.all().stream().filter(this::isRecipient).toList().iterator();
 				}
 			}
 		}
-		this.scheduled = false;
+		this.sendScheduled = false;
 	}
 
 	private boolean isRecipient(NodeRecord node) {

@@ -10,7 +10,7 @@ import io.membership.gossip.GossipConfig;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.internal.runtime.RecentMap;
+import io.membership.internal.runtime.LruMap;
 
 /**
  * Sends queued broadcasts to a few random members in every gossip interval, including
@@ -25,19 +25,19 @@ public final class Gossiper {
 
 	private static final int MAX_EARLY_ROUNDS = 2;
 
-	private static final long MIN_PAUSE_NANOS = 1_000_000;
+	private static final long MIN_ROUND_DELAY_NANOS = 1_000_000;
 
 	/** Maximum size of a small cluster, including failed and left members. */
-	private static final int SMALL = 32;
+	private static final int MAX_SMALL_CLUSTER_SIZE = 32;
 
 	/** Low, because every member relays every broadcast. */
-	private static final long BASE_BANDWIDTH = 128 << 10;
+	private static final long BASE_BYTES_PER_SECOND = 128 << 10;
 
 	/**
 	 * Broadcasts per second for which a small cluster gets bandwidth. At a much higher
 	 * rate, a brief delay would make an event too old for a Lamport buffer.
 	 */
-	private static final long SMALL_CLUSTER_RATE = 800;
+	private static final long SMALL_CLUSTER_BROADCASTS_PER_SECOND = 800;
 
 	private final NodeContext context;
 
@@ -47,119 +47,122 @@ public final class Gossiper {
 
 	private final PacketSender sender;
 
-	private final DirectCopies copies;
+	private final DirectCopies directCopies;
 
-	private int earlyRounds = MAX_EARLY_ROUNDS;
+	private int remainingEarlyRounds = MAX_EARLY_ROUNDS;
 
-	private long rounds;
+	private long roundNumber;
 
 	/** The number of the latest round that each node of a small cluster was in. */
-	private final Map<String, Long> latestRounds = new RecentMap<>(2 * SMALL);
+	private final Map<String, Long> lastRoundByNode = new LruMap<>(2 * MAX_SMALL_CLUSTER_SIZE);
 
-	private boolean earlyPending;
+	private boolean earlyRoundPending;
 
-	private boolean ticking;
+	private boolean roundScheduled;
 
 	/**
 	 * The time of a regular round, which keeps members desynchronized after an idle
 	 * period.
 	 */
-	private long phase;
+	private long lastRegularRoundNanos;
 
 	/**
 	 * Whether the latest round targeted an alive member; if not, speeding up is
 	 * pointless.
 	 */
-	private boolean heard;
+	private boolean lastRoundHadAliveTarget;
 
-	private int receivers;
+	private int lastRoundTargetCount;
 
 	public Gossiper(NodeContext context, MemberTable table, BroadcastQueues queues, PacketSender sender) {
 		this.context = context;
 		this.table = table;
-		this.copies = new DirectCopies(context, table, queues, sender);
+		this.directCopies = new DirectCopies(context, table, queues, sender);
 		this.queues = queues;
 		this.sender = sender;
 	}
 
 	public void start() {
-		this.queues.onQueued(this::queued);
-		tickAfter(this.context.runtime().random().nextLong(interval()));
+		this.queues.setQueuedListener(this::onBroadcastQueued);
+		scheduleRound(this.context.runtime().random().nextLong(gossipIntervalNanos()));
 	}
 
-	private void queued() {
-		this.copies.queued();
-		if (!this.ticking) {
-			tickAfter(interval() - (this.context.now() - this.phase) % interval());
+	private void onBroadcastQueued() {
+		this.directCopies.onBroadcastQueued();
+		if (!this.roundScheduled) {
+			scheduleRound(
+					gossipIntervalNanos() - (this.context.now() - this.lastRegularRoundNanos) % gossipIntervalNanos());
 		}
 		if (this.context.config().gossip().immediate()) {
-			soon();
+			requestEarlyRound();
 		}
 	}
 
-	private void soon() {
-		if (this.earlyPending || this.earlyRounds == 0) {
+	private void requestEarlyRound() {
+		if (this.earlyRoundPending || this.remainingEarlyRounds == 0) {
 			return;
 		}
-		this.earlyPending = true;
+		this.earlyRoundPending = true;
 		// after the current event loop task, so that related broadcasts share packets
 		this.context.runtime().execute(() -> {
-			this.earlyPending = false;
-			if (this.earlyRounds > 0 && !this.queues.isEmpty() && round()) {
-				this.earlyRounds--;
+			this.earlyRoundPending = false;
+			if (this.remainingEarlyRounds > 0 && !this.queues.isEmpty() && sendRound()) {
+				this.remainingEarlyRounds--;
 			}
 		});
 	}
 
-	private void tick() {
-		this.phase = this.context.now();
-		long pause = pause();
-		if (pause == interval()) {
-			this.earlyRounds = Math.min(MAX_EARLY_ROUNDS, this.earlyRounds + 1);
+	private void onRoundTimer() {
+		this.lastRegularRoundNanos = this.context.now();
+		long pause = nextRoundDelayNanos();
+		if (pause == gossipIntervalNanos()) {
+			this.remainingEarlyRounds = Math.min(MAX_EARLY_ROUNDS, this.remainingEarlyRounds + 1);
 		}
-		this.ticking = false;
-		if (!this.queues.isEmpty() || this.earlyRounds < MAX_EARLY_ROUNDS) {
-			tickAfter(pause);
-			round();
+		this.roundScheduled = false;
+		if (!this.queues.isEmpty() || this.remainingEarlyRounds < MAX_EARLY_ROUNDS) {
+			scheduleRound(pause);
+			sendRound();
 		}
 	}
 
-	private void tickAfter(long nanos) {
-		this.context.pauses().after(nanos, this::tick);
-		this.ticking = true;
+	private void scheduleRound(long nanos) {
+		this.context.pauseDetector().schedule(nanos, this::onRoundTimer);
+		this.roundScheduled = true;
 	}
 
-	private long pause() {
+	private long nextRoundDelayNanos() {
 		GossipConfig config = this.context.config().gossip();
-		long roundBytes = (long) this.receivers * config.udpBufferSize();
+		long roundBytes = (long) this.lastRoundTargetCount * config.udpBufferSize();
 		long bandwidth = Objects.requireNonNullElseGet(config.bandwidth(), this::defaultBandwidth);
-		if (bandwidth == 0 || this.queues.bytes() <= roundBytes || !this.heard) {
-			return interval();
+		if (bandwidth == 0 || this.queues.queuedBytes() <= roundBytes || !this.lastRoundHadAliveTarget) {
+			return gossipIntervalNanos();
 		}
-		return Math.min(interval(), Math.max(MIN_PAUSE_NANOS, roundBytes * 1_000_000_000L / bandwidth));
+		return Math.min(gossipIntervalNanos(),
+				Math.max(MIN_ROUND_DELAY_NANOS, roundBytes * 1_000_000_000L / bandwidth));
 	}
 
 	private long defaultBandwidth() {
-		long needed = (this.table.clusterSize() <= SMALL) ? SMALL_CLUSTER_RATE * this.queues.bytesPerBroadcast() : 0;
-		return Math.max(BASE_BANDWIDTH, needed);
+		long needed = (this.table.clusterSize() <= MAX_SMALL_CLUSTER_SIZE)
+				? SMALL_CLUSTER_BROADCASTS_PER_SECOND * this.queues.transmittedBytesPerBroadcast() : 0;
+		return Math.max(BASE_BYTES_PER_SECOND, needed);
 	}
 
-	private long interval() {
+	private long gossipIntervalNanos() {
 		return this.context.config().gossip().interval().toNanos();
 	}
 
-	private boolean round() {
+	private boolean sendRound() {
 		if (this.queues.isEmpty()) {
 			return false;
 		}
-		List<NodeRecord> chosen = audience(this.context.config().gossip().nodes());
+		List<NodeRecord> chosen = selectTargets(this.context.config().gossip().nodes());
 		// suspected and failed members are unlikely to receive it; in a small cluster
 		// they would use up the few transmissions that the others need
-		this.heard = chosen.stream().anyMatch((node) -> node.status() == MemberStatus.ALIVE);
-		this.receivers = chosen.size();
+		this.lastRoundHadAliveTarget = chosen.stream().anyMatch((node) -> node.status() == MemberStatus.ALIVE);
+		this.lastRoundTargetCount = chosen.size();
 		boolean sent = false;
 		for (NodeRecord node : chosen) {
-			sent |= this.sender.gossip(node, !this.heard || node.status() == MemberStatus.ALIVE);
+			sent |= this.sender.sendGossip(node, !this.lastRoundHadAliveTarget || node.status() == MemberStatus.ALIVE);
 		}
 		return sent;
 	}
@@ -169,23 +172,23 @@ public final class Gossiper {
 	 * The few transmissions of a broadcast then reach everyone, because no member gets
 	 * two.
 	 */
-	private List<NodeRecord> audience(int count) {
-		if (this.table.size() > SMALL) {
-			return this.table.random(count, this::isAudience);
+	private List<NodeRecord> selectTargets(int count) {
+		if (this.table.size() > MAX_SMALL_CLUSTER_SIZE) {
+			return this.table.pickRandom(count, this::isGossipTarget);
 		}
-		List<NodeRecord> all = this.table.random(SMALL, this::isAudience);
-		all.sort(Comparator.comparingLong((node) -> this.latestRounds.getOrDefault(node.name, 0L)));
+		List<NodeRecord> all = this.table.pickRandom(MAX_SMALL_CLUSTER_SIZE, this::isGossipTarget);
+		all.sort(Comparator.comparingLong((node) -> this.lastRoundByNode.getOrDefault(node.name, 0L)));
 		List<NodeRecord> chosen = all.subList(0, Math.min(count, all.size()));
-		this.rounds++;
-		chosen.forEach((node) -> this.latestRounds.put(node.name, this.rounds));
+		this.roundNumber++;
+		chosen.forEach((node) -> this.lastRoundByNode.put(node.name, this.roundNumber));
 		return chosen;
 	}
 
-	private boolean isAudience(NodeRecord node) {
-		return mayListen(node) && !this.context.isSelf(node.name);
+	private boolean isGossipTarget(NodeRecord node) {
+		return isPresentOrRecentlyFailed(node) && !this.context.isSelf(node.name);
 	}
 
-	private boolean mayListen(NodeRecord node) {
+	private boolean isPresentOrRecentlyFailed(NodeRecord node) {
 		return switch (node.status()) {
 			case ALIVE, SUSPECT, LEAVING -> true;
 			case FAILED -> this.context.now()

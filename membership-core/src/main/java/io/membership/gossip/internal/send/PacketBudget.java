@@ -9,28 +9,28 @@ final class PacketBudget {
 
 	private static final long PERIOD_NANOS = Duration.ofMillis(100).toNanos();
 
-	private final int packets;
+	private final int packetsPerPeriod;
 
-	private long periodEnd;
+	private long periodEndNanos;
 
-	private int left;
+	private int remainingPackets;
 
-	PacketBudget(int packets, long now) {
-		this.packets = packets;
-		this.periodEnd = now;
+	PacketBudget(int packetsPerPeriod, long now) {
+		this.packetsPerPeriod = packetsPerPeriod;
+		this.periodEndNanos = now;
 	}
 
 	/** Returns the nanoseconds until a packet may be sent; 0 if one may be sent now. */
-	long delay(long now) {
-		if (now - this.periodEnd >= 0) {
-			this.periodEnd = now + PERIOD_NANOS;
-			this.left = this.packets;
+	long nanosUntilPermit(long now) {
+		if (now - this.periodEndNanos >= 0) {
+			this.periodEndNanos = now + PERIOD_NANOS;
+			this.remainingPackets = this.packetsPerPeriod;
 		}
-		return (this.left > 0) ? 0 : this.periodEnd - now;
+		return (this.remainingPackets > 0) ? 0 : this.periodEndNanos - now;
 	}
 
-	void spend() {
-		this.left--;
+	void consumePermit() {
+		this.remainingPackets--;
 	}
 
 }

@@ -23,19 +23,20 @@ import org.jspecify.annotations.Nullable;
 public final class PacketSender {
 
 	/** Type byte and count of a compound packet. */
-	private static final int COMPOUND_HEADER = 2;
+	private static final int COMPOUND_HEADER_BYTES = 2;
 
 	/** Length prefix of each part of a compound packet. */
-	private static final int COMPOUND_PART = 2;
+	private static final int PART_OVERHEAD_BYTES = 2;
 
 	/** Space that every packet reserves for its header and its {@link Recipient}. */
-	private static final int HEADER = COMPOUND_HEADER + COMPOUND_PART + Recipient.BYTES;
+	private static final int RESERVED_HEADER_BYTES = COMPOUND_HEADER_BYTES + PART_OVERHEAD_BYTES
+			+ Recipient.ENCODED_BYTES;
 
 	private static final int CRC_BYTES = 5;
 
-	private static final int MESSAGE_TYPE = 1;
+	private static final int MESSAGE_TYPE_BYTES = 1;
 
-	private static final int CRC_SINCE = 5;
+	private static final int MIN_CRC_PROTOCOL_VERSION = 5;
 
 	private final Transport transport;
 
@@ -43,55 +44,57 @@ public final class PacketSender {
 
 	private final BroadcastQueues broadcasts;
 
-	private final MemberView view;
+	private final MemberView memberView;
 
 	private final GossipCounters metrics;
 
-	private final int packetSize;
+	private final int maxPacketBytes;
 
-	public PacketSender(Transport transport, PacketCodec codec, BroadcastQueues broadcasts, MemberView view,
-			GossipCounters metrics, int packetSize) {
+	public PacketSender(Transport transport, PacketCodec codec, BroadcastQueues broadcasts, MemberView memberView,
+			GossipCounters metrics, int maxPacketBytes) {
 		this.transport = transport;
 		this.codec = codec;
 		this.broadcasts = broadcasts;
 
-		this.view = view;
+		this.memberView = memberView;
 		this.metrics = metrics;
-		this.packetSize = packetSize;
+		this.maxPacketBytes = maxPacketBytes;
 	}
 
 	/** Sends one message to a known node, with as many broadcasts as fit beside it. */
 	public void send(NodeRecord to, Message message, Transport.@Nullable FailureCallback onFailure) {
-		Member target = this.view.get(to.name);
-		List<byte[]> parts = withBroadcasts(message);
+		Member target = this.memberView.get(to.name);
+		List<byte[]> parts = encodeWithBroadcasts(message);
 		// a ping names its recipient itself
-		sendEncoded(to.address(), (message instanceof Message.Ping) ? parts : addressed(target, parts), false,
+		sendEncoded(to.address(), (message instanceof Message.Ping) ? parts : prependRecipient(target, parts), false,
 				onFailure);
 	}
 
 	/** Sends one message to an address, with as many broadcasts as fit beside it. */
 	public void send(InetSocketAddress to, Message message, Transport.@Nullable FailureCallback onFailure) {
-		sendEncoded(to, withBroadcasts(message), false, onFailure);
+		sendEncoded(to, encodeWithBroadcasts(message), false, onFailure);
 	}
 
 	/** Sends a response to the named node, with as many broadcasts as fit beside it. */
 	public void reply(InetSocketAddress to, String name, Message message) {
-		List<byte[]> parts = withBroadcasts(message);
-		sendEncoded(to, (parts.size() > 1) ? addressed(this.view.get(name), parts) : parts, false, null);
+		List<byte[]> parts = encodeWithBroadcasts(message);
+		sendEncoded(to, (parts.size() > 1) ? prependRecipient(this.memberView.get(name), parts) : parts, false, null);
 	}
 
-	private List<byte[]> withBroadcasts(Message message) {
+	private List<byte[]> encodeWithBroadcasts(Message message) {
 		byte[] encoded = MessageCodec.encode(message);
-		int free = this.packetSize - encoded.length - HEADER - COMPOUND_PART - this.codec.overhead();
+		int free = this.maxPacketBytes - encoded.length - RESERVED_HEADER_BYTES - PART_OVERHEAD_BYTES
+				- this.codec.overhead();
 		List<byte[]> parts = new ArrayList<>();
 		parts.add(encoded);
-		parts.addAll(this.broadcasts.take(COMPOUND_PART, free));
+		parts.addAll(this.broadcasts.take(PART_OVERHEAD_BYTES, free));
 		return parts;
 	}
 
 	/** Prepends the {@link Recipient} if the target supports it. */
-	private static List<byte[]> addressed(@Nullable Member target, List<byte[]> parts) {
-		if (target == null || (((DefaultMember) target).state().extensions() & Message.Alive.RECIPIENT) == 0) {
+	private static List<byte[]> prependRecipient(@Nullable Member target, List<byte[]> parts) {
+		if (target == null
+				|| (((DefaultMember) target).state().extensions() & Message.Alive.CAPABILITY_RECIPIENT) == 0) {
 			return parts;
 		}
 		List<byte[]> all = new ArrayList<>(parts);
@@ -99,11 +102,12 @@ public final class PacketSender {
 		return all;
 	}
 
-	public void sendAlone(NodeRecord to, List<byte[]> parts, Transport.@Nullable FailureCallback onFailure) {
-		sendEncoded(to.address(), addressed(this.view.get(to.name), parts), knowsCrc(to), onFailure);
+	public void sendWithoutBroadcasts(NodeRecord to, List<byte[]> parts,
+			Transport.@Nullable FailureCallback onFailure) {
+		sendEncoded(to.address(), prependRecipient(this.memberView.get(to.name), parts), supportsCrc(to), onFailure);
 	}
 
-	public void sendAlone(InetSocketAddress to, byte[] encoded, boolean crc,
+	public void sendWithoutBroadcasts(InetSocketAddress to, byte[] encoded, boolean crc,
 			Transport.@Nullable FailureCallback onFailure) {
 		sendEncoded(to, List.of(encoded), crc, onFailure);
 	}
@@ -114,7 +118,7 @@ public final class PacketSender {
 	 */
 	public void sendExtension(InetSocketAddress to, Message.Extension message) {
 		byte[] packet = this.codec.encodeUncompressed(MessageCodec.encode(message));
-		this.metrics.packet(Direction.OUT, packet.length);
+		this.metrics.addPacketBytes(Direction.OUT, packet.length);
 		this.transport.sendPacket(to, packet, null);
 	}
 
@@ -123,34 +127,36 @@ public final class PacketSender {
 	 * @param counts whether this counts toward the transmit limit
 	 * @return whether there was anything to send
 	 */
-	boolean gossip(NodeRecord to, boolean counts) {
-		boolean crc = knowsCrc(to);
-		int free = this.packetSize - HEADER - this.codec.overhead() - (crc ? CRC_BYTES : 0);
-		List<byte[]> parts = this.broadcasts.take(COMPOUND_PART, free, counts);
+	boolean sendGossip(NodeRecord to, boolean counts) {
+		boolean crc = supportsCrc(to);
+		int free = this.maxPacketBytes - RESERVED_HEADER_BYTES - this.codec.overhead() - (crc ? CRC_BYTES : 0);
+		List<byte[]> parts = this.broadcasts.take(PART_OVERHEAD_BYTES, free, counts);
 		if (parts.isEmpty()) {
 			return false;
 		}
-		sendEncoded(to.address(), addressed(this.view.get(to.name), parts), crc, null);
+		sendEncoded(to.address(), prependRecipient(this.memberView.get(to.name), parts), crc, null);
 		return true;
 	}
 
-	List<byte[]> takeCopies() {
-		return this.broadcasts.takeCopies(COMPOUND_PART, this.packetSize - HEADER - this.codec.overhead() - CRC_BYTES);
+	List<byte[]> takeDirectCopies() {
+		return this.broadcasts.takeDirectCopies(PART_OVERHEAD_BYTES,
+				this.maxPacketBytes - RESERVED_HEADER_BYTES - this.codec.overhead() - CRC_BYTES);
 	}
 
 	/** Returns the size of the largest user message that fits into a packet. */
 	public int maxMessageBytes() {
-		return this.packetSize - HEADER - COMPOUND_PART - this.codec.overhead() - CRC_BYTES - MESSAGE_TYPE;
+		return this.maxPacketBytes - RESERVED_HEADER_BYTES - PART_OVERHEAD_BYTES - this.codec.overhead() - CRC_BYTES
+				- MESSAGE_TYPE_BYTES;
 	}
 
-	public static boolean knowsCrc(NodeRecord node) {
-		return node.versions().protocolMax() >= CRC_SINCE;
+	public static boolean supportsCrc(NodeRecord node) {
+		return node.versions().protocolMax() >= MIN_CRC_PROTOCOL_VERSION;
 	}
 
 	private void sendEncoded(InetSocketAddress to, List<byte[]> parts, boolean crc,
 			Transport.@Nullable FailureCallback onFailure) {
 		for (byte[] packet : this.codec.encode(parts, crc)) {
-			this.metrics.packet(Direction.OUT, packet.length);
+			this.metrics.addPacketBytes(Direction.OUT, packet.length);
 			this.transport.sendPacket(to, packet, onFailure);
 		}
 	}

@@ -28,7 +28,7 @@ public final class Pinger {
 
 	private final NodeContext context;
 
-	private final LocalAddress local;
+	private final LocalAddress localAddress;
 
 	private final MemberTable table;
 
@@ -38,10 +38,10 @@ public final class Pinger {
 
 	private final DelegateDispatcher delegateDispatcher;
 
-	public Pinger(NodeContext context, LocalAddress local, MemberTable table, AckHandlers acks, PacketSender sender,
-			DelegateDispatcher delegateDispatcher) {
+	public Pinger(NodeContext context, LocalAddress localAddress, MemberTable table, AckHandlers acks,
+			PacketSender sender, DelegateDispatcher delegateDispatcher) {
 		this.context = context;
-		this.local = local;
+		this.localAddress = localAddress;
 		this.table = table;
 		this.acks = acks;
 		this.sender = sender;
@@ -59,30 +59,32 @@ public final class Pinger {
 	public void ping(String name, InetSocketAddress address, Consumer<Duration> answered,
 			Consumer<IOException> failed) {
 		long start = this.context.now();
-		awaitAck((sequence) -> this.sender.sendAlone(address, encodePing(sequence, name), false, (cause) -> {
-			if (this.acks.remove(sequence)) {
-				failed.accept(new IOException(
-						"Cannot send a ping to " + Addresses.format(address) + ": " + cause.getMessage(), cause));
-			}
-		}), (payload) -> {
-			Duration roundTrip = Duration.ofNanos(Math.max(1, this.context.now() - start));
-			NodeRecord node = this.table.get(name);
-			if (node != null) {
-				this.delegateDispatcher.reportPing(node, roundTrip, payload);
-			}
-			answered.accept(roundTrip);
-		}, () -> failed.accept(new PingTimeoutException(name)));
+		sendAndExpectAck(
+				(sequence) -> this.sender.sendWithoutBroadcasts(address, encodePing(sequence, name), false, (cause) -> {
+					if (this.acks.remove(sequence)) {
+						failed.accept(new IOException(
+								"Cannot send a ping to " + Addresses.format(address) + ": " + cause.getMessage(),
+								cause));
+					}
+				}), (payload) -> {
+					Duration roundTrip = Duration.ofNanos(Math.max(1, this.context.now() - start));
+					NodeRecord node = this.table.get(name);
+					if (node != null) {
+						this.delegateDispatcher.reportPing(node, roundTrip, payload);
+					}
+					answered.accept(roundTrip);
+				}, () -> failed.accept(new PingTimeoutException(name)));
 	}
 
 	/**
 	 * Pings an address for a diagnosis, and asks for the ack at the source of the packet
 	 * instead of the advertised address.
 	 */
-	public void pingFromSource(InetSocketAddress address, Runnable answered, Runnable timedOut) {
-		awaitAck((sequence) -> {
+	public void pingWithoutReplyAddress(InetSocketAddress address, Runnable answered, Runnable timedOut) {
+		sendAndExpectAck((sequence) -> {
 			this.acks.markDiagnostic(sequence);
-			this.sender.sendAlone(address, MessageCodec.encode(new Message.Ping(sequence, "", null, 0, "")), false,
-					null);
+			this.sender.sendWithoutBroadcasts(address, MessageCodec.encode(new Message.Ping(sequence, "", null, 0, "")),
+					false, null);
 		}, (payload) -> answered.run(), timedOut);
 	}
 
@@ -100,7 +102,7 @@ public final class Pinger {
 	 * @param answered receives whether an ack arrived within the probe timeout
 	 */
 	public void ping(NodeRecord node, Consumer<Boolean> answered) {
-		awaitAck((sequence) -> send(node, sequence, null), (payload) -> answered.accept(true),
+		sendAndExpectAck((sequence) -> sendPing(node, sequence, null), (payload) -> answered.accept(true),
 				() -> answered.accept(false));
 	}
 
@@ -110,11 +112,11 @@ public final class Pinger {
 	 * @param acked called if the ack arrives in time
 	 * @param timedOut called otherwise
 	 */
-	public void awaitAck(LongConsumer send, AckHandlers.AckHandler acked, Runnable timedOut) {
+	public void sendAndExpectAck(LongConsumer send, AckHandlers.AckHandler acked, Runnable timedOut) {
 		long sequence = this.acks.nextSequence();
 		this.acks.register(sequence, acked);
 		send.accept(sequence);
-		this.context.pauses().after(this.context.config().probe().timeout().toNanos(), () -> {
+		this.context.pauseDetector().schedule(this.context.config().probe().timeout().toNanos(), () -> {
 			if (this.acks.remove(sequence)) {
 				timedOut.run();
 			}
@@ -127,11 +129,12 @@ public final class Pinger {
 	 * Lifeguard, section IV.C).
 	 * @param onFailure called if the packet could not be sent
 	 */
-	public void send(NodeRecord node, long sequence, Transport.@Nullable FailureCallback onFailure) {
+	public void sendPing(NodeRecord node, long sequence, Transport.@Nullable FailureCallback onFailure) {
 		Message.Ping ping = newPing(sequence, node.name);
 		if (node.status() == MemberStatus.SUSPECT) {
 			Message.Suspect suspect = new Message.Suspect(node.incarnation(), node.name, this.context.name());
-			this.sender.sendAlone(node, List.of(MessageCodec.encode(ping), MessageCodec.encode(suspect)), onFailure);
+			this.sender.sendWithoutBroadcasts(node, List.of(MessageCodec.encode(ping), MessageCodec.encode(suspect)),
+					onFailure);
 		}
 		else {
 			this.sender.send(node, ping, onFailure);
@@ -140,7 +143,7 @@ public final class Pinger {
 
 	/** Creates a ping that is answered to the advertised address of this member. */
 	public Message.Ping newPing(long sequence, String node) {
-		return new Message.Ping(sequence, node, this.local.ip(), this.local.port(), this.context.name());
+		return new Message.Ping(sequence, node, this.localAddress.ip(), this.localAddress.port(), this.context.name());
 	}
 
 }

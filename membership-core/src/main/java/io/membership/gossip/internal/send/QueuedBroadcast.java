@@ -14,15 +14,15 @@ public final class QueuedBroadcast {
 
 	final @Nullable String name;
 
-	public final @Nullable Broadcast custom;
+	public final @Nullable Broadcast customBroadcast;
 
-	final @Nullable Runnable finished;
+	final @Nullable Runnable onFinished;
 
 	/** Grows with each broadcast, or falls if the oldest goes first. */
 	long id;
 
 	/** Whether the message is no longer worth sending; {@code null} if it always is. */
-	@Nullable BooleanSupplier expired;
+	@Nullable BooleanSupplier expiryCheck;
 
 	/** The number of transmissions so far. */
 	int transmits;
@@ -32,21 +32,21 @@ public final class QueuedBroadcast {
 	 * @param message the bytes to transmit
 	 * @param name replaces a queued broadcast with the same name; {@code null} for a
 	 * unique one
-	 * @param custom the broadcast if it has custom invalidation rules
-	 * @param finished called when it has left the queue; {@code null} for no call
+	 * @param customBroadcast the broadcast if it has custom invalidation rules
+	 * @param onFinished called when it has left the queue; {@code null} for no call
 	 */
-	public QueuedBroadcast(byte[] message, @Nullable String name, @Nullable Broadcast custom,
-			@Nullable Runnable finished) {
+	public QueuedBroadcast(byte[] message, @Nullable String name, @Nullable Broadcast customBroadcast,
+			@Nullable Runnable onFinished) {
 		this.message = message;
 		this.name = name;
-		this.custom = custom;
-		this.finished = finished;
+		this.customBroadcast = customBroadcast;
+		this.onFinished = onFinished;
 	}
 
 	/** Creates the item for a broadcast of the application and its encoded message. */
 	public static QueuedBroadcast of(byte[] encoded, Broadcast broadcast) {
 		if (broadcast instanceof StandardBroadcast standard) {
-			return new QueuedBroadcast(encoded, standard.name(), null, standard.callback());
+			return new QueuedBroadcast(encoded, standard.name(), null, standard.onFinished());
 		}
 		return new QueuedBroadcast(encoded, null, broadcast, broadcast::finished);
 	}

@@ -16,7 +16,7 @@ import io.membership.internal.wire.MessageCodec;
 public final class Recipient {
 
 	/** Size of the encoded message: type, kind and checksum. */
-	static final int BYTES = 2 + Integer.BYTES;
+	static final int ENCODED_BYTES = 2 + Integer.BYTES;
 
 	private Recipient() {
 	}

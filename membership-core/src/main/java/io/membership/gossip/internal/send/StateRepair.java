@@ -21,7 +21,7 @@ public final class StateRepair {
 	 * Maximum number of repeatable corrections in 100 ms. After a partition, one is due
 	 * for every member of the other side, which also learns of it by gossip.
 	 */
-	private static final int MAX_CORRECTIONS = 32;
+	private static final int MAX_CORRECTIONS_PER_PERIOD = 32;
 
 	private final NodeContext context;
 
@@ -35,7 +35,7 @@ public final class StateRepair {
 		this.context = context;
 		this.table = table;
 		this.sender = sender;
-		this.budget = new PacketBudget(MAX_CORRECTIONS, context.now());
+		this.budget = new PacketBudget(MAX_CORRECTIONS_PER_PERIOD, context.now());
 	}
 
 	/**
@@ -44,8 +44,8 @@ public final class StateRepair {
 	 * only for a while (memberlist issue 311) and never to nodes that left, so the victim
 	 * of a forged leave would never find out.
 	 */
-	public void notifyGoneNode(NodeRecord node) {
-		sendIfDue(node, deadOf(node, this.context.name()));
+	public void notifyNodeConsideredDead(NodeRecord node) {
+		sendRateLimited(node, deadMessageOf(node, this.context.name()));
 	}
 
 	/**
@@ -54,17 +54,17 @@ public final class StateRepair {
 	 * here.
 	 */
 	public void notifyReturnedNode(NodeRecord node) {
-		sendIfDue(node, new Message.Suspect(node.incarnation(), node.name, this.context.name()));
+		sendRateLimited(node, new Message.Suspect(node.incarnation(), node.name, this.context.name()));
 	}
 
 	/**
 	 * Resends a refutation to a member whose suspicion was already refuted. That member
 	 * missed the refutation, and its suspicion would otherwise expire.
 	 */
-	public void notifyAccuser(NodeRecord self, String from, boolean leaving) {
+	public void resendRefutation(NodeRecord self, String from, boolean leaving) {
 		NodeRecord accuser = this.table.get(from);
 		if (accuser != null && accuser.status().isPresent() && accuser != self && !leaving) {
-			sendIfDue(accuser, aliveOf(self));
+			sendRateLimited(accuser, aliveMessageOf(self));
 		}
 	}
 
@@ -72,10 +72,10 @@ public final class StateRepair {
 	 * Resends a leave to a member that suspects the node. That member missed the leave,
 	 * and would otherwise report a failure.
 	 */
-	public void notifyOfLeave(String from, NodeRecord left) {
+	public void resendLeave(String from, NodeRecord left) {
 		NodeRecord accuser = this.table.get(from);
 		if (accuser != null && accuser.status().isPresent() && !this.context.isSelf(from)) {
-			sendIfDue(accuser, deadOf(left, left.name));
+			sendRateLimited(accuser, deadMessageOf(left, left.name));
 		}
 	}
 
@@ -85,55 +85,55 @@ public final class StateRepair {
 	 * missed the restart would keep its old metadata. If the local view is wrong, the
 	 * node responds with a higher incarnation.
 	 */
-	public void notifyOwner(NodeRecord node) {
-		sendIfDue(node, aliveOf(node));
+	public void sendNodeItsKnownState(NodeRecord node) {
+		sendRateLimited(node, aliveMessageOf(node));
 	}
 
 	/**
 	 * Forces the new holder of a name to raise its incarnation above the former holder's.
 	 * Until it does, this member ignores suspicions about it, even valid ones.
 	 */
-	public void notifyNewOwner(NodeRecord node) {
+	public void forceIncarnationAboveFormerOwner(NodeRecord node) {
 		long former = (node.formerHolder() != null) ? node.formerHolder().incarnation() : -1;
 		if (node.incarnation() <= former && !Incarnations.isReserved(former)) {
-			send(node, new Message.Suspect(former, node.name, this.context.name()));
+			sendToNode(node, new Message.Suspect(former, node.name, this.context.name()));
 		}
 	}
 
 	/**
 	 * Sends the alive message of the local member to a node that may not know its run.
 	 */
-	public void introduce(String name) {
+	public void sendLocalAliveTo(String name) {
 		NodeRecord node = this.table.get(name);
 		NodeRecord self = this.table.get(this.context.name());
-		if (node != null && self != null && self.status().isPresent() && !this.context.metrics().unreachable()) {
-			send(node, aliveOf(self));
+		if (node != null && self != null && self.status().isPresent() && !this.context.metrics().isUnreachable()) {
+			sendToNode(node, aliveMessageOf(self));
 		}
 	}
 
 	/** Creates the alive message that announces a node as it is known. */
-	public static Message.Alive aliveOf(NodeRecord node) {
+	public static Message.Alive aliveMessageOf(NodeRecord node) {
 		Message.NodeState state = node.state();
 		return new Message.Alive(state.incarnation(), state.name(), state.addr(), state.port(), state.meta(),
 				state.vsn(), state.extensions(), state.run());
 	}
 
 	/** Creates the dead message with which a member reports a node that is gone. */
-	public static Message.Dead deadOf(NodeRecord node, String reporter) {
+	public static Message.Dead deadMessageOf(NodeRecord node, String reporter) {
 		return new Message.Dead(node.incarnation(), node.name,
 				(node.status() == MemberStatus.LEFT) ? node.name : reporter,
 				node.state().exited() ? node.state().run() : 0);
 	}
 
-	private void sendIfDue(NodeRecord node, Message message) {
-		if (this.budget.delay(this.context.now()) == 0 && node.isCorrectionDue(this.context)) {
-			this.budget.spend();
-			send(node, message);
+	private void sendRateLimited(NodeRecord node, Message message) {
+		if (this.budget.nanosUntilPermit(this.context.now()) == 0 && node.tryAcquireRepairPermit(this.context)) {
+			this.budget.consumePermit();
+			sendToNode(node, message);
 		}
 	}
 
-	private void send(NodeRecord node, Message message) {
-		this.sender.sendAlone(node, List.of(MessageCodec.encode(message)), null);
+	private void sendToNode(NodeRecord node, Message message) {
+		this.sender.sendWithoutBroadcasts(node, List.of(MessageCodec.encode(message)), null);
 	}
 
 }

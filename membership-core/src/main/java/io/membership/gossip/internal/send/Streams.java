@@ -30,7 +30,7 @@ public final class Streams {
 		 * Called when the peer has accepted the connection.
 		 * @return whether to send the request; otherwise there is no answer
 		 */
-		default boolean connected() {
+		default boolean onConnected() {
 			return true;
 		}
 
@@ -40,21 +40,21 @@ public final class Streams {
 		}
 
 		/**
-		 * See {@link Transport.ExchangeCallback#closed}. May precede {@link #replied}.
+		 * See {@link Transport.ExchangeCallback#onClosed}. May precede {@link #onReply}.
 		 */
-		default void closed(boolean reset) {
+		default void onClosed(boolean reset) {
 		}
 
 		/**
 		 * Receives the answer of the peer.
 		 * @param reply the answer, never an error reply
 		 */
-		void replied(Message reply);
+		void onReply(Message reply);
 
 		/**
 		 * Called when there is no usable response.
 		 */
-		void failed(IOException cause);
+		void onFailure(IOException cause);
 
 	}
 
@@ -77,31 +77,32 @@ public final class Streams {
 
 	/** Sends a request and waits for the reply. */
 	public void exchange(InetSocketAddress to, Message request, Duration timeout, ReplyHandler handler) {
-		encode(request, handler::failed, (frame) -> exchange(to, frame, timeout, handler));
+		encodeRequestAsync(request, handler::onFailure, (frame) -> exchange(to, frame, timeout, handler));
 	}
 
 	/**
 	 * Sends a request to a port that may belong to another program. An empty line follows
 	 * the frame: members ignore it, and an HTTP server stops waiting and responds.
 	 */
-	public void probe(InetSocketAddress to, Message request, Duration timeout, ReplyHandler handler) {
-		encode(request, handler::failed,
+	public void exchangeWithUnknownService(InetSocketAddress to, Message request, Duration timeout,
+			ReplyHandler handler) {
+		encodeRequestAsync(request, handler::onFailure,
 				(frame) -> exchange(to,
 						ByteBuffer.allocate(frame.length + EMPTY_LINE.length).put(frame).put(EMPTY_LINE).array(),
 						timeout, handler));
 	}
 
 	private void exchange(InetSocketAddress to, byte[] frame, Duration timeout, ReplyHandler handler) {
-		this.transport.exchange(to, frame, timeout, new Callback(handler, handler::failed, (reply) -> {
-			this.metrics.stream(Direction.IN, reply.length);
-			decode(reply, handler);
+		this.transport.exchange(to, frame, timeout, new Callback(handler, handler::onFailure, (reply) -> {
+			this.metrics.addStreamBytes(Direction.IN, reply.length);
+			decodeReplyAsync(reply, handler);
 		}));
 	}
 
 	/** Sends a message that is not answered. */
 	public void send(InetSocketAddress to, Message message, Duration timeout, Runnable sent,
 			Consumer<IOException> failed) {
-		encode(message, failed, (frame) -> this.transport.sendFrame(to, frame, timeout,
+		encodeRequestAsync(message, failed, (frame) -> this.transport.sendFrame(to, frame, timeout,
 				new Callback(null, failed, (reply) -> sent.run())));
 	}
 
@@ -113,16 +114,16 @@ public final class Streams {
 	/**
 	 * Returns whether a request failed because no process is listening at the address.
 	 */
-	public static boolean isRefusal(IOException cause) {
+	public static boolean isConnectionRefused(IOException cause) {
 		return cause instanceof ConnectException;
 	}
 
-	private void encode(Message message, Consumer<IOException> failed, Consumer<byte[]> encoded) {
-		this.runtime.blocking().execute(() -> {
+	private void encodeRequestAsync(Message message, Consumer<IOException> failed, Consumer<byte[]> encoded) {
+		this.runtime.blockingExecutor().execute(() -> {
 			try {
 				byte[] frame = this.codec.encodeRequest(message);
 				this.runtime.execute(() -> {
-					this.metrics.stream(Direction.OUT, frame.length);
+					this.metrics.addStreamBytes(Direction.OUT, frame.length);
 					encoded.accept(frame);
 				});
 			}
@@ -132,26 +133,26 @@ public final class Streams {
 		});
 	}
 
-	private void decode(byte[] frame, ReplyHandler handler) {
-		this.runtime.blocking().execute(() -> {
+	private void decodeReplyAsync(byte[] frame, ReplyHandler handler) {
+		this.runtime.blockingExecutor().execute(() -> {
 			try {
 				Message reply = this.codec.decodeReply(frame);
 				this.runtime.execute(() -> {
-					this.metrics.messageReceived(reply.type());
+					this.metrics.countReceivedMessage(reply.type());
 					if (reply instanceof Message.ErrorReply error) {
-						handler.failed(new IOException("remote error: " + SafeText.of(error.error())));
+						handler.onFailure(new IOException("remote error: " + SafeText.of(error.error())));
 					}
 					else {
-						handler.replied(reply);
+						handler.onReply(reply);
 					}
 				});
 			}
 			catch (FrameRefusedException ex) {
 				this.metrics.increment(ex.reason());
-				this.runtime.execute(() -> handler.failed(ex));
+				this.runtime.execute(() -> handler.onFailure(ex));
 			}
 			catch (OutOfMemoryError ex) {
-				this.runtime.execute(() -> handler.failed(asIoException(ex)));
+				this.runtime.execute(() -> handler.onFailure(asIoException(ex)));
 			}
 		});
 	}
@@ -160,8 +161,8 @@ public final class Streams {
 			Consumer<byte[]> onReply) implements Transport.ExchangeCallback {
 
 		@Override
-		public boolean connected() {
-			return this.handler == null || this.handler.connected();
+		public boolean onConnected() {
+			return this.handler == null || this.handler.onConnected();
 		}
 
 		@Override
@@ -170,9 +171,9 @@ public final class Streams {
 		}
 
 		@Override
-		public void closed(boolean reset) {
+		public void onClosed(boolean reset) {
 			if (this.handler != null) {
-				this.handler.closed(reset);
+				this.handler.onClosed(reset);
 			}
 		}
 

@@ -28,7 +28,7 @@ public final class SuppliedBroadcasts {
 	private static final Logger logger = LoggerFactory.getLogger(SuppliedBroadcasts.class);
 
 	/** Length prefix in a compound packet, plus the type byte of a user message. */
-	private static final int OVERHEAD = 3;
+	private static final int MESSAGE_OVERHEAD_BYTES = 3;
 
 	private static final Duration WARN_INTERVAL = Duration.ofSeconds(30);
 
@@ -38,86 +38,86 @@ public final class SuppliedBroadcasts {
 
 	private final BroadcastDelegate delegate;
 
-	private final AsyncCall question;
+	private final AsyncCall delegateCall;
 
-	private final DefaultTransmitLimitedQueue lane;
+	private final DefaultTransmitLimitedQueue sendOnceQueue;
 
 	private final BroadcastQueues queues;
 
-	private final int limit;
+	private final int maxBatchBytes;
 
-	private final Deque<List<byte[]>> answers = new ArrayDeque<>();
+	private final Deque<List<byte[]>> pendingBatches = new ArrayDeque<>();
 
-	private final RateLimit warnings = new RateLimit(WARN_INTERVAL);
+	private final RateLimit warningLimit = new RateLimit(WARN_INTERVAL);
 
 	public SuppliedBroadcasts(NodeContext context, MemberTable table, BroadcastDelegate delegate,
 			BroadcastQueues queues, int maxMessageBytes) {
 		this.context = context;
 		this.table = table;
 		this.delegate = delegate;
-		this.question = new AsyncCall(context.runtime(), context.runtime().blocking());
+		this.delegateCall = new AsyncCall(context.runtime(), context.runtime().blockingExecutor());
 		this.queues = queues;
-		this.lane = queues.newSendOnceQueue();
-		this.limit = maxMessageBytes + OVERHEAD;
+		this.sendOnceQueue = queues.newSendOnceQueue();
+		this.maxBatchBytes = maxMessageBytes + MESSAGE_OVERHEAD_BYTES;
 	}
 
 	public void start() {
-		this.context.pauses().after(this.context.config().gossip().interval().toNanos(), this::tick);
+		this.context.pauseDetector().schedule(this.context.config().gossip().interval().toNanos(), this::onFetchTimer);
 	}
 
-	private void tick() {
+	private void onFetchTimer() {
 		start();
 		int packets = Math.max(1, this.context.config().gossip().nodes());
-		if (!this.question.isOpen() && this.answers.isEmpty() && this.table.othersCount() > 0) {
-			this.question.<List<List<byte[]>>>ask(() -> ask(packets), (provided) -> {
+		if (!this.delegateCall.isInProgress() && this.pendingBatches.isEmpty() && this.table.othersCount() > 0) {
+			this.delegateCall.<List<List<byte[]>>>start(() -> fetchBatches(packets), (provided) -> {
 				if (provided != null) {
-					this.answers.addAll(provided);
-					next();
+					this.pendingBatches.addAll(provided);
+					queueNextBatch();
 				}
 			});
 		}
 	}
 
-	private List<List<byte[]>> ask(int packets) {
+	private List<List<byte[]>> fetchBatches(int packets) {
 		List<List<byte[]>> provided = new ArrayList<>();
 		try {
 			while (provided.size() < packets) {
-				List<byte[]> messages = this.delegate.broadcasts(OVERHEAD, this.limit);
+				List<byte[]> messages = this.delegate.broadcasts(MESSAGE_OVERHEAD_BYTES, this.maxBatchBytes);
 				if (messages.isEmpty()) {
 					break;
 				}
-				provided.add(messages.stream().filter(this::fits).map(byte[]::clone).toList());
+				provided.add(messages.stream().filter(this::checkFitsInPacket).map(byte[]::clone).toList());
 			}
 		}
 		catch (Exception | StackOverflowError | AssertionError | LinkageError ex) {
-			this.context.metrics().listeners().failed(ex);
-			if (this.warnings.tryAcquire(this.context.now())) {
+			this.context.metrics().listenerMetrics().recordFailure(ex);
+			if (this.warningLimit.tryAcquire(this.context.now())) {
 				logger.warn("A delegate has thrown an exception instead of providing broadcasts", ex);
 			}
 		}
 		return provided;
 	}
 
-	private boolean fits(byte[] message) {
-		if (message.length + OVERHEAD <= this.limit) {
+	private boolean checkFitsInPacket(byte[] message) {
+		if (message.length + MESSAGE_OVERHEAD_BYTES <= this.maxBatchBytes) {
 			return true;
 		}
 		this.context.metrics().increment(Counter.BROADCASTS_DROPPED);
-		if (this.warnings.tryAcquire(this.context.now())) {
+		if (this.warningLimit.tryAcquire(this.context.now())) {
 			logger.warn(
 					"A delegate has provided a broadcast of {} bytes, but a packet has room for {}; send it reliably",
-					message.length, this.limit - OVERHEAD);
+					message.length, this.maxBatchBytes - MESSAGE_OVERHEAD_BYTES);
 		}
 		return false;
 	}
 
 	/** Queues the next batch once the previous one has been sent. */
-	private void next() {
-		while (this.lane.size() == 0 && !this.answers.isEmpty()) {
-			this.answers.remove()
-				.forEach(
-						(message) -> this.lane.queue(MessageCodec.encode(new Message.User(message)), null, this::next));
-			this.queues.queued();
+	private void queueNextBatch() {
+		while (this.sendOnceQueue.size() == 0 && !this.pendingBatches.isEmpty()) {
+			this.pendingBatches.remove()
+				.forEach((message) -> this.sendOnceQueue.queue(MessageCodec.encode(new Message.User(message)), null,
+						this::queueNextBatch));
+			this.queues.onBroadcastQueued();
 		}
 	}
 

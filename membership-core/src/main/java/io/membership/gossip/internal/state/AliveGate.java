@@ -15,7 +15,7 @@ import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.address.AddressRules;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.context.NodeContext;
-import io.membership.gossip.internal.delegate.Vetoes;
+import io.membership.gossip.internal.delegate.VetoRunner;
 import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
@@ -38,79 +38,79 @@ public final class AliveGate {
 
 	private static final Logger logger = LoggerFactory.getLogger(AliveGate.class);
 
-	private static final int MAX_WAITING = 4096;
+	private static final int MAX_PENDING_DECISIONS = 4096;
 
-	private static final int MAX_BEHIND = 64;
+	private static final int MAX_QUEUED_PER_NODE = 64;
 
 	private final NodeContext context;
 
-	private final LocalAddress local;
+	private final LocalAddress localAddress;
 
 	private final MemberTable table;
 
-	private final Vetoes vetoes;
+	private final VetoRunner vetoes;
 
 	private final @Nullable AliveDelegate delegate;
 
-	private final StateMachine state;
+	private final StateMachine stateMachine;
 
-	private int waiting;
+	private int pendingDecisions;
 
 	/** Messages queued behind a pending decision, per node and in arrival order. */
-	private final Map<String, Deque<Runnable>> behind = new HashMap<>();
+	private final Map<String, Deque<Runnable>> queuedByNode = new HashMap<>();
 
-	public AliveGate(NodeContext context, LocalAddress local, MemberTable table, Vetoes vetoes,
-			@Nullable AliveDelegate delegate, StateMachine state) {
+	public AliveGate(NodeContext context, LocalAddress localAddress, MemberTable table, VetoRunner vetoes,
+			@Nullable AliveDelegate delegate, StateMachine stateMachine) {
 		this.context = context;
-		this.local = local;
+		this.localAddress = localAddress;
 		this.table = table;
 		this.vetoes = vetoes;
 		this.delegate = delegate;
-		this.state = state;
+		this.stateMachine = stateMachine;
 	}
 
 	/** Applies an alive message, unless the delegate vetoes it. */
-	public void alive(Message.Alive alive) {
+	public void onAlive(Message.Alive alive) {
 		AliveDelegate asked = this.delegate;
-		if (asked == null || changesNothing(alive)) {
-			this.state.alive(alive);
+		if (asked == null || canSkipDelegate(alive)) {
+			this.stateMachine.onAlive(alive);
 		}
-		else if (this.behind.containsKey(alive.node())) {
-			inOrder(alive.node(), () -> alive(alive));
+		else if (this.queuedByNode.containsKey(alive.node())) {
+			runAfterPendingMessages(alive.node(), () -> onAlive(alive));
 		}
 		else {
-			ask(asked, alive);
+			askDelegate(asked, alive);
 		}
 	}
 
 	/** Applies a suspect message, unless it is about a former holder of the name. */
-	public void suspect(Message.Suspect suspect) {
-		inOrder(suspect.node(), () -> {
-			if (!this.state.isOfFormerOwner(suspect.node(), suspect.incarnation())) {
-				this.state.suspect(suspect);
+	public void onSuspect(Message.Suspect suspect) {
+		runAfterPendingMessages(suspect.node(), () -> {
+			if (!this.stateMachine.isOfFormerOwner(suspect.node(), suspect.incarnation())) {
+				this.stateMachine.onSuspect(suspect);
 			}
 		});
 	}
 
 	/** Applies a dead message, unless it is about a former holder of the name. */
-	public void dead(Message.Dead dead) {
-		inOrder(dead.node(), () -> {
-			if (!this.state.isOfFormerOwner(dead.node(), dead.incarnation())) {
-				this.state.dead(dead);
+	public void onDead(Message.Dead dead) {
+		runAfterPendingMessages(dead.node(), () -> {
+			if (!this.stateMachine.isOfFormerOwner(dead.node(), dead.incarnation())) {
+				this.stateMachine.onDead(dead);
 			}
 		});
 	}
 
 	/** Applies one push/pull entry. */
-	public void merge(Message.NodeState node) {
-		if (node.state() == StatusCodes.memberlist(MemberStatus.FAILED)) {
-			inOrder(node.name(), () -> this.state.failedElsewhere(node));
+	public void mergeEntry(Message.NodeState node) {
+		if (node.state() == StatusCodes.toMemberlistCode(MemberStatus.FAILED)) {
+			runAfterPendingMessages(node.name(), () -> this.stateMachine.onFailedEntry(node));
 		}
 		switch (node.state()) {
-			case 0 -> alive(aliveOf(node));
+			case 0 -> onAlive(aliveOf(node));
 			// a dead node may not know yet and gets its chance to refute
-			case 1, 2 -> suspect(new Message.Suspect(node.incarnation(), node.name(), this.context.name()));
-			case 3 -> dead(new Message.Dead(node.incarnation(), node.name(), node.name()));
+			case 1, 2 -> onSuspect(new Message.Suspect(node.incarnation(), node.name(), this.context.name()));
+			case 3 -> onDead(new Message.Dead(node.incarnation(), node.name(), node.name()));
 			default -> this.context.metrics().increment(WireDrop.MALFORMED);
 		}
 	}
@@ -122,12 +122,12 @@ public final class AliveGate {
 	}
 
 	/** Runs an action for a node after all of its pending messages. */
-	private void inOrder(String node, Runnable work) {
-		Deque<Runnable> queue = this.behind.get(node);
+	private void runAfterPendingMessages(String node, Runnable work) {
+		Deque<Runnable> queue = this.queuedByNode.get(node);
 		if (queue == null) {
 			work.run();
 		}
-		else if (queue.size() < MAX_BEHIND) {
+		else if (queue.size() < MAX_QUEUED_PER_NODE) {
 			queue.add(work);
 		}
 		else {
@@ -135,26 +135,26 @@ public final class AliveGate {
 		}
 	}
 
-	private void ask(AliveDelegate asked, Message.Alive alive) {
+	private void askDelegate(AliveDelegate asked, Message.Alive alive) {
 		Member member = memberOf(alive);
 		if (member == null) {
 			return;
 		}
-		if (this.waiting >= MAX_WAITING) {
+		if (this.pendingDecisions >= MAX_PENDING_DECISIONS) {
 			this.context.metrics().increment(GossipDrop.APPLICATION_QUEUE_FULL);
 			return;
 		}
-		this.waiting++;
-		this.behind.put(alive.node(), new ArrayDeque<>());
-		this.vetoes.ask(() -> asked.vetoAlive(member), (veto) -> {
-			this.waiting--;
+		this.pendingDecisions++;
+		this.queuedByNode.put(alive.node(), new ArrayDeque<>());
+		this.vetoes.callDelegateAsync(() -> asked.vetoAlive(member), (veto) -> {
+			this.pendingDecisions--;
 			if (veto == null) {
-				this.state.alive(alive);
+				this.stateMachine.onAlive(alive);
 			}
 			else {
 				logger.debug("Member {} was vetoed: {}", member, veto);
 			}
-			release(alive.node());
+			processQueuedMessages(alive.node());
 		});
 	}
 
@@ -164,14 +164,14 @@ public final class AliveGate {
 	 */
 	private @Nullable Member memberOf(Message.Alive alive) {
 		byte[] vsn = alive.vsn();
-		if (vsn == null || vsn.length < VersionRules.VECTOR_BYTES) {
-			this.context.refusals().dropped(WireDrop.VERSION_INVALID, SafeText.of(alive.node()));
+		if (vsn == null || vsn.length < VersionRules.VERSION_VECTOR_BYTES) {
+			this.context.refusals().recordDrop(WireDrop.VERSION_INVALID, SafeText.of(alive.node()));
 			return null;
 		}
 		InetSocketAddress address = AddressRules.ofWire(alive.addr(),
-				(alive.port() == 0) ? this.local.boundPort() : alive.port());
+				(alive.port() == 0) ? this.localAddress.boundPort() : alive.port());
 		if (address == null) {
-			this.context.refusals().dropped(GossipDrop.ADDRESS_NOT_ALLOWED, SafeText.of(alive.node()));
+			this.context.refusals().recordDrop(GossipDrop.ADDRESS_NOT_ALLOWED, SafeText.of(alive.node()));
 			return null;
 		}
 		return new DefaultMember(alive.node(), address, MemberStatus.ALIVE, WireBytes.orEmpty(alive.meta()),
@@ -181,12 +181,12 @@ public final class AliveGate {
 	/**
 	 * Processes the queued messages, up to the next one that needs the delegate.
 	 */
-	private void release(String node) {
-		Deque<Runnable> queue = this.behind.remove(node);
+	private void processQueuedMessages(String node) {
+		Deque<Runnable> queue = this.queuedByNode.remove(node);
 		while (queue != null && !queue.isEmpty()) {
 			Runnable next = queue.remove();
 			next.run();
-			Deque<Runnable> asked = this.behind.get(node);
+			Deque<Runnable> asked = this.queuedByNode.get(node);
 			if (asked != null) {
 				asked.addAll(queue);
 				return;
@@ -199,7 +199,7 @@ public final class AliveGate {
 	 * what was already accepted. Such a refutation must not wait for the application, or
 	 * a slow delegate could cause a false failure.
 	 */
-	private boolean changesNothing(Message.Alive alive) {
+	private boolean canSkipDelegate(Message.Alive alive) {
 		NodeRecord node = this.table.get(alive.node());
 		if (node == null || !node.status().isPresent()) {
 			return false;

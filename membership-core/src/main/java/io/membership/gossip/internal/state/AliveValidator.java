@@ -22,19 +22,19 @@ public final class AliveValidator {
 
 	private final NodeContext context;
 
-	private final MemberCapacity room;
+	private final MemberCapacity capacity;
 
 	private final MemberTable table;
 
 	private final PushPullRequests pushPull;
 
 	/** The latest unknown node that reported its own incarnation. */
-	private Message.@Nullable NodeState introduced;
+	private Message.@Nullable NodeState trustedEntry;
 
-	public AliveValidator(NodeContext context, MemberTable table, MemberCapacity room, PushPullRequests pushPull) {
+	public AliveValidator(NodeContext context, MemberTable table, MemberCapacity capacity, PushPullRequests pushPull) {
 		this.context = context;
 		this.table = table;
-		this.room = room;
+		this.capacity = capacity;
 		this.pushPull = pushPull;
 	}
 
@@ -43,14 +43,14 @@ public final class AliveValidator {
 	 * authoritative for its incarnation, so the alive message that must follow is
 	 * accepted even if a third party's would not be.
 	 */
-	public void introduce(Message.NodeState node) {
+	public void trustOwnEntry(Message.NodeState node) {
 		NodeRecord known = this.table.get(node.name());
 		if (known == null) {
-			this.introduced = node;
+			this.trustedEntry = node;
 		}
 		else if (Incarnations.isFarAhead(node.incarnation(), known.incarnation())
 				|| (Incarnations.isReserved(known.incarnation()) && !Incarnations.isReserved(node.incarnation()))) {
-			known.incarnation(node.incarnation() - 1);
+			known.setIncarnation(node.incarnation() - 1);
 		}
 	}
 
@@ -58,59 +58,61 @@ public final class AliveValidator {
 	 * Handles a ping from an unknown node, or from a departed one at a new address: this
 	 * member has missed its arrival and requests its state.
 	 */
-	void heardFromUnknown(String name, InetSocketAddress address) {
-		if (!MessageChecks.isTooLong(name) && isAllowed(address)) {
-			ask(address);
+	void onPingFromUnlistedNode(String name, InetSocketAddress address) {
+		if (!MessageChecks.isNameTooLong(name) && isAddressAllowed(address)) {
+			verifyWithNode(address);
 		}
 	}
 
 	/** Contacts the node at an address to verify a doubtful third-party report. */
-	void ask(InetSocketAddress address) {
+	void verifyWithNode(InetSocketAddress address) {
 		this.pushPull.exchangeStateWith(address);
 	}
 
 	/** Returns why an alive message is rejected, or {@code null} if it is accepted. */
-	@Nullable DropReason refusal(@Nullable NodeRecord node, Message.Alive alive, InetSocketAddress address) {
-		return (node != null) ? refusalOfKnown(node, alive, address) : refusalOfNew(alive, address);
+	@Nullable DropReason findDropReason(@Nullable NodeRecord node, Message.Alive alive, InetSocketAddress address) {
+		return (node != null) ? findDropReasonForKnownNode(node, alive, address)
+				: findDropReasonForNewNode(alive, address);
 	}
 
 	/** Why an alive message about a known node is rejected. */
-	private @Nullable DropReason refusalOfKnown(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
+	private @Nullable DropReason findDropReasonForKnownNode(NodeRecord node, Message.Alive alive,
+			InetSocketAddress address) {
 		if (Incarnations.isFarAhead(alive.incarnation(), node.incarnation())) {
 			if (!this.context.isSelf(node.name) && node.isAt(address)) {
-				ask(address);
+				verifyWithNode(address);
 			}
 			return GossipDrop.INCARNATION_RESERVED;
 		}
-		if (!node.isAt(address) && !isAllowed(address)) {
+		if (!node.isAt(address) && !isAddressAllowed(address)) {
 			return GossipDrop.ADDRESS_NOT_ALLOWED;
 		}
 		return null;
 	}
 
 	/** Why an alive message about an unknown node is rejected. */
-	private @Nullable DropReason refusalOfNew(Message.Alive alive, InetSocketAddress address) {
+	private @Nullable DropReason findDropReasonForNewNode(Message.Alive alive, InetSocketAddress address) {
 		if (alive.incarnation() == 0) {
 			// no node starts with it; it would be stored as a dead node that never lived
 			return GossipDrop.INCARNATION_RESERVED;
 		}
-		if (!isAllowed(address)) {
+		if (!isAddressAllowed(address)) {
 			return GossipDrop.ADDRESS_NOT_ALLOWED;
 		}
-		if (Incarnations.isReserved(alive.incarnation()) && !isIntroduced(alive)) {
-			ask(address);
+		if (Incarnations.isReserved(alive.incarnation()) && !matchesTrustedEntry(alive)) {
+			verifyWithNode(address);
 			return GossipDrop.INCARNATION_RESERVED;
 		}
-		return this.room.refusal(alive, address);
+		return this.capacity.makeRoomOrRefuse(alive, address);
 	}
 
-	private boolean isAllowed(InetSocketAddress address) {
+	private boolean isAddressAllowed(InetSocketAddress address) {
 		return this.context.config().transport().allows(address.getAddress());
 	}
 
-	private boolean isIntroduced(Message.Alive alive) {
-		return this.introduced != null && this.introduced.name().equals(alive.node())
-				&& this.introduced.incarnation() == alive.incarnation();
+	private boolean matchesTrustedEntry(Message.Alive alive) {
+		return this.trustedEntry != null && this.trustedEntry.name().equals(alive.node())
+				&& this.trustedEntry.incarnation() == alive.incarnation();
 	}
 
 }

@@ -9,32 +9,32 @@ import io.membership.gossip.internal.context.GossipCounters;
  */
 public final class Awareness {
 
-	private final int max;
+	private final int maxMultiplier;
 
 	private final GossipCounters metrics;
 
 	private int score;
 
-	public Awareness(int max, GossipCounters metrics) {
-		this.max = max;
+	public Awareness(int maxMultiplier, GossipCounters metrics) {
+		this.maxMultiplier = maxMultiplier;
 		this.metrics = metrics;
 	}
 
-	public void apply(int delta) {
-		this.score = Math.max(0, Math.min(this.max - 1, this.score + delta));
-		this.metrics.healthScore(this.score);
+	public void adjustScore(int delta) {
+		this.score = Math.max(0, Math.min(this.maxMultiplier - 1, this.score + delta));
+		this.metrics.setHealthScore(this.score);
 	}
 
 	/** Sets the worst score, because this member is known to be unhealthy. */
-	public void toWorst() {
-		apply(this.max);
+	public void setWorstScore() {
+		adjustScore(this.maxMultiplier);
 	}
 
 	int score() {
 		return this.score;
 	}
 
-	public long scale(long nanos) {
+	public long scaleTimeout(long nanos) {
 		return nanos * (this.score + 1);
 	}
 

@@ -38,7 +38,7 @@ public final class LocalMember {
 
 	private final NodeContext context;
 
-	private final LocalAddress local;
+	private final LocalAddress localAddress;
 
 	private final MemberTable table;
 
@@ -48,7 +48,7 @@ public final class LocalMember {
 
 	private final Suspicions suspicions;
 
-	private final LostMembers lost;
+	private final LostMembers lostMembers;
 
 	private final Transitions transitions;
 
@@ -60,21 +60,21 @@ public final class LocalMember {
 
 	private boolean leaving;
 
-	private boolean channels;
+	private boolean supportsChannels;
 
-	public LocalMember(NodeContext context, LocalAddress local, MemberTable table, BroadcastQueue updates,
-			Awareness awareness, Suspicions suspicions, LostMembers lost, Transitions transitions,
+	public LocalMember(NodeContext context, LocalAddress localAddress, MemberTable table, BroadcastQueue updates,
+			Awareness awareness, Suspicions suspicions, LostMembers lostMembers, Transitions transitions,
 			Reachability reachability) {
 		this.context = context;
-		this.local = local;
+		this.localAddress = localAddress;
 		this.table = table;
 		this.updates = updates;
 		this.awareness = awareness;
 		this.suspicions = suspicions;
-		this.lost = lost;
+		this.lostMembers = lostMembers;
 		this.transitions = transitions;
 		this.reachability = reachability;
-		this.versions = VersionRules.announced(context.config());
+		this.versions = VersionRules.localVersions(context.config());
 	}
 
 	/** Whether this member has announced that it leaves. */
@@ -89,7 +89,7 @@ public final class LocalMember {
 	 * @param metadata the metadata that the application provides now; {@code null} to
 	 * keep that of the earlier run, or of the settings
 	 */
-	public void begin(byte @Nullable [] metadata) {
+	public void announceAtStart(byte @Nullable [] metadata) {
 		// a restarted member first refutes the end of its previous run, which is normal
 		this.refutationWarnings.tryAcquire(this.context.now());
 		for (NodeRecord node : List.copyOf(this.table.all())) {
@@ -97,7 +97,7 @@ public final class LocalMember {
 				this.suspicions.start(node, this.context.name());
 			}
 			else if (node.status() == MemberStatus.FAILED) {
-				this.lost.gone(node);
+				this.lostMembers.onMemberGone(node);
 			}
 		}
 		NodeRecord self = this.table.get(this.context.name());
@@ -110,40 +110,40 @@ public final class LocalMember {
 	public void announce(byte[] metadata) {
 		NodeRecord self = this.table.get(this.context.name());
 		if (self == null) {
-			self = this.transitions.insert(this.context.name(), this.local.advertised());
+			self = this.transitions.insertNode(this.context.name(), this.localAddress.advertised());
 		}
-		this.incarnation = Incarnations.after(this.incarnation);
-		Message.Alive alive = new Message.Alive(this.incarnation, this.context.name(), this.local.ip(),
-				this.local.port(), (metadata.length > 0) ? metadata : null, VersionRules.toWire(this.versions),
-				extensions(), this.context.runId());
-		if (!this.context.metrics().unreachable()) {
-			this.updates.originate(MessageCodec.encode(alive), self.name, null);
+		this.incarnation = Incarnations.next(this.incarnation);
+		Message.Alive alive = new Message.Alive(this.incarnation, this.context.name(), this.localAddress.ip(),
+				this.localAddress.port(), (metadata.length > 0) ? metadata : null, VersionRules.toWire(this.versions),
+				extensionFlags(), this.context.runId());
+		if (!this.context.metrics().isUnreachable()) {
+			this.updates.gossipAndSendDirect(MessageCodec.encode(alive), self.name, null);
 		}
-		this.transitions.alive(self, alive, this.local.advertised());
+		this.transitions.markAlive(self, alive, this.localAddress.advertised());
 	}
 
 	/** Announces from now on that this member supports reliable topics and channels. */
 	public void announceChannels() {
-		this.channels = true;
+		this.supportsChannels = true;
 		NodeRecord self = this.table.get(this.context.name());
 		if (self != null && !this.leaving) {
 			announce(WireBytes.orEmpty(self.state().meta()));
 		}
 	}
 
-	private int extensions() {
-		return Message.Alive.RECIPIENT | (this.channels ? Message.Alive.CHANNELS : 0)
-				| (this.context.config().probe().exitWatch() ? Message.Alive.EXIT_WATCH : 0);
+	private int extensionFlags() {
+		return Message.Alive.CAPABILITY_RECIPIENT | (this.supportsChannels ? Message.Alive.CAPABILITY_CHANNELS : 0)
+				| (this.context.config().probe().exitWatch() ? Message.Alive.CAPABILITY_EXIT_WATCH : 0);
 	}
 
 	/**
 	 * Announces this member to newly discovered peers, so that they do not have to wait
 	 * for gossip.
 	 */
-	public void introduce() {
+	public void reannounce() {
 		NodeRecord self = this.table.get(this.context.name());
-		if (self != null && !this.leaving && !this.context.metrics().unreachable()) {
-			this.updates.originate(MessageCodec.encode(StateRepair.aliveOf(self)), self.name, null);
+		if (self != null && !this.leaving && !this.context.metrics().isUnreachable()) {
+			this.updates.gossipAndSendDirect(MessageCodec.encode(StateRepair.aliveMessageOf(self)), self.name, null);
 		}
 	}
 
@@ -159,12 +159,12 @@ public final class LocalMember {
 			return;
 		}
 		Message.Dead dead = new Message.Dead(self.incarnation(), self.name, self.name);
-		this.updates.originate(MessageCodec.encode(dead), self.name, sent);
-		this.transitions.gone(self, dead);
+		this.updates.gossipAndSendDirect(MessageCodec.encode(dead), self.name, sent);
+		this.transitions.markFailedOrLeft(self, dead);
 	}
 
 	/** Checks an alive message about the local member against its actual state. */
-	void alive(NodeRecord self, Message.Alive alive) {
+	void onAlive(NodeRecord self, Message.Alive alive) {
 		if (alive.incarnation() < self.incarnation()) {
 			return;
 		}
@@ -187,11 +187,11 @@ public final class LocalMember {
 	}
 
 	private void refute(NodeRecord self, long accused) {
-		this.incarnation = Incarnations.after(Math.max(this.incarnation, accused));
-		self.incarnation(this.incarnation);
+		this.incarnation = Incarnations.next(Math.max(this.incarnation, accused));
+		self.setIncarnation(this.incarnation);
 		this.context.metrics().increment(Counter.REFUTATIONS);
-		this.awareness.apply(1);
-		this.updates.gossip(MessageCodec.encode(StateRepair.aliveOf(self)), self.name);
+		this.awareness.adjustScore(1);
+		this.updates.gossip(MessageCodec.encode(StateRepair.aliveMessageOf(self)), self.name);
 		this.table.publish(self, self.status());
 	}
 

@@ -61,7 +61,7 @@ public final class NameClaims {
 	private final Set<NodeRecord> scheduledGrants = new HashSet<>();
 
 	/** The node whose claim is being granted after its known address did not respond. */
-	private @Nullable NodeRecord silent;
+	private @Nullable NodeRecord silentHolder;
 
 	public NameClaims(NodeContext context, MemberTable table, Pinger pinger, StateRepair stateRepair,
 			DelegateDispatcher delegateDispatcher, NameOwnerCheck ownerCheck, FailureDeclarer failures,
@@ -80,7 +80,7 @@ public final class NameClaims {
 	boolean isReclaimable(NodeRecord node) {
 		long reclaim = reclaimNanos();
 		return node.status() == MemberStatus.LEFT || (reclaim > 0 && !node.status().isPresent()
-				&& (node.isVacant() || this.context.now() - node.statusChangedNanos() > reclaim));
+				&& (node.hasVacatedAddress() || this.context.now() - node.statusChangedNanos() > reclaim));
 	}
 
 	/**
@@ -98,15 +98,15 @@ public final class NameClaims {
 	 */
 	boolean mayMove(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
 		if (!isReclaimable(node)) {
-			conflict(node, alive, address);
+			onConflict(node, alive, address);
 			return false;
 		}
-		if (reclaimNanos() == 0 || this.silent == node || node.isVacant()) {
+		if (reclaimNanos() == 0 || this.silentHolder == node || node.hasVacatedAddress()) {
 			return true;
 		}
 		node.openDispute().recordClaim(alive, this.context.now());
 		if (this.pendingHolderPings.add(node)) {
-			this.pinger.ping(node, (answered) -> checked(node, answered));
+			this.pinger.ping(node, (answered) -> onHolderPingResult(node, answered));
 		}
 		return false;
 	}
@@ -115,56 +115,56 @@ public final class NameClaims {
 	 * Drops a remembered claim if its node leaves before it gets the name. The known node
 	 * is gone, so the leave is that of the claimant.
 	 */
-	void left(Message.Dead dead) {
+	void dropClaimIfClaimantLeft(Message.Dead dead) {
 		NodeRecord node = this.table.get(dead.node());
-		if (node != null && !node.status().isPresent() && node.claim() != null && dead.from().equals(dead.node())
-				&& dead.incarnation() >= node.claim().incarnation()) {
+		if (node != null && !node.status().isPresent() && node.pendingClaim() != null && dead.from().equals(dead.node())
+				&& dead.incarnation() >= node.pendingClaim().incarnation()) {
 			node.openDispute().onClaimantLeft();
 		}
 	}
 
-	private void checked(NodeRecord node, boolean answered) {
+	private void onHolderPingResult(NodeRecord node, boolean answered) {
 		NameDispute dispute = node.openDispute();
 		this.pendingHolderPings.remove(node);
-		Message.Alive claim = node.claim();
+		Message.Alive claim = node.pendingClaim();
 		if (claim == null || this.table.get(node.name) != node || !isReclaimable(node)) {
 			return;
 		}
 		if (answered) {
 			// a live holder refutes; one that has left will soon be silent
-			this.stateRepair.notifyGoneNode(node);
+			this.stateRepair.notifyNodeConsideredDead(node);
 			if (claim.run() > node.latestRun()) {
 				// without a refutation, the ack came from the claimant: it has restarted
 				// with the same sockets, but advertises another address
 				this.pendingHolderPings.add(node);
-				this.context.pauses().after(reclaimNanos(), () -> checked(node, false));
+				this.context.pauseDetector().schedule(reclaimNanos(), () -> onHolderPingResult(node, false));
 				return;
 			}
-			grantLater(node, reclaimNanos());
+			scheduleGrant(node, reclaimNanos());
 			return;
 		}
 		if (dispute.hasClaimantLeft()) {
 			// the leave may have overtaken this claim, so the claimant has to answer
-			grant(node);
+			grantIfClaimantAnswers(node);
 			return;
 		}
 		dispute.dropClaim();
-		this.silent = node;
+		this.silentHolder = node;
 		try {
 			this.claimHandler.retryClaim(claim);
 		}
 		finally {
-			this.silent = null;
+			this.silentHolder = null;
 		}
 	}
 
-	private void conflict(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
+	private void onConflict(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
 		long now = this.context.now();
 		this.context.metrics().increment(Counter.NAME_CONFLICTS);
 		if (!this.context.isSelf(node.name)) {
 			node.openDispute().recordClaim(alive, this.context.now());
-			gone(node);
-			inquire(node);
+			scheduleGrantIfGone(node);
+			checkHolder(node);
 		}
 		NameDispute dispute = node.openDispute();
 		dispute.recordConflict(address, now);
@@ -176,7 +176,7 @@ public final class NameClaims {
 		}
 	}
 
-	private void inquire(NodeRecord node) {
+	private void checkHolder(NodeRecord node) {
 		if (reclaimNanos() == 0 || !node.supportsTcpPing() || !this.pendingOwnerChecks.add(node)) {
 			return;
 		}
@@ -186,42 +186,42 @@ public final class NameClaims {
 				this.pendingOwnerChecks.remove(node);
 				return;
 			}
-			this.ownerCheck.ask(node.name, known, (answer) -> {
+			this.ownerCheck.checkOwner(node.name, known, (answer) -> {
 				this.pendingOwnerChecks.remove(node);
 				if (answer == NameOwnerCheck.Answer.NO && this.table.get(node.name) == node && node.isAt(known)) {
-					vacate(node);
+					onAddressVacated(node);
 				}
 			});
 		});
 	}
 
-	private void vacate(NodeRecord node) {
+	private void onAddressVacated(NodeRecord node) {
 		node.openDispute().onAddressVacated();
 		if (node.status().isPresent()) {
 			this.failures.declareDead(new Message.Dead(node.incarnation(), node.name, this.context.name()));
 		}
-		grant(node);
+		grantIfClaimantAnswers(node);
 	}
 
 	/** Schedules granting a pending claim to the name of a departed node. */
-	void gone(NodeRecord node) {
-		if (node.claim() != null && !node.status().isPresent() && reclaimNanos() > 0) {
+	void scheduleGrantIfGone(NodeRecord node) {
+		if (node.pendingClaim() != null && !node.status().isPresent() && reclaimNanos() > 0) {
 			long since = this.context.now() - node.statusChangedNanos();
-			grantLater(node, isReclaimable(node) ? 0 : reclaimNanos() - since + 1_000_000);
+			scheduleGrant(node, isReclaimable(node) ? 0 : reclaimNanos() - since + 1_000_000);
 		}
 	}
 
-	private void grantLater(NodeRecord node, long delayNanos) {
+	private void scheduleGrant(NodeRecord node, long delayNanos) {
 		if (this.scheduledGrants.add(node)) {
-			this.context.pauses().after(delayNanos, () -> {
+			this.context.pauseDetector().schedule(delayNanos, () -> {
 				this.scheduledGrants.remove(node);
-				grant(node);
+				grantIfClaimantAnswers(node);
 			});
 		}
 	}
 
-	private void grant(NodeRecord node) {
-		Message.Alive claim = node.claim();
+	private void grantIfClaimantAnswers(NodeRecord node) {
+		Message.Alive claim = node.pendingClaim();
 		if (claim == null || this.table.get(node.name) != node || !isReclaimable(node)) {
 			return;
 		}
@@ -233,11 +233,11 @@ public final class NameClaims {
 		}
 		// the claim may be an old message about a former address of the name
 		this.pinger.ping(node.name, claimant, (roundTrip) -> {
-			if (claim.equals(node.claim()) && this.table.get(node.name) == node && isReclaimable(node)) {
+			if (claim.equals(node.pendingClaim()) && this.table.get(node.name) == node && isReclaimable(node)) {
 				dispute.onClaimantAnswered();
 				this.claimHandler.retryClaim(claim);
 			}
-		}, (silence) -> grantLater(node, reclaimNanos()));
+		}, (silence) -> scheduleGrant(node, reclaimNanos()));
 	}
 
 	private long reclaimNanos() {

@@ -26,7 +26,7 @@ public final class NameOwnerCheck {
 		/** There is no node, or one with another name. */
 		NO,
 		/** Unknown. */
-		NONE
+		UNKNOWN
 
 	}
 
@@ -42,26 +42,26 @@ public final class NameOwnerCheck {
 		this.streams = streams;
 	}
 
-	public void ask(String name, InetSocketAddress address, Consumer<Answer> answer) {
+	public void checkOwner(String name, InetSocketAddress address, Consumer<Answer> answer) {
 		Message.Ping ping = this.pinger.newPing(0, name);
 		this.streams.exchange(address, ping, this.context.config().transport().tcpTimeout(),
 				new Streams.ReplyHandler() {
 
 					@Override
-					public void replied(Message reply) {
-						answer.accept((reply instanceof Message.Ack) ? Answer.YES : Answer.NONE);
+					public void onReply(Message reply) {
+						answer.accept((reply instanceof Message.Ack) ? Answer.YES : Answer.UNKNOWN);
 					}
 
 					@Override
-					public void failed(IOException cause) {
-						answer.accept(provesAbsence(cause) ? Answer.NO : Answer.NONE);
+					public void onFailure(IOException cause) {
+						answer.accept(provesAbsence(cause) ? Answer.NO : Answer.UNKNOWN);
 					}
 
 				});
 	}
 
 	private static boolean provesAbsence(IOException cause) {
-		return cause instanceof EOFException || Streams.isRefusal(cause);
+		return cause instanceof EOFException || Streams.isConnectionRefused(cause);
 	}
 
 }

@@ -35,7 +35,7 @@ public final class Reachability {
 
 	private final NodeContext context;
 
-	private final LocalAddress local;
+	private final LocalAddress localAddress;
 
 	private final PushPullRequests pushPull;
 
@@ -50,11 +50,11 @@ public final class Reachability {
 
 	private boolean refutedSinceReached;
 
-	public Reachability(NodeContext context, LocalAddress local, MemberTable table, PushPullRequests pushPull) {
+	public Reachability(NodeContext context, LocalAddress localAddress, MemberTable table, PushPullRequests pushPull) {
 		this.context = context;
-		this.local = local;
+		this.localAddress = localAddress;
 		this.pushPull = pushPull;
-		table.onPublished((node) -> {
+		table.addPublishListener((node) -> {
 			if (table.othersCount() == 0) {
 				assumeReachable();
 			}
@@ -89,7 +89,7 @@ public final class Reachability {
 		else if (++this.oneWayProbes == 1) {
 			warnIfUdpIsBlocked(target);
 		}
-		else if (this.oneWayProbes % ONE_WAY_PROBES == 0 && !this.context.metrics().unreachable()) {
+		else if (this.oneWayProbes % ONE_WAY_PROBES == 0 && !this.context.metrics().isUnreachable()) {
 			this.pushPull.exchangeStateWith(target.address());
 		}
 	}
@@ -108,21 +108,24 @@ public final class Reachability {
 
 	/** Records an accusation of this member, and returns whether to refute it. */
 	boolean shouldRefute() {
-		if (this.refutedSinceReached && this.oneWayProbes >= ONE_WAY_PROBES && !this.context.metrics().unreachable()) {
-			this.context.metrics().unreachable(true);
-			logger.warn("Other members cannot reach this member at its advertised address {}, although it reaches "
-					+ "them. It stays out of the cluster until they can. Check membership.advertise-address, "
-					+ "membership.advertise-port, and the firewall", Addresses.format(this.local.advertised()));
+		if (this.refutedSinceReached && this.oneWayProbes >= ONE_WAY_PROBES
+				&& !this.context.metrics().isUnreachable()) {
+			this.context.metrics().setUnreachable(true);
+			logger.warn(
+					"Other members cannot reach this member at its advertised address {}, although it reaches "
+							+ "them. It stays out of the cluster until they can. Check membership.advertise-address, "
+							+ "membership.advertise-port, and the firewall",
+					Addresses.format(this.localAddress.advertised()));
 		}
 		this.refutedSinceReached = true;
-		return !this.context.metrics().unreachable();
+		return !this.context.metrics().isUnreachable();
 	}
 
 	private void assumeReachable() {
 		this.oneWayProbes = 0;
 		this.refutedSinceReached = false;
-		if (this.context.metrics().unreachable() && !this.context.metrics().addressLost()) {
-			this.context.metrics().unreachable(false);
+		if (this.context.metrics().isUnreachable() && !this.context.metrics().isAddressLost()) {
+			this.context.metrics().setUnreachable(false);
 			logger.info("This member takes part in the cluster again");
 		}
 	}

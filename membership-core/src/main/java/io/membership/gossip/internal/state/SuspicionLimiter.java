@@ -15,21 +15,21 @@ public final class SuspicionLimiter {
 	 * Number of consecutive suspicions that is always allowed, so that a small cluster
 	 * detects simultaneous failures immediately.
 	 */
-	static final int ALWAYS_ALLOWED = 3;
+	static final int MIN_ALLOWANCE = 3;
 
-	private static final int ALL = 100;
+	private static final int UNLIMITED_PERCENT = 100;
 
 	private final int sharePercent;
 
-	private double used;
+	private double usedAllowance;
 
 	private int unansweredInARow;
 
-	private boolean pulled;
+	private boolean blocking;
 
-	private boolean overruled;
+	private boolean blockExpired;
 
-	private long until;
+	private long blockEndNanos;
 
 	/**
 	 * Creates a limiter.
@@ -40,11 +40,11 @@ public final class SuspicionLimiter {
 		this.sharePercent = sharePercent;
 	}
 
-	public void answered(int nodes) {
+	public void onProbeAnswered(int nodes) {
 		this.unansweredInARow = 0;
-		this.used = Math.max(0, this.used - allowance(nodes) / Math.max(1, nodes));
-		this.pulled &= isUsedUp(nodes);
-		this.overruled &= this.used > 0;
+		this.usedAllowance = Math.max(0, this.usedAllowance - allowance(nodes) / Math.max(1, nodes));
+		this.blocking &= isAllowanceUsedUp(nodes);
+		this.blockExpired &= this.usedAllowance > 0;
 	}
 
 	/**
@@ -55,34 +55,34 @@ public final class SuspicionLimiter {
 	 * long, the peers really have failed
 	 * @return whether it may
 	 */
-	public boolean allows(int nodes, long now, long longestNanos) {
-		if (this.pulled && now - this.until >= 0) {
-			this.pulled = false;
-			this.overruled = true;
+	public boolean tryAcquire(int nodes, long now, long longestNanos) {
+		if (this.blocking && now - this.blockEndNanos >= 0) {
+			this.blocking = false;
+			this.blockExpired = true;
 		}
-		if (this.sharePercent >= ALL || this.overruled || !isUsedUp(nodes)) {
-			this.used++;
+		if (this.sharePercent >= UNLIMITED_PERCENT || this.blockExpired || !isAllowanceUsedUp(nodes)) {
+			this.usedAllowance++;
 			this.unansweredInARow++;
 			return true;
 		}
-		if (!this.pulled) {
-			this.pulled = true;
-			this.until = now + longestNanos;
+		if (!this.blocking) {
+			this.blocking = true;
+			this.blockEndNanos = now + longestNanos;
 		}
 		return false;
 	}
 
 	/** Returns the nanoseconds until suspicions are allowed again; 0 if they are. */
-	public long remaining(long now) {
-		return this.pulled ? Math.max(0, this.until - now) : 0;
+	public long remainingBlockNanos(long now) {
+		return this.blocking ? Math.max(0, this.blockEndNanos - now) : 0;
 	}
 
-	private boolean isUsedUp(int nodes) {
-		return this.unansweredInARow >= ALWAYS_ALLOWED || this.used + 1 > allowance(nodes);
+	private boolean isAllowanceUsedUp(int nodes) {
+		return this.unansweredInARow >= MIN_ALLOWANCE || this.usedAllowance + 1 > allowance(nodes);
 	}
 
 	private double allowance(int nodes) {
-		return Math.max(ALWAYS_ALLOWED, nodes * this.sharePercent / (double) ALL);
+		return Math.max(MIN_ALLOWANCE, nodes * this.sharePercent / (double) UNLIMITED_PERCENT);
 	}
 
 }

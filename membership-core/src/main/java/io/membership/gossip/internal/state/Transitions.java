@@ -19,7 +19,7 @@ import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.SafeText;
-import io.membership.internal.runtime.RecentMap;
+import io.membership.internal.runtime.LruMap;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.StatusCodes;
 import io.membership.internal.wire.WireBytes;
@@ -37,7 +37,7 @@ public final class Transitions {
 
 	private final NodeContext context;
 
-	private final LocalAddress local;
+	private final LocalAddress localAddress;
 
 	private final MemberTable table;
 
@@ -45,29 +45,29 @@ public final class Transitions {
 
 	private final NameClaims claims;
 
-	private final LostMembers lost;
+	private final LostMembers lostMembers;
 
 	private final DelegateDispatcher delegateDispatcher;
 
 	/** Changes in the same millisecond, such as those of one state, share this time. */
-	private Instant latestTime = Instant.EPOCH;
+	private Instant sharedTimestamp = Instant.EPOCH;
 
 	/** Recently announced metadata and versions, which many nodes have in common. */
-	private final Map<ByteBuffer, byte[]> recentBytes = new RecentMap<>(16);
+	private final Map<ByteBuffer, byte[]> internedBytes = new LruMap<>(16);
 
-	public Transitions(NodeContext context, LocalAddress local, MemberTable table, Suspicions suspicions,
-			NameClaims claims, LostMembers lost, DelegateDispatcher delegateDispatcher) {
+	public Transitions(NodeContext context, LocalAddress localAddress, MemberTable table, Suspicions suspicions,
+			NameClaims claims, LostMembers lostMembers, DelegateDispatcher delegateDispatcher) {
 		this.context = context;
-		this.local = local;
+		this.localAddress = localAddress;
 		this.table = table;
 		this.suspicions = suspicions;
 		this.claims = claims;
-		this.lost = lost;
+		this.lostMembers = lostMembers;
 		this.delegateDispatcher = delegateDispatcher;
 	}
 
 	/** Adds an unknown node, which the next message must mark as alive. */
-	NodeRecord insert(String name, InetSocketAddress address) {
+	NodeRecord insertNode(String name, InetSocketAddress address) {
 		NodeRecord node = new NodeRecord(name, address, this.context.now(), wallClock());
 		this.table.add(node);
 		return node;
@@ -77,10 +77,11 @@ public final class Transitions {
 	 * Marks a node as alive and applies the contents of its message. Reports that it
 	 * joined, recovered or changed, or that it failed and joined if it has restarted.
 	 */
-	void alive(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
+	void markAlive(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
 		if (hasRestarted(node, alive)) {
 			// not gossiped: every member draws this conclusion from the same message
-			gone(node, new Message.Dead(node.incarnation(), node.name, this.context.name(), node.latestRun()));
+			markFailedOrLeft(node,
+					new Message.Dead(node.incarnation(), node.name, this.context.name(), node.latestRun()));
 		}
 		MemberStatus before = node.status();
 		node.recordRun(alive.run());
@@ -99,14 +100,15 @@ public final class Transitions {
 		if (node.dispute() != null) {
 			node.dispute().onHolderAlive();
 		}
-		change(node, next);
+		changeState(node, next);
 		if (!before.isPresent()) {
-			publish(node, before, MemberChange.JOINED);
-			this.lost.returned(node.name);
-			if (logger.isEnabledForLevel(this.delegateDispatcher.changeLevel())) {
-				logger.atLevel(this.delegateDispatcher.changeLevel()).log("Member {} has joined", node.describe());
+			publishChange(node, before, MemberChange.JOINED);
+			this.lostMembers.onMemberReturned(node.name);
+			if (logger.isEnabledForLevel(this.delegateDispatcher.memberChangeLogLevel())) {
+				logger.atLevel(this.delegateDispatcher.memberChangeLogLevel())
+					.log("Member {} has joined", node.describe());
 			}
-			if (!this.local.canSendTo(address)) {
+			if (!this.localAddress.canSendTo(address)) {
 				logger.warn(
 						"Member {} has an IPv6 address, but this member is bound to IPv4 and cannot send to it. Remove "
 								+ "membership.bind-address to use both",
@@ -115,13 +117,13 @@ public final class Transitions {
 			return;
 		}
 		if (before == MemberStatus.SUSPECT) {
-			publish(node, before, MemberChange.RECOVERED);
+			publishChange(node, before, MemberChange.RECOVERED);
 		}
 		else if (!changed) {
 			this.table.publish(node, before);
 		}
 		if (changed) {
-			publish(node, node.status(), MemberChange.UPDATED);
+			publishChange(node, node.status(), MemberChange.UPDATED);
 		}
 	}
 
@@ -135,55 +137,55 @@ public final class Transitions {
 
 	private Message.NodeState stateOf(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
 		byte[] vsn = alive.vsn();
-		if (vsn == null || vsn.length < VersionRules.VECTOR_BYTES) {
+		if (vsn == null || vsn.length < VersionRules.VERSION_VECTOR_BYTES) {
 			vsn = node.state().vsn();
 		}
 		return new Message.NodeState(node.name, address.getAddress().getAddress(), address.getPort(),
-				shared(alive.meta()), alive.incarnation(), StatusCodes.memberlist(MemberStatus.ALIVE), shared(vsn),
-				alive.extensions(), alive.run());
+				internBytes(alive.meta()), alive.incarnation(), StatusCodes.toMemberlistCode(MemberStatus.ALIVE),
+				internBytes(vsn), alive.extensions(), alive.run());
 	}
 
-	private byte @Nullable [] shared(byte @Nullable [] bytes) {
-		return (bytes != null) ? this.recentBytes.computeIfAbsent(ByteBuffer.wrap(bytes), ByteBuffer::array) : null;
+	private byte @Nullable [] internBytes(byte @Nullable [] bytes) {
+		return (bytes != null) ? this.internedBytes.computeIfAbsent(ByteBuffer.wrap(bytes), ByteBuffer::array) : null;
 	}
 
 	/** Records the extensions of a present node whose first message lacked them. */
-	void extend(NodeRecord node, Message.Alive alive) {
+	void recordExtensions(NodeRecord node, Message.Alive alive) {
 		if (hasRestarted(node, alive)) {
-			alive(node, alive, node.address());
+			markAlive(node, alive, node.address());
 			return;
 		}
 		node.recordRun(alive.run());
 		Message.NodeState known = node.state();
-		change(node, new Message.NodeState(known.name(), known.addr(), known.port(), known.meta(), known.incarnation(),
-				known.state(), known.vsn(), alive.extensions(), alive.run()));
+		changeState(node, new Message.NodeState(known.name(), known.addr(), known.port(), known.meta(),
+				known.incarnation(), known.state(), known.vsn(), alive.extensions(), alive.run()));
 		this.table.publish(node, node.status());
 	}
 
 	/** Marks an alive node as suspect, and reports that. */
-	void suspect(NodeRecord node, Message.Suspect suspect) {
-		change(node, MemberStatus.SUSPECT, suspect.incarnation());
+	void markSuspect(NodeRecord node, Message.Suspect suspect) {
+		changeState(node, MemberStatus.SUSPECT, suspect.incarnation());
 		this.suspicions.start(node, suspect.from());
-		publish(node, MemberStatus.ALIVE, MemberChange.SUSPECTED);
+		publishChange(node, MemberStatus.ALIVE, MemberChange.SUSPECTED);
 		logger.debug("Member {} is suspected to have failed, according to {}", node.describe(),
 				SafeText.of(suspect.from()));
 	}
 
 	/** Marks a node as failed, or as left if it says so itself, and reports that. */
-	void gone(NodeRecord node, Message.Dead dead) {
+	void markFailedOrLeft(NodeRecord node, Message.Dead dead) {
 		MemberStatus before = node.status();
 		if (node.suspicion() != null) {
 			node.endSuspicion();
 			this.context.metrics().increment(SuspicionOutcome.OVERTAKEN);
 		}
 		boolean left = dead.node().equals(dead.from());
-		change(node, left ? MemberStatus.LEFT : MemberStatus.FAILED, dead.incarnation());
+		changeState(node, left ? MemberStatus.LEFT : MemberStatus.FAILED, dead.incarnation());
 		recordExit(node, dead);
-		publish(node, before, left ? MemberChange.LEFT : MemberChange.FAILED);
-		this.lost.gone(node);
+		publishChange(node, before, left ? MemberChange.LEFT : MemberChange.FAILED);
+		this.lostMembers.onMemberGone(node);
 		this.table.trimGone();
-		this.claims.gone(node);
-		logger.atLevel(this.delegateDispatcher.changeLevel())
+		this.claims.scheduleGrantIfGone(node);
+		logger.atLevel(this.delegateDispatcher.memberChangeLogLevel())
 			.log("Member {} {}", node.describe(), left ? "has left" : DefaultMember.describeFailure(node.member()));
 	}
 
@@ -191,19 +193,19 @@ public final class Transitions {
 	 * Confirms an earlier failure, without a second event.
 	 * @return whether the message was the first confirmation
 	 */
-	boolean confirm(NodeRecord node, Message.Dead dead) {
+	boolean confirmExit(NodeRecord node, Message.Dead dead) {
 		boolean first = recordExit(node, dead);
 		if (first) {
-			this.delegateDispatcher.confirmed(this.table.publish(node, node.status()));
+			this.delegateDispatcher.reportConfirmedFailure(this.table.publish(node, node.status()));
 		}
 		return first;
 	}
 
 	private boolean recordExit(NodeRecord node, Message.Dead dead) {
 		Message.NodeState known = node.state();
-		boolean applies = node.hasExitIn(dead) && node.status() == MemberStatus.FAILED && !known.exited();
+		boolean applies = node.isExitConfirmedBy(dead) && node.status() == MemberStatus.FAILED && !known.exited();
 		if (applies) {
-			change(node, known.withExit(dead.exited()));
+			changeState(node, known.withExit(dead.exited()));
 		}
 		return applies;
 	}
@@ -212,30 +214,30 @@ public final class Transitions {
 	public void evict(NodeRecord node) {
 		MemberStatus before = node.status();
 		node.endSuspicion();
-		change(node, MemberStatus.FAILED, node.incarnation());
-		publish(node, before, MemberChange.FAILED);
+		changeState(node, MemberStatus.FAILED, node.incarnation());
+		publishChange(node, before, MemberChange.FAILED);
 		this.table.remove(node);
 	}
 
-	private void change(NodeRecord node, MemberStatus status, long incarnation) {
-		change(node, node.state().with(StatusCodes.memberlist(status), incarnation));
+	private void changeState(NodeRecord node, MemberStatus status, long incarnation) {
+		changeState(node, node.state().withState(StatusCodes.toMemberlistCode(status), incarnation));
 	}
 
-	private void change(NodeRecord node, Message.NodeState state) {
-		this.table.change(node, state, wallClock());
+	private void changeState(NodeRecord node, Message.NodeState state) {
+		this.table.changeState(node, state, wallClock());
 	}
 
 	private Instant wallClock() {
 		Instant now = this.context.runtime().wallClock();
-		if (now.toEpochMilli() != this.latestTime.toEpochMilli()) {
-			this.latestTime = now;
+		if (now.toEpochMilli() != this.sharedTimestamp.toEpochMilli()) {
+			this.sharedTimestamp = now;
 		}
-		return this.latestTime;
+		return this.sharedTimestamp;
 	}
 
-	private void publish(NodeRecord node, MemberStatus before, MemberChange type) {
+	private void publishChange(NodeRecord node, MemberStatus before, MemberChange type) {
 		Member member = this.table.publish(node, before);
-		this.delegateDispatcher.event(type, member);
+		this.delegateDispatcher.publishMemberEvent(type, member);
 	}
 
 }

@@ -28,174 +28,177 @@ import org.jspecify.annotations.Nullable;
  */
 final class JoinRun {
 
-	private static final int INITIAL_WINDOW = 8;
+	private static final int INITIAL_CONCURRENCY = 8;
 
 	private static final long STAGGER_NANOS = 200_000_000L;
 
 	/** Number of delays without a success after which a successful run is reported. */
-	private static final int GRACE_DELAYS = 5;
+	private static final int IDLE_TICKS_BEFORE_REPORT = 5;
 
 	private final Joiner joiner;
 
 	private final NodeContext context;
 
-	private final int enough;
+	private final int requiredSuccesses;
 
-	private final Predicate<InetSocketAddress> wanted;
+	private final Predicate<InetSocketAddress> addressFilter;
 
-	private final Consumer<Joiner.Attempt> done;
+	private final Consumer<Joiner.Attempt> onComplete;
 
 	private final Set<String> seeds = new HashSet<>();
 
-	private final Set<InetSocketAddress> resolved = new HashSet<>();
+	private final Set<InetSocketAddress> resolvedAddresses = new HashSet<>();
 
-	private final Deque<Map.Entry<InetSocketAddress, String>> queue = new ArrayDeque<>();
+	private final Deque<Map.Entry<InetSocketAddress, String>> pendingTargets = new ArrayDeque<>();
 
 	/** The seeds and addresses whose lookup or exchange is open. */
-	private final Set<String> unanswered = new LinkedHashSet<>();
+	private final Set<String> unansweredSeeds = new LinkedHashSet<>();
 
 	private final Map<String, String> failures = new LinkedHashMap<>();
 
-	/** Open lookups, plus one until {@link #seal()}. */
-	private int sources = 1;
+	/** Open lookups, plus one until {@link #finishAddingTargets()}. */
+	private int pendingAddressSources = 1;
 
-	private int window;
+	private int concurrencyLimit;
 
-	private int running;
+	private int runningExchanges;
 
-	private int quietDelays;
+	private int ticksWithoutSuccess;
 
-	private boolean ticking;
+	private boolean tickScheduled;
 
-	private boolean reported;
+	private boolean resultReported;
 
-	private int reached;
+	private int reachedCount;
 
-	private @Nullable InetSocketAddress through;
+	private @Nullable InetSocketAddress firstReachedAddress;
 
-	private boolean news;
+	private boolean foundNewMembers;
 
-	private boolean reused;
+	private boolean foundReusedAddress;
 
-	JoinRun(Joiner joiner, NodeContext context, int enough, Predicate<InetSocketAddress> wanted,
-			Consumer<Joiner.Attempt> done) {
+	JoinRun(Joiner joiner, NodeContext context, int requiredSuccesses, Predicate<InetSocketAddress> addressFilter,
+			Consumer<Joiner.Attempt> onComplete) {
 		this.joiner = joiner;
 		this.context = context;
-		this.enough = enough;
-		this.wanted = wanted;
-		this.done = done;
-		this.window = Math.min(enough, INITIAL_WINDOW);
+		this.requiredSuccesses = requiredSuccesses;
+		this.addressFilter = addressFilter;
+		this.onComplete = onComplete;
+		this.concurrencyLimit = Math.min(requiredSuccesses, INITIAL_CONCURRENCY);
 	}
 
 	/** Adds seeds in their configured form; each is joined as soon as it is resolved. */
 	JoinRun addSeeds(Collection<String> addresses) {
 		List<String> added = addresses.stream().filter(this.seeds::add).toList();
-		this.sources += added.size();
-		this.unanswered.addAll(added);
-		this.joiner.resolve(added, this::resolved);
+		this.pendingAddressSources += added.size();
+		this.unansweredSeeds.addAll(added);
+		this.joiner.resolveSeeds(added, this::onSeedsResolved);
 		return this;
 	}
 
 	/** Adds addresses that are joined only if the named member is still there. */
 	JoinRun addMembers(Collection<Map.Entry<InetSocketAddress, String>> members) {
-		this.queue.addAll(members);
+		this.pendingTargets.addAll(members);
 		return this;
 	}
 
 	/** Declares that nothing more will be added. */
-	void seal() {
-		this.sources--;
-		advance();
+	void finishAddingTargets() {
+		this.pendingAddressSources--;
+		startExchangesOrFinish();
 	}
 
-	private void resolved(List<SeedResolver.Lookup> lookups) {
+	private void onSeedsResolved(List<SeedResolver.Lookup> lookups) {
 		for (SeedResolver.Lookup lookup : lookups) {
-			this.sources--;
-			this.unanswered.remove(lookup.seed());
+			this.pendingAddressSources--;
+			this.unansweredSeeds.remove(lookup.seed());
 			if (lookup.error() != null) {
 				this.failures.put(lookup.seed(), lookup.error());
 			}
 			for (InetSocketAddress address : lookup.addresses()) {
-				if (this.resolved.add(address) && this.wanted.test(address)) {
-					this.queue.removeIf((member) -> member.getKey().equals(address));
-					this.queue.add(Map.entry(address, Joiner.ANY_NODE));
+				if (this.resolvedAddresses.add(address) && this.addressFilter.test(address)) {
+					this.pendingTargets.removeIf((member) -> member.getKey().equals(address));
+					this.pendingTargets.add(Map.entry(address, Joiner.ANY_NODE_NAME));
 				}
 			}
 		}
-		advance();
+		startExchangesOrFinish();
 	}
 
-	private void advance() {
-		if (this.joiner.isClosed() || this.reached >= this.enough) {
-			this.queue.clear();
+	private void startExchangesOrFinish() {
+		if (this.joiner.isClosed() || this.reachedCount >= this.requiredSuccesses) {
+			this.pendingTargets.clear();
 		}
-		while (this.running < this.window && !this.queue.isEmpty()) {
-			Map.Entry<InetSocketAddress, String> target = this.queue.remove();
-			this.running++;
-			this.unanswered.add(Addresses.format(target.getKey()));
-			this.joiner.exchange(target.getKey(), target.getValue(), this);
+		while (this.runningExchanges < this.concurrencyLimit && !this.pendingTargets.isEmpty()) {
+			Map.Entry<InetSocketAddress, String> target = this.pendingTargets.remove();
+			this.runningExchanges++;
+			this.unansweredSeeds.add(Addresses.format(target.getKey()));
+			this.joiner.verifyNameAndJoin(target.getKey(), target.getValue(), this);
 		}
-		if (this.running == 0 && this.sources == 0) {
-			report();
+		if (this.runningExchanges == 0 && this.pendingAddressSources == 0) {
+			reportResult();
 		}
-		else if (!this.ticking && (!this.queue.isEmpty() || (this.reached > 0 && !this.reported))) {
-			this.ticking = true;
-			this.context.pauses().after(STAGGER_NANOS, this::tick);
+		else if (!this.tickScheduled
+				&& (!this.pendingTargets.isEmpty() || (this.reachedCount > 0 && !this.resultReported))) {
+			this.tickScheduled = true;
+			this.context.pauseDetector().schedule(STAGGER_NANOS, this::onStaggerTick);
 		}
 	}
 
-	private void tick() {
-		this.ticking = false;
-		this.quietDelays++;
-		if (this.queue.isEmpty()) {
-			if (this.reached > 0 && this.quietDelays >= GRACE_DELAYS) {
-				report();
+	private void onStaggerTick() {
+		this.tickScheduled = false;
+		this.ticksWithoutSuccess++;
+		if (this.pendingTargets.isEmpty()) {
+			if (this.reachedCount > 0 && this.ticksWithoutSuccess >= IDLE_TICKS_BEFORE_REPORT) {
+				reportResult();
 			}
 		}
-		else if (this.quietDelays > 0) {
-			this.window = Math.max(this.window, Math.min(2 * this.window, this.joiner.maxConcurrency()));
+		else if (this.ticksWithoutSuccess > 0) {
+			this.concurrencyLimit = Math.max(this.concurrencyLimit,
+					Math.min(2 * this.concurrencyLimit, this.joiner.maxConcurrency()));
 		}
-		advance();
+		startExchangesOrFinish();
 	}
 
-	void succeeded(InetSocketAddress address, PushPull.Merged merged) {
-		if (!merged.onlySelf()) {
-			this.reached++;
+	void onExchangeSucceeded(InetSocketAddress address, PushPull.MergeResult merged) {
+		if (!merged.reachedOnlySelf()) {
+			this.reachedCount++;
 			// the pending tick must not count as one without a success
-			this.quietDelays = this.ticking ? -1 : 0;
-			this.through = (this.through != null) ? this.through : address;
-			this.news |= merged.news();
-			if (this.reported) {
-				this.joiner.followUp();
+			this.ticksWithoutSuccess = this.tickScheduled ? -1 : 0;
+			this.firstReachedAddress = (this.firstReachedAddress != null) ? this.firstReachedAddress : address;
+			this.foundNewMembers |= merged.foundNewMembers();
+			if (this.resultReported) {
+				this.joiner.scheduleFollowUpPushPull();
 			}
 		}
-		ended(address);
+		onExchangeEnded(address);
 	}
 
-	void failed(InetSocketAddress address, String reason, boolean addressReused) {
+	void onExchangeFailed(InetSocketAddress address, String reason, boolean addressReused) {
 		this.failures.put(Addresses.format(address), reason);
-		this.reused |= addressReused;
-		ended(address);
+		this.foundReusedAddress |= addressReused;
+		onExchangeEnded(address);
 	}
 
-	private void ended(InetSocketAddress address) {
-		this.unanswered.remove(Addresses.format(address));
-		this.running--;
-		advance();
+	private void onExchangeEnded(InetSocketAddress address) {
+		this.unansweredSeeds.remove(Addresses.format(address));
+		this.runningExchanges--;
+		startExchangesOrFinish();
 	}
 
-	private void report() {
-		if (this.reported) {
+	private void reportResult() {
+		if (this.resultReported) {
 			return;
 		}
-		this.reported = true;
-		if (this.reached > 0) {
-			this.joiner.followUp();
+		this.resultReported = true;
+		if (this.reachedCount > 0) {
+			this.joiner.scheduleFollowUpPushPull();
 		}
 		Map<String, String> all = new LinkedHashMap<>(this.failures);
-		this.unanswered.forEach((seed) -> all.put(seed, "no answer yet; the attempt continues in the background"));
-		this.done.accept(new Joiner.Attempt(new JoinResult(this.reached, all), Set.copyOf(this.resolved), this.through,
-				this.news, this.reused));
+		this.unansweredSeeds.forEach((seed) -> all.put(seed, "no answer yet; the attempt continues in the background"));
+		this.onComplete
+			.accept(new Joiner.Attempt(new JoinResult(this.reachedCount, all), Set.copyOf(this.resolvedAddresses),
+					this.firstReachedAddress, this.foundNewMembers, this.foundReusedAddress));
 	}
 
 }

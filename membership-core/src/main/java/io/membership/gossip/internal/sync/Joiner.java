@@ -27,7 +27,7 @@ import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.SafeText;
-import io.membership.internal.runtime.RecentMap;
+import io.membership.internal.runtime.LruMap;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 public final class Joiner {
 
 	/** Stands for the name of the node at a seed address, which can be any. */
-	static final String ANY_NODE = "";
+	static final String ANY_NODE_NAME = "";
 
 	private static final Logger logger = LoggerFactory.getLogger(Joiner.class);
 
@@ -50,16 +50,16 @@ public final class Joiner {
 	static final int MAX_CONCURRENCY = 512;
 
 	/** Each open exchange holds a copy of the member table; this limits their entries. */
-	private static final int MAX_COPIED_MEMBERS = 32_768;
+	private static final int MAX_MEMBER_ENTRIES_IN_FLIGHT = 32_768;
 
-	private static final int MAX_REASONS = 5;
+	private static final int MAX_LOGGED_FAILURES = 5;
 
 	/** Addresses whose last attempt is remembered. */
-	private static final int MAX_ATTEMPTS = 2 * MAX_CONCURRENCY;
+	private static final int MAX_REMEMBERED_ATTEMPTS = 2 * MAX_CONCURRENCY;
 
 	private final NodeContext context;
 
-	private final LocalAddress local;
+	private final LocalAddress localAddress;
 
 	private final MemberTable table;
 
@@ -67,25 +67,26 @@ public final class Joiner {
 
 	private final PushPull pushPull;
 
-	private final LostMembers lost;
+	private final LostMembers lostMembers;
 
-	private final OpenJoins joins;
+	private final OpenJoins openJoins;
 
 	private final LocalMember self;
 
-	private final Map<InetSocketAddress, Diagnosis.Attempt> attempts = new RecentMap<>(MAX_ATTEMPTS);
+	private final Map<InetSocketAddress, Diagnosis.Attempt> lastAttemptByAddress = new LruMap<>(
+			MAX_REMEMBERED_ATTEMPTS);
 
 	private boolean reachedMember;
 
-	public Joiner(NodeContext context, LocalAddress local, MemberTable table, SeedResolver resolver, PushPull pushPull,
-			LostMembers lost, OpenJoins joins, LocalMember self) {
+	public Joiner(NodeContext context, LocalAddress localAddress, MemberTable table, SeedResolver resolver,
+			PushPull pushPull, LostMembers lostMembers, OpenJoins openJoins, LocalMember self) {
 		this.context = context;
-		this.local = local;
+		this.localAddress = localAddress;
 		this.table = table;
 		this.resolver = resolver;
 		this.pushPull = pushPull;
-		this.lost = lost;
-		this.joins = joins;
+		this.lostMembers = lostMembers;
+		this.openJoins = openJoins;
 		this.self = self;
 	}
 
@@ -95,10 +96,10 @@ public final class Joiner {
 	 * @param done receives the result on the event loop
 	 */
 	public void join(Collection<String> addresses, Consumer<Attempt> done) {
-		begin(Integer.MAX_VALUE, (address) -> true, done).addSeeds(addresses).seal();
+		newJoinRun(Integer.MAX_VALUE, (address) -> true, done).addSeeds(addresses).finishAddingTargets();
 	}
 
-	JoinRun begin(int enough, Predicate<InetSocketAddress> wanted, Consumer<Attempt> done) {
+	JoinRun newJoinRun(int enough, Predicate<InetSocketAddress> wanted, Consumer<Attempt> done) {
 		return new JoinRun(this, this.context, enough, wanted, done);
 	}
 
@@ -107,7 +108,7 @@ public final class Joiner {
 	 * @param results called on the event loop, once for all IP addresses and once for
 	 * each host name; the lookups omit this member's own addresses
 	 */
-	void resolve(List<String> seeds, Consumer<List<SeedResolver.Lookup>> results) {
+	void resolveSeeds(List<String> seeds, Consumer<List<SeedResolver.Lookup>> results) {
 		Map<Boolean, List<String>> byKind = seeds.stream().collect(Collectors.partitioningBy(SeedSource::isHostName));
 		List<List<String>> batches = new ArrayList<>();
 		batches.add(byKind.getOrDefault(false, List.of()));
@@ -117,31 +118,31 @@ public final class Joiner {
 			this.resolver.resolveAll(batch).thenAcceptAsync((lookups) -> {
 				List<SeedResolver.Lookup> others = lookups.stream().map(this::withoutSelf).toList();
 				this.context.runtime().execute(() -> results.accept(others));
-			}, this.context.runtime().blocking());
+			}, this.context.runtime().blockingExecutor());
 		}
 	}
 
 	private SeedResolver.Lookup withoutSelf(SeedResolver.Lookup lookup) {
 		return new SeedResolver.Lookup(lookup.seed(),
-				lookup.addresses().stream().filter((address) -> !this.local.isReachedBy(address)).toList(),
+				lookup.addresses().stream().filter((address) -> !this.localAddress.isOwnAddress(address)).toList(),
 				lookup.error());
 	}
 
 	boolean isClosed() {
-		return this.joins.isClosed();
+		return this.openJoins.isClosed();
 	}
 
 	int maxConcurrency() {
-		return Math.min(MAX_CONCURRENCY, MAX_COPIED_MEMBERS / Math.max(1, this.table.size()));
+		return Math.min(MAX_CONCURRENCY, MAX_MEMBER_ENTRIES_IN_FLIGHT / Math.max(1, this.table.size()));
 	}
 
-	void followUp() {
-		this.pushPull.afterJoin();
+	void scheduleFollowUpPushPull() {
+		this.pushPull.scheduleFollowUpExchange();
 	}
 
 	/** Returns the last attempt to join through an address, if it is remembered. */
 	public Diagnosis.@Nullable Attempt lastAttempt(InetSocketAddress address) {
-		return this.attempts.get(address);
+		return this.lastAttemptByAddress.get(address);
 	}
 
 	/** Describes what a successful exchange with a seed has achieved, for the log. */
@@ -166,124 +167,124 @@ public final class Joiner {
 
 	/**
 	 * Exchanges the full state with the node at an address.
-	 * @param name the name that the node must have, or {@link #ANY_NODE}
+	 * @param name the name that the node must have, or {@link #ANY_NODE_NAME}
 	 */
-	void exchange(InetSocketAddress address, String name, JoinRun run) {
-		if (name.equals(ANY_NODE)) {
-			start(address, run);
+	void verifyNameAndJoin(InetSocketAddress address, String name, JoinRun run) {
+		if (name.equals(ANY_NODE_NAME)) {
+			startPushPull(address, run);
 			return;
 		}
-		this.pushPull.peek(address, new Streams.ReplyHandler() {
+		this.pushPull.fetchRemoteState(address, new Streams.ReplyHandler() {
 
 			@Override
-			public void replied(Message reply) {
+			public void onReply(Message reply) {
 				if (!(reply instanceof Message.PushPull state)) {
-					failed(new IOException("expected a push/pull reply, got " + reply.type()));
+					onFailure(new IOException("expected a push/pull reply, got " + reply.type()));
 				}
 				else if (state.nodes()
 					.stream()
 					.anyMatch((node) -> node.name().equals(name) && StateMerger.isPresent(node)
 							&& address.equals(AddressRules.ofWire(node.addr(), node.port())))) {
-					start(address, run);
+					startPushPull(address, run);
 				}
 				else {
-					refuse(address, name, run);
+					onAddressReused(address, name, run);
 				}
 			}
 
 			@Override
-			public void failed(IOException cause) {
-				fail(address, cause, run);
+			public void onFailure(IOException cause) {
+				onJoinFailed(address, cause, run);
 			}
 
 		});
 	}
 
-	private void start(InetSocketAddress address, JoinRun run) {
-		this.pushPull.exchange(address, true, new PushPull.Outcome() {
+	private void startPushPull(InetSocketAddress address, JoinRun run) {
+		this.pushPull.exchange(address, true, new PushPull.ExchangeListener() {
 
 			private boolean open;
 
 			@Override
-			public boolean connected() {
-				this.open = Joiner.this.joins.begin();
+			public boolean onConnected() {
+				this.open = Joiner.this.openJoins.tryBeginJoin();
 				return this.open;
 			}
 
 			@Override
-			public void succeeded(PushPull.Merged merged) {
-				remember(address, null);
-				Joiner.this.reachedMember |= !merged.onlySelf();
-				if (merged.news() || merged.disagreement()) {
-					Joiner.this.self.introduce();
+			public void onSuccess(PushPull.MergeResult merged) {
+				recordAttempt(address, null);
+				Joiner.this.reachedMember |= !merged.reachedOnlySelf();
+				if (merged.foundNewMembers() || merged.livenessDiffers()) {
+					Joiner.this.self.reannounce();
 				}
 				close();
-				run.succeeded(address, merged);
+				run.onExchangeSucceeded(address, merged);
 			}
 
 			@Override
-			public void failed(IOException cause) {
+			public void onFailure(IOException cause) {
 				close();
-				fail(address, cause, run);
+				onJoinFailed(address, cause, run);
 			}
 
 			private void close() {
 				if (this.open) {
 					this.open = false;
-					Joiner.this.joins.end();
+					Joiner.this.openJoins.endJoin();
 				}
 			}
 
 		});
 	}
 
-	private void refuse(InetSocketAddress address, String name, JoinRun run) {
+	private void onAddressReused(InetSocketAddress address, String name, JoinRun run) {
 		String text = Addresses.format(address);
-		this.lost.forget(name);
+		this.lostMembers.forget(name);
 		this.context.metrics().increment(GossipDrop.ADDRESS_REUSED);
 		logger.info("Another node now has the address {} of member {}; it is joined only if the seeds lead to it", text,
 				SafeText.of(name));
-		run.failed(address, "member " + SafeText.of(name) + " is no longer at this address", true);
+		run.onExchangeFailed(address, "member " + SafeText.of(name) + " is no longer at this address", true);
 	}
 
-	private void fail(InetSocketAddress address, IOException cause, JoinRun run) {
+	private void onJoinFailed(InetSocketAddress address, IOException cause, JoinRun run) {
 		String text = Addresses.format(address);
 		String error = RefusalAdvice.explain(cause, text, this.context.config());
-		remember(address, error);
+		recordAttempt(address, error);
 		logger.debug("Join failed at {}", text, cause);
-		run.failed(address, error, false);
+		run.onExchangeFailed(address, error, false);
 	}
 
-	private void remember(InetSocketAddress address, @Nullable String error) {
-		this.attempts.put(address, new Diagnosis.Attempt(this.context.runtime().wallClock(), error));
+	private void recordAttempt(InetSocketAddress address, @Nullable String error) {
+		this.lastAttemptByAddress.put(address, new Diagnosis.Attempt(this.context.runtime().wallClock(), error));
 	}
 
 	/**
 	 * Outcome of a join attempt.
 	 *
 	 * @param result the result; this member's own addresses are not in it
-	 * @param seeds the addresses to which the seeds resolved
-	 * @param through the first address that was reached, or {@code null}
-	 * @param news whether it discovered new live members
-	 * @param reused whether it found another node at the address of a member
+	 * @param resolvedSeeds the addresses to which the seeds resolved
+	 * @param firstReachedAddress the first address that was reached, or {@code null}
+	 * @param foundNewMembers whether it discovered new live members
+	 * @param foundReusedAddress whether it found another node at the address of a member
 	 */
-	public record Attempt(JoinResult result, Set<InetSocketAddress> seeds, @Nullable InetSocketAddress through,
-			boolean news, boolean reused) {
+	public record Attempt(JoinResult result, Set<InetSocketAddress> resolvedSeeds,
+			@Nullable InetSocketAddress firstReachedAddress, boolean foundNewMembers, boolean foundReusedAddress) {
 
 		/** Formats the failures as one line of bounded length that is safe to log. */
-		String reasons() {
+		String formatFailures() {
 			Map<String, String> failures = this.result.failures();
 			String first = failures.entrySet()
 				.stream()
-				.limit(MAX_REASONS)
-				.map((failure) -> reason(SafeText.of(failure.getKey()), failure.getValue()))
+				.limit(MAX_LOGGED_FAILURES)
+				.map((failure) -> formatFailure(SafeText.of(failure.getKey()), failure.getValue()))
 				.collect(Collectors.joining("; "));
-			return (failures.size() > MAX_REASONS) ? first + "; and " + (failures.size() - MAX_REASONS) + " more"
-					: first;
+			return (failures.size() > MAX_LOGGED_FAILURES)
+					? first + "; and " + (failures.size() - MAX_LOGGED_FAILURES) + " more" : first;
 		}
 
 		/** Most reasons name the address already. */
-		private static String reason(String address, String failure) {
+		private static String formatFailure(String address, String failure) {
 			return failure.contains(address) ? failure : address + ": " + failure;
 		}
 

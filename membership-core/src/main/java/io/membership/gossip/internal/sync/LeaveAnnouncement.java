@@ -14,26 +14,26 @@ import io.membership.gossip.internal.table.MemberTable;
  */
 public final class LeaveAnnouncement {
 
-	private static final int STEPS = 3;
+	private static final int STEP_COUNT = 3;
 
 	private final NodeContext context;
 
-	private final OpenJoins joins;
+	private final OpenJoins openJoins;
 
 	private final LocalMember self;
 
 	private final MemberTable table;
 
 	/** Callbacks to run once the other members have been notified. */
-	private final List<Runnable> waiting = new ArrayList<>();
+	private final List<Runnable> completionCallbacks = new ArrayList<>();
 
-	private boolean begun;
+	private boolean started;
 
 	private boolean done;
 
-	public LeaveAnnouncement(NodeContext context, OpenJoins joins, LocalMember self, MemberTable table) {
+	public LeaveAnnouncement(NodeContext context, OpenJoins openJoins, LocalMember self, MemberTable table) {
 		this.context = context;
-		this.joins = joins;
+		this.openJoins = openJoins;
 		this.self = self;
 		this.table = table;
 	}
@@ -53,45 +53,47 @@ public final class LeaveAnnouncement {
 			then.run();
 			return;
 		}
-		this.waiting.add(then);
-		if (!this.begun) {
-			this.begun = true;
-			long step = limitNanos / STEPS;
-			within(step, this.joins::close, () -> within(step, before, this::leave));
+		this.completionCallbacks.add(then);
+		if (!this.started) {
+			this.started = true;
+			long step = limitNanos / STEP_COUNT;
+			runStepWithTimeout(step, this.openJoins::close,
+					() -> runStepWithTimeout(step, before, this::broadcastLeave));
 		}
 	}
 
-	private void leave() {
-		this.self.leave(this::done);
+	private void broadcastLeave() {
+		this.self.leave(this::completeAnnouncement);
 		finishWhenAlone();
 	}
 
 	/** Gossip never ends once there is no member to receive it. */
 	private void finishWhenAlone() {
 		if (this.table.othersCount() == 0) {
-			done();
+			completeAnnouncement();
 		}
 		else if (!this.done) {
-			this.context.pauses().after(this.context.config().gossip().interval().toNanos(), this::finishWhenAlone);
+			this.context.pauseDetector()
+				.schedule(this.context.config().gossip().interval().toNanos(), this::finishWhenAlone);
 		}
 	}
 
-	private void done() {
+	private void completeAnnouncement() {
 		this.done = true;
-		List<Runnable> callbacks = List.copyOf(this.waiting);
-		this.waiting.clear();
+		List<Runnable> callbacks = List.copyOf(this.completionCallbacks);
+		this.completionCallbacks.clear();
 		callbacks.forEach(Runnable::run);
 	}
 
 	/** Runs a step, then the next one when the first completes or times out. */
-	private void within(long nanos, Consumer<Runnable> step, Runnable next) {
+	private void runStepWithTimeout(long nanos, Consumer<Runnable> step, Runnable next) {
 		Once once = new Once(next);
 		step.accept(once);
 		if (nanos <= 0) {
 			once.run();
 		}
 		else if (!once.done) {
-			this.context.pauses().after(nanos, once);
+			this.context.pauseDetector().schedule(nanos, once);
 		}
 	}
 

@@ -31,38 +31,38 @@ public final class LocalState {
 
 	private static final Logger logger = LoggerFactory.getLogger(LocalState.class);
 
-	private static final int MAX_USER_STATE = 20 * 1024 * 1024;
+	private static final int MAX_USER_STATE_BYTES = 20 * 1024 * 1024;
 
-	private record Waiting(boolean join, Consumer<Message.PushPull> consumer, long token) {
+	private record PendingRequest(boolean join, Consumer<Message.PushPull> consumer, long id) {
 	}
 
 	private final NodeContext context;
 
 	private final MemberTable table;
 
-	private final NameClaims claims;
+	private final NameClaims nameClaims;
 
-	private final @Nullable UserDelegate user;
+	private final @Nullable UserDelegate userDelegate;
 
-	private final boolean layered;
+	private final boolean hasProtocolLayer;
 
-	private final AsyncCall question;
+	private final AsyncCall delegateCall;
 
-	private final Deque<Waiting> waiting = new ArrayDeque<>();
+	private final Deque<PendingRequest> pendingRequests = new ArrayDeque<>();
 
-	private byte[] previous = {};
+	private byte[] previousUserState = {};
 
-	private long nextToken;
+	private long nextRequestId;
 
-	public LocalState(NodeContext context, MemberTable table, NameClaims claims, @Nullable UserDelegate user,
-			boolean layered) {
+	public LocalState(NodeContext context, MemberTable table, NameClaims nameClaims,
+			@Nullable UserDelegate userDelegate, boolean hasProtocolLayer) {
 		this.context = context;
 		this.table = table;
-		this.claims = claims;
-		this.user = user;
-		this.layered = layered;
+		this.nameClaims = nameClaims;
+		this.userDelegate = userDelegate;
+		this.hasProtocolLayer = hasProtocolLayer;
 		NodeRuntime runtime = context.runtime();
-		this.question = new AsyncCall(runtime, layered ? runtime::execute : runtime.blocking());
+		this.delegateCall = new AsyncCall(runtime, hasProtocolLayer ? runtime::execute : runtime.blockingExecutor());
 	}
 
 	/**
@@ -72,71 +72,73 @@ public final class LocalState {
 	 * application's state
 	 */
 	void collect(boolean join, Consumer<Message.PushPull> consumer) {
-		if (this.user == null) {
-			consumer.accept(new Message.PushPull(join, nodes(), this.previous));
+		if (this.userDelegate == null) {
+			consumer.accept(new Message.PushPull(join, collectNodeStates(), this.previousUserState));
 			return;
 		}
-		long token = this.nextToken++;
-		this.waiting.add(new Waiting(join, consumer, token));
-		if (!this.layered) {
+		long token = this.nextRequestId++;
+		this.pendingRequests.add(new PendingRequest(join, consumer, token));
+		if (!this.hasProtocolLayer) {
 			// captures only the ID, because the timer outlives the exchange
 			long timeout = this.context.config().pushPull().userStateTimeout().toNanos();
-			this.context.pauses().after(timeout, () -> answer((request) -> request.token() == token, this.previous));
+			this.context.pauseDetector()
+				.schedule(timeout, () -> completeRequests((request) -> request.id() == token, this.previousUserState));
 		}
-		ask(this.user, join);
+		requestUserState(this.userDelegate, join);
 	}
 
-	private void ask(UserDelegate delegate, boolean join) {
-		if (this.question.isOpen()) {
+	private void requestUserState(UserDelegate delegate, boolean join) {
+		if (this.delegateCall.isInProgress()) {
 			return;
 		}
 		// the result may not include changes made after the call started
-		long next = this.nextToken;
-		this.question.<byte[]>ask(() -> stateOf(delegate, join), (state) -> {
-			byte[] sent = (state != null) ? state : this.previous;
-			if (!this.layered) {
-				this.previous = sent;
+		long next = this.nextRequestId;
+		this.delegateCall.<byte[]>start(() -> fetchUserState(delegate, join), (state) -> {
+			byte[] sent = (state != null) ? state : this.previousUserState;
+			if (!this.hasProtocolLayer) {
+				this.previousUserState = sent;
 			}
 			// one result serves all exchanges that are waiting for it
-			answer((request) -> request.join() == join && request.token() < next, sent);
-			Waiting unserved = this.waiting.peek();
+			completeRequests((request) -> request.join() == join && request.id() < next, sent);
+			PendingRequest unserved = this.pendingRequests.peek();
 			if (unserved != null) {
-				ask(delegate, unserved.join());
+				requestUserState(delegate, unserved.join());
 			}
 		});
 	}
 
-	private byte @Nullable [] stateOf(UserDelegate delegate, boolean join) {
+	private byte @Nullable [] fetchUserState(UserDelegate delegate, boolean join) {
 		try {
 			byte[] state = delegate.localState(join);
-			if (state.length <= MAX_USER_STATE) {
+			if (state.length <= MAX_USER_STATE_BYTES) {
 				return state;
 			}
 			logger.warn(
 					"The application's state has {} bytes, which exceeds the push/pull limit of {} bytes; {} is sent",
-					state.length, MAX_USER_STATE, fallback());
+					state.length, MAX_USER_STATE_BYTES, describeFallbackState());
 		}
 		catch (Exception | VirtualMachineError | AssertionError | LinkageError ex) {
-			this.context.metrics().listeners().failed(ex);
-			logger.warn("UserDelegate.localState has thrown an exception; {} is sent", fallback(), ex);
+			this.context.metrics().listenerMetrics().recordFailure(ex);
+			logger.warn("UserDelegate.localState has thrown an exception; {} is sent", describeFallbackState(), ex);
 		}
 		return null;
 	}
 
-	private String fallback() {
-		return this.layered ? "an empty state" : "the previous state";
+	private String describeFallbackState() {
+		return this.hasProtocolLayer ? "an empty state" : "the previous state";
 	}
 
-	private void answer(Predicate<Waiting> isServed, byte[] state) {
-		List<Waiting> served = this.waiting.stream().filter(isServed).toList();
-		this.waiting.removeIf(isServed);
-		served.forEach((request) -> request.consumer().accept(new Message.PushPull(request.join(), nodes(), state)));
+	private void completeRequests(Predicate<PendingRequest> isServed, byte[] state) {
+		List<PendingRequest> served = this.pendingRequests.stream().filter(isServed).toList();
+		this.pendingRequests.removeIf(isServed);
+		served.forEach((request) -> request.consumer()
+			.accept(new Message.PushPull(request.join(), collectNodeStates(), state)));
 	}
 
-	private List<Message.NodeState> nodes() {
+	private List<Message.NodeState> collectNodeStates() {
 		List<Message.NodeState> nodes = new ArrayList<>(this.table.size());
 		for (NodeRecord node : this.table.oldestFirst()) {
-			if (!this.claims.isClaimed(node)) {
+			if (!this.nameClaims.isClaimed(node)) {
 				nodes.add(node.state());
 			}
 		}

@@ -14,21 +14,21 @@ public final class OpenJoins {
 	 * A Go member replies before it merges the state that it has received; a leave that
 	 * arrives in between would be about an unknown node.
 	 */
-	private static final long SETTLE_NANOS = 20_000_000L;
+	private static final long REMOTE_MERGE_GRACE_NANOS = 20_000_000L;
 
 	private final NodeContext context;
 
-	private int open;
+	private int openCount;
 
-	private long settledAt;
+	private long graceEndNanos;
 
 	private boolean closed;
 
-	private @Nullable Runnable ended;
+	private @Nullable Runnable onAllJoinsEnded;
 
 	public OpenJoins(NodeContext context) {
 		this.context = context;
-		this.settledAt = context.now();
+		this.graceEndNanos = context.now();
 	}
 
 	/** Returns whether joins are rejected because this member is leaving. */
@@ -38,21 +38,21 @@ public final class OpenJoins {
 
 	/**
 	 * Called when another node is connected, before it gets the state.
-	 * @return whether it may get the state; if so, a call of {@link #end} follows
+	 * @return whether it may get the state; if so, a call of {@link #endJoin} follows
 	 */
-	public boolean begin() {
+	public boolean tryBeginJoin() {
 		if (this.closed) {
 			return false;
 		}
-		this.open++;
+		this.openCount++;
 		return true;
 	}
 
 	/** Called when a join has ended and the received state is merged. */
-	public void end() {
-		this.open--;
-		this.settledAt = this.context.now() + SETTLE_NANOS;
-		whenSettled();
+	public void endJoin() {
+		this.openCount--;
+		this.graceEndNanos = this.context.now() + REMOTE_MERGE_GRACE_NANOS;
+		notifyWhenAllJoinsEnded();
 	}
 
 	/**
@@ -61,21 +61,21 @@ public final class OpenJoins {
 	 */
 	public void close(Runnable then) {
 		this.closed = true;
-		this.ended = then;
-		whenSettled();
+		this.onAllJoinsEnded = then;
+		notifyWhenAllJoinsEnded();
 	}
 
-	private void whenSettled() {
-		Runnable then = this.ended;
-		if (then == null || this.open > 0) {
+	private void notifyWhenAllJoinsEnded() {
+		Runnable then = this.onAllJoinsEnded;
+		if (then == null || this.openCount > 0) {
 			return;
 		}
-		long left = this.settledAt - this.context.now();
+		long left = this.graceEndNanos - this.context.now();
 		if (left > 0) {
-			this.context.pauses().after(left, this::whenSettled);
+			this.context.pauseDetector().schedule(left, this::notifyWhenAllJoinsEnded);
 		}
 		else {
-			this.ended = null;
+			this.onAllJoinsEnded = null;
 			then.run();
 		}
 	}

@@ -32,14 +32,14 @@ import org.slf4j.LoggerFactory;
 public final class PushPull {
 
 	/** Receives the result of an exchange, on the event loop. */
-	public interface Outcome {
+	public interface ExchangeListener {
 
 		/**
 		 * Called when the other node has accepted the connection, before it gets the
 		 * state.
 		 * @return whether to proceed; otherwise the exchange fails
 		 */
-		default boolean connected() {
+		default boolean onConnected() {
 			return true;
 		}
 
@@ -47,36 +47,37 @@ public final class PushPull {
 		 * Both sides have the other's state, and this one has merged it.
 		 * @param merged the result of merging the other side's state
 		 */
-		void succeeded(Merged merged);
+		void onSuccess(MergeResult merged);
 
 		/**
 		 * The exchange failed, or the merge was refused.
 		 */
-		void failed(IOException cause);
+		void onFailure(IOException cause);
 
 	}
 
 	/**
 	 * The state of the other side, compared with the state of this one.
 	 *
-	 * @param disagreement whether one side considers nodes present that the other
+	 * @param livenessDiffers whether one side considers nodes present that the other
 	 * considers gone
-	 * @param news whether the other side considers nodes present that this one did not
-	 * @param onlySelf whether the only node present there is this member in its current
-	 * run. Every other member is present in its own state, so the answer came from this
-	 * member itself, for example through a load balancer
+	 * @param foundNewMembers whether the other side considers nodes present that this one
+	 * did not
+	 * @param reachedOnlySelf whether the only node present there is this member in its
+	 * current run. Every other member is present in its own state, so the answer came
+	 * from this member itself, for example through a load balancer
 	 */
-	public record Merged(boolean disagreement, boolean news, boolean onlySelf) {
+	public record MergeResult(boolean livenessDiffers, boolean foundNewMembers, boolean reachedOnlySelf) {
 
 	}
 
 	private static final Logger logger = LoggerFactory.getLogger(PushPull.class);
 
-	private static final int MAX_INBOUND = 128;
+	private static final int MAX_INBOUND_EXCHANGES = 128;
 
-	private static final long AFTER_JOIN_NANOS = 1_000_000_000L;
+	private static final long FOLLOW_UP_DELAY_NANOS = 1_000_000_000L;
 
-	private static final int AFTER_JOIN_ATTEMPTS = 3;
+	private static final int FOLLOW_UP_ATTEMPTS = 3;
 
 	private final NodeContext context;
 
@@ -88,13 +89,13 @@ public final class PushPull {
 
 	private final StateMerger merger;
 
-	private int inbound;
+	private int inboundExchanges;
 
-	private long urgentAt;
+	private long lastImmediateExchangeNanos;
 
-	private long joins;
+	private long followUpGeneration;
 
-	private final RateLimit questions = new RateLimit(Duration.ofSeconds(1));
+	private final RateLimit targetedExchangeLimit = new RateLimit(Duration.ofSeconds(1));
 
 	public PushPull(NodeContext context, MemberTable table, Streams streams, LocalState localState,
 			StateMerger merger) {
@@ -109,7 +110,8 @@ public final class PushPull {
 	public void start() {
 		long interval = this.context.config().pushPull().interval().toNanos();
 		if (interval > 0) {
-			this.context.pauses().after(this.context.runtime().random().nextLong(interval), this::tick);
+			this.context.pauseDetector()
+				.schedule(this.context.runtime().random().nextLong(interval), this::onExchangeTimer);
 		}
 	}
 
@@ -117,11 +119,11 @@ public final class PushPull {
 	 * Exchanges the state with random members immediately, at most once per second.
 	 * @param members the number of members to contact
 	 */
-	public void now(int members) {
+	public void exchangeNowWithRandomMembers(int members) {
 		long now = this.context.now();
-		if (this.urgentAt == 0 || now - this.urgentAt > 1_000_000_000L) {
-			this.urgentAt = now;
-			exchangeWithRandom(members, PushPull::noRetry);
+		if (this.lastImmediateExchangeNanos == 0 || now - this.lastImmediateExchangeNanos > 1_000_000_000L) {
+			this.lastImmediateExchangeNanos = now;
+			exchangeWithRandomMembers(members, PushPull::noRetry);
 		}
 	}
 
@@ -129,9 +131,9 @@ public final class PushPull {
 	 * Exchanges the state with the node at an address immediately, at most once per
 	 * second.
 	 */
-	public void ask(InetSocketAddress address) {
-		if (this.questions.tryAcquire(this.context.now())) {
-			exchangeQuietly(address, PushPull::noRetry);
+	public void exchangeNowWith(InetSocketAddress address) {
+		if (this.targetedExchangeLimit.tryAcquire(this.context.now())) {
+			exchangeInBackground(address, PushPull::noRetry);
 		}
 	}
 
@@ -140,15 +142,15 @@ public final class PushPull {
 	 * that overlapped it. If that fails, or the two sides disagree about who is present,
 	 * the peer may be new or gone itself, so another one is asked.
 	 */
-	void afterJoin() {
-		afterJoin(++this.joins, AFTER_JOIN_ATTEMPTS);
+	void scheduleFollowUpExchange() {
+		scheduleFollowUpExchange(++this.followUpGeneration, FOLLOW_UP_ATTEMPTS);
 	}
 
-	private void afterJoin(long join, int attempts) {
-		this.context.pauses()
-			.after(AFTER_JOIN_NANOS + this.context.runtime().random().nextLong(AFTER_JOIN_NANOS), () -> {
-				if (join == this.joins && attempts > 0) {
-					exchangeWithRandom(1, () -> afterJoin(join, attempts - 1));
+	private void scheduleFollowUpExchange(long join, int attempts) {
+		this.context.pauseDetector()
+			.schedule(FOLLOW_UP_DELAY_NANOS + this.context.runtime().random().nextLong(FOLLOW_UP_DELAY_NANOS), () -> {
+				if (join == this.followUpGeneration && attempts > 0) {
+					exchangeWithRandomMembers(1, () -> scheduleFollowUpExchange(join, attempts - 1));
 				}
 			});
 	}
@@ -157,41 +159,41 @@ public final class PushPull {
 	 * Requests the state of a node without sending the local one, so that neither side
 	 * merges anything. Go members answer this like any other push/pull.
 	 */
-	public void peek(InetSocketAddress address, Streams.ReplyHandler handler) {
+	public void fetchRemoteState(InetSocketAddress address, Streams.ReplyHandler handler) {
 		this.streams.exchange(address, new Message.PushPull(false, List.of(), new byte[0]),
 				this.context.config().transport().tcpTimeout(), handler);
 	}
 
 	/** Exchanges the state with a node. */
-	public void exchange(InetSocketAddress with, boolean join, Outcome outcome) {
+	public void exchange(InetSocketAddress with, boolean join, ExchangeListener outcome) {
 		this.localState.collect(join, (state) -> this.streams.exchange(with, withoutUnreachableSelf(state),
 				this.context.config().transport().tcpTimeout(), new Streams.ReplyHandler() {
 
 					@Override
-					public boolean connected() {
-						return outcome.connected();
+					public boolean onConnected() {
+						return outcome.onConnected();
 					}
 
 					@Override
-					public void replied(Message reply) {
+					public void onReply(Message reply) {
 						if (!join && reply instanceof Message.PushPull remote
-								&& refuseIfForeign(remote, Addresses.format(with))) {
-							failed(new IOException("the node has no member in common with this cluster"));
+								&& rejectIfFromOtherCluster(remote, Addresses.format(with))) {
+							onFailure(new IOException("the node has no member in common with this cluster"));
 						}
 						else if (reply instanceof Message.PushPull remote) {
 							PushPull.this.merger.merge(remote,
 									new StateMerger.Source(with, true, state.nodes().size() == 1), join,
-									counted(outcome), () -> {
+									withMetrics(outcome), () -> {
 									});
 						}
 						else {
-							failed(new IOException("expected a push/pull reply, got " + reply.type()));
+							onFailure(new IOException("expected a push/pull reply, got " + reply.type()));
 						}
 					}
 
 					@Override
-					public void failed(IOException cause) {
-						counted(outcome).failed(cause);
+					public void onFailure(IOException cause) {
+						withMetrics(outcome).onFailure(cause);
 					}
 
 				}));
@@ -210,40 +212,41 @@ public final class PushPull {
 	public void respond(InetSocketAddress from, Message.PushPull remote, Consumer<Message.PushPull> answer,
 			Runnable refused, Runnable done) {
 		String peer = from.getAddress().getHostAddress();
-		if (!remote.join() && refuseIfForeign(remote, peer)) {
+		if (!remote.join() && rejectIfFromOtherCluster(remote, peer)) {
 			refused.run();
 			done.run();
 			return;
 		}
-		if (this.inbound >= MAX_INBOUND) {
-			this.context.refusals().dropped(TransportDrop.STREAM_LIMIT, peer);
+		if (this.inboundExchanges >= MAX_INBOUND_EXCHANGES) {
+			this.context.refusals().recordDrop(TransportDrop.STREAM_LIMIT, peer);
 			refused.run();
 			done.run();
 			return;
 		}
-		this.inbound++;
+		this.inboundExchanges++;
 		this.localState.collect(remote.join(), (state) -> {
-			this.inbound--;
+			this.inboundExchanges--;
 			boolean merging = false;
 			try {
 				// an empty request only checks who is at this address
 				answer.accept(remote.nodes().isEmpty() ? state : withoutUnreachableSelf(state));
-				this.merger.merge(remote, new StateMerger.Source(from, false, false), remote.join(), new Outcome() {
+				this.merger.merge(remote, new StateMerger.Source(from, false, false), remote.join(),
+						new ExchangeListener() {
 
-					@Override
-					public void succeeded(Merged merged) {
-						// an empty request synchronizes nothing
-						if (!remote.nodes().isEmpty()) {
-							PushPull.this.context.metrics().pushPullSucceeded(PushPull.this.context.now());
-						}
-					}
+							@Override
+							public void onSuccess(MergeResult merged) {
+								// an empty request synchronizes nothing
+								if (!remote.nodes().isEmpty()) {
+									PushPull.this.context.metrics().recordPushPullSuccess(PushPull.this.context.now());
+								}
+							}
 
-					@Override
-					public void failed(IOException cause) {
-						refused(peer, cause);
-					}
+							@Override
+							public void onFailure(IOException cause) {
+								logRejectedMerge(peer, cause);
+							}
 
-				}, done);
+						}, done);
 				merging = true;
 			}
 			finally {
@@ -256,7 +259,7 @@ public final class PushPull {
 
 	/** Otherwise a peer that has forgotten this member's failure would add it again. */
 	private Message.PushPull withoutUnreachableSelf(Message.PushPull state) {
-		return !this.context.metrics().unreachable() ? state : new Message.PushPull(state.join(),
+		return !this.context.metrics().isUnreachable() ? state : new Message.PushPull(state.join(),
 				state.nodes().stream().filter((node) -> !this.context.isSelf(node.name())).toList(), state.userState());
 	}
 
@@ -265,7 +268,7 @@ public final class PushPull {
 	 * the local one, but no member, comes from another cluster to which that address was
 	 * reassigned.
 	 */
-	private boolean refuseIfForeign(Message.PushPull remote, String peer) {
+	private boolean rejectIfFromOtherCluster(Message.PushPull remote, String peer) {
 		List<InetSocketAddress> addresses = new ArrayList<>();
 		for (Message.NodeState node : remote.nodes()) {
 			InetSocketAddress address = AddressRules.ofWire(node.addr(), node.port());
@@ -277,46 +280,46 @@ public final class PushPull {
 				addresses.add(address);
 			}
 		}
-		boolean foreign = this.table.knowsAnySocket(addresses);
+		boolean foreign = this.table.containsAnyAddress(addresses);
 		if (foreign) {
-			this.context.refusals().dropped(GossipDrop.ADDRESS_REUSED, peer);
+			this.context.refusals().recordDrop(GossipDrop.ADDRESS_REUSED, peer);
 		}
 		return foreign;
 	}
 
-	private void refused(String peer, IOException cause) {
+	private void logRejectedMerge(String peer, IOException cause) {
 		if (cause instanceof FrameRefusedException refusal) {
-			this.context.refusals().report(refusal.reason(), peer, String.valueOf(cause.getMessage()));
+			this.context.refusals().logRefusal(refusal.reason(), peer, String.valueOf(cause.getMessage()));
 		}
 		else {
 			logger.warn("The state of {} was not merged: {}", peer, cause.getMessage());
 		}
 	}
 
-	private void tick() {
-		long interval = Formulas.pushPullInterval(this.context.config().pushPull().interval().toNanos(),
+	private void onExchangeTimer() {
+		long interval = Formulas.pushPullIntervalNanos(this.context.config().pushPull().interval().toNanos(),
 				this.table.clusterSize());
-		this.context.pauses().after(interval, this::tick);
-		exchangeWithRandom(1, PushPull::noRetry);
+		this.context.pauseDetector().schedule(interval, this::onExchangeTimer);
+		exchangeWithRandomMembers(1, PushPull::noRetry);
 	}
 
-	private void exchangeWithRandom(int members, Runnable retry) {
-		this.table.random(members, (node) -> node.status() == MemberStatus.ALIVE && !this.context.isSelf(node.name))
-			.forEach((node) -> exchangeQuietly(node.address(), retry));
+	private void exchangeWithRandomMembers(int members, Runnable retry) {
+		this.table.pickRandom(members, (node) -> node.status() == MemberStatus.ALIVE && !this.context.isSelf(node.name))
+			.forEach((node) -> exchangeInBackground(node.address(), retry));
 	}
 
-	private void exchangeQuietly(InetSocketAddress address, Runnable retry) {
-		exchange(address, false, new Outcome() {
+	private void exchangeInBackground(InetSocketAddress address, Runnable retry) {
+		exchange(address, false, new ExchangeListener() {
 
 			@Override
-			public void succeeded(Merged merged) {
-				if (merged.disagreement()) {
+			public void onSuccess(MergeResult merged) {
+				if (merged.livenessDiffers()) {
 					retry.run();
 				}
 			}
 
 			@Override
-			public void failed(IOException cause) {
+			public void onFailure(IOException cause) {
 				logger.debug("Push/pull failed with {}: {}", Addresses.format(address), cause.getMessage());
 				retry.run();
 			}
@@ -327,22 +330,22 @@ public final class PushPull {
 	private static void noRetry() {
 	}
 
-	private Outcome counted(Outcome outcome) {
-		return new Outcome() {
+	private ExchangeListener withMetrics(ExchangeListener outcome) {
+		return new ExchangeListener() {
 
 			@Override
-			public void succeeded(Merged merged) {
+			public void onSuccess(MergeResult merged) {
 				PushPull.this.context.metrics().increment(Counter.PUSH_PULLS);
-				PushPull.this.context.metrics().pushPullSucceeded(PushPull.this.context.now());
+				PushPull.this.context.metrics().recordPushPullSuccess(PushPull.this.context.now());
 
-				outcome.succeeded(merged);
+				outcome.onSuccess(merged);
 			}
 
 			@Override
-			public void failed(IOException cause) {
+			public void onFailure(IOException cause) {
 				PushPull.this.context.metrics().increment(Counter.PUSH_PULLS_FAILED);
 
-				outcome.failed(cause);
+				outcome.onFailure(cause);
 			}
 
 		};

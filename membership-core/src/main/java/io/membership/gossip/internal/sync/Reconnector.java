@@ -38,116 +38,117 @@ import org.slf4j.event.Level;
  * are shorter while no seed is a member, because a restarted seed knows only the other
  * seeds.
  * <p>
- * Each side of a partition tries about {@value #PER_ROUND} lost members per round in
- * total, regardless of its size, because a single exchange merges two sides. Confined to
- * the event loop.
+ * Each side of a partition tries about {@value #LOST_MEMBERS_PER_ROUND} lost members per
+ * round in total, regardless of its size, because a single exchange merges two sides.
+ * Confined to the event loop.
  */
 public final class Reconnector {
 
 	/** Observes the join through the configured seeds, on the event loop. */
-	public interface FirstJoin {
+	public interface FirstJoinListener {
 
-		void joining();
+		void onJoinAttemptStarted();
 
 		/**
 		 * An attempt has completed and the received states are merged.
 		 * @param reached how many addresses were reached; another attempt follows if
 		 * there is none
 		 */
-		void joined(int reached);
+		void onJoinAttemptEnded(int reached);
 
 	}
 
 	private static final Logger logger = LoggerFactory.getLogger(Reconnector.class);
 
-	private static final int KNOWN = 3;
+	private static final int KNOWN_MEMBERS_PER_JOIN = 3;
 
-	private static final int PER_ROUND = 3;
+	private static final int LOST_MEMBERS_PER_ROUND = 3;
 
 	/** Members that were lost long ago are tried in one of this many rounds. */
-	private static final int ROUNDS_PER_OLD_LOSS = 3;
+	private static final int ROUNDS_PER_LONG_LOST_RETRY = 3;
 
 	/** Backoff is minimal while the other members may still be starting. */
-	private static final long EAGER_NANOS = 30_000_000_000L;
+	private static final long FAST_RETRY_PERIOD_NANOS = 30_000_000_000L;
 
 	/** Interval for lost members, and for missing seeds in a small cluster. */
-	private static final long SHORT_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
+	private static final long SHORT_RETRY_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
 
 	/** In a cluster above this size, each member waits longer in proportion. */
-	private static final int SMALL_CLUSTER = 8;
+	private static final int MAX_SMALL_CLUSTER_SIZE = 8;
 
 	private final NodeContext context;
 
 	private final MemberTable table;
 
-	private final OpenJoins joins;
+	private final OpenJoins openJoins;
 
 	private final SeedSource seeds;
 
 	private final Joiner joiner;
 
-	private final LostMembers lost;
+	private final LostMembers lostMembers;
 
 	private final PushPull pushPull;
 
 	/** Exceeded when several lost members return within a second. */
-	private final RateLimit returns = new RateLimit(Duration.ofSeconds(1));
+	private final RateLimit memberReturnRateLimit = new RateLimit(Duration.ofSeconds(1));
 
-	private final @Nullable FirstJoin listener;
+	private final @Nullable FirstJoinListener firstJoinListener;
 
-	private final List<Map.Entry<InetSocketAddress, String>> snapshot = Collections.synchronizedList(new ArrayList<>());
+	private final List<Map.Entry<InetSocketAddress, String>> untriedSnapshotMembers = Collections
+		.synchronizedList(new ArrayList<>());
 
-	private long delay;
+	private long retryDelayNanos;
 
 	private volatile boolean joined;
 
 	private volatile boolean seedsTried;
 
-	private boolean warned;
+	private boolean loggedNoSeedReached;
 
 	private boolean loggedAlone;
 
-	private final long startedAt;
+	private final long startedAtNanos;
 
 	/** The addresses to which the seeds last resolved. */
 	private Set<InetSocketAddress> seedAddresses = Set.of();
 
 	/** Identifies the timer of the next round; {@code null} during a round. */
-	private @Nullable Object timer;
+	private @Nullable Object seedTimerToken;
 
-	public Reconnector(NodeContext context, MemberTable table, OpenJoins joins, SeedSource seeds, Joiner joiner,
-			LostMembers lost, PushPull pushPull, @Nullable FirstJoin listener) {
+	public Reconnector(NodeContext context, MemberTable table, OpenJoins openJoins, SeedSource seeds, Joiner joiner,
+			LostMembers lostMembers, PushPull pushPull, @Nullable FirstJoinListener firstJoinListener) {
 		this.context = context;
 		this.table = table;
-		this.joins = joins;
+		this.openJoins = openJoins;
 		this.seeds = seeds;
 		this.joiner = joiner;
-		this.lost = lost;
+		this.lostMembers = lostMembers;
 		this.pushPull = pushPull;
-		this.listener = listener;
-		this.delay = context.config().seeds().retry().initialDelay().toNanos();
-		this.startedAt = context.now();
+		this.firstJoinListener = firstJoinListener;
+		this.retryDelayNanos = context.config().seeds().retry().initialDelay().toNanos();
+		this.startedAtNanos = context.now();
 	}
 
 	/** Adds a member of a snapshot. Called before {@link #start()}. */
-	public void rejoin(String name, InetSocketAddress address) {
-		this.snapshot.add(Map.entry(address, name));
-		this.lost.lookFor(name, address);
+	public void addSnapshotMember(String name, InetSocketAddress address) {
+		this.untriedSnapshotMembers.add(Map.entry(address, name));
+		this.lostMembers.remember(name, address);
 	}
 
 	/** Starts the first join and the periodic rounds. */
 	public void start() {
-		this.lost.onGone(this::gone);
-		if (!this.snapshot.isEmpty()) {
-			joinSnapshot();
+		this.lostMembers.setGoneListener(this::onMemberGone);
+		if (!this.untriedSnapshotMembers.isEmpty()) {
+			joinSnapshotMembers();
 		}
 		if (this.context.config().seeds().retry().enabled()) {
-			this.lost.onReturn(this::returned);
-			scheduleLost();
+			this.lostMembers.setReturnListener(this::onMemberReturned);
+			scheduleLostMemberRound();
 		}
-		if (this.seeds.isEmpty() && known().isEmpty()) {
+		if (this.seeds.isEmpty() && pickKnownMembers().isEmpty()) {
 			this.joined = true;
-			scheduleNext();
+			scheduleNextSeedRound();
 			return;
 		}
 		joinSeeds();
@@ -158,62 +159,65 @@ public final class Reconnector {
 	 * Thread-safe.
 	 */
 	public boolean isFirstAttemptRunning() {
-		return !(this.seedsTried || this.joined) || !this.snapshot.isEmpty();
+		return !(this.seedsTried || this.joined) || !this.untriedSnapshotMembers.isEmpty();
 	}
 
 	private void joinSeeds() {
-		if (this.listener != null) {
-			this.listener.joining();
+		if (this.firstJoinListener != null) {
+			this.firstJoinListener.onJoinAttemptStarted();
 		}
-		this.seeds.feed(this.joiner.begin(SeedSource.MAX_JOINED, (address) -> true, this::firstJoinEnded)
-			.addMembers(known().stream().map((node) -> Map.entry(node.address(), node.name)).toList()));
+		this.seeds.addSeedsTo(this.joiner
+			.newJoinRun(SeedSource.MAX_JOINS_PER_ATTEMPT, (address) -> true, this::onFirstJoinEnded)
+			.addMembers(pickKnownMembers().stream().map((node) -> Map.entry(node.address(), node.name)).toList()));
 	}
 
 	/** Returns a few members known from the previous run. */
-	private List<NodeRecord> known() {
-		return this.table.random(KNOWN, (node) -> node.status().isPresent() && !this.context.isSelf(node.name));
+	private List<NodeRecord> pickKnownMembers() {
+		return this.table.pickRandom(KNOWN_MEMBERS_PER_JOIN,
+				(node) -> node.status().isPresent() && !this.context.isSelf(node.name));
 	}
 
 	/** Tries the members of the snapshot in random order until one is reached. */
-	private void joinSnapshot() {
-		for (int i = 1; i < this.snapshot.size(); i++) {
-			Collections.swap(this.snapshot, i, this.context.runtime().random().nextInt(i + 1));
+	private void joinSnapshotMembers() {
+		for (int i = 1; i < this.untriedSnapshotMembers.size(); i++) {
+			Collections.swap(this.untriedSnapshotMembers, i, this.context.runtime().random().nextInt(i + 1));
 		}
-		this.joiner.begin(1, (address) -> true, (attempt) -> {
-			this.snapshot.clear();
-			if (attempt.through() != null) {
-				logger.info("Joined the cluster of the snapshot through {}", Addresses.format(attempt.through()));
+		this.joiner.newJoinRun(1, (address) -> true, (attempt) -> {
+			this.untriedSnapshotMembers.clear();
+			if (attempt.firstReachedAddress() != null) {
+				logger.info("Joined the cluster of the snapshot through {}",
+						Addresses.format(attempt.firstReachedAddress()));
 			}
-			else if (!this.joins.isClosed()) {
+			else if (!this.openJoins.isClosed()) {
 				logger.warn("None of the members of the snapshot can be reached");
 			}
-		}).addMembers(this.snapshot).seal();
+		}).addMembers(this.untriedSnapshotMembers).finishAddingTargets();
 	}
 
-	private void firstJoinEnded(Joiner.Attempt attempt) {
+	private void onFirstJoinEnded(Joiner.Attempt attempt) {
 		JoinResult result = attempt.result();
 		this.seedsTried = true;
-		this.seedAddresses = attempt.seeds();
-		if (this.listener != null) {
-			this.listener.joined(result.reached());
+		this.seedAddresses = attempt.resolvedSeeds();
+		if (this.firstJoinListener != null) {
+			this.firstJoinListener.onJoinAttemptEnded(result.reached());
 		}
-		if (this.joins.isClosed()) {
+		if (this.openJoins.isClosed()) {
 			return;
 		}
 		this.context.metrics().increment(Counter.REJOIN_ATTEMPTS);
 		boolean onlySelf = result.reached() == 0 && result.failures().isEmpty();
 		// host names and providers may soon resolve to more than this member
-		this.joined = result.reached() > 0 || (onlySelf && !this.seeds.isChanging());
-		log(attempt, onlySelf);
+		this.joined = result.reached() > 0 || (onlySelf && !this.seeds.hasDynamicSeeds());
+		logJoinResult(attempt, onlySelf);
 		if (this.joined) {
-			this.delay = this.context.config().seeds().retry().initialDelay().toNanos();
+			this.retryDelayNanos = this.context.config().seeds().retry().initialDelay().toNanos();
 		}
-		scheduleNext();
+		scheduleNextSeedRound();
 	}
 
-	private void log(Joiner.Attempt attempt, boolean onlySelf) {
+	private void logJoinResult(Joiner.Attempt attempt, boolean onlySelf) {
 		JoinResult result = attempt.result();
-		InetSocketAddress through = attempt.through();
+		InetSocketAddress through = attempt.firstReachedAddress();
 		if (through != null) {
 			logger.info("{} through {} ({} of {} seeds reached)", this.joiner.describeJoin(through),
 					Addresses.format(through), result.reached(), result.reached() + result.failures().size());
@@ -223,67 +227,69 @@ public final class Reconnector {
 			logger.info(this.joined ? "The seeds lead only to this member, so it is the first of its cluster"
 					: "The seeds lead to no other member so far, trying again in the background");
 		}
-		else if (!onlySelf && !this.warned) {
-			this.warned = true;
+		else if (!onlySelf && !this.loggedNoSeedReached) {
+			this.loggedNoSeedReached = true;
 			boolean again = this.context.config().seeds().retry().enabled();
 			// others may still be starting; the diagnosis follows if they are not
-			logger.atLevel(again ? Level.INFO : Level.WARN).log("No seed was reached yet: {}", attempt.reasons());
+			logger.atLevel(again ? Level.INFO : Level.WARN)
+				.log("No seed was reached yet: {}", attempt.formatFailures());
 		}
 	}
 
-	private void scheduleNext() {
+	private void scheduleNextSeedRound() {
 		if (!this.context.config().seeds().retry().enabled()) {
 			return;
 		}
 		long wait;
 		if (this.joined) {
-			wait = jitter(interval());
+			wait = withJitter(seedRoundIntervalNanos());
 		}
 		else {
 			// full jitter, but never in a burst
-			wait = this.delay / 10 + this.context.runtime().random().nextLong(this.delay);
-			this.delay = Math.min(this.delay * 2, longestDelay());
+			wait = this.retryDelayNanos / 10 + this.context.runtime().random().nextLong(this.retryDelayNanos);
+			this.retryDelayNanos = Math.min(this.retryDelayNanos * 2, maxRetryDelayNanos());
 		}
-		scheduleSeeds(wait);
+		scheduleSeedRound(wait);
 	}
 
-	private void scheduleSeeds(long wait) {
+	private void scheduleSeedRound(long wait) {
 		Object planned = new Object();
-		this.timer = planned;
-		this.context.pauses().after(wait, () -> {
-			if (this.timer == planned) {
-				this.timer = null;
-				round();
+		this.seedTimerToken = planned;
+		this.context.pauseDetector().schedule(wait, () -> {
+			if (this.seedTimerToken == planned) {
+				this.seedTimerToken = null;
+				runSeedRound();
 			}
 		});
 	}
 
-	private void gone(InetSocketAddress address) {
-		if (this.seedAddresses.contains(address) && isWithoutSeed() && this.joined && this.timer != null) {
-			scheduleNext();
+	private void onMemberGone(InetSocketAddress address) {
+		if (this.seedAddresses.contains(address) && hasNoLiveSeed() && this.joined && this.seedTimerToken != null) {
+			scheduleNextSeedRound();
 		}
 	}
 
-	private boolean isWithoutSeed() {
+	private boolean hasNoLiveSeed() {
 		return Collections.disjoint(this.table.presentAddresses(), this.seedAddresses);
 	}
 
-	private long interval() {
+	private long seedRoundIntervalNanos() {
 		long usual = this.context.config().seeds().retry().interval().toNanos();
-		if (!this.seeds.isEmpty() && isWithoutSeed()) {
-			return Math.min(usual, SHORT_INTERVAL_NANOS * Math.max(1, this.table.clusterSize() / SMALL_CLUSTER));
+		if (!this.seeds.isEmpty() && hasNoLiveSeed()) {
+			return Math.min(usual,
+					SHORT_RETRY_INTERVAL_NANOS * Math.max(1, this.table.clusterSize() / MAX_SMALL_CLUSTER_SIZE));
 		}
 		return usual;
 	}
 
-	private long longestDelay() {
+	private long maxRetryDelayNanos() {
 		SeedsConfig.Retry retry = this.context.config().seeds().retry();
-		boolean eager = this.context.now() - this.startedAt < EAGER_NANOS;
+		boolean eager = this.context.now() - this.startedAtNanos < FAST_RETRY_PERIOD_NANOS;
 		return Math.min(eager ? 2 * retry.initialDelay().toNanos() : Long.MAX_VALUE, retry.maxDelay().toNanos());
 	}
 
-	private void round() {
-		if (this.joins.isClosed()) {
+	private void runSeedRound() {
+		if (this.openJoins.isClosed()) {
 			return;
 		}
 		if (!this.joined && this.table.clusterSize() <= 1) {
@@ -292,60 +298,62 @@ public final class Reconnector {
 		}
 		this.joined = true;
 		Set<InetSocketAddress> present = this.table.presentAddresses();
-		this.seeds.feed(reconnect((address) -> !present.contains(address), (attempt) -> {
-			this.seedAddresses = attempt.seeds();
-			scheduleNext();
+		this.seeds.addSeedsTo(newReconnectRun((address) -> !present.contains(address), (attempt) -> {
+			this.seedAddresses = attempt.resolvedSeeds();
+			scheduleNextSeedRound();
 		}));
 	}
 
-	private void scheduleLost() {
-		this.context.pauses().after(jitter(SHORT_INTERVAL_NANOS), () -> {
-			if (!this.joins.isClosed()) {
-				tryLost();
-				scheduleLost();
+	private void scheduleLostMemberRound() {
+		this.context.pauseDetector().schedule(withJitter(SHORT_RETRY_INTERVAL_NANOS), () -> {
+			if (!this.openJoins.isClosed()) {
+				retryLostMembers();
+				scheduleLostMemberRound();
 			}
 		});
 	}
 
-	private void tryLost() {
+	private void retryLostMembers() {
 		RandomGenerator random = this.context.runtime().random();
-		int count = (int) ((double) PER_ROUND / this.table.clusterSize() + random.nextDouble());
+		int count = (int) ((double) LOST_MEMBERS_PER_ROUND / this.table.clusterSize() + random.nextDouble());
 		Map<InetSocketAddress, String> targets = new LinkedHashMap<>();
-		this.lost.next(count, true).forEach((member) -> targets.put(member.address(), member.name()));
-		if (random.nextInt(ROUNDS_PER_OLD_LOSS) == 0) {
-			this.lost.next(count, false).forEach((member) -> targets.putIfAbsent(member.address(), member.name()));
+		this.lostMembers.pickReconnectTargets(count, true)
+			.forEach((member) -> targets.put(member.address(), member.name()));
+		if (random.nextInt(ROUNDS_PER_LONG_LOST_RETRY) == 0) {
+			this.lostMembers.pickReconnectTargets(count, false)
+				.forEach((member) -> targets.putIfAbsent(member.address(), member.name()));
 		}
-		reconnect((address) -> true, (attempt) -> {
+		newReconnectRun((address) -> true, (attempt) -> {
 			// the seeds may lead to the new node: a deployment can rename all of them
-			if (attempt.reused() && this.timer != null) {
-				scheduleSeeds(0);
+			if (attempt.foundReusedAddress() && this.seedTimerToken != null) {
+				scheduleSeedRound(0);
 			}
-		}).addMembers(targets.entrySet()).seal();
+		}).addMembers(targets.entrySet()).finishAddingTargets();
 	}
 
 	/**
 	 * When several members return together, gossip may miss some of them. The state
 	 * exchange that follows a join repairs that too.
 	 */
-	private void returned() {
-		if (!this.returns.tryAcquire(this.context.now())) {
-			this.pushPull.afterJoin();
+	private void onMemberReturned() {
+		if (!this.memberReturnRateLimit.tryAcquire(this.context.now())) {
+			this.pushPull.scheduleFollowUpExchange();
 		}
 	}
 
-	private JoinRun reconnect(Predicate<InetSocketAddress> wanted, Consumer<Joiner.Attempt> done) {
-		return this.joiner.begin(SeedSource.MAX_JOINED, wanted, (attempt) -> {
+	private JoinRun newReconnectRun(Predicate<InetSocketAddress> wanted, Consumer<Joiner.Attempt> done) {
+		return this.joiner.newJoinRun(SeedSource.MAX_JOINS_PER_ATTEMPT, wanted, (attempt) -> {
 			if (attempt.result().reached() > 0 || !attempt.result().failures().isEmpty()) {
 				this.context.metrics().increment(Counter.REJOIN_ATTEMPTS);
 			}
-			if (attempt.news()) {
+			if (attempt.foundNewMembers()) {
 				logger.info("Reconnected to previously unreachable members");
 			}
 			done.accept(attempt);
 		});
 	}
 
-	private long jitter(long nanos) {
+	private long withJitter(long nanos) {
 		return nanos / 2 + this.context.runtime().random().nextLong(nanos);
 	}
 

@@ -46,21 +46,21 @@ public final class SeedResolver {
 
 	private final JoinAddress.Resolver resolver;
 
-	private final Executor blocking;
+	private final Executor blockingExecutor;
 
-	private final Executor lookupThreads;
+	private final Executor lookupExecutor;
 
 	/** The open lookups by seed, so that repeated attempts do not accumulate. */
-	private final Map<String, CompletableFuture<Lookup>> open = new ConcurrentHashMap<>();
+	private final Map<String, CompletableFuture<Lookup>> pendingLookups = new ConcurrentHashMap<>();
 
 	/** The provider call that was made during startup, until the first join takes it. */
-	private final AtomicReference<@Nullable FutureTask<List<String>>> startupCall = new AtomicReference<>();
+	private final AtomicReference<@Nullable FutureTask<List<String>>> startupProviderCall = new AtomicReference<>();
 
-	public SeedResolver(MemberlistConfig config, JoinAddress.Resolver resolver, Executor blocking) {
+	public SeedResolver(MemberlistConfig config, JoinAddress.Resolver resolver, Executor blockingExecutor) {
 		this.config = config;
 		this.resolver = resolver;
-		this.blocking = blocking;
-		this.lookupThreads = new LimitedExecutor(blocking, LOOKUP_THREADS);
+		this.blockingExecutor = blockingExecutor;
+		this.lookupExecutor = new LimitedExecutor(blockingExecutor, LOOKUP_THREADS);
 	}
 
 	/**
@@ -74,27 +74,27 @@ public final class SeedResolver {
 			return (literal != null)
 					? CompletableFuture.completedFuture(
 							new Lookup(seed, List.of(new InetSocketAddress(literal, address.port())), null))
-					: lookUpOnce(seed, address);
+					: startOrShareLookup(seed, address);
 		}
 		catch (IllegalArgumentException ex) {
 			return CompletableFuture.completedFuture(new Lookup(seed, List.of(), SafeText.of(ex.getMessage())));
 		}
 	}
 
-	private CompletableFuture<Lookup> lookUpOnce(String seed, JoinAddress address) {
+	private CompletableFuture<Lookup> startOrShareLookup(String seed, JoinAddress address) {
 		CompletableFuture<Lookup> result = new CompletableFuture<>();
-		CompletableFuture<Lookup> earlier = this.open.putIfAbsent(seed, result);
+		CompletableFuture<Lookup> earlier = this.pendingLookups.putIfAbsent(seed, result);
 		return (earlier != null) ? earlier : result.completeAsync(() -> {
 			try {
-				return lookUp(seed, address);
+				return lookUpHost(seed, address);
 			}
 			finally {
-				this.open.remove(seed);
+				this.pendingLookups.remove(seed);
 			}
-		}, this.lookupThreads);
+		}, this.lookupExecutor);
 	}
 
-	private Lookup lookUp(String seed, JoinAddress address) {
+	private Lookup lookUpHost(String seed, JoinAddress address) {
 		try {
 			return new Lookup(seed, address.resolve(this.resolver), null);
 		}
@@ -128,9 +128,9 @@ public final class SeedResolver {
 		SeedProvider provider = this.config.seeds().provider();
 		if (provider != null) {
 			FutureTask<List<String>> call = new FutureTask<>(provider::seeds);
-			this.startupCall.set(call);
-			all = CompletableFuture.runAsync(call, this.blocking)
-				.thenCompose((done) -> resolveAll(resultOf(call), lookups));
+			this.startupProviderCall.set(call);
+			all = CompletableFuture.runAsync(call, this.blockingExecutor)
+				.thenCompose((done) -> resolveAll(providedSeedsOrEmpty(call), lookups));
 		}
 		Futures.await(all, STARTUP_TIMEOUT);
 		return lookups.stream()
@@ -139,9 +139,9 @@ public final class SeedResolver {
 			.toList();
 	}
 
-	private static List<String> resultOf(FutureTask<List<String>> call) {
+	private static List<String> providedSeedsOrEmpty(FutureTask<List<String>> call) {
 		try {
-			return call.get().stream().limit(SeedSource.MAX_PROVIDED).toList();
+			return call.get().stream().limit(SeedSource.MAX_DISCOVERED_SEEDS).toList();
 		}
 		catch (Exception ex) {
 			return List.of();
@@ -152,8 +152,8 @@ public final class SeedResolver {
 	 * Calls the provider, or waits for the call made during startup: a provider may be
 	 * slow and must not be called concurrently. Blocks.
 	 */
-	List<String> discover(SeedProvider provider) throws Exception {
-		FutureTask<List<String>> call = this.startupCall.getAndSet(null);
+	List<String> callProvider(SeedProvider provider) throws Exception {
+		FutureTask<List<String>> call = this.startupProviderCall.getAndSet(null);
 		try {
 			return (call != null) ? call.get() : provider.seeds();
 		}

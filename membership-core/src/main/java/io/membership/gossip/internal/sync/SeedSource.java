@@ -27,17 +27,17 @@ import org.slf4j.LoggerFactory;
 public final class SeedSource {
 
 	/** Timeout after which an attempt ends without the provider's seeds. */
-	static final Duration PATIENCE = Duration.ofSeconds(5);
+	static final Duration PROVIDER_TIMEOUT = Duration.ofSeconds(5);
 
 	/**
 	 * Maximum number of seeds that one attempt joins: enough for members that pick
 	 * different subsets to form one cluster, and few enough that a large cluster starting
 	 * together does not exchange state between all pairs.
 	 */
-	static final int MAX_JOINED = 64;
+	static final int MAX_JOINS_PER_ATTEMPT = 64;
 
 	/** Maximum number of discovered addresses per attempt, most of which may be stale. */
-	public static final int MAX_PROVIDED = Joiner.MAX_CONCURRENCY;
+	public static final int MAX_DISCOVERED_SEEDS = Joiner.MAX_CONCURRENCY;
 
 	private static final int MAX_ADDRESS_LENGTH = 512;
 
@@ -47,49 +47,49 @@ public final class SeedSource {
 	private static final Logger logger = LoggerFactory.getLogger(SeedSource.class);
 
 	/** Addresses that the provider returned, or why it returned none. */
-	private record Said(List<String> addresses, @Nullable String failure) {
+	private record ProviderResult(List<String> addresses, @Nullable String failure) {
 	}
 
 	private final NodeContext context;
 
 	private final SeedResolver resolver;
 
-	private final List<String> fixed;
+	private final List<String> configuredSeeds;
 
 	private final @Nullable SeedProvider provider;
 
-	private @Nullable Consumer<List<String>> waiting;
+	private @Nullable Consumer<List<String>> pendingCallback;
 
-	private final AsyncCall question;
+	private final AsyncCall providerCall;
 
-	private List<String> late = List.of();
+	private List<String> seedsReceivedAfterTimeout = List.of();
 
-	private List<String> found = List.of();
+	private List<String> lastDiscoveredSeeds = List.of();
 
-	private Diagnosis.@Nullable Attempt last;
+	private Diagnosis.@Nullable Attempt lastProviderAttempt;
 
-	private long token;
+	private long discoveryGeneration;
 
-	private final RateLimit warnings = new RateLimit(WARN_INTERVAL);
+	private final RateLimit warningLimit = new RateLimit(WARN_INTERVAL);
 
-	private boolean warned;
+	private boolean providerFailureLogged;
 
 	public SeedSource(NodeContext context, SeedResolver resolver) {
 		this.resolver = resolver;
 		this.context = context;
-		this.fixed = context.config().seeds().addresses();
+		this.configuredSeeds = context.config().seeds().addresses();
 		this.provider = context.config().seeds().provider();
-		this.question = new AsyncCall(context.runtime(), context.runtime().blocking());
+		this.providerCall = new AsyncCall(context.runtime(), context.runtime().blockingExecutor());
 	}
 
 	/** Whether there are neither configured seeds nor a provider. */
 	public boolean isEmpty() {
-		return this.fixed.isEmpty() && this.provider == null;
+		return this.configuredSeeds.isEmpty() && this.provider == null;
 	}
 
 	/** Whether the seeds may resolve differently next time, as host names can. */
-	boolean isChanging() {
-		return this.provider != null || this.fixed.stream().anyMatch(SeedSource::isHostName);
+	boolean hasDynamicSeeds() {
+		return this.provider != null || this.configuredSeeds.stream().anyMatch(SeedSource::isHostName);
 	}
 
 	static boolean isHostName(String address) {
@@ -102,14 +102,15 @@ public final class SeedSource {
 	}
 
 	/** Returns the configured seeds, and those that the provider found last. */
-	public List<String> known() {
-		Set<String> all = new LinkedHashSet<>(this.fixed);
-		all.addAll(this.found.subList(0, Math.min(MAX_PROVIDED, this.found.size())));
+	public List<String> knownSeeds() {
+		Set<String> all = new LinkedHashSet<>(this.configuredSeeds);
+		all.addAll(
+				this.lastDiscoveredSeeds.subList(0, Math.min(MAX_DISCOVERED_SEEDS, this.lastDiscoveredSeeds.size())));
 		return List.copyOf(all);
 	}
 
 	/** Returns the last answers of the provider, or of those that it combines. */
-	public List<Diagnosis.Provider> providers() {
+	public List<Diagnosis.Provider> providerResults() {
 		if (this.provider == null) {
 			return List.of();
 		}
@@ -117,45 +118,44 @@ public final class SeedSource {
 		if (!parts.isEmpty()) {
 			return parts;
 		}
-		return (this.last != null)
-				? List.of(new Diagnosis.Provider(this.provider.description(), this.found.size(), this.last))
-				: List.of();
+		return (this.lastProviderAttempt != null) ? List.of(new Diagnosis.Provider(this.provider.description(),
+				this.lastDiscoveredSeeds.size(), this.lastProviderAttempt)) : List.of();
 	}
 
 	/** Adds all seeds to a run and seals it; the configured ones start immediately. */
-	void feed(JoinRun run) {
-		run.addSeeds(this.fixed);
-		discover((addresses) -> run.addSeeds(addresses).seal());
+	void addSeedsTo(JoinRun run) {
+		run.addSeeds(this.configuredSeeds);
+		discoverSeeds((addresses) -> run.addSeeds(addresses).finishAddingTargets());
 	}
 
-	private void discover(Consumer<List<String>> done) {
+	private void discoverSeeds(Consumer<List<String>> done) {
 		if (this.provider == null) {
 			done.accept(List.of());
 			return;
 		}
-		this.waiting = done;
-		long generation = ++this.token;
-		if (this.question.isOpen()) {
+		this.pendingCallback = done;
+		long generation = ++this.discoveryGeneration;
+		if (this.providerCall.isInProgress()) {
 			// the previous call has still not returned
-			answer(List.of());
+			completeDiscovery(List.of());
 			return;
 		}
 		SeedProvider asked = this.provider;
-		this.question.<Said>ask(() -> ask(asked), this::answered);
-		this.context.pauses().after(PATIENCE.toNanos(), () -> {
-			if (generation == this.token && this.waiting != null) {
-				warn("no answer within " + PATIENCE.toSeconds() + " s");
-				answer(List.of());
+		this.providerCall.<ProviderResult>start(() -> callProvider(asked), this::onProviderResult);
+		this.context.pauseDetector().schedule(PROVIDER_TIMEOUT.toNanos(), () -> {
+			if (generation == this.discoveryGeneration && this.pendingCallback != null) {
+				logProviderFailure("no answer within " + PROVIDER_TIMEOUT.toSeconds() + " s");
+				completeDiscovery(List.of());
 			}
 		});
 	}
 
 	/** Runs off the event loop. A provider error must never stop the retries. */
-	private Said ask(SeedProvider asked) {
+	private ProviderResult callProvider(SeedProvider asked) {
 		List<String> discovered = new ArrayList<>();
 		String problem = null;
 		try {
-			for (String address : this.resolver.discover(asked)) {
+			for (String address : this.resolver.callProvider(asked)) {
 				if (address != null && !address.isBlank() && address.length() <= MAX_ADDRESS_LENGTH) {
 					discovered.add(address);
 				}
@@ -166,48 +166,48 @@ public final class SeedSource {
 			problem = String.valueOf(ex);
 			logger.debug("The seed provider has failed", ex);
 		}
-		return new Said(discovered, problem);
+		return new ProviderResult(discovered, problem);
 	}
 
-	private void answered(@Nullable Said answer) {
+	private void onProviderResult(@Nullable ProviderResult answer) {
 		List<String> discovered = (answer != null) ? answer.addresses() : List.of();
 		String failure = (answer != null) ? answer.failure() : "out of memory";
-		this.found = discovered;
-		this.last = new Diagnosis.Attempt(this.context.runtime().wallClock(),
+		this.lastDiscoveredSeeds = discovered;
+		this.lastProviderAttempt = new Diagnosis.Attempt(this.context.runtime().wallClock(),
 				(failure != null) ? SafeText.of(failure) : null);
 		if (failure != null) {
-			warn(failure);
+			logProviderFailure(failure);
 		}
-		else if (this.warned) {
-			this.warned = false;
-			this.warnings.reset();
+		else if (this.providerFailureLogged) {
+			this.providerFailureLogged = false;
+			this.warningLimit.reset();
 			logger.info("The seed provider answers again");
 		}
-		if (this.waiting == null) {
-			this.late = discovered;
+		if (this.pendingCallback == null) {
+			this.seedsReceivedAfterTimeout = discovered;
 		}
 		else {
-			answer(discovered);
+			completeDiscovery(discovered);
 		}
 	}
 
-	private void answer(List<String> discovered) {
-		Consumer<List<String>> done = this.waiting;
-		this.waiting = null;
-		Set<String> all = new LinkedHashSet<>(someOf(this.late));
-		all.addAll(someOf(discovered));
-		this.late = List.of();
+	private void completeDiscovery(List<String> discovered) {
+		Consumer<List<String>> done = this.pendingCallback;
+		this.pendingCallback = null;
+		Set<String> all = new LinkedHashSet<>(randomSubsetOf(this.seedsReceivedAfterTimeout));
+		all.addAll(randomSubsetOf(discovered));
+		this.seedsReceivedAfterTimeout = List.of();
 		if (done != null) {
 			done.accept(List.copyOf(all));
 		}
 	}
 
-	private List<String> someOf(List<String> discovered) {
-		if (discovered.size() <= MAX_JOINED) {
+	private List<String> randomSubsetOf(List<String> discovered) {
+		if (discovered.size() <= MAX_JOINS_PER_ATTEMPT) {
 			return discovered;
 		}
 		List<String> some = new ArrayList<>(discovered);
-		int count = Math.min(MAX_PROVIDED, some.size());
+		int count = Math.min(MAX_DISCOVERED_SEEDS, some.size());
 		for (int i = 0; i < count; i++) {
 			int other = i + this.context.runtime().random().nextInt(some.size() - i);
 			some.set(i, some.set(other, some.get(i)));
@@ -215,12 +215,12 @@ public final class SeedSource {
 		return some.subList(0, count);
 	}
 
-	private void warn(String problem) {
-		if (!this.warnings.tryAcquire(this.context.now())) {
+	private void logProviderFailure(String problem) {
+		if (!this.warningLimit.tryAcquire(this.context.now())) {
 			logger.debug("The seed provider still fails: {}", SafeText.of(problem));
 			return;
 		}
-		this.warned = true;
+		this.providerFailureLogged = true;
 		logger.warn("The seed provider has failed, continuing with the other seeds: {}", SafeText.of(problem));
 	}
 

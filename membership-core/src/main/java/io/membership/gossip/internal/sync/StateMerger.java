@@ -40,10 +40,10 @@ public final class StateMerger {
 	 *
 	 * @param address the address at which this member contacted it, or from which it has
 	 * connected
-	 * @param asked whether this member initiated the exchange
-	 * @param alone whether this member knew no other node at that time
+	 * @param initiatedLocally whether this member initiated the exchange
+	 * @param localMemberWasAlone whether this member knew no other node at that time
 	 */
-	record Source(InetSocketAddress address, boolean asked, boolean alone) {
+	record Source(InetSocketAddress address, boolean initiatedLocally, boolean localMemberWasAlone) {
 
 	}
 
@@ -51,7 +51,7 @@ public final class StateMerger {
 
 	private final MemberTable table;
 
-	private final AliveGate gate;
+	private final AliveGate aliveGate;
 
 	private final AliveValidator aliveValidator;
 
@@ -59,11 +59,11 @@ public final class StateMerger {
 
 	private final DelegateDispatcher delegateDispatcher;
 
-	public StateMerger(NodeContext context, MemberTable table, AliveGate gate, AliveValidator aliveValidator,
+	public StateMerger(NodeContext context, MemberTable table, AliveGate aliveGate, AliveValidator aliveValidator,
 			BroadcastQueues queues, DelegateDispatcher delegateDispatcher) {
 		this.context = context;
 		this.table = table;
-		this.gate = gate;
+		this.aliveGate = aliveGate;
 		this.aliveValidator = aliveValidator;
 		this.queues = queues;
 		this.delegateDispatcher = delegateDispatcher;
@@ -74,27 +74,27 @@ public final class StateMerger {
 	 * @param source the other node
 	 * @param done called at the end, unless this method throws
 	 */
-	void merge(Message.PushPull remote, Source source, boolean join, PushPull.Outcome outcome, Runnable done) {
-		String problem = VersionRules.incompatibility(remote.nodes(), this.context.name(),
-				VersionRules.announced(this.context.config()));
+	void merge(Message.PushPull remote, Source source, boolean join, PushPull.ExchangeListener outcome, Runnable done) {
+		String problem = VersionRules.findClusterIncompatibility(remote.nodes(), this.context.name(),
+				VersionRules.localVersions(this.context.config()));
 		if (problem != null) {
 			this.context.metrics().increment(WireDrop.VERSION_INVALID);
-			outcome.failed(new WireException(WireDrop.VERSION_INVALID, problem));
+			outcome.onFailure(new WireException(WireDrop.VERSION_INVALID, problem));
 			done.run();
 			return;
 		}
 		if (!join) {
-			apply(remote, source, false, outcome);
+			applyRemoteState(remote, source, false, outcome);
 			done.run();
 			return;
 		}
-		this.delegateDispatcher.askMerge(() -> membersOf(remote.nodes()), (veto) -> {
+		this.delegateDispatcher.checkMergeVeto(() -> membersOf(remote.nodes()), (veto) -> {
 			try {
 				if (veto != null) {
-					outcome.failed(new IOException("Merge vetoed: " + SafeText.of(veto)));
+					outcome.onFailure(new IOException("Merge vetoed: " + SafeText.of(veto)));
 				}
 				else {
-					apply(remote, source, true, outcome);
+					applyRemoteState(remote, source, true, outcome);
 				}
 			}
 			finally {
@@ -103,26 +103,28 @@ public final class StateMerger {
 		});
 	}
 
-	private void apply(Message.PushPull remote, Source source, boolean join, PushPull.Outcome outcome) {
-		List<Message.NodeState> different = remote.nodes().stream().filter(this::differs).toList();
-		PushPull.Merged merged = compare(remote.nodes(), different);
-		boolean first = join && source.alone() && this.table.othersCount() == 0;
-		if (join && source.alone() && !first) {
-			gossipAllBut(remote.nodes());
+	private void applyRemoteState(Message.PushPull remote, Source source, boolean join,
+			PushPull.ExchangeListener outcome) {
+		List<Message.NodeState> different = remote.nodes().stream().filter(this::differsFromLocalState).toList();
+		PushPull.MergeResult merged = compareWithLocalState(remote.nodes(), different);
+		boolean first = join && source.localMemberWasAlone() && this.table.othersCount() == 0;
+		if (join && source.localMemberWasAlone() && !first) {
+			gossipMembersMissingFrom(remote.nodes());
 		}
 		mergeNodes(different, source);
-		if (first && merged.news() && this.context.config().gossip().direct()) {
+		if (first && merged.foundNewMembers() && this.context.config().gossip().direct()) {
 			// The seed's cluster already has this state. Only the local member is new
 			// to it, and announces itself next.
-			this.queues.membership().clear();
+			this.queues.membershipQueue().clear();
 		}
 		if (remote.userState().length > 0) {
 			this.delegateDispatcher.mergeUserState(remote.userState(), join);
 		}
-		outcome.succeeded(merged);
+		outcome.onSuccess(merged);
 	}
 
-	private PushPull.Merged compare(List<Message.NodeState> nodes, List<Message.NodeState> different) {
+	private PushPull.MergeResult compareWithLocalState(List<Message.NodeState> nodes,
+			List<Message.NodeState> different) {
 		boolean disagreement = false;
 		boolean news = false;
 		for (Message.NodeState node : different) {
@@ -134,17 +136,17 @@ public final class StateMerger {
 		}
 		boolean onlySelf = nodes.stream()
 			.allMatch((node) -> !isPresent(node) || isSelf(node, this.table.get(node.name())));
-		return new PushPull.Merged(disagreement, news, onlySelf);
+		return new PushPull.MergeResult(disagreement, news, onlySelf);
 	}
 
 	private void mergeNodes(List<Message.NodeState> different, Source source) {
 		for (Message.NodeState node : different) {
-			if (source.asked() && isPresent(node)
+			if (source.initiatedLocally() && isPresent(node)
 					&& source.address().equals(AddressRules.ofWire(node.addr(), node.port()))
 					&& !this.context.isSelf(node.name())) {
-				this.aliveValidator.introduce(node);
+				this.aliveValidator.trustOwnEntry(node);
 			}
-			this.gate.merge(node);
+			this.aliveGate.mergeEntry(node);
 		}
 	}
 
@@ -152,22 +154,23 @@ public final class StateMerger {
 	 * Gossips the members that a second seed lacks. It may belong to another cluster, and
 	 * the state that it got was empty.
 	 */
-	private void gossipAllBut(List<Message.NodeState> nodes) {
+	private void gossipMembersMissingFrom(List<Message.NodeState> nodes) {
 		Set<String> known = nodes.stream().map(Message.NodeState::name).collect(Collectors.toSet());
 		for (NodeRecord node : this.table.all()) {
 			if (node.status() == MemberStatus.ALIVE && !known.contains(node.name)) {
-				this.queues.updates().gossip(MessageCodec.encode(StateRepair.aliveOf(node)), node.name);
+				this.queues.membershipUpdates()
+					.gossip(MessageCodec.encode(StateRepair.aliveMessageOf(node)), node.name);
 			}
 		}
 	}
 
-	private boolean differs(Message.NodeState entry) {
+	private boolean differsFromLocalState(Message.NodeState entry) {
 		NodeRecord known = this.table.get(entry.name());
 		return known == null || !known.isAliveAs(entry);
 	}
 
 	static boolean isPresent(Message.NodeState node) {
-		return node.state() < StatusCodes.memberlist(MemberStatus.FAILED);
+		return node.state() < StatusCodes.toMemberlistCode(MemberStatus.FAILED);
 	}
 
 	private boolean isSelf(Message.NodeState node, @Nullable NodeRecord self) {
@@ -179,9 +182,9 @@ public final class StateMerger {
 		List<Member> members = new ArrayList<>(nodes.size());
 		for (Message.NodeState node : nodes) {
 			InetSocketAddress address = AddressRules.ofWire(node.addr(), (node.port() == 0) ? 1 : node.port());
-			if (address != null && StatusCodes.isMemberlist(node.state())) {
-				members.add(new DefaultMember(node.name(), address, StatusCodes.ofMemberlist(node.state()),
-						WireBytes.orEmpty(node.meta()), node.incarnation(), VersionRules.versions(node.vsn()),
+			if (address != null && StatusCodes.isMemberlistCode(node.state())) {
+				members.add(new DefaultMember(node.name(), address, StatusCodes.fromMemberlistCode(node.state()),
+						WireBytes.orEmpty(node.meta()), node.incarnation(), VersionRules.ofWireOrUnknown(node.vsn()),
 						this.context.runtime().wallClock()));
 			}
 		}

@@ -29,7 +29,7 @@ public final class LostMembers {
 
 	private final MemberTable table;
 
-	private final Map<String, Lost> lost = new LinkedHashMap<>();
+	private final Map<String, Lost> byName = new LinkedHashMap<>();
 
 	private Runnable onReturn = () -> {
 	};
@@ -43,44 +43,44 @@ public final class LostMembers {
 	}
 
 	/** Sets what to do when a lost member has returned while others are still lost. */
-	public void onReturn(Runnable listener) {
+	public void setReturnListener(Runnable listener) {
 		this.onReturn = listener;
 	}
 
 	/**
 	 * Sets the listener that receives the address of each member that fails or leaves.
 	 */
-	public void onGone(Consumer<InetSocketAddress> listener) {
+	public void setGoneListener(Consumer<InetSocketAddress> listener) {
 		this.onGone = listener;
 	}
 
 	/** Remembers a member that has failed; forgets one that has left. */
-	public void gone(NodeRecord node) {
-		this.lost.remove(node.name);
+	public void onMemberGone(NodeRecord node) {
+		this.byName.remove(node.name);
 		if (node.status() == MemberStatus.FAILED) {
-			lookFor(node.name, node.address());
+			remember(node.name, node.address());
 		}
 		this.onGone.accept(node.address());
 	}
 
 	/** Remembers a member that may be at an address. */
-	public void lookFor(String name, InetSocketAddress address) {
-		this.lost.put(name, new Lost(name, address, this.context.now()));
-		if (this.lost.size() > MAX_LOST) {
-			this.lost.remove(this.lost.keySet().iterator().next());
+	public void remember(String name, InetSocketAddress address) {
+		this.byName.put(name, new Lost(name, address, this.context.now()));
+		if (this.byName.size() > MAX_LOST) {
+			this.byName.remove(this.byName.keySet().iterator().next());
 		}
 	}
 
 	/** Forgets a member that has returned. */
-	public void returned(String name) {
-		if (this.lost.remove(name) != null && !this.lost.isEmpty()) {
+	public void onMemberReturned(String name) {
+		if (this.byName.remove(name) != null && !this.byName.isEmpty()) {
 			this.onReturn.run();
 		}
 	}
 
 	/** Forgets a member that is no longer looked for. */
 	public void forget(String name) {
-		this.lost.remove(name);
+		this.byName.remove(name);
 	}
 
 	/**
@@ -90,15 +90,15 @@ public final class LostMembers {
 	 * @param count the maximum number
 	 * @param recent whether to choose among the losses of the last hour or the older ones
 	 */
-	public List<Lost> next(int count, boolean recent) {
-		if (count == 0 || this.lost.isEmpty()) {
+	public List<Lost> pickReconnectTargets(int count, boolean recent) {
+		if (count == 0 || this.byName.isEmpty()) {
 			return List.of();
 		}
 		long now = this.context.now();
 		Set<InetSocketAddress> present = this.table.presentAddresses();
-		List<Lost> candidates = this.lost.values()
+		List<Lost> candidates = this.byName.values()
 			.stream()
-			.filter((one) -> (now - one.since < RECENT_NANOS) == recent && !present.contains(one.address))
+			.filter((one) -> (now - one.lostAtNanos < RECENT_NANOS) == recent && !present.contains(one.address))
 			.collect(Collectors.toCollection(ArrayList::new));
 		List<Lost> next = new ArrayList<>();
 		while (next.size() < count && !candidates.isEmpty()) {
@@ -113,10 +113,10 @@ public final class LostMembers {
 	 *
 	 * @param name its name
 	 * @param address where it was, or may be
-	 * @param since when it was lost
+	 * @param lostAtNanos when it was lost
 	 *
 	 */
-	public record Lost(String name, InetSocketAddress address, long since) {
+	public record Lost(String name, InetSocketAddress address, long lostAtNanos) {
 
 	}
 

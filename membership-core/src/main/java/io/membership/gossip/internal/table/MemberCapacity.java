@@ -29,26 +29,26 @@ public final class MemberCapacity {
 	private static final int MEMBER_BYTES = 1100;
 
 	/** Memory for each byte of the name or of the metadata, including decoded tags. */
-	private static final int TEXT_FACTOR = 5;
+	private static final int MEMORY_PER_TEXT_BYTE = 5;
 
 	private final NodeContext context;
 
 	private final MemberTable table;
 
-	private final Consumer<NodeRecord> eviction;
+	private final Consumer<NodeRecord> evictNode;
 
 	/** Nodes that had not answered when they were added; some have since. */
-	private final Deque<NodeRecord> unconfirmed = new ArrayDeque<>();
+	private final Deque<NodeRecord> evictionCandidates = new ArrayDeque<>();
 
-	public MemberCapacity(NodeContext context, MemberTable table, Consumer<NodeRecord> eviction) {
+	public MemberCapacity(NodeContext context, MemberTable table, Consumer<NodeRecord> evictNode) {
 		this.context = context;
 		this.table = table;
-		this.eviction = eviction;
+		this.evictNode = evictNode;
 	}
 
 	/** Estimates the memory that a node takes. */
-	static int costOf(String name, byte @Nullable [] metadata) {
-		return MEMBER_BYTES + TEXT_FACTOR * (name.length() + ((metadata != null) ? metadata.length : 0));
+	static int estimateBytes(String name, byte @Nullable [] metadata) {
+		return MEMBER_BYTES + MEMORY_PER_TEXT_BYTE * (name.length() + ((metadata != null) ? metadata.length : 0));
 	}
 
 	/**
@@ -57,32 +57,32 @@ public final class MemberCapacity {
 	 * @param address its address
 	 * @return why there is none, or {@code null} if there is
 	 */
-	public @Nullable DropReason refusal(Message.Alive alive, InetSocketAddress address) {
-		int cost = costOf(alive.node(), alive.meta());
-		if (fullFor(cost) != null) {
+	public @Nullable DropReason makeRoomOrRefuse(Message.Alive alive, InetSocketAddress address) {
+		int cost = estimateBytes(alive.node(), alive.meta());
+		if (findExceededLimit(cost) != null) {
 			this.table.forgetGone();
 		}
-		DropReason full = fullFor(cost);
-		while (full != null && !this.unconfirmed.isEmpty()) {
-			NodeRecord oldest = this.unconfirmed.remove();
-			if (isUnconfirmed(oldest)) {
+		DropReason full = findExceededLimit(cost);
+		while (full != null && !this.evictionCandidates.isEmpty()) {
+			NodeRecord oldest = this.evictionCandidates.remove();
+			if (isEvictable(oldest)) {
 				this.context.refusals()
-					.dropped(full, SafeText.of(alive.node()) + " (" + Addresses.format(address) + ")");
-				this.eviction.accept(oldest);
-				full = fullFor(cost);
+					.recordDrop(full, SafeText.of(alive.node()) + " (" + Addresses.format(address) + ")");
+				this.evictNode.accept(oldest);
+				full = findExceededLimit(cost);
 			}
 		}
 		return full;
 	}
 
-	public void added(NodeRecord node) {
-		if (this.unconfirmed.size() > 2 * this.table.size()) {
-			this.unconfirmed.removeIf((other) -> !isUnconfirmed(other));
+	public void onNodeAdded(NodeRecord node) {
+		if (this.evictionCandidates.size() > 2 * this.table.size()) {
+			this.evictionCandidates.removeIf((other) -> !isEvictable(other));
 		}
-		this.unconfirmed.add(node);
+		this.evictionCandidates.add(node);
 	}
 
-	private @Nullable DropReason fullFor(int cost) {
+	private @Nullable DropReason findExceededLimit(int cost) {
 		if (this.table.size() >= this.context.config().members().max()) {
 			return GossipDrop.MEMBER_LIMIT;
 		}
@@ -90,7 +90,7 @@ public final class MemberCapacity {
 		return (memory.used() + cost > memory.limit()) ? GossipDrop.MEMORY_LIMIT : null;
 	}
 
-	private boolean isUnconfirmed(NodeRecord node) {
+	private boolean isEvictable(NodeRecord node) {
 		return !node.hasEverAnswered && node.status().isPresent() && this.table.get(node.name) == node;
 	}
 

@@ -51,12 +51,12 @@ public final class MemberTable {
 
 	private final Map<String, NodeRecord> byName = new LinkedHashMap<>();
 
-	private final List<NodeRecord> order = new ArrayList<>();
+	private final List<NodeRecord> probeOrder = new ArrayList<>();
 
 	/**
 	 * Failed and left nodes, the longest gone first; may hold some that have returned.
 	 */
-	private final Deque<NodeRecord> gone = new ArrayDeque<>();
+	private final Deque<NodeRecord> goneNodes = new ArrayDeque<>();
 
 	private Consumer<Member> onForgotten = (member) -> {
 	};
@@ -64,12 +64,12 @@ public final class MemberTable {
 	private Consumer<NodeRecord> onPublished = (node) -> {
 	};
 
-	private int present;
+	private int presentCount;
 
-	private int foreign;
+	private int foreignCount;
 
 	/** Nearly all nodes have the same versions, and share this instance. */
-	private ProtocolVersions latestVersions = ProtocolVersions.UNKNOWN;
+	private ProtocolVersions sharedVersions = ProtocolVersions.UNKNOWN;
 
 	/**
 	 * Creates an empty table.
@@ -84,12 +84,12 @@ public final class MemberTable {
 	}
 
 	/** Sets the listener that receives the last state of each removed node. */
-	public void onForgotten(Consumer<Member> listener) {
+	public void setRemovalListener(Consumer<Member> listener) {
 		this.onForgotten = listener;
 	}
 
 	/** Adds a listener that receives the node of each published change. */
-	public void onPublished(Consumer<NodeRecord> listener) {
+	public void addPublishListener(Consumer<NodeRecord> listener) {
 		this.onPublished = this.onPublished.andThen(listener);
 	}
 
@@ -98,12 +98,12 @@ public final class MemberTable {
 	}
 
 	public int size() {
-		return this.order.size();
+		return this.probeOrder.size();
 	}
 
 	/** Returns the number of alive and suspected nodes, without the local one. */
 	public int othersCount() {
-		return isSelfPresent() ? this.present - 1 : this.present;
+		return isSelfPresent() ? this.presentCount - 1 : this.presentCount;
 	}
 
 	/** Returns whether the local node has announced itself and has not left. */
@@ -117,12 +117,12 @@ public final class MemberTable {
 	 * local node counts only until it leaves.
 	 */
 	public int clusterSize() {
-		return Math.max(1, this.present);
+		return Math.max(1, this.presentCount);
 	}
 
 	public Set<InetSocketAddress> presentAddresses() {
 		Set<InetSocketAddress> present = new HashSet<>();
-		for (NodeRecord node : this.order) {
+		for (NodeRecord node : this.probeOrder) {
 			if (node.status().isPresent()) {
 				present.add(node.address());
 			}
@@ -130,12 +130,12 @@ public final class MemberTable {
 		return present;
 	}
 
-	public NodeRecord at(int index) {
-		return this.order.get(index);
+	public NodeRecord atProbeIndex(int index) {
+		return this.probeOrder.get(index);
 	}
 
 	public Collection<NodeRecord> all() {
-		return Collections.unmodifiableList(this.order);
+		return Collections.unmodifiableList(this.probeOrder);
 	}
 
 	/**
@@ -147,11 +147,11 @@ public final class MemberTable {
 	}
 
 	/** Returns whether any node, present or not, has one of the addresses. */
-	public boolean knowsAnySocket(Collection<InetSocketAddress> addresses) {
+	public boolean containsAnyAddress(Collection<InetSocketAddress> addresses) {
 		// sorted, because peers can choose addresses whose hashes collide
 		Set<InetSocketAddress> wanted = new TreeSet<>(ADDRESS_ORDER);
 		addresses.stream().filter((address) -> !address.isUnresolved()).forEach(wanted::add);
-		return !wanted.isEmpty() && this.order.stream().map(NodeRecord::address).anyMatch(wanted::contains);
+		return !wanted.isEmpty() && this.probeOrder.stream().map(NodeRecord::address).anyMatch(wanted::contains);
 	}
 
 	/**
@@ -160,35 +160,35 @@ public final class MemberTable {
 	 */
 	public void add(NodeRecord node) {
 		this.byName.put(node.name, node);
-		charge(costOf(node));
-		this.order.add(node);
-		node.index = this.order.size() - 1;
-		swap(node.index, this.context.runtime().random().nextInt(this.order.size()));
+		chargeMemory(estimateBytes(node));
+		this.probeOrder.add(node);
+		node.probeIndex = this.probeOrder.size() - 1;
+		swapInProbeOrder(node.probeIndex, this.context.runtime().random().nextInt(this.probeOrder.size()));
 	}
 
 	/** Inherits the nodes from the previous run. */
-	public void takeOver(MemberTable before) {
-		for (NodeRecord node : before.order) {
-			node.forgetRun();
+	public void inheritNodes(MemberTable before) {
+		for (NodeRecord node : before.probeOrder) {
+			node.resetAfterLocalRestart();
 			add(node);
-			this.present += node.status().isPresent() ? 1 : 0;
-			changed(node, node.status());
+			this.presentCount += node.status().isPresent() ? 1 : 0;
+			onStatusChanged(node, node.status());
 		}
-		this.gone.addAll(before.gone);
+		this.goneNodes.addAll(before.goneNodes);
 	}
 
 	public void remove(NodeRecord node) {
 		this.byName.remove(node.name);
-		charge(-costOf(node));
-		int last = this.order.size() - 1;
-		swap(node.index, last);
-		this.order.remove(last);
+		chargeMemory(-estimateBytes(node));
+		int last = this.probeOrder.size() - 1;
+		swapInProbeOrder(node.probeIndex, last);
+		this.probeOrder.remove(last);
 		if (node.status().isPresent()) {
-			this.present--;
-			changed(node, MemberStatus.FAILED);
+			this.presentCount--;
+			onStatusChanged(node, MemberStatus.FAILED);
 		}
 		if (!node.hidden) {
-			forgotten(node);
+			removeFromView(node);
 		}
 	}
 
@@ -199,10 +199,10 @@ public final class MemberTable {
 	public void hide(NodeRecord node) {
 		node.hidden = true;
 		node.statusChangedNanos = this.context.now();
-		forgotten(node);
+		removeFromView(node);
 	}
 
-	private void forgotten(NodeRecord node) {
+	private void removeFromView(NodeRecord node) {
 		this.view.remove(node.name);
 		this.onForgotten.accept(node.member());
 	}
@@ -211,14 +211,14 @@ public final class MemberTable {
 	 * Replaces the state of a node in the table. {@link #publish} shows it to readers.
 	 * @param wallClock the current time, used only if the status changes
 	 */
-	public void change(NodeRecord node, Message.NodeState state, Instant wallClock) {
-		ProtocolVersions versions = VersionRules.versions(state.vsn());
-		if (!versions.equals(this.latestVersions)) {
-			this.latestVersions = versions;
+	public void changeState(NodeRecord node, Message.NodeState state, Instant wallClock) {
+		ProtocolVersions versions = VersionRules.ofWireOrUnknown(state.vsn());
+		if (!versions.equals(this.sharedVersions)) {
+			this.sharedVersions = versions;
 		}
-		int cost = costOf(node);
-		node.change(state, this.latestVersions, this.context.now(), wallClock);
-		charge(costOf(node) - cost);
+		int cost = estimateBytes(node);
+		node.changeState(state, this.sharedVersions, this.context.now(), wallClock);
+		chargeMemory(estimateBytes(node) - cost);
 	}
 
 	/**
@@ -228,27 +228,27 @@ public final class MemberTable {
 	 */
 	public Member publish(NodeRecord node, MemberStatus before) {
 		if (before.isPresent() != node.status().isPresent()) {
-			this.present += node.status().isPresent() ? 1 : -1;
+			this.presentCount += node.status().isPresent() ? 1 : -1;
 			if (!node.status().isPresent() && !this.context.isSelf(node.name)) {
-				this.gone.add(node);
+				this.goneNodes.add(node);
 			}
 		}
-		changed(node, node.status());
+		onStatusChanged(node, node.status());
 		Member member = node.member();
 		this.view.put(member);
 		this.onPublished.accept(node);
 		return member;
 	}
 
-	private void changed(NodeRecord node, MemberStatus status) {
+	private void onStatusChanged(NodeRecord node, MemberStatus status) {
 		if (this.context.isSelf(node.name)) {
 			return;
 		}
 		this.onChanged.accept(node, status);
 		boolean isForeign = status.isPresent() && !node.state().hasRunId();
-		if (isForeign != node.foreign) {
-			node.foreign = isForeign;
-			this.foreign += isForeign ? 1 : -1;
+		if (isForeign != node.countedAsForeign) {
+			node.countedAsForeign = isForeign;
+			this.foreignCount += isForeign ? 1 : -1;
 		}
 	}
 
@@ -257,15 +257,15 @@ public final class MemberTable {
 	 * Go member, or one that has only been heard of through them.
 	 */
 	public boolean hasForeignMembers() {
-		return this.foreign > 0;
+		return this.foreignCount > 0;
 	}
 
-	private static int costOf(NodeRecord node) {
-		return MemberCapacity.costOf(node.name, node.state().meta());
+	private static int estimateBytes(NodeRecord node) {
+		return MemberCapacity.estimateBytes(node.name, node.state().meta());
 	}
 
-	private void charge(int bytes) {
-		this.context.memory().share(MemoryBudget.Use.MEMBERS).add(bytes);
+	private void chargeMemory(int bytes) {
+		this.context.memory().share(MemoryBudget.Use.MEMBERS).adjustUsed(bytes);
 	}
 
 	/** Drops all gone nodes, but none that is still gossiped to. */
@@ -279,7 +279,7 @@ public final class MemberTable {
 	 * none that is still gossiped to.
 	 */
 	public void trimGone() {
-		trimGone(Math.max(MIN_GONE_KEPT, 2 * this.present));
+		trimGone(Math.max(MIN_GONE_KEPT, 2 * this.presentCount));
 	}
 
 	/**
@@ -288,36 +288,36 @@ public final class MemberTable {
 	private void trimGone(int limit) {
 		long now = this.context.now();
 		long youngestNanos = this.context.config().gossip().toTheDeadTime().toNanos();
-		while (this.gone.size() > limit) {
-			NodeRecord oldest = this.gone.peek();
+		while (this.goneNodes.size() > limit) {
+			NodeRecord oldest = this.goneNodes.peek();
 			boolean stillGone = this.byName.get(oldest.name) == oldest && !oldest.status().isPresent();
 			if (stillGone && now - oldest.statusChangedNanos < youngestNanos) {
 				break;
 			}
-			this.gone.poll();
-			if (stillGone && !this.gone.contains(oldest)) {
+			this.goneNodes.poll();
+			if (stillGone && !this.goneNodes.contains(oldest)) {
 				remove(oldest);
 			}
 		}
 	}
 
 	/** Drops the nodes that have been gone for longer than they are remembered. */
-	public void purge() {
+	public void purgeExpired() {
 		long now = this.context.now();
 		Duration retention = this.context.config().members().deadMemberRetention();
 		Duration gossiped = this.context.config().gossip().toTheDeadTime();
 		long olderThanNanos = ((retention.compareTo(gossiped) > 0) ? retention : gossiped).toNanos();
-		List<NodeRecord> expired = this.order.stream()
+		List<NodeRecord> expired = this.probeOrder.stream()
 			.filter((node) -> !node.status().isPresent() && !this.context.isSelf(node.name)
 					&& now - node.statusChangedNanos > (node.hidden ? gossiped.toNanos() : olderThanNanos))
 			.toList();
 		expired.forEach(this::remove);
-		this.gone.removeIf((node) -> node.status().isPresent() || this.byName.get(node.name) != node);
+		this.goneNodes.removeIf((node) -> node.status().isPresent() || this.byName.get(node.name) != node);
 	}
 
-	public void shuffle() {
-		for (int i = this.order.size() - 1; i > 0; i--) {
-			swap(i, this.context.runtime().random().nextInt(i + 1));
+	public void shuffleProbeOrder() {
+		for (int i = this.probeOrder.size() - 1; i > 0; i--) {
+			swapInProbeOrder(i, this.context.runtime().random().nextInt(i + 1));
 		}
 	}
 
@@ -326,11 +326,11 @@ public final class MemberTable {
 	 * searched completely; a large one is sampled first, and searched only if that finds
 	 * too few, so that no candidate is ever missed.
 	 */
-	public List<NodeRecord> random(int k, Predicate<NodeRecord> condition) {
-		int n = this.order.size();
+	public List<NodeRecord> pickRandom(int k, Predicate<NodeRecord> condition) {
+		int n = this.probeOrder.size();
 		List<NodeRecord> chosen = new ArrayList<>(Math.min(k, n));
 		if (n <= 3 * k) {
-			List<NodeRecord> copy = new ArrayList<>(this.order);
+			List<NodeRecord> copy = new ArrayList<>(this.probeOrder);
 			for (int i = 0; i < n && chosen.size() < k; i++) {
 				Collections.swap(copy, i, i + this.context.runtime().random().nextInt(n - i));
 				if (condition.test(copy.get(i))) {
@@ -340,11 +340,11 @@ public final class MemberTable {
 			return chosen;
 		}
 		for (int i = 0; i < 3 * k && chosen.size() < k; i++) {
-			addIfWanted(this.order.get(this.context.runtime().random().nextInt(n)), condition, chosen);
+			addIfWanted(this.probeOrder.get(this.context.runtime().random().nextInt(n)), condition, chosen);
 		}
 		int start = (chosen.size() < k) ? this.context.runtime().random().nextInt(n) : 0;
 		for (int i = 0; i < n && chosen.size() < k; i++) {
-			addIfWanted(this.order.get((start + i) % n), condition, chosen);
+			addIfWanted(this.probeOrder.get((start + i) % n), condition, chosen);
 		}
 		return chosen;
 	}
@@ -355,10 +355,10 @@ public final class MemberTable {
 		}
 	}
 
-	private void swap(int i, int j) {
-		Collections.swap(this.order, i, j);
-		this.order.get(i).index = i;
-		this.order.get(j).index = j;
+	private void swapInProbeOrder(int i, int j) {
+		Collections.swap(this.probeOrder, i, j);
+		this.probeOrder.get(i).probeIndex = i;
+		this.probeOrder.get(j).probeIndex = j;
 	}
 
 }

@@ -22,19 +22,19 @@ public final class MemberView {
 
 	private final Map<String, Member> members = Collections.synchronizedMap(new LinkedHashMap<>());
 
-	private final AtomicIntegerArray counts = new AtomicIntegerArray(MemberStatus.values().length);
+	private final AtomicIntegerArray countsByStatus = new AtomicIntegerArray(MemberStatus.values().length);
 
 	private final AtomicLong version = new AtomicLong();
 
-	private volatile Lists lists = new Lists(0, List.of(), List.of());
+	private volatile Lists cachedLists = new Lists(0, List.of(), List.of());
 
 	/** Adds or replaces a member. Called by the event loop only. */
 	public void put(Member member) {
 		Member before = this.members.put(member.name(), member);
 		if (before != null) {
-			this.counts.decrementAndGet(before.status().ordinal());
+			this.countsByStatus.decrementAndGet(before.status().ordinal());
 		}
-		this.counts.incrementAndGet(member.status().ordinal());
+		this.countsByStatus.incrementAndGet(member.status().ordinal());
 		this.version.incrementAndGet();
 	}
 
@@ -42,7 +42,7 @@ public final class MemberView {
 	void remove(String name) {
 		Member before = this.members.remove(name);
 		if (before != null) {
-			this.counts.decrementAndGet(before.status().ordinal());
+			this.countsByStatus.decrementAndGet(before.status().ordinal());
 		}
 		this.version.incrementAndGet();
 	}
@@ -52,19 +52,19 @@ public final class MemberView {
 	}
 
 	public List<Member> present() {
-		return lists().present();
+		return currentLists().present();
 	}
 
 	public List<Member> all() {
-		return lists().all();
+		return currentLists().all();
 	}
 
 	public int count(MemberStatus status) {
-		return this.counts.get(status.ordinal());
+		return this.countsByStatus.get(status.ordinal());
 	}
 
-	private Lists lists() {
-		Lists current = this.lists;
+	private Lists currentLists() {
+		Lists current = this.cachedLists;
 		// read first: a change while the lists are built makes the next reader rebuild
 		long wanted = this.version.get();
 		if (current.version() == wanted) {
@@ -72,7 +72,7 @@ public final class MemberView {
 		}
 		List<Member> all = List.copyOf(this.members.values());
 		Lists built = new Lists(wanted, all.stream().filter((member) -> member.status().isPresent()).toList(), all);
-		this.lists = built;
+		this.cachedLists = built;
 		return built;
 	}
 

@@ -35,7 +35,7 @@ public final class NodeRecord {
 	private long latestRun;
 
 	/** Whether the table counts it as a present member that does not run this library. */
-	boolean foreign;
+	boolean countedAsForeign;
 
 	/** Number of consecutive probes that it has answered only by TCP. */
 	private int tcpOnlyProbes;
@@ -51,7 +51,7 @@ public final class NodeRecord {
 	private @Nullable NameDispute dispute;
 
 	/** Exists once the node was corrected. */
-	private @Nullable RateLimit corrections;
+	private @Nullable RateLimit repairLimit;
 
 	/** Whether a user has forgotten this node; readers do not see it any more. */
 	boolean hidden;
@@ -59,9 +59,9 @@ public final class NodeRecord {
 	boolean hasEverAnswered;
 
 	/** Position in the probe order of the table. */
-	int index;
+	int probeIndex;
 
-	/** Creates a node that counts as failed until its first {@link #change}. */
+	/** Creates a node that counts as failed until its first {@link #changeState}. */
 	public NodeRecord(String name, InetSocketAddress address, long now, Instant since) {
 		this.name = name;
 		this.member = new DefaultMember(name, address, MemberStatus.FAILED, WireBytes.orEmpty(null), 0,
@@ -105,16 +105,16 @@ public final class NodeRecord {
 	}
 
 	/** Returns whether it supports an extension: a bit of {@link Message.Alive}. */
-	public boolean understands(int extension) {
+	public boolean supportsExtension(int extension) {
 		return (state().extensions() & extension) != 0;
 	}
 
 	/**
-	 * Replaces the state. For {@link MemberTable#change} only.
+	 * Replaces the state. For {@link MemberTable#changeState} only.
 	 * @param now the monotonic time, used only if the status changes
 	 * @param wallClock the same time by the wall clock
 	 */
-	void change(Message.NodeState state, ProtocolVersions versions, long now, Instant wallClock) {
+	void changeState(Message.NodeState state, ProtocolVersions versions, long now, Instant wallClock) {
 		Instant since = this.member.since();
 		if (state.state() != state().state()) {
 			this.hidden = false;
@@ -125,18 +125,19 @@ public final class NodeRecord {
 	}
 
 	/** Replaces only the incarnation. */
-	public void incarnation(long incarnation) {
-		this.member = new DefaultMember(state().with(state().state(), incarnation), versions(), this.member.since());
+	public void setIncarnation(long incarnation) {
+		this.member = new DefaultMember(state().withState(state().state(), incarnation), versions(),
+				this.member.since());
 	}
 
 	/**
 	 * Returns whether a state repair is due, which is at most once per probe interval.
 	 */
-	public boolean isCorrectionDue(NodeContext context) {
-		if (this.corrections == null) {
-			this.corrections = new RateLimit(context.config().probe().interval());
+	public boolean tryAcquireRepairPermit(NodeContext context) {
+		if (this.repairLimit == null) {
+			this.repairLimit = new RateLimit(context.config().probe().interval());
 		}
-		return this.corrections.tryAcquire(context.now());
+		return this.repairLimit.tryAcquire(context.now());
 	}
 
 	public long statusChangedNanos() {
@@ -204,8 +205,8 @@ public final class NodeRecord {
 	}
 
 	/** Discards state from the local member's previous run. */
-	void forgetRun() {
-		this.foreign = false;
+	void resetAfterLocalRestart() {
+		this.countedAsForeign = false;
 		endSuspicion();
 		this.discardedProbes = 0;
 		this.udpBlockedAtNanos = 0;
@@ -242,12 +243,12 @@ public final class NodeRecord {
 	}
 
 	/** Returns the claim of another address that waits for the name. */
-	public Message.@Nullable Alive claim() {
+	public Message.@Nullable Alive pendingClaim() {
 		return (this.dispute != null) ? this.dispute.claim : null;
 	}
 
 	/** Returns whether it is proven that the node is not at its address any more. */
-	public boolean isVacant() {
+	public boolean hasVacatedAddress() {
 		return this.dispute != null && this.dispute.addressVacated;
 	}
 
@@ -269,7 +270,7 @@ public final class NodeRecord {
 	}
 
 	/** Returns whether a message confirms an exit, unless it is that of another run. */
-	public boolean hasExitIn(Message.Dead dead) {
+	public boolean isExitConfirmedBy(Message.Dead dead) {
 		return dead.confirmsExit() && (!state().hasRunId() || state().run() == dead.exited());
 	}
 

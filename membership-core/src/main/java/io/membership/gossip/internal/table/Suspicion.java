@@ -15,7 +15,7 @@ import io.membership.gossip.internal.rules.Formulas;
  */
 public final class Suspicion {
 
-	private final int wanted;
+	private final int expectedConfirmations;
 
 	private final long minNanos;
 
@@ -29,27 +29,28 @@ public final class Suspicion {
 
 	private long extensionNanos;
 
-	private long stallMark;
+	private long countedStallNanos;
 
 	private boolean freshProbeNeeded;
 
-	private boolean corroborated;
+	private boolean fullyConfirmed;
 
-	private boolean watched;
+	private boolean pinging;
 
-	private boolean reprieved;
+	private boolean extendedForAck;
 
-	private int questions;
+	private int pushPullCount;
 
 	/** Whether a sweep of the ring has found the suspect silent, and has moved on. */
 	private boolean probedAsNeighbor;
 
-	public Suspicion(String from, int wanted, long minNanos, long maxNanos, long now, long stallMark) {
-		this.wanted = wanted;
+	public Suspicion(String from, int expectedConfirmations, long minNanos, long maxNanos, long now,
+			long countedStallNanos) {
+		this.expectedConfirmations = expectedConfirmations;
 		this.minNanos = minNanos;
 		this.maxNanos = maxNanos;
 		this.startNanos = now;
-		this.stallMark = stallMark;
+		this.countedStallNanos = countedStallNanos;
 		this.accusers.add(from);
 	}
 
@@ -58,7 +59,7 @@ public final class Suspicion {
 	 * @return whether it is a new confirmation and counts
 	 */
 	public boolean confirm(String from) {
-		if (!this.accusers.add(from) || this.confirmations >= this.wanted) {
+		if (!this.accusers.add(from) || this.confirmations >= this.expectedConfirmations) {
 			return false;
 		}
 		this.confirmations++;
@@ -69,34 +70,34 @@ public final class Suspicion {
 	 * Records evidence that is equivalent to full confirmation, and returns whether that
 	 * shortens the timeout.
 	 */
-	public boolean corroborate() {
-		boolean shortened = this.confirmations < this.wanted;
-		this.confirmations = this.wanted;
-		this.corroborated = true;
+	public boolean confirmFully() {
+		boolean shortened = this.confirmations < this.expectedConfirmations;
+		this.confirmations = this.expectedConfirmations;
+		this.fullyConfirmed = true;
 		return shortened;
 	}
 
 	/** Returns whether one member is the only accuser. */
-	public boolean isOnlyOf(String name) {
-		return !this.corroborated && this.accusers.size() == 1 && this.accusers.contains(name);
+	public boolean isOnlyAccuser(String name) {
+		return !this.fullyConfirmed && this.accusers.size() == 1 && this.accusers.contains(name);
 	}
 
 	/**
 	 * Returns {@code true} the first time only, when pinging of the suspect should start.
 	 */
-	public boolean startWatch() {
-		boolean first = !this.watched;
-		this.watched = true;
+	public boolean tryStartPinging() {
+		boolean first = !this.pinging;
+		this.pinging = true;
 		return first;
 	}
 
 	/**
 	 * Returns {@code true} once for each minimum timeout that the suspicion outlasts.
 	 */
-	public boolean needsAdvice(long now) {
-		boolean due = now - this.startNanos > (this.questions + 1) * this.minNanos;
+	public boolean takePushPullDue(long now) {
+		boolean due = now - this.startNanos > (this.pushPullCount + 1) * this.minNanos;
 		if (due) {
-			this.questions++;
+			this.pushPullCount++;
 		}
 		return due;
 	}
@@ -115,9 +116,9 @@ public final class Suspicion {
 	}
 
 	/** Returns the nanoseconds until the end; zero or negative once it is over. */
-	public long remaining(long now) {
-		return Formulas.remainingSuspicion(this.confirmations, this.wanted, now - this.startNanos, this.minNanos,
-				this.maxNanos) + this.extensionNanos;
+	public long remainingNanos(long now) {
+		return Formulas.remainingSuspicionNanos(this.confirmations, this.expectedConfirmations, now - this.startNanos,
+				this.minNanos, this.maxNanos) + this.extensionNanos;
 	}
 
 	/**
@@ -127,8 +128,8 @@ public final class Suspicion {
 	 * @return whether the timeout was extended
 	 */
 	public boolean extendForStalls(long totalStallNanos) {
-		long stalled = totalStallNanos - this.stallMark;
-		this.stallMark = totalStallNanos;
+		long stalled = totalStallNanos - this.countedStallNanos;
+		this.countedStallNanos = totalStallNanos;
 		if (stalled <= 0) {
 			return false;
 		}
@@ -144,7 +145,7 @@ public final class Suspicion {
 
 	/** Extends the timeout so that at least the given time remains. */
 	public void extendToAtLeast(long nanos, long now) {
-		this.extensionNanos += Math.max(0, nanos - remaining(now));
+		this.extensionNanos += Math.max(0, nanos - remainingNanos(now));
 	}
 
 	/**
@@ -152,9 +153,9 @@ public final class Suspicion {
 	 * Works only once, so that a node which responds but never refutes still fails.
 	 * @return whether the timeout was extended
 	 */
-	public boolean reprieve(long now) {
-		boolean first = !this.reprieved;
-		this.reprieved = true;
+	public boolean extendOnceForAck(long now) {
+		boolean first = !this.extendedForAck;
+		this.extendedForAck = true;
 		if (first) {
 			extendToAtLeast(this.minNanos, now);
 		}

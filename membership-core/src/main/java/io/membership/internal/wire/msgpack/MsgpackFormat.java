@@ -84,15 +84,15 @@ enum MsgpackFormat {
 
 	static {
 		for (MsgpackFormat format : values()) {
-			for (int first = format.first; first <= format.last; first++) {
+			for (int first = format.minFormatByte; first <= format.maxFormatByte; first++) {
 				BY_FIRST_BYTE[first] = format;
 			}
 		}
 	}
 
-	private final int first;
+	private final int minFormatByte;
 
-	private final int last;
+	private final int maxFormatByte;
 
 	final MsgpackType type;
 
@@ -100,35 +100,35 @@ enum MsgpackFormat {
 	final int lengthBytes;
 
 	/** Number of bytes after those that each value has, whatever it declares. */
-	final int fixedPayload;
+	final int fixedPayloadBytes;
 
 	/** Number of bytes of each value without the bytes that it declares. */
 	final int fixedSize;
 
 	/** Number of payload bytes for each declared one: 1 for bytes, otherwise 0. */
-	final int payloadFactor;
+	final int payloadBytesPerElement;
 
 	/** Number of nested values for each declared element or entry. */
-	final int childFactor;
+	final int nestedValuesPerElement;
 
 	/** A format with a number in its first byte. */
-	MsgpackFormat(int first, int last, MsgpackType type) {
-		this(first, last, type, 0, 0);
+	MsgpackFormat(int minFormatByte, int maxFormatByte, MsgpackType type) {
+		this(minFormatByte, maxFormatByte, type, 0, 0);
 	}
 
-	MsgpackFormat(int first, MsgpackType type, int lengthBytes, int fixedPayload) {
-		this(first, first, type, lengthBytes, fixedPayload);
+	MsgpackFormat(int minFormatByte, MsgpackType type, int lengthBytes, int fixedPayloadBytes) {
+		this(minFormatByte, minFormatByte, type, lengthBytes, fixedPayloadBytes);
 	}
 
-	MsgpackFormat(int first, int last, MsgpackType type, int lengthBytes, int fixedPayload) {
-		this.first = first;
-		this.last = last;
+	MsgpackFormat(int minFormatByte, int maxFormatByte, MsgpackType type, int lengthBytes, int fixedPayloadBytes) {
+		this.minFormatByte = minFormatByte;
+		this.maxFormatByte = maxFormatByte;
 		this.type = type;
 		this.lengthBytes = lengthBytes;
-		this.fixedPayload = fixedPayload;
-		this.fixedSize = 1 + lengthBytes + fixedPayload;
-		this.payloadFactor = (type == MsgpackType.BYTES || type == MsgpackType.EXTENSION) ? 1 : 0;
-		this.childFactor = (type == MsgpackType.MAP) ? 2 : (type == MsgpackType.ARRAY) ? 1 : 0;
+		this.fixedPayloadBytes = fixedPayloadBytes;
+		this.fixedSize = 1 + lengthBytes + fixedPayloadBytes;
+		this.payloadBytesPerElement = (type == MsgpackType.BYTES || type == MsgpackType.EXTENSION) ? 1 : 0;
+		this.nestedValuesPerElement = (type == MsgpackType.MAP) ? 2 : (type == MsgpackType.ARRAY) ? 1 : 0;
 	}
 
 	/** Returns the format of a value. */
@@ -141,9 +141,9 @@ enum MsgpackFormat {
 	 * @param buf holds the value at least as far as its length
 	 * @param offset offset of the value
 	 */
-	long declared(byte[] buf, int offset) {
-		return (this.lengthBytes == 0) ? (buf[offset] & 0xff) - this.first
-				: unsigned(buf, offset + 1, this.lengthBytes);
+	long declaredLength(byte[] buf, int offset) {
+		return (this.lengthBytes == 0) ? (buf[offset] & 0xff) - this.minFormatByte
+				: readUnsigned(buf, offset + 1, this.lengthBytes);
 	}
 
 	/**
@@ -151,33 +151,34 @@ enum MsgpackFormat {
 	 * @param buf holds the value at least as far as its length
 	 * @param offset offset of the value
 	 */
-	long leastSize(byte[] buf, int offset) {
-		return this.fixedSize + (this.payloadFactor + this.childFactor) * declared(buf, offset);
+	long minEncodedSize(byte[] buf, int offset) {
+		return this.fixedSize
+				+ (this.payloadBytesPerElement + this.nestedValuesPerElement) * declaredLength(buf, offset);
 	}
 
 	/** Returns whether a complete value is an integer of 2^63 or more. */
-	boolean isAboveLong(byte[] buf, int offset) {
+	boolean exceedsSignedLong(byte[] buf, int offset) {
 		return this == UINT64 && buf[offset + 1] < 0;
 	}
 
 	/** Reads a complete integer, or all 64 bits of a larger one. */
-	long integer(byte[] buf, int offset) {
-		if (this.fixedPayload == 0) {
+	long readInteger(byte[] buf, int offset) {
+		if (this.fixedPayloadBytes == 0) {
 			return buf[offset];
 		}
-		long bits = unsigned(buf, offset + 1, this.fixedPayload);
-		int unused = Long.SIZE - Byte.SIZE * this.fixedPayload;
-		return (this.first >= INT8.first) ? bits << unused >> unused : bits;
+		long bits = readUnsigned(buf, offset + 1, this.fixedPayloadBytes);
+		int unused = Long.SIZE - Byte.SIZE * this.fixedPayloadBytes;
+		return (this.minFormatByte >= INT8.minFormatByte) ? bits << unused >> unused : bits;
 	}
 
 	/** Reads a complete floating-point number of either width. */
-	double decimal(byte[] buf, int offset) {
-		long bits = unsigned(buf, offset + 1, this.fixedPayload);
+	double readDecimal(byte[] buf, int offset) {
+		long bits = readUnsigned(buf, offset + 1, this.fixedPayloadBytes);
 		return (this == FLOAT32) ? Float.intBitsToFloat((int) bits) : Double.longBitsToDouble(bits);
 	}
 
 	/** Reads an unsigned number, highest byte first. */
-	static long unsigned(byte[] buf, int offset, int bytes) {
+	static long readUnsigned(byte[] buf, int offset, int bytes) {
 		long value = 0;
 		for (int i = 0; i < bytes; i++) {
 			value = value << 8 | buf[offset + i] & 0xff;

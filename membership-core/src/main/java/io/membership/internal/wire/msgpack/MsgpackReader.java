@@ -87,11 +87,11 @@ public final class MsgpackReader {
 		if (skipNil()) {
 			return StructReader.EMPTY;
 		}
-		MsgpackType type = nextFormat().type;
+		MsgpackType type = peekFormat().type;
 		if (type != MsgpackType.MAP && type != MsgpackType.ARRAY) {
 			throw malformed("neither map nor array");
 		}
-		return StructReader.index(this, header(), type == MsgpackType.MAP);
+		return StructReader.indexFields(this, readDeclaredLength(), type == MsgpackType.MAP);
 	}
 
 	/**
@@ -102,7 +102,7 @@ public final class MsgpackReader {
 	 * @throws WireException if it is malformed or too large
 	 */
 	public <E extends @Nullable Object> List<E> list(Decoder<E> element) throws WireException {
-		int size = entries(MsgpackType.ARRAY);
+		int size = readEntryCount(MsgpackType.ARRAY);
 		if (size == 0) {
 			return List.of();
 		}
@@ -121,13 +121,13 @@ public final class MsgpackReader {
 	 * @throws WireException if it is malformed or too large
 	 */
 	public <V> Map<String, V> map(Decoder<V> value) throws WireException {
-		int size = entries(MsgpackType.MAP);
+		int size = readEntryCount(MsgpackType.MAP);
 		if (size == 0) {
 			return Map.of();
 		}
 		Map<String, V> map = new LinkedHashMap<>();
 		for (int i = 0; i < size; i++) {
-			expect(!skipNil());
+			requireValidField(!skipNil());
 			map.put(text(), value.read(this));
 		}
 		return Collections.unmodifiableMap(map);
@@ -139,12 +139,12 @@ public final class MsgpackReader {
 	 * @throws WireException if the value has another type or is negative
 	 */
 	public long unsigned64() throws WireException {
-		MsgpackFormat format = nextFormat();
-		if (format.isAboveLong(this.buf, this.position)) {
-			return format.integer(this.buf, advance(format.fixedSize));
+		MsgpackFormat format = peekFormat();
+		if (format.exceedsSignedLong(this.buf, this.position)) {
+			return format.readInteger(this.buf, advance(format.fixedSize));
 		}
 		long value = integer();
-		expect(value >= 0);
+		requireValidField(value >= 0);
 		return value;
 	}
 
@@ -153,8 +153,9 @@ public final class MsgpackReader {
 	 * @throws WireException if the value has another type
 	 */
 	public double decimal() throws WireException {
-		MsgpackFormat format = nextFormat();
-		return (format.type == MsgpackType.DECIMAL) ? format.decimal(this.buf, advance(format.fixedSize)) : integer();
+		MsgpackFormat format = peekFormat();
+		return (format.type == MsgpackType.DECIMAL) ? format.readDecimal(this.buf, advance(format.fixedSize))
+				: integer();
 	}
 
 	/**
@@ -163,7 +164,7 @@ public final class MsgpackReader {
 	 * @throws WireException if the value has another type
 	 */
 	public String text() throws WireException {
-		int length = textHeader();
+		int length = readTextLength();
 		return (length != 0) ? new String(this.buf, advance(length), length, StandardCharsets.UTF_8) : "";
 	}
 
@@ -173,15 +174,15 @@ public final class MsgpackReader {
 	 * @throws WireException if the value has another type
 	 */
 	public byte[] bytes() throws WireException {
-		MsgpackFormat format = nextFormat();
-		if (format.childFactor == 0) {
-			return raw(textHeader());
+		MsgpackFormat format = peekFormat();
+		if (format.nestedValuesPerElement == 0) {
+			return raw(readTextLength());
 		}
-		byte[] bytes = new byte[format.childFactor * header()];
+		byte[] bytes = new byte[format.nestedValuesPerElement * readDeclaredLength()];
 		for (int i = 0; i < bytes.length; i++) {
-			expect(!skipNil());
+			requireValidField(!skipNil());
 			long value = integer();
-			expect(value >= 0 && value <= 0xff);
+			requireValidField(value >= 0 && value <= 0xff);
 			bytes[i] = (byte) value;
 		}
 		return bytes;
@@ -193,10 +194,10 @@ public final class MsgpackReader {
 	 * @throws WireException if the value has another type
 	 */
 	public ByteBuffer bytesInPlace() throws WireException {
-		if (nextFormat().type != MsgpackType.BYTES) {
+		if (peekFormat().type != MsgpackType.BYTES) {
 			return ByteBuffer.wrap(bytes());
 		}
-		int length = header();
+		int length = readDeclaredLength();
 		return ByteBuffer.wrap(this.buf, advance(length), length);
 	}
 
@@ -204,26 +205,27 @@ public final class MsgpackReader {
 		if (skipNil()) {
 			return 0;
 		}
-		MsgpackFormat format = nextFormat();
-		expect(format.type == MsgpackType.INTEGER && !format.isAboveLong(this.buf, this.position));
-		return format.integer(this.buf, advance(format.fixedSize));
+		MsgpackFormat format = peekFormat();
+		requireValidField(format.type == MsgpackType.INTEGER && !format.exceedsSignedLong(this.buf, this.position));
+		return format.readInteger(this.buf, advance(format.fixedSize));
 	}
 
 	/** Reads a boolean. Like go-msgpack, also accepts the numbers 0 and 1. */
 	boolean bool() throws WireException {
-		MsgpackFormat format = nextFormat();
+		MsgpackFormat format = peekFormat();
 		byte first = this.buf[advance(1)];
-		expect(first == 0 || first == 1 || format.type == MsgpackType.BOOLEAN || format == MsgpackFormat.NIL);
+		requireValidField(
+				first == 0 || first == 1 || format.type == MsgpackType.BOOLEAN || format == MsgpackFormat.NIL);
 		return first == 1 || format == MsgpackFormat.TRUE;
 	}
 
 	/** Reads the header of text and returns its length in bytes. */
-	int textHeader() throws WireException {
+	int readTextLength() throws WireException {
 		if (skipNil()) {
 			return 0;
 		}
-		expect(nextFormat().type == MsgpackType.BYTES);
-		return header();
+		requireValidField(peekFormat().type == MsgpackType.BYTES);
+		return readDeclaredLength();
 	}
 
 	/** Skips the value of a field, including all nested values. */
@@ -237,7 +239,7 @@ public final class MsgpackReader {
 	}
 
 	/** Returns whether a range of the input equals an ASCII name. */
-	boolean matches(int from, int to, String name) {
+	boolean rangeEquals(int from, int to, String name) {
 		boolean equal = to - from == name.length();
 		for (int i = 0; equal && i < name.length(); i++) {
 			equal = this.buf[from + i] == name.charAt(i);
@@ -260,36 +262,36 @@ public final class MsgpackReader {
 	}
 
 	/** Returns the format of the next value, after checking its declared size. */
-	private MsgpackFormat nextFormat() throws WireException {
+	private MsgpackFormat peekFormat() throws WireException {
 		int left = remaining();
 		if (left > 0) {
 			MsgpackFormat format = MsgpackFormat.of(this.buf[this.position]);
-			if (left > format.lengthBytes && format.leastSize(this.buf, this.position) <= left) {
+			if (left > format.lengthBytes && format.minEncodedSize(this.buf, this.position) <= left) {
 				return format;
 			}
 		}
 		throw malformed("truncated");
 	}
 
-	/** Reads the length or count of a value that {@link #nextFormat()} has checked. */
-	private int header() {
+	/** Reads the length or count of a value that {@link #peekFormat()} has checked. */
+	private int readDeclaredLength() {
 		MsgpackFormat format = MsgpackFormat.of(this.buf[this.position]);
-		return (int) format.declared(this.buf, advance(1 + format.lengthBytes));
+		return (int) format.declaredLength(this.buf, advance(1 + format.lengthBytes));
 	}
 
-	private int entries(MsgpackType type) throws WireException {
+	private int readEntryCount(MsgpackType type) throws WireException {
 		if (skipNil()) {
 			return 0;
 		}
-		expect(nextFormat().type == type);
-		int entries = header();
+		requireValidField(peekFormat().type == type);
+		int entries = readDeclaredLength();
 		if (entries > MAX_ENTRIES) {
 			throw new WireException(WireDrop.TOO_LARGE, "list or map is larger than limit (" + entries + ")");
 		}
 		return entries;
 	}
 
-	static void expect(boolean condition) throws WireException {
+	static void requireValidField(boolean condition) throws WireException {
 		if (!condition) {
 			throw malformed("field has the wrong type or range");
 		}

@@ -21,13 +21,13 @@ public final class MsgpackScanner {
 
 	static final int MAX_DEPTH = 16;
 
-	private final long limit;
+	private final long maxOffset;
 
 	/** Number of values to come on the current level. */
-	private long open;
+	private long remainingValues;
 
 	/** Numbers of values to come on the levels above. */
-	private final long[] above = new long[MAX_DEPTH];
+	private final long[] remainingValuesByDepth = new long[MAX_DEPTH];
 
 	private int depth;
 
@@ -35,11 +35,11 @@ public final class MsgpackScanner {
 
 	/**
 	 * Creates a scanner.
-	 * @param limit offset that no value may extend beyond, even if its bytes have not
+	 * @param maxOffset offset that no value may extend beyond, even if its bytes have not
 	 * arrived yet
 	 */
-	public MsgpackScanner(long limit) {
-		this.limit = limit;
+	public MsgpackScanner(long maxOffset) {
+		this.maxOffset = maxOffset;
 	}
 
 	/**
@@ -49,13 +49,13 @@ public final class MsgpackScanner {
 	public void start(int offset) {
 		this.position = offset;
 		this.depth = 0;
-		this.open = 1;
+		this.remainingValues = 1;
 	}
 
 	/** Starts at the value of a field, whose struct counts as one level. */
 	void startAtField(int offset) {
 		start(offset);
-		this.above[this.depth++] = 0;
+		this.remainingValuesByDepth[this.depth++] = 0;
 	}
 
 	/**
@@ -67,11 +67,11 @@ public final class MsgpackScanner {
 	 */
 	public int scan(byte[] buf, int end) throws WireException {
 		while (true) {
-			while (this.open == 0) {
+			while (this.remainingValues == 0) {
 				if (this.depth == 0) {
 					return this.position;
 				}
-				this.open = this.above[--this.depth];
+				this.remainingValues = this.remainingValuesByDepth[--this.depth];
 			}
 			if (this.position >= end) {
 				return NEED_MORE;
@@ -83,23 +83,23 @@ public final class MsgpackScanner {
 			if (end - this.position <= format.lengthBytes) {
 				return NEED_MORE;
 			}
-			long declared = format.declared(buf, this.position);
-			long children = format.childFactor * declared;
-			long size = format.fixedSize + format.payloadFactor * declared;
-			if (size + children > this.limit - this.position) {
+			long declared = format.declaredLength(buf, this.position);
+			long children = format.nestedValuesPerElement * declared;
+			long size = format.fixedSize + format.payloadBytesPerElement * declared;
+			if (size + children > this.maxOffset - this.position) {
 				throw new WireException(WireDrop.TOO_LARGE, "msgpack value is larger than limit");
 			}
 			if (size > end - this.position) {
 				return NEED_MORE;
 			}
-			this.open--;
+			this.remainingValues--;
 			this.position += (int) size;
 			if (children > 0) {
 				if (this.depth == MAX_DEPTH) {
 					throw new WireException(WireDrop.NESTING, "msgpack value is nested too deep");
 				}
-				this.above[this.depth++] = this.open;
-				this.open = children;
+				this.remainingValuesByDepth[this.depth++] = this.remainingValues;
+				this.remainingValues = children;
 			}
 		}
 	}

@@ -11,11 +11,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes consecutive msgpack values to a growing buffer, in memberlist's dialect: text
  * and bytes are both raw (never str8 or bin), and integers take their shortest form.
- * Other dialects can be built on {@link #number} and {@link #raw}. Not thread-safe.
+ * Other dialects can be built on {@link #formatAndNumber} and {@link #raw}. Not
+ * thread-safe.
  */
 public final class MsgpackWriter {
 
-	private static final int MAX_FIXED_RAW = 31;
+	private static final int MAX_FIXSTR_BYTES = 31;
 
 	private static final int MAX_FIXED_COUNT = 15;
 
@@ -32,7 +33,7 @@ public final class MsgpackWriter {
 	 * @return a new writer
 	 */
 	public static MsgpackWriter forType(int type) {
-		return new MsgpackWriter().put(type);
+		return new MsgpackWriter().writeByte(type);
 	}
 
 	/**
@@ -77,7 +78,7 @@ public final class MsgpackWriter {
 	 * @param entries the number of entries that follow
 	 */
 	public MsgpackWriter mapHeader(int entries) {
-		return (entries <= MAX_FIXED_COUNT) ? put(0x80 | entries) : sized(0xde, entries);
+		return (entries <= MAX_FIXED_COUNT) ? writeByte(0x80 | entries) : writeSizeHeader(0xde, entries);
 	}
 
 	/**
@@ -85,15 +86,15 @@ public final class MsgpackWriter {
 	 * @param elements the number of elements that follow
 	 */
 	public MsgpackWriter arrayHeader(int elements) {
-		return (elements <= MAX_FIXED_COUNT) ? put(0x90 | elements) : sized(0xdc, elements);
+		return (elements <= MAX_FIXED_COUNT) ? writeByte(0x90 | elements) : writeSizeHeader(0xdc, elements);
 	}
 
 	public MsgpackWriter nil() {
-		return put(0xc0);
+		return writeByte(0xc0);
 	}
 
 	public MsgpackWriter bool(boolean value) {
-		return put(value ? 0xc3 : 0xc2);
+		return writeByte(value ? 0xc3 : 0xc2);
 	}
 
 	/**
@@ -101,13 +102,13 @@ public final class MsgpackWriter {
 	 */
 	public MsgpackWriter integer(long value) {
 		if (value >= -32 && value < 0x80) {
-			return put((int) value);
+			return writeByte((int) value);
 		}
 		// a negative number needs a bit for its sign
 		long bits = (value < 0) ? ~value << 1 : value;
 		int bytes = (bits >>> 8 == 0) ? 1 : (bits >>> 16 == 0) ? 2 : (bits >>> 32 == 0) ? 4 : 8;
 		// the formats for 1, 2, 4 and 8 bytes are consecutive
-		return number(((value < 0) ? 0xd0 : 0xcc) + Integer.numberOfTrailingZeros(bytes), value, bytes);
+		return formatAndNumber(((value < 0) ? 0xd0 : 0xcc) + Integer.numberOfTrailingZeros(bytes), value, bytes);
 	}
 
 	/**
@@ -115,11 +116,11 @@ public final class MsgpackWriter {
 	 * @param value all 64 bits
 	 */
 	public MsgpackWriter unsigned64(long value) {
-		return (value < 0) ? number(0xcf, value, Long.BYTES) : integer(value);
+		return (value < 0) ? formatAndNumber(0xcf, value, Long.BYTES) : integer(value);
 	}
 
 	public MsgpackWriter decimal(double value) {
-		return number(0xcb, Double.doubleToRawLongBits(value), Double.BYTES);
+		return formatAndNumber(0xcb, Double.doubleToRawLongBits(value), Double.BYTES);
 	}
 
 	/** Writes text as UTF-8. */
@@ -135,7 +136,9 @@ public final class MsgpackWriter {
 		if (value == null) {
 			return nil();
 		}
-		return ((value.length <= MAX_FIXED_RAW) ? put(0xa0 | value.length) : sized(0xda, value.length)).raw(value);
+		return ((value.length <= MAX_FIXSTR_BYTES) ? writeByte(0xa0 | value.length)
+				: writeSizeHeader(0xda, value.length))
+			.raw(value);
 	}
 
 	/** Writes bytes without a header. */
@@ -152,10 +155,10 @@ public final class MsgpackWriter {
 	 * @param value the number, or the length of what follows
 	 * @param bytes the width of the number
 	 */
-	public MsgpackWriter number(int format, long value, int bytes) {
-		put(format);
+	public MsgpackWriter formatAndNumber(int format, long value, int bytes) {
+		writeByte(format);
 		for (int shift = Byte.SIZE * (bytes - 1); shift >= 0; shift -= Byte.SIZE) {
-			put((int) (value >>> shift));
+			writeByte((int) (value >>> shift));
 		}
 		return this;
 	}
@@ -169,7 +172,7 @@ public final class MsgpackWriter {
 	}
 
 	/** Adds one to the number of fields in the one-byte header of a struct. */
-	void countField(int header) {
+	void incrementFieldCount(int header) {
 		if ((this.buf[header] & MAX_FIXED_COUNT) == MAX_FIXED_COUNT) {
 			throw new IllegalStateException("A struct can have at most " + MAX_FIXED_COUNT + " fields");
 		}
@@ -177,11 +180,12 @@ public final class MsgpackWriter {
 	}
 
 	/** Writes a size in 16 bits, or in 32 bits with the next format. */
-	private MsgpackWriter sized(int format16, int size) {
-		return (size <= 0xffff) ? number(format16, size, Short.BYTES) : number(format16 + 1, size, Integer.BYTES);
+	private MsgpackWriter writeSizeHeader(int format16, int size) {
+		return (size <= 0xffff) ? formatAndNumber(format16, size, Short.BYTES)
+				: formatAndNumber(format16 + 1, size, Integer.BYTES);
 	}
 
-	private MsgpackWriter put(int value) {
+	private MsgpackWriter writeByte(int value) {
 		ensureCapacity(1);
 		this.buf[this.length++] = (byte) value;
 		return this;

@@ -26,21 +26,21 @@ public final class StructReader {
 	private final MsgpackReader in;
 
 	/** Two offsets for each field: its name, and its value directly after the name. */
-	private final int[] offsets;
+	private final int[] fieldOffsets;
 
-	private final boolean named;
+	private final boolean hasFieldNames;
 
 	/** The number of fields that have been read from an array. */
-	private int read;
+	private int fieldsRead;
 
-	private StructReader(MsgpackReader in, int[] offsets, boolean named) {
+	private StructReader(MsgpackReader in, int[] fieldOffsets, boolean hasFieldNames) {
 		this.in = in;
-		this.offsets = offsets;
-		this.named = named;
+		this.fieldOffsets = fieldOffsets;
+		this.hasFieldNames = hasFieldNames;
 	}
 
 	/** Locates the fields of a struct whose header has been read. */
-	static StructReader index(MsgpackReader in, int fields, boolean named) throws WireException {
+	static StructReader indexFields(MsgpackReader in, int fields, boolean named) throws WireException {
 		if (fields == 0) {
 			return EMPTY;
 		}
@@ -49,7 +49,7 @@ public final class StructReader {
 		}
 		int[] offsets = new int[2 * fields];
 		for (int i = 0; i < offsets.length; i += 2) {
-			offsets[i] = in.advance(named ? in.textHeader() : 0);
+			offsets[i] = in.advance(named ? in.readTextLength() : 0);
 			offsets[i + 1] = in.position();
 			in.skipField();
 		}
@@ -65,12 +65,13 @@ public final class StructReader {
 	 * @throws WireException if it is malformed
 	 */
 	public <V extends @Nullable Object> V field(String name, Decoder<V> decoder, V zero) throws WireException {
-		int element = this.named ? -1 : 2 * this.read++;
+		int element = this.hasFieldNames ? -1 : 2 * this.fieldsRead++;
 		V value = zero;
-		for (int i = 0; i < this.offsets.length; i += 2) {
-			if (this.named ? this.in.matches(this.offsets[i], this.offsets[i + 1], name) : i == element) {
+		for (int i = 0; i < this.fieldOffsets.length; i += 2) {
+			if (this.hasFieldNames ? this.in.rangeEquals(this.fieldOffsets[i], this.fieldOffsets[i + 1], name)
+					: i == element) {
 				int resume = this.in.position();
-				this.in.seek(this.offsets[i + 1]);
+				this.in.seek(this.fieldOffsets[i + 1]);
 				value = this.in.skipNil() ? zero : decoder.read(this.in);
 				this.in.seek(resume);
 			}
@@ -96,7 +97,7 @@ public final class StructReader {
 	 */
 	public long integer(String name, long min, long max) throws WireException {
 		long value = i64(name);
-		MsgpackReader.expect(value >= min && value <= max);
+		MsgpackReader.requireValidField(value >= min && value <= max);
 		return value;
 	}
 

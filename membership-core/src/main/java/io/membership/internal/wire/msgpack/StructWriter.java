@@ -11,11 +11,11 @@ public final class StructWriter {
 
 	private final MsgpackWriter out;
 
-	private final int header;
+	private final int headerOffset;
 
-	StructWriter(MsgpackWriter out, int header) {
+	StructWriter(MsgpackWriter out, int headerOffset) {
 		this.out = out;
-		this.header = header;
+		this.headerOffset = headerOffset;
 	}
 
 	/**
@@ -23,7 +23,7 @@ public final class StructWriter {
 	 * @return the writer for the value
 	 */
 	public MsgpackWriter field(String name) {
-		this.out.countField(this.header);
+		this.out.incrementFieldCount(this.headerOffset);
 		return this.out.text(name);
 	}
 
@@ -32,7 +32,7 @@ public final class StructWriter {
 	 * @throws IllegalArgumentException if it is out of range
 	 */
 	public StructWriter u8(String name, int value) {
-		return unsigned(name, value, 0xff);
+		return writeUnsigned(name, value, 0xff);
 	}
 
 	/**
@@ -40,7 +40,7 @@ public final class StructWriter {
 	 * @throws IllegalArgumentException if it is out of range
 	 */
 	public StructWriter u16(String name, int value) {
-		return unsigned(name, value, 0xffff);
+		return writeUnsigned(name, value, 0xffff);
 	}
 
 	/**
@@ -48,7 +48,7 @@ public final class StructWriter {
 	 * @throws IllegalArgumentException if it is out of range
 	 */
 	public StructWriter u32(String name, long value) {
-		return unsigned(name, value, 0xffff_ffffL);
+		return writeUnsigned(name, value, 0xffff_ffffL);
 	}
 
 	public StructWriter u64(String name, long value) {
@@ -105,7 +105,7 @@ public final class StructWriter {
 		return (value == null || value.length == 0) ? this : bytes(name, value);
 	}
 
-	private StructWriter unsigned(String name, long value, long max) {
+	private StructWriter writeUnsigned(String name, long value, long max) {
 		if (value < 0 || value > max) {
 			throw new IllegalArgumentException(name + " " + value + " is not between 0 and " + max);
 		}

@@ -182,9 +182,9 @@ class ClusterSnapshotTests {
 		this.world.advance(Duration.ofSeconds(120));
 		assertThat(me.alive()).hasSize(1);
 		assertThat(me.cluster().member("gone")).isEmpty();
-		assertThat(new SnapshotFile(this.path).read(false).alive()).containsOnlyKeys("gone", "me");
+		assertThat(new SnapshotFile(this.path).read(false).aliveMembers()).containsOnlyKeys("gone", "me");
 		this.world.advance(Duration.ofSeconds(500));
-		assertThat(new SnapshotFile(this.path).read(false).alive()).containsOnlyKeys("me");
+		assertThat(new SnapshotFile(this.path).read(false).aliveMembers()).containsOnlyKeys("me");
 	}
 
 	@Test
@@ -243,7 +243,7 @@ class ClusterSnapshotTests {
 			this.world.advance(Duration.ofSeconds(60));
 			Snapshot written = new SnapshotFile(this.path).read(false);
 			assertThat(written.eventClock()).isEqualTo(300);
-			assertThat(written.alive()).containsOnlyKeys("n0", "n1", "n2");
+			assertThat(written.aliveMembers()).containsOnlyKeys("n0", "n1", "n2");
 		}
 		finally {
 			assertThat(ProgramResult.of("umount", "--lazy", disk.toString()).isSuccess()).isTrue();
@@ -277,7 +277,7 @@ class ClusterSnapshotTests {
 		this.world.await(three.get(2).cluster().shutdown());
 		assertThat(Files.readString(this.path)).contains("event-clock: 1\n");
 		Snapshot last = new SnapshotFile(this.path).read(false);
-		assertThat(last.alive()).containsOnlyKeys("n0", "n1", "n2");
+		assertThat(last.aliveMembers()).containsOnlyKeys("n0", "n1", "n2");
 	}
 
 	@Test
@@ -294,7 +294,7 @@ class ClusterSnapshotTests {
 		three.get(1).crash();
 		this.world.await(() -> three.get(2).alive().size() == 2, Duration.ofSeconds(60));
 		this.world.advance(Duration.ofSeconds(1));
-		assertThat(new SnapshotFile(this.path).read(false).alive()).containsOnlyKeys("n0", "n2");
+		assertThat(new SnapshotFile(this.path).read(false).aliveMembers()).containsOnlyKeys("n0", "n2");
 	}
 
 	private ClusterConfig snapshot(ClusterConfig config) {

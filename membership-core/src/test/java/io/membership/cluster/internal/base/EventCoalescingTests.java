@@ -138,10 +138,10 @@ class EventCoalescingTests {
 
 	@Test
 	void tooManyHeldUserEventsAreDeliveredImmediatelyAndTheNextWindowIsFlushedOnTime() {
-		for (int i = 0; i < UserEventCoalescer.MAX_HELD; i++) {
+		for (int i = 0; i < UserEventCoalescer.MAX_PENDING_EVENTS; i++) {
 			user("event" + i, i, true);
 		}
-		assertThat(this.passed).hasSize(UserEventCoalescer.MAX_HELD);
+		assertThat(this.passed).hasSize(UserEventCoalescer.MAX_PENDING_EVENTS);
 		this.passed.clear();
 		this.runtime.run(Duration.ofMillis(500));
 		user("deploy", 1, true);

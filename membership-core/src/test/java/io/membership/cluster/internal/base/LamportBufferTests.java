@@ -153,7 +153,7 @@ class LamportBufferTests {
 		for (int i = 0; i < LamportBuffer.MAX_PER_SLOT; i++) {
 			assertThat(offer(5, "flood" + i)).isEqualTo(Verdict.NEW);
 		}
-		assertThat(offer(5, "one more")).isEqualTo(Verdict.CROWDED);
+		assertThat(offer(5, "one more")).isEqualTo(Verdict.BUFFER_FULL);
 		assertThat(offer(5, "flood7")).isEqualTo(Verdict.DUPLICATE);
 		assertThat(offer(6, "the next")).isEqualTo(Verdict.NEW);
 	}
@@ -165,7 +165,7 @@ class LamportBufferTests {
 		for (int i = 0; i < 7; i++) {
 			assertThat(offerBytes(6, "flood" + i, eighth)).isEqualTo(Verdict.NEW);
 		}
-		assertThat(offerBytes(6, "one more", eighth)).isEqualTo(Verdict.CROWDED);
+		assertThat(offerBytes(6, "one more", eighth)).isEqualTo(Verdict.BUFFER_FULL);
 		assertThat(offer(5, "early")).isEqualTo(Verdict.OLD);
 		assertThat(offerBytes(7, "the next", eighth)).isEqualTo(Verdict.NEW);
 		assertThat(offer(6, "flood0")).isEqualTo(Verdict.OLD);
@@ -178,7 +178,7 @@ class LamportBufferTests {
 		offerBytes(20, "flood", half);
 		offerBytes(20, "again", half);
 		offerBytes(20, "fills", 80);
-		assertThat(offer(19, "before")).isEqualTo(Verdict.CROWDED);
+		assertThat(offer(19, "before")).isEqualTo(Verdict.BUFFER_FULL);
 		assertThat(offer(21, "after")).isEqualTo(Verdict.NEW);
 	}
 

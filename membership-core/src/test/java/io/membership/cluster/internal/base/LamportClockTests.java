@@ -14,7 +14,7 @@ class LamportClockTests {
 
 	private static final long NOW = 1_800_000_000_000L;
 
-	private static final long LIMIT = LamportClock.LIMIT_AT_EPOCH + NOW;
+	private static final long LIMIT = LamportClock.TIME_LIMIT_AT_EPOCH + NOW;
 
 	private final AtomicLong refused = new AtomicLong();
 

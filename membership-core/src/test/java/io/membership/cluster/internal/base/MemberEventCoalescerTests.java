@@ -31,13 +31,13 @@ class MemberEventCoalescerTests {
 
 	@Test
 	void aWindowEndsWhenNoEventArrivesForTheQuiescentPeriod() {
-		assertThat(this.coalescer.isWaiting()).isFalse();
+		assertThat(this.coalescer.hasPendingEvents()).isFalse();
 		this.coalescer.add(MemberChange.JOINED, "a", "a", 10 * SECOND);
-		assertThat(this.coalescer.isWaiting()).isTrue();
-		assertThat(this.coalescer.remaining(10 * SECOND)).isEqualTo(SECOND);
+		assertThat(this.coalescer.hasPendingEvents()).isTrue();
+		assertThat(this.coalescer.nanosUntilFlush(10 * SECOND)).isEqualTo(SECOND);
 		this.coalescer.add(MemberChange.JOINED, "b", "b", 10 * SECOND + SECOND / 2);
-		assertThat(this.coalescer.remaining(11 * SECOND)).isEqualTo(SECOND / 2);
-		assertThat(this.coalescer.remaining(12 * SECOND)).isNegative();
+		assertThat(this.coalescer.nanosUntilFlush(11 * SECOND)).isEqualTo(SECOND / 2);
+		assertThat(this.coalescer.nanosUntilFlush(12 * SECOND)).isNegative();
 	}
 
 	@Test
@@ -45,17 +45,17 @@ class MemberEventCoalescerTests {
 		for (int i = 0; i < 6; i++) {
 			this.coalescer.add(MemberChange.JOINED, "a" + i, "a" + i, i * SECOND / 2);
 		}
-		assertThat(this.coalescer.remaining(5 * SECOND / 2)).isEqualTo(SECOND / 2);
+		assertThat(this.coalescer.nanosUntilFlush(5 * SECOND / 2)).isEqualTo(SECOND / 2);
 	}
 
 	@Test
 	void aFlushBeginsANewWindow() {
 		this.coalescer.add(MemberChange.JOINED, "a", "a", 0);
 		this.coalescer.flush();
-		assertThat(this.coalescer.isWaiting()).isFalse();
+		assertThat(this.coalescer.hasPendingEvents()).isFalse();
 		assertThat(this.coalescer.flush()).isEmpty();
 		this.coalescer.add(MemberChange.JOINED, "b", "b", 100 * SECOND);
-		assertThat(this.coalescer.remaining(100 * SECOND)).isEqualTo(SECOND);
+		assertThat(this.coalescer.nanosUntilFlush(100 * SECOND)).isEqualTo(SECOND);
 	}
 
 	/** What was delivered before, what comes within the window, and what is delivered. */

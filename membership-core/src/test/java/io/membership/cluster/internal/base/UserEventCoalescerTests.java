@@ -48,34 +48,34 @@ class UserEventCoalescerTests {
 
 	@Test
 	void aWindowEndsByQuiescenceOrByThePeriod() {
-		assertThat(this.coalescer.isWaiting()).isFalse();
+		assertThat(this.coalescer.hasPendingEvents()).isFalse();
 		this.coalescer.add("deploy", 1, "1", 0);
-		assertThat(this.coalescer.isWaiting()).isTrue();
-		assertThat(this.coalescer.remaining(0)).isEqualTo(SECOND);
+		assertThat(this.coalescer.hasPendingEvents()).isTrue();
+		assertThat(this.coalescer.nanosUntilFlush(0)).isEqualTo(SECOND);
 		this.coalescer.add("deploy", 2, "2", SECOND * 5 / 2);
-		assertThat(this.coalescer.remaining(SECOND * 5 / 2)).isEqualTo(SECOND / 2);
+		assertThat(this.coalescer.nanosUntilFlush(SECOND * 5 / 2)).isEqualTo(SECOND / 2);
 		this.coalescer.flush();
-		assertThat(this.coalescer.isWaiting()).isFalse();
+		assertThat(this.coalescer.hasPendingEvents()).isFalse();
 	}
 
 	@Test
 	void aFloodIsFlushedBeforeItFillsTheMemory() {
-		for (int i = 0; i < UserEventCoalescer.MAX_HELD; i++) {
-			assertThat(i == 0 || this.coalescer.remaining(0) > 0).isTrue();
+		for (int i = 0; i < UserEventCoalescer.MAX_PENDING_EVENTS; i++) {
+			assertThat(i == 0 || this.coalescer.nanosUntilFlush(0) > 0).isTrue();
 			add("event" + i, 1, "event" + i);
 		}
-		assertThat(this.coalescer.remaining(0)).isZero();
-		assertThat(this.coalescer.flush()).hasSize(UserEventCoalescer.MAX_HELD);
+		assertThat(this.coalescer.nanosUntilFlush(0)).isZero();
+		assertThat(this.coalescer.flush()).hasSize(UserEventCoalescer.MAX_PENDING_EVENTS);
 		add("deploy", 2, "next");
-		assertThat(this.coalescer.remaining(0)).isEqualTo(SECOND);
+		assertThat(this.coalescer.nanosUntilFlush(0)).isEqualTo(SECOND);
 	}
 
 	@Test
 	void aSupersededEventDoesNotCountAsHeld() {
-		for (int i = 0; i < 2 * UserEventCoalescer.MAX_HELD; i++) {
+		for (int i = 0; i < 2 * UserEventCoalescer.MAX_PENDING_EVENTS; i++) {
 			add("deploy", i, "deploy");
 		}
-		assertThat(this.coalescer.remaining(0)).isPositive();
+		assertThat(this.coalescer.nanosUntilFlush(0)).isPositive();
 	}
 
 	private void add(String name, long time, String event) {

@@ -38,7 +38,7 @@ class CoordinateClientTests {
 
 	@Test
 	void theParametersMatchSerf() {
-		Map<String, @Nullable Object> config = Json.object(TRACES.get("config"));
+		Map<String, @Nullable Object> config = Json.asObject(TRACES.get("config"));
 		assertThat(CONFIG).isEqualTo(new CoordinateConfig((int) number(config, "Dimensionality"),
 				number(config, "VivaldiErrorMax"), number(config, "VivaldiCE"), number(config, "VivaldiCC"),
 				(int) number(config, "AdjustmentWindowSize"), number(config, "HeightMin"),
@@ -54,13 +54,13 @@ class CoordinateClientTests {
 	void theTraceOfSerfsClientIsReproducedToTheLastBit() {
 		this.client.moveTo(coordinate(TRACES.get("start")));
 		int step = 0;
-		for (Object each : Json.array(TRACES.get("updates"))) {
-			Map<String, @Nullable Object> update = Json.object(each);
+		for (Object each : Json.asArray(TRACES.get("updates"))) {
+			Map<String, @Nullable Object> update = Json.asObject(each);
 			String rejected = this.client.update((String) Objects.requireNonNull(update.get("Node")),
 					coordinate(update.get("Other")), Duration.ofNanos((long) number(update, "RttNs")));
 			assertThat(rejected).isNull();
 			assertThat(this.client.coordinate()).as("step " + step++).isEqualTo(coordinate(update.get("After")));
-			assertThat(this.client.resets()).isEqualTo((long) number(update, "Resets"));
+			assertThat(this.client.resetCount()).isEqualTo((long) number(update, "Resets"));
 		}
 		assertThat(step).isEqualTo(30);
 	}
@@ -73,16 +73,16 @@ class CoordinateClientTests {
 	}
 
 	static Stream<Map<String, @Nullable Object>> theDistancesOfSerfsClientAreReproduced() {
-		return Json.array(TRACES.get("distances")).stream().map(Json::object);
+		return Json.asArray(TRACES.get("distances")).stream().map(Json::asObject);
 	}
 
 	@Test
 	void aRoundTripOutOfRangeIsRejectedWithSerfsMessage() {
-		List<@Nullable Object> texts = Json.array(TRACES.get("rejected"));
+		List<@Nullable Object> texts = Json.asArray(TRACES.get("rejected"));
 		assertThat(this.client.update("b", this.other, Duration.ofNanos(-1))).isEqualTo(texts.get(0));
 		assertThat(this.client.update("b", this.other, Duration.ofSeconds(11))).isEqualTo(texts.get(1));
-		assertThat(this.client.coordinate()).isEqualTo(Coordinate.start(CONFIG));
-		assertThat(this.client.measuredNodes()).isZero();
+		assertThat(this.client.coordinate()).isEqualTo(Coordinate.origin(CONFIG));
+		assertThat(this.client.measuredNodeCount()).isZero();
 	}
 
 	@Test
@@ -100,8 +100,8 @@ class CoordinateClientTests {
 		vector[7] = component;
 		Coordinate rogue = new Coordinate(vector, error, adjustment, height);
 		assertThat(this.client.update("b", rogue, Duration.ofMillis(1))).isEqualTo("coordinate is invalid");
-		assertThat(this.client.coordinate()).isEqualTo(Coordinate.start(CONFIG));
-		assertThat(this.client.measuredNodes()).isZero();
+		assertThat(this.client.coordinate()).isEqualTo(Coordinate.origin(CONFIG));
+		assertThat(this.client.measuredNodeCount()).isZero();
 		assertThatIllegalArgumentException().isThrownBy(() -> this.client.moveTo(rogue));
 	}
 
@@ -110,7 +110,7 @@ class CoordinateClientTests {
 	void aCoordinateWithOtherDimensionsIsRejected(int dimensions) {
 		Coordinate foreign = new Coordinate(new double[dimensions], 1, 0, 0.001);
 		assertThat(this.client.update("b", foreign, Duration.ofMillis(1))).isEqualTo("dimensions aren't compatible");
-		assertThat(this.client.coordinate()).isEqualTo(Coordinate.start(CONFIG));
+		assertThat(this.client.coordinate()).isEqualTo(Coordinate.origin(CONFIG));
 		assertThatIllegalArgumentException().isThrownBy(() -> this.client.coordinate().distanceTo(foreign))
 			.withMessage("coordinate dimensionality does not match");
 	}
@@ -118,29 +118,29 @@ class CoordinateClientTests {
 	@Test
 	void aSingleSlowAnswerIsFilteredOutPerMember() {
 		LatencyFilter filter = new LatencyFilter(3);
-		assertThat(filter.add("b", 0.201)).isEqualTo(0.201);
-		assertThat(filter.add("b", 0.200)).isEqualTo(0.201);
-		assertThat(filter.add("b", 0.207)).isEqualTo(0.201);
-		assertThat(filter.add("b", 9.0)).isEqualTo(0.207);
-		assertThat(filter.add("c", 0.5)).isEqualTo(0.5);
+		assertThat(filter.addAndGetMedian("b", 0.201)).isEqualTo(0.201);
+		assertThat(filter.addAndGetMedian("b", 0.200)).isEqualTo(0.201);
+		assertThat(filter.addAndGetMedian("b", 0.207)).isEqualTo(0.201);
+		assertThat(filter.addAndGetMedian("b", 9.0)).isEqualTo(0.207);
+		assertThat(filter.addAndGetMedian("c", 0.5)).isEqualTo(0.5);
 		filter.forget("b");
-		assertThat(filter.nodes()).isEqualTo(1);
-		assertThat(filter.add("b", 0.3)).isEqualTo(0.3);
+		assertThat(filter.nodeCount()).isEqualTo(1);
+		assertThat(filter.addAndGetMedian("b", 0.3)).isEqualTo(0.3);
 	}
 
 	@Test
 	void aFilterOfSizeOneAcceptsEveryMeasurement() {
 		LatencyFilter filter = new LatencyFilter(1);
-		assertThat(filter.add("b", 1)).isEqualTo(1);
-		assertThat(filter.add("b", 2)).isEqualTo(2);
+		assertThat(filter.addAndGetMedian("b", 1)).isEqualTo(1);
+		assertThat(filter.addAndGetMedian("b", 2)).isEqualTo(2);
 	}
 
 	@Test
 	void theMeasurementsOfADepartedMemberAreDiscarded() {
 		this.client.update("b", this.other, Duration.ofMillis(1));
-		assertThat(this.client.measuredNodes()).isEqualTo(1);
+		assertThat(this.client.measuredNodeCount()).isEqualTo(1);
 		this.client.forget("b");
-		assertThat(this.client.measuredNodes()).isZero();
+		assertThat(this.client.measuredNodeCount()).isZero();
 	}
 
 	@Test
@@ -148,19 +148,19 @@ class CoordinateClientTests {
 		CoordinateConfig wild = new CoordinateConfig(1, 1.5, 0.25, 0.25, 20, 1.0e-5, 1, 1.0e-200);
 		CoordinateClient thrown = new CoordinateClient(wild, new SplittableRandom(1));
 		thrown.update("b", new Coordinate(new double[] { 1 }, 1, 0, 0.001), Duration.ofSeconds(5));
-		assertThat(thrown.resets()).isEqualTo(1);
-		assertThat(thrown.coordinate()).isEqualTo(Coordinate.start(wild));
+		assertThat(thrown.resetCount()).isEqualTo(1);
+		assertThat(thrown.coordinate()).isEqualTo(Coordinate.origin(wild));
 	}
 
 	@Test
 	void twoMembersAtTheSamePositionSeparateInARandomDirection() {
-		Coordinate start = Coordinate.start(CONFIG);
-		Coordinate one = start.push(CONFIG, 1, start, new SplittableRandom(1));
-		Coordinate two = start.push(CONFIG, 1, start, new SplittableRandom(2));
+		Coordinate start = Coordinate.origin(CONFIG);
+		Coordinate one = start.applyForce(CONFIG, 1, start, new SplittableRandom(1));
+		Coordinate two = start.applyForce(CONFIG, 1, start, new SplittableRandom(2));
 		assertThat(one.rawDistanceTo(start) - 2 * start.height()).isBetween(0.999999, 1.000001);
 		assertThat(one.height()).isEqualTo(start.height());
 		assertThat(two).isNotEqualTo(one);
-		assertThat(start.push(CONFIG, 1, start, new SplittableRandom(1))).isEqualTo(one);
+		assertThat(start.applyForce(CONFIG, 1, start, new SplittableRandom(1))).isEqualTo(one);
 	}
 
 	@Property(tries = 200)
@@ -199,8 +199,8 @@ class CoordinateClientTests {
 	}
 
 	private static Coordinate coordinate(@Nullable Object json) {
-		Map<String, @Nullable Object> fields = Json.object(json);
-		double[] vector = Json.array(fields.get("Vec"))
+		Map<String, @Nullable Object> fields = Json.asObject(json);
+		double[] vector = Json.asArray(fields.get("Vec"))
 			.stream()
 			.mapToDouble((component) -> ((Number) Objects.requireNonNull(component)).doubleValue())
 			.toArray();

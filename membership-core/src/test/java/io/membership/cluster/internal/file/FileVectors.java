@@ -20,9 +20,9 @@ public final class FileVectors {
 	public static byte[] bytes(String name) {
 		try (InputStream in = Objects.requireNonNull(FileVectors.class.getResourceAsStream("/vectors/files.json"))) {
 			String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-			Map<String, @Nullable Object> vector = Json.array(Json.parseObject(text).get("vectors"))
+			Map<String, @Nullable Object> vector = Json.asArray(Json.parseObject(text).get("vectors"))
 				.stream()
-				.map(Json::object)
+				.map(Json::asObject)
 				.filter((each) -> name.equals(each.get("name")))
 				.findAny()
 				.orElseThrow();

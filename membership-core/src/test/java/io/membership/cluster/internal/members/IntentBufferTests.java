@@ -43,8 +43,8 @@ class IntentBufferTests {
 	void anIntentExpiresWhenItIsOlderThanTheTimeout() {
 		this.intents.store(Type.JOIN, "a", 10, 1000);
 		this.intents.store(Type.JOIN, "b", 10, 2000);
-		assertThat(this.intents.expire(1000 + TIMEOUT, TIMEOUT)).isZero();
-		assertThat(this.intents.expire(1001 + TIMEOUT, TIMEOUT)).isEqualTo(1);
+		assertThat(this.intents.removeExpired(1000 + TIMEOUT, TIMEOUT)).isZero();
+		assertThat(this.intents.removeExpired(1001 + TIMEOUT, TIMEOUT)).isEqualTo(1);
 		assertThat(this.intents.get("a")).isNull();
 		assertThat(this.intents.get("b")).isNotNull();
 	}
@@ -53,14 +53,14 @@ class IntentBufferTests {
 	void aDuplicateDoesNotExtendTheLifetimeOfAnIntent() {
 		this.intents.store(Type.JOIN, "a", 10, 0);
 		this.intents.store(Type.JOIN, "a", 10, TIMEOUT);
-		assertThat(this.intents.expire(TIMEOUT + 1, TIMEOUT)).isEqualTo(1);
+		assertThat(this.intents.removeExpired(TIMEOUT + 1, TIMEOUT)).isEqualTo(1);
 	}
 
 	@Test
 	void expirationSurvivesAClockOverflow() {
 		this.intents.store(Type.JOIN, "a", 10, Long.MAX_VALUE - 5);
-		assertThat(this.intents.expire(Long.MIN_VALUE + 5, TIMEOUT)).isZero();
-		assertThat(this.intents.expire(Long.MIN_VALUE + TIMEOUT, TIMEOUT)).isEqualTo(1);
+		assertThat(this.intents.removeExpired(Long.MIN_VALUE + 5, TIMEOUT)).isZero();
+		assertThat(this.intents.removeExpired(Long.MIN_VALUE + TIMEOUT, TIMEOUT)).isEqualTo(1);
 	}
 
 	@Test

@@ -10,13 +10,13 @@ class LoggedTagsTests {
 
 	@Test
 	void tagsAreSortedAndEscaped() {
-		assertThat(LoggedTags.of(Map.of("zone", "a\nb", "role", "web"))).isEqualTo("{role=web, zone=a\\nb}");
+		assertThat(LoggedTags.format(Map.of("zone", "a\nb", "role", "web"))).isEqualTo("{role=web, zone=a\\nb}");
 	}
 
 	@Test
 	void valuesThatLookLikeSecretsAreHidden() {
-		assertThat(LoggedTags
-			.of(Map.of("dbPassword", "x", "api-key", "x", "TOKEN", "x", "keyboard", "de", "url", "http://me:pw@host/")))
+		assertThat(LoggedTags.format(
+				Map.of("dbPassword", "x", "api-key", "x", "TOKEN", "x", "keyboard", "de", "url", "http://me:pw@host/")))
 			.isEqualTo("{TOKEN=******, api-key=******, dbPassword=******, keyboard=de, url=http://******@host/}");
 	}
 

@@ -95,13 +95,13 @@ class StateExchangeTests extends ClusterScenario {
 	@Test
 	void aLaterJoinClearsTheLeavingStatus() {
 		node(1).faults().pause(Duration.ofSeconds(2));
-		long time = MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime();
+		long time = MemberDetails.of(node(0).view("n1").orElseThrow()).statusLamportTime();
 		finish(this.agent.sendReliable(node(0).address(),
 				SerfCodec.encode(new SerfMessage.Leave(time + 1, "n1", false))));
 		expect(() -> node(0).statusOf("n1") == MemberStatus.LEAVING, 1);
 		exchange(stateOf("n1", 1, false));
 		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(MemberDetails.of(node(0).view("n1").orElseThrow()).statusTime()).isEqualTo(time + 2);
+		assertThat(MemberDetails.of(node(0).view("n1").orElseThrow()).statusLamportTime()).isEqualTo(time + 2);
 	}
 
 	@ParameterizedTest
@@ -109,7 +109,8 @@ class StateExchangeTests extends ClusterScenario {
 	void aMemberSupersedesAStateThatIsWrongAboutIt(int later, boolean left, boolean outbids) {
 		SerfMessage.PushPull wrong = stateOf("n0", later, left);
 		exchange(wrong);
-		assertThat(MemberDetails.of(node(1).view("n0").orElseThrow()).statusTime() > wrong.statusLtimes().get("n0"))
+		assertThat(
+				MemberDetails.of(node(1).view("n0").orElseThrow()).statusLamportTime() > wrong.statusLtimes().get("n0"))
 			.isEqualTo(outbids);
 	}
 
@@ -122,7 +123,7 @@ class StateExchangeTests extends ClusterScenario {
 
 	private SerfMessage.PushPull stateOf(String name, int later, boolean left) {
 		return new SerfMessage.PushPull(1,
-				Map.of(name, MemberDetails.of(node(0).view(name).orElseThrow()).statusTime() + later),
+				Map.of(name, MemberDetails.of(node(0).view(name).orElseThrow()).statusLamportTime() + later),
 				left ? List.of(name) : List.of(), 1, List.of(), 1);
 	}
 

@@ -24,11 +24,11 @@ class DirectQueriesTests {
 	void aQueryStaysADuplicateAfterItsReplyAndItsBitAreForgotten() {
 		for (int id = 0; id < 200_000; id++) {
 			assertThat(offer("a", id, 0)).isEqualTo(Verdict.NEW);
-			this.queries.replied(query("a", 1, id, RUN), new byte[100]);
+			this.queries.cacheReply(query("a", 1, id, RUN), new byte[100]);
 		}
 		assertThat(this.memory.used()).isBetween(this.memory.limit() / 2, this.memory.limit());
-		assertThat(this.queries.reply(query("a", 1, 199_990, RUN))).hasSize(100);
-		assertThat(this.queries.reply(query("a", 1, 190_000, RUN))).isNull();
+		assertThat(this.queries.cachedReply(query("a", 1, 199_990, RUN))).hasSize(100);
+		assertThat(this.queries.cachedReply(query("a", 1, 190_000, RUN))).isNull();
 		assertThat(IntStream.range(0, 200_000)).allMatch((id) -> offer("a", id, 0) == Verdict.DUPLICATE);
 	}
 
@@ -42,15 +42,15 @@ class DirectQueriesTests {
 	void theSameIdOfAnotherSenderOrRunIsAnotherQuery() {
 		offer("a", 5, 0);
 		assertThat(offer("b", 5, 0)).isEqualTo(Verdict.NEW);
-		assertThat(this.queries.offer(query("a", 2, 5, RUN), 0)).isEqualTo(Verdict.NEW);
+		assertThat(this.queries.recordQuery(query("a", 2, 5, RUN), 0)).isEqualTo(Verdict.NEW);
 	}
 
 	@Test
 	void aRetransmissionForNoRunCannotStartAQuery() {
 		SerfMessage.Query first = query("a", 1, 5, 0);
-		assertThat(this.queries.offer(first.forNoRun(), 0)).isEqualTo(Verdict.OTHER_RUN);
-		assertThat(this.queries.offer(first, 0)).isEqualTo(Verdict.NEW);
-		assertThat(this.queries.offer(first.forNoRun(), 0)).isEqualTo(Verdict.DUPLICATE);
+		assertThat(this.queries.recordQuery(first.asReplyOnlyRetransmission(), 0)).isEqualTo(Verdict.OTHER_RUN);
+		assertThat(this.queries.recordQuery(first, 0)).isEqualTo(Verdict.NEW);
+		assertThat(this.queries.recordQuery(first.asReplyOnlyRetransmission(), 0)).isEqualTo(Verdict.DUPLICATE);
 	}
 
 	@Test
@@ -74,7 +74,7 @@ class DirectQueriesTests {
 	}
 
 	private Verdict offer(String sender, long id, int minute) {
-		return this.queries.offer(query(sender, 1, id, RUN), Duration.ofMinutes(minute).toNanos());
+		return this.queries.recordQuery(query(sender, 1, id, RUN), Duration.ofMinutes(minute).toNanos());
 	}
 
 	private static SerfMessage.Query query(String sender, long run, long id, long toRun) {

@@ -159,7 +159,7 @@ class LargeAnswerTests extends ClusterScenario {
 	void bothSidesLearnOfAnAnswerThatExceedsTheMemoryBudget() {
 		form(2);
 		MemoryBudget.Share memory = InternalCluster.of(node(1).cluster()).memory().share(MemoryBudget.Use.ANSWERS);
-		memory.add(memory.limit());
+		memory.adjustUsed(memory.limit());
 		AtomicReference<CompletableFuture<Void>> sent = new AtomicReference<>();
 		node(1).onQuery((query) -> sent.set(query.respond(LARGE)));
 		assertThat(ask().refusals()).hasEntrySatisfying("n1",

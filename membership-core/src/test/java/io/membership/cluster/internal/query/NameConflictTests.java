@@ -69,10 +69,10 @@ class NameConflictTests extends ClusterScenario {
 				finish(intruder.join(node(0)));
 				run(60);
 			}
-			assertThat(gossip.at(Level.WARN)).filteredOn((line) -> line.contains("claims the name"))
+			assertThat(gossip.messagesAt(Level.WARN)).filteredOn((line) -> line.contains("claims the name"))
 				.as("one of each of the two")
 				.hasSize(2);
-			assertThat(cluster.at(Level.WARN)).isEmpty();
+			assertThat(cluster.messagesAt(Level.WARN)).isEmpty();
 		}
 	}
 

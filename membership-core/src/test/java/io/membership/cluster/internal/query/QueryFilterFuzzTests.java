@@ -32,7 +32,7 @@ class QueryFilterFuzzTests {
 	@MethodSource("filters")
 	@Property
 	void anyFilter(byte[] filter) {
-		assertThat(Allocations.of(() -> QueryFilters.decode(List.of(filter), "self").match(TAGS)))
+		assertThat(Allocations.of(() -> QueryFilters.decode(List.of(filter), "self").matchesTags(TAGS)))
 			.isLessThan(8 * 1024 * 1024);
 	}
 

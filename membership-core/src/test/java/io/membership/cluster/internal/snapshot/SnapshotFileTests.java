@@ -56,8 +56,8 @@ class SnapshotFileTests {
 		Files.writeString(this.path,
 				"clock: 1\n\u0000\u0000\nalive: a 10.0.0.1\nalive: b 10.0.0.2:7946\nalive: c 10.0.");
 		try (RecordedLog log = new RecordedLog(SnapshotFile.class.getName())) {
-			assertThat(this.file.read(false).alive()).containsOnlyKeys("b");
-			assertThat(log.at(Level.WARN)).containsExactly("The snapshot file " + this.path
+			assertThat(this.file.read(false).aliveMembers()).containsOnlyKeys("b");
+			assertThat(log.messagesAt(Level.WARN)).containsExactly("The snapshot file " + this.path
 					+ " is damaged: 3 of its lines cannot be read, the others are used");
 		}
 	}
@@ -103,11 +103,11 @@ class SnapshotFileTests {
 	@Test
 	void aReplacedFileContainsOnlyTheNewContentAndCanBeAppendedTo() throws IOException {
 		append("clock: 1\n");
-		assertThat(this.file.replace(SNAPSHOT)).isEqualTo(SNAPSHOT.render().length);
+		assertThat(this.file.replace(SNAPSHOT)).isEqualTo(SNAPSHOT.encode().length);
 		append("clock: 7\n");
 		this.file.sync();
 		assertThat(Files.readString(this.path))
-			.isEqualTo(new String(SNAPSHOT.render(), StandardCharsets.UTF_8) + "clock: 7\n");
+			.isEqualTo(new String(SNAPSHOT.encode(), StandardCharsets.UTF_8) + "clock: 7\n");
 		assertThat(this.directory).isDirectoryNotContaining("glob:**.compact");
 	}
 
@@ -115,16 +115,16 @@ class SnapshotFileTests {
 	void leftoversFromACrashedReplacementAreHarmless() throws IOException {
 		Files.writeString(this.directory.resolve("snapshot.compact"), "alive: x 10.");
 		Files.writeString(this.path, "clock: 3\n");
-		assertThat(this.file.read(false).clock()).isEqualTo(3);
+		assertThat(this.file.read(false).memberClock()).isEqualTo(3);
 		assertThat(this.file.isDamaged()).isFalse();
 		this.file.replace(SNAPSHOT);
-		assertThat(Files.readAllBytes(this.path)).isEqualTo(SNAPSHOT.render());
+		assertThat(Files.readAllBytes(this.path)).isEqualTo(SNAPSHOT.encode());
 		assertThat(this.directory).isDirectoryNotContaining("glob:**.compact");
 	}
 
 	@Test
 	void aSerfAgentThatCrashedBetweenDeletingAndRenamingLosesNothing() throws IOException {
-		Files.write(this.directory.resolve("snapshot.compact"), SNAPSHOT.render());
+		Files.write(this.directory.resolve("snapshot.compact"), SNAPSHOT.encode());
 		assertThat(this.file.read(false)).isEqualTo(SNAPSHOT);
 		assertThat(this.file.isDamaged()).isTrue();
 	}
@@ -132,7 +132,7 @@ class SnapshotFileTests {
 	@Test
 	void aTornFileNeedsReplacementUntilItIsReplaced() throws IOException {
 		Files.writeString(this.path, "clock: 3\nclock: 1");
-		assertThat(this.file.read(false).clock()).isEqualTo(3);
+		assertThat(this.file.read(false).memberClock()).isEqualTo(3);
 		assertThat(this.file.isDamaged()).isTrue();
 		this.file.replace(SNAPSHOT);
 		assertThat(this.file.isDamaged()).isFalse();
@@ -158,7 +158,7 @@ class SnapshotFileTests {
 		Files.createSymbolicLink(this.path, real);
 		this.file.replace(SNAPSHOT);
 		assertThat(this.path).isSymbolicLink();
-		assertThat(Files.readAllBytes(real)).isEqualTo(SNAPSHOT.render());
+		assertThat(Files.readAllBytes(real)).isEqualTo(SNAPSHOT.encode());
 	}
 
 	private long append(String lines) throws IOException {

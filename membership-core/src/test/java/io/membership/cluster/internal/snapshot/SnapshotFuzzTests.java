@@ -27,8 +27,8 @@ class SnapshotFuzzTests {
 	void anyParsedSnapshotSurvivesARoundTrip(byte[] file) throws IOException {
 		Snapshot snapshot = read(file);
 		// a member that has left forgets what came before
-		assertThat(read(snapshot.render()))
-			.isEqualTo(snapshot.left() ? new Snapshot(Map.of(), Map.of(), 0, 0, 0, true) : snapshot);
+		assertThat(read(snapshot.encode()))
+			.isEqualTo(snapshot.hasLeft() ? new Snapshot(Map.of(), Map.of(), 0, 0, 0, true) : snapshot);
 	}
 
 	@MethodSource("files")
@@ -38,9 +38,9 @@ class SnapshotFuzzTests {
 		both.writeBytes(file);
 		both.writeBytes(GOOD);
 		Snapshot snapshot = read(both.toByteArray());
-		assertThat(snapshot.alive()).containsEntry("good", "10.0.0.1:7946");
-		assertThat(snapshot.left()).isFalse();
-		assertThat(Long.compareUnsigned(snapshot.clock(), 5)).isNotNegative();
+		assertThat(snapshot.aliveMembers()).containsEntry("good", "10.0.0.1:7946");
+		assertThat(snapshot.hasLeft()).isFalse();
+		assertThat(Long.compareUnsigned(snapshot.memberClock(), 5)).isNotNegative();
 	}
 
 	private static Snapshot read(byte[] file) throws IOException {

@@ -23,8 +23,8 @@ class SnapshotReaderTests {
 	void aSerfLibrarySnapshotIsDiscardedAfterALeaveExceptForTheLastClock() {
 		assertThat(read(FileVectors.bytes("snapshot_library")))
 			.isEqualTo(new Snapshot(Map.of(), Map.of(), 99, 0, 0, true));
-		assertThat(this.reader.skipped()).isZero();
-		assertThat(this.reader.isTorn()).isFalse();
+		assertThat(this.reader.skippedLines()).isZero();
+		assertThat(this.reader.isLastLineIncomplete()).isFalse();
 	}
 
 	@Test
@@ -50,21 +50,22 @@ class SnapshotReaderTests {
 		for (int length = 0; length < whole.length; length++) {
 			this.reader = new SnapshotReader(false);
 			read(Arrays.copyOf(whole, length));
-			assertThat(this.reader.skipped()).isZero();
-			assertThat(this.reader.isTorn()).isEqualTo(length > 0 && whole[length - 1] != '\n');
+			assertThat(this.reader.skippedLines()).isZero();
+			assertThat(this.reader.isLastLineIncomplete()).isEqualTo(length > 0 && whole[length - 1] != '\n');
 		}
 	}
 
 	@Test
 	void anUnterminatedLastLineIsIgnored() {
-		assertThat(read("clock: 9\nclock: 95").clock()).isEqualTo(9);
-		assertThat(this.reader.isTorn()).isTrue();
-		assertThat(this.reader.skipped()).isZero();
+		assertThat(read("clock: 9\nclock: 95").memberClock()).isEqualTo(9);
+		assertThat(this.reader.isLastLineIncomplete()).isTrue();
+		assertThat(this.reader.skippedLines()).isZero();
 	}
 
 	@Test
 	void aMemberThatCameBackIsAliveAtItsNewAddress() {
-		assertThat(read("alive: a 10.0.0.1:1\nnot-alive: a\nalive: b 10.0.0.2:1\nalive: a [fe80::1]:2\n").alive())
+		assertThat(
+				read("alive: a 10.0.0.1:1\nnot-alive: a\nalive: b 10.0.0.2:1\nalive: a [fe80::1]:2\n").aliveMembers())
 			.containsExactly(Map.entry("b", "10.0.0.2:1"), Map.entry("a", "[fe80::1]:2"));
 	}
 
@@ -78,9 +79,9 @@ class SnapshotReaderTests {
 	@ValueSource(strings = { "a b c", " a ", "#", "leave", "not-alive: x", "größe-日本", "\ta\r", "a 10.0.0.2:7946" })
 	void namesMayContainAnyCharacterThatIsValidInALine(String name) {
 		String line = "alive: " + name + " 10.0.0.1:7946\n";
-		assertThat(read(line + "not-alive: other\n").alive()).containsExactly(Map.entry(name, "10.0.0.1:7946"));
+		assertThat(read(line + "not-alive: other\n").aliveMembers()).containsExactly(Map.entry(name, "10.0.0.1:7946"));
 		this.reader = new SnapshotReader(false);
-		assertThat(read(line + "not-alive: " + name + "\n").alive()).isEmpty();
+		assertThat(read(line + "not-alive: " + name + "\n").aliveMembers()).isEmpty();
 	}
 
 	@ParameterizedTest
@@ -94,7 +95,7 @@ class SnapshotReaderTests {
 	void aMalformedLineIsSkipped(String line) {
 		assertThat(read("clock: 7\n" + line + "\nalive: z 10.0.0.9:1\n"))
 			.isEqualTo(new Snapshot(Map.of("z", "10.0.0.9:1"), Map.of(), 7, 0, 0, false));
-		assertThat(this.reader.skipped()).isEqualTo(1);
+		assertThat(this.reader.skippedLines()).isEqualTo(1);
 	}
 
 	@ParameterizedTest
@@ -102,27 +103,27 @@ class SnapshotReaderTests {
 			"event-clock: 0" })
 	void aRedundantLineDoesNotCountAsDamage(String line) {
 		assertThat(read("clock: 7\n" + line + "\n")).isEqualTo(new Snapshot(Map.of(), Map.of(), 7, 0, 0, false));
-		assertThat(this.reader.skipped()).isZero();
+		assertThat(this.reader.skippedLines()).isZero();
 	}
 
 	@Test
 	void binaryGarbageIsSkippedLineByLine() {
-		assertThat(read("alive: \u00e9 10.0.0.1:1\nclock: 4\n".getBytes(StandardCharsets.ISO_8859_1)).clock())
+		assertThat(read("alive: \u00e9 10.0.0.1:1\nclock: 4\n".getBytes(StandardCharsets.ISO_8859_1)).memberClock())
 			.isEqualTo(4);
-		assertThat(this.reader.skipped()).isEqualTo(1);
+		assertThat(this.reader.skippedLines()).isEqualTo(1);
 	}
 
 	@Test
 	void anEndlessLineIsSkipped() {
 		assertThat(read("alive: " + "x".repeat(100_000) + " 10.0.0.1:1\nclock: 4\n"))
 			.isEqualTo(new Snapshot(Map.of(), Map.of(), 4, 0, 0, false));
-		assertThat(this.reader.skipped()).isEqualTo(1);
+		assertThat(this.reader.skippedLines()).isEqualTo(1);
 	}
 
 	@Test
 	void clocksAreUnsigned() {
 		Snapshot snapshot = read("clock: 18446744073709551615\nclock: 5\nevent-clock: 9223372036854775808\n");
-		assertThat(snapshot.clock()).isEqualTo(-1);
+		assertThat(snapshot.memberClock()).isEqualTo(-1);
 		assertThat(snapshot.eventClock()).isEqualTo(Long.MIN_VALUE);
 	}
 
@@ -133,19 +134,19 @@ class SnapshotReaderTests {
 		alive.put("a b", "[fe80:0:0:0:0:0:0:1]:7946");
 		alive.put("größe", "10.0.0.3:1");
 		Snapshot snapshot = new Snapshot(alive, Map.of(), -1, 7, 0, false);
-		assertThat(new String(snapshot.render(), StandardCharsets.UTF_8))
+		assertThat(new String(snapshot.encode(), StandardCharsets.UTF_8))
 			.isEqualTo("alive: b 10.0.0.2:7946\nalive: a b [fe80:0:0:0:0:0:0:1]:7946\nalive: größe 10.0.0.3:1\n"
 					+ "clock: 18446744073709551615\nevent-clock: 7\nquery-clock: 0\n");
-		assertThat(read(snapshot.render())).isEqualTo(snapshot);
-		assertThat(this.reader.skipped()).isZero();
+		assertThat(read(snapshot.encode())).isEqualTo(snapshot);
+		assertThat(this.reader.skippedLines()).isZero();
 	}
 
 	@Test
 	void aRenderedLeaveIsReadAsALeave() {
 		Snapshot snapshot = new Snapshot(Map.of("a", "10.0.0.1:1"), Map.of(), 4, 5, 6, true);
-		assertThat(read(snapshot.render())).isEqualTo(new Snapshot(Map.of(), Map.of(), 0, 0, 0, true));
+		assertThat(read(snapshot.encode())).isEqualTo(new Snapshot(Map.of(), Map.of(), 0, 0, 0, true));
 		this.reader = new SnapshotReader(true);
-		assertThat(read(snapshot.render())).isEqualTo(snapshot);
+		assertThat(read(snapshot.encode())).isEqualTo(snapshot);
 	}
 
 	private Snapshot read(String text) {

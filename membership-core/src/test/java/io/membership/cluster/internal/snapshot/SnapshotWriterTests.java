@@ -65,10 +65,10 @@ class SnapshotWriterTests {
 		this.runtime.run(Duration.ofMillis(1));
 		assertThat(content()).isEqualTo("alive: a 10.0.0.1:7946\n");
 		alive("b", "fe80::1");
-		this.writer.memberGone("a");
+		this.writer.recordGone("a");
 		this.clock = 4;
-		this.writer.userEvent(7);
-		this.writer.query(9);
+		this.writer.recordUserEvent(7);
+		this.writer.recordQuery(9);
 		this.runtime.run(FLUSH);
 		assertThat(content()).isEqualTo("alive: a 10.0.0.1:7946\nalive: b [fe80:0:0:0:0:0:0:1]:7946\nnot-alive: a\n"
 				+ "clock: 3\nevent-clock: 7\nquery-clock: 9\n");
@@ -84,12 +84,12 @@ class SnapshotWriterTests {
 
 	@Test
 	void aClockThatHasNotAdvancedIsNotWritten() {
-		this.writer.userEvent(7);
-		this.writer.query(-1);
+		this.writer.recordUserEvent(7);
+		this.writer.recordQuery(-1);
 		this.runtime.run(FLUSH);
-		this.writer.userEvent(7);
-		this.writer.userEvent(3);
-		this.writer.query(8);
+		this.writer.recordUserEvent(7);
+		this.writer.recordUserEvent(3);
+		this.writer.recordQuery(8);
 		this.runtime.run(FLUSH);
 		assertThat(content()).isEqualTo("event-clock: 7\nquery-clock: 18446744073709551615\n");
 	}
@@ -98,7 +98,7 @@ class SnapshotWriterTests {
 	void changesToAMemberBetweenTwoWritesProduceOneLine() {
 		for (int i = 0; i < 100; i++) {
 			alive("a", "10.0.0." + i);
-			this.writer.memberGone("a");
+			this.writer.recordGone("a");
 		}
 		alive("b", "10.0.1.1");
 		alive("a", "10.0.0.200");
@@ -112,7 +112,7 @@ class SnapshotWriterTests {
 		this.writer = open(false);
 		this.clock = 10;
 		alive("a", "10.0.0.1");
-		this.writer.memberGone("nobody");
+		this.writer.recordGone("nobody");
 		this.runtime.run(FLUSH);
 		assertThat(content()).isEqualTo("alive: a 10.0.0.1:7946\nclock: 9\n");
 		alive("a", "10.0.0.2");
@@ -124,10 +124,10 @@ class SnapshotWriterTests {
 	void aMemberFromAnEarlierRunIsForgottenIfItIsNotSeenAgain() {
 		write("alive: a 10.0.0.1:7946\nalive: b 10.0.0.2:7946\nclock: 9\n");
 		this.writer = open(false);
-		this.writer.retain(Set.of("b", "c"));
+		this.writer.retainMembers(Set.of("b", "c"));
 		this.runtime.run(FLUSH);
 		assertThat(content()).endsWith("\nnot-alive: a\n");
-		assertThat(read(false).alive()).containsOnlyKeys("b");
+		assertThat(read(false).aliveMembers()).containsOnlyKeys("b");
 	}
 
 	@ParameterizedTest
@@ -135,7 +135,7 @@ class SnapshotWriterTests {
 	void aNameThatDoesNotFitIntoALineIsLeftOut(String name) {
 		alive(name, "10.0.0.1");
 		alive("a", "10.0.0.2");
-		this.writer.memberGone(name);
+		this.writer.recordGone(name);
 		this.runtime.run(FLUSH);
 		assertThat(content()).isEqualTo("alive: a 10.0.0.2:7946\n");
 	}
@@ -148,18 +148,18 @@ class SnapshotWriterTests {
 		for (int i = 0; i < 10; i++) {
 			for (int j = 0; j < 1000; j++) {
 				alive("node" + i, "10.0." + i + "." + j % 256);
-				this.writer.userEvent(i * 1000L + j);
+				this.writer.recordUserEvent(i * 1000L + j);
 			}
 			this.runtime.run(FLUSH);
 		}
-		this.writer.memberGone("first");
-		this.writer.memberGone("node3");
+		this.writer.recordGone("first");
+		this.writer.recordGone("node3");
 		assertThat(this.runtime.blockedTasks()).isEqualTo(1);
 		assertThat(this.path).doesNotExist();
 		this.runtime.unblockDisk();
 		this.runtime.run(FLUSH);
 		Snapshot snapshot = read(false);
-		assertThat(snapshot.alive()).hasSize(9).containsEntry("node9", "10.0.9.231:7946");
+		assertThat(snapshot.aliveMembers()).hasSize(9).containsEntry("node9", "10.0.9.231:7946");
 		assertThat(snapshot.eventClock()).isEqualTo(9999);
 		assertThat(content().lines()).hasSize(13);
 	}
@@ -168,24 +168,24 @@ class SnapshotWriterTests {
 	void theFileIsReplacedWhenManyMembersHaveChanged() {
 		write("alive: old 10.9.9.9:7946\nnot-alive: old\n");
 		this.writer = open(false);
-		for (int i = 0; i <= SnapshotChanges.MAX_CHANGED; i++) {
+		for (int i = 0; i <= SnapshotChanges.MAX_CHANGED_NAMES; i++) {
 			alive("node" + i, "10.0.0.1");
 		}
 		this.runtime.run(FLUSH);
 		assertThat(content()).doesNotContain("old");
-		assertThat(read(false).alive()).hasSize(SnapshotChanges.MAX_CHANGED + 1);
+		assertThat(read(false).aliveMembers()).hasSize(SnapshotChanges.MAX_CHANGED_NAMES + 1);
 	}
 
 	@Test
 	void aFileThatHasGrownIsCompacted() throws IOException {
 		write("alive: a 10.0.0.1:7946\n" + "query-clock: 12345\n".repeat(7000));
 		this.writer = open(false);
-		this.writer.userEvent(3);
+		this.writer.recordUserEvent(3);
 		this.runtime.run(FLUSH);
 		assertThat(Files.size(this.path)).isGreaterThan(SnapshotWriter.MIN_COMPACTION_BYTES);
 		this.runtime.run(FLUSH);
 		assertThat(content()).isEqualTo("alive: a 10.0.0.1:7946\nclock: 0\nevent-clock: 3\nquery-clock: 12345\n");
-		this.writer.userEvent(4);
+		this.writer.recordUserEvent(4);
 		this.runtime.run(FLUSH);
 		assertThat(content()).endsWith("query-clock: 12345\nevent-clock: 4\n");
 		assertThat(this.directory).isDirectoryNotContaining("glob:**.compact");
@@ -199,7 +199,7 @@ class SnapshotWriterTests {
 		this.runtime.run(FLUSH.multipliedBy(2));
 		Object key = Files.readAttributes(this.path, "fileKey").get("fileKey");
 		for (int i = 1; i < 10; i++) {
-			this.writer.userEvent(i);
+			this.writer.recordUserEvent(i);
 			this.runtime.run(FLUSH);
 		}
 		assertThat(Files.size(this.path)).isGreaterThan(SnapshotWriter.MIN_COMPACTION_BYTES);
@@ -233,7 +233,7 @@ class SnapshotWriterTests {
 		this.runtime.run(Duration.ofSeconds(30));
 		assertThat(this.errors.get()).isEqualTo(3);
 		assertThat(this.writer.isFailing()).isFalse();
-		assertThat(read(false).alive()).containsOnlyKeys("a", "b");
+		assertThat(read(false).aliveMembers()).containsOnlyKeys("a", "b");
 		alive("c", "10.0.0.3");
 		this.runtime.run(FLUSH);
 		assertThat(content()).endsWith("query-clock: 0\nalive: c 10.0.0.3:7946\n");
@@ -244,13 +244,13 @@ class SnapshotWriterTests {
 		alive("a", "10.0.0.1");
 		this.runtime.run(FLUSH);
 		this.clock = 90;
-		CompletionStage<Void> left = this.writer.leave();
+		CompletionStage<Void> left = this.writer.recordLeave();
 		this.runtime.run(Duration.ZERO);
 		assertThat(left).isCompleted();
 		this.clock = 99;
-		this.writer.memberGone("a");
+		this.writer.recordGone("a");
 		alive("b", "10.0.0.2");
-		this.writer.userEvent(7);
+		this.writer.recordUserEvent(7);
 		this.runtime.run(Duration.ofMinutes(1));
 		this.writer.close();
 		this.runtime.run(Duration.ZERO);
@@ -263,8 +263,8 @@ class SnapshotWriterTests {
 		this.writer = open(true);
 		alive("a", "10.0.0.1");
 		this.clock = 90;
-		this.writer.userEvent(7);
-		this.writer.leave();
+		this.writer.recordUserEvent(7);
+		this.writer.recordLeave();
 		this.runtime.run(Duration.ZERO);
 		assertThat(content()).isEqualTo("alive: a 10.0.0.1:7946\nclock: 89\nevent-clock: 7\nleave\n");
 		assertThat(read(true)).isEqualTo(new Snapshot(Map.of("a", "10.0.0.1:7946"), Map.of(), 89, 7, 0, true));
@@ -275,7 +275,7 @@ class SnapshotWriterTests {
 		this.runtime.blockDisk();
 		alive("a", "10.0.0.1");
 		this.runtime.run(FLUSH);
-		CompletionStage<Void> left = this.writer.leave();
+		CompletionStage<Void> left = this.writer.recordLeave();
 		this.runtime.run(Duration.ofMinutes(1));
 		assertThat(left).isNotCompleted();
 		this.runtime.unblockDisk();
@@ -291,7 +291,7 @@ class SnapshotWriterTests {
 		this.runtime.run(Duration.ofSeconds(5));
 		assertThat(this.writer.isFailing()).isTrue();
 		Files.createDirectory(this.path.getParent());
-		this.writer.leave();
+		this.writer.recordLeave();
 		this.runtime.run(Duration.ZERO);
 		assertThat(content()).isEqualTo("alive: a 10.0.0.1:7946\nclock: 0\nevent-clock: 0\nquery-clock: 0\nleave\n");
 	}
@@ -303,7 +303,7 @@ class SnapshotWriterTests {
 		alive("a", "10.0.0.1");
 		this.runtime.blockDisk();
 		this.runtime.run(FLUSH);
-		CompletionStage<Void> left = this.writer.leave();
+		CompletionStage<Void> left = this.writer.recordLeave();
 		this.runtime.runOneBlockingTask();
 		Files.createDirectory(this.path.getParent());
 		this.runtime.unblockDisk();
@@ -316,7 +316,7 @@ class SnapshotWriterTests {
 		this.path = this.directory.resolve("missing/snapshot");
 		this.writer = open(true);
 		alive("a", "10.0.0.1");
-		CompletionStage<Void> left = this.writer.leave();
+		CompletionStage<Void> left = this.writer.recordLeave();
 		this.runtime.run(Duration.ZERO);
 		assertThat(left).isCompleted();
 		assertThat(this.errors.get()).isEqualTo(1);
@@ -332,14 +332,14 @@ class SnapshotWriterTests {
 		this.runtime.closeLoop();
 		this.runtime.unblockDisk();
 		assertThat(closed).isCompleted();
-		assertThat(read(false).alive()).containsOnlyKeys("a", "b");
+		assertThat(read(false).aliveMembers()).containsOnlyKeys("a", "b");
 	}
 
 	@Test
 	void nothingIsWrittenAfterClose() {
 		this.writer.close();
 		alive("a", "10.0.0.1");
-		this.writer.leave();
+		this.writer.recordLeave();
 		this.runtime.run(Duration.ofMinutes(1));
 		assertThat(this.path).doesNotExist();
 		assertThat(this.writer.close()).isCompleted();
@@ -365,7 +365,7 @@ class SnapshotWriterTests {
 
 	private void alive(String name, String address) {
 		try {
-			this.writer.memberAlive(name, new InetSocketAddress(InetAddress.getByName(address), 7946));
+			this.writer.recordAlive(name, new InetSocketAddress(InetAddress.getByName(address), 7946));
 		}
 		catch (UnknownHostException ex) {
 			throw new AssertionError(ex);

@@ -21,12 +21,12 @@ class LocalAddressTests {
 	@Test
 	void aMemberBoundToAllAddressesIsReachableAtEachOfThem() throws UnknownHostException {
 		LocalAddress local = choose(DefaultNetworkConfig.defaults(), "0.0.0.0");
-		assertThat(local.isReachedBy(new InetSocketAddress("127.0.0.1", 7946))).isTrue();
-		assertThat(local.isReachedBy(new InetSocketAddress("127.0.1.1", 7946))).isTrue();
-		assertThat(local.isReachedBy(local.advertised())).isTrue();
-		assertThat(local.isReachedBy(new InetSocketAddress("10.20.30.1", 7946))).isTrue();
-		assertThat(local.isReachedBy(new InetSocketAddress("127.0.0.1", 7947))).isFalse();
-		assertThat(local.isReachedBy(new InetSocketAddress("192.0.2.9", 7946))).isFalse();
+		assertThat(local.isOwnAddress(new InetSocketAddress("127.0.0.1", 7946))).isTrue();
+		assertThat(local.isOwnAddress(new InetSocketAddress("127.0.1.1", 7946))).isTrue();
+		assertThat(local.isOwnAddress(local.advertised())).isTrue();
+		assertThat(local.isOwnAddress(new InetSocketAddress("10.20.30.1", 7946))).isTrue();
+		assertThat(local.isOwnAddress(new InetSocketAddress("127.0.0.1", 7947))).isFalse();
+		assertThat(local.isOwnAddress(new InetSocketAddress("192.0.2.9", 7946))).isFalse();
 	}
 
 	@Test
@@ -35,9 +35,9 @@ class LocalAddressTests {
 			.withBindAddress(ip("127.0.0.3"))
 			.withAdvertiseAddress(ip("192.0.2.1"))
 			.withAdvertisePort(17946), "127.0.0.3");
-		assertThat(local.isReachedBy(new InetSocketAddress("127.0.0.3", 7946))).isTrue();
-		assertThat(local.isReachedBy(new InetSocketAddress("192.0.2.1", 17946))).isTrue();
-		assertThat(local.isReachedBy(new InetSocketAddress("127.0.0.1", 7946))).isFalse();
+		assertThat(local.isOwnAddress(new InetSocketAddress("127.0.0.3", 7946))).isTrue();
+		assertThat(local.isOwnAddress(new InetSocketAddress("192.0.2.1", 17946))).isTrue();
+		assertThat(local.isOwnAddress(new InetSocketAddress("127.0.0.1", 7946))).isFalse();
 	}
 
 	@Test

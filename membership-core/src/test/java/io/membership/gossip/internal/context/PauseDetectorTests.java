@@ -178,7 +178,7 @@ class PauseDetectorTests {
 		assertNobodyFailed(members);
 		members.get(1).faults().throttle(Duration.ofMillis(100), Duration.ofMillis(100));
 		cluster.advance(Duration.ofSeconds(3));
-		assertThat(InternalMemberlist.of(members.get(1).memberlist()).metrics().stalled()).isFalse();
+		assertThat(InternalMemberlist.of(members.get(1).memberlist()).metrics().isStalled()).isFalse();
 	}
 
 	private static void assertNobodyFailed(List<SimulatedMember> members, SimulatedMember... except) {

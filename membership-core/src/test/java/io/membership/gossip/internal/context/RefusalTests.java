@@ -75,7 +75,7 @@ class RefusalTests {
 		SimulatedMember refusing = this.cluster.startMemberlist("refusing", first);
 		SimulatedMember joining = this.cluster.startMemberlist("joining", second);
 		JoinResult result = this.cluster.await(joining.join(refusing));
-		assertThat(this.log.at(Level.WARN)).containsExactly(warning);
+		assertThat(this.log.messagesAt(Level.WARN)).containsExactly(warning);
 		assertThat(result.reached()).isZero();
 		assertThat(result.failures().get("10.0.0.1:7946")).startsWith("10.0.0.1:7946 ").contains(property);
 	}
@@ -85,7 +85,7 @@ class RefusalTests {
 		SimulatedMember a = this.cluster.startMemberlist("a", label("red"));
 		ScriptedPeer blue = new ScriptedPeer(this.cluster, "blue", this.cluster.simulation().nextAddress(), "blue");
 		blue.tell(a, blue.alive(1));
-		assertThat(this.log.at(Level.WARN)).singleElement()
+		assertThat(this.log.messagesAt(Level.WARN)).singleElement()
 			.asString()
 			.startsWith("10.0.0.2:7946 belongs to a cluster of another name.");
 	}
@@ -97,7 +97,7 @@ class RefusalTests {
 		SimulatedMember plain = this.cluster.start("plain");
 		JoinResult result = this.cluster.await(plain.join(serf));
 		assertThat(result.failures().values()).singleElement().asString().contains("membership.protocol");
-		assertThat(this.log.at(Level.WARN)).singleElement()
+		assertThat(this.log.messagesAt(Level.WARN)).singleElement()
 			.asString()
 			.startsWith("10.0.0.2 speaks another version of the protocol.")
 			.contains("membership.protocol")
@@ -110,7 +110,7 @@ class RefusalTests {
 			.withTransport((transport) -> transport.withCidrsAllowed(List.of(CidrBlock.parse("10.0.0.1/32")))));
 		ScriptedPeer b = new ScriptedPeer(this.cluster, "b\nb");
 		b.tell(a, b.alive(1));
-		assertThat(this.log.at(Level.WARN))
+		assertThat(this.log.messagesAt(Level.WARN))
 			.containsExactly("b\\nb (10.0.0.2:7946) has an address outside of the allowed networks. "
 					+ "Add its network to membership.transport.cidrs-allowed.");
 	}
@@ -121,7 +121,7 @@ class RefusalTests {
 				(config) -> config.withMembers((members) -> members.withMax(2)));
 		ScriptedPeer.joined(this.cluster, "b", a);
 		ScriptedPeer.joined(this.cluster, "c", a);
-		assertThat(this.log.at(Level.WARN)).singleElement()
+		assertThat(this.log.messagesAt(Level.WARN)).singleElement()
 			.asString()
 			.startsWith("c (10.0.0.3:7946) does not fit")
 			.contains("membership.members.max");
@@ -131,9 +131,9 @@ class RefusalTests {
 	void thePeerWithTooManyConnectionsIsReported() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withTransport((transport) -> transport.withMaxInboundStreams(1)));
-		((DefaultMemberlist) a.memberlist()).core().parts().inbound.dropped(TransportDrop.STREAM_LIMIT,
+		((DefaultMemberlist) a.memberlist()).core().parts().inbound.onDropped(TransportDrop.STREAM_LIMIT,
 				new InetSocketAddress("10.0.0.9", 40000));
-		assertThat(this.log.at(Level.WARN)).singleElement()
+		assertThat(this.log.messagesAt(Level.WARN)).singleElement()
 			.asString()
 			.startsWith("10.0.0.9 opens more connections")
 			.contains("membership.transport.max-inbound-streams");
@@ -146,7 +146,7 @@ class RefusalTests {
 			ScriptedPeer b = new ScriptedPeer(this.cluster, "b");
 			b.tell(a, ScriptedPeer.alive("six", 1, new InetSocketAddress("fd00::6", 7946), new byte[0],
 					ScriptedPeer.VSN));
-			assertThat(changes.at(Level.WARN)).singleElement()
+			assertThat(changes.messagesAt(Level.WARN)).singleElement()
 				.asString()
 				.startsWith("Member six ([fd00:0:0:0:0:0:0:6]:7946) has an IPv6 address")
 				.contains("membership.bind-address");
@@ -161,7 +161,7 @@ class RefusalTests {
 			blue.tell(a, blue.alive(1));
 			this.cluster.advance(Duration.ofMinutes(1));
 		}
-		assertThat(this.log.at(Level.WARN)).hasSize(2);
+		assertThat(this.log.messagesAt(Level.WARN)).hasSize(2);
 	}
 
 	@Test
@@ -170,10 +170,10 @@ class RefusalTests {
 		Refusals refusals = ((DefaultMemberlist) a.memberlist()).core().parts().context.refusals();
 		for (String peer : List.of("10.0.0.7:7946", "10.0.0.7", "10.0.0.7:7946", "10.0.0.8", "10.0.0.8:7946",
 				"fd00:0:0:0:0:0:0:9", "[fd00:0:0:0:0:0:0:9]:7946", "10.0.0.7:7947")) {
-			refusals.dropped(WireDrop.DECRYPTION_FAILED, peer);
+			refusals.recordDrop(WireDrop.DECRYPTION_FAILED, peer);
 			this.cluster.advance(Refusals.LOG_INTERVAL);
 		}
-		assertThat(this.log.at(Level.WARN)).extracting((line) -> line.substring(0, line.indexOf(' ')))
+		assertThat(this.log.messagesAt(Level.WARN)).extracting((line) -> line.substring(0, line.indexOf(' ')))
 			.as("and another member of the same host again")
 			.containsExactly("10.0.0.7:7946", "10.0.0.8", "fd00:0:0:0:0:0:0:9", "10.0.0.7:7947");
 	}
@@ -183,10 +183,10 @@ class RefusalTests {
 		SimulatedMember a = this.cluster.startMemberlist("a", label("red"));
 		Refusals refusals = ((DefaultMemberlist) a.memberlist()).core().parts().context.refusals();
 		for (int i = 0; i < 10_000; i++) {
-			refusals.dropped(WireDrop.LABEL_MISMATCH, "10.1." + i / 256 + "." + i % 256 + ":7946");
+			refusals.recordDrop(WireDrop.LABEL_MISMATCH, "10.1." + i / 256 + "." + i % 256 + ":7946");
 		}
-		assertThat(this.log.at(Level.WARN)).hasSize(1);
-		assertThat(refusals.latest()).singleElement().satisfies((refusal) -> {
+		assertThat(this.log.messagesAt(Level.WARN)).hasSize(1);
+		assertThat(refusals.summarizeByReason()).singleElement().satisfies((refusal) -> {
 			assertThat(refusal.count()).isEqualTo(10_000);
 			assertThat(refusal.peers()).hasSize(5).startsWith("10.1.39.15:7946");
 		});

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The net effect of the changes of one member that a slow listener receives. */
 class NoticeTests {
 
-	private final Notice.Rule rule = new Notice.Rule();
+	private final Notice.OverflowRule rule = new Notice.OverflowRule();
 
 	@ParameterizedTest
 	@CsvSource({ "JOINED, UPDATED, ALIVE, JOINED", "JOINED, SUSPECTED, SUSPECT, JOINED", "JOINED, FAILED, FAILED,",
@@ -33,8 +33,8 @@ class NoticeTests {
 	void messagesAndCallsCountWithTheirBytesAndAreNotMerged() {
 		Notice message = new Notice.Message(new byte[3]);
 		assertThat(this.rule.key(message)).isNull();
-		assertThat(this.rule.bytes(message)).isEqualTo(3);
-		assertThat(this.rule.bytes(new Notice.Call(Thread::yield, 5))).isEqualTo(5);
+		assertThat(this.rule.sizeInBytes(message)).isEqualTo(3);
+		assertThat(this.rule.sizeInBytes(new Notice.Call(Thread::yield, 5))).isEqualTo(5);
 	}
 
 	@Test

@@ -24,7 +24,8 @@ class EncryptionMonitorTests {
 					.withVerifyOutgoing(outgoing)));
 		try (RecordedLog log = new RecordedLog(EncryptionMonitor.class.getName())) {
 			cluster.advance(Duration.ofMinutes(121));
-			assertThat(log.at(Level.WARN)).hasSize(warnings).allMatch((line) -> line.startsWith("Plaintext is still"));
+			assertThat(log.messagesAt(Level.WARN)).hasSize(warnings)
+				.allMatch((line) -> line.startsWith("Plaintext is still"));
 		}
 	}
 

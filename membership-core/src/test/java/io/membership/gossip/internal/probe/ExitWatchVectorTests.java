@@ -12,8 +12,8 @@ class ExitWatchVectorTests {
 
 	@Test
 	void theRequestAndTheReplyMatchTheirVectors() throws WireException {
-		Message request = new Message.Extension(Message.Extension.Kind.WATCH, ExitWatch.request("a", true));
-		Message reply = ExitWatch.reply(ExtensionVectors.RUN);
+		Message request = new Message.Extension(Message.Extension.Kind.WATCH, ExitWatch.encodeRequest("a", true));
+		Message reply = ExitWatch.createReply(ExtensionVectors.RUN);
 		assertThat(ExtensionVectors.stream("watch-request")).usingRecursiveComparison().isEqualTo(request);
 		assertThat(ExtensionVectors.stream("watch-reply")).usingRecursiveComparison().isEqualTo(reply);
 		assertThat(MessageCodec.encodeStream(request)).isEqualTo(ExtensionVectors.bytes("watch-request"));

@@ -185,7 +185,7 @@ class ProbeTests {
 		this.cluster.simulation().network().conditions(LinkConditions.GOOD.withPacketsBlocked());
 		try (RecordedLog log = new RecordedLog("io.membership.gossip")) {
 			this.cluster.advance(Duration.ofMinutes(15));
-			assertThat(log.at(Level.WARN)).filteredOn((line) -> line.contains("not by UDP"))
+			assertThat(log.messagesAt(Level.WARN)).filteredOn((line) -> line.contains("not by UDP"))
 				.hasSize(2 * members.size());
 		}
 	}

@@ -34,27 +34,29 @@ class SocketFailureDetectorFuzzTests {
 	private final Deque<Connection> open = new ArrayDeque<>();
 
 	static Stream<byte[]> requests() {
-		return Stream.of(ExitWatch.request("a", true), ExitWatch.request("a", false), ExitWatch.request("b", true));
+		return Stream.of(ExitWatch.encodeRequest("a", true), ExitWatch.encodeRequest("a", false),
+				ExitWatch.encodeRequest("b", true));
 	}
 
 	@MethodSource("requests")
 	@Property
 	void onlyAFewConnectionsAreKeptAndOnlyForRequestsToThisMember(byte[] request) {
-		SocketFailureDetector exits = ((DefaultMemberlist) this.member.memberlist()).core().parts().exits;
+		SocketFailureDetector exits = ((DefaultMemberlist) this.member.memberlist()).core()
+			.parts().socketFailureDetector;
 		long refused = InternalMemberlist.of(this.member.memberlist()).metrics().drops(GossipDrop.WATCH_REFUSED);
 		boolean valid = request.length == 2 && (request[0] == 0 || request[0] == 1) && request[1] == 'a';
 		Connection connection = new Connection();
-		exits.accept(new InetSocketAddress("10.250.0.1", 7946), request, connection, this.codec);
+		exits.acceptWatchRequest(new InetSocketAddress("10.250.0.1", 7946), request, connection, this.codec);
 		assertThat(this.open.contains(connection)).isEqualTo(valid);
 		assertThat(InternalMemberlist.of(this.member.memberlist()).metrics().drops(GossipDrop.WATCH_REFUSED) - refused)
 			.isEqualTo(valid ? 0 : 1);
-		assertThat(this.open).hasSizeLessThanOrEqualTo(SocketFailureDetector.MAX_HELD);
+		assertThat(this.open).hasSizeLessThanOrEqualTo(SocketFailureDetector.MAX_WATCHER_CONNECTIONS);
 	}
 
 	private final class Connection implements FrameReply {
 
 		@Override
-		public void hold(byte[] frame, boolean resetOnExit) {
+		public void sendAndKeepOpen(byte[] frame, boolean resetOnExit) {
 			SocketFailureDetectorFuzzTests.this.open.add(this);
 		}
 

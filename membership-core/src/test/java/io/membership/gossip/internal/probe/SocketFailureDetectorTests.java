@@ -31,7 +31,7 @@ class SocketFailureDetectorTests {
 		this.cluster.advance(Duration.ofSeconds(180));
 		assertThat(this.cluster.simulation().network().traffic(members.get(0).address()).framesSent() - opened)
 			.as("two requests and two replies for each neighbor")
-			.isEqualTo(4 * SocketFailureDetector.WATCHERS);
+			.isEqualTo(4 * SocketFailureDetector.WATCHERS_PER_MEMBER);
 	}
 
 	@Test
@@ -81,7 +81,7 @@ class SocketFailureDetectorTests {
 		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer b = new ScriptedPeer(this.cluster, "b");
 		b.tell(a, new Message.Alive(1, "b", b.address.getAddress().getAddress(), b.address.getPort(), null,
-				ScriptedPeer.VSN, Message.Alive.EXIT_WATCH, 1));
+				ScriptedPeer.VSN, Message.Alive.CAPABILITY_EXIT_WATCH, 1));
 		ScriptedPeer plain = ScriptedPeer.joined(this.cluster, "plain", a);
 		this.cluster.advance(Duration.ofSeconds(70));
 		assertThat(b.heard(Message.Extension.class)).hasSizeBetween(20, 32);

@@ -14,7 +14,7 @@ class FormulasTests {
 	@CsvSource({ "3, 0, 3000", "3, 1, 3000", "3, 5, 3000", "3, 10, 3000", "3, 50, 5094", "3, 100, 6000", "3, 500, 8094",
 			"3, 1000, 9000", "4, 100, 8000", "5, 5, 5000" })
 	void theMinimumSuspicionTimeoutGrowsWithTheLogarithmOfTheClusterSize(int multiplier, int nodes, long millis) {
-		assertThat(Formulas.suspicionTimeout(multiplier, nodes, Duration.ofSeconds(1).toNanos()))
+		assertThat(Formulas.minSuspicionTimeoutNanos(multiplier, nodes, Duration.ofSeconds(1).toNanos()))
 			.isEqualTo(Duration.ofMillis(millis).toNanos());
 	}
 
@@ -23,7 +23,7 @@ class FormulasTests {
 			"4096, 8" })
 	void pushPullIsLessFrequentInALargerCluster(int nodes, int factor) {
 		long second = Duration.ofSeconds(1).toNanos();
-		assertThat(Formulas.pushPullInterval(second, nodes)).isEqualTo(factor * second);
+		assertThat(Formulas.pushPullIntervalNanos(second, nodes)).isEqualTo(factor * second);
 	}
 
 	@ParameterizedTest
@@ -37,7 +37,7 @@ class FormulasTests {
 	@CsvSource({ "0, 0, 30000", "1, 2, 14000", "2, 3, 4810", "3, 4, -2000", "4, 5, -3000", "5, 10, -8000" })
 	void theRemainingSuspicionTimeShrinksWithTheLogarithmOfTheConfirmations(int confirmations, int elapsed,
 			long millis) {
-		long remaining = Formulas.remainingSuspicion(confirmations, 3, Duration.ofSeconds(elapsed).toNanos(),
+		long remaining = Formulas.remainingSuspicionNanos(confirmations, 3, Duration.ofSeconds(elapsed).toNanos(),
 				Duration.ofSeconds(2).toNanos(), Duration.ofSeconds(30).toNanos());
 		assertThat(remaining).isEqualTo(Duration.ofMillis(millis).toNanos());
 	}
@@ -46,7 +46,7 @@ class FormulasTests {
 	@CsvSource({ "4, 2, 0", "4, 3, 0", "4, 4, 2", "4, 5, 2", "4, 1000, 2", "3, 2, 0", "3, 3, 1", "2, 10, 0",
 			"1, 10, 0" })
 	void confirmationsAreExpectedOnlyIfTheClusterIsLargeEnough(int multiplier, int nodes, int wanted) {
-		assertThat(Formulas.wantedConfirmations(multiplier, nodes)).isEqualTo(wanted);
+		assertThat(Formulas.expectedConfirmations(multiplier, nodes)).isEqualTo(wanted);
 	}
 
 }

@@ -46,7 +46,7 @@ class AckHandlersTests {
 	@Test
 	void aHandlerIsRemovedByItsAck() {
 		register(7);
-		this.acks.acked(7, null);
+		this.acks.onAck(7, null);
 		assertThat(this.called).containsExactly("ack 7");
 		assertThat(this.acks.size()).isZero();
 	}
@@ -63,8 +63,8 @@ class AckHandlersTests {
 	@Test
 	void anAckWithAnUnknownSequenceNumberIsHarmless() {
 		register(7);
-		this.acks.acked(8, new byte[] { 1 });
-		this.acks.nacked(9);
+		this.acks.onAck(8, new byte[] { 1 });
+		this.acks.onNack(9);
 		assertThat(this.called).isEmpty();
 		assertThat(this.acks.size()).isEqualTo(1);
 	}
@@ -72,8 +72,8 @@ class AckHandlersTests {
 	@Test
 	void aHandlerIsCalledForItsFirstAckOnly() {
 		register(7);
-		this.acks.acked(7, null);
-		this.acks.acked(7, null);
+		this.acks.onAck(7, null);
+		this.acks.onAck(7, null);
 		assertThat(this.called).containsExactly("ack 7");
 	}
 
@@ -81,17 +81,17 @@ class AckHandlersTests {
 	void anAckAfterTheTimeoutIsHarmless() {
 		register(7);
 		this.acks.remove(7);
-		this.acks.acked(7, null);
-		this.acks.nacked(7);
+		this.acks.onAck(7, null);
+		this.acks.onNack(7);
 		assertThat(this.called).isEmpty();
 	}
 
 	@Test
 	void aNackLeavesTheHandlerWaitingForTheAck() {
 		register(7);
-		this.acks.nacked(7);
-		this.acks.nacked(7);
-		this.acks.acked(7, null);
+		this.acks.onNack(7);
+		this.acks.onNack(7);
+		this.acks.onAck(7, null);
 		assertThat(this.called).containsExactly("nack 7", "nack 7", "ack 7");
 		assertThat(this.acks.size()).isZero();
 	}

@@ -46,7 +46,8 @@ class BroadcastTiersTests {
 				.thenComparingInt((entry) -> -entry.id()));
 			model.subList(Math.min(CAPACITY, model.size()), model.size()).clear();
 			assertThat(tiers.size()).isEqualTo(model.size());
-			assertThat(tiers.bytes()).isEqualTo(model.stream().mapToInt((entry) -> entry.message().length).sum());
+			assertThat(tiers.messageBytes())
+				.isEqualTo(model.stream().mapToInt((entry) -> entry.message().length).sum());
 		}
 	}
 

@@ -108,7 +108,7 @@ class TransmitLimitedQueueTests {
 		}
 		assertThat(take(ALL)).isEmpty();
 		assertThat(this.queue.size()).isZero();
-		assertThat(this.queue.bytes()).isZero();
+		assertThat(this.queue.messageBytes()).isZero();
 		assertThat(this.finished).containsExactly("a");
 	}
 
@@ -144,7 +144,7 @@ class TransmitLimitedQueueTests {
 			queue("node" + i, 10);
 		}
 		assertThat(this.queue.size()).isEqualTo(3);
-		assertThat(this.queue.bytes()).isEqualTo(30);
+		assertThat(this.queue.messageBytes()).isEqualTo(30);
 		assertThat(take(ALL)).containsExactly("node999", "node998", "node997");
 		assertThat(this.finished).hasSize(997);
 	}
@@ -171,7 +171,7 @@ class TransmitLimitedQueueTests {
 			this.queue.take(0, ALL);
 		}
 		assertThat(this.queue.size()).isEqualTo(1);
-		assertThat(this.queue.bytes()).isEqualTo(20);
+		assertThat(this.queue.messageBytes()).isEqualTo(20);
 		queue("b", 5);
 		assertThat(this.queue.take(0, ALL)).extracting((taken) -> taken.length).containsExactlyInAnyOrder(20, 5);
 	}
@@ -233,8 +233,8 @@ class TransmitLimitedQueueTests {
 	@Test
 	void theTraceOfMemberlistsQueueIsReproduced() {
 		int step = 0;
-		for (Object each : Json.array(resource("/vectors/traces.json").get("queueTrace"))) {
-			Map<String, @Nullable Object> operation = Json.object(each);
+		for (Object each : Json.asArray(resource("/vectors/traces.json").get("queueTrace"))) {
+			Map<String, @Nullable Object> operation = Json.asObject(each);
 			List<String> out = List.of();
 			this.finished.clear();
 			switch ((String) Objects.requireNonNull(operation.get("Op"))) {

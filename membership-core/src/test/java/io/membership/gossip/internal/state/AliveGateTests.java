@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The messages that wait for the application's {@link AliveDelegate}. */
+/** The messages that wait for the application's alive delegate. */
 class AliveGateTests {
 
 	private final SimulatedCluster cluster = Memberlists.cluster(1, Memberlists::quiet);
@@ -70,7 +70,7 @@ class AliveGateTests {
 	void invalidMessagesAreCountedAndDoNotReachTheDelegate() {
 		this.b.tell(this.a, ScriptedPeer.alive("b", 1, this.b.address, new byte[0], new byte[1]),
 				new Message.Alive(1, "b", new byte[4], 1, null, ScriptedPeer.VSN));
-		this.b.exchange(this.a, true, this.b.entry(1, MemberStatus.ALIVE).with(9, 1));
+		this.b.exchange(this.a, true, this.b.entry(1, MemberStatus.ALIVE).withState(9, 1));
 		assertThat(List.<DropReason>of(WireDrop.VERSION_INVALID, GossipDrop.ADDRESS_NOT_ALLOWED, WireDrop.MALFORMED))
 			.map(this::drops)
 			.containsOnly(1L);

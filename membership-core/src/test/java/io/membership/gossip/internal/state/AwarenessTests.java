@@ -19,19 +19,19 @@ class AwarenessTests {
 	@CsvSource({ "0, 0, 0, 1", "0, -1, 0, 1", "0, -10, 0, 1", "0, 1, 1, 2", "1, -1, 0, 1", "0, 10, 7, 8", "7, 1, 7, 8",
 			"7, -1, 6, 7", "6, -1, 5, 6", "7, -100, 0, 1" })
 	void theScoreStaysInRangeAndScalesTimeoutsByItsValuePlusOne(int before, int delta, int after, int factor) {
-		this.awareness.apply(before);
-		this.awareness.apply(delta);
+		this.awareness.adjustScore(before);
+		this.awareness.adjustScore(delta);
 		assertThat(this.awareness.score()).isEqualTo(after);
-		assertThat(this.awareness.scale(1000)).isEqualTo(1000L * factor);
+		assertThat(this.awareness.scaleTimeout(1000)).isEqualTo(1000L * factor);
 		assertThat(this.metrics.healthScore()).isEqualTo(after);
 	}
 
 	@Test
 	void aScoreThatMayNotRiseStaysAtZero() {
 		Awareness flat = new Awareness(1, this.metrics);
-		flat.apply(5);
+		flat.adjustScore(5);
 		assertThat(flat.score()).isZero();
-		assertThat(flat.scale(1000)).isEqualTo(1000);
+		assertThat(flat.scaleTimeout(1000)).isEqualTo(1000);
 	}
 
 }

@@ -31,8 +31,9 @@ class IncarnationTests {
 	private final SimulatedCluster cluster = Memberlists.cluster(11);
 
 	@ParameterizedTest
-	@ValueSource(longs = { 0x7fff_fffeL, 0x7fff_ffffL, 0x8000_0000L, 0x8000_0001L, Incarnations.RESERVED - 2,
-			Incarnations.RESERVED - 1, Incarnations.RESERVED, Incarnations.RESERVED + 1, MAX - 1, MAX })
+	@ValueSource(longs = { 0x7fff_fffeL, 0x7fff_ffffL, 0x8000_0000L, 0x8000_0001L,
+			Incarnations.RESERVED_RANGE_START - 2, Incarnations.RESERVED_RANGE_START - 1,
+			Incarnations.RESERVED_RANGE_START, Incarnations.RESERVED_RANGE_START + 1, MAX - 1, MAX })
 	void noForgedAccusationEvictsALiveMember(long incarnation) {
 		List<SimulatedMember> members = this.cluster.form(5);
 		ScriptedPeer liar = new ScriptedPeer(this.cluster, "liar");
@@ -54,7 +55,8 @@ class IncarnationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 0x7fff_ffffL, 0x8000_0000L, Incarnations.RESERVED - 1, Incarnations.RESERVED, MAX - 1, MAX })
+	@ValueSource(longs = { 0x7fff_ffffL, 0x8000_0000L, Incarnations.RESERVED_RANGE_START - 1,
+			Incarnations.RESERVED_RANGE_START, MAX - 1, MAX })
 	void afterAForgedAliveMessageAMemberCanStillUpdateItsMetadata(long incarnation) {
 		List<SimulatedMember> members = this.cluster.form(4);
 		ScriptedPeer liar = new ScriptedPeer(this.cluster, "liar");
@@ -70,7 +72,8 @@ class IncarnationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 0x7fff_ffffL, 0x8000_0000L, Incarnations.RESERVED - 1, Incarnations.RESERVED, MAX })
+	@ValueSource(longs = { 0x7fff_ffffL, 0x8000_0000L, Incarnations.RESERVED_RANGE_START - 1,
+			Incarnations.RESERVED_RANGE_START, MAX })
 	void aMemberThatCrashesAfterAForgedAccusationIsStillDeclaredDead(long incarnation) {
 		List<SimulatedMember> members = this.cluster.form(5);
 		ScriptedPeer liar = new ScriptedPeer(this.cluster, "liar");
@@ -84,7 +87,7 @@ class IncarnationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 0x7fff_ffffL, 0x8000_0000L, Incarnations.RESERVED - 1, MAX })
+	@ValueSource(longs = { 0x7fff_ffffL, 0x8000_0000L, Incarnations.RESERVED_RANGE_START - 1, MAX })
 	void aMemberThatRestartsAfterAForgedAccusationRejoins(long incarnation) {
 		List<SimulatedMember> members = this.cluster.form(5);
 		ScriptedPeer liar = new ScriptedPeer(this.cluster, "liar");
@@ -106,9 +109,9 @@ class IncarnationTests {
 		SimulatedCluster quiet = Memberlists.cluster(12, Memberlists::quiet);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer b = ScriptedPeer.joined(quiet, "b", a);
-		b.tell(a, b.alive(Incarnations.RESERVED - 1), b.alive(Incarnations.RESERVED));
+		b.tell(a, b.alive(Incarnations.RESERVED_RANGE_START - 1), b.alive(Incarnations.RESERVED_RANGE_START));
 		if (hasFailed) {
-			b.tell(a, new Message.Dead(Incarnations.RESERVED, "b", "other", 1));
+			b.tell(a, new Message.Dead(Incarnations.RESERVED_RANGE_START, "b", "other", 1));
 		}
 		else {
 			b.state = List.of(b.entry(1, MemberStatus.ALIVE));
@@ -152,7 +155,7 @@ class IncarnationTests {
 		SimulatedCluster quiet = Memberlists.cluster(14, Memberlists::quiet);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer b = ScriptedPeer.joined(quiet, "b", a);
-		b.tell(a, b.suspect("a", Incarnations.RESERVED - 3));
+		b.tell(a, b.suspect("a", Incarnations.RESERVED_RANGE_START - 3));
 		long before = a.memberlist().localMember().incarnation();
 		for (int i = 0; i < 100; i++) {
 			b.tell(a, b.suspect("a", a.memberlist().localMember().incarnation()));

@@ -116,10 +116,10 @@ class StateMachineVectorTests {
 	@MethodSource("cases")
 	void aMessageHasTheSameEffectAsInMemberlist(String name) {
 		Map<String, @Nullable Object> vector = Objects.requireNonNull(vectors().get(name));
-		Map<String, @Nullable Object> expected = Json.object(vector.get("expected"));
+		Map<String, @Nullable Object> expected = Json.asObject(vector.get("expected"));
 		Deviation deviation = DEVIATIONS.getOrDefault(name, new Deviation("", Map.of(), null, null));
 		assertThat(this.a.address()).isEqualTo(address("10.0.0.1"));
-		for (Object packet : Json.array(vector.get("setup_packets"))) {
+		for (Object packet : Json.asArray(vector.get("setup_packets"))) {
 			this.stranger.send(this.a.address(), hex(packet));
 			drain();
 		}
@@ -186,8 +186,8 @@ class StateMachineVectorTests {
 
 	private static Map<String, String> expectedNodes(Map<String, @Nullable Object> expected, Deviation deviation) {
 		Map<String, String> nodes = new TreeMap<>();
-		Json.object(expected.get("nodes")).forEach((name, value) -> {
-			Map<String, @Nullable Object> node = Json.object(value);
+		Json.asObject(expected.get("nodes")).forEach((name, value) -> {
+			Map<String, @Nullable Object> node = Json.asObject(value);
 			String state = deviation.nodes().getOrDefault(name, node.get("state") + " " + node.get("incarnation"));
 			nodes.put(name, state + " " + ip(hex(node.get("addr"))).getHostAddress() + " " + node.get("meta"));
 		});
@@ -241,8 +241,8 @@ class StateMachineVectorTests {
 		try (InputStream in = Objects
 			.requireNonNull(StateMachineVectorTests.class.getResourceAsStream("/vectors/state-machine.json"))) {
 			String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-			for (Object each : Json.array(Json.parseObject(text).get("cases"))) {
-				cases.put((String) Objects.requireNonNull(Json.object(each).get("name")), Json.object(each));
+			for (Object each : Json.asArray(Json.parseObject(text).get("cases"))) {
+				cases.put((String) Objects.requireNonNull(Json.asObject(each).get("name")), Json.asObject(each));
 			}
 		}
 		catch (IOException ex) {
@@ -253,7 +253,7 @@ class StateMachineVectorTests {
 
 	private static Set<String> strings(@Nullable Object array) {
 		Set<String> strings = new TreeSet<>();
-		Json.array(array).forEach((value) -> strings.add((String) Objects.requireNonNull(value)));
+		Json.asArray(array).forEach((value) -> strings.add((String) Objects.requireNonNull(value)));
 		return strings;
 	}
 

@@ -26,11 +26,11 @@ class SuspicionLimiterTests {
 	void threeMembersMayAlwaysBeAccusedInARowAndNoMore(int nodes) {
 		SuspicionLimiter brake = new SuspicionLimiter(10);
 		for (int i = 0; i < 3; i++) {
-			assertThat(brake.allows(nodes, i, LONGEST)).isTrue();
-			assertThat(brake.remaining(i)).isZero();
+			assertThat(brake.tryAcquire(nodes, i, LONGEST)).isTrue();
+			assertThat(brake.remainingBlockNanos(i)).isZero();
 		}
-		assertThat(brake.allows(nodes, 10, LONGEST)).isFalse();
-		assertThat(brake.remaining(10)).isEqualTo(LONGEST);
+		assertThat(brake.tryAcquire(nodes, 10, LONGEST)).isFalse();
+		assertThat(brake.remainingBlockNanos(10)).isEqualTo(LONGEST);
 	}
 
 	@Test
@@ -38,16 +38,16 @@ class SuspicionLimiterTests {
 		SuspicionLimiter brake = new SuspicionLimiter(10);
 		for (int probe = 0; probe < 5000; probe++) {
 			if (probe % 11 == 0) {
-				assertThat(brake.allows(100, probe, LONGEST)).isTrue();
+				assertThat(brake.tryAcquire(100, probe, LONGEST)).isTrue();
 			}
 			else {
-				brake.answered(100);
+				brake.onProbeAnswered(100);
 			}
 		}
 		int allowed = 0;
-		while (brake.allows(100, 5000, LONGEST)) {
+		while (brake.tryAcquire(100, 5000, LONGEST)) {
 			allowed++;
-			brake.answered(100);
+			brake.onProbeAnswered(100);
 		}
 		assertThat(allowed).as("far more than a tenth in one round").isBetween(8, 12);
 	}
@@ -56,25 +56,25 @@ class SuspicionLimiterTests {
 	void answersResetTheLimiter() {
 		SuspicionLimiter brake = new SuspicionLimiter(10);
 		for (int i = 0; i < 4; i++) {
-			brake.allows(6, 0, LONGEST);
+			brake.tryAcquire(6, 0, LONGEST);
 		}
-		assertThat(brake.remaining(1)).isPositive();
-		brake.answered(6);
-		brake.answered(6);
-		assertThat(brake.remaining(1)).isZero();
-		assertThat(brake.allows(6, 1, LONGEST)).isTrue();
+		assertThat(brake.remainingBlockNanos(1)).isPositive();
+		brake.onProbeAnswered(6);
+		brake.onProbeAnswered(6);
+		assertThat(brake.remainingBlockNanos(1)).isZero();
+		assertThat(brake.tryAcquire(6, 1, LONGEST)).isTrue();
 	}
 
 	@Test
 	void allAccusationsAreAllowedAfterTheLongestTimeoutWithoutAnAnswer() {
 		SuspicionLimiter brake = new SuspicionLimiter(10);
 		for (int i = 0; i < 4; i++) {
-			brake.allows(20, 0, LONGEST);
+			brake.tryAcquire(20, 0, LONGEST);
 		}
-		assertThat(brake.allows(20, LONGEST - 1, LONGEST)).isFalse();
+		assertThat(brake.tryAcquire(20, LONGEST - 1, LONGEST)).isFalse();
 		for (int i = 0; i < 10; i++) {
-			assertThat(brake.allows(20, LONGEST + i, LONGEST)).isTrue();
-			assertThat(brake.remaining(LONGEST + i)).isZero();
+			assertThat(brake.tryAcquire(20, LONGEST + i, LONGEST)).isTrue();
+			assertThat(brake.remainingBlockNanos(LONGEST + i)).isZero();
 		}
 	}
 
@@ -82,7 +82,7 @@ class SuspicionLimiterTests {
 	void aLimitOfOneHundredPercentDisablesTheLimiter() {
 		SuspicionLimiter brake = new SuspicionLimiter(100);
 		for (int i = 0; i < 50; i++) {
-			assertThat(brake.allows(10, i, LONGEST)).isTrue();
+			assertThat(brake.tryAcquire(10, i, LONGEST)).isTrue();
 		}
 	}
 

@@ -31,8 +31,8 @@ class SuspicionTests {
 		for (int i = 0; i < confirmations; i++) {
 			assertThat(this.suspicion.confirm("accuser" + i)).isTrue();
 		}
-		assertThat(this.suspicion.remaining(0) / MILLIS).isBetween(millis - 3, millis + 1);
-		assertThat(this.suspicion.remaining(100 * MILLIS) / MILLIS).isBetween(millis - 103, millis - 99);
+		assertThat(this.suspicion.remainingNanos(0) / MILLIS).isBetween(millis - 3, millis + 1);
+		assertThat(this.suspicion.remainingNanos(100 * MILLIS) / MILLIS).isBetween(millis - 103, millis - 99);
 	}
 
 	@Test
@@ -40,7 +40,7 @@ class SuspicionTests {
 		assertThat(this.suspicion.confirm("first")).isFalse();
 		assertThat(this.suspicion.confirm("second")).isTrue();
 		assertThat(this.suspicion.confirm("second")).isFalse();
-		assertThat(this.suspicion.remaining(0)).isEqualTo(1250 * MILLIS);
+		assertThat(this.suspicion.remainingNanos(0)).isEqualTo(1250 * MILLIS);
 	}
 
 	@Test
@@ -49,22 +49,22 @@ class SuspicionTests {
 			assertThat(this.suspicion.confirm("accuser" + i)).isTrue();
 		}
 		assertThat(this.suspicion.confirm("one more")).isFalse();
-		assertThat(this.suspicion.remaining(0)).isEqualTo(500 * MILLIS);
+		assertThat(this.suspicion.remainingNanos(0)).isEqualTo(500 * MILLIS);
 	}
 
 	@Test
 	void theMinimumTimeoutAppliesImmediatelyIfNoConfirmationsAreExpected() {
 		Suspicion lonely = new Suspicion("first", 0, 500 * MILLIS, 2000 * MILLIS, 0, 0);
-		assertThat(lonely.remaining(0)).isEqualTo(500 * MILLIS);
+		assertThat(lonely.remainingNanos(0)).isEqualTo(500 * MILLIS);
 		assertThat(lonely.confirm("second")).isFalse();
-		assertThat(lonely.remaining(0)).isEqualTo(500 * MILLIS);
+		assertThat(lonely.remainingNanos(0)).isEqualTo(500 * MILLIS);
 	}
 
 	@Test
 	void aConfirmationAfterTheShortenedDeadlineLeavesNoTime() {
-		assertThat(this.suspicion.remaining(1500 * MILLIS)).isPositive();
+		assertThat(this.suspicion.remainingNanos(1500 * MILLIS)).isPositive();
 		this.suspicion.confirm("second");
-		assertThat(this.suspicion.remaining(1500 * MILLIS)).isNegative();
+		assertThat(this.suspicion.remainingNanos(1500 * MILLIS)).isNegative();
 	}
 
 	/** Members with the local one, confirmations, and when the suspicion ends. */
@@ -109,25 +109,25 @@ class SuspicionTests {
 	void stallsPostponeTheDeadlineByAtMostTheMaximumTimeout() {
 		assertThat(this.suspicion.extendForStalls(300 * MILLIS)).isTrue();
 		assertThat(this.suspicion.extendForStalls(300 * MILLIS)).isFalse();
-		assertThat(this.suspicion.remaining(0)).isEqualTo(2300 * MILLIS);
+		assertThat(this.suspicion.remainingNanos(0)).isEqualTo(2300 * MILLIS);
 		assertThat(this.suspicion.extendForStalls(9000 * MILLIS)).isTrue();
 		assertThat(this.suspicion.extendForStalls(9900 * MILLIS)).isFalse();
-		assertThat(this.suspicion.remaining(0)).isEqualTo(4000 * MILLIS);
+		assertThat(this.suspicion.remainingNanos(0)).isEqualTo(4000 * MILLIS);
 	}
 
 	@Test
 	void aSuspectThatAnswersGetsTheShortestTimeoutOnce() {
-		assertThat(this.suspicion.reprieve(1900 * MILLIS)).isTrue();
-		assertThat(this.suspicion.reprieve(2300 * MILLIS)).isFalse();
-		assertThat(this.suspicion.remaining(1900 * MILLIS)).isEqualTo(500 * MILLIS);
+		assertThat(this.suspicion.extendOnceForAck(1900 * MILLIS)).isTrue();
+		assertThat(this.suspicion.extendOnceForAck(2300 * MILLIS)).isFalse();
+		assertThat(this.suspicion.remainingNanos(1900 * MILLIS)).isEqualTo(500 * MILLIS);
 	}
 
 	@Test
 	void anAccuserIsAloneUntilAnotherConfirms() {
-		assertThat(this.suspicion.isOnlyOf("first")).isTrue();
-		assertThat(this.suspicion.isOnlyOf("second")).isFalse();
+		assertThat(this.suspicion.isOnlyAccuser("first")).isTrue();
+		assertThat(this.suspicion.isOnlyAccuser("second")).isFalse();
 		this.suspicion.confirm("second");
-		assertThat(this.suspicion.isOnlyOf("first")).isFalse();
+		assertThat(this.suspicion.isOnlyAccuser("first")).isFalse();
 	}
 
 	/**

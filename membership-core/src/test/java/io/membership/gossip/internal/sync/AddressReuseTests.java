@@ -100,7 +100,7 @@ class AddressReuseTests {
 		b.add(join("b-heir", crashed.address(), b.get(0)));
 		try (RecordedLog log = new RecordedLog(Joiner.class.getName())) {
 			this.world.advance(Duration.ofMinutes(3));
-			assertThat(log.at(Level.INFO))
+			assertThat(log.messagesAt(Level.INFO))
 				.filteredOn((line) -> line
 					.contains("Another node now has the address " + crashed.joinAddress() + " of member a1"))
 				.hasSize(1);

@@ -32,8 +32,8 @@ class MergeLawTests {
 	private static final List<byte[]> VERSIONS = List.of(ScriptedPeer.VSN, new byte[] { 1, 5, 9, 0, 0, 0 },
 			new byte[] { 1, 5, 2, 3, 4, 9 }, new byte[] { 5, 5, 5, 0, 0, 0 }, new byte[0], new byte[] { 1, 5, 2 });
 
-	private static final List<Integer> EXTENSIONS = List.of(0, Message.Alive.RECIPIENT, Message.Alive.EXIT_WATCH,
-			0xffff);
+	private static final List<Integer> EXTENSIONS = List.of(0, Message.Alive.CAPABILITY_RECIPIENT,
+			Message.Alive.CAPABILITY_EXIT_WATCH, 0xffff);
 
 	@Property(tries = 30)
 	void aMemberIsAuthoritativeAboutItself(FuzzedDataProvider data) {
@@ -80,7 +80,8 @@ class MergeLawTests {
 
 	/** The name is announced before its owner starts. */
 	@ParameterizedTest
-	@ValueSource(longs = { Incarnations.RESERVED - 1, Incarnations.RESERVED, Incarnations.MAX - 1, Incarnations.MAX })
+	@ValueSource(longs = { Incarnations.RESERVED_RANGE_START - 1, Incarnations.RESERVED_RANGE_START,
+			Incarnations.MAX - 1, Incarnations.MAX })
 	void aMemberThatWasAnnouncedBeforeItStartedIsKnownWithItsActualState(long incarnation) {
 		SimulatedCluster cluster = Memberlists.cluster(7);
 		List<SimulatedMember> members = cluster.form(4);
@@ -102,7 +103,7 @@ class MergeLawTests {
 		SimulatedCluster cluster = Memberlists.cluster(8);
 		List<SimulatedMember> members = cluster.form(4);
 		ScriptedPeer liar = new ScriptedPeer(cluster, "liar");
-		liar.tell(members.get(3), new Message.Suspect(Incarnations.RESERVED - 1, "m3", "liar"));
+		liar.tell(members.get(3), new Message.Suspect(Incarnations.RESERVED_RANGE_START - 1, "m3", "liar"));
 		cluster.await(members.get(3).memberlist().updateMetadata(new byte[] { 1, 2, 3 }));
 		cluster.await("all know the accused as it is",
 				() -> cluster.agreed() && isKnownToAll(cluster, "m3", new byte[] { 1, 2, 3 }), Duration.ofSeconds(90));
@@ -117,8 +118,8 @@ class MergeLawTests {
 		SimulatedCluster cluster = Memberlists.cluster(9);
 		List<SimulatedMember> members = cluster.form(4);
 		ScriptedPeer liar = new ScriptedPeer(cluster, "liar");
-		liar.tell(members.get(3), new Message.Suspect(Incarnations.RESERVED - 1, "m3", "liar"));
-		while (members.get(3).memberlist().localMember().incarnation() >= Incarnations.RESERVED) {
+		liar.tell(members.get(3), new Message.Suspect(Incarnations.RESERVED_RANGE_START - 1, "m3", "liar"));
+		while (members.get(3).memberlist().localMember().incarnation() >= Incarnations.RESERVED_RANGE_START) {
 			long next = members.get(3).memberlist().localMember().incarnation() + 1024;
 			liar.tell(members.get(3), new Message.Suspect(Math.min(next, Incarnations.MAX), "m3", "liar"));
 		}
@@ -130,7 +131,7 @@ class MergeLawTests {
 	private static Message.NodeState lie(Draw draw, String name, InetSocketAddress address) {
 		long incarnation = switch (draw.between(0, 4)) {
 			case 0 -> Incarnations.MAX - draw.between(0, 1);
-			case 1 -> Incarnations.RESERVED + draw.between(-2, 2);
+			case 1 -> Incarnations.RESERVED_RANGE_START + draw.between(-2, 2);
 			case 2 -> draw.between(1, 5);
 			default -> draw.u32();
 		};

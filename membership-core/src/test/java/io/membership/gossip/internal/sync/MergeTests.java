@@ -88,7 +88,8 @@ class MergeTests {
 		this.witness.tell(this.a, this.witness.exited("gone", 1), left.dead("left", 1),
 				this.witness.suspect("suspect", 1));
 		Message.PushPull answer = this.witness.exchange(this.a, false);
-		assertThat(answer.nodes()).extracting((node) -> node.name() + " " + StatusCodes.ofMemberlist(node.state()))
+		assertThat(answer.nodes())
+			.extracting((node) -> node.name() + " " + StatusCodes.fromMemberlistCode(node.state()))
 			.containsExactlyInAnyOrder("a ALIVE", "witness ALIVE", "gone FAILED", "left LEFT", "suspect SUSPECT");
 		assertThat(answer.join()).isFalse();
 		assertThat(this.witness.exchange(this.a, true).join()).isTrue();
@@ -118,9 +119,9 @@ class MergeTests {
 			"512, 152, false" })
 	void eachOfTwoNodesMustSpeakAVersionThatTheOtherUnderstands(String first, String second, boolean compatible) {
 		for (String[] pair : new String[][] { { first, second }, { second, first } }) {
-			assertThat(VersionRules.problemOf(vsn(pair[0] + "000"), versions(pair[1] + "000")) == null)
+			assertThat(VersionRules.findIncompatibility(vsn(pair[0] + "000"), versions(pair[1] + "000")) == null)
 				.isEqualTo(compatible);
-			assertThat(VersionRules.problemOf(vsn("111" + pair[0]), versions("111" + pair[1])) == null)
+			assertThat(VersionRules.findIncompatibility(vsn("111" + pair[0]), versions("111" + pair[1])) == null)
 				.isEqualTo(compatible);
 		}
 	}
@@ -130,9 +131,9 @@ class MergeTests {
 		Message.NodeState good = node("good", "152000");
 		Message.NodeState bad = node("bad", "159000");
 		ProtocolVersions own = versions("152000");
-		assertThat(VersionRules.incompatibility(List.of(bad, good), "self", own)).isNull();
-		assertThat(VersionRules.incompatibility(List.of(), "self", own)).isNull();
-		assertThat(VersionRules.incompatibility(List.of(node("self", "152000"), bad), "self", own))
+		assertThat(VersionRules.findClusterIncompatibility(List.of(bad, good), "self", own)).isNull();
+		assertThat(VersionRules.findClusterIncompatibility(List.of(), "self", own)).isNull();
+		assertThat(VersionRules.findClusterIncompatibility(List.of(node("self", "152000"), bad), "self", own))
 			.isEqualTo("Node 'bad': protocol version 9 is not one of the supported versions, 1 to 5");
 	}
 
@@ -196,7 +197,7 @@ class MergeTests {
 
 	private static Message.NodeState node(String name, byte @Nullable [] vsn, MemberStatus status) {
 		return new Message.NodeState(name, new byte[] { 10, 1, 1, (byte) name.hashCode() }, 7946, null, 1,
-				StatusCodes.memberlist(status), vsn);
+				StatusCodes.toMemberlistCode(status), vsn);
 	}
 
 }

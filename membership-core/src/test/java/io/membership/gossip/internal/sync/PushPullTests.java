@@ -74,7 +74,7 @@ class PushPullTests {
 	@Test
 	void aStateThatExceedsTheMemoryBudgetIsRejectedImmediately() {
 		MemoryBudget.Share memory = InternalMemberlist.of(this.a.memberlist()).memory().share(MemoryBudget.Use.STREAMS);
-		memory.add(memory.limit());
+		memory.adjustUsed(memory.limit());
 		assertThat(this.cluster.await(this.cluster.start("b").join(this.a)).reached()).isZero();
 		assertThat(this.cluster.simulation().now()).isLessThan(Duration.ofSeconds(1));
 		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(TransportDrop.BYTE_BUDGET)).isOne();

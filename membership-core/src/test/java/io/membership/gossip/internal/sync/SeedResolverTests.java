@@ -34,8 +34,8 @@ class SeedResolverTests {
 		SeedProvider provider = () -> List.of("10.0.1." + this.calls.incrementAndGet());
 		SeedResolver resolver = resolver(provider, Runnable::run);
 		resolver.resolveAtStartup();
-		assertThat(resolver.discover(provider)).containsExactly("10.0.1.1");
-		assertThat(resolver.discover(provider)).containsExactly("10.0.1.2");
+		assertThat(resolver.callProvider(provider)).containsExactly("10.0.1.1");
+		assertThat(resolver.callProvider(provider)).containsExactly("10.0.1.2");
 	}
 
 	@Test
@@ -45,7 +45,7 @@ class SeedResolverTests {
 		};
 		SeedResolver resolver = resolver(provider, Runnable::run);
 		assertThat(resolver.resolveAtStartup()).hasSize(1);
-		assertThatExceptionOfType(IOException.class).isThrownBy(() -> resolver.discover(provider))
+		assertThatExceptionOfType(IOException.class).isThrownBy(() -> resolver.callProvider(provider))
 			.withMessage("no file");
 	}
 
@@ -59,7 +59,7 @@ class SeedResolverTests {
 		SeedResolver resolver = resolver(provider, (task) -> new Thread(task, "provider").start());
 		assertThat(resolver.resolveAtStartup()).hasSize(1);
 		slow.complete(List.of("10.0.0.2"));
-		assertThat(resolver.discover(provider)).containsExactly("10.0.0.2");
+		assertThat(resolver.callProvider(provider)).containsExactly("10.0.0.2");
 		assertThat(this.calls).hasValue(1);
 	}
 

@@ -55,7 +55,7 @@ class MemberTableTests {
 	void aRandomSelectionHasNoDuplicatesAndMatchesTheFilter(int size) {
 		fill(size);
 		for (int round = 0; round < 200; round++) {
-			List<NodeRecord> chosen = this.table.random(3, (node) -> !node.name.equals("self"));
+			List<NodeRecord> chosen = this.table.pickRandom(3, (node) -> !node.name.equals("self"));
 			assertThat(chosen).doesNotHaveDuplicates().hasSize(Math.min(3, size - 1));
 			assertThat(chosen).extracting((node) -> node.name).doesNotContain("self");
 		}
@@ -66,7 +66,7 @@ class MemberTableTests {
 	void aSmallClusterNeverMissesTheOnlyCandidate(int size) {
 		fill(size);
 		for (int round = 0; round < 2000; round++) {
-			assertThat(this.table.random(3, (node) -> node.name.equals("n1"))).hasSize(1);
+			assertThat(this.table.pickRandom(3, (node) -> node.name.equals("n1"))).hasSize(1);
 		}
 	}
 
@@ -77,7 +77,7 @@ class MemberTableTests {
 		Map<String, Integer> counts = new HashMap<>();
 		int rounds = 2000 * size;
 		for (int round = 0; round < rounds; round++) {
-			this.table.random(3, (node) -> true).forEach((node) -> counts.merge(node.name, 1, Integer::sum));
+			this.table.pickRandom(3, (node) -> true).forEach((node) -> counts.merge(node.name, 1, Integer::sum));
 		}
 		int mean = rounds * 3 / size;
 		assertThat(counts).hasSize(size);
@@ -86,20 +86,20 @@ class MemberTableTests {
 
 	@Test
 	void noMemberIsChosenFromAnEmptyTable() {
-		assertThat(this.table.random(3, (node) -> true)).isEmpty();
+		assertThat(this.table.pickRandom(3, (node) -> true)).isEmpty();
 		fill(1);
-		assertThat(this.table.random(0, (node) -> true)).isEmpty();
+		assertThat(this.table.pickRandom(0, (node) -> true)).isEmpty();
 	}
 
 	@Test
 	void shufflingPermutesAndKeepsAllMembers() {
 		fill(50);
 		List<String> before = names();
-		this.table.shuffle();
+		this.table.shuffleProbeOrder();
 		List<String> after = names();
 		assertThat(after).isNotEqualTo(before).containsExactlyInAnyOrderElementsOf(before);
 		for (int i = 0; i < this.table.size(); i++) {
-			assertThat(this.table.at(i).index).isEqualTo(i);
+			assertThat(this.table.atProbeIndex(i).probeIndex).isEqualTo(i);
 		}
 	}
 
@@ -120,7 +120,7 @@ class MemberTableTests {
 		goes("n3", MemberStatus.FAILED, 25 * SECOND);
 		goes("n4", MemberStatus.LEFT, 25 * SECOND);
 		this.runtime.now = 40 * SECOND;
-		this.table.purge();
+		this.table.purgeExpired();
 		assertThat(names()).containsExactlyInAnyOrder("self", "n3", "n4", "n5");
 		assertThat(this.view.all()).extracting(Member::name).containsExactlyInAnyOrder("self", "n3", "n4", "n5");
 		assertThat(this.table.clusterSize()).isEqualTo(2);
@@ -133,7 +133,7 @@ class MemberTableTests {
 		NodeRecord node = node("n1");
 		change(node, MemberStatus.ALIVE, SECOND);
 		this.runtime.now = 1000 * SECOND;
-		this.table.purge();
+		this.table.purgeExpired();
 		assertThat(names()).containsExactlyInAnyOrder("self", "n1", "n2");
 		assertThat(this.table.clusterSize()).isEqualTo(3);
 	}
@@ -143,7 +143,7 @@ class MemberTableTests {
 		fill(2);
 		goes("self", MemberStatus.LEFT, 0);
 		this.runtime.now = 1000 * SECOND;
-		this.table.purge();
+		this.table.purgeExpired();
 		assertThat(names()).contains("self");
 	}
 
@@ -188,9 +188,9 @@ class MemberTableTests {
 		move(node("n1"), shared);
 		move(node("n2"), shared);
 		move(node("n1"), next);
-		assertThat(this.table.knowsAnySocket(List.of(shared))).isTrue();
+		assertThat(this.table.containsAnyAddress(List.of(shared))).isTrue();
 		this.table.remove(node("n2"));
-		assertThat(this.table.knowsAnySocket(List.of(shared))).isFalse();
+		assertThat(this.table.containsAnyAddress(List.of(shared))).isFalse();
 		assertThat(this.table.presentAddresses()).contains(next).doesNotContain(shared);
 		assertThat(this.table.clusterSize()).isEqualTo(2);
 	}
@@ -198,19 +198,21 @@ class MemberTableTests {
 	@Test
 	void allLostMembersAreTriedTheLatestMostOftenAndCountAsRecentForAnHour() {
 		LostMembers lost = lose(3);
-		Map<String, Long> tries = Stream.generate(() -> lost.next(1, true).get(0).name())
+		Map<String, Long> tries = Stream.generate(() -> lost.pickReconnectTargets(1, true).get(0).name())
 			.limit(1000)
 			.collect(Collectors.groupingBy((name) -> name, TreeMap::new, Collectors.counting()));
 		assertThat(List.copyOf(tries.values())).hasSize(3).isSorted();
 		this.runtime.now = 3600 * SECOND;
-		assertThat(lost.next(1, true)).isEmpty();
-		assertThat(lost.next(1, false)).hasSize(1);
+		assertThat(lost.pickReconnectTargets(1, true)).isEmpty();
+		assertThat(lost.pickReconnectTargets(1, false)).hasSize(1);
 	}
 
 	@Test
 	void onlyTheLatestLostMembersAreRemembered() {
 		LostMembers lost = lose(1025);
-		assertThat(lost.next(2000, true)).extracting(LostMembers.Lost::name).hasSize(1024).doesNotContain("lost0");
+		assertThat(lost.pickReconnectTargets(2000, true)).extracting(LostMembers.Lost::name)
+			.hasSize(1024)
+			.doesNotContain("lost0");
 	}
 
 	@Test
@@ -218,8 +220,8 @@ class MemberTableTests {
 		LostMembers lost = lose(2);
 		List<String> reported = new ArrayList<>();
 		for (String name : List.of("never lost", "lost0", "lost1")) {
-			lost.onReturn(() -> reported.add(name));
-			lost.returned(name);
+			lost.setReturnListener(() -> reported.add(name));
+			lost.onMemberReturned(name);
 		}
 		assertThat(reported).containsExactly("lost0");
 	}
@@ -227,7 +229,7 @@ class MemberTableTests {
 	private LostMembers lose(int count) {
 		LostMembers lost = new LostMembers(this.context, this.table);
 		for (int i = 0; i < count; i++) {
-			lost.lookFor("lost" + i, new InetSocketAddress("192.0.2.9", 1 + i));
+			lost.remember("lost" + i, new InetSocketAddress("192.0.2.9", 1 + i));
 		}
 		return lost;
 	}
@@ -256,13 +258,14 @@ class MemberTableTests {
 
 	private void change(NodeRecord node, MemberStatus status, long when) {
 		MemberStatus before = node.status();
-		node.change(node.state().with(StatusCodes.memberlist(status), 1), node.versions(), when, Instant.EPOCH);
+		node.changeState(node.state().withState(StatusCodes.toMemberlistCode(status), 1), node.versions(), when,
+				Instant.EPOCH);
 		this.table.publish(node, before);
 	}
 
 	private void move(NodeRecord node, InetSocketAddress address) {
-		this.table.change(node, new Message.NodeState(node.name, address.getAddress().getAddress(), address.getPort(),
-				null, 1, StatusCodes.memberlist(node.status()), null), Instant.EPOCH);
+		this.table.changeState(node, new Message.NodeState(node.name, address.getAddress().getAddress(),
+				address.getPort(), null, 1, StatusCodes.toMemberlistCode(node.status()), null), Instant.EPOCH);
 	}
 
 	private NodeRecord node(String name) {
@@ -280,12 +283,12 @@ class MemberTableTests {
 		this.table.add(first);
 		this.table.add(second);
 		this.table.remove(first);
-		assertThat(this.table.knowsAnySocket(List.of(address))).isTrue();
-		assertThat(this.table.knowsAnySocket(List.of(new InetSocketAddress(host, 80)))).isFalse();
-		assertThat(this.table.knowsAnySocket(List.of(InetSocketAddress.createUnresolved(host, port)))).isFalse();
-		assertThat(this.table.knowsAnySocket(List.of(new InetSocketAddress(otherHost, port)))).isFalse();
+		assertThat(this.table.containsAnyAddress(List.of(address))).isTrue();
+		assertThat(this.table.containsAnyAddress(List.of(new InetSocketAddress(host, 80)))).isFalse();
+		assertThat(this.table.containsAnyAddress(List.of(InetSocketAddress.createUnresolved(host, port)))).isFalse();
+		assertThat(this.table.containsAnyAddress(List.of(new InetSocketAddress(otherHost, port)))).isFalse();
 		this.table.remove(second);
-		assertThat(this.table.knowsAnySocket(List.of(address))).isFalse();
+		assertThat(this.table.containsAnyAddress(List.of(address))).isFalse();
 	}
 
 	private List<String> names() {
@@ -330,7 +333,7 @@ class MemberTableTests {
 		}
 
 		@Override
-		public Executor blocking() {
+		public Executor blockingExecutor() {
 			throw new UnsupportedOperationException();
 		}
 

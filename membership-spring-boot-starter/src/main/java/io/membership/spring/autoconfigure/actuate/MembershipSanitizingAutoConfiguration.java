@@ -22,11 +22,11 @@ public final class MembershipSanitizingAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = "membershipKeysSanitizingFunction")
 	SanitizingFunction membershipKeysSanitizingFunction() {
-		return SanitizingFunction.sanitizeValue().ifKeyMatches(MembershipSanitizingAutoConfiguration::isKey);
+		return SanitizingFunction.sanitizeValue().ifKeyMatches(MembershipSanitizingAutoConfiguration::isSecretProperty);
 	}
 
 	/** Matches property names in the notation of a file, or of the environment. */
-	private static boolean isKey(String name) {
+	private static boolean isSecretProperty(String name) {
 		String letters = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
 		return letters.startsWith("membership") && (letters.contains("encryptionkey") || letters.contains("rpcauthkey")
 				|| letters.contains("consultoken"));

@@ -2,7 +2,7 @@ package io.membership.spring.autoconfigure.cloud;
 
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.context.ClusterRuntime;
-import io.membership.spring.internal.context.LiveProperties;
+import io.membership.spring.internal.context.PropertyRefresher;
 import io.membership.spring.internal.properties.MembershipProperties;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -29,13 +29,16 @@ public final class MembershipRefreshAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	Refresh membershipRefresh(MembershipProperties properties, Environment environment, ClusterRuntime runtime) {
-		return new Refresh(new LiveProperties(properties, environment, runtime.node()));
+	RefreshListener membershipRefresh(MembershipProperties properties, Environment environment,
+			ClusterRuntime runtime) {
+		return new RefreshListener(new PropertyRefresher(properties, environment, runtime.node()));
 	}
 
 	/** Applies the properties that have changed. */
-	record Refresh(
-			LiveProperties properties) implements ApplicationListener<EnvironmentChangeEvent>, AopInfrastructureBean {
+	record RefreshListener(PropertyRefresher properties)
+			implements
+				ApplicationListener<EnvironmentChangeEvent>,
+				AopInfrastructureBean {
 
 		@Override
 		public void onApplicationEvent(EnvironmentChangeEvent event) {

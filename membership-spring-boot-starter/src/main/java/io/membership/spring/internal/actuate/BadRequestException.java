@@ -8,15 +8,15 @@ import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException
 /** Thrown for an invalid request; names the valid values. */
 public final class BadRequestException extends InvalidEndpointRequestException {
 
-	private final List<String> known;
+	private final List<String> validValues;
 
 	public BadRequestException(String reason, Collection<String> known) {
 		super(reason, reason);
-		this.known = List.copyOf(known);
+		this.validValues = List.copyOf(known);
 	}
 
-	ErrorDescriptor descriptor() {
-		return new ErrorDescriptor(String.valueOf(getReason()), this.known);
+	ErrorDescriptor toErrorDescriptor() {
+		return new ErrorDescriptor(String.valueOf(getReason()), this.validValues);
 	}
 
 }

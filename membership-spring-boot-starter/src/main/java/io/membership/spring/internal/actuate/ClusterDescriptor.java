@@ -63,7 +63,8 @@ public record ClusterDescriptor(@Nullable String name, Self self, Counts counts,
 			Member local = memberlist.localMember();
 			MemberStatus status = node.member(local.name()).map(ClusterMember::status).orElse(local.status());
 			return new Self(local.name(), Addresses.format(local.address()),
-					memberlist.isRunning() ? MemberDescriptor.text(status) : "stopped", memberlist.healthScore());
+					memberlist.isRunning() ? MemberDescriptor.formatStatus(status) : "stopped",
+					memberlist.healthScore());
 		}
 
 	}
@@ -80,13 +81,13 @@ public record ClusterDescriptor(@Nullable String name, Self self, Counts counts,
 	public record Counts(int alive, int suspect, int leaving, int failed, int left) {
 
 		static Counts of(List<MemberDescriptor> members) {
-			return new Counts(count(members, MemberStatus.ALIVE), count(members, MemberStatus.SUSPECT),
-					count(members, MemberStatus.LEAVING), count(members, MemberStatus.FAILED),
-					count(members, MemberStatus.LEFT));
+			return new Counts(countWithStatus(members, MemberStatus.ALIVE),
+					countWithStatus(members, MemberStatus.SUSPECT), countWithStatus(members, MemberStatus.LEAVING),
+					countWithStatus(members, MemberStatus.FAILED), countWithStatus(members, MemberStatus.LEFT));
 		}
 
-		private static int count(List<MemberDescriptor> members, MemberStatus status) {
-			String text = MemberDescriptor.text(status);
+		private static int countWithStatus(List<MemberDescriptor> members, MemberStatus status) {
+			String text = MemberDescriptor.formatStatus(status);
 			return (int) members.stream().filter((member) -> member.status().equals(text)).count();
 		}
 

@@ -33,8 +33,8 @@ public final class ClusterDiagnosisEndpoint implements AopInfrastructureBean {
 	 */
 	@ReadOperation
 	public DiagnosisDescriptor diagnosis() {
-		return DiagnosisDescriptor
-			.of(Waiting.of(this.node.memberlist().diagnose(), "The local member could not complete the diagnosis"));
+		return DiagnosisDescriptor.of(EndpointFutures.await(this.node.memberlist().diagnose(),
+				"The local member could not complete the diagnosis"));
 	}
 
 	/**

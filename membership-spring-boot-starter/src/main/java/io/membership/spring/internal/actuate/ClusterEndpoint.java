@@ -33,7 +33,7 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 
 	private static final List<String> STATUSES = Stream
 		.of(MemberStatus.ALIVE, MemberStatus.SUSPECT, MemberStatus.LEAVING, MemberStatus.LEFT, MemberStatus.FAILED)
-		.map(MemberDescriptor::text)
+		.map(MemberDescriptor::formatStatus)
 		.toList();
 
 	private final LocalNode node;
@@ -73,15 +73,15 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 		List<MemberDescriptor> members = this.node.membership()
 			.allMembers()
 			.stream()
-			.filter((member) -> statuses.contains(MemberDescriptor.text(member.status())))
+			.filter((member) -> statuses.contains(MemberDescriptor.formatStatus(member.status())))
 			.filter((member) -> TagFilter.matches(tags, member.tags()))
 			.map((member) -> MemberDescriptor.of(this.node, member, this.sanitizer,
-					Boolean.TRUE.equals(coordinates) ? coordinate(member) : null, null))
+					Boolean.TRUE.equals(coordinates) ? findCoordinate(member) : null, null))
 			.toList();
 		return ClusterDescriptor.of(this.node, members, sections);
 	}
 
-	private @Nullable List<Double> coordinate(ClusterMember member) {
+	private @Nullable List<Double> findCoordinate(ClusterMember member) {
 		return this.node.cluster()
 			.flatMap((cluster) -> cluster.coordinate(member.name()))
 			.map((known) -> DoubleStream.of(known.vector()).boxed().toList())
@@ -124,7 +124,7 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 			.orElseGet(() -> this.node.membership()
 				.forget(member.name())
 				.thenApply((forgotten) -> forgotten ? Removal.REMOVED : Removal.REFUSED));
-		return Waiting.of(removal, "The member could not be removed");
+		return EndpointFutures.await(removal, "The member could not be removed");
 	}
 
 	/** The outcome of a request to remove a member. */

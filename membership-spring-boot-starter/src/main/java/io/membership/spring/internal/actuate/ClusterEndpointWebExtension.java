@@ -35,12 +35,12 @@ import org.springframework.core.NestedExceptionUtils;
 @EndpointWebExtension(endpoint = ClusterEndpoint.class)
 public final class ClusterEndpointWebExtension implements AopInfrastructureBean {
 
-	private static final int CONFLICT = 409;
+	private static final int STATUS_CONFLICT = 409;
 
-	private static final int GATEWAY_TIMEOUT = 504;
+	private static final int STATUS_GATEWAY_TIMEOUT = 504;
 
 	/** Maximum time for which a query may hold a request thread. */
-	private static final Duration LONGEST_QUERY = Duration.ofSeconds(60);
+	private static final Duration MAX_QUERY_TIMEOUT = Duration.ofSeconds(60);
 
 	private final ClusterEndpoint endpoint;
 
@@ -64,7 +64,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	@RegisterReflectionForBinding(ErrorDescriptor.class)
 	public WebEndpointResponse<OperationResponseBody> cluster(@Nullable List<String> status, @Nullable List<String> tag,
 			@Nullable Boolean coordinates, @Nullable String name) {
-		return Answers.orNotFound(
+		return EndpointResponses.okOrNotFound(
 				() -> (name != null) ? this.endpoint.member(name) : this.endpoint.cluster(status, tag, coordinates));
 	}
 
@@ -93,12 +93,13 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 			return switch (this.endpoint.remove(prune, name)) {
 				case REMOVED -> new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
 				case UNKNOWN -> new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND);
-				case REFUSED -> error("Only another member that has failed or left can be removed.", CONFLICT);
+				case REFUSED ->
+					errorResponse("Only another member that has failed or left can be removed.", STATUS_CONFLICT);
 			};
 		}
 		catch (IllegalStateException ex) {
 			if (NestedExceptionUtils.getRootCause(ex) instanceof TimeoutException) {
-				return error("The removal could not be gossiped in time.", GATEWAY_TIMEOUT);
+				return errorResponse("The removal could not be gossiped in time.", STATUS_GATEWAY_TIMEOUT);
 			}
 			throw ex;
 		}
@@ -111,15 +112,16 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	 * @return 200 with the number of members reached, even if it is zero
 	 */
 	@WriteOperation
-	@RegisterReflectionForBinding(Joined.class)
+	@RegisterReflectionForBinding(JoinDescriptor.class)
 	public WebEndpointResponse<OperationResponseBody> join(List<String> addresses, @Nullable Boolean replay) {
-		return Answers.orBadRequest(() -> {
+		return EndpointResponses.okOrBadRequest(() -> {
 			if (addresses.isEmpty()) {
 				throw new BadRequestException("At least one address to join is required.", List.of());
 			}
-			JoinResult result = Waiting.of(serf().join(addresses, !Boolean.TRUE.equals(replay)),
+			JoinResult result = EndpointFutures.await(
+					requireSerfCluster().join(addresses, !Boolean.TRUE.equals(replay)),
 					"The addresses could not be joined");
-			return new Joined(result.reached(), result.failures());
+			return new JoinDescriptor(result.reached(), result.failures());
 		});
 	}
 
@@ -141,51 +143,53 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	 * is invalid
 	 */
 	@WriteOperation
-	@RegisterReflectionForBinding({ Published.class, Answered.class })
+	@RegisterReflectionForBinding({ PublishedEventDescriptor.class, QueryResultDescriptor.class })
 	public WebEndpointResponse<OperationResponseBody> send(@Selector String kind, String name, @Nullable String payload,
 			@Nullable Boolean coalesce, @Nullable List<String> nodes, @Nullable List<String> tags,
 			@Nullable Boolean ack, @Nullable Integer relayFactor, @Nullable Duration timeout) {
 		byte[] bytes = ((payload != null) ? payload : "").getBytes(StandardCharsets.UTF_8);
-		return Answers.orNotFound(() -> switch (kind) {
-			case "events" -> publish(name, bytes, Boolean.TRUE.equals(coalesce));
-			case "queries" -> query(
+		return EndpointResponses.okOrNotFound(() -> switch (kind) {
+			case "events" -> publishEvent(name, bytes, Boolean.TRUE.equals(coalesce));
+			case "queries" -> runQuery(
 					QueryRequest.of(name, bytes)
 						.toNodes((nodes != null) ? nodes : List.of())
 						.toTags(TagFilter.parse(tags))
 						.withAck(Boolean.TRUE.equals(ack))
 						.withRelayFactor((relayFactor != null) ? relayFactor : 0),
-					(timeout != null) ? timeout : serf().defaultQueryTimeout());
+					(timeout != null) ? timeout : requireSerfCluster().defaultQueryTimeout());
 			default -> null;
 		});
 	}
 
-	private Published publish(String name, byte[] payload, boolean coalesce) {
-		Waiting.of(serf().publish(name, payload, coalesce), "The event could not be sent");
-		return new Published(name, payload.length);
+	private PublishedEventDescriptor publishEvent(String name, byte[] payload, boolean coalesce) {
+		EndpointFutures.await(requireSerfCluster().publish(name, payload, coalesce), "The event could not be sent");
+		return new PublishedEventDescriptor(name, payload.length);
 	}
 
-	private Answered query(QueryRequest request, Duration timeout) {
+	private QueryResultDescriptor runQuery(QueryRequest request, Duration timeout) {
 		if (request.name().startsWith(DefaultQueryRequest.INTERNAL_PREFIX)) {
 			throw new BadRequestException("Names that begin with " + DefaultQueryRequest.INTERNAL_PREFIX
 					+ " are reserved for Serf's internal queries.", List.of());
 		}
-		if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(LONGEST_QUERY) > 0) {
+		if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(MAX_QUERY_TIMEOUT) > 0) {
 			throw new BadRequestException(
-					"The timeout must be positive and at most " + LONGEST_QUERY.toSeconds() + "s.", List.of());
+					"The timeout must be positive and at most " + MAX_QUERY_TIMEOUT.toSeconds() + "s.", List.of());
 		}
-		PendingQuery query = serf().query(request.withTimeout(timeout), new QueryListener() {
+		PendingQuery query = requireSerfCluster().query(request.withTimeout(timeout), new QueryListener() {
 		});
-		QueryResult result = Waiting.of(query.result(), LONGEST_QUERY.multipliedBy(2), "The query could not be sent");
-		return new Answered(result.acks(), result.answers().stream().map(Answer::of).toList(), result.refusals());
+		QueryResult result = EndpointFutures.await(query.result(), MAX_QUERY_TIMEOUT.multipliedBy(2),
+				"The query could not be sent");
+		return new QueryResultDescriptor(result.acks(), result.answers().stream().map(Answer::of).toList(),
+				result.refusals());
 	}
 
-	private Cluster serf() {
+	private Cluster requireSerfCluster() {
 		return this.endpoint.node()
 			.cluster()
 			.orElseThrow(() -> new BadRequestException("This operation requires membership.protocol=serf.", List.of()));
 	}
 
-	private static WebEndpointResponse<OperationResponseBody> error(String reason, int status) {
+	private static WebEndpointResponse<OperationResponseBody> errorResponse(String reason, int status) {
 		return new WebEndpointResponse<>(new ErrorDescriptor(reason, List.of()), status);
 	}
 
@@ -195,7 +199,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	 * @param reached number of members reached
 	 * @param failures reasons of failures, by address
 	 */
-	public record Joined(int reached, Map<String, String> failures) implements OperationResponseBody {
+	public record JoinDescriptor(int reached, Map<String, String> failures) implements OperationResponseBody {
 	}
 
 	/**
@@ -204,7 +208,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	 * @param name name of the event
 	 * @param bytes size of its payload
 	 */
-	public record Published(String name, int bytes) implements OperationResponseBody {
+	public record PublishedEventDescriptor(String name, int bytes) implements OperationResponseBody {
 	}
 
 	/**
@@ -214,7 +218,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	 * @param answers the answers
 	 * @param refusals why members cannot answer, by their names; untrusted text
 	 */
-	public record Answered(List<String> acks, List<Answer> answers,
+	public record QueryResultDescriptor(List<String> acks, List<Answer> answers,
 			Map<String, String> refusals) implements OperationResponseBody {
 	}
 

@@ -32,40 +32,40 @@ import org.springframework.boot.health.contributor.Status;
 public final class ClusterHealthIndicator extends AbstractHealthIndicator implements AopInfrastructureBean {
 
 	/** Minimum time without a heartbeat after which the event loop counts as dead. */
-	private static final Duration DEAD_AFTER = Duration.ofSeconds(10);
+	private static final Duration MIN_HEARTBEAT_TIMEOUT = Duration.ofSeconds(10);
 
 	/** Extends the timeout if the probe interval is long. */
-	private static final int DEAD_AFTER_PROBES = 10;
+	private static final int HEARTBEAT_TIMEOUT_PROBE_INTERVALS = 10;
 
 	private final LocalNode node;
 
-	private final LongSupplier nanoTime;
+	private final LongSupplier nanoClock;
 
 	public ClusterHealthIndicator(LocalNode node) {
 		this(node, System::nanoTime);
 	}
 
-	ClusterHealthIndicator(LocalNode node, LongSupplier nanoTime) {
+	ClusterHealthIndicator(LocalNode node, LongSupplier nanoClock) {
 		super("The health of the cluster member could not be read");
 		this.node = node;
-		this.nanoTime = nanoTime;
+		this.nanoClock = nanoClock;
 	}
 
 	@Override
 	protected void doHealthCheck(Health.Builder builder) {
 		if (this.node.memberlist().isRunning()) {
-			describeGossip(builder, this.node);
+			addGossipHealth(builder, this.node);
 		}
 		else {
 			builder.down().withDetail("clusterState", ClusterCondition.STOPPED);
 		}
-		this.node.cluster().ifPresent((cluster) -> describeSerf(builder, cluster));
+		this.node.cluster().ifPresent((cluster) -> addSerfHealth(builder, cluster));
 	}
 
 	/**
 	 * Adds details of Serf's protocol. A member is down while another node has its name.
 	 */
-	private static void describeSerf(Health.Builder builder, InternalCluster cluster) {
+	private static void addSerfHealth(Health.Builder builder, InternalCluster cluster) {
 		if (cluster.state() == LifecycleState.NAME_LOST) {
 			builder.down();
 		}
@@ -75,21 +75,22 @@ public final class ClusterHealthIndicator extends AbstractHealthIndicator implem
 			.withDetail("snapshotErrors", cluster.metrics().count(Counter.SNAPSHOT_ERRORS));
 	}
 
-	private void describeGossip(Health.Builder builder, LocalNode node) {
+	private void addGossipHealth(Health.Builder builder, LocalNode node) {
 		InternalMemberlist memberlist = node.memberlist();
 		MemberlistMetrics metrics = memberlist.metrics();
-		long now = this.nanoTime.getAsLong();
+		long now = this.nanoClock.getAsLong();
 		// another thread may have written slightly later than now
 		long heartbeatAge = Math.max(0, now - metrics.heartbeatNanoTime());
-		LocalNode.Counts counts = node.counts();
-		boolean dead = heartbeatAge > deadAfterNanos(memberlist.config());
+		LocalNode.Counts counts = node.memberCounts();
+		boolean dead = heartbeatAge > heartbeatTimeoutNanos(memberlist.config());
 		boolean left = !memberlist.localMember().status().isPresent();
-		builder.status(status(dead || metrics.addressLost() || metrics.unreachable(), left))
+		builder.status(determineStatus(dead || metrics.isAddressLost() || metrics.isUnreachable(), left))
 			.withDetail("clusterState",
 					(left && !dead) ? ClusterCondition.LEFT
-							: condition(dead || metrics.stalled(), metrics.healthScore(), counts, memberlist.config()))
-			.withDetail("addressLost", metrics.addressLost())
-			.withDetail("unreachable", metrics.unreachable())
+							: determineCondition(dead || metrics.isStalled(), metrics.healthScore(), counts,
+									memberlist.config()))
+			.withDetail("addressLost", metrics.isAddressLost())
+			.withDetail("unreachable", metrics.isUnreachable())
 			.withDetail("healthScore", metrics.healthScore())
 			.withDetail("alive", counts.unsuspected())
 			.withDetail("suspect", counts.suspect())
@@ -98,19 +99,19 @@ public final class ClusterHealthIndicator extends AbstractHealthIndicator implem
 			.withDetail("heartbeatAgeMs", Duration.ofNanos(heartbeatAge).toMillis())
 			.withDetail("pushPullAgeMs", Duration.ofNanos(Math.max(0, now - metrics.lastPushPullNanoTime())).toMillis())
 			.withDetail("broadcastQueueDepth", metrics.broadcastQueueDepth())
-			.withDetail("eventQueueDepth", metrics.listeners().depth())
-			.withDetail("listenerErrors", metrics.listeners().errors())
+			.withDetail("eventQueueDepth", metrics.listenerMetrics().depth())
+			.withDetail("listenerErrors", metrics.listenerMetrics().errors())
 			.withDetail("encrypted", memberlist.isEncrypted());
 	}
 
-	private static Status status(boolean down, boolean left) {
+	private static Status determineStatus(boolean down, boolean left) {
 		if (down) {
 			return Status.DOWN;
 		}
 		return left ? Status.OUT_OF_SERVICE : Status.UP;
 	}
 
-	private static ClusterCondition condition(boolean stalled, int healthScore, LocalNode.Counts counts,
+	private static ClusterCondition determineCondition(boolean stalled, int healthScore, LocalNode.Counts counts,
 			MemberlistConfig config) {
 		if (stalled) {
 			return ClusterCondition.STALLED;
@@ -123,8 +124,9 @@ public final class ClusterHealthIndicator extends AbstractHealthIndicator implem
 				: ClusterCondition.OK;
 	}
 
-	private static long deadAfterNanos(MemberlistConfig config) {
-		return Math.max(DEAD_AFTER.toNanos(), config.probe().interval().multipliedBy(DEAD_AFTER_PROBES).toNanos());
+	private static long heartbeatTimeoutNanos(MemberlistConfig config) {
+		return Math.max(MIN_HEARTBEAT_TIMEOUT.toNanos(),
+				config.probe().interval().multipliedBy(HEARTBEAT_TIMEOUT_PROBE_INTERVALS).toNanos());
 	}
 
 }

@@ -34,9 +34,9 @@ public final class ClusterKeysEndpoint implements AopInfrastructureBean {
 	private static final List<String> OPERATIONS = List.of("install", "use", "remove", "rotate");
 
 	/** Each key operation is one query, and a rotation consists of five. */
-	private static final Duration LIMIT = Duration.ofMinutes(5);
+	private static final Duration OPERATION_TIMEOUT = Duration.ofMinutes(5);
 
-	private static final String PROBLEM = "The key operation failed or timed out";
+	private static final String FAILURE_MESSAGE = "The key operation failed or timed out";
 
 	private final Cluster cluster;
 
@@ -51,7 +51,8 @@ public final class ClusterKeysEndpoint implements AopInfrastructureBean {
 	@ReadOperation
 	@RegisterReflectionForBinding({ Keys.class, ErrorDescriptor.class })
 	public WebEndpointResponse<OperationResponseBody> keys() {
-		return Answers.orBadRequest(() -> Keys.of(Waiting.of(this.cluster.keys().list(), LIMIT, PROBLEM), ""));
+		return EndpointResponses.okOrBadRequest(() -> Keys
+			.of(EndpointFutures.await(this.cluster.keys().list(), OPERATION_TIMEOUT, FAILURE_MESSAGE), ""));
 	}
 
 	/**
@@ -67,21 +68,23 @@ public final class ClusterKeysEndpoint implements AopInfrastructureBean {
 	@RegisterReflectionForBinding(Rotation.class)
 	public WebEndpointResponse<OperationResponseBody> change(@Selector String operation, String key,
 			@Nullable List<String> gone) {
-		return Answers.orBadRequest(() -> {
+		return EndpointResponses.okOrBadRequest(() -> {
 			KeyManager keys = this.cluster.keys();
 			return switch (operation) {
-				case "install" -> Keys.of(Waiting.of(keys.install(key), LIMIT, PROBLEM), key);
-				case "use" -> Keys.of(Waiting.of(keys.use(key), LIMIT, PROBLEM), key);
-				case "remove" -> Keys.of(Waiting.of(keys.remove(key), LIMIT, PROBLEM), key);
-				case "rotate" ->
-					Rotation.of(Waiting.of(keys.rotate(key, (gone != null) ? gone : List.of()), LIMIT, PROBLEM), key);
+				case "install" ->
+					Keys.of(EndpointFutures.await(keys.install(key), OPERATION_TIMEOUT, FAILURE_MESSAGE), key);
+				case "use" -> Keys.of(EndpointFutures.await(keys.use(key), OPERATION_TIMEOUT, FAILURE_MESSAGE), key);
+				case "remove" ->
+					Keys.of(EndpointFutures.await(keys.remove(key), OPERATION_TIMEOUT, FAILURE_MESSAGE), key);
+				case "rotate" -> Rotation.of(EndpointFutures.await(keys.rotate(key, (gone != null) ? gone : List.of()),
+						OPERATION_TIMEOUT, FAILURE_MESSAGE), key);
 				default -> throw new BadRequestException("Unknown operation '" + operation + "'.", OPERATIONS);
 			};
 		});
 	}
 
 	/** A member's message may quote the key. */
-	private static String withoutKey(String text, String key) {
+	private static String maskKey(String text, String key) {
 		return key.isBlank() ? text : text.replace(key.strip(), "******");
 	}
 
@@ -106,7 +109,7 @@ public final class ClusterKeysEndpoint implements AopInfrastructureBean {
 						result.primaryKeys().getOrDefault(entry.getKey(), 0)))
 				.toList();
 			Map<String, String> messages = new TreeMap<>();
-			result.messages().forEach((member, message) -> messages.put(member, withoutKey(message, key)));
+			result.messages().forEach((member, message) -> messages.put(member, maskKey(message, key)));
 			return new Keys(result.members(), result.answers(), result.errors(), result.error(), keys, messages,
 					result.missing());
 		}
@@ -136,7 +139,7 @@ public final class ClusterKeysEndpoint implements AopInfrastructureBean {
 
 	/**
 	 * The outcome of a rotation.
-	 * 
+	 *
 	 * @param complete whether it is complete
 	 * @param phase the last phase that was started
 	 * @param problem the reason why it stopped, if it did
@@ -149,7 +152,7 @@ public final class ClusterKeysEndpoint implements AopInfrastructureBean {
 		static Rotation of(KeyRotation rotation, String key) {
 			String problem = rotation.problem();
 			return new Rotation(rotation.complete(), rotation.phase().name(),
-					(problem != null) ? withoutKey(problem, key) : null, rotation.notAnswered(), rotation.steps());
+					(problem != null) ? maskKey(problem, key) : null, rotation.notAnswered(), rotation.steps());
 		}
 
 	}

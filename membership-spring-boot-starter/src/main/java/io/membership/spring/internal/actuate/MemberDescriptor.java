@@ -46,16 +46,16 @@ public record MemberDescriptor(String name, String address, String status, Insta
 		boolean serf = node.cluster().isPresent();
 		PayloadText metadata = serf ? null
 				: node.memberlist().member(member.name()).map(Member::metadata).map(PayloadText::of).orElse(null);
-		return new MemberDescriptor(member.name(), Addresses.format(member.address()), text(member.status()),
+		return new MemberDescriptor(member.name(), Addresses.format(member.address()), formatStatus(member.status()),
 				member.since(), serf ? sanitizer.sanitize(member.tags()) : null,
 				(metadata != null) ? metadata.text() : null, (metadata != null) ? metadata.encoding() : null,
 				(member.status() == MemberStatus.FAILED) ? member.failureConfirmed() : null,
 				MemberDetails.of(member).reapAt(),
-				node.roundTrip(member.name()).map((time) -> time.toNanos() / NANOS_PER_MILLI).orElse(null), coordinate,
-				protocol);
+				node.estimateRoundTripTime(member.name()).map((time) -> time.toNanos() / NANOS_PER_MILLI).orElse(null),
+				coordinate, protocol);
 	}
 
-	static String text(MemberStatus status) {
+	static String formatStatus(MemberStatus status) {
 		return status.name().toLowerCase(Locale.ROOT);
 	}
 
@@ -76,7 +76,7 @@ public record MemberDescriptor(String name, String address, String status, Insta
 			Long incarnation = node.memberlist().member(member.name()).map(Member::incarnation).orElse(null);
 			return node.cluster()
 				.map((cluster) -> new Protocol(gossipVersion, MemberDetails.of(member).versions().delegateCurrent(),
-						incarnation, MemberDetails.of(member).statusTime(),
+						incarnation, MemberDetails.of(member).statusLamportTime(),
 						member.name().equals(cluster.name()) ? Clocks.of(cluster.metrics()) : null))
 				.orElseGet(() -> new Protocol(gossipVersion, null, incarnation, null, null));
 		}

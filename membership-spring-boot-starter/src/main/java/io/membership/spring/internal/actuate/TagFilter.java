@@ -11,7 +11,7 @@ import org.springframework.util.StringUtils;
 /** Parses the tags in a request parameter, each as {@code name=value}. */
 final class TagFilter {
 
-	private static final List<String> FORM = List.of("name=value");
+	private static final List<String> EXPECTED_FORMAT = List.of("name=value");
 
 	private TagFilter() {
 	}
@@ -31,10 +31,11 @@ final class TagFilter {
 			}
 			int equals = tag.indexOf('=');
 			if (equals <= 0) {
-				throw new BadRequestException("'" + tag + "' is not a tag. Write it as name=value.", FORM);
+				throw new BadRequestException("'" + tag + "' is not a tag. Write it as name=value.", EXPECTED_FORMAT);
 			}
 			if (wanted.put(tag.substring(0, equals), tag.substring(equals + 1)) != null) {
-				throw new BadRequestException("The tag '" + tag.substring(0, equals) + "' is given twice.", FORM);
+				throw new BadRequestException("The tag '" + tag.substring(0, equals) + "' is given twice.",
+						EXPECTED_FORMAT);
 			}
 		}
 		return wanted;

@@ -10,18 +10,18 @@ import org.springframework.util.StringUtils;
 /** Shared code for members in Testcontainers and Docker Compose. */
 final class ContainerMember {
 
-	static final int PORT = 7946;
+	static final int DEFAULT_PORT = 7946;
 
 	/** HashiCorp's image, and the service connection name to use for any other image. */
 	static final String[] CONNECTION_NAMES = { "hashicorp/serf", "serf" };
 
 	/** The environment variable form of {@code membership.encryption.keys}. */
-	private static final String KEYS = "MEMBERSHIP_ENCRYPTION_KEYS";
+	private static final String ENCRYPTION_KEYS_VARIABLE = "MEMBERSHIP_ENCRYPTION_KEYS";
 
 	private ContainerMember() {
 	}
 
-	static List<String> join(String host, int port) {
+	static List<String> joinAddresses(String host, int port) {
 		return List.of(host + ":" + port);
 	}
 
@@ -30,7 +30,7 @@ final class ContainerMember {
 	 * @see MembershipConnectionDetails#getEncryptionKeys()
 	 */
 	static List<String> encryptionKeys(Map<String, String> environment) {
-		return List.of(StringUtils.tokenizeToStringArray(environment.get(KEYS), ","));
+		return List.of(StringUtils.tokenizeToStringArray(environment.get(ENCRYPTION_KEYS_VARIABLE), ","));
 	}
 
 }

@@ -39,7 +39,8 @@ final class MembershipContainerConnectionDetailsFactory
 
 		@Override
 		public List<String> getJoin() {
-			return ContainerMember.join(getContainer().getHost(), getContainer().getMappedPort(ContainerMember.PORT));
+			return ContainerMember.joinAddresses(getContainer().getHost(),
+					getContainer().getMappedPort(ContainerMember.DEFAULT_PORT));
 		}
 
 		@Override

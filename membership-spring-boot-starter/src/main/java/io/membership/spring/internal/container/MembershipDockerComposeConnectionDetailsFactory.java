@@ -29,7 +29,8 @@ final class MembershipDockerComposeConnectionDetailsFactory
 
 		Details(RunningService service) {
 			super(service);
-			this.join = ContainerMember.join(service.host(), service.ports().get(ContainerMember.PORT));
+			this.join = ContainerMember.joinAddresses(service.host(),
+					service.ports().get(ContainerMember.DEFAULT_PORT));
 			this.encryptionKeys = ContainerMember.encryptionKeys(service.env());
 		}
 

@@ -35,7 +35,7 @@ public final class AddressProperty {
 	}
 
 	/** Parses an address that others must be able to send to. */
-	public static InetAddress resolveReachable(String setting, String text) {
+	public static InetAddress resolveNonWildcard(String setting, String text) {
 		InetAddress address = resolve(setting, text);
 		if (address.isAnyLocalAddress()) {
 			throw new ConfigException(setting,

@@ -8,10 +8,10 @@ import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 /**
  * Distinguishes the beans that an application defines from mocks in its tests.
  *
- * @param beans the bean factory
- * @param configuration the class that declares the auto-configured beans
+ * @param beanFactory the bean factory
+ * @param autoConfigurationClass the class that declares the auto-configured beans
  */
-public record ApplicationBeans(ConfigurableBeanFactory beans, Class<?> configuration) {
+public record ApplicationBeans(ConfigurableBeanFactory beanFactory, Class<?> autoConfigurationClass) {
 
 	/**
 	 * Returns the application's bean if it made an auto-configured bean back off, and
@@ -20,14 +20,14 @@ public record ApplicationBeans(ConfigurableBeanFactory beans, Class<?> configura
 	 * @param name name of the auto-configured bean
 	 */
 	public <T> T getOrCreate(String name, Class<T> type, Supplier<? extends T> create) {
-		return isAutoConfigured(name) ? create.get() : this.beans.getBean(type);
+		return isAutoConfigured(name) ? create.get() : this.beanFactory.getBean(type);
 	}
 
 	/** The name alone does not decide, because the application's bean can have it too. */
 	private boolean isAutoConfigured(String name) {
 		try {
-			String factory = this.beans.getMergedBeanDefinition(name).getFactoryBeanName();
-			return factory != null && this.beans.isTypeMatch(factory, this.configuration);
+			String factory = this.beanFactory.getMergedBeanDefinition(name).getFactoryBeanName();
+			return factory != null && this.beanFactory.isTypeMatch(factory, this.autoConfigurationClass);
 		}
 		catch (NoSuchBeanDefinitionException ex) {
 			return false;

@@ -21,9 +21,9 @@ import org.springframework.core.env.Environment;
  */
 public final class EncryptionKeys {
 
-	private static final String SETTING = "encryption.keys";
+	private static final String KEYS_PROPERTY = "encryption.keys";
 
-	private static final String ACTION = "Use 16, 24 or 32 random bytes in Base64, for example from "
+	private static final String KEY_FORMAT_ADVICE = "Use 16, 24 or 32 random bytes in Base64, for example from "
 			+ "'openssl rand -base64 32'.";
 
 	private EncryptionKeys() {
@@ -34,7 +34,7 @@ public final class EncryptionKeys {
 	 * keys of the cluster.
 	 * @param configured the keys to use without such a file
 	 */
-	public static Keyring keyring(EncryptionProperties properties, List<String> configured) {
+	public static Keyring loadKeyring(EncryptionProperties properties, List<String> configured) {
 		Path file = properties.keyringFile();
 		if (file != null) {
 			try {
@@ -49,7 +49,7 @@ public final class EncryptionKeys {
 								+ "key that the cluster uses now.");
 			}
 		}
-		return configured(configured, properties.required());
+		return parseKeys(configured, properties.required());
 	}
 
 	/**
@@ -60,38 +60,39 @@ public final class EncryptionKeys {
 	 */
 	public static void checkPlaintextIsIntended(Environment environment) {
 		Binder binder = Binder.get(environment);
-		boolean empty = binder.bind("membership." + SETTING, Bindable.listOf(String.class))
+		boolean empty = binder.bind("membership." + KEYS_PROPERTY, Bindable.listOf(String.class))
 			.map(List::isEmpty)
 			.orElseGet(() -> false);
 		if (empty && binder.bind("membership.encryption.required", Boolean.class).orElseGet(() -> true)) {
-			throw new ConfigException(SETTING, "it is set, but empty.",
-					ACTION + " To run without a key, remove the property or set membership.encryption.required=false.");
+			throw new ConfigException(KEYS_PROPERTY, "it is set, but empty.", KEY_FORMAT_ADVICE
+					+ " To run without a key, remove the property or set membership.encryption.required=false.");
 		}
 	}
 
-	static Keyring configured(List<String> texts, boolean required) {
+	static Keyring parseKeys(List<String> texts, boolean required) {
 		if (texts.isEmpty() && required) {
 			throw new ConfigException("encryption.required", "it is true, but no key is configured.",
 					"Set membership.encryption.keys, or set membership.encryption.required=false.");
 		}
 		List<byte[]> keys = new ArrayList<>(texts.size());
 		for (int i = 0; i < texts.size(); i++) {
-			keys.add(decode(texts.get(i).strip(), "key " + (i + 1) + " of " + texts.size()));
+			keys.add(decodeKey(texts.get(i).strip(), "key " + (i + 1) + " of " + texts.size()));
 		}
 		return Keyring.of(keys);
 	}
 
-	private static byte[] decode(String text, String which) {
+	private static byte[] decodeKey(String text, String which) {
 		byte[] key;
 		try {
 			key = Base64.getDecoder().decode(text);
 		}
 		catch (IllegalArgumentException ex) {
 			// without the cause, whose message quotes characters of the key
-			throw new ConfigException(SETTING, which + ", of " + text.length() + " characters, is not Base64.", ACTION);
+			throw new ConfigException(KEYS_PROPERTY, which + ", of " + text.length() + " characters, is not Base64.",
+					KEY_FORMAT_ADVICE);
 		}
 		if (key.length != 16 && key.length != 24 && key.length != 32) {
-			throw new ConfigException(SETTING, which + " has " + key.length + " bytes.", ACTION);
+			throw new ConfigException(KEYS_PROPERTY, which + " has " + key.length + " bytes.", KEY_FORMAT_ADVICE);
 		}
 		return key;
 	}

@@ -14,13 +14,13 @@ import org.springframework.util.ClassUtils;
  */
 public final class NeverRefreshable {
 
-	private static final String PROPERTY = "spring.cloud.refresh.never-refreshable";
+	private static final String PROPERTY_NAME = "spring.cloud.refresh.never-refreshable";
 
-	private static final String SOURCE = "membershipNeverRefreshable";
+	private static final String PROPERTY_SOURCE_NAME = "membershipNeverRefreshable";
 
-	private static final String SPRING_CLOUDS_DEFAULT = "com.zaxxer.hikari.HikariDataSource";
+	private static final String DEFAULT_EXCLUDED_CLASS = "com.zaxxer.hikari.HikariDataSource";
 
-	private static final String REFRESHER = "org.springframework.cloud.context.refresh.ContextRefresher";
+	private static final String CONTEXT_REFRESHER_CLASS = "org.springframework.cloud.context.refresh.ContextRefresher";
 
 	private NeverRefreshable() {
 	}
@@ -32,11 +32,12 @@ public final class NeverRefreshable {
 	 * default
 	 * @param names names of the classes, separated by commas
 	 */
-	public static void add(ConfigurableEnvironment environment, @Nullable ClassLoader classLoader, String names) {
-		if (ClassUtils.isPresent(REFRESHER, classLoader)) {
-			String others = environment.getProperty(PROPERTY, SPRING_CLOUDS_DEFAULT);
+	public static void addClasses(ConfigurableEnvironment environment, @Nullable ClassLoader classLoader,
+			String names) {
+		if (ClassUtils.isPresent(CONTEXT_REFRESHER_CLASS, classLoader)) {
+			String others = environment.getProperty(PROPERTY_NAME, DEFAULT_EXCLUDED_CLASS);
 			environment.getPropertySources()
-				.addFirst(new MapPropertySource(SOURCE, Map.of(PROPERTY, others + "," + names)));
+				.addFirst(new MapPropertySource(PROPERTY_SOURCE_NAME, Map.of(PROPERTY_NAME, others + "," + names)));
 		}
 	}
 

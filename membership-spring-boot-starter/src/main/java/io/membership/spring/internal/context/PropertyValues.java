@@ -22,17 +22,17 @@ public final class PropertyValues {
 	 * @param defaultPort the port to use if the text has none
 	 * @throws ConfigException if the text is invalid
 	 */
-	public static InetSocketAddress hostAndPort(String setting, String text, int defaultPort) {
+	public static InetSocketAddress parseHostAndPort(String setting, String text, int defaultPort) {
 		String stripped = text.strip();
 		int colon = stripped.lastIndexOf(':');
 		boolean hasPort = colon >= 0 && stripped.indexOf(']') < colon
 				&& (stripped.startsWith("[") || stripped.indexOf(':') == colon);
 		String host = hasPort ? stripped.substring(0, colon) : stripped;
-		int port = hasPort ? port(setting, text, stripped.substring(colon + 1)) : defaultPort;
+		int port = hasPort ? parsePort(setting, text, stripped.substring(colon + 1)) : defaultPort;
 		return new InetSocketAddress(AddressProperty.resolve(setting, host.isEmpty() ? "0.0.0.0" : host), port);
 	}
 
-	private static int port(String setting, String text, String port) {
+	private static int parsePort(String setting, String text, String port) {
 		if (!port.matches("[0-9]{1,5}") || Integer.parseInt(port) > 65535) {
 			throw new ConfigException(setting, "'" + SafeText.of(text) + "' has no valid port.",
 					"Use a number from 0 to 65535 after the colon.");
@@ -48,7 +48,7 @@ public final class PropertyValues {
 	 * @param action how to fix the property
 	 * @throws ConfigException if the property is invalid
 	 */
-	public static <T> T valid(String setting, String action, Supplier<T> create) {
+	public static <T> T createOrRejectProperty(String setting, String action, Supplier<T> create) {
 		try {
 			return create.get();
 		}
@@ -60,7 +60,7 @@ public final class PropertyValues {
 		}
 	}
 
-	public static List<String> withText(List<String> texts) {
+	public static List<String> stripAndDropBlanks(List<String> texts) {
 		return texts.stream().filter(StringUtils::hasText).map(String::strip).toList();
 	}
 

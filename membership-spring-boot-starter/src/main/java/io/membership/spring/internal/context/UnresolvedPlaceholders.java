@@ -16,10 +16,10 @@ import org.springframework.core.env.Environment;
  */
 public final class UnresolvedPlaceholders {
 
-	private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]{1,100})}");
+	private static final Pattern PLACEHOLDER_PATTERN = Pattern.compile("\\$\\{([^${}:]{1,100})}");
 
 	/** A shell may resolve variables in these when the handler runs. */
-	private static final Pattern COMMAND = Pattern.compile("event-handlers.*");
+	private static final Pattern SHELL_COMMAND_PROPERTY_PATTERN = Pattern.compile("event-handlers.*");
 
 	private UnresolvedPlaceholders() {
 	}
@@ -29,13 +29,13 @@ public final class UnresolvedPlaceholders {
 	 * @return their values by their names without the prefix, with placeholders resolved
 	 * @throws ConfigException for the first property with a placeholder
 	 */
-	public static Map<String, String> check(Environment environment) {
+	public static Map<String, String> requireResolvedValues(Environment environment) {
 		Map<String, String> values = Binder.get(environment)
 			.bind("membership", Bindable.mapOf(String.class, String.class))
 			.orElseGet(Map::of);
 		values.forEach((name, value) -> {
-			Matcher placeholder = PLACEHOLDER.matcher(value);
-			if (placeholder.find() && !COMMAND.matcher(name).matches()) {
+			Matcher placeholder = PLACEHOLDER_PATTERN.matcher(value);
+			if (placeholder.find() && !SHELL_COMMAND_PROPERTY_PATTERN.matcher(name).matches()) {
 				String variable = placeholder.group(1);
 				// the binder writes the index of an element as a name
 				throw new ConfigException(name.replaceAll("\\.(\\d+)(?=\\.|$)", "[$1]"),

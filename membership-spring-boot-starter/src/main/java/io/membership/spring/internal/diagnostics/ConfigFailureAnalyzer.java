@@ -20,7 +20,7 @@ import org.springframework.core.env.Environment;
 final class ConfigFailureAnalyzer extends AbstractFailureAnalyzer<ConfigException> {
 
 	/** Settings that have no property are named by their record and component. */
-	private static final Pattern WITHOUT_PROPERTY = Pattern.compile("[A-Z]\\w*(Config|Limits)\\.\\w+");
+	private static final Pattern CODE_ONLY_SETTING_PATTERN = Pattern.compile("[A-Z]\\w*(Config|Limits)\\.\\w+");
 
 	private final Environment environment;
 
@@ -30,18 +30,19 @@ final class ConfigFailureAnalyzer extends AbstractFailureAnalyzer<ConfigExceptio
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, ConfigException cause) {
-		if (WITHOUT_PROPERTY.matcher(cause.setting()).matches()) {
+		if (CODE_ONLY_SETTING_PATTERN.matcher(cause.setting()).matches()) {
 			return new FailureAnalysis("The setting " + cause.setting() + " is invalid: " + cause.problem(),
 					"Change the customizer bean that sets it. " + cause.action(), cause);
 		}
 		String property = (cause.setting().startsWith("management.") ? "" : "membership.") + cause.setting();
 
-		return new FailureAnalysis("The property " + property + " is invalid: " + cause.problem() + origin(property),
+		return new FailureAnalysis(
+				"The property " + property + " is invalid: " + cause.problem() + describeOrigin(property),
 				"Change " + property + ". " + cause.action(), cause);
 	}
 
 	/** Returns where the property, or the first element of the list, is set. */
-	private String origin(String property) {
+	private String describeOrigin(String property) {
 		if (!ConfigurationPropertyName.isValid(property)) {
 			return "";
 		}

@@ -15,11 +15,11 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
  */
 final class FinalBeanFailureAnalyzer extends AbstractFailureAnalyzer<AopConfigException> {
 
-	private static final Pattern TYPE = Pattern.compile("class (io\\.membership\\.[\\w.$]+)");
+	private static final Pattern MEMBERSHIP_CLASS_PATTERN = Pattern.compile("class (io\\.membership\\.[\\w.$]+)");
 
 	@Override
 	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, AopConfigException cause) {
-		Matcher type = TYPE.matcher(String.valueOf(cause.getMessage()));
+		Matcher type = MEMBERSHIP_CLASS_PATTERN.matcher(String.valueOf(cause.getMessage()));
 		if (!type.find()) {
 			return null;
 		}

@@ -17,11 +17,11 @@ final class MembershipStartFailureAnalyzer extends AbstractFailureAnalyzer<Membe
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, MembershipStartException cause) {
-		return new FailureAnalysis(cause.getMessage(), action(cause), cause);
+		return new FailureAnalysis(cause.getMessage(), suggestAction(cause), cause);
 	}
 
-	private static String action(MembershipStartException cause) {
-		if (!isLocal(cause.address())) {
+	private static String suggestAction(MembershipStartException cause) {
+		if (!isLocalAddress(cause.address())) {
 			return "Set membership.bind-address to an address of this machine. If other members reach it by a different "
 					+ "address, set that one as membership.advertise-address.";
 		}
@@ -42,7 +42,7 @@ final class MembershipStartFailureAnalyzer extends AbstractFailureAnalyzer<Membe
 	 * Tries to bind the address, because the message of the failure depends on the
 	 * locale.
 	 */
-	private static boolean isLocal(String address) {
+	private static boolean isLocalAddress(String address) {
 		try (Socket socket = new Socket()) {
 			socket.bind(new InetSocketAddress(address, 0));
 			return true;

@@ -20,7 +20,7 @@ import org.springframework.core.env.Environment;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class MissingBeanFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
 
-	private static final String ENABLED = "membership.enabled";
+	private static final String ENABLED_PROPERTY = "membership.enabled";
 
 	private final Environment environment;
 
@@ -34,24 +34,25 @@ final class MissingBeanFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBea
 		if (type == null || cause.getNumberOfBeansFound() > 0 || !type.getName().startsWith("io.membership.")) {
 			return null;
 		}
-		String enabled = this.environment.getProperty(ENABLED, "true");
+		String enabled = this.environment.getProperty(ENABLED_PROPERTY, "true");
 		// the condition of the beans matches only "true"
 		if (!"true".equalsIgnoreCase(enabled)) {
-			String setting = ENABLED + "=" + enabled;
-			return analysis(type, setting + " leaves out all beans of the cluster member.", "Remove " + setting, cause);
+			String setting = ENABLED_PROPERTY + "=" + enabled;
+			return createAnalysis(type, setting + " leaves out all beans of the cluster member.", "Remove " + setting,
+					cause);
 		}
-		if (type == Cluster.class && protocol() == Protocol.MEMBERLIST) {
-			return analysis(type, "membership.protocol=memberlist does not provide this bean.",
+		if (type == Cluster.class && configuredProtocol() == Protocol.MEMBERLIST) {
+			return createAnalysis(type, "membership.protocol=memberlist does not provide this bean.",
 					"Set membership.protocol=serf or inject " + Memberlist.class.getName() + " instead", cause);
 		}
 		return null;
 	}
 
-	private Protocol protocol() {
+	private Protocol configuredProtocol() {
 		return Binder.get(this.environment).bind("membership.protocol", Protocol.class).orElse(Protocol.SERF);
 	}
 
-	private static FailureAnalysis analysis(Class<?> type, String reason, String action, Throwable cause) {
+	private static FailureAnalysis createAnalysis(Class<?> type, String reason, String action, Throwable cause) {
 		return new FailureAnalysis("There is no bean of type " + type.getName() + ": " + reason,
 				action + ", or inject an ObjectProvider<" + type.getSimpleName() + "> where the bean may be missing.",
 				cause);

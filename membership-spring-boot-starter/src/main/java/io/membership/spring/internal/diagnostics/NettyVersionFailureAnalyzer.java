@@ -18,20 +18,20 @@ import org.springframework.core.annotation.Order;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class NettyVersionFailureAnalyzer extends AbstractFailureAnalyzer<LinkageError> {
 
-	private static final Pattern NETTY = Pattern.compile("io[./]netty[./]");
+	private static final Pattern NETTY_PACKAGE_PATTERN = Pattern.compile("io[./]netty[./]");
 
-	private static final Pattern OUTDATED = Pattern.compile("netty-[a-z-]+ 4\\.[01]\\..*");
+	private static final Pattern OUTDATED_ARTIFACT_PATTERN = Pattern.compile("netty-[a-z-]+ 4\\.[01]\\..*");
 
 	@Override
 	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, LinkageError cause) {
-		if (!NETTY.matcher(cause + " " + cause.getCause()).find()) {
+		if (!NETTY_PACKAGE_PATTERN.matcher(cause + " " + cause.getCause()).find()) {
 			return null;
 		}
 		List<String> outdated = Version.identify()
 			.values()
 			.stream()
 			.map((version) -> version.artifactId() + " " + version.artifactVersion())
-			.filter(OUTDATED.asMatchPredicate())
+			.filter(OUTDATED_ARTIFACT_PATTERN.asMatchPredicate())
 			.toList();
 		if (outdated.isEmpty()) {
 			return null;

@@ -9,21 +9,21 @@ public final class OccupiedDelegateException extends RuntimeException {
 
 	private final String beanName;
 
-	private final Class<?> kind;
+	private final Class<?> delegateType;
 
-	public OccupiedDelegateException(String beanName, Class<?> kind) {
-		super("The bean '" + beanName + "' is a " + kind.getSimpleName()
+	public OccupiedDelegateException(String beanName, Class<?> delegateType) {
+		super("The bean '" + beanName + "' is a " + delegateType.getSimpleName()
 				+ ", which Serf's protocol implements itself.");
 		this.beanName = beanName;
-		this.kind = kind;
+		this.delegateType = delegateType;
 	}
 
 	String beanName() {
 		return this.beanName;
 	}
 
-	Class<?> kind() {
-		return this.kind;
+	Class<?> delegateType() {
+		return this.delegateType;
 	}
 
 }

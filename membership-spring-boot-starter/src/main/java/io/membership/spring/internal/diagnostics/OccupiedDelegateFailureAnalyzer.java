@@ -13,11 +13,11 @@ final class OccupiedDelegateFailureAnalyzer extends AbstractFailureAnalyzer<Occu
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, OccupiedDelegateException cause) {
-		return new FailureAnalysis(cause.getMessage(), instead(cause.kind()) + " To keep the bean '" + cause.beanName()
-				+ "', set membership.protocol=memberlist.", cause);
+		return new FailureAnalysis(cause.getMessage(), suggestAlternative(cause.delegateType()) + " To keep the bean '"
+				+ cause.beanName() + "', set membership.protocol=memberlist.", cause);
 	}
 
-	private static String instead(Class<?> kind) {
+	private static String suggestAlternative(Class<?> kind) {
 		if (kind == EventDelegate.class) {
 			return "Listen to the events of io.membership.spring.event with @EventListener instead.";
 		}

@@ -11,7 +11,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 final class SpringBootVersionVerifier implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
 	/** The oldest major version on which the starter is tested. */
-	static final int OLDEST = 4;
+	static final int MIN_MAJOR_VERSION = 4;
 
 	@Override
 	public void initialize(ConfigurableApplicationContext context) {
@@ -21,7 +21,7 @@ final class SpringBootVersionVerifier implements ApplicationContextInitializer<C
 	}
 
 	static void verify(String version) {
-		if (Integer.parseInt(version.substring(0, version.indexOf('.'))) < OLDEST) {
+		if (Integer.parseInt(version.substring(0, version.indexOf('.'))) < MIN_MAJOR_VERSION) {
 			throw new UnsupportedSpringBootVersionException(version);
 		}
 	}

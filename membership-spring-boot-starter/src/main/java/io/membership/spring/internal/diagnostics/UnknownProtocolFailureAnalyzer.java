@@ -13,7 +13,7 @@ import org.springframework.core.annotation.Order;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class UnknownProtocolFailureAnalyzer extends AbstractFailureAnalyzer<BindException> {
 
-	private static final String PROPERTY = "membership.protocol";
+	private static final String PROTOCOL_PROPERTY = "membership.protocol";
 
 	@Override
 	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, BindException cause) {
@@ -23,13 +23,13 @@ final class UnknownProtocolFailureAnalyzer extends AbstractFailureAnalyzer<BindE
 			bind = nested;
 			property = bind.getProperty();
 		}
-		if (property == null || !PROPERTY.equals(property.getName().toString())) {
+		if (property == null || !PROTOCOL_PROPERTY.equals(property.getName().toString())) {
 			return null;
 		}
 		String value = String.valueOf(property.getValue());
 		return new FailureAnalysis(
-				"The property " + PROPERTY + " has the value '" + value + "'. It is not a known protocol.",
-				"Set " + PROPERTY + " to serf, which is the default, or to memberlist.", cause);
+				"The property " + PROTOCOL_PROPERTY + " has the value '" + value + "'. It is not a known protocol.",
+				"Set " + PROTOCOL_PROPERTY + " to serf, which is the default, or to memberlist.", cause);
 	}
 
 }

@@ -7,8 +7,8 @@ final class UnsupportedSpringBootVersionException extends RuntimeException {
 
 	UnsupportedSpringBootVersionException(String version) {
 		super("The application runs on Spring Boot " + version
-				+ ", but membership-spring-boot-starter needs Spring Boot " + SpringBootVersionVerifier.OLDEST
-				+ ".0 or newer.");
+				+ ", but membership-spring-boot-starter needs Spring Boot "
+				+ SpringBootVersionVerifier.MIN_MAJOR_VERSION + ".0 or newer.");
 	}
 
 }

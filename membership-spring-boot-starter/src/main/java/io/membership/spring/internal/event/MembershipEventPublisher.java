@@ -58,16 +58,16 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 
 	private final Supplier<LocalNode> node;
 
-	private final QueryThreads threads;
+	private final QueryThreads queryThreads;
 
 	/** The present members, as the listeners last saw them. */
-	private final Map<String, ClusterMember> reported = new ConcurrentHashMap<>();
+	private final Map<String, ClusterMember> lastPublishedMembers = new ConcurrentHashMap<>();
 
 	/** The node supplier is called only after all singletons have been created. */
-	public MembershipEventPublisher(ApplicationContext context, Supplier<LocalNode> node, QueryThreads threads) {
+	public MembershipEventPublisher(ApplicationContext context, Supplier<LocalNode> node, QueryThreads queryThreads) {
 		super(context);
 		this.hasQueryListener = SingletonSupplier.of(() -> hasQueryListener(context));
-		this.threads = threads;
+		this.queryThreads = queryThreads;
 		this.node = node;
 	}
 
@@ -75,22 +75,23 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 	public void afterSingletonsInstantiated() {
 		LocalNode node = this.node.get();
 		node.cluster()
-			.ifPresentOrElse((cluster) -> subscribe(node, cluster),
-					() -> add(node.memberlist().subscribePaused(new MemberlistEvents(node))));
+			.ifPresentOrElse((cluster) -> subscribeToSerfEvents(node, cluster),
+					() -> addSubscription(node.memberlist().subscribePaused(new PublishingMemberlistListener(node))));
 	}
 
-	private void subscribe(LocalNode node, InternalCluster cluster) {
+	private void subscribeToSerfEvents(LocalNode node, InternalCluster cluster) {
 		SerfListener listener = (event) -> publish(node, event);
-		add(cluster.subscribePaused(listener, Set.of(SerfEvent.MembersChanged.class, SerfEvent.NameConflict.class)));
-		add(cluster.subscribePaused(listener, Set.of(SerfEvent.User.class)));
-		add(cluster.subscribePaused(listener, Set.of(SerfEvent.Query.class)));
+		addSubscription(cluster.subscribePaused(listener,
+				Set.of(SerfEvent.MembersChanged.class, SerfEvent.NameConflict.class)));
+		addSubscription(cluster.subscribePaused(listener, Set.of(SerfEvent.User.class)));
+		addSubscription(cluster.subscribePaused(listener, Set.of(SerfEvent.Query.class)));
 	}
 
 	/**
 	 * A listener of {@link QueryEvent} may answer at any time, so its sender must wait.
 	 */
 	private void publish(LocalNode node, DispatchedQuery query) {
-		this.threads.run(this, query, () -> {
+		this.queryThreads.submit(this, query, () -> {
 			publish(node, new QueryEvent(query));
 			if (!this.hasQueryListener.get()) {
 				query.ignore();
@@ -111,13 +112,13 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 	@Override
 	protected synchronized void close() {
 		super.close();
-		this.threads.close();
+		this.queryThreads.close();
 	}
 
 	private void publish(LocalNode node, SerfEvent event) {
 		if (event instanceof SerfEvent.MembersChanged change) {
 			for (ClusterMember member : change.members()) {
-				publish(node, eventOf(change.type(), member));
+				publish(node, recordAndCreateEvent(change.type(), member));
 			}
 		}
 		else if (event instanceof SerfEvent.User user) {
@@ -131,9 +132,9 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 		}
 	}
 
-	private MemberEvent eventOf(MemberChange type, ClusterMember member) {
-		ClusterMember previous = member.isPresent() ? this.reported.put(member.name(), member)
-				: this.reported.remove(member.name());
+	private MemberEvent recordAndCreateEvent(MemberChange type, ClusterMember member) {
+		ClusterMember previous = member.isPresent() ? this.lastPublishedMembers.put(member.name(), member)
+				: this.lastPublishedMembers.remove(member.name());
 		return switch (type) {
 			case JOINED -> new MemberJoinedEvent(member);
 			// a full mailbox can merge a join into an update
@@ -148,17 +149,17 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 	}
 
 	/** Listens to a member that speaks memberlist's protocol. */
-	private final class MemberlistEvents implements MemberlistListener {
+	private final class PublishingMemberlistListener implements MemberlistListener {
 
 		private final LocalNode node;
 
-		private MemberlistEvents(LocalNode node) {
+		private PublishingMemberlistListener(LocalNode node) {
 			this.node = node;
 		}
 
 		@Override
 		public void memberEvent(MemberlistEvent event) {
-			publish(this.node, eventOf(event.type(), event.member().toClusterMember()));
+			publish(this.node, recordAndCreateEvent(event.type(), event.member().toClusterMember()));
 		}
 
 		@Override

@@ -19,10 +19,10 @@ import org.springframework.util.ReflectionUtils;
 public final class AnnotatedTypes {
 
 	/** Packages of many types with many methods, none of which has the annotations. */
-	private static final List<String> INFRASTRUCTURE = List.of("java.", "org.springframework.boot.",
+	private static final List<String> SKIPPED_PACKAGES = List.of("java.", "org.springframework.boot.",
 			"org.springframework.context.", "org.springframework.web.", "io.micrometer.", "tools.jackson.");
 
-	private final Map<Class<?>, Boolean> known = new ConcurrentReferenceHashMap<>();
+	private final Map<Class<?>, Boolean> resultCache = new ConcurrentReferenceHashMap<>();
 
 	private final List<Class<? extends Annotation>> annotations;
 
@@ -35,20 +35,20 @@ public final class AnnotatedTypes {
 	 * @param type the type
 	 * @return whether the type declares or inherits one
 	 */
-	public boolean includes(@Nullable Class<?> type) {
+	public boolean hasAnnotatedMethod(@Nullable Class<?> type) {
 		if (type == null) {
 			return false;
 		}
-		Boolean included = this.known.get(type);
+		Boolean included = this.resultCache.get(type);
 		if (included == null) {
-			included = INFRASTRUCTURE.stream().noneMatch(type.getName()::startsWith)
-					&& (declares(type) || inherits(type));
-			this.known.put(type, included);
+			included = SKIPPED_PACKAGES.stream().noneMatch(type.getName()::startsWith)
+					&& (declaresAnnotatedMethod(type) || inheritsAnnotatedMethod(type));
+			this.resultCache.put(type, included);
 		}
 		return included;
 	}
 
-	private boolean declares(Class<?> type) {
+	private boolean declaresAnnotatedMethod(Class<?> type) {
 		for (Method method : ReflectionUtils.getDeclaredMethods(type)) {
 			if (this.annotations.stream().anyMatch(MergedAnnotations.from(method)::isPresent)) {
 				return true;
@@ -57,13 +57,13 @@ public final class AnnotatedTypes {
 		return false;
 	}
 
-	private boolean inherits(Class<?> type) {
+	private boolean inheritsAnnotatedMethod(Class<?> type) {
 		for (Class<?> each : type.getInterfaces()) {
-			if (includes(each)) {
+			if (hasAnnotatedMethod(each)) {
 				return true;
 			}
 		}
-		return includes(type.getSuperclass());
+		return hasAnnotatedMethod(type.getSuperclass());
 	}
 
 }

@@ -22,9 +22,9 @@ import org.springframework.util.ClassUtils;
  */
 final class AsyncResult {
 
-	private static final String PUBLISHER = "org.reactivestreams.Publisher";
+	private static final String PUBLISHER_CLASS_NAME = "org.reactivestreams.Publisher";
 
-	private static final boolean reactiveStreamsPresent = ClassUtils.isPresent(PUBLISHER,
+	private static final boolean reactiveStreamsPresent = ClassUtils.isPresent(PUBLISHER_CLASS_NAME,
 			AsyncResult.class.getClassLoader());
 
 	private AsyncResult() {
@@ -36,7 +36,7 @@ final class AsyncResult {
 	static ResolvableType valueType(ResolvableType type) {
 		ResolvableType value = type;
 		while (true) {
-			ReactiveAdapter adapter = adapter(value.toClass());
+			ReactiveAdapter adapter = findReactiveAdapter(value.toClass());
 			if (CompletionStage.class.isAssignableFrom(value.toClass())) {
 				value = value.as(CompletionStage.class).getGeneric();
 			}
@@ -57,7 +57,7 @@ final class AsyncResult {
 	 * because reading its value blocks.
 	 */
 	static boolean isUnsupported(Class<?> type) {
-		ReactiveAdapter adapter = adapter(type);
+		ReactiveAdapter adapter = findReactiveAdapter(type);
 		if (CompletionStage.class.isAssignableFrom(type)) {
 			return false;
 		}
@@ -70,9 +70,9 @@ final class AsyncResult {
 	 * @param result the result of a method
 	 * @return completes with the value, {@code null} if there is none
 	 */
-	static CompletionStage<?> of(@Nullable Object result) {
+	static CompletionStage<?> toCompletionStage(@Nullable Object result) {
 		if (result instanceof CompletionStage<?> stage) {
-			return stage.thenCompose(AsyncResult::of);
+			return stage.thenCompose(AsyncResult::toCompletionStage);
 		}
 		if (result == null || Optional.empty().equals(result)) {
 			return CompletableFuture.completedFuture(null);
@@ -82,31 +82,32 @@ final class AsyncResult {
 					"A handler must return a single value, a CompletionStage or a Mono, but returned a "
 							+ result.getClass().getName());
 		}
-		ReactiveAdapter adapter = adapter(result.getClass());
-		return (adapter != null) ? First.of(adapter, result).thenCompose(AsyncResult::of)
+		ReactiveAdapter adapter = findReactiveAdapter(result.getClass());
+		return (adapter != null)
+				? FirstValueSubscriber.subscribeTo(adapter, result).thenCompose(AsyncResult::toCompletionStage)
 				: CompletableFuture.completedFuture(result);
 	}
 
-	private static @Nullable ReactiveAdapter adapter(Class<?> type) {
+	private static @Nullable ReactiveAdapter findReactiveAdapter(Class<?> type) {
 		return reactiveStreamsPresent ? ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) : null;
 	}
 
 	private static boolean isPublisher(Class<?> type) {
 		return ClassUtils.getAllInterfacesForClassAsSet(type)
 			.stream()
-			.anyMatch((each) -> each.getName().equals(PUBLISHER));
+			.anyMatch((each) -> each.getName().equals(PUBLISHER_CLASS_NAME));
 	}
 
 	/** Completes with the first value. Loaded only if Reactive Streams is present. */
-	private static final class First implements Subscriber<Object> {
+	private static final class FirstValueSubscriber implements Subscriber<Object> {
 
 		private final CompletableFuture<@Nullable Object> value = new CompletableFuture<>();
 
 		private @Nullable Subscription subscription;
 
-		static CompletableFuture<@Nullable Object> of(ReactiveAdapter adapter, Object result) {
+		static CompletableFuture<@Nullable Object> subscribeTo(ReactiveAdapter adapter, Object result) {
 			Publisher<Object> publisher = adapter.toPublisher(result);
-			First first = new First();
+			FirstValueSubscriber first = new FirstValueSubscriber();
 			publisher.subscribe(first);
 			return first.value;
 		}

@@ -25,52 +25,53 @@ public final class HandlerMethod {
 
 	private final Method method;
 
-	private final Method invocable;
+	private final Method invocableMethod;
 
-	private final List<ResolvableType> parameters;
+	private final List<ResolvableType> parameterTypes;
 
-	private final ResolvableType result;
+	private final ResolvableType returnType;
 
 	private final Class<?> annotation;
 
-	private final Set<String> names;
+	private final Set<String> handledNames;
 
 	/**
 	 * Validates the method and makes it accessible.
 	 * @param bean supplies the bean at each call
 	 * @param method the method of the bean's class
-	 * @param invocable the same method, invocable on the bean, which may be a proxy
+	 * @param invocableMethod the same method, invocable on the bean, which may be a proxy
 	 * @param types the types that the method declares
 	 * @param annotation the annotation that marks it
-	 * @param names names to listen to; none for all
+	 * @param handledNames names to listen to; none for all
 	 */
-	HandlerMethod(Supplier<Object> bean, Method method, Method invocable, HandlerTypes types, Class<?> annotation,
-			Set<String> names) {
+	HandlerMethod(Supplier<Object> bean, Method method, Method invocableMethod, HandlerTypes types, Class<?> annotation,
+			Set<String> handledNames) {
 		SuspendingFunctions.requireLibraries(method, annotation);
 		this.bean = bean;
 		this.method = method;
-		this.invocable = invocable;
-		this.parameters = types.parameters();
-		this.result = types.result();
+		this.invocableMethod = invocableMethod;
+		this.parameterTypes = types.parameterTypes();
+		this.returnType = types.returnType();
 		this.annotation = annotation;
-		this.names = names;
-		if (annotation != OnQuery.class && !isVoid(this.result)) {
-			throw invalid("returns a value, but return values of event handlers are ignored.", "Let it return void.");
+		this.handledNames = handledNames;
+		if (annotation != OnQuery.class && !isVoid(this.returnType)) {
+			throw invalidMethodException("returns a value, but return values of event handlers are ignored.",
+					"Let it return void.");
 		}
-		ReflectionUtils.makeAccessible(invocable);
+		ReflectionUtils.makeAccessible(invocableMethod);
 	}
 
-	public boolean takes(String name) {
-		return this.names.isEmpty() || this.names.contains(name);
+	public boolean handlesName(String name) {
+		return this.handledNames.isEmpty() || this.handledNames.contains(name);
 	}
 
-	Set<String> names() {
-		return this.names;
+	Set<String> handledNames() {
+		return this.handledNames;
 	}
 
 	/** Describes a message for this method to observers. */
-	public HandledMessage message(ObservedMessageType type, String name, @Nullable String traceParent) {
-		return new HandledMessage(type, this.names.isEmpty() ? null : name,
+	public HandledMessage toHandledMessage(ObservedMessageType type, String name, @Nullable String traceParent) {
+		return new HandledMessage(type, this.handledNames.isEmpty() ? null : name,
 				ClassUtils.getShortName(this.method.getDeclaringClass()) + "." + this.method.getName(), traceParent);
 	}
 
@@ -78,18 +79,18 @@ public final class HandlerMethod {
 		return this.annotation;
 	}
 
-	public List<ResolvableType> parameters() {
-		return this.parameters;
+	public List<ResolvableType> parameterTypes() {
+		return this.parameterTypes;
 	}
 
 	/** Returns whether the method returns an answer, directly or asynchronously. */
-	boolean answers() {
-		return !isVoid(AsyncResult.valueType(this.result));
+	boolean returnsAnswer() {
+		return !isVoid(AsyncResult.valueType(this.returnType));
 	}
 
 	/** Returns the class of the result, direct or asynchronous. */
 	Class<?> resultType() {
-		return AsyncResult.valueType(this.result).toClass();
+		return AsyncResult.valueType(this.returnType).toClass();
 	}
 
 	private static boolean isVoid(ResolvableType type) {
@@ -101,19 +102,19 @@ public final class HandlerMethod {
 	 * @param resolver provides the argument for each parameter type
 	 * @return the result of the method
 	 */
-	public @Nullable Object call(Function<ResolvableType, @Nullable Object> resolver) {
-		Object[] arguments = this.parameters.stream().map(resolver).toArray();
+	public @Nullable Object invoke(Function<ResolvableType, @Nullable Object> resolver) {
+		Object[] arguments = this.parameterTypes.stream().map(resolver).toArray();
 		if (!KotlinDetector.isSuspendingFunction(this.method)) {
-			return ReflectionUtils.invokeMethod(this.invocable, this.bean.get(), arguments);
+			return ReflectionUtils.invokeMethod(this.invocableMethod, this.bean.get(), arguments);
 		}
 		// queries are concurrent, but events are handled in order
 		return (this.annotation == OnQuery.class)
-				? SuspendingFunctions.Invoker.defer(this.invocable, this.bean.get(), arguments)
-				: SuspendingFunctions.Invoker.await(this.invocable, this.bean.get(), arguments);
+				? SuspendingFunctions.Invoker.invokeAsPublisher(this.invocableMethod, this.bean.get(), arguments)
+				: SuspendingFunctions.Invoker.invokeBlocking(this.invocableMethod, this.bean.get(), arguments);
 	}
 
 	/** Creates the exception that rejects this method at startup. */
-	public InvalidHandlerMethodException invalid(String problem, String action) {
+	public InvalidHandlerMethodException invalidMethodException(String problem, String action) {
 		return new InvalidHandlerMethodException(this.method, this.annotation, problem, action);
 	}
 

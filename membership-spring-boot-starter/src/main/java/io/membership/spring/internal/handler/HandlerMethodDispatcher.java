@@ -16,7 +16,7 @@ import io.membership.spring.OnUserEvent;
 import io.membership.spring.event.QueryEvent;
 import io.membership.spring.event.UserEvent;
 import io.membership.spring.internal.ContextSubscriber;
-import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.PayloadConverter;
 import io.membership.spring.internal.observation.MessageObserver;
 import io.membership.spring.observation.ObservedMessageType;
 import org.jspecify.annotations.Nullable;
@@ -41,43 +41,44 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 
 	private final Supplier<InternalCluster> cluster;
 
-	private final Payloads payloads;
+	private final PayloadConverter payloadConverter;
 
 	private final MessageObserver observer;
 
-	private final QueryThreads threads;
+	private final QueryThreads queryThreads;
 
-	private volatile @Nullable Subscription userEvents;
+	private volatile @Nullable Subscription userEventSubscription;
 
 	/** The cluster supplier is called only after all singletons have been created. */
 	public HandlerMethodDispatcher(ConfigurableApplicationContext context, Supplier<InternalCluster> cluster,
-			Payloads payloads, MessageObserver observer, QueryThreads threads) {
+			PayloadConverter payloadConverter, MessageObserver observer, QueryThreads queryThreads) {
 		super(context);
-		this.threads = threads;
+		this.queryThreads = queryThreads;
 		this.context = context;
 		this.cluster = cluster;
-		this.payloads = payloads;
+		this.payloadConverter = payloadConverter;
 		this.observer = observer;
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
 		InternalCluster cluster = this.cluster.get();
-		MessageHandlers methods = new MessageHandlers(this.context.getBeanFactory(), this.payloads);
-		HandlerScope scope = new HandlerScope(cluster);
-		if (!methods.onUserEvent().isEmpty()) {
-			this.userEvents = add(cluster.subscribePaused(
-					(event) -> scope.run(() -> userEvent(methods, cluster, event)), Set.of(SerfEvent.User.class)));
+		MessageHandlers methods = new MessageHandlers(this.context.getBeanFactory(), this.payloadConverter);
+		HandlerLoggingScope scope = new HandlerLoggingScope(cluster);
+		if (!methods.userEventMethods().isEmpty()) {
+			this.userEventSubscription = addSubscription(
+					cluster.subscribePaused((event) -> scope.run(() -> dispatchUserEvent(methods, cluster, event)),
+							Set.of(SerfEvent.User.class)));
 		}
-		if (!methods.onQuery().isEmpty()) {
-			add(cluster.subscribePaused((event) -> query(methods, scope, cluster, event),
+		if (!methods.queryMethods().isEmpty()) {
+			addSubscription(cluster.subscribePaused((event) -> dispatchQuery(methods, scope, cluster, event),
 					Set.of(SerfEvent.Query.class)));
 		}
 	}
 
 	@Override
-	protected void closing() {
-		Subscription subscription = this.userEvents;
+	protected void onContextClosing() {
+		Subscription subscription = this.userEventSubscription;
 		if (subscription != null) {
 			subscription.close();
 		}
@@ -86,7 +87,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	@Override
 	protected synchronized void close() {
 		super.close();
-		this.threads.close();
+		this.queryThreads.close();
 	}
 
 	/**
@@ -95,65 +96,71 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	 * those that were accepted in the meantime.
 	 * @return completes when each has been answered or rejected, or is overdue
 	 */
-	public CompletableFuture<?> drain() {
-		return this.threads.drain(this.context.isClosed());
+	public CompletableFuture<?> drainQueries() {
+		return this.queryThreads.drain(this.context.isClosed());
 	}
 
-	private void userEvent(MessageHandlers methods, InternalCluster cluster, SerfEvent event) {
+	private void dispatchUserEvent(MessageHandlers methods, InternalCluster cluster, SerfEvent event) {
 		SerfEvent.User user = (SerfEvent.User) event;
-		for (HandlerMethod method : methods.onUserEvent()) {
-			if (method.takes(user.name())) {
-				call(method, cluster, new UserEvent(user));
+		for (HandlerMethod method : methods.userEventMethods()) {
+			if (method.handlesName(user.name())) {
+				invokeHandler(method, cluster, new UserEvent(user));
 			}
 		}
 	}
 
 	/** A query name has at most one method. */
-	private void query(MessageHandlers methods, HandlerScope scope, InternalCluster cluster, SerfEvent event) {
+	private void dispatchQuery(MessageHandlers methods, HandlerLoggingScope scope, InternalCluster cluster,
+			SerfEvent event) {
 		DispatchedQuery query = (DispatchedQuery) ((SerfEvent.Query) event).query();
-		methods.onQuery()
+		methods.queryMethods()
 			.stream()
-			.filter((method) -> method.takes(query.name()))
+			.filter((method) -> method.handlesName(query.name()))
 			.findFirst()
-			.ifPresentOrElse((method) -> this.threads.run(method, query,
-					() -> scope.call(() -> call(method, cluster, query)), query::reject), query::ignore);
+			.ifPresentOrElse(
+					(method) -> this.queryThreads.submit(method, query,
+							() -> scope.call(() -> invokeHandler(method, cluster, query)), query::reject),
+					query::ignore);
 	}
 
-	private void call(HandlerMethod method, InternalCluster cluster, UserEvent event) {
+	private void invokeHandler(HandlerMethod method, InternalCluster cluster, UserEvent event) {
 		try {
-			this.observer.process(method.message(ObservedMessageType.EVENT, event.getName(), event.traceParent()),
-					() -> AsyncResult.of(MessageHandlers.call(method, event, event::getPayload, this.payloads)));
+			this.observer.observeHandler(
+					method.toHandledMessage(ObservedMessageType.EVENT, event.getName(), event.traceParent()),
+					() -> AsyncResult.toCompletionStage(MessageHandlers.invokeWithPayload(method, event,
+							event::getPayload, this.payloadConverter)));
 		}
 		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
-			failed(method, cluster, event.getName(), ex);
+			reportHandlerFailure(method, cluster, event.getName(), ex);
 		}
 	}
 
-	private CompletionStage<?> call(HandlerMethod method, InternalCluster cluster, DispatchedQuery query) {
+	private CompletionStage<?> invokeHandler(HandlerMethod method, InternalCluster cluster, DispatchedQuery query) {
 		QueryEvent event = new QueryEvent(query);
 		CompletionStage<?> result;
 		try {
-			result = this.observer.process(
-					method.message(ObservedMessageType.QUERY, event.getName(), event.traceParent()),
-					() -> AsyncResult.of(MessageHandlers.call(method, event, event::getPayload, this.payloads)));
+			result = this.observer.observeHandler(
+					method.toHandledMessage(ObservedMessageType.QUERY, event.getName(), event.traceParent()),
+					() -> AsyncResult.toCompletionStage(MessageHandlers.invokeWithPayload(method, event,
+							event::getPayload, this.payloadConverter)));
 		}
 		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
 			result = CompletableFuture.failedFuture(ex);
 		}
 		return result.whenComplete((value, failure) -> {
 			if (failure != null) {
-				failed(method, cluster, query.name(), failure);
+				reportHandlerFailure(method, cluster, query.name(), failure);
 				// the sender need not wait, and the cause is not disclosed to other
 				// members
 				query.refuse("its handler has failed");
 			}
-		}).thenCompose((value) -> respond(method, query, value));
+		}).thenCompose((value) -> sendAnswer(method, query, value));
 	}
 
-	private CompletableFuture<@Nullable Void> respond(HandlerMethod method, DispatchedQuery query,
+	private CompletableFuture<@Nullable Void> sendAnswer(HandlerMethod method, DispatchedQuery query,
 			@Nullable Object result) {
-		boolean takesEvent = method.parameters().stream().anyMatch((type) -> type.toClass() == QueryEvent.class);
-		if (result == null && (query.isAnswered() || (takesEvent && !method.answers()))) {
+		boolean takesEvent = method.parameterTypes().stream().anyMatch((type) -> type.toClass() == QueryEvent.class);
+		if (result == null && (query.isAnswered() || (takesEvent && !method.returnsAnswer()))) {
 			return CompletableFuture.completedFuture(null);
 		}
 		if (result == null && !query.isDirect()) {
@@ -162,7 +169,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		}
 		CompletableFuture<@Nullable Void> sent;
 		try {
-			sent = query.respond(this.payloads.encode(result));
+			sent = query.respond(this.payloadConverter.encode(result));
 		}
 		catch (IllegalArgumentException ex) {
 			query.refuse("its answer could not be encoded");
@@ -178,8 +185,9 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		});
 	}
 
-	private static void failed(HandlerMethod method, InternalCluster cluster, String name, Throwable failure) {
-		cluster.metrics().listeners().failed(failure);
+	private static void reportHandlerFailure(HandlerMethod method, InternalCluster cluster, String name,
+			Throwable failure) {
+		cluster.metrics().listeners().recordFailure(failure);
 		logger.warn("The handler {} failed to process the event or query '{}'", method, SafeText.of(name), failure);
 	}
 

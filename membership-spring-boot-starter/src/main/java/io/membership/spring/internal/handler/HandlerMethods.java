@@ -33,15 +33,15 @@ import org.springframework.util.ReflectionUtils;
  */
 public final class HandlerMethods {
 
-	private final ConfigurableListableBeanFactory beans;
+	private final ConfigurableListableBeanFactory beanFactory;
 
 	private final List<Class<? extends Annotation>> annotations;
 
 	/**
 	 * Each annotation must have a {@code value} attribute that lists the handled names.
 	 */
-	public HandlerMethods(ConfigurableListableBeanFactory beans, List<Class<? extends Annotation>> annotations) {
-		this.beans = beans;
+	public HandlerMethods(ConfigurableListableBeanFactory beanFactory, List<Class<? extends Annotation>> annotations) {
+		this.beanFactory = beanFactory;
 		this.annotations = annotations;
 	}
 
@@ -53,39 +53,39 @@ public final class HandlerMethods {
 	 */
 	public List<HandlerMethod> find() {
 		List<HandlerMethod> found = new ArrayList<>();
-		forEachCandidate((name, type) -> found.addAll(find(name, type)));
+		forEachCandidateBean((name, type) -> found.addAll(findInBean(name, type)));
 		return found;
 	}
 
 	/** Returns the annotated methods of all beans, without checking them. */
-	List<Method> annotated() {
+	List<Method> findAnnotatedMethods() {
 		List<Method> methods = new ArrayList<>();
-		forEachCandidate((name, type) -> methods.addAll(annotated(type)));
+		forEachCandidateBean((name, type) -> methods.addAll(findAnnotatedMethods(type)));
 		return methods;
 	}
 
-	private Set<Method> annotated(Class<?> type) {
+	private Set<Method> findAnnotatedMethods(Class<?> type) {
 		return MethodIntrospector.selectMethods(type, (ReflectionUtils.MethodFilter) (method) -> {
 			MergedAnnotations present = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
 			return this.annotations.stream().anyMatch(present::isPresent);
 		});
 	}
 
-	private void forEachCandidate(BiConsumer<String, Class<?>> candidate) {
+	private void forEachCandidateBean(BiConsumer<String, Class<?>> candidate) {
 		AnnotatedTypes annotated = new AnnotatedTypes(this.annotations);
-		for (String name : this.beans.getBeanNamesForType(Object.class, true, false)) {
+		for (String name : this.beanFactory.getBeanNamesForType(Object.class, true, false)) {
 			Class<?> type = ScopedProxyUtils.isScopedTarget(name) ? null
-					: AutoProxyUtils.determineTargetClass(this.beans, definition(name));
-			if (type != null && !isPartOfSpring(type) && annotated.includes(type)) {
+					: AutoProxyUtils.determineTargetClass(this.beanFactory, targetBeanName(name));
+			if (type != null && !isPartOfSpring(type) && annotated.hasAnnotatedMethod(type)) {
 				candidate.accept(name, type);
 			}
 		}
 	}
 
 	/** Returns the name of the target if the bean is a scoped proxy. */
-	private String definition(String name) {
+	private String targetBeanName(String name) {
 		String target = ScopedProxyUtils.getTargetBeanName(name);
-		return this.beans.containsBeanDefinition(target) ? target : name;
+		return this.beanFactory.containsBeanDefinition(target) ? target : name;
 	}
 
 	/**
@@ -97,36 +97,37 @@ public final class HandlerMethods {
 				&& !AnnotatedElementUtils.isAnnotated(ClassUtils.getUserClass(type), Component.class);
 	}
 
-	private List<HandlerMethod> find(String beanName, Class<?> type) {
-		String definition = definition(beanName);
-		ResolvableType bean = HandlerTypes.ofBean(type, this.beans.containsBeanDefinition(definition)
-				? this.beans.getMergedBeanDefinition(definition).getResolvableType() : null);
+	private List<HandlerMethod> findInBean(String beanName, Class<?> type) {
+		String definition = targetBeanName(beanName);
+		ResolvableType bean = HandlerTypes.resolveBeanType(type, this.beanFactory.containsBeanDefinition(definition)
+				? this.beanFactory.getMergedBeanDefinition(definition).getResolvableType() : null);
 		List<HandlerMethod> found = new ArrayList<>();
-		for (Method method : annotated(type)) {
+		for (Method method : findAnnotatedMethods(type)) {
 			MergedAnnotations present = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
 			for (Class<? extends Annotation> annotation : this.annotations) {
 				present.get(annotation)
 					.getValue("value", String[].class)
-					.ifPresent((names) -> found.add(handler(beanName, bean, method, annotation, names)));
+					.ifPresent((names) -> found.add(createHandlerMethod(beanName, bean, method, annotation, names)));
 			}
 		}
 		return found;
 	}
 
-	private HandlerMethod handler(String beanName, ResolvableType bean, Method method, Class<?> annotation,
+	private HandlerMethod createHandlerMethod(String beanName, ResolvableType bean, Method method, Class<?> annotation,
 			String[] names) {
-		Set<String> resolved = resolve(names);
-		HandlerMethod handler = new HandlerMethod(() -> this.beans.getBean(beanName), method,
-				invocable(beanName, method, bean.toClass()), new HandlerTypes(method, bean), annotation, resolved);
+		Set<String> resolved = resolvePlaceholders(names);
+		HandlerMethod handler = new HandlerMethod(() -> this.beanFactory.getBean(beanName), method,
+				selectInvocableMethod(beanName, method, bean.toClass()), new HandlerTypes(method, bean), annotation,
+				resolved);
 		if (resolved.contains("") || (resolved.isEmpty() && annotation == OnQuery.class)) {
-			throw handler.invalid("has no name.",
+			throw handler.invalidMethodException("has no name.",
 					"Write the name, as in @" + annotation.getSimpleName() + "(\"name\").");
 		}
 		return handler;
 	}
 
-	private Method invocable(String beanName, Method method, Class<?> target) {
-		Class<?> type = this.beans.getType(beanName);
+	private Method selectInvocableMethod(String beanName, Method method, Class<?> target) {
+		Class<?> type = this.beanFactory.getType(beanName);
 		if (type == null) {
 			return method;
 		}
@@ -143,9 +144,9 @@ public final class HandlerMethods {
 		return AopUtils.selectInvocableMethod(method, type);
 	}
 
-	private Set<String> resolve(String[] texts) {
+	private Set<String> resolvePlaceholders(String[] texts) {
 		return Arrays.stream(texts)
-			.map((text) -> Objects.requireNonNullElse(this.beans.resolveEmbeddedValue(text), ""))
+			.map((text) -> Objects.requireNonNullElse(this.beanFactory.resolveEmbeddedValue(text), ""))
 			.collect(Collectors.toCollection(LinkedHashSet::new));
 	}
 

@@ -25,18 +25,18 @@ final class HandlerTypes {
 
 	private final Method method;
 
-	private final ResolvableType bean;
+	private final ResolvableType beanType;
 
-	HandlerTypes(Method method, ResolvableType bean) {
-		this.method = generic(method, bean.toClass());
-		this.bean = bean;
+	HandlerTypes(Method method, ResolvableType beanType) {
+		this.method = findGenericDeclaration(method, beanType.toClass());
+		this.beanType = beanType;
 	}
 
 	/**
 	 * Returns the method as the bean type declares it, because the class of a lambda
 	 * expression declares it with erased types.
 	 */
-	private static Method generic(Method method, Class<?> bean) {
+	private static Method findGenericDeclaration(Method method, Class<?> bean) {
 		Method declared = method.getDeclaringClass().isAssignableFrom(bean) ? null
 				: ClassUtils.getMethodIfAvailable(bean, method.getName(), method.getParameterTypes());
 		return (declared != null) ? declared : method;
@@ -49,7 +49,7 @@ final class HandlerTypes {
 	 * @param type class of the bean
 	 * @param defined type in the bean definition, or {@code null} if there is none
 	 */
-	static ResolvableType ofBean(Class<?> type, @Nullable ResolvableType defined) {
+	static ResolvableType resolveBeanType(Class<?> type, @Nullable ResolvableType defined) {
 		ResolvableType own = ResolvableType.forClass(type);
 		Class<?> raw = (defined != null) ? defined.resolve() : null;
 		if (defined == null || raw == null || !defined.hasGenerics() || !raw.isAssignableFrom(type)) {
@@ -74,18 +74,19 @@ final class HandlerTypes {
 		return ResolvableType.forClassWithGenerics(type, generics);
 	}
 
-	List<ResolvableType> parameters() {
+	List<ResolvableType> parameterTypes() {
 		// the last parameter of a suspending function is its continuation
 		int count = this.method.getParameterCount() - (KotlinDetector.isSuspendingFunction(this.method) ? 1 : 0);
-		return IntStream.range(0, count).mapToObj(this::at).toList();
+		return IntStream.range(0, count).mapToObj(this::parameterTypeAt).toList();
 	}
 
-	ResolvableType result() {
-		return SuspendingFunctions.returnsNothing(this.method) ? ResolvableType.forClass(void.class) : at(-1);
+	ResolvableType returnType() {
+		return SuspendingFunctions.returnsNothing(this.method) ? ResolvableType.forClass(void.class)
+				: parameterTypeAt(-1);
 	}
 
-	private ResolvableType at(int index) {
-		return ResolvableType.forMethodParameter(new MethodParameter(this.method, index), this.bean);
+	private ResolvableType parameterTypeAt(int index) {
+		return ResolvableType.forMethodParameter(new MethodParameter(this.method, index), this.beanType);
 	}
 
 	/**
@@ -94,11 +95,11 @@ final class HandlerTypes {
 	 * @return the type, or {@code null} if the bean does not declare the class of a
 	 * variable
 	 */
-	static @Nullable Type resolve(ResolvableType type) {
-		return resolve(type, new HashSet<>());
+	static @Nullable Type resolveTypeVariables(ResolvableType type) {
+		return resolveTypeVariables(type, new HashSet<>());
 	}
 
-	private static @Nullable Type resolve(ResolvableType type, Set<TypeVariable<?>> path) {
+	private static @Nullable Type resolveTypeVariables(ResolvableType type, Set<TypeVariable<?>> path) {
 		Class<?> raw = type.resolve();
 		if (type.getType() instanceof TypeVariable<?> variable) {
 			if (raw == null || !path.add(variable)) {
@@ -109,7 +110,7 @@ final class HandlerTypes {
 			return (raw != null) ? raw : Object.class;
 		}
 		if (type.isArray()) {
-			Type component = resolve(type.getComponentType(), path);
+			Type component = resolveTypeVariables(type.getComponentType(), path);
 			return (component == null || component instanceof Class<?>) ? arrayOf((Class<?>) component)
 					: (GenericArrayType) () -> component;
 		}
@@ -120,7 +121,7 @@ final class HandlerTypes {
 				// a raw type
 				return raw;
 			}
-			Type generic = resolve(generics[i], new HashSet<>(path));
+			Type generic = resolveTypeVariables(generics[i], new HashSet<>(path));
 			if (generic == null) {
 				return null;
 			}

@@ -20,15 +20,15 @@ public final class IgnoredHandlerMethods implements SmartInitializingSingleton, 
 
 	private static final Logger logger = LoggerFactory.getLogger(IgnoredHandlerMethods.class);
 
-	private final ConfigurableListableBeanFactory beans;
+	private final ConfigurableListableBeanFactory beanFactory;
 
-	public IgnoredHandlerMethods(ConfigurableListableBeanFactory beans) {
-		this.beans = beans;
+	public IgnoredHandlerMethods(ConfigurableListableBeanFactory beanFactory) {
+		this.beanFactory = beanFactory;
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		List<Method> ignored = new HandlerMethods(this.beans, MessageHandlers.ANNOTATIONS).annotated();
+		List<Method> ignored = new HandlerMethods(this.beanFactory, MessageHandlers.ANNOTATIONS).findAnnotatedMethods();
 		if (!ignored.isEmpty()) {
 			logger.warn(
 					"These handler methods are never called, because membership.protocol=memberlist has no user events or queries: {}. "

@@ -9,7 +9,7 @@ import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.event.QueryEvent;
 import io.membership.spring.event.UserEvent;
-import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.PayloadConverter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -24,56 +24,59 @@ final class MessageHandlers {
 
 	static final List<Class<? extends Annotation>> ANNOTATIONS = List.of(OnUserEvent.class, OnQuery.class);
 
-	private static final String PARAMETERS = "Declare the event, and the payload as byte[], String or, with a "
+	private static final String PARAMETER_ADVICE = "Declare the event, and the payload as byte[], String or, with a "
 			+ "Jackson mapper, any other type; at most one of each.";
 
-	private final Payloads payloads;
+	private final PayloadConverter payloadConverter;
 
-	private final List<HandlerMethod> onUserEvent;
+	private final List<HandlerMethod> userEventMethods;
 
-	private final List<HandlerMethod> onQuery;
+	private final List<HandlerMethod> queryMethods;
 
-	MessageHandlers(ConfigurableListableBeanFactory beans, Payloads payloads) {
+	MessageHandlers(ConfigurableListableBeanFactory beans, PayloadConverter payloadConverter) {
 		List<HandlerMethod> methods = new HandlerMethods(beans, ANNOTATIONS).find();
-		this.payloads = payloads;
-		this.onUserEvent = methods.stream().filter((method) -> method.annotation() == OnUserEvent.class).toList();
-		this.onQuery = methods.stream().filter((method) -> method.annotation() == OnQuery.class).toList();
-		this.onUserEvent.forEach((method) -> checkParameters(method, UserEvent.class));
-		this.onQuery.forEach((method) -> checkParameters(method, QueryEvent.class));
-		this.onQuery.forEach(this::checkResult);
+		this.payloadConverter = payloadConverter;
+		this.userEventMethods = methods.stream().filter((method) -> method.annotation() == OnUserEvent.class).toList();
+		this.queryMethods = methods.stream().filter((method) -> method.annotation() == OnQuery.class).toList();
+		this.userEventMethods.forEach((method) -> checkParameters(method, UserEvent.class));
+		this.queryMethods.forEach((method) -> checkParameters(method, QueryEvent.class));
+		this.queryMethods.forEach(this::checkReturnType);
 		checkOneMethodPerQuery();
 	}
 
-	List<HandlerMethod> onUserEvent() {
-		return this.onUserEvent;
+	List<HandlerMethod> userEventMethods() {
+		return this.userEventMethods;
 	}
 
-	List<HandlerMethod> onQuery() {
-		return this.onQuery;
+	List<HandlerMethod> queryMethods() {
+		return this.queryMethods;
 	}
 
 	/** Calls a method, and decodes the payload only if the method takes it. */
-	static @Nullable Object call(HandlerMethod method, Object event, Supplier<byte[]> payload, Payloads payloads) {
-		return method.call((type) -> isEvent(type) ? event : payloads.decode(payload.get(), payloadType(method, type)));
+	static @Nullable Object invokeWithPayload(HandlerMethod method, Object event, Supplier<byte[]> payload,
+			PayloadConverter payloads) {
+		return method
+			.invoke((type) -> isEvent(type) ? event : payloads.decode(payload.get(), payloadType(method, type)));
 	}
 
 	private void checkParameters(HandlerMethod method, Class<?> event) {
-		for (ResolvableType type : method.parameters()) {
+		for (ResolvableType type : method.parameterTypes()) {
 			if (isEvent(type) && !type.toClass().isAssignableFrom(event)) {
-				throw method.invalid(
+				throw method.invalidMethodException(
 						"takes a " + type.toClass().getSimpleName() + ", which is not a " + event.getSimpleName() + ".",
-						PARAMETERS);
+						PARAMETER_ADVICE);
 			}
-			if (!isEvent(type) && !this.payloads.supports(payloadType(method, type))) {
-				throw method.invalid(
+			if (!isEvent(type) && !this.payloadConverter.supports(payloadType(method, type))) {
+				throw method.invalidMethodException(
 						"takes a " + type.toClass().getName()
 								+ ", which needs a Jackson mapper, but none is available.",
 						"Add spring-boot-starter-jackson, or declare byte[] or String.");
 			}
 		}
-		long events = method.parameters().stream().filter(MessageHandlers::isEvent).count();
-		if (events > 1 || method.parameters().size() - events > 1) {
-			throw method.invalid("has more than one parameter for the event or for the payload.", PARAMETERS);
+		long events = method.parameterTypes().stream().filter(MessageHandlers::isEvent).count();
+		if (events > 1 || method.parameterTypes().size() - events > 1) {
+			throw method.invalidMethodException("has more than one parameter for the event or for the payload.",
+					PARAMETER_ADVICE);
 		}
 	}
 
@@ -82,21 +85,23 @@ final class MessageHandlers {
 	}
 
 	private static Type payloadType(HandlerMethod method, ResolvableType type) {
-		Type resolved = HandlerTypes.resolve(type);
+		Type resolved = HandlerTypes.resolveTypeVariables(type);
 		if (resolved == null) {
-			throw method.invalid("takes a " + type + ", whose type variable cannot be resolved from the bean's type.",
+			throw method.invalidMethodException(
+					"takes a " + type + ", whose type variable cannot be resolved from the bean's type.",
 					"Specify the type argument in a subclass, or in the return type of the @Bean method.");
 		}
 		return resolved;
 	}
 
-	private void checkResult(HandlerMethod method) {
+	private void checkReturnType(HandlerMethod method) {
 		if (AsyncResult.isUnsupported(method.resultType())) {
-			throw method.invalid("returns a " + method.resultType().getName() + ", but a query has one answer.",
+			throw method.invalidMethodException(
+					"returns a " + method.resultType().getName() + ", but a query has one answer.",
 					"Return the value, a CompletableFuture, or a type with one value such as Mono.");
 		}
-		if (method.answers() && !this.payloads.supports(method.resultType())) {
-			throw method.invalid(
+		if (method.returnsAnswer() && !this.payloadConverter.supports(method.resultType())) {
+			throw method.invalidMethodException(
 					"returns a " + method.resultType().getName()
 							+ ", which needs a Jackson mapper, but none is available.",
 					"Add spring-boot-starter-jackson, or return byte[] or String.");
@@ -105,20 +110,20 @@ final class MessageHandlers {
 
 	/** Rejects two methods for the same query, because only one would be called. */
 	private void checkOneMethodPerQuery() {
-		for (int i = 0; i < this.onQuery.size(); i++) {
-			HandlerMethod method = this.onQuery.get(i);
-			for (HandlerMethod other : this.onQuery.subList(i + 1, this.onQuery.size())) {
-				String name = commonName(method, other);
+		for (int i = 0; i < this.queryMethods.size(); i++) {
+			HandlerMethod method = this.queryMethods.get(i);
+			for (HandlerMethod other : this.queryMethods.subList(i + 1, this.queryMethods.size())) {
+				String name = findSharedQueryName(method, other);
 				if (name != null) {
-					throw method.invalid("answers the query '" + name + "', as " + other + " does.",
+					throw method.invalidMethodException("answers the query '" + name + "', as " + other + " does.",
 							"Let only one of them answer.");
 				}
 			}
 		}
 	}
 
-	private static @Nullable String commonName(HandlerMethod one, HandlerMethod other) {
-		return one.names().stream().filter(other.names()::contains).findFirst().orElse(null);
+	private static @Nullable String findSharedQueryName(HandlerMethod one, HandlerMethod other) {
+		return one.handledNames().stream().filter(other.handledNames()::contains).findFirst().orElse(null);
 	}
 
 }

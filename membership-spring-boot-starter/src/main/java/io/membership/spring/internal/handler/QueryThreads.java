@@ -36,49 +36,49 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  */
 public final class QueryThreads {
 
-	private static final String PREFIX = "membership-query-";
+	private static final String THREAD_NAME_PREFIX = "membership-query-";
 
-	private static final long IDLE_SECONDS = 10;
+	private static final long THREAD_KEEP_ALIVE_SECONDS = 10;
 
 	private static final long MAX_QUEUE_SECONDS = 1;
 
 	/** How long a shutdown accepts the calls of members that have yet to learn of it. */
-	private static final Duration GRACE = Duration.ofMillis(250);
+	private static final Duration SHUTDOWN_ACCEPT_PERIOD = Duration.ofMillis(250);
 
 	/** How long a shutdown waits for a handler whose caller has given up. */
-	private static final Duration OVERTIME = Duration.ofSeconds(5);
+	private static final Duration SHUTDOWN_WAIT_AFTER_DEADLINE = Duration.ofSeconds(5);
 
 	private final Map<Object, Bulkhead> bulkheads = new HashMap<>();
 
 	/** The calls that have been neither finished nor rejected. */
-	private final Set<Call> accepted = new HashSet<>();
+	private final Set<Call> acceptedCalls = new HashSet<>();
 
-	private final Executor threads;
+	private final Executor executor;
 
 	private final ScheduledThreadPoolExecutor timer;
 
-	private final int limit;
+	private final int maxConcurrentCalls;
 
-	private long bytes;
+	private long acceptedQueryBytes;
 
-	private volatile boolean rejecting;
+	private volatile boolean rejectingNewCalls;
 
 	/**
 	 * Creates the executor, which starts threads on demand.
 	 * @param environment decides whether the threads are virtual
-	 * @param limit the number of concurrent calls of each handler
+	 * @param maxConcurrentCalls the number of concurrent calls of each handler
 	 */
-	public QueryThreads(Environment environment, int limit) {
-		SettingRules.between("queries.max-concurrent-calls", limit, 1, 1_000_000);
-		CustomizableThreadFactory factory = new CustomizableThreadFactory(PREFIX);
+	public QueryThreads(Environment environment, int maxConcurrentCalls) {
+		SettingRules.requireBetween("queries.max-concurrent-calls", maxConcurrentCalls, 1, 1_000_000);
+		CustomizableThreadFactory factory = new CustomizableThreadFactory(THREAD_NAME_PREFIX);
 		factory.setDaemon(true);
 		// pooled, because starting a platform thread takes longer than most handlers do
-		this.threads = Threading.VIRTUAL.isActive(environment) ? new VirtualThreadTaskExecutor(PREFIX)
-				: new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(),
-						factory);
+		this.executor = Threading.VIRTUAL.isActive(environment) ? new VirtualThreadTaskExecutor(THREAD_NAME_PREFIX)
+				: new ThreadPoolExecutor(0, Integer.MAX_VALUE, THREAD_KEEP_ALIVE_SECONDS, TimeUnit.SECONDS,
+						new SynchronousQueue<>(), factory);
 		this.timer = new ScheduledThreadPoolExecutor(1, factory, new ThreadPoolExecutor.DiscardPolicy());
 		this.timer.setRemoveOnCancelPolicy(true);
-		this.limit = limit;
+		this.maxConcurrentCalls = maxConcurrentCalls;
 	}
 
 	/**
@@ -88,23 +88,23 @@ public final class QueryThreads {
 	 * @param work calls the handler; its result completes when the reply has been sent
 	 * @param reject receives the reason if the call does not run
 	 */
-	public synchronized void run(Object handler, DispatchedQuery query, Supplier<CompletionStage<?>> work,
+	public synchronized void submit(Object handler, DispatchedQuery query, Supplier<CompletionStage<?>> work,
 			Consumer<String> reject) {
-		if (this.rejecting || this.bytes > query.memoryLimit() / 4) {
-			reject.accept(this.rejecting ? "the member is shutting down"
+		if (this.rejectingNewCalls || this.acceptedQueryBytes > query.memoryLimit() / 4) {
+			reject.accept(this.rejectingNewCalls ? "the member is shutting down"
 					: "the requests in progress exceed a quarter of membership.limits.memory");
 			return;
 		}
 		Call call = new Call(query, work, reject, new CompletableFuture<>());
-		this.accepted.add(call);
-		this.bytes += query.size();
-		call.done().thenRun(() -> finished(call));
-		this.bulkheads.computeIfAbsent(handler, (key) -> new Bulkhead()).add(call);
+		this.acceptedCalls.add(call);
+		this.acceptedQueryBytes += query.size();
+		call.completion().thenRun(() -> onCallFinished(call));
+		this.bulkheads.computeIfAbsent(handler, (key) -> new Bulkhead()).startOrEnqueue(call);
 	}
 
-	private synchronized void finished(Call call) {
-		this.accepted.remove(call);
-		this.bytes -= call.query().size();
+	private synchronized void onCallFinished(Call call) {
+		this.acceptedCalls.remove(call);
+		this.acceptedQueryBytes -= call.query().size();
 	}
 
 	/**
@@ -113,22 +113,23 @@ public final class QueryThreads {
 	 * @param closing false if the context may restart, in which case nothing is rejected
 	 */
 	synchronized CompletableFuture<?> drain(boolean closing) {
-		CompletableFuture<Boolean> grace = within(new CompletableFuture<>(),
-				this.bulkheads.isEmpty() ? Duration.ZERO : GRACE);
-		return CompletableFuture.allOf(whenFinished(), grace).thenCompose((finished) -> {
-			this.rejecting = closing;
-			return whenFinished();
+		CompletableFuture<Boolean> grace = completeOnTimeout(new CompletableFuture<>(),
+				this.bulkheads.isEmpty() ? Duration.ZERO : SHUTDOWN_ACCEPT_PERIOD);
+		return CompletableFuture.allOf(whenAcceptedCallsFinish(), grace).thenCompose((finished) -> {
+			this.rejectingNewCalls = closing;
+			return whenAcceptedCallsFinish();
 		});
 	}
 
-	synchronized CompletableFuture<?> whenFinished() {
-		return CompletableFuture.allOf(this.accepted.stream()
-			.map((call) -> within(call.done().copy(), call.query().remaining().plus(OVERTIME)))
+	synchronized CompletableFuture<?> whenAcceptedCallsFinish() {
+		return CompletableFuture.allOf(this.acceptedCalls.stream()
+			.map((call) -> completeOnTimeout(call.completion().copy(),
+					call.query().remaining().plus(SHUTDOWN_WAIT_AFTER_DEADLINE)))
 			.toArray(CompletableFuture<?>[]::new));
 	}
 
 	/** Avoids the JDK's method of the same name, whose timer thread never ends. */
-	private CompletableFuture<Boolean> within(CompletableFuture<Boolean> future, Duration time) {
+	private CompletableFuture<Boolean> completeOnTimeout(CompletableFuture<Boolean> future, Duration time) {
 		if (time.isZero() || future.isDone() || this.timer.isShutdown()) {
 			future.complete(false);
 			return future;
@@ -141,23 +142,23 @@ public final class QueryThreads {
 	 * Rejects new calls and ends the idle threads. Running handlers are not interrupted.
 	 */
 	public synchronized void close() {
-		this.rejecting = true;
+		this.rejectingNewCalls = true;
 		this.bulkheads.values().forEach((bulkhead) -> rejectAll(bulkhead.queue, "the member is shutting down"));
 		this.timer.shutdownNow();
-		if (this.threads instanceof ExecutorService pool) {
+		if (this.executor instanceof ExecutorService pool) {
 			pool.shutdown();
 		}
 	}
 
 	private synchronized void rejectAll(Queue<Call> queue, String reason) {
 		for (Call call = queue.poll(); call != null; call = queue.poll()) {
-			call.reject().accept(reason);
-			call.done().complete(false);
+			call.rejectionCallback().accept(reason);
+			call.completion().complete(false);
 		}
 	}
 
-	private record Call(DispatchedQuery query, Supplier<CompletionStage<?>> work, Consumer<String> reject,
-			CompletableFuture<Boolean> done) {
+	private record Call(DispatchedQuery query, Supplier<CompletionStage<?>> invocation,
+			Consumer<String> rejectionCallback, CompletableFuture<Boolean> completion) {
 
 	}
 
@@ -167,11 +168,11 @@ public final class QueryThreads {
 		/** Replaced after it has drained, so that its timer finds it empty. */
 		private Queue<Call> queue = new ArrayDeque<>();
 
-		private int running;
+		private int runningCalls;
 
-		void add(Call call) {
-			if (this.running < QueryThreads.this.limit) {
-				start(call);
+		void startOrEnqueue(Call call) {
+			if (this.runningCalls < QueryThreads.this.maxConcurrentCalls) {
+				startCall(call);
 				return;
 			}
 			if (this.queue.isEmpty()) {
@@ -179,34 +180,34 @@ public final class QueryThreads {
 				this.queue = next;
 				QueryThreads.this.timer.schedule(
 						() -> rejectAll(next,
-								"its handler is busy with " + QueryThreads.this.limit
+								"its handler is busy with " + QueryThreads.this.maxConcurrentCalls
 										+ " calls, the limit of membership.queries.max-concurrent-calls"),
 						MAX_QUEUE_SECONDS, TimeUnit.SECONDS);
 			}
 			this.queue.add(call);
 		}
 
-		private void start(Call call) {
-			QueryThreads.this.threads.execute(() -> {
+		private void startCall(Call call) {
+			QueryThreads.this.executor.execute(() -> {
 				try {
-					if (!call.query().expire()) {
-						call.work().get().whenComplete((reply, failure) -> call.done().complete(true));
+					if (!call.query().skipIfExpired()) {
+						call.invocation().get().whenComplete((reply, failure) -> call.completion().complete(true));
 					}
 				}
 				finally {
 					// the result of an asynchronous method may never complete
-					within(call.done(), call.query().remaining());
-					next();
+					completeOnTimeout(call.completion(), call.query().remaining());
+					releaseSlotAndStartNext();
 				}
 			});
-			this.running++;
+			this.runningCalls++;
 		}
 
-		private void next() {
+		private void releaseSlotAndStartNext() {
 			synchronized (QueryThreads.this) {
-				this.running--;
+				this.runningCalls--;
 				if (!this.queue.isEmpty()) {
-					start(this.queue.remove());
+					startCall(this.queue.remove());
 				}
 			}
 		}

@@ -46,12 +46,12 @@ public final class SuspendingFunctions {
 		private Invoker() {
 		}
 
-		static Object defer(Method method, Object bean, @Nullable Object[] arguments) {
+		static Object invokeAsPublisher(Method method, Object bean, @Nullable Object[] arguments) {
 			return CoroutinesUtils.invokeSuspendingFunction(method, bean, arguments);
 		}
 
 		/** Calls the function and waits for it. An interrupt cancels the coroutine. */
-		static @Nullable Object await(Method method, Object bean, @Nullable Object[] arguments) {
+		static @Nullable Object invokeBlocking(Method method, Object bean, @Nullable Object[] arguments) {
 			return Mono.from(CoroutinesUtils.invokeSuspendingFunction(method, bean, arguments)).block();
 		}
 

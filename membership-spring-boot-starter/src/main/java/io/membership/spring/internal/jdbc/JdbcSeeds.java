@@ -51,30 +51,31 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 
 	private final String description;
 
-	private final Duration expiry;
+	private final Duration rowTimeToLive;
 
 	private final ScheduledThreadPoolExecutor worker;
 
-	private final AtomicLong failures = new AtomicLong();
+	private final AtomicLong failureCount = new AtomicLong();
 
-	private volatile boolean failing;
+	private volatile boolean lastWriteFailed;
 
 	private @Nullable Announcement announcement;
 
 	/** A read that has timed out is not repeated; the next call takes its result. */
-	private volatile @Nullable Future<List<String>> reading;
+	private volatile @Nullable Future<List<String>> pendingRead;
 
 	/**
 	 * Creates the provider, without accessing the database.
 	 * @param dataSource supplies the database
 	 * @param schema the table
 	 * @param cluster separates the rows of this cluster from those of others
-	 * @param expiry how long a row is valid; it is refreshed after a third of this time
+	 * @param rowTimeToLive how long a row is valid; it is refreshed after a third of this
+	 * time
 	 */
-	public JdbcSeeds(Supplier<DataSource> dataSource, SeedSchema schema, String cluster, Duration expiry) {
+	public JdbcSeeds(Supplier<DataSource> dataSource, SeedSchema schema, String cluster, Duration rowTimeToLive) {
 		this.table = new SeedTable(dataSource, schema, cluster);
-		this.description = "table " + schema.table();
-		this.expiry = expiry;
+		this.description = "table " + schema.tableName();
+		this.rowTimeToLive = rowTimeToLive;
 		CustomizableThreadFactory threads = new CustomizableThreadFactory("membership-jdbc-");
 		threads.setDaemon(true);
 		this.worker = new ScheduledThreadPoolExecutor(1, threads);
@@ -86,14 +87,14 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 
 	@Override
 	public List<String> seeds() throws Exception {
-		Future<List<String>> pending = this.reading;
-		Future<List<String>> read = (pending != null) ? pending : this.worker.submit(this.table::read);
-		this.reading = null;
+		Future<List<String>> pending = this.pendingRead;
+		Future<List<String>> read = (pending != null) ? pending : this.worker.submit(this.table::readAddresses);
+		this.pendingRead = null;
 		try {
 			return read.get(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (TimeoutException ex) {
-			this.reading = read;
+			this.pendingRead = read;
 			throw new SQLTimeoutException("The database did not answer within " + READ_TIMEOUT.toSeconds() + " s", ex);
 		}
 		catch (ExecutionException ex) {
@@ -108,7 +109,7 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 
 	@Override
 	public long backgroundFailures() {
-		return this.failures.get();
+		return this.failureCount.get();
 	}
 
 	/**
@@ -119,61 +120,62 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 	public void announce(String name, InetSocketAddress advertised) {
 		Announcement own = new Announcement(name, Addresses.formatWithoutScope(advertised));
 		synchronized (this) {
-			withdraw();
+			withdrawAnnouncement();
 			this.announcement = own;
 		}
 		Exception failure = Futures
-			.within(CompletableFuture.supplyAsync(() -> refresh(own), this.worker), START_TIMEOUT)
+			.withTimeout(CompletableFuture.supplyAsync(() -> refreshRow(own), this.worker), START_TIMEOUT)
 			.exceptionally((timeout) -> null)
 			.join();
-		if (failure instanceof SQLException ex && SeedTable.UNUSABLE.equals(ex.getSQLState())) {
-			withdraw();
+		if (failure instanceof SQLException ex && SeedTable.UNUSABLE_TABLE_SQL_STATE.equals(ex.getSQLState())) {
+			withdrawAnnouncement();
 			throw new ConfigException("seeds.jdbc.enabled",
 					"it is true, but the " + this.description + " is unusable, so members cannot find each other.",
 					String.valueOf(ex.getMessage()));
 		}
 	}
 
-	private synchronized void schedule(Announcement own, Duration delay) {
+	private synchronized void scheduleRefresh(Announcement own, Duration delay) {
 		if (this.announcement == own) {
-			own.next = this.worker.schedule(() -> refresh(own), delay.toMillis(), TimeUnit.MILLISECONDS);
+			own.nextRefresh = this.worker.schedule(() -> refreshRow(own), delay.toMillis(), TimeUnit.MILLISECONDS);
 		}
 	}
 
 	/** Writes the row and schedules the next write. Returns the failure, if any. */
-	private @Nullable Exception refresh(Announcement own) {
-		Duration interval = this.expiry.dividedBy(3);
+	private @Nullable Exception refreshRow(Announcement own) {
+		Duration interval = this.rowTimeToLive.dividedBy(3);
 		try {
-			this.table.refresh(own.name, own.address, this.expiry);
-			if (this.failing) {
+			this.table.refreshRow(own.name, own.address, this.rowTimeToLive);
+			if (this.lastWriteFailed) {
 				logger.info("Wrote the address of this member to the {} after earlier failures", this.description);
 			}
-			this.failing = false;
+			this.lastWriteFailed = false;
 			return null;
 		}
 		catch (SQLException | RuntimeException ex) {
-			failed("write", "New members may not find it until a retry succeeds", ex);
+			reportFailure("write", "New members may not find it until a retry succeeds", ex);
 			return ex;
 		}
 		finally {
-			schedule(own, (this.failing && RETRY_DELAY.compareTo(interval) < 0) ? RETRY_DELAY : interval);
+			scheduleRefresh(own,
+					(this.lastWriteFailed && RETRY_DELAY.compareTo(interval) < 0) ? RETRY_DELAY : interval);
 		}
 	}
 
-	private void failed(String action, String consequence, Exception ex) {
-		if (!this.failing) {
+	private void reportFailure(String action, String consequence, Exception ex) {
+		if (!this.lastWriteFailed) {
 			logger.warn("Cannot {} the row of this member in the {}. {}: {}", action, this.description, consequence,
 					ex.toString().replaceAll("\\p{Cntrl}+", " "));
 		}
 		logger.debug("Cannot {} the row of this member", action, ex);
-		this.failing = true;
-		this.failures.incrementAndGet();
+		this.lastWriteFailed = true;
+		this.failureCount.incrementAndGet();
 	}
 
 	@Override
 	public void close() {
-		Future<?> deleted = withdraw();
-		if (deleted == null || this.failing) {
+		Future<?> deleted = withdrawAnnouncement();
+		if (deleted == null || this.lastWriteFailed) {
 			return;
 		}
 		try {
@@ -183,25 +185,25 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 			Thread.currentThread().interrupt();
 		}
 		catch (ExecutionException | TimeoutException ex) {
-			failed("delete", "It will expire", ex);
+			reportFailure("delete", "It will expire", ex);
 		}
 	}
 
-	private synchronized @Nullable Future<?> withdraw() {
+	private synchronized @Nullable Future<?> withdrawAnnouncement() {
 		Announcement own = this.announcement;
 		if (own == null) {
 			return null;
 		}
 		this.announcement = null;
-		if (own.next != null) {
-			own.next.cancel(false);
+		if (own.nextRefresh != null) {
+			own.nextRefresh.cancel(false);
 		}
 		return this.worker.submit(() -> {
 			try {
-				this.table.delete(own.name, own.address);
+				this.table.deleteRow(own.name, own.address);
 			}
 			catch (SQLException | RuntimeException ex) {
-				failed("delete", "It will expire", ex);
+				reportFailure("delete", "It will expire", ex);
 			}
 		});
 	}
@@ -213,7 +215,7 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 
 		private final String address;
 
-		private @Nullable Future<?> next;
+		private @Nullable Future<?> nextRefresh;
 
 		private Announcement(String name, String address) {
 			this.name = name;

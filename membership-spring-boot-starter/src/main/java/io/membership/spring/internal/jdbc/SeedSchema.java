@@ -19,20 +19,20 @@ import org.springframework.util.StringUtils;
 /**
  * Creates the table of seeds from a script.
  *
- * @param table name of the table, which replaces the default name in the script
- * @param location location of the script, in which {@code @@platform@@} is replaced
+ * @param tableName name of the table, which replaces the default name in the script
+ * @param scriptLocation location of the script, in which {@code @@platform@@} is replaced
  * @param platform the platform; {@code null} to detect it
- * @param initializes whether to run the script on the database with a given URL
- * @param resources loads the script
+ * @param shouldInitialize whether to run the script on the database with a given URL
+ * @param resourceLoader loads the script
  */
-public record SeedSchema(String table, String location, @Nullable String platform, Predicate<String> initializes,
-		ResourceLoader resources) {
+public record SeedSchema(String tableName, String scriptLocation, @Nullable String platform,
+		Predicate<String> shouldInitialize, ResourceLoader resourceLoader) {
 
-	private static final Pattern EMBEDDED = Pattern.compile("jdbc:(h2:mem:|hsqldb:mem:|derby:memory:)");
+	private static final Pattern EMBEDDED_URL_PATTERN = Pattern.compile("jdbc:(h2:mem:|hsqldb:mem:|derby:memory:)");
 
 	/** Returns whether a JDBC URL denotes an in-memory database. */
 	public static boolean isEmbedded(String url) {
-		return EMBEDDED.matcher(url).lookingAt();
+		return EMBEDDED_URL_PATTERN.matcher(url).lookingAt();
 	}
 
 	static String platformOf(Connection connection) throws SQLException {
@@ -41,16 +41,16 @@ public record SeedSchema(String table, String location, @Nullable String platfor
 	}
 
 	/** Creates the table, or throws an exception that explains why it does not. */
-	void create(Connection connection) throws SQLException, IOException {
-		String script = this.location.replace("@@platform@@",
+	void createTable(Connection connection) throws SQLException, IOException {
+		String script = this.scriptLocation.replace("@@platform@@",
 				StringUtils.hasText(this.platform) ? this.platform : platformOf(connection));
-		if (!this.initializes.test(String.valueOf(connection.getMetaData().getURL()))) {
+		if (!this.shouldInitialize.test(String.valueOf(connection.getMetaData().getURL()))) {
 			throw new SQLException(
 					"If the table is missing, set membership.seeds.jdbc.initialize-schema=always, or run " + script);
 		}
-		String sql = this.resources.getResource(script)
+		String sql = this.resourceLoader.getResource(script)
 			.getContentAsString(StandardCharsets.UTF_8)
-			.replaceAll("\\bMEMBERSHIP_SEEDS\\b", this.table);
+			.replaceAll("\\bMEMBERSHIP_SEEDS\\b", this.tableName);
 		ScriptUtils.executeSqlScript(connection, new EncodedResource(
 				new ByteArrayResource(sql.getBytes(StandardCharsets.UTF_8), script), StandardCharsets.UTF_8));
 	}

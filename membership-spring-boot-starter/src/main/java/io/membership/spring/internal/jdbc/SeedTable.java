@@ -24,12 +24,12 @@ import org.springframework.core.NestedExceptionUtils;
  * member that stalls holds no lock. All times come from the database, so the clocks and
  * time zones of the members do not matter.
  */
-record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String cluster) {
+record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clusterName) {
 
 	/** The SQLSTATE of a failure that lasts until someone fixes the table. */
-	static final String UNUSABLE = "MS001";
+	static final String UNUSABLE_TABLE_SQL_STATE = "MS001";
 
-	private static final Duration RETENTION = Duration.ofHours(1);
+	private static final Duration EXPIRED_ROW_RETENTION = Duration.ofHours(1);
 
 	private static final int MAX_ROWS = 1000;
 
@@ -41,11 +41,11 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 	 * Returns the addresses, the most recent first. Includes expired ones, because live
 	 * members cannot refresh their rows while the database is read-only.
 	 */
-	List<String> read() throws SQLException {
-		return execute((connection) -> {
+	List<String> readAddresses() throws SQLException {
+		return withConnection((connection) -> {
 			List<String> addresses = new ArrayList<>();
-			try (PreparedStatement select = prepare(connection,
-					"SELECT ADDRESS FROM %T WHERE CLUSTER_NAME = ? ORDER BY EXPIRY_TIME DESC", this.cluster)) {
+			try (PreparedStatement select = prepareStatement(connection,
+					"SELECT ADDRESS FROM %T WHERE CLUSTER_NAME = ? ORDER BY EXPIRY_TIME DESC", this.clusterName)) {
 				select.setMaxRows(MAX_ROWS);
 				try (ResultSet rows = select.executeQuery()) {
 					while (rows.next()) {
@@ -58,44 +58,44 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 	}
 
 	/** Writes the row of a member, and deletes the long-expired rows of all clusters. */
-	void refresh(String name, String address, Duration expiry) throws SQLException {
-		execute((connection) -> {
-			long now = now(connection);
-			Object[] row = { truncate(name), now + expiry.toMillis(), this.cluster, address };
-			if (update(connection,
+	void refreshRow(String name, String address, Duration expiry) throws SQLException {
+		withConnection((connection) -> {
+			long now = databaseTimeMillis(connection);
+			Object[] row = { truncateName(name), now + expiry.toMillis(), this.clusterName, address };
+			if (executeUpdate(connection,
 					"UPDATE %T SET MEMBER_NAME = ?, EXPIRY_TIME = ? WHERE CLUSTER_NAME = ? AND ADDRESS = ?",
 					row) == 0) {
-				update(connection,
+				executeUpdate(connection,
 						"INSERT INTO %T (MEMBER_NAME, EXPIRY_TIME, CLUSTER_NAME, ADDRESS) VALUES (?, ?, ?, ?)", row);
 			}
-			long cutoff = now - RETENTION.toMillis();
+			long cutoff = now - EXPIRED_ROW_RETENTION.toMillis();
 			// counts first, because InnoDB locks every row that a DELETE scans
-			return (number(connection, "SELECT COUNT(*) FROM %T WHERE EXPIRY_TIME <= ?", cutoff) > 0)
-					? update(connection, "DELETE FROM %T WHERE EXPIRY_TIME <= ?", cutoff) : 0;
+			return (queryForLong(connection, "SELECT COUNT(*) FROM %T WHERE EXPIRY_TIME <= ?", cutoff) > 0)
+					? executeUpdate(connection, "DELETE FROM %T WHERE EXPIRY_TIME <= ?", cutoff) : 0;
 		});
 	}
 
 	/** Deletes the row of a member, unless another member has taken over the address. */
-	void delete(String name, String address) throws SQLException {
-		execute((connection) -> update(connection,
-				"DELETE FROM %T WHERE CLUSTER_NAME = ? AND ADDRESS = ? AND MEMBER_NAME = ?", this.cluster, address,
-				truncate(name)));
+	void deleteRow(String name, String address) throws SQLException {
+		withConnection((connection) -> executeUpdate(connection,
+				"DELETE FROM %T WHERE CLUSTER_NAME = ? AND ADDRESS = ? AND MEMBER_NAME = ?", this.clusterName, address,
+				truncateName(name)));
 	}
 
-	private static String truncate(String name) {
+	private static String truncateName(String name) {
 		return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH));
 	}
 
 	@SuppressWarnings("try")
-	private <T> T execute(Work<T> work) throws SQLException {
+	private <T> T withConnection(ConnectionCallback<T> work) throws SQLException {
 		try (Connection connection = this.dataSource.get().getConnection();
-				Reset timeout = limitNetworkWait(connection);
-				Reset autoCommit = enableAutoCommit(connection)) {
+				SettingRestorer timeout = applyNetworkTimeout(connection);
+				SettingRestorer autoCommit = enableAutoCommit(connection)) {
 			try {
 				return work.run(connection);
 			}
 			catch (SQLException ex) {
-				return retry(connection, work, ex);
+				return recoverAndRetry(connection, work, ex);
 			}
 		}
 	}
@@ -105,16 +105,17 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 	 * member's. A script that fails is not an error if the table exists afterward:
 	 * members race to create it.
 	 */
-	private <T> T retry(Connection connection, Work<T> work, SQLException failure) throws SQLException {
+	private <T> T recoverAndRetry(Connection connection, ConnectionCallback<T> work, SQLException failure)
+			throws SQLException {
 		if (isTransient(failure)) {
 			return work.run(connection);
 		}
-		if (!isUnusable(failure)) {
+		if (!isTableUnusable(failure)) {
 			throw failure;
 		}
 		String advice = "Check the columns of the table and the privileges of the database user";
 		try {
-			this.schema.create(connection);
+			this.schema.createTable(connection);
 		}
 		catch (SQLException | IOException | RuntimeException ex) {
 			Throwable cause = NestedExceptionUtils.getMostSpecificCause(ex);
@@ -128,7 +129,8 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 		}
 		catch (SQLException ex) {
 			// the advice comes first, because the diagnosis truncates the message
-			throw isUnusable(ex) ? new SQLException(advice + ". " + ex.getMessage(), UNUSABLE, ex) : ex;
+			throw isTableUnusable(ex) ? new SQLException(advice + ". " + ex.getMessage(), UNUSABLE_TABLE_SQL_STATE, ex)
+					: ex;
 		}
 	}
 
@@ -141,12 +143,12 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 	}
 
 	/** A missing table, column or privilege. */
-	private static boolean isUnusable(SQLException ex) {
+	private static boolean isTableUnusable(SQLException ex) {
 		return String.valueOf(ex.getSQLState()).matches("(42|S0).*") && !isTransient(ex);
 	}
 
 	/** A query timeout alone does not end the wait for a server that has vanished. */
-	private static Reset limitNetworkWait(Connection connection) throws SQLException {
+	private static SettingRestorer applyNetworkTimeout(Connection connection) throws SQLException {
 		try {
 			int before = connection.getNetworkTimeout();
 			connection.setNetworkTimeout(Runnable::run, (QUERY_TIMEOUT_SECONDS + 5) * 1000);
@@ -158,21 +160,21 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 		}
 	}
 
-	private static Reset enableAutoCommit(Connection connection) throws SQLException {
+	private static SettingRestorer enableAutoCommit(Connection connection) throws SQLException {
 		boolean before = connection.getAutoCommit();
 		connection.setAutoCommit(true);
 		return () -> connection.setAutoCommit(before);
 	}
 
 	/** Returns the time of the database, in milliseconds since the epoch. */
-	private long now(Connection connection) throws SQLException {
+	private long databaseTimeMillis(Connection connection) throws SQLException {
 		if (List.of("mysql", "mariadb").contains(SeedSchema.platformOf(connection))) {
 			// their CURRENT_TIMESTAMP is in the time zone of the session
-			return number(connection, "SELECT UNIX_TIMESTAMP() * 1000");
+			return queryForLong(connection, "SELECT UNIX_TIMESTAMP() * 1000");
 		}
 		// the aggregate yields one row in every dialect
-		try (PreparedStatement select = prepare(connection, "SELECT CURRENT_TIMESTAMP, COUNT(*) FROM %T WHERE 1 = 0");
-				ResultSet row = select.executeQuery()) {
+		try (PreparedStatement select = prepareStatement(connection,
+				"SELECT CURRENT_TIMESTAMP, COUNT(*) FROM %T WHERE 1 = 0"); ResultSet row = select.executeQuery()) {
 			row.next();
 			return row.getTimestamp(1, Calendar.getInstance(TimeZone.getTimeZone(ZoneOffset.UTC), Locale.ROOT))
 				.toInstant()
@@ -180,21 +182,23 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 		}
 	}
 
-	private long number(Connection connection, String sql, Object... values) throws SQLException {
-		try (PreparedStatement select = prepare(connection, sql, values); ResultSet row = select.executeQuery()) {
+	private long queryForLong(Connection connection, String sql, Object... values) throws SQLException {
+		try (PreparedStatement select = prepareStatement(connection, sql, values);
+				ResultSet row = select.executeQuery()) {
 			row.next();
 			return row.getLong(1);
 		}
 	}
 
-	private int update(Connection connection, String sql, Object... values) throws SQLException {
-		try (PreparedStatement update = prepare(connection, sql, values)) {
+	private int executeUpdate(Connection connection, String sql, Object... values) throws SQLException {
+		try (PreparedStatement update = prepareStatement(connection, sql, values)) {
 			return update.executeUpdate();
 		}
 	}
 
-	private PreparedStatement prepare(Connection connection, String sql, Object... values) throws SQLException {
-		PreparedStatement statement = connection.prepareStatement(sql.replace("%T", this.schema.table()));
+	private PreparedStatement prepareStatement(Connection connection, String sql, Object... values)
+			throws SQLException {
+		PreparedStatement statement = connection.prepareStatement(sql.replace("%T", this.schema.tableName()));
 		// H2 would keep the timeout for the application's next use of the connection
 		if (!SeedSchema.platformOf(connection).equals("h2")) {
 			statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
@@ -205,14 +209,14 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 		return statement;
 	}
 
-	private interface Work<T> {
+	private interface ConnectionCallback<T> {
 
 		T run(Connection connection) throws SQLException;
 
 	}
 
 	/** Restores a setting before the connection returns to the application's pool. */
-	private interface Reset extends AutoCloseable {
+	private interface SettingRestorer extends AutoCloseable {
 
 		@Override
 		void close() throws SQLException;

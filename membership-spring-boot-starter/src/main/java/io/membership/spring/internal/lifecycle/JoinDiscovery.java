@@ -15,55 +15,55 @@ import io.membership.seeds.internal.CompositeSeedProvider;
  */
 public final class JoinDiscovery implements SeedProvider, AutoCloseable {
 
-	private final AtomicLong failures = new AtomicLong();
+	private final AtomicLong lookupFailures = new AtomicLong();
 
-	private final SeedProvider all;
+	private final SeedProvider combinedProvider;
 
-	private final List<AnnouncingSeedProvider> announcing;
+	private final List<AnnouncingSeedProvider> announcingProviders;
 
-	public JoinDiscovery(List<? extends SeedProvider> providers, List<AnnouncingSeedProvider> announcing) {
+	public JoinDiscovery(List<? extends SeedProvider> providers, List<AnnouncingSeedProvider> announcingProviders) {
 		List<SeedProvider> parts = new ArrayList<>(providers);
-		parts.addAll(announcing);
-		parts.replaceAll((part) -> new Counted(part, this.failures));
-		this.all = (parts.size() == 1) ? parts.get(0) : new CompositeSeedProvider(parts);
-		this.announcing = List.copyOf(announcing);
+		parts.addAll(announcingProviders);
+		parts.replaceAll((part) -> new FailureCountingProvider(part, this.lookupFailures));
+		this.combinedProvider = (parts.size() == 1) ? parts.get(0) : new CompositeSeedProvider(parts);
+		this.announcingProviders = List.copyOf(announcingProviders);
 	}
 
 	@Override
 	public List<String> seeds() throws Exception {
-		return this.all.seeds();
+		return this.combinedProvider.seeds();
 	}
 
 	@Override
 	public String description() {
-		return this.all.description();
+		return this.combinedProvider.description();
 	}
 
 	@Override
 	public List<Diagnosis.Provider> answers() {
-		return this.all.answers();
+		return this.combinedProvider.answers();
 	}
 
 	/**
 	 * Counts the failed lookups and announcements of all providers.
 	 * @return the number since the member was created
 	 */
-	public long failures() {
-		return this.failures.get()
-				+ this.announcing.stream().mapToLong(AnnouncingSeedProvider::backgroundFailures).sum();
+	public long failureCount() {
+		return this.lookupFailures.get()
+				+ this.announcingProviders.stream().mapToLong(AnnouncingSeedProvider::backgroundFailures).sum();
 	}
 
 	void announce(String name, InetSocketAddress advertised) {
-		this.announcing.forEach((provider) -> provider.announce(name, advertised));
+		this.announcingProviders.forEach((provider) -> provider.announce(name, advertised));
 	}
 
 	@Override
 	public void close() {
-		this.announcing.forEach(AnnouncingSeedProvider::close);
+		this.announcingProviders.forEach(AnnouncingSeedProvider::close);
 	}
 
 	/** Counts the failures of one provider, which a composite hides. */
-	private record Counted(SeedProvider provider, AtomicLong failures) implements SeedProvider {
+	private record FailureCountingProvider(SeedProvider provider, AtomicLong failures) implements SeedProvider {
 
 		@Override
 		public List<String> seeds() throws Exception {

@@ -16,7 +16,7 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  */
 final class JoinWait {
 
-	private static final Duration POLL = Duration.ofMillis(20);
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
 	private JoinWait() {
 	}
@@ -37,7 +37,7 @@ final class JoinWait {
 				if (condition.getAsBoolean()) {
 					joined.complete(true);
 				}
-			}, 0, POLL.toNanos(), TimeUnit.NANOSECONDS);
+			}, 0, POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
 			timer.schedule(() -> joined.complete(false), limit.toNanos(), TimeUnit.NANOSECONDS);
 			return joined.get();
 		}

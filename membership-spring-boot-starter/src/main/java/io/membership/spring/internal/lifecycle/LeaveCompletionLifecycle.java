@@ -26,7 +26,7 @@ public final class LeaveCompletionLifecycle extends MembershipLifecycle {
 	}
 
 	@Override
-	protected CompletableFuture<?> end() {
+	protected CompletableFuture<?> stopAsync() {
 		return this.leave.complete();
 	}
 

@@ -21,7 +21,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 public final class MemberLeave implements AopInfrastructureBean {
 
 	/** Extra margin, in case the core does not honor the timeout. */
-	private static final Duration GRACE = Duration.ofMillis(500);
+	private static final Duration TIMEOUT_MARGIN = Duration.ofMillis(500);
 
 	private static final Logger logger = LoggerFactory.getLogger(MemberLeave.class);
 
@@ -30,9 +30,9 @@ public final class MemberLeave implements AopInfrastructureBean {
 	private final Duration timeout;
 
 	/** The leave, once it has begun. */
-	private final AtomicReference<@Nullable CompletableFuture<@Nullable Object>> leave = new AtomicReference<>();
+	private final AtomicReference<@Nullable CompletableFuture<@Nullable Object>> leaveFuture = new AtomicReference<>();
 
-	private volatile BooleanSupplier postponed = () -> false;
+	private volatile BooleanSupplier postponeCondition = () -> false;
 
 	public MemberLeave(LocalNode node, Duration timeout) {
 		this.node = node;
@@ -45,12 +45,12 @@ public final class MemberLeave implements AopInfrastructureBean {
 	 * @param condition is evaluated when the shutdown begins
 	 */
 	public void postponeIf(BooleanSupplier condition) {
-		this.postponed = condition;
+		this.postponeCondition = condition;
 	}
 
 	/** Prepares for the next run of the member. */
 	void reset() {
-		this.leave.set(null);
+		this.leaveFuture.set(null);
 	}
 
 	/**
@@ -59,19 +59,19 @@ public final class MemberLeave implements AopInfrastructureBean {
 	 */
 	CompletableFuture<?> announce() {
 		if (this.node.cluster().isPresent()) {
-			return limited(() -> this.node.cluster().orElseThrow().announceLeave());
+			return runWithTimeout(() -> this.node.cluster().orElseThrow().announceLeave());
 		}
-		return this.postponed.getAsBoolean() ? CompletableFuture.completedFuture(null) : complete();
+		return this.postponeCondition.getAsBoolean() ? CompletableFuture.completedFuture(null) : complete();
 	}
 
 	/** Leaves, once in each run. */
 	CompletableFuture<?> complete() {
 		CompletableFuture<@Nullable Object> own = new CompletableFuture<>();
-		CompletableFuture<@Nullable Object> begun = this.leave.compareAndExchange(null, own);
+		CompletableFuture<@Nullable Object> begun = this.leaveFuture.compareAndExchange(null, own);
 		if (begun != null) {
 			return begun;
 		}
-		return limited(() -> this.node.leave(this.timeout)).thenRun(() -> own.complete(null));
+		return runWithTimeout(() -> this.node.leave(this.timeout)).thenRun(() -> own.complete(null));
 	}
 
 	boolean isMemberRunning() {
@@ -79,21 +79,21 @@ public final class MemberLeave implements AopInfrastructureBean {
 	}
 
 	/** The result always completes normally; a failure or timeout is logged. */
-	private CompletableFuture<?> limited(Supplier<CompletableFuture<? extends @Nullable Object>> step) {
+	private CompletableFuture<?> runWithTimeout(Supplier<CompletableFuture<? extends @Nullable Object>> step) {
 		try {
-			return Futures.within(step.get(), this.node.leaveLimit(this.timeout).plus(GRACE))
+			return Futures.withTimeout(step.get(), this.node.maxLeaveDuration(this.timeout).plus(TIMEOUT_MARGIN))
 				.exceptionally((failure) -> {
-					failed(failure);
+					logLeaveFailure(failure);
 					return null;
 				});
 		}
 		catch (RuntimeException ex) {
-			failed(ex);
+			logLeaveFailure(ex);
 			return CompletableFuture.completedFuture(null);
 		}
 	}
 
-	private void failed(Throwable failure) {
+	private void logLeaveFailure(Throwable failure) {
 		if (!isMemberRunning()) {
 			// it never was a member, or has stopped in the meantime
 			logger.debug("The member is not running, so it did not leave", failure);

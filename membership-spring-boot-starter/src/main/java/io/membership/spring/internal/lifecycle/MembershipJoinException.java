@@ -19,17 +19,18 @@ public final class MembershipJoinException extends RuntimeException {
 		this.action = action;
 	}
 
-	static MembershipJoinException tooFew(int present, int wanted, Duration waited, List<Diagnosis.Finding> findings) {
+	static MembershipJoinException tooFewMembers(int present, int wanted, Duration waited,
+			List<Diagnosis.Finding> findings) {
 		String problems = findings.stream().map((finding) -> " " + finding.problem()).collect(Collectors.joining());
 		String actions = findings.stream().map((finding) -> finding.action() + " ").collect(Collectors.joining());
 		return new MembershipJoinException(
 
-				describe(present, wanted) + " within membership.wait-for-join=" + waited
+				describeShortfall(present, wanted) + " within membership.wait-for-join=" + waited
 						+ ", and membership.fail-fast is true." + problems,
 				actions + "Or set membership.fail-fast=false to start without the missing members.");
 	}
 
-	static String describe(int present, int wanted) {
+	static String describeShortfall(int present, int wanted) {
 		return (present <= 1 && wanted <= 2) ? "No other member was reached"
 				: "Only " + present + " of membership.start.min-members=" + wanted + " members were present";
 	}

@@ -28,7 +28,7 @@ public final class MembershipLeaveLifecycle extends MembershipLifecycle
 
 	private final MemberLeave leave;
 
-	private final Thread earlyLeave = new Thread(this::leaveEarly, "membership-leave");
+	private final Thread shutdownHook = new Thread(this::leaveDuringStartup, "membership-leave");
 
 	private volatile boolean started;
 
@@ -40,7 +40,7 @@ public final class MembershipLeaveLifecycle extends MembershipLifecycle
 	@Override
 	public void afterSingletonsInstantiated() {
 		try {
-			Runtime.getRuntime().addShutdownHook(this.earlyLeave);
+			Runtime.getRuntime().addShutdownHook(this.shutdownHook);
 		}
 		catch (IllegalStateException ex) {
 			logger.debug("The JVM is already shutting down");
@@ -52,31 +52,31 @@ public final class MembershipLeaveLifecycle extends MembershipLifecycle
 	public void start() {
 		this.leave.reset();
 		this.started = true;
-		removeHook();
+		removeShutdownHook();
 	}
 
 	@Override
 	public void destroy() {
-		removeHook();
+		removeShutdownHook();
 	}
 
-	private void removeHook() {
+	private void removeShutdownHook() {
 		try {
-			Runtime.getRuntime().removeShutdownHook(this.earlyLeave);
+			Runtime.getRuntime().removeShutdownHook(this.shutdownHook);
 		}
 		catch (IllegalStateException ex) {
 			logger.debug("The JVM is already shutting down");
 		}
 	}
 
-	private void leaveEarly() {
+	private void leaveDuringStartup() {
 		if (this.leave.isMemberRunning()) {
 			this.leave.complete().join();
 		}
 	}
 
 	@Override
-	protected CompletableFuture<?> end() {
+	protected CompletableFuture<?> stopAsync() {
 		this.started = false;
 		return this.leave.announce();
 	}

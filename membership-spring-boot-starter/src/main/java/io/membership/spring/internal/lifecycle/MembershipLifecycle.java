@@ -29,24 +29,24 @@ public abstract class MembershipLifecycle implements SmartLifecycle, AopInfrastr
 	 * @return completes, normally or exceptionally, when the next phase may stop; must
 	 * complete, because the shutdown of the application waits for it
 	 */
-	protected abstract CompletableFuture<?> end();
+	protected abstract CompletableFuture<?> stopAsync();
 
-	protected void endFailed(Throwable failure) {
+	protected void onStopFailure(Throwable failure) {
 		logger.warn("{} did not stop cleanly", getClass().getSimpleName(), failure);
 	}
 
 	/** Initiates the stop; the future always completes normally. */
-	private CompletableFuture<?> endInAnyCase() {
+	private CompletableFuture<?> stopAndReportFailure() {
 		CompletableFuture<?> end;
 		try {
-			end = end();
+			end = stopAsync();
 		}
 		catch (RuntimeException ex) {
 			end = CompletableFuture.failedFuture(ex);
 		}
 		return end.handle((nothing, failure) -> {
 			if (failure != null) {
-				endFailed(failure);
+				onStopFailure(failure);
 			}
 			return nothing;
 		});
@@ -54,12 +54,12 @@ public abstract class MembershipLifecycle implements SmartLifecycle, AopInfrastr
 
 	@Override
 	public final void stop() {
-		endInAnyCase().join();
+		stopAndReportFailure().join();
 	}
 
 	@Override
 	public final void stop(Runnable callback) {
-		endInAnyCase().thenRun(callback);
+		stopAndReportFailure().thenRun(callback);
 	}
 
 	@Override

@@ -31,10 +31,10 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	public static final int PHASE = DEFAULT_PHASE / 4;
 
 	/** Reached only if the seeds, or their provider, do not respond. */
-	private static final Duration FIRST_ATTEMPT_LIMIT = Duration.ofSeconds(5);
+	private static final Duration FIRST_JOIN_ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
 
 	/** Limits the wait, because the phase must end in any case. */
-	private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(10);
+	private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
 	private static final Logger logger = LoggerFactory.getLogger(MembershipTransportLifecycle.class);
 
@@ -43,7 +43,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 
 	private final LocalNode node;
 
-	private final @Nullable Duration waitForJoin;
+	private final @Nullable Duration joinTimeout;
 
 	private final boolean failFast;
 
@@ -53,17 +53,17 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 
 	/**
 	 * Configures how startup waits for other members.
-	 * @param waitForJoin longest time that {@link #start()} waits for other members; zero
+	 * @param joinTimeout longest time that {@link #start()} waits for other members; zero
 	 * to not wait, or {@code null} to wait only for the first attempt to join
 	 * @param minMembers number of members to wait for, the local one included
 	 * @param failFast whether the start fails if that time passes
 	 * @param beforeStart prepares the member for each start
 	 */
-	public MembershipTransportLifecycle(LocalNode node, @Nullable Duration waitForJoin, int minMembers,
+	public MembershipTransportLifecycle(LocalNode node, @Nullable Duration joinTimeout, int minMembers,
 			boolean failFast, Runnable beforeStart) {
 		super(PHASE);
 		this.node = node;
-		this.waitForJoin = waitForJoin;
+		this.joinTimeout = joinTimeout;
 		this.failFast = failFast;
 		this.minMembers = minMembers;
 		this.beforeStart = beforeStart;
@@ -85,10 +85,11 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		MemberlistConfig config = this.node.memberlist().config();
 		try {
 			this.node.start();
-			portsInUse.add(port());
+			portsInUse.add(configuredPort());
 		}
 		catch (IOException ex) {
-			throw new MembershipStartException(config, port() != 0 && portsInUse.contains(port()), ex);
+			throw new MembershipStartException(config, configuredPort() != 0 && portsInUse.contains(configuredPort()),
+					ex);
 		}
 		catch (ConfigException ex) {
 			throw withPropertyName(ex);
@@ -100,7 +101,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		awaitJoin();
 	}
 
-	private int port() {
+	private int configuredPort() {
 		return this.node.memberlist().config().network().bindPort();
 	}
 
@@ -111,16 +112,16 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 
 	/** Completes when the ports are free again, or after a timeout. */
 	@Override
-	protected CompletableFuture<?> end() {
-		portsInUse.remove(port());
+	protected CompletableFuture<?> stopAsync() {
+		portsInUse.remove(configuredPort());
 		if (this.node.memberlist().config().seeds().provider() instanceof JoinDiscovery discovery) {
 			discovery.close();
 		}
-		return Futures.within(this.node.membership().shutdown(), SHUTDOWN_LIMIT);
+		return Futures.withTimeout(this.node.membership().shutdown(), SHUTDOWN_TIMEOUT);
 	}
 
 	@Override
-	protected void endFailed(Throwable failure) {
+	protected void onStopFailure(Throwable failure) {
 		logger.warn("The cluster member did not shut down cleanly", failure);
 	}
 
@@ -130,7 +131,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	}
 
 	/** Waits without a timeout, for the reason given in {@link JoinWait}. */
-	private List<Diagnosis.Finding> findings() throws InterruptedException {
+	private List<Diagnosis.Finding> awaitDiagnosisFindings() throws InterruptedException {
 		try {
 			return this.node.memberlist().diagnose().get().findings();
 		}
@@ -142,22 +143,23 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 
 	private void awaitJoin() {
 		try {
-			if (this.waitForJoin == null) {
-				JoinWait.await(() -> !this.node.memberlist().isJoining(), FIRST_ATTEMPT_LIMIT);
+			if (this.joinTimeout == null) {
+				JoinWait.await(() -> !this.node.memberlist().isJoining(), FIRST_JOIN_ATTEMPT_TIMEOUT);
 				return;
 			}
 			boolean expectsOthers = this.failFast || this.minMembers > 2
 					|| !this.node.memberlist().config().seeds().isEmpty();
-			if (this.waitForJoin.isZero() || !expectsOthers
-					|| JoinWait.await(() -> this.node.counts().present() >= this.minMembers, this.waitForJoin)) {
+			if (this.joinTimeout.isZero() || !expectsOthers
+					|| JoinWait.await(() -> this.node.memberCounts().present() >= this.minMembers, this.joinTimeout)) {
 				return;
 			}
-			int present = this.node.counts().present();
+			int present = this.node.memberCounts().present();
 			if (this.failFast) {
-				throw MembershipJoinException.tooFew(present, this.minMembers, this.waitForJoin, findings());
+				throw MembershipJoinException.tooFewMembers(present, this.minMembers, this.joinTimeout,
+						awaitDiagnosisFindings());
 			}
 			logger.warn("{} within membership.wait-for-join={}, continuing {}",
-					MembershipJoinException.describe(present, this.minMembers), this.waitForJoin,
+					MembershipJoinException.describeShortfall(present, this.minMembers), this.joinTimeout,
 					(present <= 1) ? "alone" : "with them");
 		}
 		catch (InterruptedException ex) {

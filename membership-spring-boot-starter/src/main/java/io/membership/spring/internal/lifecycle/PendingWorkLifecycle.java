@@ -39,19 +39,21 @@ public final class PendingWorkLifecycle extends MembershipLifecycle {
 
 	/** Blocks, because an executor's timeout may be longer than that of a phase. */
 	@Override
-	protected CompletableFuture<?> end() {
+	protected CompletableFuture<?> stopAsync() {
 		this.running = false;
 		// a context that is only stopped needs its executors again
 		if (this.context.isClosed()) {
 			// schedulers first, because their tasks may call @Async methods
-			existing(Executor.class).sorted(Comparator.comparing((executor) -> !(executor instanceof TaskScheduler)))
+			existingSingletons(Executor.class)
+				.sorted(Comparator.comparing((executor) -> !(executor instanceof TaskScheduler)))
 				.forEach(this::awaitTermination);
 		}
-		return CompletableFuture.allOf(existing(HandlerMethodDispatcher.class).map(HandlerMethodDispatcher::drain)
-			.toArray(CompletableFuture<?>[]::new));
+		return CompletableFuture
+			.allOf(existingSingletons(HandlerMethodDispatcher.class).map(HandlerMethodDispatcher::drainQueries)
+				.toArray(CompletableFuture<?>[]::new));
 	}
 
-	private <T> Stream<T> existing(Class<T> type) {
+	private <T> Stream<T> existingSingletons(Class<T> type) {
 		ConfigurableListableBeanFactory beans = this.context.getBeanFactory();
 		return Stream.of(beans.getSingletonNames()).map(beans::getSingleton).filter(type::isInstance).map(type::cast);
 	}

@@ -37,7 +37,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
  */
 public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 
-	private static final MeterDefinition INFO = MeterDefinition.gauge("membership.info", null,
+	private static final MeterDefinition MEMBER_INFO = MeterDefinition.gauge("membership.info", null,
 			"Always 1. The tag holds this member's name, so that dashboards can show it.",
 			MeterTag.of("membership.member"));
 
@@ -49,11 +49,12 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 			"Changes of other members that this member has observed. Each member counts the same change once.",
 			MeterTag.of("event", MemberChange.class));
 
-	private static final MeterDefinition QUEUE_DEPTH = MeterDefinition.gauge("membership.broadcast.queue.depth", null,
+	private static final MeterDefinition BROADCAST_QUEUE_DEPTH = MeterDefinition.gauge(
+			"membership.broadcast.queue.depth", null,
 			"Messages that were accepted for broadcast and are not sent out yet.");
 
-	private static final MeterDefinition QUEUE_BYTES = MeterDefinition.gauge("membership.broadcast.queue.bytes",
-			"bytes", "Size of the messages in the broadcast queue.");
+	private static final MeterDefinition BROADCAST_QUEUE_BYTES = MeterDefinition
+		.gauge("membership.broadcast.queue.bytes", "bytes", "Size of the messages in the broadcast queue.");
 
 	private static final MeterDefinition MESSAGES_DROPPED = MeterDefinition.counter("membership.messages.dropped", null,
 			"Application messages that were dropped because the broadcast queue or a listener's queue was full,"
@@ -92,7 +93,7 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 			"Bytes received and sent over UDP and TCP, without network headers.",
 			MeterTag.of("direction", Direction.class));
 
-	private static final MeterDefinition DROPS = MeterDefinition.counter("membership.drops", null,
+	private static final MeterDefinition INBOUND_DROPS = MeterDefinition.counter("membership.drops", null,
 			"Inbound packets, messages and streams that were rejected. Each reason, such as decryption_failed "
 					+ "or label_mismatch, appears when it first occurs.",
 			MeterTag.of("reason"));
@@ -120,13 +121,14 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 			"Failed attempts to write the snapshot. Only with Serf's protocol.");
 
 	/** The meters of the starter. */
-	public static final List<MeterDefinition> DEFINITIONS = List.of(INFO, MEMBERS, MEMBER_EVENTS, QUEUE_DEPTH,
-			QUEUE_BYTES, MESSAGES_DROPPED, EVENT_QUEUE_DEPTH, LISTENER_ERRORS, HEALTH_SCORE, REACHABLE, PROBES,
-			RoundTripTimer.ROUND_TRIP, REFUTATIONS, STALLS, HEARTBEAT_AGE, TRAFFIC, DROPS, PUSH_PULL_AGE, SEED_FAILURES,
-			NAME_CONFLICTS, MEMORY_USAGE, KEY_USAGE, CERTIFICATE_EXPIRY, SNAPSHOT_ERRORS);
+	public static final List<MeterDefinition> DEFINITIONS = List.of(MEMBER_INFO, MEMBERS, MEMBER_EVENTS,
+			BROADCAST_QUEUE_DEPTH, BROADCAST_QUEUE_BYTES, MESSAGES_DROPPED, EVENT_QUEUE_DEPTH, LISTENER_ERRORS,
+			HEALTH_SCORE, REACHABLE, PROBES, RoundTripTimer.ROUND_TRIP, REFUTATIONS, STALLS, HEARTBEAT_AGE, TRAFFIC,
+			INBOUND_DROPS, PUSH_PULL_AGE, SEED_FAILURES, NAME_CONFLICTS, MEMORY_USAGE, KEY_USAGE, CERTIFICATE_EXPIRY,
+			SNAPSHOT_ERRORS);
 
 	/** Encryptions that random nonces allow for one key (NIST SP 800-38D). */
-	private static final double MAX_ENCRYPTIONS = 0x1p32;
+	private static final double MAX_ENCRYPTIONS_PER_KEY = 0x1p32;
 
 	private static final double NANOS_PER_SECOND = 1e9;
 
@@ -155,18 +157,19 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 	}
 
 	private void bindMembers(MeterRegistrar meters) {
-		members(meters, "alive", LocalNode.Counts::unsuspected);
-		members(meters, "suspect", LocalNode.Counts::suspect);
-		members(meters, "leaving", LocalNode.Counts::leaving);
-		members(meters, "left", LocalNode.Counts::left);
-		members(meters, "failed", LocalNode.Counts::failed);
-		counter(meters, NAME_CONFLICTS, Tags.empty(), (metrics) -> metrics.count(Counter.NAME_CONFLICTS));
+		registerMemberGauge(meters, "alive", LocalNode.Counts::unsuspected);
+		registerMemberGauge(meters, "suspect", LocalNode.Counts::suspect);
+		registerMemberGauge(meters, "leaving", LocalNode.Counts::leaving);
+		registerMemberGauge(meters, "left", LocalNode.Counts::left);
+		registerMemberGauge(meters, "failed", LocalNode.Counts::failed);
+		registerCounter(meters, NAME_CONFLICTS, Tags.empty(), (metrics) -> metrics.count(Counter.NAME_CONFLICTS));
 		meters.counter(SEED_FAILURES, Tags.empty(), this.memberlist,
-				(member) -> (member.config().seeds().provider() instanceof JoinDiscovery seeds) ? seeds.failures() : 0);
+				(member) -> (member.config().seeds().provider() instanceof JoinDiscovery seeds) ? seeds.failureCount()
+						: 0);
 	}
 
-	private void members(MeterRegistrar meters, String status, ToIntFunction<LocalNode.Counts> count) {
-		meters.gauge(MEMBERS, Tags.of("status", status), this.node, (local) -> count.applyAsInt(local.counts()));
+	private void registerMemberGauge(MeterRegistrar meters, String status, ToIntFunction<LocalNode.Counts> count) {
+		meters.gauge(MEMBERS, Tags.of("status", status), this.node, (local) -> count.applyAsInt(local.memberCounts()));
 	}
 
 	private void bindMemberEvents(MeterRegistrar meters) {
@@ -175,16 +178,16 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 			meters.counter(MEMBER_EVENTS, Tags.of("event", MeterTag.valueOf(change)), events,
 					(counts) -> counts.get(change.ordinal()));
 		}
-		MultiGauge info = MultiGauge.builder(INFO.name())
-			.description(INFO.description())
+		MultiGauge info = MultiGauge.builder(MEMBER_INFO.name())
+			.description(MEMBER_INFO.description())
 			.tags(this.commonTags)
 			.register(meters.registry());
-		showName(info);
+		updateInfoGauge(info);
 		this.node.membership().subscribeToMembers((change, member) -> {
 			if (member.name().equals(this.memberlist.name())) {
 				// the name can change at each start, such as after a checkpoint is
 				// restored
-				showName(info);
+				updateInfoGauge(info);
 			}
 			else {
 				events.incrementAndGet(change.ordinal());
@@ -192,43 +195,44 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 		});
 	}
 
-	private void showName(MultiGauge info) {
+	private void updateInfoGauge(MultiGauge info) {
 		info.register(List.of(Row.of(Tags.of("membership.member", this.memberlist.name()), 1)));
 	}
 
 	private void bindMessages(MeterRegistrar meters) {
-		gauge(meters, QUEUE_DEPTH, (member) -> member.metrics().broadcastQueueDepth());
-		gauge(meters, QUEUE_BYTES, (member) -> member.metrics().broadcastQueueBytes());
-		gauge(meters, EVENT_QUEUE_DEPTH, (member) -> member.metrics().listeners().depth());
-		counter(meters, LISTENER_ERRORS, Tags.empty(), (metrics) -> metrics.listeners().errors());
-		counter(meters, MESSAGES_DROPPED, Tags.of("reason", "broadcast_queue_full"),
-				(metrics) -> metrics.count(Counter.BROADCASTS_DROPPED) + count(ClusterMetrics.Counter.EVENTS_NOT_SENT));
-		counter(meters, MESSAGES_DROPPED, Tags.of("reason", "application_queue_full"),
+		registerGauge(meters, BROADCAST_QUEUE_DEPTH, (member) -> member.metrics().broadcastQueueDepth());
+		registerGauge(meters, BROADCAST_QUEUE_BYTES, (member) -> member.metrics().broadcastQueueBytes());
+		registerGauge(meters, EVENT_QUEUE_DEPTH, (member) -> member.metrics().listenerMetrics().depth());
+		registerCounter(meters, LISTENER_ERRORS, Tags.empty(), (metrics) -> metrics.listenerMetrics().errors());
+		registerCounter(meters, MESSAGES_DROPPED, Tags.of("reason", "broadcast_queue_full"),
+				(metrics) -> metrics.count(Counter.BROADCASTS_DROPPED)
+						+ readSerfCounter(ClusterMetrics.Counter.EVENTS_NOT_SENT));
+		registerCounter(meters, MESSAGES_DROPPED, Tags.of("reason", "application_queue_full"),
 				(metrics) -> metrics.drops(GossipDrop.APPLICATION_QUEUE_FULL));
-		counter(meters, MESSAGES_DROPPED, Tags.of("reason", "too_old"),
-				(metrics) -> count(ClusterMetrics.Counter.EVENTS_TOO_OLD));
-		counter(meters, MESSAGES_DROPPED, Tags.of("reason", "query_skipped"),
-				(metrics) -> count(ClusterMetrics.Counter.QUERIES_SKIPPED));
+		registerCounter(meters, MESSAGES_DROPPED, Tags.of("reason", "too_old"),
+				(metrics) -> readSerfCounter(ClusterMetrics.Counter.EVENTS_TOO_OLD));
+		registerCounter(meters, MESSAGES_DROPPED, Tags.of("reason", "query_skipped"),
+				(metrics) -> readSerfCounter(ClusterMetrics.Counter.QUERIES_SKIPPED));
 	}
 
 	private void bindFailureDetection(MeterRegistrar meters) {
-		gauge(meters, HEALTH_SCORE, InternalMemberlist::healthScore);
-		gauge(meters, REACHABLE, (member) -> member.metrics().unreachable() ? 0 : 1);
+		registerGauge(meters, HEALTH_SCORE, InternalMemberlist::healthScore);
+		registerGauge(meters, REACHABLE, (member) -> member.metrics().isUnreachable() ? 0 : 1);
 		for (ProbeOutcome outcome : EnumSet.complementOf(EnumSet.of(ProbeOutcome.VOID))) {
-			counter(meters, PROBES, Tags.of("outcome", MeterTag.valueOf(outcome)),
+			registerCounter(meters, PROBES, Tags.of("outcome", MeterTag.valueOf(outcome)),
 					(metrics) -> metrics.probes(outcome));
 		}
-		counter(meters, REFUTATIONS, Tags.empty(), (metrics) -> metrics.count(Counter.REFUTATIONS));
-		counter(meters, STALLS, Tags.empty(), (metrics) -> metrics.count(Counter.STALLS));
-		gauge(meters, HEARTBEAT_AGE, (member) -> secondsSince(member.metrics().heartbeatNanoTime()));
+		registerCounter(meters, REFUTATIONS, Tags.empty(), (metrics) -> metrics.count(Counter.REFUTATIONS));
+		registerCounter(meters, STALLS, Tags.empty(), (metrics) -> metrics.count(Counter.STALLS));
+		registerGauge(meters, HEARTBEAT_AGE, (member) -> secondsSince(member.metrics().heartbeatNanoTime()));
 	}
 
 	private void bindNetwork(MeterRegistrar meters) {
 		for (Direction direction : Direction.values()) {
-			counter(meters, TRAFFIC, Tags.of("direction", MeterTag.valueOf(direction)),
+			registerCounter(meters, TRAFFIC, Tags.of("direction", MeterTag.valueOf(direction)),
 					(metrics) -> metrics.bytes(direction));
 		}
-		gauge(meters, PUSH_PULL_AGE, (member) -> secondsSince(member.metrics().lastPushPullNanoTime()));
+		registerGauge(meters, PUSH_PULL_AGE, (member) -> secondsSince(member.metrics().lastPushPullNanoTime()));
 	}
 
 	/** Registers each reason on first use, because most of them never occur. */
@@ -239,7 +243,7 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 		unused.remove(GossipDrop.APPLICATION_QUEUE_FULL);
 		Runnable register = () -> unused.forEach((reason) -> {
 			if (this.memberlist.metrics().drops(reason) > 0 && unused.remove(reason)) {
-				counter(meters, DROPS, Tags.of("reason", reason.name().toLowerCase(Locale.ROOT)),
+				registerCounter(meters, INBOUND_DROPS, Tags.of("reason", reason.name().toLowerCase(Locale.ROOT)),
 						(metrics) -> metrics.drops(reason));
 			}
 		});
@@ -250,30 +254,32 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 	}
 
 	private void bindResources(MeterRegistrar meters) {
-		gauge(meters, MEMORY_USAGE,
+		registerGauge(meters, MEMORY_USAGE,
 				(member) -> member.metrics().memoryUsed() / (double) Math.max(1, member.metrics().memoryLimit()));
 		// all members use the same key, and send about as much as this one
-		gauge(meters, KEY_USAGE, (member) -> member.keyring().encryptions() / MAX_ENCRYPTIONS
-				* Math.max(1, this.node.counts().present()));
+		registerGauge(meters, KEY_USAGE, (member) -> member.keyring().encryptions() / MAX_ENCRYPTIONS_PER_KEY
+				* Math.max(1, this.node.memberCounts().present()));
 		if (this.memberlist.config().transport().tls() != null) {
-			gauge(meters, CERTIFICATE_EXPIRY, ClusterMeters::certificateExpiry);
+			registerGauge(meters, CERTIFICATE_EXPIRY, ClusterMeters::secondsUntilCertificateExpiry);
 		}
 		if (this.node.cluster().isPresent()) {
-			counter(meters, SNAPSHOT_ERRORS, Tags.empty(), (metrics) -> count(ClusterMetrics.Counter.SNAPSHOT_ERRORS));
+			registerCounter(meters, SNAPSHOT_ERRORS, Tags.empty(),
+					(metrics) -> readSerfCounter(ClusterMetrics.Counter.SNAPSHOT_ERRORS));
 		}
 	}
 
-	private void gauge(MeterRegistrar meters, MeterDefinition meter, ToDoubleFunction<InternalMemberlist> value) {
+	private void registerGauge(MeterRegistrar meters, MeterDefinition meter,
+			ToDoubleFunction<InternalMemberlist> value) {
 		meters.gauge(meter, Tags.empty(), this.memberlist, value);
 	}
 
-	private void counter(MeterRegistrar meters, MeterDefinition meter, Tags tags,
+	private void registerCounter(MeterRegistrar meters, MeterDefinition meter, Tags tags,
 			ToDoubleFunction<MemberlistMetrics> value) {
 		meters.counter(meter, tags, this.memberlist, (member) -> value.applyAsDouble(member.metrics()));
 	}
 
 	/** Returns a counter of Serf's layer, or 0 with memberlist's protocol. */
-	private long count(ClusterMetrics.Counter counter) {
+	private long readSerfCounter(ClusterMetrics.Counter counter) {
 		return this.node.cluster().map((cluster) -> cluster.metrics().count(counter)).orElse(0L);
 	}
 
@@ -283,7 +289,7 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 				? Math.max(0, this.memberlist.runtime().nanoTime() - nanoTime) / NANOS_PER_SECOND : Double.NaN;
 	}
 
-	private static double certificateExpiry(InternalMemberlist memberlist) {
+	private static double secondsUntilCertificateExpiry(InternalMemberlist memberlist) {
 		TlsEngines tls = memberlist.config().transport().tls();
 		return (tls != null) ? tls.expiry()
 			.map((expiry) -> (double) Duration.between(tls.clock().instant(), expiry).toSeconds())

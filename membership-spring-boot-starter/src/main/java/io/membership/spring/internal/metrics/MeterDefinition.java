@@ -33,7 +33,7 @@ public record MeterDefinition(String name, Meter.Type type, @Nullable String uni
 	/**
 	 * Returns each combination of tag values. Tags without fixed values are left out.
 	 */
-	public List<Tags> series() {
+	public List<Tags> tagCombinations() {
 		List<Tags> series = List.of(Tags.empty());
 		for (MeterTag tag : this.tags) {
 			if (!tag.values().isEmpty()) {

@@ -28,7 +28,7 @@ public interface MessageObserver {
 	 * or {@code null} for none
 	 * @return the query
 	 */
-	default PendingQuery query(String name, Function<@Nullable String, PendingQuery> send) {
+	default PendingQuery observeQuery(String name, Function<@Nullable String, PendingQuery> send) {
 		return send.apply(null);
 	}
 
@@ -39,7 +39,7 @@ public interface MessageObserver {
 	 * or {@code null} for none
 	 * @return the result of {@code send}
 	 */
-	default CompletableFuture<@Nullable Void> publish(String name,
+	default CompletableFuture<@Nullable Void> observePublish(String name,
 			Function<@Nullable String, CompletableFuture<@Nullable Void>> send) {
 		return send.apply(null);
 	}
@@ -50,7 +50,7 @@ public interface MessageObserver {
 	 * @param handler calls the handler
 	 * @return the result of the handler
 	 */
-	default CompletionStage<?> process(HandledMessage message, Supplier<CompletionStage<?>> handler) {
+	default CompletionStage<?> observeHandler(HandledMessage message, Supplier<CompletionStage<?>> handler) {
 		return handler.get();
 	}
 

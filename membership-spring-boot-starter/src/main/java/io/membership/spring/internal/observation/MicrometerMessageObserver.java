@@ -24,15 +24,15 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 /** Reports messages to an {@link ObservationRegistry}. */
 public final class MicrometerMessageObserver implements MessageObserver, AopInfrastructureBean {
 
-	private static final MessageSendObservationConvention SEND = new DefaultMessageSendObservationConvention();
+	private static final MessageSendObservationConvention DEFAULT_SEND_CONVENTION = new DefaultMessageSendObservationConvention();
 
-	private static final MessageProcessObservationConvention PROCESS = new DefaultMessageProcessObservationConvention();
+	private static final MessageProcessObservationConvention DEFAULT_PROCESS_CONVENTION = new DefaultMessageProcessObservationConvention();
 
 	private final ObservationRegistry registry;
 
-	private final @Nullable MessageSendObservationConvention send;
+	private final @Nullable MessageSendObservationConvention sendConvention;
 
-	private final @Nullable MessageProcessObservationConvention process;
+	private final @Nullable MessageProcessObservationConvention processConvention;
 
 	private final @Nullable String clusterTag;
 
@@ -40,18 +40,19 @@ public final class MicrometerMessageObserver implements MessageObserver, AopInfr
 	 * A {@code null} convention selects the default, and a {@code null} cluster tag omits
 	 * the key {@code membership.cluster}.
 	 */
-	public MicrometerMessageObserver(ObservationRegistry registry, @Nullable MessageSendObservationConvention send,
-			@Nullable MessageProcessObservationConvention process, @Nullable String clusterTag) {
+	public MicrometerMessageObserver(ObservationRegistry registry,
+			@Nullable MessageSendObservationConvention sendConvention,
+			@Nullable MessageProcessObservationConvention processConvention, @Nullable String clusterTag) {
 		this.registry = registry;
-		this.send = send;
-		this.process = process;
+		this.sendConvention = sendConvention;
+		this.processConvention = processConvention;
 		this.clusterTag = clusterTag;
 	}
 
 	@Override
-	public PendingQuery query(String name, Function<@Nullable String, PendingQuery> send) {
-		MessageSendObservationContext context = sent(ObservedMessageType.QUERY, name);
-		return ObservedTask.run(start(context), () -> send.apply(span(context)),
+	public PendingQuery observeQuery(String name, Function<@Nullable String, PendingQuery> send) {
+		MessageSendObservationContext context = createSendContext(ObservedMessageType.QUERY, name);
+		return ObservedTask.run(startSendObservation(context), () -> send.apply(readTraceParent(context)),
 				(query) -> query.result().whenComplete((result, failure) -> {
 					if (result != null) {
 						context.setAnswers(result.answers().size());
@@ -60,33 +61,35 @@ public final class MicrometerMessageObserver implements MessageObserver, AopInfr
 	}
 
 	@Override
-	public CompletableFuture<@Nullable Void> publish(String name,
+	public CompletableFuture<@Nullable Void> observePublish(String name,
 			Function<@Nullable String, CompletableFuture<@Nullable Void>> send) {
-		MessageSendObservationContext context = sent(ObservedMessageType.EVENT, name);
-		return ObservedTask.run(start(context), () -> send.apply(span(context)), (sent) -> sent);
+		MessageSendObservationContext context = createSendContext(ObservedMessageType.EVENT, name);
+		return ObservedTask.run(startSendObservation(context), () -> send.apply(readTraceParent(context)),
+				(sent) -> sent);
 	}
 
 	@Override
-	public CompletionStage<?> process(HandledMessage message, Supplier<CompletionStage<?>> handler) {
-		Observation observation = MembershipObservation.PROCESS.start(this.process, PROCESS,
-				() -> new MessageProcessObservationContext(message.type(), this.clusterTag, message.name(),
-						message.method(), message.traceParent()),
+	public CompletionStage<?> observeHandler(HandledMessage message, Supplier<CompletionStage<?>> handler) {
+		Observation observation = MembershipObservation.PROCESS.start(this.processConvention,
+				DEFAULT_PROCESS_CONVENTION, () -> new MessageProcessObservationContext(message.type(), this.clusterTag,
+						message.name(), message.method(), message.traceParent()),
 				this.registry);
 		return ObservedTask.run(observation, handler, (result) -> result);
 	}
 
-	private MessageSendObservationContext sent(ObservedMessageType type, String name) {
+	private MessageSendObservationContext createSendContext(ObservedMessageType type, String name) {
 		return new MessageSendObservationContext(type, this.clusterTag, name);
 	}
 
 	/** The tracer puts the header into the carrier when the observation starts. */
-	private static @Nullable String span(MessageSendObservationContext context) {
+	private static @Nullable String readTraceParent(MessageSendObservationContext context) {
 		Map<String, String> headers = context.getCarrier();
 		return (headers != null) ? headers.get("traceparent") : null;
 	}
 
-	private Observation start(MessageSendObservationContext context) {
-		return MembershipObservation.SEND.start(this.send, SEND, () -> context, this.registry);
+	private Observation startSendObservation(MessageSendObservationContext context) {
+		return MembershipObservation.SEND.start(this.sendConvention, DEFAULT_SEND_CONVENTION, () -> context,
+				this.registry);
 	}
 
 }

@@ -22,7 +22,7 @@ final class ObservedTask {
 		try {
 			T result = observation.scoped(task);
 			if (result != null) {
-				end.apply(result).whenComplete((value, failure) -> stop(observation, failure));
+				end.apply(result).whenComplete((value, failure) -> stopObservation(observation, failure));
 			}
 			else {
 				// the cluster is a mock
@@ -36,7 +36,7 @@ final class ObservedTask {
 		}
 	}
 
-	private static void stop(Observation observation, @Nullable Throwable failure) {
+	private static void stopObservation(Observation observation, @Nullable Throwable failure) {
 		Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
 		if (cause != null) {
 			observation.error(cause);

@@ -40,14 +40,14 @@ public final class PropertyGroups {
 		for (int i = 0; i < types.length; i++) {
 			for (Annotation annotation : annotations[i]) {
 				if (annotation instanceof DefaultValue defaultValue) {
-					values[i] = value(defaultValue.value(), types[i]);
+					values[i] = convertDefaultValue(defaultValue.value(), types[i]);
 				}
 			}
 		}
 		return BeanUtils.instantiateClass(constructor, values);
 	}
 
-	private static @Nullable Object value(String[] texts, Class<?> type) {
+	private static @Nullable Object convertDefaultValue(String[] texts, Class<?> type) {
 		if (texts.length > 0) {
 			return ApplicationConversionService.getSharedInstance().convert(String.join(",", texts), type);
 		}

@@ -57,7 +57,7 @@ class ClusterHealthIndicatorTests {
 	@Test
 	void aMemberThatItsPeersCannotReachIsDown() {
 		InternalMemberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
-		((GossipCounters) memberlist.metrics()).unreachable(true);
+		((GossipCounters) memberlist.metrics()).setUnreachable(true);
 		assertThat(health(memberlist).getStatus()).isEqualTo(Status.DOWN);
 		assertThat(health(memberlist).getDetails()).containsEntry("unreachable", true);
 	}

@@ -140,7 +140,7 @@ class ClusterOperationsWebTests {
 				Cluster other = InternalCluster.create(
 						ClusterConfig.of(MemberlistConfig.local(name)
 							.withLabel("shop")
-							.withTransport((transport) -> transport.withTcpTimeout(Eventually.LIMIT))
+							.withTransport((transport) -> transport.withTcpTimeout(Eventually.TIMEOUT))
 							.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress())
 								.withBindPort(0))
 							.withEncryption((encryption) -> encryption.withKeyring(Keyring.ofBase64(List.of(KEY))))),

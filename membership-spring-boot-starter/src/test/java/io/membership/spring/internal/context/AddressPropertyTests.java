@@ -38,7 +38,7 @@ class AddressPropertyTests {
 	@ValueSource(strings = { "0.0.0.0", "::" })
 	void theWildcardAddressCannotBeAdvertised(String text) {
 		assertThatExceptionOfType(ConfigException.class)
-			.isThrownBy(() -> AddressProperty.resolveReachable("advertise-address", text))
+			.isThrownBy(() -> AddressProperty.resolveNonWildcard("advertise-address", text))
 			.withMessageContaining("wildcard address");
 	}
 

@@ -68,7 +68,7 @@ class EncryptionKeysTests {
 	}
 
 	private static Keyring createKeyring(EncryptionProperties properties) {
-		return EncryptionKeys.keyring(properties, properties.keys());
+		return EncryptionKeys.loadKeyring(properties, properties.keys());
 	}
 
 	private static EncryptionProperties encryption(boolean required, String... keys) {

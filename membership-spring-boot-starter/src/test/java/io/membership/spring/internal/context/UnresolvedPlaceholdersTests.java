@@ -29,8 +29,9 @@ class UnresolvedPlaceholdersTests {
 	}
 
 	private static void check(String name, String value) {
-		UnresolvedPlaceholders.check(new MockEnvironment().withProperty("spring.application.name", "orders")
-			.withProperty("membership." + name, value));
+		UnresolvedPlaceholders
+			.requireResolvedValues(new MockEnvironment().withProperty("spring.application.name", "orders")
+				.withProperty("membership." + name, value));
 	}
 
 }

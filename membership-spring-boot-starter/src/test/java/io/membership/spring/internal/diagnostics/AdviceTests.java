@@ -59,7 +59,8 @@ class AdviceTests {
 	@MethodSource("io.membership.testing.Advice#rows()")
 	void theApplicationStartsAfterFollowingTheAdvice(Advice advice, @TempDir Path folder, CapturedOutput output)
 			throws Exception {
-		advice.follow(getClass(), folder, output, (arguments) -> SpringApplication.run(Application.class, arguments));
+		advice.verifyAdviceFixesFailure(getClass(), folder, output,
+				(arguments) -> SpringApplication.run(Application.class, arguments));
 	}
 
 	@Test
@@ -77,8 +78,8 @@ class AdviceTests {
 					StringUtils.commaDelimitedListToSet(analyzers)
 						.forEach((name) -> registered.add(StringUtils.unqualify(name)));
 				}
-				if (Files.exists(module.resolve(Advice.TABLE))) {
-					Advice.rows(module.resolve(Advice.TABLE)).forEach((row) -> covered.add(row.analyzer()));
+				if (Files.exists(module.resolve(Advice.TABLE_PATH))) {
+					Advice.rows(module.resolve(Advice.TABLE_PATH)).forEach((row) -> covered.add(row.analyzer()));
 				}
 			}
 		}

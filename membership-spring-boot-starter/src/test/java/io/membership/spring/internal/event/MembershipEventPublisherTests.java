@@ -48,7 +48,7 @@ import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.support.GenericApplicationContext;
 
 import static io.membership.testing.Eventually.await;
-import static io.membership.testing.Eventually.open;
+import static io.membership.testing.Eventually.awaitLatch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
@@ -70,7 +70,8 @@ class MembershipEventPublisherTests {
 	private final ExecutorService threads = Executors.newCachedThreadPool();
 
 	private final Subscribers<Consumer<MemberlistListener>> subscribers = new Subscribers<>(Mailbox.Limits.of(100),
-			Mailbox.Rule.independent(), this.memberlist.metrics().listeners(), this.threads, System::nanoTime);
+			Mailbox.OverflowPolicy.dropWhenFull(), this.memberlist.metrics().listenerMetrics(), this.threads,
+			System::nanoTime);
 
 	MembershipEventPublisherTests() {
 		given(this.memberlist.subscribePaused(any())).willAnswer((call) -> {
@@ -152,7 +153,7 @@ class MembershipEventPublisherTests {
 		});
 		happens(MemberChange.JOINED);
 		this.context.refresh();
-		open(blocked, "the listener to be called");
+		awaitLatch(blocked, "the listener to be called");
 		unblock.countDown();
 	}
 
@@ -162,7 +163,7 @@ class MembershipEventPublisherTests {
 		this.context.close();
 		happens(MemberChange.LEFT);
 		arrives(new byte[1]);
-		assertThat(this.memberlist.metrics().listeners().depth()).isZero();
+		assertThat(this.memberlist.metrics().listenerMetrics().depth()).isZero();
 		assertThat(this.received).isEmpty();
 	}
 
@@ -195,8 +196,8 @@ class MembershipEventPublisherTests {
 		order.forEach(this::happens);
 		delivered(2);
 		assertThat(this.received).hasExactlyElementsOfTypes(MemberSuspectedEvent.class, MemberRecoveredEvent.class);
-		assertThat(this.memberlist.metrics().listeners().errors()).isOne();
-		assertThat(this.memberlist.metrics().listeners().lastFailure()).hasMessage("of the application");
+		assertThat(this.memberlist.metrics().listenerMetrics().errors()).isOne();
+		assertThat(this.memberlist.metrics().listenerMetrics().lastFailure()).hasMessage("of the application");
 	}
 
 	@Test
@@ -224,7 +225,7 @@ class MembershipEventPublisherTests {
 		assertThat(this.received).extracting((event) -> ((MemberEvent) event).getMember())
 			.usingRecursiveFieldByFieldElementComparator()
 			.containsExactly(first, second);
-		assertThat(this.memberlist.metrics().listeners().errors()).isEqualTo(2);
+		assertThat(this.memberlist.metrics().listenerMetrics().errors()).isEqualTo(2);
 	}
 
 	private void happens(MemberChange type) {
@@ -237,12 +238,12 @@ class MembershipEventPublisherTests {
 	}
 
 	private void delivered(int count) {
-		await("the deliveries").until(() -> this.memberlist.metrics().listeners().delivered() == count);
+		await("the deliveries").until(() -> this.memberlist.metrics().listenerMetrics().delivered() == count);
 	}
 
 	private static void awaitUninterruptibly(CountDownLatch latch) {
 		try {
-			latch.await(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
+			latch.await(Eventually.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -17,13 +17,13 @@ class AnnotatedTypesTests {
 	@ParameterizedTest
 	@ValueSource(classes = { Declaring.class, Overriding.class, Implementing.class, Composing.class })
 	void anAnnotationIsFoundAnywhereInTheHierarchy(Class<?> type) {
-		assertThat(this.types.includes(type)).isTrue();
+		assertThat(this.types.hasAnnotatedMethod(type)).isTrue();
 	}
 
 	@ParameterizedTest
 	@ValueSource(classes = { Plain.class, String.class, int[].class })
 	void otherTypesAreLeftOut(Class<?> type) {
-		assertThat(this.types.includes(type)).isFalse();
+		assertThat(this.types.hasAnnotatedMethod(type)).isFalse();
 	}
 
 	@OnUserEvent("deploy")

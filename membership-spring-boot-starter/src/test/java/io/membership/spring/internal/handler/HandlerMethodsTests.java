@@ -10,7 +10,7 @@ import io.membership.cluster.SerfEvent;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.event.UserEvent;
-import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.PayloadConverter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,7 +37,7 @@ class HandlerMethodsTests {
 
 	private static final Order SEVEN = new Order(7);
 
-	private final Payloads payloads = new Payloads(new JacksonPayloadCodec());
+	private final PayloadConverter payloads = new PayloadConverter(new JacksonPayloadCodec());
 
 	@Test
 	void aHandlerInAGenericBaseClassGetsThePayloadOfItsSubclass() {
@@ -126,9 +126,9 @@ class HandlerMethodsTests {
 	private void assertCalled(Class<?> configuration, String bean) {
 		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext(configuration)) {
 			MessageHandlers methods = new MessageHandlers(context.getDefaultListableBeanFactory(), this.payloads);
-			methods.onUserEvent()
+			methods.userEventMethods()
 				.stream()
-				.filter((method) -> method.takes(bean))
+				.filter((method) -> method.handlesName(bean))
 				.forEach((method) -> call(method, ORDER));
 			assertThat(context.getBean(Recorder.class).received).containsExactly(SEVEN);
 		}
@@ -171,13 +171,14 @@ class HandlerMethodsTests {
 
 	private HandlerMethod only(DefaultListableBeanFactory beans) {
 		MessageHandlers methods = new MessageHandlers(beans, this.payloads);
-		assertThat(methods.onUserEvent()).hasSize(1);
-		return methods.onUserEvent().get(0);
+		assertThat(methods.userEventMethods()).hasSize(1);
+		return methods.userEventMethods().get(0);
 	}
 
 	private void call(HandlerMethod method, String payload) {
 		byte[] bytes = payload.getBytes(StandardCharsets.UTF_8);
-		MessageHandlers.call(method, new UserEvent(Mockito.mock(SerfEvent.User.class)), () -> bytes, this.payloads);
+		MessageHandlers.invokeWithPayload(method, new UserEvent(Mockito.mock(SerfEvent.User.class)), () -> bytes,
+				this.payloads);
 	}
 
 	record Order(int id) {

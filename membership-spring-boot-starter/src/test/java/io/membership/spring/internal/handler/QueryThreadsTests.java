@@ -47,10 +47,10 @@ class QueryThreadsTests {
 
 	private Object threadOrRejection() {
 		DispatchedQuery query = mock();
-		given(query.remaining()).willReturn(Eventually.LIMIT);
+		given(query.remaining()).willReturn(Eventually.TIMEOUT);
 		CompletableFuture<Object> outcome = new CompletableFuture<>();
-		this.threads.run(this, query, () -> CompletableFuture.completedFuture(outcome.complete(Thread.currentThread())),
-				outcome::complete);
+		this.threads.submit(this, query,
+				() -> CompletableFuture.completedFuture(outcome.complete(Thread.currentThread())), outcome::complete);
 		return outcome.join();
 	}
 

@@ -104,7 +104,7 @@ abstract class AbstractJdbcSeedsTests {
 	void theRowsOfCrashedMembersAreDeletedAfterAnHourAndThoseOfLiveMembersAreRefreshed() throws Exception {
 		SeedTable crashed = new SeedTable(() -> this.pool, SCHEMA, "default");
 		for (int i = 1; i <= 5; i++) {
-			crashed.refresh("crashed-" + i, "127.0.0." + i + ":1", Duration.ofMillis(900).minusHours(1));
+			crashed.refreshRow("crashed-" + i, "127.0.0." + i + ":1", Duration.ofMillis(900).minusHours(1));
 		}
 		AnnotationConfigApplicationContext first = this.members.start(this.pool, ALWAYS,
 				"membership.seeds.jdbc.expiry=3s");
@@ -126,12 +126,12 @@ abstract class AbstractJdbcSeedsTests {
 			elsewhere.setAutoCommit(true);
 			List<SeedTable> tables = List.of(new SeedTable(() -> this.pool, SCHEMA, "orders"),
 					new SeedTable(() -> elsewhere, SCHEMA, "orders"));
-			new SeedTable(() -> this.pool, SCHEMA, "Orders").refresh("other", "10.0.0.9:1", Duration.ofMinutes(30));
-			tables.get(0).refresh("a", "10.0.0.1:1", Duration.ofMinutes(30));
-			tables.get(1).refresh("b", "10.0.0.2:1", Duration.ofMinutes(30));
+			new SeedTable(() -> this.pool, SCHEMA, "Orders").refreshRow("other", "10.0.0.9:1", Duration.ofMinutes(30));
+			tables.get(0).refreshRow("a", "10.0.0.1:1", Duration.ofMinutes(30));
+			tables.get(1).refreshRow("b", "10.0.0.2:1", Duration.ofMinutes(30));
 			this.sql.update("INSERT INTO MEMBERSHIP_SEEDS VALUES ('orders', '10.0.0.3:1', 'expired', 1)");
 			for (SeedTable table : tables) {
-				assertThat(table.read()).containsExactlyInAnyOrder("10.0.0.1:1", "10.0.0.2:1", "10.0.0.3:1")
+				assertThat(table.readAddresses()).containsExactlyInAnyOrder("10.0.0.1:1", "10.0.0.2:1", "10.0.0.3:1")
 					.endsWith("10.0.0.3:1");
 			}
 		}
@@ -140,24 +140,24 @@ abstract class AbstractJdbcSeedsTests {
 	@Test
 	void aMemberDoesNotDeleteTheRowOfItsSuccessorAtTheSameAddress() throws Exception {
 		SeedTable table = new SeedTable(() -> this.pool, SCHEMA, "orders");
-		table.refresh("old", "10.0.0.1:1", Duration.ofMinutes(30));
-		table.refresh("new".repeat(1000), "10.0.0.1:1", Duration.ofMinutes(30));
-		table.delete("old", "10.0.0.1:1");
+		table.refreshRow("old", "10.0.0.1:1", Duration.ofMinutes(30));
+		table.refreshRow("new".repeat(1000), "10.0.0.1:1", Duration.ofMinutes(30));
+		table.deleteRow("old", "10.0.0.1:1");
 		assertThat(rows()).containsExactly("10.0.0.1:1");
 	}
 
 	@Test
 	void aRecentlyExpiredRowIsKept() throws Exception {
 		SeedTable table = new SeedTable(() -> this.pool, SCHEMA, "orders");
-		table.refresh("a", "10.0.0.1:1", Duration.ofMinutes(-30));
-		assertThat(table.read()).containsExactly("10.0.0.1:1");
+		table.refreshRow("a", "10.0.0.1:1", Duration.ofMinutes(-30));
+		assertThat(table.readAddresses()).containsExactly("10.0.0.1:1");
 	}
 
 	@Test
 	void theScriptCanRunWhenTheTableExists() throws Exception {
 		try (Connection connection = this.sql.getDataSource().getConnection()) {
-			SCHEMA.create(connection);
-			SCHEMA.create(connection);
+			SCHEMA.createTable(connection);
+			SCHEMA.createTable(connection);
 		}
 		assertThat(rows()).isEmpty();
 	}

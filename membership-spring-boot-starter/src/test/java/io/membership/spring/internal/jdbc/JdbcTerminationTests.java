@@ -41,7 +41,7 @@ class JdbcTerminationTests {
 				.until(() -> !sql.queryForList("SELECT 1 FROM pg_locks WHERE NOT granted").isEmpty());
 			assertThat(application.actuator().get("health").toString()).contains("\"UP\"");
 			application.process().terminate();
-			application.process().awaitEnd();
+			application.process().awaitExit();
 			assertThat(application.log()).contains("Shutdown completed");
 		}
 	}

@@ -26,7 +26,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
 
-import static io.membership.testing.Eventually.open;
+import static io.membership.testing.Eventually.awaitLatch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.ArgumentMatchers.any;
@@ -93,7 +93,7 @@ class MembershipLifecycleTests {
 		leave(Duration.ofSeconds(5)).stop(called::countDown);
 		assertThat(called.getCount()).isOne();
 		left.complete(null);
-		open(called, "the callback");
+		awaitLatch(called, "the callback");
 	}
 
 	@Test
@@ -105,7 +105,7 @@ class MembershipLifecycleTests {
 			calls.incrementAndGet();
 			called.countDown();
 		});
-		open(called, "the callback");
+		awaitLatch(called, "the callback");
 		assertThat(calls).hasValue(1);
 		assertThat(output).contains("Could not notify all members");
 	}

@@ -65,7 +65,7 @@ class ClusterMetersTests {
 
 	static Stream<String> eachSeriesFollowsItsCondition() {
 		return ClusterMeters.DEFINITIONS.stream()
-			.flatMap((meter) -> meter.series()
+			.flatMap((meter) -> meter.tagCombinations()
 				.stream()
 				.map((tags) -> WatchedSeries.id(meter.name(), tags.stream().map(Tag::getValue))));
 	}
@@ -303,7 +303,7 @@ class ClusterMetersTests {
 			.filter((meter) -> !List.of("membership.drops", "membership.certificate.expiry").contains(meter.name()))
 			.toList();
 		assertThat(this.registry.getMeters())
-			.hasSize(expected.stream().mapToInt((meter) -> meter.series().size()).sum());
+			.hasSize(expected.stream().mapToInt((meter) -> meter.tagCombinations().size()).sum());
 		assertThat(expected).allSatisfy((meter) -> assertThat(series(meter.prometheusName())).isNotEmpty());
 	}
 
@@ -346,7 +346,7 @@ class ClusterMetersTests {
 		WatchedSeries watched = new WatchedSeries(
 				(what, condition) -> this.cluster.await(what, condition, Duration.ofMinutes(5)));
 		for (MeterDefinition meter : ClusterMeters.DEFINITIONS) {
-			for (Tags tags : meter.series()) {
+			for (Tags tags : meter.tagCombinations()) {
 				watched.add(meter.name(), tags.stream().map(Tag::getValue),
 						() -> this.registry.get(meter.name())
 							.tags(tags)

@@ -65,7 +65,7 @@ final class LargeCatalog implements AutoCloseable {
 		this.services.start();
 		announce(members);
 		for (int i = 0; i < members; i++) {
-			OwnerUpdate whole = record(i).whole();
+			OwnerUpdate whole = record(i).toFullUpdate();
 			onLoop(() -> merge(whole));
 		}
 		await(() -> catalog().count(HealthStatus.PASSING) == SERVICES * members);
@@ -76,7 +76,7 @@ final class LargeCatalog implements AutoCloseable {
 	}
 
 	private void announce(int members) throws IOException, InterruptedException {
-		byte[] tags = Tags.encode(Map.of(StateChannel.TAG, AnnouncedTags.channelsTag(RUN)), 5);
+		byte[] tags = Tags.encode(Map.of(StateChannel.TAG, AnnouncedTags.formatChannelsTag(RUN)), 5);
 		try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
 			for (int i = 0; i < members; i++) {
 				byte[] alive = MessageCodec.encode(new Message.Alive(1, name(i), new byte[] { 127, 0, 0, 1 },
@@ -118,7 +118,7 @@ final class LargeCatalog implements AutoCloseable {
 	}
 
 	private void merge(OwnerUpdate update) {
-		Objects.requireNonNull(this.services.parts()).replica().merge(OwnerUpdate.encode(List.of(update)));
+		Objects.requireNonNull(this.services.components()).replica().merge(OwnerUpdate.encode(List.of(update)));
 	}
 
 	private static OwnerRecord record(int member) {

@@ -11,7 +11,7 @@ import io.membership.bus.internal.RemoteEvents;
 import io.membership.bus.internal.SimulatedApplications;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.spring.JacksonPayloadCodec;
-import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.PayloadConverter;
 import io.membership.spring.internal.observation.MessageObserver;
 import io.membership.testing.GoldenVectors;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,7 @@ class RemoteEventVectorTests implements MessageChannel.Receiver {
 		try (GenericApplicationContext context = new GenericApplicationContext()) {
 			RemoteEvents events = new RemoteEvents(context, cluster.members().get(0).cluster(), MessageObserver.NONE,
 					new RemoteEventTypes(getClass().getClassLoader(), List.of(getClass().getPackageName())),
-					new Payloads(new JacksonPayloadCodec()));
+					new PayloadConverter(new JacksonPayloadCodec()));
 			context.addApplicationListener(events);
 			context.addApplicationListener((event) -> {
 				if (event instanceof ReceivedRemoteEvent<?> remote) {
@@ -52,12 +52,12 @@ class RemoteEventVectorTests implements MessageChannel.Receiver {
 	}
 
 	@Override
-	public void received(String member, byte[] content) {
+	public void onMessage(String member, byte[] content) {
 		this.messages.add(content);
 	}
 
 	@Override
-	public void lost(String member, long count) {
+	public void onMessagesLost(String member, long count) {
 		throw new AssertionError(count + " messages were lost");
 	}
 

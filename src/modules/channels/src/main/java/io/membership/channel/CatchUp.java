@@ -32,57 +32,57 @@ final class CatchUp {
 	private static final long POLL_NANOS = 10_000_000L;
 
 	/** The delay between requests grows by this step, up to ten steps. */
-	private static final long STEP_NANOS = 30_000_000L;
+	private static final long BACKOFF_STEP_NANOS = 30_000_000L;
 
-	private static final int MAX_STEPS = 10;
+	private static final int MAX_BACKOFF_STEPS = 10;
 
-	private static final long REMAINING_PAGES_NANOS = 10_000_000_000L;
+	private static final long REMAINING_PAGES_TIMEOUT_NANOS = 10_000_000_000L;
 
 	/** Time for a transfer, after which another one is requested. */
-	private static final long TRANSFER_NANOS = 3_000_000_000L;
+	private static final long TRANSFER_TIMEOUT_NANOS = 3_000_000_000L;
 
 	/** A difference of this size may be only a part, and much may change meanwhile. */
-	private static final int LARGE_BYTES = 256 * 1024;
+	private static final int LARGE_DIFFERENCE_BYTES = 256 * 1024;
 
 	private final NodeRuntime runtime;
 
-	private final ExtensionHost network;
+	private final ExtensionHost host;
 
 	private final Map<String, ClusterMember> members;
 
-	private final ObjLongConsumer<ClusterMember> request;
+	private final ObjLongConsumer<ClusterMember> requestSender;
 
-	private final List<LoopCalls.Result<Boolean>> results = new ArrayList<>();
+	private final List<LoopCalls.Result<Boolean>> pendingResults = new ArrayList<>();
 
 	/** The members that were asked, by the number of the exchange. */
-	private final Map<Long, String> asked = new HashMap<>();
+	private final Map<Long, String> membersByExchange = new HashMap<>();
 
-	private final Set<String> unavailable = new HashSet<>();
+	private final Set<String> membersWithoutState = new HashSet<>();
 
 	private boolean running;
 
 	/** Ends the polling of an earlier attempt. */
 	private int generation;
 
-	private int attempts;
+	private int requestCount;
 
-	private int offset;
+	private int randomPeerOffset;
 
-	private long nextRequest;
+	private long nextRequestAtNanos;
 
-	private long transferUntil;
+	private long transferDeadlineNanos;
 
-	CatchUp(NodeRuntime runtime, ExtensionHost network, Map<String, ClusterMember> members,
-			ObjLongConsumer<ClusterMember> request) {
+	CatchUp(NodeRuntime runtime, ExtensionHost host, Map<String, ClusterMember> members,
+			ObjLongConsumer<ClusterMember> requestSender) {
 		this.runtime = runtime;
-		this.network = network;
+		this.host = host;
 		this.members = members;
-		this.request = request;
+		this.requestSender = requestSender;
 	}
 
 	/** Starts to catch up; joins an attempt in progress, whose timeout applies. */
 	void start(long timeoutNanos, LoopCalls.Result<Boolean> result) {
-		this.results.add(result);
+		this.pendingResults.add(result);
 		start(timeoutNanos);
 	}
 
@@ -90,20 +90,20 @@ final class CatchUp {
 	 * Called for a full page from any exchange. Takes over the transfer, so that no other
 	 * exchange fetches the same entries while the page is being merged.
 	 */
-	void pageReceived() {
-		start(REMAINING_PAGES_NANOS);
-		this.transferUntil = this.runtime.nanoTime() + TRANSFER_NANOS;
-		this.nextRequest = this.transferUntil;
+	void onPageReceived() {
+		start(REMAINING_PAGES_TIMEOUT_NANOS);
+		this.transferDeadlineNanos = this.runtime.nanoTime() + TRANSFER_TIMEOUT_NANOS;
+		this.nextRequestAtNanos = this.transferDeadlineNanos;
 	}
 
 	/** Asks for the next page, unless this one was useless and no caller is waiting. */
-	void pageMerged(boolean changed) {
+	void onPageMerged(boolean changed) {
 		if (changed) {
-			start(REMAINING_PAGES_NANOS);
-			merged(ReplicatedState.PAGE_BYTES);
+			start(REMAINING_PAGES_TIMEOUT_NANOS);
+			onDifferenceMerged(ReplicatedState.PAGE_BYTES);
 		}
-		else if (this.results.isEmpty()) {
-			end();
+		else if (this.pendingResults.isEmpty()) {
+			endAttempt();
 		}
 	}
 
@@ -111,10 +111,10 @@ final class CatchUp {
 		if (!this.running) {
 			this.running = true;
 			long now = this.runtime.nanoTime();
-			this.nextRequest = now;
-			this.transferUntil = now;
-			this.offset = this.runtime.random().nextInt(Integer.MAX_VALUE);
-			poll(this.generation, now, timeoutNanos);
+			this.nextRequestAtNanos = now;
+			this.transferDeadlineNanos = now;
+			this.randomPeerOffset = this.runtime.random().nextInt(Integer.MAX_VALUE);
+			checkProgress(this.generation, now, timeoutNanos);
 		}
 	}
 
@@ -123,93 +123,94 @@ final class CatchUp {
 	}
 
 	boolean isTransferring() {
-		return isRunning() && this.runtime.nanoTime() - this.transferUntil < 0;
+		return isRunning() && this.runtime.nanoTime() - this.transferDeadlineNanos < 0;
 	}
 
 	/** Returns whether an exchange is one of the attempt in progress. */
-	boolean includes(long exchange, String member) {
-		return member.equals(this.asked.get(exchange));
+	boolean ownsExchange(long exchange, String member) {
+		return member.equals(this.membersByExchange.get(exchange));
 	}
 
 	/** Returns whether to go on with an answer, because no transfer is in progress. */
-	boolean beginTransfer() {
+	boolean tryBeginTransfer() {
 		long now = this.runtime.nanoTime();
-		if (now - this.transferUntil < 0) {
+		if (now - this.transferDeadlineNanos < 0) {
 			return false;
 		}
-		this.transferUntil = now + TRANSFER_NANOS;
-		this.nextRequest = this.transferUntil;
+		this.transferDeadlineNanos = now + TRANSFER_TIMEOUT_NANOS;
+		this.nextRequestAtNanos = this.transferDeadlineNanos;
 		return true;
 	}
 
-	void unavailable(long exchange, String member) {
-		if (includes(exchange, member) && this.unavailable.add(member)) {
-			this.nextRequest = this.transferUntil;
+	void onUnavailable(long exchange, String member) {
+		if (ownsExchange(exchange, member) && this.membersWithoutState.add(member)) {
+			this.nextRequestAtNanos = this.transferDeadlineNanos;
 		}
 	}
 
 	/** Completes after a transfer, or asks for more after a large one. */
-	void merged(int bytes) {
-		if (bytes < LARGE_BYTES) {
+	void onDifferenceMerged(int bytes) {
+		if (bytes < LARGE_DIFFERENCE_BYTES) {
 			complete(true);
 			return;
 		}
-		this.transferUntil = this.runtime.nanoTime();
-		this.nextRequest = this.transferUntil;
+		this.transferDeadlineNanos = this.runtime.nanoTime();
+		this.nextRequestAtNanos = this.transferDeadlineNanos;
 	}
 
 	/** Ends the attempt in progress, if any. */
 	void complete(boolean merged) {
-		end().forEach((result) -> result.complete(merged));
+		endAttempt().forEach((result) -> result.complete(merged));
 	}
 
-	private void poll(int polled, long since, long timeoutNanos) {
+	private void checkProgress(int polled, long since, long timeoutNanos) {
 		if (polled != this.generation) {
 			return;
 		}
-		this.runtime.schedule(POLL_NANOS, () -> poll(polled, since, timeoutNanos));
+		this.runtime.schedule(POLL_NANOS, () -> checkProgress(polled, since, timeoutNanos));
 		long now = this.runtime.nanoTime();
-		boolean waitsForJoin = this.network.isJoining() && now - since < timeoutNanos / 2;
+		boolean waitsForJoin = this.host.isJoining() && now - since < timeoutNanos / 2;
 		if (now - since >= timeoutNanos) {
-			end().forEach((result) -> result
+			endAttempt().forEach((result) -> result
 				.fail(new TimeoutException("No member has sent the state of the channel in time")));
 		}
-		else if (this.unavailable.containsAll(this.members.keySet())) {
+		else if (this.membersWithoutState.containsAll(this.members.keySet())) {
 			if (!waitsForJoin) {
 				complete(false);
 			}
 		}
 		// before a join is merged, the state would reject entries of unknown members
-		else if (now - this.nextRequest >= 0 && (!waitsForJoin || this.network.hasJoined())) {
-			ask(now);
+		else if (now - this.nextRequestAtNanos >= 0 && (!waitsForJoin || this.host.hasJoined())) {
+			requestFromNextPeer(now);
 		}
 	}
 
 	/** Asks the members in turn, beginning with a random one of the older half. */
-	private void ask(long now) {
+	private void requestFromNextPeer(long now) {
 		List<ClusterMember> peers = this.members.values()
 			.stream()
-			.filter((peer) -> !this.unavailable.contains(peer.name()) && this.network.isSupportedBy(peer.name()))
+			.filter((peer) -> !this.membersWithoutState.contains(peer.name()) && this.host.isSupportedBy(peer.name()))
 			.sorted(BY_AGE)
 			.toList();
 		if (!peers.isEmpty()) {
-			ClusterMember peer = peers.get((this.offset % ((peers.size() + 1) / 2) + this.attempts) % peers.size());
+			ClusterMember peer = peers
+				.get((this.randomPeerOffset % ((peers.size() + 1) / 2) + this.requestCount) % peers.size());
 			long exchange = this.runtime.random().nextLong();
-			this.asked.put(exchange, peer.name());
-			this.request.accept(peer, exchange);
+			this.membersByExchange.put(exchange, peer.name());
+			this.requestSender.accept(peer, exchange);
 		}
-		this.attempts++;
-		this.nextRequest = now + STEP_NANOS * Math.min(this.attempts, MAX_STEPS);
+		this.requestCount++;
+		this.nextRequestAtNanos = now + BACKOFF_STEP_NANOS * Math.min(this.requestCount, MAX_BACKOFF_STEPS);
 	}
 
-	private List<LoopCalls.Result<Boolean>> end() {
-		List<LoopCalls.Result<Boolean>> ended = List.copyOf(this.results);
+	private List<LoopCalls.Result<Boolean>> endAttempt() {
+		List<LoopCalls.Result<Boolean>> ended = List.copyOf(this.pendingResults);
 		this.running = false;
 		this.generation++;
-		this.results.clear();
-		this.asked.clear();
-		this.unavailable.clear();
-		this.attempts = 0;
+		this.pendingResults.clear();
+		this.membersByExchange.clear();
+		this.membersWithoutState.clear();
+		this.requestCount = 0;
 		return ended;
 	}
 

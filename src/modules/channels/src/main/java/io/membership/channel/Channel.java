@@ -32,18 +32,18 @@ final class Channel implements StateChannel, Topic.Listener {
 
 	private static final String TOPIC_PREFIX = "_channel/";
 
-	private static final byte CHANGE = 0;
+	private static final byte TYPE_CHANGE = 0;
 
-	private static final byte RESYNC = 1;
+	private static final byte TYPE_RESYNC = 1;
 
-	private static final long RETRY_NANOS = 200_000_000L;
+	private static final long RESYNC_DELAY_NANOS = 200_000_000L;
 
 	/** Time after which unacknowledged changes are also offered over TCP. */
 	private static final long ACK_TIMEOUT_NANOS = 2_000_000_000L;
 
 	private final NodeRuntime runtime;
 
-	private final LoopCalls calls;
+	private final LoopCalls loopCalls;
 
 	private final Map<String, ClusterMember> members;
 
@@ -51,17 +51,17 @@ final class Channel implements StateChannel, Topic.Listener {
 
 	private final ChannelMetrics metrics;
 
-	private final StateCalls state;
+	private final StateCalls stateCalls;
 
 	private final ChannelExchange exchange;
 
 	private final Consumer<Channel> onClose;
 
-	private final RateLimit warnings = new RateLimit(Duration.ofSeconds(30));
+	private final RateLimit warningRateLimit = new RateLimit(Duration.ofSeconds(30));
 
-	private final String self;
+	private final String localName;
 
-	private @Nullable ClusterMember local;
+	private @Nullable ClusterMember localMember;
 
 	private @Nullable Topic topic;
 
@@ -74,14 +74,14 @@ final class Channel implements StateChannel, Topic.Listener {
 
 	Channel(ExtensionHost context, ChannelMetrics metrics, Map<String, ClusterMember> members,
 			StateChannelConfig config, ReplicatedState state, Consumer<Channel> onClose) {
-		this.self = context.node().name();
-		this.runtime = context.node().runtime();
-		this.calls = context.calls();
+		this.localName = context.nodeContext().name();
+		this.runtime = context.nodeContext().runtime();
+		this.loopCalls = context.loopCalls();
 		this.metrics = metrics;
 		this.members = members;
 		this.config = config;
-		this.state = new StateCalls(this.runtime, config, state, this.metrics);
-		this.exchange = new ChannelExchange(this.self, this.runtime, this, this.state, context, members);
+		this.stateCalls = new StateCalls(this.runtime, config, state, this.metrics);
+		this.exchange = new ChannelExchange(this.localName, this.runtime, this, this.stateCalls, context, members);
 		this.onClose = onClose;
 	}
 
@@ -96,11 +96,11 @@ final class Channel implements StateChannel, Topic.Listener {
 			throw new IllegalArgumentException("A change of " + change.length + " bytes is over the limit of "
 					+ this.config.maxStateBytes() + " bytes of channel '" + name() + "'");
 		}
-		byte[] message = new ByteWriter().u8(CHANGE).raw(change).toByteArray();
-		onLoop(() -> send(message));
+		byte[] message = new ByteWriter().u8(TYPE_CHANGE).raw(change).toByteArray();
+		runOnEventLoop(() -> sendOrDefer(message));
 	}
 
-	private void send(byte[] message) {
+	private void sendOrDefer(byte[] message) {
 		Topic open = this.topic;
 		if (open == null || this.closed) {
 			return;
@@ -108,11 +108,11 @@ final class Channel implements StateChannel, Topic.Listener {
 		boolean fits = message.length <= Topic.MAX_MESSAGE_BYTES;
 		if (fits && open.send(message, null)) {
 			this.metrics.add(Counter.BYTES_SENT, (long) message.length * this.members.size());
-			awaitAck(open);
+			scheduleAckTimeout(open);
 			return;
 		}
 		this.metrics.increment(Counter.DEFERRED);
-		if (this.warnings.tryAcquire(this.runtime.nanoTime())) {
+		if (this.warningRateLimit.tryAcquire(this.runtime.nanoTime())) {
 			logger.warn("A change of channel {} was not broadcast because {}; the other members will fetch it over TCP",
 					name(), fits ? "the send queue is full" : "it exceeds 1 MiB");
 		}
@@ -124,8 +124,8 @@ final class Channel implements StateChannel, Topic.Listener {
 
 	private void requestResync(Topic open) {
 		// the delay coalesces the requests of a burst
-		this.runtime.schedule(RETRY_NANOS, () -> {
-			this.resyncPending = !open.send(new byte[] { RESYNC }, null);
+		this.runtime.schedule(RESYNC_DELAY_NANOS, () -> {
+			this.resyncPending = !open.send(new byte[] { TYPE_RESYNC }, null);
 			if (this.resyncPending) {
 				open.flush(() -> requestResync(open));
 			}
@@ -133,7 +133,7 @@ final class Channel implements StateChannel, Topic.Listener {
 	}
 
 	/** Falls back to an exchange, which works even if packets are blocked. */
-	private void awaitAck(Topic open) {
+	private void scheduleAckTimeout(Topic open) {
 		if (this.awaitingAck) {
 			return;
 		}
@@ -141,14 +141,14 @@ final class Channel implements StateChannel, Topic.Listener {
 		this.runtime.schedule(ACK_TIMEOUT_NANOS, () -> {
 			this.awaitingAck = false;
 			if (!open.isAcknowledged()) {
-				this.exchange.soon();
+				this.exchange.exchangeSoon();
 			}
 		});
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> flush() {
-		return this.calls.call((result) -> flush(() -> result.complete(null)));
+		return this.loopCalls.call((result) -> flush(() -> result.complete(null)));
 	}
 
 	private void flush(Runnable acknowledged) {
@@ -156,7 +156,7 @@ final class Channel implements StateChannel, Topic.Listener {
 			acknowledged.run();
 		}
 		else if (this.resyncPending) {
-			this.runtime.schedule(RETRY_NANOS, () -> flush(acknowledged));
+			this.runtime.schedule(RESYNC_DELAY_NANOS, () -> flush(acknowledged));
 		}
 		else {
 			this.topic.flush(acknowledged);
@@ -165,17 +165,18 @@ final class Channel implements StateChannel, Topic.Listener {
 
 	@Override
 	public CompletableFuture<Boolean> catchUp(Duration timeout) {
-		return this.calls.call((result) -> onLoop(() -> this.exchange.catchUp().start(timeout.toNanos(), result)));
+		return this.loopCalls
+			.call((result) -> runOnEventLoop(() -> this.exchange.catchUp().start(timeout.toNanos(), result)));
 	}
 
 	@Override
 	public void exchangeSoon() {
-		onLoop(this.exchange::soon);
+		runOnEventLoop(this.exchange::exchangeSoon);
 	}
 
 	@Override
 	public void exchangeSoon(String member) {
-		onLoop(() -> this.exchange.soon(member));
+		runOnEventLoop(() -> this.exchange.exchangeSoon(member));
 	}
 
 	@Override
@@ -185,7 +186,7 @@ final class Channel implements StateChannel, Topic.Listener {
 
 	@Override
 	public void close() {
-		onLoop(() -> {
+		runOnEventLoop(() -> {
 			if (!this.closed && this.topic != null) {
 				this.closed = true;
 				this.topic.close();
@@ -196,33 +197,34 @@ final class Channel implements StateChannel, Topic.Listener {
 	}
 
 	@Override
-	public void message(Topic.Delivery delivery) {
+	public void onMessage(Topic.Delivery delivery) {
 		byte[] message = delivery.payload();
 		String sender = delivery.sender();
 		this.metrics.add(Counter.BYTES_RECEIVED, message.length);
-		if (message.length == 1 && message[0] == RESYNC) {
-			this.exchange.soon(sender);
+		if (message.length == 1 && message[0] == TYPE_RESYNC) {
+			this.exchange.exchangeSoon(sender);
 		}
-		else if (message.length == 0 || message[0] != CHANGE || message.length - 1 > this.config.maxStateBytes()) {
+		else if (message.length == 0 || message[0] != TYPE_CHANGE || message.length - 1 > this.config.maxStateBytes()) {
 			this.metrics.increment(Counter.REFUSED);
 		}
 		else {
 			this.metrics.increment(Counter.CHANGES_RECEIVED);
 			// the change may have overtaken its sender's tag, and the state may reject it
-			this.exchange.whenAppeared(sender);
+			this.exchange.exchangeWhenPresent(sender);
 			byte[] change = Arrays.copyOfRange(message, 1, message.length);
-			this.state.call(change.length, (replica) -> replica.merge(change), () -> this.exchange.soon(sender));
+			this.stateCalls.call(change.length, (replica) -> replica.merge(change),
+					() -> this.exchange.exchangeSoon(sender));
 		}
 	}
 
 	@Override
-	public void lost(String sender, long count) {
-		this.exchange.soon(sender);
+	public void onMessagesLost(String sender, long count) {
+		this.exchange.exchangeSoon(sender);
 	}
 
 	@Override
 	public boolean isReady() {
-		return this.state.isReady();
+		return this.stateCalls.isReady();
 	}
 
 	StateChannelConfig config() {
@@ -239,19 +241,19 @@ final class Channel implements StateChannel, Topic.Listener {
 	}
 
 	/** Called when a member that supports channels has appeared. */
-	void appeared(String member, boolean wasAlone) {
-		this.exchange.appeared(member, wasAlone);
+	void onMemberAppeared(String member, boolean wasAlone) {
+		this.exchange.onMemberAppeared(member, wasAlone);
 	}
 
 	boolean isYoungerThan(ClusterMember other) {
-		return this.local == null || CatchUp.BY_AGE.compare(other, this.local) < 0;
+		return this.localMember == null || CatchUp.BY_AGE.compare(other, this.localMember) < 0;
 	}
 
-	void memberChanged(ClusterMember member, boolean known) {
-		if (member.name().equals(this.self)) {
-			this.local = member;
+	void onMemberChanged(ClusterMember member, boolean known) {
+		if (member.name().equals(this.localName)) {
+			this.localMember = member;
 		}
-		this.state.memberChanged(member, known);
+		this.stateCalls.onMemberChanged(member, known);
 	}
 
 	void receive(ChannelMessage message, int bytes) {
@@ -265,7 +267,7 @@ final class Channel implements StateChannel, Topic.Listener {
 	}
 
 	/** Runs a task on the event loop, after the channel has been opened there. */
-	void onLoop(Runnable work) {
+	void runOnEventLoop(Runnable work) {
 		if (this.runtime.inEventLoop() && this.topic != null) {
 			work.run();
 		}

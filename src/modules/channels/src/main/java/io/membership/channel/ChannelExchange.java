@@ -43,7 +43,7 @@ final class ChannelExchange {
 
 	private static final Logger logger = LoggerFactory.getLogger(ChannelExchange.class);
 
-	private static final int MAX_EXPECTED = 256;
+	private static final int MAX_AWAITED_MEMBERS = 256;
 
 	/**
 	 * Number of consecutive early exchanges that may fail before falling back to the
@@ -52,66 +52,66 @@ final class ChannelExchange {
 	private static final int MAX_RETRIES = 3;
 
 	/** Number of members that exchange their states with a new member, on average. */
-	private static final double WELCOMES = 3;
+	private static final double EXCHANGES_PER_NEW_MEMBER = 3;
 
-	private static final long SOON_NANOS = 300_000_000L;
+	private static final long SHORT_DELAY_NANOS = 300_000_000L;
 
-	private static final long FOLLOW_UP_NANOS = 1_000_000_000L;
+	private static final long FOLLOW_UP_DELAY_NANOS = 1_000_000_000L;
 
-	private static final long LATER_NANOS = 2_000_000_000L;
+	private static final long LONG_DELAY_NANOS = 2_000_000_000L;
 
 	/** Limits the requests that one member receives to about a hundred per second. */
-	private static final long PER_MEMBER_NANOS = 10_000_000L;
+	private static final long DELAY_PER_MEMBER_NANOS = 10_000_000L;
 
-	private static final int SCALE_THRESHOLD = 32;
+	private static final int INTERVAL_SCALE_THRESHOLD_MEMBERS = 32;
 
-	private final String self;
+	private final String localName;
 
 	private final NodeRuntime runtime;
 
 	private final Channel channel;
 
-	private final StateCalls state;
+	private final StateCalls stateCalls;
 
-	private final ExtensionHost network;
+	private final ExtensionHost host;
 
 	private final Map<String, ClusterMember> members;
 
-	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(5));
+	private final RateLimit warningRateLimit = new RateLimit(Duration.ofMinutes(5));
 
 	/** Exchanges that this member began, waiting for a digest. */
-	private final OpenExchanges begun;
+	private final OpenExchanges initiatedExchanges;
 
 	/** Exchanges in which this member has sent its digest. */
-	private final OpenExchanges answered;
+	private final OpenExchanges answeredExchanges;
 
 	/** Members that have changes which this one lacks. */
-	private final Set<String> ahead = new LinkedHashSet<>();
+	private final Set<String> membersWithNewerState = new LinkedHashSet<>();
 
 	/** Members to exchange states with when they appear. */
-	private final Set<String> expected = new LinkedHashSet<>();
+	private final Set<String> awaitedMembers = new LinkedHashSet<>();
 
 	private final CatchUp catchUp;
 
-	private boolean earlyPending;
+	private boolean earlyExchangeScheduled;
 
 	/** The remaining exchanges that pass on what this member has learned in one. */
-	private int followUps;
+	private int remainingFollowUps;
 
 	private int retries;
 
-	ChannelExchange(String self, NodeRuntime runtime, Channel channel, StateCalls state, ExtensionHost network,
+	ChannelExchange(String localName, NodeRuntime runtime, Channel channel, StateCalls stateCalls, ExtensionHost host,
 			Map<String, ClusterMember> members) {
-		this.state = state;
-		this.network = network;
-		this.self = self;
+		this.stateCalls = stateCalls;
+		this.host = host;
+		this.localName = localName;
 		this.runtime = runtime;
 		this.channel = channel;
 		this.members = members;
-		this.begun = new OpenExchanges(runtime, channel.metrics());
-		this.answered = new OpenExchanges(runtime, channel.metrics());
-		this.catchUp = new CatchUp(runtime, network, members,
-				(peer, exchange) -> send(peer, new Request(channel.name(), self, exchange)));
+		this.initiatedExchanges = new OpenExchanges(runtime, channel.metrics());
+		this.answeredExchanges = new OpenExchanges(runtime, channel.metrics());
+		this.catchUp = new CatchUp(runtime, host, members,
+				(peer, exchange) -> send(peer, new Request(channel.name(), localName, exchange)));
 	}
 
 	CatchUp catchUp() {
@@ -121,31 +121,32 @@ final class ChannelExchange {
 	void start() {
 		long interval = this.channel.config().exchangeInterval().toNanos();
 		if (interval > 0) {
-			this.runtime.schedule(this.runtime.random().nextLong(interval), this::tick);
+			this.runtime.schedule(this.runtime.random().nextLong(interval), this::runPeriodicExchange);
 		}
 	}
 
 	/** Schedules an exchange soon, with a random member. */
-	void soon() {
-		early(SOON_NANOS);
+	void exchangeSoon() {
+		scheduleEarlyExchange(SHORT_DELAY_NANOS);
 	}
 
 	/**
 	 * Schedules an exchange soon, with a member that has changes which this one lacks.
 	 * All others may lack them too, so the time grows with the cluster.
 	 */
-	void soon(String member) {
+	void exchangeSoon(String member) {
 		if (this.members.containsKey(member)) {
-			this.ahead.add(member);
+			this.membersWithNewerState.add(member);
 		}
-		whenAppeared(member);
-		early(SOON_NANOS + this.members.size() * PER_MEMBER_NANOS);
+		exchangeWhenPresent(member);
+		scheduleEarlyExchange(SHORT_DELAY_NANOS + this.members.size() * DELAY_PER_MEMBER_NANOS);
 	}
 
 	/** Schedules an exchange with a member when it appears, unless it is present. */
-	void whenAppeared(String member) {
-		if (!this.members.containsKey(member) && this.expected.add(member) && this.expected.size() > MAX_EXPECTED) {
-			this.expected.remove(this.expected.iterator().next());
+	void exchangeWhenPresent(String member) {
+		if (!this.members.containsKey(member) && this.awaitedMembers.add(member)
+				&& this.awaitedMembers.size() > MAX_AWAITED_MEMBERS) {
+			this.awaitedMembers.remove(this.awaitedMembers.iterator().next());
 		}
 	}
 
@@ -154,120 +155,120 @@ final class ChannelExchange {
 	 * Of the others, only some do: if all did, a large cluster would flood each new
 	 * member.
 	 */
-	void appeared(String member, boolean wasAlone) {
-		if (this.expected.remove(member)) {
-			soon(member);
+	void onMemberAppeared(String member, boolean wasAlone) {
+		if (this.awaitedMembers.remove(member)) {
+			exchangeSoon(member);
 		}
 		else if (wasAlone) {
-			early(SOON_NANOS);
+			scheduleEarlyExchange(SHORT_DELAY_NANOS);
 		}
-		else if (this.runtime.random().nextDouble() * this.members.size() < WELCOMES) {
-			this.ahead.add(member);
-			early(LATER_NANOS);
+		else if (this.runtime.random().nextDouble() * this.members.size() < EXCHANGES_PER_NEW_MEMBER) {
+			this.membersWithNewerState.add(member);
+			scheduleEarlyExchange(LONG_DELAY_NANOS);
 		}
 	}
 
 	void receive(ChannelMessage message) {
 		if (message instanceof Summary summary) {
-			compare(summary);
+			onSummary(summary);
 		}
 		else if (message instanceof Digest digest) {
-			if (this.catchUp.includes(digest.exchange(), digest.sender()) ? this.catchUp.beginTransfer()
-					: this.begun.take(digest.exchange(), digest.sender()) != null) {
-				notifyDifference(digest);
+			if (this.catchUp.ownsExchange(digest.exchange(), digest.sender()) ? this.catchUp.tryBeginTransfer()
+					: this.initiatedExchanges.take(digest.exchange(), digest.sender()) != null) {
+				replyWithDifference(digest);
 			}
 		}
 		else if (message instanceof Difference difference) {
 			receive(difference);
 		}
 		else if (message instanceof Request request) {
-			answer(request);
+			onRequest(request);
 		}
 		else if (message instanceof Unavailable unavailable) {
-			this.catchUp.unavailable(unavailable.exchange(), unavailable.sender());
+			this.catchUp.onUnavailable(unavailable.exchange(), unavailable.sender());
 		}
 	}
 
-	private void early(long withinNanos) {
-		if (this.earlyPending || this.channel.isClosed()) {
+	private void scheduleEarlyExchange(long withinNanos) {
+		if (this.earlyExchangeScheduled || this.channel.isClosed()) {
 			return;
 		}
-		this.earlyPending = true;
+		this.earlyExchangeScheduled = true;
 		this.runtime.schedule(withinNanos / 10 + this.runtime.random().nextLong(withinNanos), () -> {
-			this.earlyPending = false;
+			this.earlyExchangeScheduled = false;
 			if (this.catchUp.isRunning()) {
 				// do not transfer the whole state twice
-				early(FOLLOW_UP_NANOS);
+				scheduleEarlyExchange(FOLLOW_UP_DELAY_NANOS);
 				return;
 			}
-			begin();
-			if (!this.ahead.isEmpty()) {
-				early(SOON_NANOS);
+			beginExchange();
+			if (!this.membersWithNewerState.isEmpty()) {
+				scheduleEarlyExchange(SHORT_DELAY_NANOS);
 			}
-			else if (this.followUps > 0) {
-				this.followUps--;
-				early(FOLLOW_UP_NANOS);
+			else if (this.remainingFollowUps > 0) {
+				this.remainingFollowUps--;
+				scheduleEarlyExchange(FOLLOW_UP_DELAY_NANOS);
 			}
 		});
 	}
 
-	private void tick() {
+	private void runPeriodicExchange() {
 		if (this.channel.isClosed()) {
 			return;
 		}
-		long interval = scaled(this.channel.config().exchangeInterval().toNanos(), this.members.size() + 1);
+		long interval = scaleInterval(this.channel.config().exchangeInterval().toNanos(), this.members.size() + 1);
 		// 0.5 to 1.5 times the interval, so that members do not synchronize
-		this.runtime.schedule(interval / 2 + this.runtime.random().nextLong(interval), this::tick);
-		this.begun.expire();
-		this.answered.expire();
+		this.runtime.schedule(interval / 2 + this.runtime.random().nextLong(interval), this::runPeriodicExchange);
+		this.initiatedExchanges.removeExpired();
+		this.answeredExchanges.removeExpired();
 		this.retries = 0;
-		begin();
+		beginExchange();
 	}
 
 	/**
 	 * Scales the interval as the gossip layer's push/pull does: one more interval for
 	 * each doubling.
 	 */
-	static long scaled(long intervalNanos, int members) {
+	static long scaleInterval(long intervalNanos, int members) {
 		long factor = 1;
-		for (long size = SCALE_THRESHOLD; size < members; size *= 2) {
+		for (long size = INTERVAL_SCALE_THRESHOLD_MEMBERS; size < members; size *= 2) {
 			factor++;
 		}
 		return factor * intervalNanos;
 	}
 
-	private void begin() {
-		ClusterMember peer = nextAhead();
+	private void beginExchange() {
+		ClusterMember peer = takeMemberWithNewerState();
 		if (this.members.isEmpty() || this.channel.isClosed()) {
 			return;
 		}
-		if (peer != null && isSupported(peer)) {
-			begin(peer);
+		if (peer != null && supportsChannels(peer)) {
+			beginExchange(peer);
 			return;
 		}
-		List<ClusterMember> peers = this.members.values().stream().filter(this::isSupported).toList();
+		List<ClusterMember> peers = this.members.values().stream().filter(this::supportsChannels).toList();
 		if (peers.isEmpty()) {
 			// the capability is unknown for a moment if a Go member has relayed the join
-			retry();
+			scheduleRetry();
 		}
 		else {
-			begin(peers.get(this.runtime.random().nextInt(peers.size())));
+			beginExchange(peers.get(this.runtime.random().nextInt(peers.size())));
 		}
 	}
 
-	private boolean isSupported(ClusterMember peer) {
-		return this.network.isSupportedBy(peer.name());
+	private boolean supportsChannels(ClusterMember peer) {
+		return this.host.isSupportedBy(peer.name());
 	}
 
-	private void retry() {
+	private void scheduleRetry() {
 		if (this.retries++ < MAX_RETRIES) {
-			early(LATER_NANOS);
+			scheduleEarlyExchange(LONG_DELAY_NANOS);
 		}
 	}
 
 	/** Takes the next member that is still present and discards the others. */
-	private @Nullable ClusterMember nextAhead() {
-		Iterator<String> names = this.ahead.iterator();
+	private @Nullable ClusterMember takeMemberWithNewerState() {
+		Iterator<String> names = this.membersWithNewerState.iterator();
 		while (names.hasNext()) {
 			ClusterMember member = this.members.get(names.next());
 			names.remove();
@@ -278,119 +279,119 @@ final class ChannelExchange {
 		return null;
 	}
 
-	private void begin(ClusterMember peer) {
+	private void beginExchange(ClusterMember peer) {
 		long exchange = this.runtime.random().nextLong();
-		this.begun.remember(exchange, peer.name(), false);
+		this.initiatedExchanges.tryAdd(exchange, peer.name(), false);
 		this.channel.metrics().increment(Counter.EXCHANGES);
-		withDigest((digest, hash) -> send(peer, new Summary(this.channel.name(), this.self, exchange, hash)));
+		computeDigest((digest, hash) -> send(peer, new Summary(this.channel.name(), this.localName, exchange, hash)));
 	}
 
 	/**
 	 * While this member catches up itself, younger members wait for it and older ones do
 	 * not, so members that start together never wait for each other.
 	 */
-	private void answer(Request request) {
+	private void onRequest(Request request) {
 		ClusterMember peer = this.members.get(request.sender());
-		if (peer == null || !isSupported(peer)) {
+		if (peer == null || !supportsChannels(peer)) {
 			return;
 		}
 		if (!this.catchUp.isRunning()) {
-			if (this.answered.remember(request.exchange(), peer.name(), true)) {
-				withDigest((digest, hash) -> send(peer,
-						new Digest(this.channel.name(), this.self, request.exchange(), digest)));
+			if (this.answeredExchanges.tryAdd(request.exchange(), peer.name(), true)) {
+				computeDigest((digest, hash) -> send(peer,
+						new Digest(this.channel.name(), this.localName, request.exchange(), digest)));
 			}
 		}
 		else if (this.channel.isYoungerThan(peer)) {
-			send(peer, new Unavailable(this.channel.name(), this.self, request.exchange()));
+			send(peer, new Unavailable(this.channel.name(), this.localName, request.exchange()));
 		}
 	}
 
-	private void compare(Summary summary) {
+	private void onSummary(Summary summary) {
 		ClusterMember peer = this.members.get(summary.sender());
 		// during a transfer, the peer would send the same page again
-		if (peer == null || !isSupported(peer) || this.catchUp.isTransferring()) {
+		if (peer == null || !supportsChannels(peer) || this.catchUp.isTransferring()) {
 			return;
 		}
-		withDigest((digest, hash) -> {
+		computeDigest((digest, hash) -> {
 			// an exchange that is not remembered cannot continue, so ignore it
 			if (!Arrays.equals(hash, summary.hash())
-					&& this.answered.remember(summary.exchange(), peer.name(), false)) {
-				send(peer, new Digest(this.channel.name(), this.self, summary.exchange(), digest));
+					&& this.answeredExchanges.tryAdd(summary.exchange(), peer.name(), false)) {
+				send(peer, new Digest(this.channel.name(), this.localName, summary.exchange(), digest));
 			}
 		});
 	}
 
-	private void notifyDifference(Digest remote) {
+	private void replyWithDifference(Digest remote) {
 		ClusterMember peer = this.members.get(remote.sender());
 		if (peer == null) {
 			return;
 		}
-		this.begun.remember(remote.exchange(), peer.name(), false);
-		difference(remote.digest(), (digest, difference) -> send(peer,
-				new Difference(this.channel.name(), this.self, remote.exchange(), false, digest, difference)));
+		this.initiatedExchanges.tryAdd(remote.exchange(), peer.name(), false);
+		computeDifference(remote.digest(), (digest, difference) -> send(peer,
+				new Difference(this.channel.name(), this.localName, remote.exchange(), false, digest, difference)));
 	}
 
 	private void receive(Difference remote) {
-		OpenExchanges.Waiting waiting = (remote.last() ? this.begun : this.answered).take(remote.exchange(),
-				remote.sender());
+		OpenExchanges.Waiting waiting = (remote.last() ? this.initiatedExchanges : this.answeredExchanges)
+			.take(remote.exchange(), remote.sender());
 		if (waiting == null) {
 			return;
 		}
 		ClusterMember peer = this.members.get(remote.sender());
 		Runnable then = () -> {
-			if (remote.last() && this.catchUp.includes(remote.exchange(), remote.sender())) {
+			if (remote.last() && this.catchUp.ownsExchange(remote.exchange(), remote.sender())) {
 				// without a digest, another request would fetch the whole state again
-				this.catchUp.merged(this.state.hasDigest() ? remote.difference().length : 0);
+				this.catchUp.onDifferenceMerged(this.stateCalls.hasDigest() ? remote.difference().length : 0);
 			}
 			else if (!remote.last() && peer != null) {
-				difference(remote.digest(), (digest, difference) -> {
-					if (difference.length > 0 || waiting.requested()) {
-						send(peer, new Difference(this.channel.name(), this.self, remote.exchange(), true, new byte[0],
-								difference));
+				computeDifference(remote.digest(), (digest, difference) -> {
+					if (difference.length > 0 || waiting.forCatchUp()) {
+						send(peer, new Difference(this.channel.name(), this.localName, remote.exchange(), true,
+								new byte[0], difference));
 					}
 				});
 			}
 		};
 		if (remote.difference().length > 0) {
-			merge(remote.difference(), then);
+			mergeDifference(remote.difference(), then);
 		}
 		else {
 			then.run();
 		}
 	}
 
-	private void merge(byte[] difference, Runnable then) {
+	private void mergeDifference(byte[] difference, Runnable then) {
 		boolean page = difference.length >= ReplicatedState.PAGE_BYTES;
 		if (page) {
-			this.catchUp.pageReceived();
+			this.catchUp.onPageReceived();
 		}
-		this.state.merge(difference, (changed) -> {
+		this.stateCalls.merge(difference, (changed) -> {
 			then.run();
 			if (page) {
-				this.catchUp.pageMerged(changed && this.state.hasDigest());
+				this.catchUp.onPageMerged(changed && this.stateCalls.hasDigest());
 			}
 			if (changed) {
 				// log2 of the cluster size, as gossip needs to reach all members
-				this.followUps = Integer.SIZE - Integer.numberOfLeadingZeros(this.members.size());
-				early(FOLLOW_UP_NANOS);
+				this.remainingFollowUps = Integer.SIZE - Integer.numberOfLeadingZeros(this.members.size());
+				scheduleEarlyExchange(FOLLOW_UP_DELAY_NANOS);
 			}
-		}, this::soon);
+		}, this::exchangeSoon);
 	}
 
-	private void difference(byte[] remoteDigest, BiConsumer<byte[], byte[]> then) {
-		this.state.call(remoteDigest.length, (replica) -> {
+	private void computeDifference(byte[] remoteDigest, BiConsumer<byte[], byte[]> then) {
+		this.stateCalls.call(remoteDigest.length, (replica) -> {
 			byte[] difference = replica.difference(remoteDigest);
 			byte[] digest = replica.digest();
-			this.channel.onLoop(() -> then.accept(digest, (difference != null) ? difference : new byte[0]));
-		}, this::soon);
+			this.channel.runOnEventLoop(() -> then.accept(digest, (difference != null) ? difference : new byte[0]));
+		}, this::exchangeSoon);
 	}
 
-	private void withDigest(BiConsumer<byte[], byte[]> then) {
-		this.state.call(0, (replica) -> {
+	private void computeDigest(BiConsumer<byte[], byte[]> then) {
+		this.stateCalls.call(0, (replica) -> {
 			byte[] digest = replica.digest();
-			byte[] hash = StateCalls.hash(replica, digest);
-			this.channel.onLoop(() -> then.accept(digest, hash));
-		}, this::soon);
+			byte[] hash = StateCalls.hashState(replica, digest);
+			this.channel.runOnEventLoop(() -> then.accept(digest, hash));
+		}, this::exchangeSoon);
 	}
 
 	private void send(ClusterMember to, ChannelMessage message) {
@@ -399,17 +400,17 @@ final class ChannelExchange {
 		int limit = this.channel.config().maxStateBytes();
 		if (encoded.length > limit) {
 			metrics.increment(Counter.REFUSED);
-			if (this.warnings.tryAcquire(this.runtime.nanoTime())) {
+			if (this.warningRateLimit.tryAcquire(this.runtime.nanoTime())) {
 				logger.warn("Missed changes of channel {} cannot be repaired: {} bytes are over the limit of {}",
 						this.channel.name(), encoded.length, limit);
 			}
 			return;
 		}
 		metrics.add(Counter.BYTES_SENT, encoded.length);
-		this.network.sendOnStream(to.address(), new Message.Extension(Message.Extension.Kind.CHANNEL, encoded),
+		this.host.sendOnStream(to.address(), new Message.Extension(Message.Extension.Kind.CHANNEL, encoded),
 				() -> this.retries = 0, (failure) -> {
 					metrics.increment(Counter.EXCHANGES_FAILED);
-					retry();
+					scheduleRetry();
 				});
 	}
 

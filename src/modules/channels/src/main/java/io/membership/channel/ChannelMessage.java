@@ -17,7 +17,7 @@ sealed interface ChannelMessage {
 	int VERSION = 1;
 
 	/** Longest name of a channel, and of a member, in bytes. */
-	int MAX_NAME = 4096;
+	int MAX_NAME_BYTES = 4096;
 
 	int HASH_BYTES = 16;
 
@@ -85,25 +85,25 @@ sealed interface ChannelMessage {
 	static byte[] encode(ChannelMessage message) {
 		ByteWriter out = new ByteWriter().u8(VERSION);
 		if (message instanceof Summary summary) {
-			out.u8(1).text(summary.channel()).text(summary.sender()).number(summary.exchange()).raw(summary.hash());
+			out.u8(1).text(summary.channel()).text(summary.sender()).varint(summary.exchange()).raw(summary.hash());
 		}
 		else if (message instanceof Digest digest) {
-			out.u8(2).text(digest.channel()).text(digest.sender()).number(digest.exchange()).raw(digest.digest());
+			out.u8(2).text(digest.channel()).text(digest.sender()).varint(digest.exchange()).raw(digest.digest());
 		}
 		else if (message instanceof Difference difference) {
 			out.u8(3)
 				.text(difference.channel())
 				.text(difference.sender())
-				.number(difference.exchange())
+				.varint(difference.exchange())
 				.u8(difference.last() ? 1 : 0)
 				.bytes(difference.digest())
 				.raw(difference.difference());
 		}
 		else if (message instanceof Request request) {
-			out.u8(4).text(request.channel()).text(request.sender()).number(request.exchange());
+			out.u8(4).text(request.channel()).text(request.sender()).varint(request.exchange());
 		}
 		else if (message instanceof Unavailable unavailable) {
-			out.u8(5).text(unavailable.channel()).text(unavailable.sender()).number(unavailable.exchange());
+			out.u8(5).text(unavailable.channel()).text(unavailable.sender()).varint(unavailable.exchange());
 		}
 		return out.toByteArray();
 	}
@@ -115,14 +115,14 @@ sealed interface ChannelMessage {
 			throw new WireException(WireDrop.VERSION_INVALID, "channel message of version " + version);
 		}
 		int kind = in.u8();
-		String channel = in.text(MAX_NAME);
+		String channel = in.text(MAX_NAME_BYTES);
 		return switch (kind) {
-			case 1 -> new Summary(channel, in.text(MAX_NAME), in.number(), in.rest());
-			case 2 -> new Digest(channel, in.text(MAX_NAME), in.number(), in.rest());
-			case 3 -> new Difference(channel, in.text(MAX_NAME), in.number(), in.u8() == 1,
-					in.bytes(Integer.MAX_VALUE - 8), in.rest());
-			case 4 -> new Request(channel, in.text(MAX_NAME), in.number());
-			case 5 -> new Unavailable(channel, in.text(MAX_NAME), in.number());
+			case 1 -> new Summary(channel, in.text(MAX_NAME_BYTES), in.varint(), in.readRemaining());
+			case 2 -> new Digest(channel, in.text(MAX_NAME_BYTES), in.varint(), in.readRemaining());
+			case 3 -> new Difference(channel, in.text(MAX_NAME_BYTES), in.varint(), in.u8() == 1,
+					in.bytes(Integer.MAX_VALUE - 8), in.readRemaining());
+			case 4 -> new Request(channel, in.text(MAX_NAME_BYTES), in.varint());
+			case 5 -> new Unavailable(channel, in.text(MAX_NAME_BYTES), in.varint());
 			default -> throw new WireException(WireDrop.UNKNOWN_TYPE, "channel message of kind " + kind);
 		};
 	}

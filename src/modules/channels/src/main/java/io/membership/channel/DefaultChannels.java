@@ -16,23 +16,23 @@ import org.jspecify.annotations.Nullable;
 /** The implementation of {@link Channels}. */
 final class DefaultChannels implements InternalChannels {
 
-	private final String member;
+	private final String memberName;
 
 	private final TopicMetrics topicMetrics = new TopicMetrics();
 
 	private final Map<String, ChannelMetrics> channelMetrics = new ConcurrentHashMap<>();
 
-	private volatile @Nullable OpenChannels running;
+	private volatile @Nullable OpenChannels openChannels;
 
-	private DefaultChannels(String member) {
-		this.member = member;
+	private DefaultChannels(String memberName) {
+		this.memberName = memberName;
 	}
 
 	@Override
 	public StateChannel open(StateChannelConfig settings, ReplicatedState state) {
-		OpenChannels current = this.running;
+		OpenChannels current = this.openChannels;
 		if (current == null || !current.isRunning()) {
-			throw notRunning();
+			throw notRunningException();
 		}
 		return current.open(settings, state,
 				this.channelMetrics.computeIfAbsent(settings.name(), (name) -> new ChannelMetrics()));
@@ -40,9 +40,9 @@ final class DefaultChannels implements InternalChannels {
 
 	@Override
 	public Topics topics() {
-		OpenChannels current = this.running;
+		OpenChannels current = this.openChannels;
 		if (current == null) {
-			throw notRunning();
+			throw notRunningException();
 		}
 		return current.topics();
 	}
@@ -52,8 +52,8 @@ final class DefaultChannels implements InternalChannels {
 		return this.topicMetrics;
 	}
 
-	private IllegalStateException notRunning() {
-		return new IllegalStateException("Member '" + this.member + "' is not running");
+	private IllegalStateException notRunningException() {
+		return new IllegalStateException("Member '" + this.memberName + "' is not running");
 	}
 
 	private record Extension(DefaultChannels channels) implements ProtocolExtension {
@@ -61,7 +61,7 @@ final class DefaultChannels implements InternalChannels {
 		@Override
 		public ExtensionHandler start(ExtensionHost context) {
 			OpenChannels started = new OpenChannels(context, this.channels.topicMetrics);
-			this.channels.running = started;
+			this.channels.openChannels = started;
 			return started;
 		}
 
@@ -69,7 +69,7 @@ final class DefaultChannels implements InternalChannels {
 
 	static DefaultChannels of(Membership membership) {
 		return ((Extension) InternalMemberlist.of(membership.memberlist())
-			.extension(() -> new Extension(new DefaultChannels(membership.name())))).channels();
+			.getOrCreateExtension(() -> new Extension(new DefaultChannels(membership.name())))).channels();
 	}
 
 }

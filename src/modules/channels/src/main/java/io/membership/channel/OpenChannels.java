@@ -16,7 +16,7 @@ import io.membership.gossip.internal.node.ChannelSupport;
 import io.membership.gossip.internal.node.ExtensionHandler;
 import io.membership.gossip.internal.node.ExtensionHost;
 import io.membership.internal.MemberDetails;
-import io.membership.internal.runtime.Backlog;
+import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.WireException;
@@ -25,37 +25,37 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The topics and open channels of one run of a member. Confined to the event loop, except
- * for {@link #open}.
+ * for {@link #channelsByName}.
  */
 final class OpenChannels implements ExtensionHandler, TopicNetwork {
 
 	private static final Logger logger = LoggerFactory.getLogger(OpenChannels.class);
 
-	private final String self;
+	private final String localName;
 
 	private final NodeRuntime runtime;
 
-	private final ExtensionHost network;
+	private final ExtensionHost host;
 
 	private final Topics topics;
 
-	private final ChannelSupport support;
+	private final ChannelSupport channelSupport;
 
 	/** The present members, other than this one, that support channels. */
-	private final Map<String, ClusterMember> capable = new LinkedHashMap<>();
+	private final Map<String, ClusterMember> peersWithChannels = new LinkedHashMap<>();
 
-	private final Map<String, Channel> open = new LinkedHashMap<>();
+	private final Map<String, Channel> channelsByName = new LinkedHashMap<>();
 
 	/** Names of the open channels. Any thread. */
-	private final Set<String> names = ConcurrentHashMap.newKeySet();
+	private final Set<String> openChannelNames = ConcurrentHashMap.newKeySet();
 
 	OpenChannels(ExtensionHost context, TopicMetrics metrics) {
-		this.self = context.node().name();
-		this.runtime = context.node().runtime();
-		this.network = context;
-		this.support = context.support();
-		this.topics = new Topics(this.self, context.node().runId(), this.runtime, this, context.node().memory(),
-				metrics);
+		this.localName = context.nodeContext().name();
+		this.runtime = context.nodeContext().runtime();
+		this.host = context;
+		this.channelSupport = context.channelSupport();
+		this.topics = new Topics(this.localName, context.nodeContext().runId(), this.runtime, this,
+				context.nodeContext().memory(), metrics);
 	}
 
 	Topics topics() {
@@ -63,93 +63,93 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	}
 
 	boolean isRunning() {
-		return this.network.calls().isOpen();
+		return this.host.loopCalls().isOpen();
 	}
 
 	/** Opens a channel. Any thread. */
 	StateChannel open(StateChannelConfig settings, ReplicatedState state, ChannelMetrics metrics) {
-		this.support.requireRoom();
-		if (!this.names.add(settings.name())) {
+		this.channelSupport.checkTagFits();
+		if (!this.openChannelNames.add(settings.name())) {
 			throw new IllegalStateException("Channel '" + settings.name() + "' is already open");
 		}
 		// tags that the application sets from now on must leave room
-		this.support.want(true);
-		Channel channel = new Channel(this.network, metrics, this.capable, settings, state, this::close);
+		this.channelSupport.setTagRequired(true);
+		Channel channel = new Channel(this.host, metrics, this.peersWithChannels, settings, state, this::close);
 		this.runtime.execute(() -> open(channel));
 		return channel;
 	}
 
 	private void open(Channel channel) {
-		this.support.want(true);
-		if (this.open.isEmpty()) {
+		this.channelSupport.setTagRequired(true);
+		if (this.channelsByName.isEmpty()) {
 			// without an open channel, a member needs no table of capable members
-			this.network.members()
+			this.host.members()
 				.stream()
-				.filter(this::isCapable)
-				.forEach((member) -> this.capable.put(member.name(), member));
+				.filter(this::isPeerWithChannels)
+				.forEach((member) -> this.peersWithChannels.put(member.name(), member));
 		}
-		this.open.put(channel.name(), channel);
+		this.channelsByName.put(channel.name(), channel);
 		channel.open(this.topics);
-		this.network.members().forEach((member) -> channel.memberChanged(member, true));
-		this.support.announce();
-		if (!this.capable.isEmpty()) {
+		this.host.members().forEach((member) -> channel.onMemberChanged(member, true));
+		this.channelSupport.announceTagChange();
+		if (!this.peersWithChannels.isEmpty()) {
 			channel.exchangeSoon();
 		}
 	}
 
-	private boolean isCapable(ClusterMember member) {
-		return member.isPresent() && MemberDetails.of(member).channels() && !member.name().equals(this.self);
+	private boolean isPeerWithChannels(ClusterMember member) {
+		return member.isPresent() && MemberDetails.of(member).supportsChannels()
+				&& !member.name().equals(this.localName);
 	}
 
 	private void close(Channel channel) {
-		this.names.remove(channel.name());
-		this.open.remove(channel.name(), channel);
-		if (this.open.isEmpty()) {
-			this.capable.clear();
-			this.support.want(false);
-			this.support.announce();
+		this.openChannelNames.remove(channel.name());
+		this.channelsByName.remove(channel.name(), channel);
+		if (this.channelsByName.isEmpty()) {
+			this.peersWithChannels.clear();
+			this.channelSupport.setTagRequired(false);
+			this.channelSupport.announceTagChange();
 		}
 	}
 
 	@Override
-	public void nodeChanged(Message.NodeState state, InetSocketAddress address, MemberStatus status) {
-		this.topics.update(state, address, status);
+	public void onNodeChanged(Message.NodeState state, InetSocketAddress address, MemberStatus status) {
+		this.topics.updatePeer(state, address, status);
 	}
 
 	@Override
-	public void memberChanged(ClusterMember member, boolean known) {
+	public void onMemberChanged(ClusterMember member, boolean known) {
 		if (known) {
-			changed(member);
+			onKnownMemberChanged(member);
 		}
 		else {
-			this.capable.remove(member.name());
+			this.peersWithChannels.remove(member.name());
 		}
-		this.open.values().forEach((channel) -> channel.memberChanged(member, known));
+		this.channelsByName.values().forEach((channel) -> channel.onMemberChanged(member, known));
 	}
 
-	private void changed(ClusterMember member) {
-		if (member.name().equals(this.self)) {
-			this.support.announce();
+	private void onKnownMemberChanged(ClusterMember member) {
+		if (member.name().equals(this.localName)) {
+			this.channelSupport.announceTagChange();
 		}
-		else if (!this.open.isEmpty() && isCapable(member)) {
-			boolean wasAlone = this.capable.isEmpty();
-			if (this.capable.put(member.name(), member) == null) {
-				this.open.values().forEach((channel) -> channel.appeared(member.name(), wasAlone));
+		else if (!this.channelsByName.isEmpty() && isPeerWithChannels(member)) {
+			boolean wasAlone = this.peersWithChannels.isEmpty();
+			if (this.peersWithChannels.put(member.name(), member) == null) {
+				this.channelsByName.values().forEach((channel) -> channel.onMemberAppeared(member.name(), wasAlone));
 			}
 		}
 		else {
-			this.capable.remove(member.name());
+			this.peersWithChannels.remove(member.name());
 		}
 	}
 
 	/** A member that waits for the state must learn that this one does not have it. */
-	private void decline(ChannelMessage.Request request) {
-		ClusterMember sender = this.capable.get(request.sender());
-		if (sender != null && this.network.isSupportedBy(sender.name())) {
-			this.network.sendOnStream(sender.address(),
-					new Message.Extension(Message.Extension.Kind.CHANNEL,
-							ChannelMessage.encode(
-									new ChannelMessage.Unavailable(request.channel(), this.self, request.exchange()))),
+	private void replyUnavailable(ChannelMessage.Request request) {
+		ClusterMember sender = this.peersWithChannels.get(request.sender());
+		if (sender != null && this.host.isSupportedBy(sender.name())) {
+			this.host.sendOnStream(sender.address(),
+					new Message.Extension(Message.Extension.Kind.CHANNEL, ChannelMessage
+						.encode(new ChannelMessage.Unavailable(request.channel(), this.localName, request.exchange()))),
 					() -> {
 					}, (failure) -> logger.debug("Could not decline a request for a channel's state", failure));
 		}
@@ -168,16 +168,16 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	private void receive(byte[] message) {
 		try {
 			ChannelMessage decoded = ChannelMessage.decode(message);
-			Channel channel = this.open.get(decoded.channel());
+			Channel channel = this.channelsByName.get(decoded.channel());
 			if (channel != null) {
 				channel.receive(decoded, message.length);
 			}
 			else if (decoded instanceof ChannelMessage.Request request) {
-				decline(request);
+				replyUnavailable(request);
 			}
 		}
 		catch (WireException ex) {
-			this.network.node().metrics().increment(GossipDrop.CHANNEL_MESSAGE_INVALID);
+			this.host.nodeContext().metrics().increment(GossipDrop.CHANNEL_MESSAGE_INVALID);
 			logger.debug("A channel message cannot be decoded: {}", ex.getMessage());
 		}
 	}
@@ -189,32 +189,32 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 
 	@Override
 	public void stop() {
-		this.topics.stop();
+		this.topics.reportAbandonedMessages();
 	}
 
 	@Override
-	public boolean isUnreachable() {
-		return this.network.node().metrics().unreachable();
+	public boolean isLocalMemberUnreachable() {
+		return this.host.nodeContext().metrics().isUnreachable();
 	}
 
 	@Override
-	public Backlog backlog() {
-		return this.network.node().backlog();
+	public BacklogCounter backlog() {
+		return this.host.nodeContext().backlog();
 	}
 
 	@Override
 	public int maxMessageBytes() {
-		return this.network.maxMessageBytes();
+		return this.host.maxMessageBytes();
 	}
 
 	@Override
 	public void send(InetSocketAddress to, Message.Extension message) {
-		this.network.sendPacket(to, message);
+		this.host.sendPacket(to, message);
 	}
 
 	@Override
-	public void introduce(String name) {
-		this.network.introduce(name);
+	public void sendAliveTo(String name) {
+		this.host.sendLocalAliveTo(name);
 	}
 
 }

@@ -23,14 +23,14 @@ final class OpenExchanges {
 
 	private static final int MAX_WAITING = 64;
 
-	record Waiting(String peer, long since, boolean requested) {
+	record Waiting(String peer, long sinceNanos, boolean forCatchUp) {
 	}
 
 	private final NodeRuntime runtime;
 
 	private final ChannelMetrics metrics;
 
-	private final Map<Long, Waiting> waiting = new HashMap<>();
+	private final Map<Long, Waiting> waitingById = new HashMap<>();
 
 	OpenExchanges(NodeRuntime runtime, ChannelMetrics metrics) {
 		this.runtime = runtime;
@@ -38,22 +38,23 @@ final class OpenExchanges {
 	}
 
 	/** Adds an exchange, and returns whether there was room. */
-	boolean remember(long exchange, String peer, boolean requested) {
+	boolean tryAdd(long exchange, String peer, boolean requested) {
 		long now = this.runtime.nanoTime();
-		if (this.waiting.size() >= MAX_WAITING) {
-			this.waiting.values()
-				.removeIf((other) -> now - other.since() > (other.requested() ? REQUEST_EXPIRY_NANOS : EXPIRY_NANOS));
+		if (this.waitingById.size() >= MAX_WAITING) {
+			this.waitingById.values()
+				.removeIf((other) -> now
+						- other.sinceNanos() > (other.forCatchUp() ? REQUEST_EXPIRY_NANOS : EXPIRY_NANOS));
 		}
-		if (this.waiting.size() >= MAX_WAITING) {
+		if (this.waitingById.size() >= MAX_WAITING) {
 			return false;
 		}
-		this.waiting.put(exchange, new Waiting(peer, now, requested));
+		this.waitingById.put(exchange, new Waiting(peer, now, requested));
 		return true;
 	}
 
 	/** Removes an exchange; counts a refusal if it is not one with this peer. */
 	@Nullable Waiting take(long exchange, String peer) {
-		Waiting expected = this.waiting.remove(exchange);
+		Waiting expected = this.waitingById.remove(exchange);
 		if (expected == null || !expected.peer().equals(peer)) {
 			this.metrics.increment(Counter.REFUSED);
 			return null;
@@ -61,9 +62,9 @@ final class OpenExchanges {
 		return expected;
 	}
 
-	void expire() {
+	void removeExpired() {
 		long now = this.runtime.nanoTime();
-		this.waiting.values().removeIf((other) -> now - other.since() > EXPIRY_NANOS);
+		this.waitingById.values().removeIf((other) -> now - other.sinceNanos() > EXPIRY_NANOS);
 	}
 
 }

@@ -27,29 +27,30 @@ final class StateCalls {
 
 	private static final Logger logger = LoggerFactory.getLogger(StateCalls.class);
 
-	private static final int MAX_WAITING = 10_000;
+	private static final int MAX_PENDING_CALLS = 10_000;
 
-	private static final long MAX_SPLIT_BYTES = 4L * ReplicatedState.PAGE_BYTES;
+	private static final long MAX_UNMERGED_BYTES = 4L * ReplicatedState.PAGE_BYTES;
 
-	private static final long PAUSE_NANOS = 500_000L;
+	private static final long PAUSE_BETWEEN_PARTS_NANOS = 500_000L;
 
 	/**
 	 * A pending call.
 	 *
-	 * @param member the member whose change is reported; such a call is never dropped
-	 * @param dropped runs instead of the work if the mailbox is full
+	 * @param changedMember the member whose change is reported; such a call is never
+	 * dropped
+	 * @param onDropped runs instead of the work if the mailbox is full
 	 */
-	private record Call(@Nullable String member, int bytes, Consumer<ReplicatedState> work, Runnable dropped) {
+	private record Call(@Nullable String changedMember, int bytes, Consumer<ReplicatedState> work, Runnable onDropped) {
 	}
 
 	/** The size of the parts that wait to be merged. */
-	private final AtomicLong splitBytes = new AtomicLong();
+	private final AtomicLong unmergedBytes = new AtomicLong();
 
-	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(1));
+	private final RateLimit warningRateLimit = new RateLimit(Duration.ofMinutes(1));
 
 	private final NodeRuntime runtime;
 
-	private final String channel;
+	private final String channelName;
 
 	private final ReplicatedState state;
 
@@ -61,12 +62,12 @@ final class StateCalls {
 
 	StateCalls(NodeRuntime runtime, StateChannelConfig config, ReplicatedState state, ChannelMetrics metrics) {
 		this.runtime = runtime;
-		this.channel = config.name();
+		this.channelName = config.name();
 		this.state = state;
 		this.metrics = metrics;
 		this.mailbox = config.onEventLoop() ? null
-				: new Mailbox<>("of channel " + config.name(), this::run, runtime.blocking(),
-						Mailbox.Limits.of(MAX_WAITING), new Rule(), new MailboxMetrics(), runtime::nanoTime);
+				: new Mailbox<>("of channel " + config.name(), this::runCall, runtime.blockingExecutor(),
+						Mailbox.Limits.of(MAX_PENDING_CALLS), new Rule(), new MailboxMetrics(), runtime::nanoTime);
 	}
 
 	/** Returns whether the state had a digest after the latest merge. */
@@ -86,7 +87,7 @@ final class StateCalls {
 	 * @param dropped runs instead, on the event loop, if too many calls are waiting
 	 */
 	void call(int bytes, Consumer<ReplicatedState> work, Runnable dropped) {
-		submit(new Call(null, bytes, work, dropped));
+		submitCall(new Call(null, bytes, work, dropped));
 	}
 
 	/**
@@ -97,34 +98,34 @@ final class StateCalls {
 	void merge(byte[] difference, Consumer<Boolean> then, Runnable dropped) {
 		call(difference.length, (replica) -> {
 			List<byte[]> parts = replica.split(difference);
-			if (parts.size() > 1 && this.splitBytes.get() > MAX_SPLIT_BYTES) {
-				onLoop(dropped);
+			if (parts.size() > 1 && this.unmergedBytes.get() > MAX_UNMERGED_BYTES) {
+				runOnEventLoop(dropped);
 				return;
 			}
-			mergeNext(replica, new ArrayDeque<>(parts), hash(replica, replica.digest()), then, dropped);
+			mergeNextPart(replica, new ArrayDeque<>(parts), hashState(replica, replica.digest()), then, dropped);
 		}, dropped);
 	}
 
-	private void mergeNext(ReplicatedState replica, Deque<byte[]> parts, byte[] before, Consumer<Boolean> then,
+	private void mergeNextPart(ReplicatedState replica, Deque<byte[]> parts, byte[] before, Consumer<Boolean> then,
 			Runnable dropped) {
 		replica.merge(parts.remove());
 		if (parts.isEmpty()) {
 			byte[] digest = replica.digest();
 			this.hasDigest = digest.length > 0;
-			boolean changed = !Arrays.equals(before, hash(replica, digest));
-			onLoop(() -> then.accept(changed));
+			boolean changed = !Arrays.equals(before, hashState(replica, digest));
+			runOnEventLoop(() -> then.accept(changed));
 			return;
 		}
 		int bytes = parts.stream().mapToInt((part) -> part.length).sum();
-		this.splitBytes.addAndGet(bytes);
+		this.unmergedBytes.addAndGet(bytes);
 		// a timer lets the event loop handle I/O first, which a queued task does not
-		onLoop(() -> this.runtime.schedule(PAUSE_NANOS, () -> {
-			this.splitBytes.addAndGet(-bytes);
-			call(bytes, (same) -> mergeNext(same, parts, before, then, dropped), dropped);
+		runOnEventLoop(() -> this.runtime.schedule(PAUSE_BETWEEN_PARTS_NANOS, () -> {
+			this.unmergedBytes.addAndGet(-bytes);
+			call(bytes, (same) -> mergeNextPart(same, parts, before, then, dropped), dropped);
 		}));
 	}
 
-	private void onLoop(Runnable work) {
+	private void runOnEventLoop(Runnable work) {
 		if (this.runtime.inEventLoop()) {
 			work.run();
 		}
@@ -134,51 +135,51 @@ final class StateCalls {
 	}
 
 	/** Hashes a digest; a state without one is compared as a whole. */
-	static byte[] hash(ReplicatedState replica, byte[] digest) {
+	static byte[] hashState(ReplicatedState replica, byte[] digest) {
 		return Arrays.copyOf(Sha256.of((digest.length > 0) ? digest : replica.snapshot()), ChannelMessage.HASH_BYTES);
 	}
 
-	void memberChanged(ClusterMember member, boolean known) {
-		submit(new Call(member.name(), 0, (replica) -> replica.memberChanged(member, known), () -> {
+	void onMemberChanged(ClusterMember member, boolean known) {
+		submitCall(new Call(member.name(), 0, (replica) -> replica.memberChanged(member, known), () -> {
 		}));
 	}
 
-	private void submit(Call call) {
+	private void submitCall(Call call) {
 		if (this.mailbox != null) {
 			this.mailbox.put(call);
 		}
 		else {
-			run(call);
+			runCall(call);
 		}
 	}
 
-	private void run(Call call) {
+	private void runCall(Call call) {
 		try {
 			call.work().accept(this.state);
 		}
 		catch (RuntimeException ex) {
-			if (this.warnings.tryAcquire(this.runtime.nanoTime())) {
-				logger.warn("The state of channel {} threw an exception", this.channel, ex);
+			if (this.warningRateLimit.tryAcquire(this.runtime.nanoTime())) {
+				logger.warn("The state of channel {} threw an exception", this.channelName, ex);
 			}
 		}
 	}
 
-	private final class Rule implements Mailbox.Rule<Call> {
+	private final class Rule implements Mailbox.OverflowPolicy<Call> {
 
 		@Override
 		public @Nullable Object key(Call call) {
-			return call.member();
+			return call.changedMember();
 		}
 
 		@Override
-		public long bytes(Call call) {
+		public long sizeInBytes(Call call) {
 			return call.bytes();
 		}
 
 		@Override
-		public @Nullable Call dropped(Call call) {
+		public @Nullable Call dropNotification(Call call) {
 			StateCalls.this.metrics.increment(Counter.OVERFLOWED);
-			call.dropped().run();
+			call.onDropped().run();
 			return null;
 		}
 

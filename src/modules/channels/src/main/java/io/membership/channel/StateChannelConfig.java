@@ -21,16 +21,16 @@ import io.membership.internal.SafeText;
  */
 public record StateChannelConfig(String name, Duration exchangeInterval, int maxStateBytes, boolean onEventLoop) {
 
-	private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+	private static final Pattern NAME_PATTERN = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
-	private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(30);
+	private static final Duration DEFAULT_EXCHANGE_INTERVAL = Duration.ofSeconds(30);
 
 	/** The largest message of the gossip layer on a stream, less the overhead. */
 	private static final int MAX_STATE_BYTES = 19 * 1024 * 1024;
 
 	/** Checks the settings. */
 	public StateChannelConfig {
-		if (!NAME.matcher(name).matches()) {
+		if (!NAME_PATTERN.matcher(name).matches()) {
 			throw new IllegalArgumentException(
 					"channel name '" + SafeText.of(name) + "' must be 1 to 64 letters, digits, '.', '-' and '_'");
 		}
@@ -50,7 +50,7 @@ public record StateChannelConfig(String name, Duration exchangeInterval, int max
 	 * @return the settings
 	 */
 	public static StateChannelConfig of(String name) {
-		return new StateChannelConfig(name, DEFAULT_INTERVAL, MAX_STATE_BYTES, false);
+		return new StateChannelConfig(name, DEFAULT_EXCHANGE_INTERVAL, MAX_STATE_BYTES, false);
 	}
 
 	/**

@@ -39,7 +39,7 @@ class ChannelInteropTests {
 			result(other.join(List.of(agent.address()), false), "the join");
 			result(one.join(List.of(agent.address()), false), "the join");
 			eventually(() -> assertThat(one.allMembers())
-				.filteredOn((ClusterMember each) -> MemberDetails.of(each).channels())
+				.filteredOn((ClusterMember each) -> MemberDetails.of(each).supportsChannels())
 				.hasSize(2));
 			sender.broadcast(new byte[10]);
 			sender.broadcast(new byte[100_000]);

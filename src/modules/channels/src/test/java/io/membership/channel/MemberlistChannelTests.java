@@ -103,12 +103,12 @@ class MemberlistChannelTests {
 		Topic.Listener listener = new Topic.Listener() {
 
 			@Override
-			public void message(Topic.Delivery message) {
+			public void onMessage(Topic.Delivery message) {
 				received.add(message.payload());
 			}
 
 			@Override
-			public void lost(String sender, long count) {
+			public void onMessagesLost(String sender, long count) {
 				throw new AssertionError(count + " messages were lost");
 			}
 

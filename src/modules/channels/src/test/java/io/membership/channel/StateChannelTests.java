@@ -239,7 +239,7 @@ class StateChannelTests {
 				this.nodes.get(0).add("word" + i);
 				run(1);
 			}
-			assertThat(log.at(Level.WARN)).hasSize(2);
+			assertThat(log.messagesAt(Level.WARN)).hasSize(2);
 		}
 	}
 
@@ -278,9 +278,9 @@ class StateChannelTests {
 		SimulatedMember observer = this.nodes.get(1).member;
 		expect(() -> observer.changesOf("late").equals(List.of(MemberChange.JOINED)), 5);
 		late.open();
-		expect(() -> MemberDetails.of(observer.cluster().member("late").orElseThrow()).channels(), 5);
+		expect(() -> MemberDetails.of(observer.cluster().member("late").orElseThrow()).supportsChannels(), 5);
 		late.channel.close();
-		expect(() -> !MemberDetails.of(observer.cluster().member("late").orElseThrow()).channels(), 5);
+		expect(() -> !MemberDetails.of(observer.cluster().member("late").orElseThrow()).supportsChannels(), 5);
 		assertThat(observer.changesOf("late")).containsExactly(MemberChange.JOINED);
 		assertThat(late.member.changesOf("late")).containsExactly(MemberChange.JOINED);
 		late.cluster.replaceTags(Map.of("zone", "b"));
@@ -293,7 +293,7 @@ class StateChannelTests {
 		StateChannel closed = this.nodes.get(1).channel;
 		closed.close();
 		closed.close();
-		expect(() -> !MemberDetails.of(this.nodes.get(0).cluster.member("n1").orElseThrow()).channels(), 5);
+		expect(() -> !MemberDetails.of(this.nodes.get(0).cluster.member("n1").orElseThrow()).supportsChannels(), 5);
 		this.nodes.get(0).add("hello");
 		run(60);
 		assertThat(this.nodes.get(1).words).isEmpty();
@@ -414,9 +414,9 @@ class StateChannelTests {
 			}
 		}
 		expect(() -> this.nodes.stream()
-			.allMatch((node) -> node.cluster.allMembers().size() == count
-					&& node.cluster.allMembers().stream().allMatch((member) -> MemberDetails.of(member).channels())),
-				30);
+			.allMatch((node) -> node.cluster.allMembers().size() == count && node.cluster.allMembers()
+				.stream()
+				.allMatch((member) -> MemberDetails.of(member).supportsChannels())), 30);
 		run(5);
 	}
 

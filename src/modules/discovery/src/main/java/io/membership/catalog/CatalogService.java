@@ -31,11 +31,11 @@ public final class CatalogService {
 	public CatalogService(String name, List<CatalogInstance> instances, boolean stale) {
 		this.name = name;
 		this.instances = List.copyOf(instances);
-		this.passing = passing(this.instances);
+		this.passing = selectPassing(this.instances);
 		this.stale = stale;
 	}
 
-	private static List<CatalogInstance> passing(List<CatalogInstance> all) {
+	private static List<CatalogInstance> selectPassing(List<CatalogInstance> all) {
 		boolean usable = all.stream().anyMatch((instance) -> instance.health() != HealthStatus.CRITICAL);
 		List<CatalogInstance> passing = all.stream()
 			.filter(usable ? CatalogInstance::isPassing

@@ -33,7 +33,7 @@ public sealed interface CheckDefinition {
 
 		/** Validates the settings. */
 		public Ttl {
-			positive("timeToLive", timeToLive);
+			requirePositive("timeToLive", timeToLive);
 		}
 
 	}
@@ -57,8 +57,8 @@ public sealed interface CheckDefinition {
 				throw new IllegalArgumentException("The URL of a check must be an http or https URL, but is '"
 						+ SafeText.of(url.toString()) + "'");
 			}
-			positive("interval", interval);
-			positive("timeout", timeout);
+			requirePositive("interval", interval);
+			requirePositive("timeout", timeout);
 		}
 
 	}
@@ -79,13 +79,13 @@ public sealed interface CheckDefinition {
 			if (port < 1 || port > 65535) {
 				throw new IllegalArgumentException("The port of a check must be 1 to 65535, but is " + port);
 			}
-			positive("interval", interval);
-			positive("timeout", timeout);
+			requirePositive("interval", interval);
+			requirePositive("timeout", timeout);
 		}
 
 	}
 
-	private static void positive(String name, Duration value) {
+	private static void requirePositive(String name, Duration value) {
 		if (value.isNegative() || value.isZero()) {
 			throw new IllegalArgumentException(name + " of a check must be positive, but is " + value);
 		}

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Maintenance(String reason, @Nullable Duration timeToLive, boolean persistent) {
 
-	private static final Duration LONGEST = Duration.ofDays(365);
+	private static final Duration MAX_TIME_TO_LIVE = Duration.ofDays(365);
 
 	/** Checks the settings, and truncates the reason. */
 	public Maintenance {
@@ -27,9 +27,9 @@ public record Maintenance(String reason, @Nullable Duration timeToLive, boolean 
 			throw new IllegalArgumentException("Maintenance needs a reason, which other members and operators see");
 		}
 		if (timeToLive != null
-				&& (timeToLive.isNegative() || timeToLive.isZero() || timeToLive.compareTo(LONGEST) > 0)) {
+				&& (timeToLive.isNegative() || timeToLive.isZero() || timeToLive.compareTo(MAX_TIME_TO_LIVE) > 0)) {
 			throw new IllegalArgumentException("The time to live of a maintenance must be positive and at most "
-					+ LONGEST.toDays() + " days, but is " + timeToLive);
+					+ MAX_TIME_TO_LIVE.toDays() + " days, but is " + timeToLive);
 		}
 		if (reason.length() > SafeText.MAX_LENGTH) {
 			reason = reason.substring(0, SafeText.MAX_LENGTH - 1) + '\u2026';

@@ -61,7 +61,7 @@ final class Metadata extends AbstractMap<String, String> {
 
 			@Override
 			public Iterator<Entry<String, String>> iterator() {
-				return IntStream.range(0, size()).mapToObj(Metadata.this::entry).iterator();
+				return IntStream.range(0, size()).mapToObj(Metadata.this::entryAt).iterator();
 			}
 
 			@Override
@@ -72,7 +72,7 @@ final class Metadata extends AbstractMap<String, String> {
 		};
 	}
 
-	private Entry<String, String> entry(int index) {
+	private Entry<String, String> entryAt(int index) {
 		return new SimpleImmutableEntry<>(this.keys[index], this.values[index]);
 	}
 

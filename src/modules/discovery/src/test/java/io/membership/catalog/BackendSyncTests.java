@@ -64,7 +64,7 @@ class BackendSyncTests {
 		this.cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(this.catalog.entries).hasSize(4);
 		int catalogs = this.node.services.syncers().size();
-		assertThat(this.node.services.metrics().syncs(SyncKind.PARTIAL, SyncOutcome.SUCCESS)).isEqualTo(catalogs);
+		assertThat(this.node.services.metrics().syncCount(SyncKind.PARTIAL, SyncOutcome.SUCCESS)).isEqualTo(catalogs);
 	}
 
 	@Test
@@ -109,11 +109,11 @@ class BackendSyncTests {
 		this.local.deregister("web");
 		this.cluster.world.advance(Duration.ofMinutes(5));
 		assertThat(this.catalog.entries).containsOnlyKeys("web");
-		assertThat(this.node.services.metrics().outOfSync()).isEqualTo(1);
+		assertThat(this.node.services.metrics().outOfSyncCount()).isEqualTo(1);
 		this.catalog.failing = false;
 		this.cluster.world.advance(Duration.ofSeconds(30));
 		assertThat(this.catalog.entries).isEmpty();
-		assertThat(this.node.services.metrics().outOfSync()).isZero();
+		assertThat(this.node.services.metrics().outOfSyncCount()).isZero();
 	}
 
 	@Test
@@ -128,7 +128,7 @@ class BackendSyncTests {
 		this.catalog.failing = false;
 		this.cluster.world.advance(Duration.ofMinutes(3));
 		assertThat(this.catalog.entries.get("web").service().port()).isEqualTo(90);
-		assertThat(this.node.services.metrics().outOfSync()).isZero();
+		assertThat(this.node.services.metrics().outOfSyncCount()).isZero();
 	}
 
 	@Test
@@ -194,7 +194,7 @@ class BackendSyncTests {
 		other.register("web", 80);
 		this.cluster.world.advance(Duration.ofSeconds(61));
 		assertThat(this.catalog.confirmations).isEqualTo(6);
-		other.services.pause();
+		other.services.pauseSyncers();
 		other.register("later", 80);
 		this.cluster.world.advance(Duration.ofSeconds(60));
 		assertThat(this.catalog.confirmations).isEqualTo(12);
@@ -229,7 +229,7 @@ class BackendSyncTests {
 			assertThat(this.catalog.entries).isEmpty();
 			this.cluster.world.advance(Duration.ofSeconds(3));
 		}
-		assertThat(this.node.services.metrics().syncs(SyncKind.FULL, SyncOutcome.FAILURE)).isPositive();
+		assertThat(this.node.services.metrics().syncCount(SyncKind.FULL, SyncOutcome.FAILURE)).isPositive();
 	}
 
 	@Test
@@ -238,11 +238,11 @@ class BackendSyncTests {
 			this.catalog.refused = "register bad"::equals;
 			this.node.register("bad", 80);
 			this.cluster.world.advance(Duration.ofMinutes(5));
-			assertThat(log.at(Level.WARN)).singleElement().asString().contains("service 'bad'", "not reached");
-			assertThat(this.node.services.metrics().outOfSync()).isEqualTo(1);
+			assertThat(log.messagesAt(Level.WARN)).singleElement().asString().contains("service 'bad'", "not reached");
+			assertThat(this.node.services.metrics().outOfSyncCount()).isEqualTo(1);
 			this.catalog.refused = (call) -> false;
 			this.cluster.world.advance(Duration.ofSeconds(31));
-			assertThat(this.node.services.metrics().outOfSync()).isZero();
+			assertThat(this.node.services.metrics().outOfSyncCount()).isZero();
 		}
 	}
 

@@ -67,11 +67,11 @@ class CatalogLawTests {
 			merge(replica, forged);
 		}
 		for (int round = 0; round < 3; round++) {
-			OwnerUpdate believed = replica.since(owner.version());
+			OwnerUpdate believed = replica.updateSince(owner.version());
 			if (believed != null && owner.isContradictedBy(believed)) {
-				owner.supersede(believed.epoch());
+				owner.supersedeEpoch(believed.epoch());
 			}
-			OwnerUpdate said = owner.since(replica.version());
+			OwnerUpdate said = owner.updateSince(replica.version());
 			if (said != null) {
 				merge(replica, said);
 			}
@@ -85,7 +85,7 @@ class CatalogLawTests {
 		OwnerRecord good = new OwnerRecord("good", 7);
 		good.put(entry(draw), EntryCodec.encode(entry(draw)));
 		List<OwnerUpdate> updates = draw.list(8, () -> poisoned(draw));
-		updates.add(draw.between(0, updates.size()), good.whole());
+		updates.add(draw.between(0, updates.size()), good.toFullUpdate());
 		List<OwnerUpdate> accepted = OwnerUpdate.decode(OwnerUpdate.encode(updates), LIMITS,
 				(refused) -> assertThat(refused.getMessage()).isNotEmpty());
 		assertThat(accepted).filteredOn((update) -> update.owner().equals("good") && update.epoch() == 7).isNotEmpty();
@@ -97,7 +97,10 @@ class CatalogLawTests {
 			.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(4 << 20))));
 		cluster.form(4);
 		long limit = InternalCluster.of(cluster.node(0).cluster).memory().share(MemoryBudget.Use.SERVICES).limit();
-		InternalCluster.of(cluster.node(0).cluster).memory().share(MemoryBudget.Use.SERVICES).add(limit - 300_000);
+		InternalCluster.of(cluster.node(0).cluster)
+			.memory()
+			.share(MemoryBudget.Use.SERVICES)
+			.adjustUsed(limit - 300_000);
 		cluster.node(1).register("small", 80);
 		Node rich = cluster.node(2);
 		Node reader = cluster.node(0);
@@ -163,7 +166,7 @@ class CatalogLawTests {
 							HealthStatus.PASSING);
 					stranger.put(entry, EntryCodec.encode(entry));
 				}
-				reader.services.parts().replica().merge(OwnerUpdate.encode(List.of(stranger.whole())));
+				reader.services.components().replica().merge(OwnerUpdate.encode(List.of(stranger.toFullUpdate())));
 			}
 		});
 		cluster.world.advance(Duration.ofSeconds(5));
@@ -173,8 +176,8 @@ class CatalogLawTests {
 	}
 
 	private static void compare(OwnerRecord one, OwnerRecord other) {
-		OwnerUpdate missing = one.since(other.version());
-		OwnerUpdate back = other.since(one.version());
+		OwnerUpdate missing = one.updateSince(other.version());
+		OwnerUpdate back = other.updateSince(one.version());
 		if (missing != null) {
 			merge(other, missing);
 		}

@@ -68,14 +68,14 @@ class CatalogReplicaTests {
 	void aMemberSupersedesAForgedUpdateOfItsServicesImmediately() {
 		long forged = epochOf(this.reader) + 5;
 		merge(OwnerRecordTests.update("n0", forged, 1));
-		assertThat(this.owner.services.parts().replica().record("n0").epoch()).isGreaterThan(forged);
+		assertThat(this.owner.services.components().replica().recordOf("n0").epoch()).isGreaterThan(forged);
 	}
 
 	@Test
 	void aMemberThatMissesAChangeAsksTheOwnerAfterTheNextOne() {
 		onLoop(this.owner, (replica) -> {
 			ServiceEntry entry = new ServiceEntry(ServiceDefinition.of("missed", 80), HealthStatus.PASSING);
-			replica.own().put(entry, EntryCodec.encode(entry));
+			replica.localRecord().put(entry, EntryCodec.encode(entry));
 		});
 		merge(new OwnerUpdate("n1", epochOf(this.owner), 1, new long[] { 1 }, List.of()));
 		this.cluster.expect(() -> this.reader.holds().containsKey("n1/missed"), 5);
@@ -115,7 +115,7 @@ class CatalogReplicaTests {
 	}
 
 	private List<String> ownersInSnapshot() {
-		byte[] snapshot = this.reader.services.parts().replica().snapshot();
+		byte[] snapshot = this.reader.services.components().replica().snapshot();
 		return OwnerUpdate.decode(snapshot, CatalogConfig.Limits.DEFAULT, Assertions::fail)
 			.stream()
 			.map(OwnerUpdate::owner)
@@ -123,7 +123,7 @@ class CatalogReplicaTests {
 	}
 
 	private static long epochOf(Node node) {
-		return node.services.parts().replica().own().epoch();
+		return node.services.components().replica().localRecord().epoch();
 	}
 
 	private long count(Counter counter) {
@@ -135,7 +135,7 @@ class CatalogReplicaTests {
 	}
 
 	private void onLoop(Node node, Consumer<CatalogReplica> work) {
-		InternalCluster.of(node.cluster).runtime().execute(() -> work.accept(node.services.parts().replica()));
+		InternalCluster.of(node.cluster).runtime().execute(() -> work.accept(node.services.components().replica()));
 		this.cluster.world.advance(Duration.ofMillis(50));
 	}
 

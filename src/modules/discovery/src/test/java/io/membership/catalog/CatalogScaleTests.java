@@ -90,7 +90,7 @@ class CatalogScaleTests {
 				took, blocked, heap, memory.used(), memory.limit(), encoded, services.metrics().bytesReceived(),
 				services.metrics().bytesSent());
 		assertThat(InternalCluster.of(joiner).metrics().members(MemberStatus.ALIVE)).isEqualTo(MEMBERS + 2);
-		assertThat(services.metrics().omitted()).isZero();
+		assertThat(services.metrics().omittedInstanceCount()).isZero();
 		assertThat(heap).isLessThan(memory.used());
 		assertThat(blocked).isLessThan(joiner.config().memberlist().probe().timeout());
 		assertThat(services.metrics().bytesSent()).as("digests only").isLessThan(encoded / 4);
@@ -118,7 +118,7 @@ class CatalogScaleTests {
 	/** Returns the encoded size of the catalog. */
 	private static long populate(Cluster seed, ServiceDiscovery services) throws IOException {
 		byte[] tags = Tags.encode(Map.of("zone", "eu-central-1a", "role", "application", StateChannel.TAG,
-				AnnouncedTags.channelsTag(SyntheticMembers.RUN)), 5);
+				AnnouncedTags.formatChannelsTag(SyntheticMembers.RUN)), 5);
 		try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
 			for (int i = 0; i < MEMBERS; i++) {
 				byte[] alive = MessageCodec.encode(new Message.Alive(1, SyntheticMembers.name(i),
@@ -135,10 +135,10 @@ class CatalogScaleTests {
 		for (int i = 0; i < MEMBERS; i++) {
 			byte[] record = SyntheticMembers.services(i, TEN);
 			bytes += record.length;
-			InternalCluster.of(seed).runtime().execute(() -> services.parts().replica().merge(record));
+			InternalCluster.of(seed).runtime().execute(() -> services.components().replica().merge(record));
 		}
 		// as its periodic exchanges would have
-		result(CompletableFuture.supplyAsync(services.parts().replica()::digest,
+		result(CompletableFuture.supplyAsync(services.components().replica()::digest,
 				InternalCluster.of(seed).runtime()::execute), "a digest");
 		assertThat(services.catalog().count(HealthStatus.PASSING)).isEqualTo(10 * MEMBERS);
 		return bytes;

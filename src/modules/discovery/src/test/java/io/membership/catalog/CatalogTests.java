@@ -232,7 +232,7 @@ class CatalogTests {
 		assertThat(this.cluster.node(0).passing("web")).containsExactly("n1");
 		assertThat(plain.cluster.tags()).doesNotContainKey(StateChannel.TAG);
 		assertThat(plain.cluster.member("n1")).get().satisfies((member) -> {
-			assertThat(MemberDetails.of(member).channels()).isTrue();
+			assertThat(MemberDetails.of(member).supportsChannels()).isTrue();
 			assertThat(member.tags()).isEqualTo(Map.of("role", "app"));
 		});
 		assertThat(InternalCluster.of(plain.cluster).memberlist().metrics().drops(GossipDrop.SERF_MESSAGE_INVALID))
@@ -245,7 +245,7 @@ class CatalogTests {
 		this.cluster.world.await(this.cluster.node(1).cluster.replaceTags(Map.of("zone", "b")));
 		this.cluster.expect(() -> {
 			ClusterMember seen = this.cluster.node(0).cluster.member("n1").orElseThrow();
-			return MemberDetails.of(seen).channels() && seen.tags().equals(Map.of("zone", "b"));
+			return MemberDetails.of(seen).supportsChannels() && seen.tags().equals(Map.of("zone", "b"));
 		}, 5);
 		assertThat(this.cluster.node(1).cluster.tags()).isEqualTo(Map.of("zone", "b"));
 	}
@@ -272,8 +272,8 @@ class CatalogTests {
 		this.cluster.world.await(local.register(ServiceRegistration.of(ServiceDefinition.of("web", 80))));
 		this.cluster.world.await(local.whenInSync());
 		assertThat(local.service("web").orElseThrow().inSync()).isTrue();
-		assertThat(this.cluster.node(0).services.metrics().outOfSync()).isZero();
-		assertThat(this.cluster.node(0).services.metrics().instances(HealthStatus.PASSING)).isEqualTo(1);
+		assertThat(this.cluster.node(0).services.metrics().outOfSyncCount()).isZero();
+		assertThat(this.cluster.node(0).services.metrics().instanceCount(HealthStatus.PASSING)).isEqualTo(1);
 	}
 
 	@Test
@@ -281,20 +281,20 @@ class CatalogTests {
 		this.cluster.form(3);
 		ServiceDiscovery services = this.cluster.node(0).services;
 		this.cluster.world.advance(Duration.ofSeconds(5));
-		services.pause();
-		services.pause();
+		services.pauseSyncers();
+		services.pauseSyncers();
 		for (int i = 0; i < 5; i++) {
 			this.cluster.node(0).register("s" + i, 80);
 		}
 		this.cluster.world.advance(Duration.ofSeconds(5));
 		assertThat(services.catalog().services()).isEmpty();
-		assertThat(services.metrics().outOfSync()).isEqualTo(5);
-		services.resume();
+		assertThat(services.metrics().outOfSyncCount()).isEqualTo(5);
+		services.resumeSyncers();
 		this.cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(services.catalog().services()).isEmpty();
-		services.resume();
+		services.resumeSyncers();
 		this.cluster.expect(this.cluster::agreed, 3);
-		assertThatIllegalStateException().isThrownBy(services::resume);
+		assertThatIllegalStateException().isThrownBy(services::resumeSyncers);
 	}
 
 	@Test
@@ -347,7 +347,7 @@ class CatalogTests {
 	void callsThatWaitForACatalogFailWhenTheServicesAreClosed() {
 		this.cluster.form(1);
 		ServiceDiscovery services = this.cluster.node(0).services;
-		services.pause();
+		services.pauseSyncers();
 		this.cluster.node(0).register("web", 80);
 		CompletableFuture<?> inSync = services.local().whenInSync();
 		this.cluster.world.advance(Duration.ofSeconds(5));

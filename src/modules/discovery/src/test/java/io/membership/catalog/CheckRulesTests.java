@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.internal.ServiceDiscovery;
-import io.membership.catalog.internal.local.CheckProbe.Finding;
+import io.membership.catalog.internal.local.CheckProbe.Result;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +35,7 @@ class CheckRulesTests {
 		Node node = this.cluster.startWithoutCatalog("checking");
 		this.services = new ServiceDiscovery(node.cluster, CatalogConfig.DEFAULT, (check, found) -> {
 			int run = Math.min(this.runs.getAndIncrement(), this.findings.length() - 1);
-			found.accept(new Finding((this.findings.charAt(run) == '+') ? HealthStatus.PASSING : HealthStatus.CRITICAL,
+			found.accept(new Result((this.findings.charAt(run) == '+') ? HealthStatus.PASSING : HealthStatus.CRITICAL,
 					"run " + run));
 		});
 		this.services.start();

@@ -23,7 +23,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.catalog.internal.local.CheckProbe;
-import io.membership.catalog.internal.local.CheckProbe.Finding;
+import io.membership.catalog.internal.local.CheckProbe.Result;
 import io.membership.catalog.internal.local.SocketCheckProbe;
 import io.membership.testing.Ports;
 import org.junit.jupiter.api.AfterEach;
@@ -119,7 +119,7 @@ class ChecksTests {
 
 	@Test
 	void aBodyThatNeverEndsDoesNotOutlastTheTimeout() throws Exception {
-		Finding finding = http("/drip", 1);
+		Result finding = http("/drip", 1);
 		assertThat(finding.status()).isEqualTo(HealthStatus.CRITICAL);
 		assertThat(finding.output()).contains("Timeout");
 	}
@@ -130,7 +130,7 @@ class ChecksTests {
 		assertThat(tcp(port).status()).isEqualTo(HealthStatus.PASSING);
 		port = Ports.reserve();
 		assertThat(tcp(port).status()).isEqualTo(HealthStatus.CRITICAL);
-		Finding finding = find(new CheckDefinition.Http("h", URI.create("http://127.0.0.1:" + port + "/"),
+		Result finding = find(new CheckDefinition.Http("h", URI.create("http://127.0.0.1:" + port + "/"),
 				Duration.ofSeconds(1), Duration.ofMinutes(1)));
 		assertThat(finding.status()).isEqualTo(HealthStatus.CRITICAL);
 	}
@@ -193,7 +193,7 @@ class ChecksTests {
 		List<HealthStatus> found = new ArrayList<>(List.of(HealthStatus.PASSING));
 		ServiceDiscovery services = new ServiceDiscovery(node.cluster, CatalogConfig.DEFAULT, (check, result) -> {
 			run.add(check);
-			result.accept(new Finding(found.get(0), "as told"));
+			result.accept(new Result(found.get(0), "as told"));
 		});
 		services.start();
 		services.local()
@@ -218,7 +218,7 @@ class ChecksTests {
 	void checksThatHangDoNotDelayAnother() throws Exception {
 		// with a full backlog the peer does not answer a connect
 		try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			List<CompletableFuture<Finding>> hanging = new ArrayList<>();
+			List<CompletableFuture<Result>> hanging = new ArrayList<>();
 			Duration hour = Duration.ofHours(1);
 			for (int i = 0; i < 50; i++) {
 				hanging.add(start(new CheckDefinition.Tcp("t", "127.0.0.1", full.getLocalPort(), hour, hour)));
@@ -248,7 +248,7 @@ class ChecksTests {
 		int port = this.server.getAddress().getPort();
 		CheckDefinition known = new CheckDefinition.Tcp("t", "known", port, hour, Duration.ofMinutes(1));
 		assertThat(result(start(named, known), "the first result").status()).isEqualTo(HealthStatus.PASSING);
-		List<CompletableFuture<Finding>> lost = new ArrayList<>();
+		List<CompletableFuture<Result>> lost = new ArrayList<>();
 		for (int i = 0; i < 50; i++) {
 			lost.add(start(named, new CheckDefinition.Tcp("t", "lost" + i, port, hour, hour)));
 		}
@@ -258,26 +258,26 @@ class ChecksTests {
 		assertThat(result(lost.get(49), "the result of the last").status()).isEqualTo(HealthStatus.PASSING);
 	}
 
-	private Finding http(String path, int timeoutSeconds) throws Exception {
+	private Result http(String path, int timeoutSeconds) throws Exception {
 		return find(new CheckDefinition.Http("h",
 				URI.create("http://127.0.0.1:" + this.server.getAddress().getPort() + path), Duration.ofSeconds(1),
 				Duration.ofSeconds(timeoutSeconds)));
 	}
 
-	private Finding tcp(int port) throws Exception {
+	private Result tcp(int port) throws Exception {
 		return find(new CheckDefinition.Tcp("t", "127.0.0.1", port, Duration.ofSeconds(1), Duration.ofMinutes(1)));
 	}
 
-	private Finding find(CheckDefinition check) throws Exception {
+	private Result find(CheckDefinition check) throws Exception {
 		return result(start(check), "the result of the check");
 	}
 
-	private CompletableFuture<Finding> start(CheckDefinition check) {
+	private CompletableFuture<Result> start(CheckDefinition check) {
 		return start(this.probe, check);
 	}
 
-	private static CompletableFuture<Finding> start(CheckProbe probe, CheckDefinition check) {
-		CompletableFuture<Finding> found = new CompletableFuture<>();
+	private static CompletableFuture<Result> start(CheckProbe probe, CheckDefinition check) {
+		CompletableFuture<Result> found = new CompletableFuture<>();
 		probe.probe(check, found::complete);
 		return found;
 	}

@@ -69,9 +69,11 @@ class ForgedUpdateTests {
 					victim.member.address(), cluster.node(3).member.address())));
 		victim.register("new", 1);
 		cluster.expect(() -> cluster.node(0).passing("new").size() == 1, 2);
-		OwnerRecord real = victim.services.parts().replica().own();
+		OwnerRecord real = victim.services.components().replica().localRecord();
 		byte[] forgery = OwnerUpdate.encode(List.of(forge(real.owner(), real.epoch(), real.sequence(), size)));
-		InternalCluster.of(fooled.cluster).runtime().execute(() -> fooled.services.parts().replica().merge(forgery));
+		InternalCluster.of(fooled.cluster)
+			.runtime()
+			.execute(() -> fooled.services.components().replica().merge(forgery));
 		cluster.expect(() -> fooled.passing("forged").size() == 1, 1);
 		cluster.world.simulation().network().heal();
 		cluster.expect(cluster::agreed, 180);
@@ -104,7 +106,7 @@ class ForgedUpdateTests {
 		Draw draw = new Draw(data);
 		CatalogCluster cluster = formed();
 		for (int i = 0; i < 5; i++) {
-			OwnerRecord real = cluster.node(draw.between(0, 3)).services.parts().replica().own();
+			OwnerRecord real = cluster.node(draw.between(0, 3)).services.components().replica().localRecord();
 			forgeAt(cluster.node(draw.between(0, 2)), forged(draw, real));
 			cluster.world.advance(Duration.ofMillis(draw.between(0, 3000)));
 		}
@@ -135,7 +137,7 @@ class ForgedUpdateTests {
 	/** Passes an update to a replica as if another member had sent it. */
 	private static void forgeAt(Node to, OwnerUpdate update) {
 		byte[] change = OwnerUpdate.encode(List.of(update));
-		InternalCluster.of(to.cluster).runtime().execute(() -> to.services.parts().replica().merge(change));
+		InternalCluster.of(to.cluster).runtime().execute(() -> to.services.components().replica().merge(change));
 	}
 
 	private static OwnerUpdate forge(String owner, long epoch, long sequence, int size) {

@@ -62,7 +62,7 @@ class LargeCatalogTests {
 	void aCatalogOfSeveralPagesIsFetchedOnceAndNotSentAgain() {
 		long bytes = fill(0, 1500, (index) -> TEN);
 		assertThat(bytes).isGreaterThan(ReplicatedState.PAGE_BYTES);
-		onLoop(this.reader, (replica) -> this.reader.services.parts().channel().exchangeSoon());
+		onLoop(this.reader, (replica) -> this.reader.services.components().channel().exchangeSoon());
 		// the second page follows immediately, not as a follow-up
 		this.cluster.expect(() -> instances() > 0, 2);
 		this.cluster.world.advance(Duration.ofMillis(300));
@@ -75,7 +75,7 @@ class LargeCatalogTests {
 	@Test
 	void aDifferenceIsMergedInSmallParts() {
 		fill(0, 100, (index) -> TEN);
-		CatalogReplica source = this.seed.services.parts().replica();
+		CatalogReplica source = this.seed.services.components().replica();
 		List<byte[]> parts = source.split(source.snapshot());
 		assertThat(parts).hasSizeGreaterThan(5).allMatch((part) -> part.length < 40_000);
 		onLoop(this.reader, (replica) -> parts.forEach(replica::merge));
@@ -110,7 +110,7 @@ class LargeCatalogTests {
 		this.cluster.world.advance(Duration.ofMinutes(5));
 		assertThat(this.reader.services.metrics().count(Counter.UPDATES_APPLIED)).isEqualTo(applied);
 		assertThat(received() - before).as("some twenty digests").isLessThan(bytes * 2 / 3);
-		memory().add(-taken);
+		memory().adjustUsed(-taken);
 		this.cluster.expect(() -> instances() == 1000 && omitted() == 0, 15);
 	}
 
@@ -185,7 +185,7 @@ class LargeCatalogTests {
 
 	private long leaveRoom(long bytes) {
 		long taken = memory().limit() - memory().used() - bytes;
-		memory().add(taken);
+		memory().adjustUsed(taken);
 		return taken;
 	}
 
@@ -198,15 +198,15 @@ class LargeCatalogTests {
 	}
 
 	private int omitted() {
-		return this.reader.services.metrics().omitted();
+		return this.reader.services.metrics().omittedInstanceCount();
 	}
 
 	private long received() {
-		return this.reader.services.metrics().channel().count(ChannelMetrics.Counter.BYTES_RECEIVED);
+		return this.reader.services.metrics().channelMetrics().count(ChannelMetrics.Counter.BYTES_RECEIVED);
 	}
 
 	private void onLoop(Node node, Consumer<CatalogReplica> work) {
-		InternalCluster.of(node.cluster).runtime().execute(() -> work.accept(node.services.parts().replica()));
+		InternalCluster.of(node.cluster).runtime().execute(() -> work.accept(node.services.components().replica()));
 		this.cluster.world.advance(Duration.ofMillis(1));
 	}
 

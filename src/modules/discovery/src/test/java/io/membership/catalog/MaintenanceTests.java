@@ -134,7 +134,7 @@ class MaintenanceTests {
 		Files.write(folder.resolve("snapshot.maintenance"), new byte[1024 * 1024 + 1]);
 		try (RecordedLog log = new RecordedLog(MaintenanceFile.class.getName())) {
 			assertThat(new MaintenanceFile(snapshot).load()).isEmpty();
-			assertThat(log.at(Level.WARN)).singleElement().asString().contains("more than 1048576 bytes");
+			assertThat(log.messagesAt(Level.WARN)).singleElement().asString().contains("more than 1048576 bytes");
 		}
 	}
 
@@ -158,7 +158,7 @@ class MaintenanceTests {
 		Files.writeString(folder.resolve("snapshot.maintenance"), "a=1,0,disk\nb=1\nc=1,0,disk\nd=x,y,z\ne=1,0,disk\n");
 		try (RecordedLog log = new RecordedLog(MaintenanceFile.class.getName())) {
 			assertThat(new MaintenanceFile(folder.resolve("snapshot")).load()).containsOnlyKeys("a", "c", "e");
-			assertThat(log.at(Level.WARN)).hasSize(2);
+			assertThat(log.messagesAt(Level.WARN)).hasSize(2);
 		}
 	}
 

@@ -89,7 +89,9 @@ class ReplicationTrafficTests {
 	}
 
 	private static long sum(CatalogCluster cluster, Counter counter) {
-		return cluster.nodes.stream().mapToLong((node) -> node.services.metrics().channel().count(counter)).sum();
+		return cluster.nodes.stream()
+			.mapToLong((node) -> node.services.metrics().channelMetrics().count(counter))
+			.sum();
 	}
 
 }

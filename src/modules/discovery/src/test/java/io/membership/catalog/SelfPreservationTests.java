@@ -42,7 +42,7 @@ class SelfPreservationTests {
 		for (int i = 0; i < 420; i++) {
 			this.cluster.world.advance(Duration.ofSeconds(1));
 			assertThat(passing(0)).containsExactly("n4", "n5");
-			assertThat(this.cluster.node(0).services.metrics().instances(HealthStatus.PASSING)).isEqualTo(2);
+			assertThat(this.cluster.node(0).services.metrics().instanceCount(HealthStatus.PASSING)).isEqualTo(2);
 		}
 		assertThat(this.cluster.node(0).events).noneMatch(CatalogEvent.HealthChanged.class::isInstance);
 	}
@@ -55,7 +55,8 @@ class SelfPreservationTests {
 		for (int i = 1; i <= 3; i++) {
 			this.cluster.node(i).freeze();
 		}
-		this.cluster.expect(() -> this.cluster.node(0).services.metrics().instances(HealthStatus.CRITICAL) == 3, 60);
+		this.cluster.expect(() -> this.cluster.node(0).services.metrics().instanceCount(HealthStatus.CRITICAL) == 3,
+				60);
 		assertThat(passing(0)).containsExactly("n1", "n2");
 		this.cluster.world.advance(Duration.ofMinutes(7));
 		assertThat(passing(0)).isEmpty();
@@ -77,11 +78,11 @@ class SelfPreservationTests {
 		Node reader = this.cluster.node(0);
 		ClusterMember silent = reader.member.view("n1").orElseThrow();
 		ClusterMember exited = new MemberDetails("n1", silent.address(), silent.tags(), silent.status(), false,
-				silent.since(), MemberDetails.of(silent).statusTime(), MemberDetails.of(silent).versions(),
+				silent.since(), MemberDetails.of(silent).statusLamportTime(), MemberDetails.of(silent).versions(),
 				MemberDetails.of(silent).reapAt(), true, MemberDetails.of(silent).runId(), true);
 		InternalCluster.of(reader.cluster)
 			.runtime()
-			.execute(() -> reader.services.parts().replica().memberChanged(exited, true));
+			.execute(() -> reader.services.components().replica().memberChanged(exited, true));
 		this.cluster.world.advance(Duration.ofMillis(1));
 		assertThat(passing(0)).containsExactly("n2");
 	}
@@ -249,21 +250,21 @@ class SelfPreservationTests {
 		SelfPreservation rule = new SelfPreservation(CatalogConfig.Preservation.DEFAULT);
 		long[] failedAt = new long[failed];
 		Arrays.fill(failedAt, nanosAt(-secondsAgo));
-		rule.evaluate("web", present, failedAt, alone, stalled, nanosAt(0));
+		rule.evaluateService("web", present, failedAt, alone, stalled, nanosAt(0));
 		assertThat(secondOfRelease(rule, present, failedAt)).isEqualTo(secondsHeld);
 	}
 
 	@Test
 	void additionalFailuresTurnAShortHoldIntoALongOne() {
 		SelfPreservation rule = new SelfPreservation(CatalogConfig.Preservation.DEFAULT);
-		rule.evaluate("web", 2, new long[] { nanosAt(0) }, false, true, nanosAt(0));
+		rule.evaluateService("web", 2, new long[] { nanosAt(0) }, false, true, nanosAt(0));
 		assertThat(secondOfRelease(rule, 1, new long[] { nanosAt(0), nanosAt(1) })).isEqualTo(300);
 	}
 
 	private static int secondOfRelease(SelfPreservation rule, int present, long[] failedAt) {
 		int second = 0;
-		while (rule.isHeld("web") && second < 1000) {
-			rule.evaluate("web", present, failedAt, false, false, nanosAt(++second));
+		while (rule.isServicePreserved("web") && second < 1000) {
+			rule.evaluateService("web", present, failedAt, false, false, nanosAt(++second));
 		}
 		return second;
 	}

@@ -49,9 +49,10 @@ class ServiceCatalogTests {
 	@Test
 	void instancesAndTrafficAreCounted() {
 		CatalogMetrics metrics = this.cluster.node(1).services.metrics();
-		assertThat(this.catalog.count(HealthStatus.PASSING)).isOne().isEqualTo(metrics.instances(HealthStatus.PASSING));
+		assertThat(this.catalog.count(HealthStatus.PASSING)).isOne()
+			.isEqualTo(metrics.instanceCount(HealthStatus.PASSING));
 		assertThat(this.catalog.count(HealthStatus.CRITICAL)).isZero();
-		assertThat(metrics.bytesReceived()).isPositive().isEqualTo(metrics.channel().bytesReceived());
+		assertThat(metrics.bytesReceived()).isPositive().isEqualTo(metrics.channelMetrics().bytesReceived());
 		assertThat(this.cluster.node(0).services.metrics().bytesSent()).isPositive();
 	}
 
@@ -102,10 +103,11 @@ class ServiceCatalogTests {
 	@Test
 	void syncsStopWithServiceDiscovery() {
 		CatalogMetrics metrics = this.cluster.node(0).services.metrics();
-		long syncs = metrics.syncs(CatalogMetrics.SyncKind.FULL, CatalogMetrics.SyncOutcome.SUCCESS);
+		long syncs = metrics.syncCount(CatalogMetrics.SyncKind.FULL, CatalogMetrics.SyncOutcome.SUCCESS);
 		this.cluster.node(0).services.close();
 		this.cluster.world.advance(Duration.ofMinutes(3));
-		assertThat(metrics.syncs(CatalogMetrics.SyncKind.FULL, CatalogMetrics.SyncOutcome.SUCCESS)).isEqualTo(syncs);
+		assertThat(metrics.syncCount(CatalogMetrics.SyncKind.FULL, CatalogMetrics.SyncOutcome.SUCCESS))
+			.isEqualTo(syncs);
 		assertThat(metrics.lastFullSyncAge()).isBetween(Duration.ofMinutes(3), Duration.ofMinutes(4));
 	}
 

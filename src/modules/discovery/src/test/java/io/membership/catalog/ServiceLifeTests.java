@@ -69,7 +69,8 @@ class ServiceLifeTests {
 		closing.register("stock", 8082);
 		this.cluster.expect(() -> this.observer.passing("stock").equals(List.of("n2")), 5);
 		closing.services.close();
-		this.cluster.expect(() -> !MemberDetails.of(this.observer.cluster.member("n2").orElseThrow()).channels(), 5);
+		this.cluster
+			.expect(() -> !MemberDetails.of(this.observer.cluster.member("n2").orElseThrow()).supportsChannels(), 5);
 		this.cluster.world.advance(Duration.ofMinutes(1));
 		assertThat(this.observer.passing("stock")).containsExactly("n2");
 		closing.member.crash();

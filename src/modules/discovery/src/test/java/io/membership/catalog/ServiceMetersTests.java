@@ -53,7 +53,7 @@ class ServiceMetersTests {
 		series.assertFall(() -> this.external.reachable = true, "services.out.of.sync", "services.full.sync.age");
 
 		MemoryBudget.Share memory = InternalCluster.of(self.cluster).memory().share(MemoryBudget.Use.SERVICES);
-		memory.add(memory.limit() - memory.used());
+		memory.adjustUsed(memory.limit() - memory.used());
 		series.assertRise(() -> peer.register("billing", 80), "services.omitted");
 
 		series.assertAllMoved();
@@ -64,7 +64,7 @@ class ServiceMetersTests {
 		WatchedSeries series = new WatchedSeries(
 				(what, condition) -> this.cluster.world.await(what, condition, Duration.ofMinutes(5)));
 		for (MeterDefinition meter : ServiceMeters.DEFINITIONS) {
-			for (Tags tags : meter.series()) {
+			for (Tags tags : meter.tagCombinations()) {
 				series.add(meter.name(), tags.stream().map(Tag::getValue),
 						() -> this.registry.get(meter.name())
 							.tags(tags)

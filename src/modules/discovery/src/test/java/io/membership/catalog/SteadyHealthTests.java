@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.catalog.internal.local.CheckProbe;
-import io.membership.catalog.internal.local.CheckProbe.Finding;
+import io.membership.catalog.internal.local.CheckProbe.Result;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.runtime.NodeRuntime;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,7 +80,7 @@ class SteadyHealthTests {
 		AtomicInteger runs = new AtomicInteger();
 		ServiceDiscovery services = services((check, found) -> {
 			runs.incrementAndGet();
-			found.accept(new Finding(HealthStatus.PASSING, "ok"));
+			found.accept(new Result(HealthStatus.PASSING, "ok"));
 		});
 		for (int i = 0; i < 60; i++) {
 			this.cluster.world.await(services.local()
@@ -125,7 +125,7 @@ class SteadyHealthTests {
 			InternalCluster.of(node.cluster)
 				.runtime()
 				.schedule(hangs ? Duration.ofSeconds(1).toNanos() : 0, () -> found
-					.accept(new Finding(hangs ? HealthStatus.CRITICAL : HealthStatus.PASSING, "as the run demands")));
+					.accept(new Result(hangs ? HealthStatus.CRITICAL : HealthStatus.PASSING, "as the run demands")));
 		});
 		services.start();
 		node.member.join(this.observer.member);

@@ -43,7 +43,7 @@ final class SyntheticMembers {
 					HealthStatus.PASSING);
 			record.put(entry, EntryCodec.encode(entry));
 		}
-		return OwnerUpdate.encode(List.of(record.whole()));
+		return OwnerUpdate.encode(List.of(record.toFullUpdate()));
 	}
 
 	private static String address(int index) {

@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Coordination {
 
-	static final Duration INTERVAL = Duration.ofSeconds(1);
+	static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-	private static final int WAITING_EVENTS = 1000;
+	private static final int MAX_PENDING_EVENTS = 1000;
 
 	private final Membership membership;
 
@@ -36,9 +36,9 @@ public final class Coordination {
 
 	private final Subscribers<CoordinationEvent> subscribers;
 
-	private final Quorum quorum = new Quorum(this::status);
+	private final Quorum quorum = new Quorum(this::quorumStatus);
 
-	private final Demand demand = new Demand();
+	private final JobRegistry jobRegistry = new JobRegistry();
 
 	private final Owners owners;
 
@@ -47,10 +47,12 @@ public final class Coordination {
 	private Coordination(Membership membership, QuorumConfig config) {
 		this.membership = membership;
 		this.config = config;
-		this.subscribers = new Subscribers<>(Mailbox.Limits.of(WAITING_EVENTS), new LatestState(), new MailboxMetrics(),
-				(work) -> InternalMembership.of(membership).runtime().blocking().execute(work),
+		this.subscribers = new Subscribers<>(Mailbox.Limits.of(MAX_PENDING_EVENTS), new LatestState(),
+				new MailboxMetrics(),
+				(work) -> InternalMembership.of(membership).runtime().blockingExecutor().execute(work),
 				() -> InternalMembership.of(membership).runtime().nanoTime());
-		this.owners = new Owners(membership, this.quorum, this.demand, this::withoutQuorum, this.subscribers, Map.of());
+		this.owners = new Owners(membership, this.quorum, this.jobRegistry, this::membersWithoutQuorum,
+				this.subscribers, Map.of());
 	}
 
 	/**
@@ -69,7 +71,7 @@ public final class Coordination {
 	 * @throws IllegalStateException if the member was not started
 	 */
 	public void start() {
-		Poller started = new Poller(this.membership, this.config, this.demand, this.subscribers::publish);
+		Poller started = new Poller(this.membership, this.config, this.jobRegistry, this.subscribers::publish);
 		this.poller = started;
 		started.start();
 	}
@@ -99,11 +101,11 @@ public final class Coordination {
 	 * @throws IllegalArgumentException if this member has 1,000 jobs already
 	 */
 	public Job job(String key) {
-		if (this.demand.jobs.size() >= MemberReports.MAX_JOBS && !this.demand.jobs.containsKey(key)) {
+		if (this.jobRegistry.jobs.size() >= MemberReports.MAX_JOBS && !this.jobRegistry.jobs.containsKey(key)) {
 			throw new IllegalArgumentException("A member can have " + MemberReports.MAX_JOBS + " jobs at most");
 		}
-		Job job = this.demand.jobs.computeIfAbsent(key, (name) -> new Job(name, () -> this.poller));
-		this.demand.requireReports();
+		Job job = this.jobRegistry.jobs.computeIfAbsent(key, (name) -> new Job(name, () -> this.poller));
+		this.jobRegistry.enableMemberReports();
 		return job;
 	}
 
@@ -112,7 +114,7 @@ public final class Coordination {
 	 * @return the jobs, sorted by key
 	 */
 	public List<Job> jobs() {
-		return List.copyOf(this.demand.jobs.values());
+		return List.copyOf(this.jobRegistry.jobs.values());
 	}
 
 	/**
@@ -122,11 +124,11 @@ public final class Coordination {
 	 * @param scheduled the time for which the run was scheduled; kept to the millisecond
 	 */
 	public void recordRun(String task, Instant scheduled) {
-		this.demand.lastRuns.record(MemberReports.hash(task), scheduled.toEpochMilli());
-		this.demand.requireReports();
+		this.jobRegistry.lastRuns.record(MemberReports.hash(task), scheduled.toEpochMilli());
+		this.jobRegistry.enableMemberReports();
 		Poller current = this.poller;
 		if (current != null) {
-			current.reportSoon();
+			current.broadcastReportSoon();
 		}
 	}
 
@@ -138,8 +140,8 @@ public final class Coordination {
 	 * @return the time; empty if this member knows of no run
 	 */
 	public Optional<Instant> lastRun(String task) {
-		this.demand.requireReports();
-		return Optional.ofNullable(this.demand.lastRuns.get(MemberReports.hash(task))).map(Instant::ofEpochMilli);
+		this.jobRegistry.enableMemberReports();
+		return Optional.ofNullable(this.jobRegistry.lastRuns.get(MemberReports.hash(task))).map(Instant::ofEpochMilli);
 	}
 
 	/**
@@ -153,18 +155,18 @@ public final class Coordination {
 		return this.subscribers.add(listener.getClass().getName(), listener, true);
 	}
 
-	private Set<String> withoutQuorum() {
+	private Set<String> membersWithoutQuorum() {
 		Poller current = this.poller;
-		return (current != null) ? current.withoutQuorum() : Set.of();
+		return (current != null) ? current.membersWithoutQuorum() : Set.of();
 	}
 
-	private QuorumStatus status() {
+	private QuorumStatus quorumStatus() {
 		Poller current = this.poller;
-		return (current != null) ? current.status() : QuorumStatus.UNKNOWN;
+		return (current != null) ? current.quorumStatus() : QuorumStatus.UNKNOWN;
 	}
 
 	/** Keeps the latest state for a listener that is stuck. */
-	private static final class LatestState implements Mailbox.Rule<CoordinationEvent> {
+	private static final class LatestState implements Mailbox.OverflowPolicy<CoordinationEvent> {
 
 		@Override
 		public @Nullable Object key(CoordinationEvent event) {

@@ -56,11 +56,11 @@ public final class Job {
 	 */
 	public Optional<Run> tryStart() {
 		Poller current = this.poller.get();
-		if (current == null || !current.mayStart(this.key)) {
+		if (current == null || !current.mayStartJob(this.key)) {
 			return Optional.empty();
 		}
 		if (this.openRuns.getAndIncrement() == 0) {
-			current.reportSoon();
+			current.broadcastReportSoon();
 		}
 		return Optional.of(new Run(current));
 	}
@@ -77,15 +77,15 @@ public final class Job {
 	/** One execution of a job. While it is open, no other member starts the job. */
 	public final class Run implements AutoCloseable {
 
-		private final Poller startedUnder;
+		private final Poller pollerAtStart;
 
-		private final int losses;
+		private final int quorumLossesAtStart;
 
 		private final AtomicBoolean closed = new AtomicBoolean();
 
 		private Run(Poller poller) {
-			this.startedUnder = poller;
-			this.losses = poller.losses();
+			this.pollerAtStart = poller;
+			this.quorumLossesAtStart = poller.quorumLossCount();
 		}
 
 		/**
@@ -94,8 +94,8 @@ public final class Job {
 		 * that another member may have taken over
 		 */
 		public boolean isValid() {
-			return this.startedUnder.status().state() == QuorumState.PRESENT
-					&& this.startedUnder.losses() == this.losses;
+			return this.pollerAtStart.quorumStatus().state() == QuorumState.PRESENT
+					&& this.pollerAtStart.quorumLossCount() == this.quorumLossesAtStart;
 		}
 
 		/** Ends the run. Idempotent. */

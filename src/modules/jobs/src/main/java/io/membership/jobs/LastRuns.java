@@ -16,36 +16,36 @@ final class LastRuns {
 
 	static final int CAPACITY = 10_000;
 
-	private final Map<Long, Long> times = new ConcurrentHashMap<>();
+	private final Map<Long, Long> epochMillisByTask = new ConcurrentHashMap<>();
 
-	private final Map<Long, Long> unsent = new ConcurrentHashMap<>();
+	private final Map<Long, Long> unsentRuns = new ConcurrentHashMap<>();
 
 	/** Records a run of this member. */
 	void record(long task, long time) {
 		merge(task, time);
-		this.unsent.merge(task, time, Math::max);
+		this.unsentRuns.merge(task, time, Math::max);
 	}
 
 	void merge(long task, long time) {
-		this.times.merge(task, time, Math::max);
-		while (this.times.size() > CAPACITY) {
-			Long dropped = Collections.min(this.times.entrySet(), Map.Entry.comparingByValue()).getKey();
-			this.times.remove(dropped);
-			this.unsent.remove(dropped);
+		this.epochMillisByTask.merge(task, time, Math::max);
+		while (this.epochMillisByTask.size() > CAPACITY) {
+			Long dropped = Collections.min(this.epochMillisByTask.entrySet(), Map.Entry.comparingByValue()).getKey();
+			this.epochMillisByTask.remove(dropped);
+			this.unsentRuns.remove(dropped);
 		}
 	}
 
 	@Nullable Long get(long task) {
-		return this.times.get(task);
+		return this.epochMillisByTask.get(task);
 	}
 
 	Map<Long, Long> all() {
-		return new TreeMap<>(this.times);
+		return new TreeMap<>(this.epochMillisByTask);
 	}
 
 	Map<Long, Long> takeUnsent() {
-		Map<Long, Long> taken = new TreeMap<>(this.unsent);
-		taken.forEach(this.unsent::remove);
+		Map<Long, Long> taken = new TreeMap<>(this.unsentRuns);
+		taken.forEach(this.unsentRuns::remove);
 		return taken;
 	}
 

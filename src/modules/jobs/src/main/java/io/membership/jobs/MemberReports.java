@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What each member reports about itself, so that all members choose the same owners: its
  * quorum, its jobs, and which of them it is running. A member writes only its own report,
- * and the higher version wins. Confined to the event loop, except for {@link #of}. <pre>
+ * and the higher version wins. Confined to the event loop, except for {@link #reportOf}.
+ * <pre>
  *  01 | count, (task, time of the last run)... | (member, run id, version, quorum, count, (job, running)...)...
  * </pre>
  */
@@ -36,17 +37,18 @@ final class MemberReports implements ReplicatedState {
 	/** Maximum number of jobs per member. */
 	static final int MAX_JOBS = 1000;
 
-	private static final int FORMAT = 1;
+	private static final int FORMAT_VERSION = 1;
 
 	private static final int MAX_NAME_BYTES = 255;
 
 	/** Maximum number of reports that wait for their member to appear. */
-	private static final int MAX_EARLY = 256;
+	private static final int MAX_REPORTS_OF_UNKNOWN_MEMBERS = 256;
 
 	/** Maximum tolerated clock skew between two members. */
-	private static final Duration CLOCK_SKEW = Duration.ofDays(1);
+	private static final Duration MAX_CLOCK_SKEW = Duration.ofDays(1);
 
-	private static final List<QuorumState> STATES = List.of(QuorumState.FORMING, QuorumState.PRESENT, QuorumState.LOST);
+	private static final List<QuorumState> QUORUM_STATES_BY_CODE = List.of(QuorumState.FORMING, QuorumState.PRESENT,
+			QuorumState.LOST);
 
 	/**
 	 * The report of one member.
@@ -54,9 +56,10 @@ final class MemberReports implements ReplicatedState {
 	 * @param runId the run of the member that wrote it
 	 * @param version a time in epoch milliseconds that increases with each change
 	 * @param quorum its quorum, without the grace period
-	 * @param jobs whether it is running each of its jobs, by the hash of the key
+	 * @param runningByJobHash whether it is running each of its jobs, by the hash of the
+	 * key
 	 */
-	record Report(long runId, long version, QuorumState quorum, SortedMap<Long, Boolean> jobs) {
+	record Report(long runId, long version, QuorumState quorum, SortedMap<Long, Boolean> runningByJobHash) {
 	}
 
 	private final InternalMembership membership;
@@ -66,14 +69,14 @@ final class MemberReports implements ReplicatedState {
 	private final Map<String, Report> reports = new ConcurrentSkipListMap<>();
 
 	/** Reports that arrived before their member. They are not passed on. */
-	private final Map<String, Report> early = new HashMap<>();
+	private final Map<String, Report> reportsOfUnknownMembers = new HashMap<>();
 
-	private final Set<String> members = new HashSet<>();
+	private final Set<String> knownMembers = new HashSet<>();
 
-	private @Nullable Report own;
+	private @Nullable Report localReport;
 
 	/** The version that the next own report must exceed. */
-	private long version;
+	private long localVersion;
 
 	MemberReports(Membership membership, LastRuns lastRuns) {
 		this.membership = InternalMembership.of(membership);
@@ -85,18 +88,18 @@ final class MemberReports implements ReplicatedState {
 	}
 
 	/** Returns the report of a member's current run, if there is one. Thread-safe. */
-	@Nullable Report of(ClusterMember member) {
+	@Nullable Report reportOf(ClusterMember member) {
 		Report report = this.reports.get(member.name());
 		// memberlist's protocol does not announce run ids
-		boolean current = report != null && MemberDetails.of(member).channels()
+		boolean current = report != null && MemberDetails.of(member).supportsChannels()
 				&& (!MemberDetails.of(member).hasRunId() || MemberDetails.of(member).runId() == report.runId());
 		return current ? report : null;
 	}
 
 	/** Returns the names of the members that report that they have no quorum. */
-	Set<String> withoutQuorum(List<ClusterMember> listed) {
+	Set<String> membersWithoutQuorum(List<ClusterMember> listed) {
 		return listed.stream().filter((member) -> {
-			Report report = of(member);
+			Report report = reportOf(member);
 			return report != null && report.quorum() != QuorumState.PRESENT;
 		}).map(ClusterMember::name).collect(Collectors.toUnmodifiableSet());
 	}
@@ -106,19 +109,19 @@ final class MemberReports implements ReplicatedState {
 	 * @param release whether to report that runs have ended. Without it, a frequent job
 	 * would cause a broadcast for each run
 	 */
-	void send(StateChannel channel, QuorumState quorum, Collection<Job> jobs, boolean release) {
-		Report before = this.own;
+	void broadcastChanges(StateChannel channel, QuorumState quorum, Collection<Job> jobs, boolean release) {
+		Report before = this.localReport;
 		SortedMap<Long, Boolean> running = new TreeMap<>();
 		if (before != null && !release) {
-			running.putAll(before.jobs());
+			running.putAll(before.runningByJobHash());
 		}
 		jobs.forEach((job) -> running.merge(hash(job.key()), job.isRunning(), Boolean::logicalOr));
 		Map<String, Report> changed = Map.of();
-		if (before == null || before.version() < this.version || before.quorum() != quorum
-				|| !before.jobs().equals(running)) {
-			this.version = Math.max(this.version + 1, now());
-			this.own = new Report(this.membership.runId(), this.version, quorum, running);
-			changed = Map.of(this.membership.name(), this.own);
+		if (before == null || before.version() < this.localVersion || before.quorum() != quorum
+				|| !before.runningByJobHash().equals(running)) {
+			this.localVersion = Math.max(this.localVersion + 1, nowEpochMillis());
+			this.localReport = new Report(this.membership.runId(), this.localVersion, quorum, running);
+			changed = Map.of(this.membership.name(), this.localReport);
 			this.reports.putAll(changed);
 		}
 		Map<Long, Long> runs = this.lastRuns.takeUnsent();
@@ -133,12 +136,12 @@ final class MemberReports implements ReplicatedState {
 	}
 
 	private static byte[] encode(Map<Long, Long> runs, Map<String, Report> reports) {
-		ByteWriter out = new ByteWriter().u8(FORMAT).number(runs.size());
-		runs.forEach((task, time) -> out.number(task).number(time));
+		ByteWriter out = new ByteWriter().u8(FORMAT_VERSION).varint(runs.size());
+		runs.forEach((task, time) -> out.varint(task).varint(time));
 		reports.forEach((member, report) -> {
-			out.text(member).number(report.runId()).number(report.version());
-			out.u8(STATES.indexOf(report.quorum())).number(report.jobs().size());
-			report.jobs().forEach((job, running) -> out.number(job).u8(running ? 1 : 0));
+			out.text(member).varint(report.runId()).varint(report.version());
+			out.u8(QUORUM_STATES_BY_CODE.indexOf(report.quorum())).varint(report.runningByJobHash().size());
+			report.runningByJobHash().forEach((job, running) -> out.varint(job).u8(running ? 1 : 0));
 		});
 		return out.toByteArray();
 	}
@@ -146,16 +149,16 @@ final class MemberReports implements ReplicatedState {
 	/** The channel logs the exceptions. */
 	@Override
 	public void merge(byte[] change) {
-		long latest = now() + CLOCK_SKEW.toMillis();
+		long latest = nowEpochMillis() + MAX_CLOCK_SKEW.toMillis();
 		int future = 0;
 		try {
 			ByteReader in = new ByteReader(change, 0);
-			if (in.u8() != FORMAT) {
+			if (in.u8() != FORMAT_VERSION) {
 				throw new IllegalArgumentException("Unknown format of the job reports of other members");
 			}
-			for (int left = in.count(LastRuns.CAPACITY); left > 0; left--) {
-				long task = in.number();
-				long time = in.number();
+			for (int left = in.boundedVarint(LastRuns.CAPACITY); left > 0; left--) {
+				long task = in.varint();
+				long time = in.varint();
 				if (Long.compareUnsigned(time, latest) > 0) {
 					future++;
 				}
@@ -165,12 +168,12 @@ final class MemberReports implements ReplicatedState {
 			}
 			while (!in.isAtEnd()) {
 				String member = in.text(MAX_NAME_BYTES);
-				Report report = read(in);
+				Report report = readReport(in);
 				if (Long.compareUnsigned(report.version(), latest) > 0) {
 					future++;
 				}
 				else {
-					merge(member, report);
+					mergeReport(member, report);
 				}
 			}
 		}
@@ -183,37 +186,37 @@ final class MemberReports implements ReplicatedState {
 		}
 	}
 
-	private static Report read(ByteReader in) throws WireException {
-		long runId = in.number();
-		long version = in.number();
-		QuorumState quorum = STATES.get(in.count(STATES.size() - 1));
+	private static Report readReport(ByteReader in) throws WireException {
+		long runId = in.varint();
+		long version = in.varint();
+		QuorumState quorum = QUORUM_STATES_BY_CODE.get(in.boundedVarint(QUORUM_STATES_BY_CODE.size() - 1));
 		SortedMap<Long, Boolean> jobs = new TreeMap<>();
-		for (int left = in.count(MAX_JOBS); left > 0; left--) {
-			jobs.put(in.number(), in.u8() != 0);
+		for (int left = in.boundedVarint(MAX_JOBS); left > 0; left--) {
+			jobs.put(in.varint(), in.u8() != 0);
 		}
 		return new Report(runId, version, quorum, jobs);
 	}
 
-	private void merge(String member, Report report) {
+	private void mergeReport(String member, Report report) {
 		if (member.equals(this.membership.name())) {
 			// from a run before the clock was set back, or forged: the next one wins
-			if (!report.equals(this.own) && report.version() >= this.version) {
-				this.version = report.version() + 1;
+			if (!report.equals(this.localReport) && report.version() >= this.localVersion) {
+				this.localVersion = report.version() + 1;
 			}
 		}
-		else if (this.members.contains(member)) {
-			this.reports.merge(member, report, MemberReports::newer);
+		else if (this.knownMembers.contains(member)) {
+			this.reports.merge(member, report, MemberReports::newerOf);
 		}
 		else {
-			if (this.early.size() >= MAX_EARLY) {
+			if (this.reportsOfUnknownMembers.size() >= MAX_REPORTS_OF_UNKNOWN_MEMBERS) {
 				// state exchanges recover them
-				this.early.clear();
+				this.reportsOfUnknownMembers.clear();
 			}
-			this.early.merge(member, report, MemberReports::newer);
+			this.reportsOfUnknownMembers.merge(member, report, MemberReports::newerOf);
 		}
 	}
 
-	private static Report newer(Report known, Report received) {
+	private static Report newerOf(Report known, Report received) {
 		return (received.version() > known.version()) ? received : known;
 	}
 
@@ -223,18 +226,18 @@ final class MemberReports implements ReplicatedState {
 			return;
 		}
 		if (!known || member.hasLeft()) {
-			this.members.remove(member.name());
+			this.knownMembers.remove(member.name());
 			this.reports.remove(member.name());
 			return;
 		}
-		this.members.add(member.name());
-		Report report = this.early.remove(member.name());
+		this.knownMembers.add(member.name());
+		Report report = this.reportsOfUnknownMembers.remove(member.name());
 		if (report != null) {
-			merge(member.name(), report);
+			mergeReport(member.name(), report);
 		}
 	}
 
-	private long now() {
+	private long nowEpochMillis() {
 		return this.membership.runtime().wallClock().toEpochMilli();
 	}
 

@@ -30,36 +30,36 @@ import io.membership.internal.runtime.Subscribers;
 public final class Owners {
 
 	/** Oldest first; members that do not announce their start follow, by name. */
-	private static final Comparator<ClusterMember> BY_AGE = Comparator.comparingLong(Owners::start)
+	private static final Comparator<ClusterMember> BY_AGE = Comparator.comparingLong(Owners::startTimeOf)
 		.thenComparing(ClusterMember::name);
 
 	/**
 	 * How long to wait for start times. A Serf agent, for example, never announces one.
 	 */
-	private static final long ANNOUNCEMENT_NANOS = TimeUnit.SECONDS.toNanos(3);
+	private static final long START_TIME_WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
 	private final Membership membership;
 
 	private final Quorum quorum;
 
-	private final Demand demand;
+	private final JobRegistry jobRegistry;
 
-	private final Supplier<Set<String>> withoutQuorum;
+	private final Supplier<Set<String>> membersWithoutQuorum;
 
-	private final Subscribers<CoordinationEvent> events;
+	private final Subscribers<CoordinationEvent> subscribers;
 
-	private final Map<String, String> tags;
+	private final Map<String, String> requiredTags;
 
 	private volatile Rendezvous assignment = Rendezvous.among(List.of());
 
-	Owners(Membership membership, Quorum quorum, Demand demand, Supplier<Set<String>> withoutQuorum,
-			Subscribers<CoordinationEvent> events, Map<String, String> tags) {
+	Owners(Membership membership, Quorum quorum, JobRegistry jobRegistry, Supplier<Set<String>> membersWithoutQuorum,
+			Subscribers<CoordinationEvent> subscribers, Map<String, String> requiredTags) {
 		this.membership = membership;
 		this.quorum = quorum;
-		this.demand = demand;
-		this.withoutQuorum = withoutQuorum;
-		this.events = events;
-		this.tags = tags;
+		this.jobRegistry = jobRegistry;
+		this.membersWithoutQuorum = membersWithoutQuorum;
+		this.subscribers = subscribers;
+		this.requiredTags = requiredTags;
 	}
 
 	/**
@@ -68,7 +68,7 @@ public final class Owners {
 	 * @return a view limited to those members; keep it, because it caches the assignment
 	 */
 	public Owners withTags(Map<String, String> required) {
-		return new Owners(this.membership, this.quorum, this.demand, this.withoutQuorum, this.events,
+		return new Owners(this.membership, this.quorum, this.jobRegistry, this.membersWithoutQuorum, this.subscribers,
 				Map.copyOf(required));
 	}
 
@@ -78,7 +78,7 @@ public final class Owners {
 	 * @return the owner; empty if this member has no quorum, or none has the tags
 	 */
 	public Optional<ClusterMember> owner(String key) {
-		return hasQuorum() ? assignment().owner(key) : Optional.empty();
+		return hasQuorum() ? currentAssignment().owner(key) : Optional.empty();
 	}
 
 	/**
@@ -92,7 +92,7 @@ public final class Owners {
 		if (count < 0) {
 			throw new IllegalArgumentException("The number of owners is " + count + "; use 0 or more");
 		}
-		return hasQuorum() ? assignment().owners(key, count) : List.of();
+		return hasQuorum() ? currentAssignment().owners(key, count) : List.of();
 	}
 
 	/**
@@ -115,7 +115,7 @@ public final class Owners {
 	 * @return the oldest member; empty if this member has no quorum, or none has the tags
 	 */
 	public Optional<ClusterMember> oldest() {
-		return hasQuorum() ? assignment().candidates().stream().min(BY_AGE) : Optional.empty();
+		return hasQuorum() ? currentAssignment().candidates().stream().min(BY_AGE) : Optional.empty();
 	}
 
 	/**
@@ -132,18 +132,22 @@ public final class Owners {
 	public ClusterMember awaitOldest(Duration timeout) throws InterruptedException {
 		long deadline = System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
 		Semaphore changes = new Semaphore(0);
-		Subscription subscription = this.events.add("awaitOldest", (event) -> changes.release(), false);
+		Subscription subscription = this.subscribers.add("awaitOldest", (event) -> changes.release(), false);
 		try (subscription) {
-			await(() -> oldest().isPresent(), changes, deadline - System.nanoTime());
-			await(() -> assignment().candidates().stream().allMatch((member) -> start(member) != Long.MAX_VALUE),
-					changes, Math.min(ANNOUNCEMENT_NANOS, deadline - System.nanoTime()));
+			awaitCondition(() -> oldest().isPresent(), changes, deadline - System.nanoTime());
+			awaitCondition(
+					() -> currentAssignment().candidates()
+						.stream()
+						.allMatch((member) -> startTimeOf(member) != Long.MAX_VALUE),
+					changes, Math.min(START_TIME_WAIT_NANOS, deadline - System.nanoTime()));
 			this.quorum.require();
-			return oldest().orElseThrow(() -> new IllegalStateException("No member with the tags " + this.tags
+			return oldest().orElseThrow(() -> new IllegalStateException("No member with the tags " + this.requiredTags
 					+ " was available within " + timeout + ". Check membership.tags, or wait longer"));
 		}
 	}
 
-	private static void await(BooleanSupplier condition, Semaphore changes, long nanos) throws InterruptedException {
+	private static void awaitCondition(BooleanSupplier condition, Semaphore changes, long nanos)
+			throws InterruptedException {
 		long deadline = System.nanoTime() + nanos;
 		while (!condition.getAsBoolean()) {
 			if (!changes.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
@@ -153,17 +157,17 @@ public final class Owners {
 	}
 
 	private boolean hasQuorum() {
-		this.demand.requireReports();
+		this.jobRegistry.enableMemberReports();
 		return this.quorum.isPresent();
 	}
 
 	/** Rebuilds the assignment at most once for each change of the membership. */
-	private Rendezvous assignment() {
+	private Rendezvous currentAssignment() {
 		List<ClusterMember> members = this.membership.allMembers();
 		Rendezvous current = this.assignment;
-		Set<String> excluded = this.withoutQuorum.get();
-		if (!current.isOf(members, excluded)) {
-			current = new Rendezvous(members, this.tags, excluded);
+		Set<String> excluded = this.membersWithoutQuorum.get();
+		if (!current.isBuiltFrom(members, excluded)) {
+			current = new Rendezvous(members, this.requiredTags, excluded);
 			this.assignment = current;
 		}
 		return current;
@@ -173,7 +177,7 @@ public final class Owners {
 		return member.name().equals(this.membership.name());
 	}
 
-	private static long start(ClusterMember member) {
+	private static long startTimeOf(ClusterMember member) {
 		return (MemberDetails.of(member).runId() > 0) ? MemberDetails.of(member).runId() : Long.MAX_VALUE;
 	}
 

@@ -33,16 +33,16 @@ final class Poller {
 	/**
 	 * Result of the latest poll, for readers on other threads.
 	 *
-	 * @param at when it was taken
+	 * @param takenAtNanos when it was taken
 	 * @param quorum the quorum
 	 * @param alone whether no other member was present
-	 * @param ready whether the other members have had time to learn that this one has a
-	 * quorum
-	 * @param losses how often the quorum has been lost
-	 * @param withoutQuorum the members that report that they have no quorum
+	 * @param readyToRunJobs whether the other members have had time to learn that this
+	 * one has a quorum
+	 * @param quorumLossCount how often the quorum has been lost
+	 * @param membersWithoutQuorum the members that report that they have no quorum
 	 */
-	private record Poll(long at, QuorumStatus quorum, boolean alone, boolean ready, int losses,
-			Set<String> withoutQuorum) {
+	private record Poll(long takenAtNanos, QuorumStatus quorum, boolean alone, boolean readyToRunJobs,
+			int quorumLossCount, Set<String> membersWithoutQuorum) {
 	}
 
 	/** What decides whether a candidate owns a key, or is the oldest member. */
@@ -50,18 +50,18 @@ final class Poller {
 	}
 
 	/** Name of the channel that replicates the {@link MemberReports}. */
-	private static final String CHANNEL = "owners";
+	private static final String CHANNEL_NAME = "owners";
 
 	/** Time after startup at which a missing quorum is logged. */
-	private static final long REPORT_NANOS = Duration.ofMinutes(1).toNanos();
+	private static final long NO_QUORUM_WARNING_NANOS = Duration.ofMinutes(1).toNanos();
 
 	/** How long a new member waits for the reports of the others. */
-	private static final Duration CATCH_UP = Duration.ofSeconds(5);
+	private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
 
 	/** Number of polls that the loop may miss before the result counts as stale. */
-	private static final int LATE = 3;
+	private static final int MAX_MISSED_POLLS = 3;
 
-	private static final int EXTRA_REPORTS = 10;
+	private static final int MAX_REPORTS_BETWEEN_POLLS = 10;
 
 	private static final Logger logger = LoggerFactory.getLogger(Poller.class);
 
@@ -69,63 +69,63 @@ final class Poller {
 
 	private final QuorumConfig config;
 
-	private final Demand demand;
+	private final JobRegistry jobRegistry;
 
 	private final NodeRuntime runtime;
 
 	private final Consumer<CoordinationEvent> listener;
 
-	private final boolean expectsOthers;
+	private final boolean expectsOtherMembers;
 
 	private final long maxPauseNanos;
 
-	private final QuorumTracker quorum;
+	private final QuorumTracker quorumTracker;
 
-	private final SplitTracker splits = new SplitTracker();
+	private final SplitTracker splitTracker = new SplitTracker();
 
 	private final MemberReports reports;
 
-	private final AtomicInteger extraReports = new AtomicInteger();
+	private final AtomicInteger reportsSinceLastPoll = new AtomicInteger();
 
-	private final long begin;
+	private final long startedAtNanos;
 
 	private @Nullable StateChannel channel;
 
-	private boolean met;
+	private boolean hasSeenOtherMember;
 
-	private boolean catchingUp;
+	private boolean catchUpStarted;
 
 	private volatile boolean caughtUp;
 
 	private List<Candidate> candidates = List.of();
 
-	private boolean warned;
+	private boolean startupWarningLogged;
 
-	private boolean refused;
+	private boolean channelFailureLogged;
 
-	private volatile Poll last;
+	private volatile Poll lastPoll;
 
-	Poller(Membership membership, QuorumConfig config, Demand demand, Consumer<CoordinationEvent> listener) {
+	Poller(Membership membership, QuorumConfig config, JobRegistry jobRegistry, Consumer<CoordinationEvent> listener) {
 		MemberlistConfig gossip = membership.memberlist().config();
 		this.membership = membership;
 		this.config = config;
-		this.demand = demand;
+		this.jobRegistry = jobRegistry;
 		this.runtime = InternalMembership.of(membership).runtime();
 		this.listener = listener;
-		this.reports = new MemberReports(membership, demand.lastRuns);
-		this.begin = this.runtime.nanoTime();
-		this.expectsOthers = Seeds.suggestOthers(gossip);
-		this.maxPauseNanos = maxPause(gossip);
-		this.quorum = new QuorumTracker(config, this.maxPauseNanos);
-		this.last = new Poll(this.begin, QuorumStatus.UNKNOWN, true, false, 0, Set.of());
+		this.reports = new MemberReports(membership, jobRegistry.lastRuns);
+		this.startedAtNanos = this.runtime.nanoTime();
+		this.expectsOtherMembers = Seeds.indicateOtherMembers(gossip);
+		this.maxPauseNanos = computeMaxPauseNanos(gossip);
+		this.quorumTracker = new QuorumTracker(config, this.maxPauseNanos);
+		this.lastPoll = new Poll(this.startedAtNanos, QuorumStatus.UNKNOWN, true, false, 0, Set.of());
 	}
 
 	/**
 	 * The time after which peers may have declared a silent member failed: the minimum
 	 * suspicion timeout.
 	 */
-	private static long maxPause(MemberlistConfig config) {
-		return Math.max(LATE * Coordination.INTERVAL.toNanos(),
+	private static long computeMaxPauseNanos(MemberlistConfig config) {
+		return Math.max(MAX_MISSED_POLLS * Coordination.POLL_INTERVAL.toNanos(),
 				config.probe().interval().toNanos() * config.suspicion().multiplier());
 	}
 
@@ -134,38 +134,39 @@ final class Poller {
 	}
 
 	/** Returns the quorum. After a pause, the latest poll is not trusted. */
-	QuorumStatus status() {
-		Poll seen = this.last;
-		boolean fresh = seen.alone() || this.runtime.nanoTime() - seen.at() <= this.maxPauseNanos;
+	QuorumStatus quorumStatus() {
+		Poll seen = this.lastPoll;
+		boolean fresh = seen.alone() || this.runtime.nanoTime() - seen.takenAtNanos() <= this.maxPauseNanos;
 		boolean trusted = seen.quorum().state() != QuorumState.PRESENT
 				|| (fresh && this.membership.memberlist().isActive());
-		return trusted ? seen.quorum() : seen.quorum().with(QuorumState.LOST);
+		return trusted ? seen.quorum() : seen.quorum().withState(QuorumState.LOST);
 	}
 
-	int losses() {
-		return this.last.losses();
+	int quorumLossCount() {
+		return this.lastPoll.quorumLossCount();
 	}
 
 	/** Returns the same set for as long as its contents do not change. */
-	Set<String> withoutQuorum() {
-		return this.last.withoutQuorum();
+	Set<String> membersWithoutQuorum() {
+		return this.lastPoll.membersWithoutQuorum();
 	}
 
-	boolean mayStart(String key) {
-		return this.last.ready() && this.membership.isActive() && owner(key).filter(this::isSelf).isPresent();
+	boolean mayStartJob(String key) {
+		return this.lastPoll.readyToRunJobs() && this.membership.isActive()
+				&& owner(key).filter(this::isSelf).isPresent();
 	}
 
 	/** Returns the owner of a job, see {@link Job}. */
 	Optional<ClusterMember> owner(String key) {
-		if (status().state() != QuorumState.PRESENT) {
+		if (quorumStatus().state() != QuorumState.PRESENT) {
 			return Optional.empty();
 		}
 		long job = MemberReports.hash(key);
 		List<ClusterMember> candidates = new ArrayList<>();
 		for (ClusterMember member : this.membership.allMembers()) {
-			MemberReports.Report report = this.reports.of(member);
-			Boolean running = (report != null) ? report.jobs().get(job) : null;
-			boolean cutOff = isCutOff(member);
+			MemberReports.Report report = this.reports.reportOf(member);
+			Boolean running = (report != null) ? report.runningByJobHash().get(job) : null;
+			boolean cutOff = isInFailureGracePeriod(member);
 			if (report == null || running == null || !(member.isPresent() || cutOff)) {
 				continue;
 			}
@@ -183,7 +184,7 @@ final class Poller {
 	 * Returns whether a member has just stopped responding. It keeps its jobs for the
 	 * grace period, because it may still be running on the other side of a partition.
 	 */
-	private boolean isCutOff(ClusterMember member) {
+	private boolean isInFailureGracePeriod(ClusterMember member) {
 		return member.hasFailed() && !member.failureConfirmed()
 				&& member.since().plus(this.config.grace()).isAfter(this.runtime.wallClock());
 	}
@@ -193,49 +194,50 @@ final class Poller {
 	}
 
 	/** Reports a run now, or with the next poll if there are many. */
-	void reportSoon() {
-		if (this.extraReports.incrementAndGet() <= EXTRA_REPORTS) {
-			this.runtime.execute(() -> report(false));
+	void broadcastReportSoon() {
+		if (this.reportsSinceLastPoll.incrementAndGet() <= MAX_REPORTS_BETWEEN_POLLS) {
+			this.runtime.execute(() -> broadcastReport(false));
 		}
 	}
 
 	private void poll() {
-		this.runtime.schedule(Coordination.INTERVAL.toNanos(), this::poll);
+		this.runtime.schedule(Coordination.POLL_INTERVAL.toNanos(), this::poll);
 		openChannel();
 		long now = this.runtime.nanoTime();
 		List<ClusterMember> members = this.membership.allMembers();
-		Poll before = this.last;
-		boolean reported = this.quorum.strictState() == QuorumState.PRESENT;
+		Poll before = this.lastPoll;
+		boolean reported = this.quorumTracker.stateWithoutGrace() == QuorumState.PRESENT;
 		int answering = (int) members.stream()
 			.filter((member) -> member.isPresent() && !MemberDetails.of(member).suspect())
 			.count();
-		QuorumTracker.Observation observation = observation(members, answering, now);
-		QuorumStatus status = new QuorumStatus(this.quorum.poll(now, observation), answering, this.config.size());
-		this.extraReports.set(0);
-		report(true);
-		Set<String> withoutQuorum = this.reports.withoutQuorum(members);
+		QuorumTracker.Observation observation = observeCluster(members, answering, now);
+		QuorumStatus status = new QuorumStatus(this.quorumTracker.updateState(now, observation), answering,
+				this.config.size());
+		this.reportsSinceLastPoll.set(0);
+		broadcastReport(true);
+		Set<String> withoutQuorum = this.reports.membersWithoutQuorum(members);
 		boolean changed = status.state() != before.quorum().state();
-		this.last = new Poll(now, status, observation.alone(),
-				this.quorum.strictState() == QuorumState.PRESENT && (reported || observation.alone()),
-				before.losses() + ((changed && status.state() == QuorumState.LOST) ? 1 : 0),
-				withoutQuorum.equals(before.withoutQuorum()) ? before.withoutQuorum() : withoutQuorum);
+		this.lastPoll = new Poll(now, status, observation.alone(),
+				this.quorumTracker.stateWithoutGrace() == QuorumState.PRESENT && (reported || observation.alone()),
+				before.quorumLossCount() + ((changed && status.state() == QuorumState.LOST) ? 1 : 0),
+				withoutQuorum.equals(before.membersWithoutQuorum()) ? before.membersWithoutQuorum() : withoutQuorum);
 		if (changed) {
-			log(before.quorum().state(), status);
+			logQuorumChange(before.quorum().state(), status);
 			this.listener.accept(new CoordinationEvent.QuorumChanged(status));
 		}
 		warnAboutStartup(status, now);
-		this.splits.poll(members, now).forEach(this.listener);
+		this.splitTracker.detectSplitOrMerge(members, now).forEach(this.listener);
 		publishCandidates((status.state() == QuorumState.PRESENT)
 				? new Rendezvous(members, Map.of(), withoutQuorum).candidates() : List.of());
 	}
 
-	private QuorumTracker.Observation observation(List<ClusterMember> members, int answering, long now) {
+	private QuorumTracker.Observation observeCluster(List<ClusterMember> members, int answering, long now) {
 		boolean alone = members.stream().allMatch((member) -> isSelf(member) || !member.isPresent());
 		boolean undisturbed = members.stream()
-			.noneMatch((member) -> MemberDetails.of(member).suspect() || isCutOff(member));
-		this.met |= answering > 1;
-		boolean formed = this.met ? catchUp()
-				: !this.expectsOthers || now - this.begin >= this.config.grace().toNanos();
+			.noneMatch((member) -> MemberDetails.of(member).suspect() || isInFailureGracePeriod(member));
+		this.hasSeenOtherMember |= answering > 1;
+		boolean formed = this.hasSeenOtherMember ? tryCatchUp()
+				: !this.expectsOtherMembers || now - this.startedAtNanos >= this.config.grace().toNanos();
 		int reachable = isLocallyUnhealthy() ? 1 : answering;
 		return new QuorumTracker.Observation(reachable >= this.config.size(), undisturbed, alone, formed,
 				this.membership.memberlist().isActive());
@@ -261,66 +263,69 @@ final class Poller {
 	/**
 	 * Returns whether this member has fetched the reports of the others, or needs none.
 	 */
-	private boolean catchUp() {
-		if (this.channel != null && !this.catchingUp) {
-			this.catchingUp = true;
-			this.channel.catchUp(CATCH_UP).whenComplete((merged, failure) -> this.caughtUp = true);
+	private boolean tryCatchUp() {
+		if (this.channel != null && !this.catchUpStarted) {
+			this.catchUpStarted = true;
+			this.channel.catchUp(CATCH_UP_TIMEOUT).whenComplete((merged, failure) -> this.caughtUp = true);
 		}
 		return this.caughtUp || this.channel == null;
 	}
 
-	private void report(boolean release) {
+	private void broadcastReport(boolean release) {
 		// a member that is forming for a moment would move keys back and forth
-		if (this.channel != null && (this.caughtUp || this.quorum.strictState() != QuorumState.FORMING)) {
-			this.reports.send(this.channel, this.quorum.strictState(), this.demand.jobs.values(), release);
+		if (this.channel != null && (this.caughtUp || this.quorumTracker.stateWithoutGrace() != QuorumState.FORMING)) {
+			this.reports.broadcastChanges(this.channel, this.quorumTracker.stateWithoutGrace(),
+					this.jobRegistry.jobs.values(), release);
 		}
 	}
 
 	private void openChannel() {
-		if (this.channel != null || !this.demand.needsReports()) {
+		if (this.channel != null || !this.jobRegistry.needsMemberReports()) {
 			return;
 		}
 		try {
 			this.channel = Channels.of(this.membership)
-				.open(StateChannelConfig.of(CHANNEL).withEventLoop(), this.reports);
+				.open(StateChannelConfig.of(CHANNEL_NAME).withEventLoop(), this.reports);
 		}
 		catch (IllegalStateException | ConfigException ex) {
-			if (!this.refused && this.membership.isActive()) {
-				this.refused = true;
+			if (!this.channelFailureLogged && this.membership.isActive()) {
+				this.channelFailureLogged = true;
 				logger.warn("This member runs no jobs, because it cannot announce them: {}", ex.getMessage());
 			}
 		}
 	}
 
 	private void warnAboutStartup(QuorumStatus status, long now) {
-		if (this.warned) {
+		if (this.startupWarningLogged) {
 			return;
 		}
-		if (status.state() == QuorumState.PRESENT && this.expectsOthers && !this.met && this.demand.needsReports()) {
-			this.warned = true;
+		if (status.state() == QuorumState.PRESENT && this.expectsOtherMembers && !this.hasSeenOtherMember
+				&& this.jobRegistry.needsMemberReports()) {
+			this.startupWarningLogged = true;
 			logger.warn("This member has found no other member through its seeds, and now runs all jobs and owns all "
 					+ "keys. If other instances are running, jobs run twice: check the seeds and the network, "
 					+ "or set membership.quorum.size");
 		}
-		else if (status.state() == QuorumState.FORMING && now - this.begin >= REPORT_NANOS) {
-			this.warned = true;
-			logger.warn("This member has had no quorum since startup: {}", describe(status));
+		else if (status.state() == QuorumState.FORMING && now - this.startedAtNanos >= NO_QUORUM_WARNING_NANOS) {
+			this.startupWarningLogged = true;
+			logger.warn("This member has had no quorum since startup: {}", describeQuorum(status));
 		}
 	}
 
-	private static String describe(QuorumStatus status) {
+	private static String describeQuorum(QuorumStatus status) {
 		return status.answering() + " of the required " + status.required() + " members are reachable";
 	}
 
 	/** A member that leaves, and one that has just started, have nothing to report. */
-	private void log(QuorumState before, QuorumStatus status) {
+	private void logQuorumChange(QuorumState before, QuorumStatus status) {
 		if (before == QuorumState.LOST) {
 			logger.info("This member has a quorum again");
 		}
 		else if (status.state() == QuorumState.LOST && this.membership.isActive()) {
-			String reason = describe(status);
+			String reason = describeQuorum(status);
 			if (status.answering() >= status.required()) {
-				reason = this.quorum.wasPaused() ? "it was paused for so long that others may have declared it failed"
+				reason = this.quorumTracker.wasPaused()
+						? "it was paused for so long that others may have declared it failed"
 						: "its probes get no responses";
 			}
 			logger.warn("This member has lost its quorum: {}", reason);

@@ -27,8 +27,8 @@ public record QuorumConfig(int size, Duration grace) {
 	 * @throws ConfigException if a setting is invalid
 	 */
 	public QuorumConfig {
-		SettingRules.between("quorum.size", size, 1, MAX_SIZE);
-		SettingRules.notNegative("quorum.grace", grace);
+		SettingRules.requireBetween("quorum.size", size, 1, MAX_SIZE);
+		SettingRules.requireNotNegative("quorum.grace", grace);
 	}
 
 	/** Returns a copy with another {@link #size()}. */

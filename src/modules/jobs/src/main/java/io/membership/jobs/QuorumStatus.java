@@ -12,7 +12,7 @@ public record QuorumStatus(QuorumState state, int answering, int required) {
 
 	static final QuorumStatus UNKNOWN = new QuorumStatus(QuorumState.FORMING, 0, 1);
 
-	QuorumStatus with(QuorumState other) {
+	QuorumStatus withState(QuorumState other) {
 		return (other == this.state) ? this : new QuorumStatus(other, this.answering, this.required);
 	}
 

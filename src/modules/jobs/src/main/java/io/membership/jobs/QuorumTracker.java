@@ -14,14 +14,15 @@ final class QuorumTracker {
 	/**
 	 * One observation of the cluster.
 	 *
-	 * @param enough whether enough members are reachable
-	 * @param undisturbed whether no member is suspected or has just stopped responding
+	 * @param enoughReachable whether enough members are reachable
+	 * @param allReachable whether no member is suspected or has just stopped responding
 	 * @param alone whether no other member is present
-	 * @param formed whether the member has found the cluster, or has stopped waiting for
-	 * it
+	 * @param discoveryFinished whether the member has found the cluster, or has stopped
+	 * waiting for it
 	 * @param active whether the member is running and has not left
 	 */
-	record Observation(boolean enough, boolean undisturbed, boolean alone, boolean formed, boolean active) {
+	record Observation(boolean enoughReachable, boolean allReachable, boolean alone, boolean discoveryFinished,
+			boolean active) {
 	}
 
 	private final long graceNanos;
@@ -30,19 +31,19 @@ final class QuorumTracker {
 
 	private QuorumState state = QuorumState.FORMING;
 
-	private boolean started;
+	private boolean hasPolled;
 
-	private long lastPoll;
+	private long lastPollAtNanos;
 
-	private boolean enough;
+	private boolean enoughReachable;
 
 	/** When the current condition (quorum or no quorum) began. */
-	private long since;
+	private long conditionSinceNanos;
 
 	/** The latest poll at which all members answered. */
-	private long complete;
+	private long allReachableAtNanos;
 
-	private boolean woken;
+	private boolean wasPaused;
 
 	/**
 	 * Creates the tracker.
@@ -55,44 +56,45 @@ final class QuorumTracker {
 		this.maxPauseNanos = maxPauseNanos;
 	}
 
-	QuorumState poll(long now, Observation observation) {
-		boolean seen = observation.active() && observation.enough();
-		boolean slept = this.started && !observation.alone() && now - this.lastPoll > this.maxPauseNanos;
-		if (slept || seen != this.enough || !this.started) {
-			this.since = now;
+	QuorumState updateState(long now, Observation observation) {
+		boolean seen = observation.active() && observation.enoughReachable();
+		boolean slept = this.hasPolled && !observation.alone() && now - this.lastPollAtNanos > this.maxPauseNanos;
+		if (slept || seen != this.enoughReachable || !this.hasPolled) {
+			this.conditionSinceNanos = now;
 		}
-		if (!this.started || (seen && observation.undisturbed())) {
-			this.complete = now;
+		if (!this.hasPolled || (seen && observation.allReachable())) {
+			this.allReachableAtNanos = now;
 		}
-		this.started = true;
-		this.lastPoll = now;
-		this.enough = seen;
-		this.state = next(observation, slept,
-				seen ? now - this.since >= this.graceNanos : now - this.complete > this.graceNanos);
+		this.hasPolled = true;
+		this.lastPollAtNanos = now;
+		this.enoughReachable = seen;
+		this.state = nextState(observation, slept, seen ? now - this.conditionSinceNanos >= this.graceNanos
+				: now - this.allReachableAtNanos > this.graceNanos);
 		return this.state;
 	}
 
 	/** Returns the state without the grace period. */
-	QuorumState strictState() {
-		return (this.state == QuorumState.PRESENT && !this.enough) ? QuorumState.LOST : this.state;
+	QuorumState stateWithoutGrace() {
+		return (this.state == QuorumState.PRESENT && !this.enoughReachable) ? QuorumState.LOST : this.state;
 	}
 
 	/** Returns whether the quorum was lost because this member was paused. */
 	boolean wasPaused() {
-		return this.woken;
+		return this.wasPaused;
 	}
 
-	private QuorumState next(Observation observation, boolean slept, boolean settled) {
+	private QuorumState nextState(Observation observation, boolean slept, boolean settled) {
 		return switch (this.state) {
-			case FORMING -> (this.enough && observation.formed()) ? QuorumState.PRESENT : QuorumState.FORMING;
+			case FORMING ->
+				(this.enoughReachable && observation.discoveryFinished()) ? QuorumState.PRESENT : QuorumState.FORMING;
 			case PRESENT -> {
-				this.woken = slept;
-				yield (slept || !observation.active() || (!this.enough && settled)) ? QuorumState.LOST
+				this.wasPaused = slept;
+				yield (slept || !observation.active() || (!this.enoughReachable && settled)) ? QuorumState.LOST
 						: QuorumState.PRESENT;
 			}
 			case LOST -> {
-				this.woken |= slept;
-				yield (this.enough && (!this.woken || settled)) ? QuorumState.PRESENT : QuorumState.LOST;
+				this.wasPaused |= slept;
+				yield (this.enoughReachable && (!this.wasPaused || settled)) ? QuorumState.PRESENT : QuorumState.LOST;
 			}
 		};
 	}

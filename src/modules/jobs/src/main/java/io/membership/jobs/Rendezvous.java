@@ -19,9 +19,9 @@ import io.membership.internal.runtime.StableHash;
  */
 final class Rendezvous {
 
-	private final List<ClusterMember> view;
+	private final List<ClusterMember> knownMembers;
 
-	private final Set<String> excluded;
+	private final Set<String> excludedNames;
 
 	/**
 	 * Sorted by name, which breaks ties. Wrapped once, so that lookups do not allocate.
@@ -33,21 +33,22 @@ final class Rendezvous {
 	/**
 	 * Prepares the assignment. Only members that are alive own keys, so a leaving member
 	 * hands its keys over.
-	 * @param view all known members
+	 * @param knownMembers all known members
 	 * @param tags tags that an owner must have
-	 * @param excluded names of members that own nothing
+	 * @param excludedNames names of members that own nothing
 	 */
-	Rendezvous(List<ClusterMember> view, Map<String, String> tags, Set<String> excluded) {
-		this(view, excluded, (member) -> isEligible(member, tags) && !excluded.contains(member.name()));
+	Rendezvous(List<ClusterMember> knownMembers, Map<String, String> tags, Set<String> excludedNames) {
+		this(knownMembers, excludedNames,
+				(member) -> isEligible(member, tags) && !excludedNames.contains(member.name()));
 	}
 
-	private Rendezvous(List<ClusterMember> view, Set<String> excluded, Predicate<ClusterMember> filter) {
-		List<ClusterMember> eligible = view.stream()
+	private Rendezvous(List<ClusterMember> knownMembers, Set<String> excludedNames, Predicate<ClusterMember> filter) {
+		List<ClusterMember> eligible = knownMembers.stream()
 			.filter(filter)
 			.sorted(Comparator.comparing(ClusterMember::name))
 			.toList();
-		this.view = view;
-		this.excluded = excluded;
+		this.knownMembers = knownMembers;
+		this.excludedNames = excludedNames;
 		this.candidates = eligible.stream().map(Optional::of).toList();
 		this.nameHashes = eligible.stream().mapToLong((member) -> StableHash.of(member.name())).toArray();
 	}
@@ -63,8 +64,8 @@ final class Rendezvous {
 
 	/** Returns whether this was built from these very objects. */
 	@SuppressWarnings("ReferenceEquality")
-	boolean isOf(List<ClusterMember> members, Set<String> names) {
-		return this.view == members && this.excluded == names;
+	boolean isBuiltFrom(List<ClusterMember> members, Set<String> names) {
+		return this.knownMembers == members && this.excludedNames == names;
 	}
 
 	/** Returns the members that can own a key, sorted by name. */

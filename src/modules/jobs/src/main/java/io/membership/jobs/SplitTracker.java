@@ -16,28 +16,28 @@ import io.membership.internal.MemberDetails;
 final class SplitTracker {
 
 	/** Minimum number of failures that count as a split. */
-	private static final int LEAST = 2;
+	private static final int MIN_FAILURES = 2;
 
 	/** The failures must also amount to the cluster size divided by this. */
-	private static final int LEAST_PART = 10;
+	private static final int CLUSTER_SIZE_DIVISOR = 10;
 
 	/** Members that change together, collected until no more follow. */
-	private static final class Wave {
+	private static final class ChangeBatch {
 
-		private static final long QUIET_NANOS = 5_000_000_000L;
+		private static final long QUIET_PERIOD_NANOS = 5_000_000_000L;
 
-		private static final long LONGEST_NANOS = 60_000_000_000L;
+		private static final long MAX_DURATION_NANOS = 60_000_000_000L;
 
 		private final Set<String> names = new HashSet<>();
 
-		private long first;
+		private long firstAddedAtNanos;
 
-		private long last;
+		private long lastAddedAtNanos;
 
 		void add(String name, long now) {
-			this.first = this.names.isEmpty() ? now : this.first;
+			this.firstAddedAtNanos = this.names.isEmpty() ? now : this.firstAddedAtNanos;
 			if (this.names.add(name)) {
-				this.last = now;
+				this.lastAddedAtNanos = now;
 			}
 		}
 
@@ -45,20 +45,20 @@ final class SplitTracker {
 		 * Returns whether no other member will follow.
 		 * @param expected whether another one is about to
 		 */
-		boolean isOver(long now, boolean expected) {
-			return !this.names.isEmpty()
-					&& ((!expected && now - this.last >= QUIET_NANOS) || now - this.first >= LONGEST_NANOS);
+		boolean isComplete(long now, boolean expected) {
+			return !this.names.isEmpty() && ((!expected && now - this.lastAddedAtNanos >= QUIET_PERIOD_NANOS)
+					|| now - this.firstAddedAtNanos >= MAX_DURATION_NANOS);
 		}
 
 	}
 
-	private Set<String> present = Set.of();
+	private Set<String> previouslyPresent = Set.of();
 
-	private final Set<String> separated = new HashSet<>();
+	private final Set<String> separatedMembers = new HashSet<>();
 
-	private Wave failing = new Wave();
+	private ChangeBatch failureBatch = new ChangeBatch();
 
-	private Wave returning = new Wave();
+	private ChangeBatch returnBatch = new ChangeBatch();
 
 	/**
 	 * Compares the members with those of the previous poll.
@@ -66,7 +66,7 @@ final class SplitTracker {
 	 * @param now the time
 	 * @return the split or the merge that is now complete
 	 */
-	List<CoordinationEvent> poll(List<ClusterMember> members, long now) {
+	List<CoordinationEvent> detectSplitOrMerge(List<ClusterMember> members, long now) {
 		Set<String> seen = new HashSet<>();
 		Set<String> failed = new HashSet<>();
 		for (ClusterMember member : members) {
@@ -77,28 +77,30 @@ final class SplitTracker {
 				failed.add(member.name());
 			}
 		}
-		failed.stream().filter(this.present::contains).forEach((name) -> this.failing.add(name, now));
-		this.failing.names.retainAll(failed);
-		this.separated.stream().filter(seen::contains).forEach((name) -> this.returning.add(name, now));
-		this.returning.names.retainAll(seen);
-		this.separated.retainAll(failed);
-		this.present = seen;
+		failed.stream().filter(this.previouslyPresent::contains).forEach((name) -> this.failureBatch.add(name, now));
+		this.failureBatch.names.retainAll(failed);
+		this.separatedMembers.stream().filter(seen::contains).forEach((name) -> this.returnBatch.add(name, now));
+		this.returnBatch.names.retainAll(seen);
+		this.separatedMembers.retainAll(failed);
+		this.previouslyPresent = seen;
 		List<CoordinationEvent> events = new ArrayList<>();
-		if (this.failing.isOver(now, members.stream().map(MemberDetails::of).anyMatch(MemberDetails::suspect))) {
-			if (this.failing.names.size() >= Math.max(LEAST, (seen.size() + failed.size()) / LEAST_PART)) {
-				this.separated.addAll(this.failing.names);
-				events.add(new CoordinationEvent.Split(named(members, this.failing.names)));
+		if (this.failureBatch.isComplete(now,
+				members.stream().map(MemberDetails::of).anyMatch(MemberDetails::suspect))) {
+			if (this.failureBatch.names.size() >= Math.max(MIN_FAILURES,
+					(seen.size() + failed.size()) / CLUSTER_SIZE_DIVISOR)) {
+				this.separatedMembers.addAll(this.failureBatch.names);
+				events.add(new CoordinationEvent.Split(filterByName(members, this.failureBatch.names)));
 			}
-			this.failing = new Wave();
+			this.failureBatch = new ChangeBatch();
 		}
-		if (this.returning.isOver(now, false)) {
-			events.add(new CoordinationEvent.Merged(named(members, this.returning.names)));
-			this.returning = new Wave();
+		if (this.returnBatch.isComplete(now, false)) {
+			events.add(new CoordinationEvent.Merged(filterByName(members, this.returnBatch.names)));
+			this.returnBatch = new ChangeBatch();
 		}
 		return events;
 	}
 
-	private static List<ClusterMember> named(List<ClusterMember> members, Set<String> names) {
+	private static List<ClusterMember> filterByName(List<ClusterMember> members, Set<String> names) {
 		return members.stream().filter((member) -> names.contains(member.name())).toList();
 	}
 

@@ -72,7 +72,9 @@ class JobTests {
 			assertThat(KEYS).allSatisfy((key) -> assertThat(runners(key)).isEmpty());
 			awaitOwners(List.of(a), 2);
 			this.cluster.advance(MINUTE.multipliedBy(5));
-			assertThat(log.at(Level.WARN)).singleElement().asString().contains("no other member through its seeds");
+			assertThat(log.messagesAt(Level.WARN)).singleElement()
+				.asString()
+				.contains("no other member through its seeds");
 		}
 	}
 

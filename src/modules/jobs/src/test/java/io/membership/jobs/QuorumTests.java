@@ -121,9 +121,9 @@ class QuorumTests {
 				.start();
 			this.coordinations.start(cluster.members());
 			cluster.advance(MINUTE.minusSeconds(1));
-			assertThat(log.at(Level.WARN)).isEmpty();
+			assertThat(log.messagesAt(Level.WARN)).isEmpty();
 			cluster.advance(MINUTE.multipliedBy(5));
-			assertThat(log.at(Level.WARN)).containsExactly(
+			assertThat(log.messagesAt(Level.WARN)).containsExactly(
 					"This member has had no quorum since startup: 1 of the required 2 members are reachable");
 		}
 	}

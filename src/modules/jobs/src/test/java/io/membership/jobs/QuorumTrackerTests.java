@@ -81,7 +81,7 @@ class QuorumTrackerTests {
 		QuorumState state = QuorumState.FORMING;
 		for (int second = 0; second < seconds; second++) {
 			this.now += Duration.ofSeconds(1).toNanos();
-			state = this.tracker.poll(this.now, observation);
+			state = this.tracker.updateState(this.now, observation);
 		}
 		return state;
 	}

@@ -18,7 +18,7 @@ final class Backlog {
 	static final int MAX_PACKETS = 2000;
 
 	/** Connections that wait to be accepted. */
-	static final int MAX_ACCEPTS = 512;
+	static final int MAX_PENDING_CONNECTIONS = 512;
 
 	private final ArrayDeque<NodeEvent> inbound = new ArrayDeque<>();
 
@@ -28,17 +28,17 @@ final class Backlog {
 
 	private final int maxPacketBytes;
 
-	private int packets;
+	private int packetCount;
 
 	private int packetBytes;
 
-	private int inboundLeft;
+	private int inboundLeftInTurn;
 
-	private int tasksLeft;
+	private int tasksLeftInTurn;
 
-	private int timersLeft;
+	private int timersLeftInTurn;
 
-	private boolean tasksCounted = true;
+	private boolean tasksCountedForTurn = true;
 
 	Backlog(int maxPacketBytes) {
 		this.maxPacketBytes = maxPacketBytes;
@@ -55,11 +55,11 @@ final class Backlog {
 
 	private void addPacket(NodeEvent event) {
 		int length = event.payload().length;
-		if (this.packets == MAX_PACKETS || this.packetBytes + length > this.maxPacketBytes) {
-			event.discarded(PacketOutcome.SOCKET_FULL);
+		if (this.packetCount == MAX_PACKETS || this.packetBytes + length > this.maxPacketBytes) {
+			event.onDiscarded(PacketOutcome.SOCKET_FULL);
 			return;
 		}
-		this.packets++;
+		this.packetCount++;
 		this.packetBytes += length;
 		this.inbound.add(event);
 	}
@@ -75,27 +75,27 @@ final class Backlog {
 	 */
 	@Nullable NodeEvent next(boolean readSockets) {
 		while (!isEmpty(readSockets)) {
-			if (this.inboundLeft > 0) {
-				this.inboundLeft--;
+			if (this.inboundLeftInTurn > 0) {
+				this.inboundLeftInTurn--;
 				return takeInbound();
 			}
-			if (!this.tasksCounted) {
+			if (!this.tasksCountedForTurn) {
 				// After the packets, so that what their handlers queued comes before the
 				// timers.
-				this.tasksCounted = true;
-				this.tasksLeft = this.tasks.size();
+				this.tasksCountedForTurn = true;
+				this.tasksLeftInTurn = this.tasks.size();
 			}
-			if (this.tasksLeft > 0) {
-				this.tasksLeft--;
+			if (this.tasksLeftInTurn > 0) {
+				this.tasksLeftInTurn--;
 				return this.tasks.poll();
 			}
-			if (this.timersLeft > 0) {
-				this.timersLeft--;
+			if (this.timersLeftInTurn > 0) {
+				this.timersLeftInTurn--;
 				return this.timers.poll();
 			}
-			this.inboundLeft = readSockets ? this.inbound.size() : 0;
-			this.timersLeft = this.timers.size();
-			this.tasksCounted = false;
+			this.inboundLeftInTurn = readSockets ? this.inbound.size() : 0;
+			this.timersLeftInTurn = this.timers.size();
+			this.tasksCountedForTurn = false;
 		}
 		return null;
 	}
@@ -108,21 +108,21 @@ final class Backlog {
 	private NodeEvent takeInbound() {
 		NodeEvent event = this.inbound.remove();
 		if (event.kind == NodeEvent.Kind.PACKET) {
-			this.packets--;
+			this.packetCount--;
 			this.packetBytes -= event.payload().length;
 		}
 		return event;
 	}
 
-	void discard(PacketOutcome why) {
-		this.inbound.forEach((event) -> event.discarded(why));
+	void discardAll(PacketOutcome why) {
+		this.inbound.forEach((event) -> event.onDiscarded(why));
 		this.inbound.clear();
 		this.tasks.clear();
 		this.timers.clear();
-		this.inboundLeft = 0;
-		this.tasksLeft = 0;
-		this.timersLeft = 0;
-		this.packets = 0;
+		this.inboundLeftInTurn = 0;
+		this.tasksLeftInTurn = 0;
+		this.timersLeftInTurn = 0;
+		this.packetCount = 0;
 		this.packetBytes = 0;
 	}
 

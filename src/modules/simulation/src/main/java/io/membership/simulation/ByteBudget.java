@@ -11,7 +11,7 @@ final class ByteBudget {
 		this.limit = limit;
 	}
 
-	boolean take(int bytes) {
+	boolean tryReserve(int bytes) {
 		if (this.used + bytes > this.limit) {
 			return false;
 		}

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** The implementation of {@link Simulation}. */
 final class DefaultSimulation implements InternalSimulation {
 
-	private static final int FIRST_PICKED_PORT = 49152;
+	private static final int FIRST_DYNAMIC_PORT = 49152;
 
 	/** The heap of every node, the same on every machine. */
 	private static final long MAX_MEMORY = 1L << 30;
@@ -31,15 +31,15 @@ final class DefaultSimulation implements InternalSimulation {
 
 	private final Timeline timeline;
 
-	private final Map<InetSocketAddress, SimulatedTransport> bound = new HashMap<>();
+	private final Map<InetSocketAddress, SimulatedTransport> transportsByAddress = new HashMap<>();
 
 	private final AddressPool addresses = new AddressPool();
 
 	private final Network network;
 
-	private int nodes;
+	private int nextNodeNumber;
 
-	private UnaryOperator<TransportFactory> decorator = UnaryOperator.identity();
+	private UnaryOperator<TransportFactory> transportDecorator = UnaryOperator.identity();
 
 	DefaultSimulation(long seed) {
 		this.seed = seed;
@@ -65,12 +65,12 @@ final class DefaultSimulation implements InternalSimulation {
 
 	@Override
 	public long shapeHash() {
-		return this.timeline.trace().shape();
+		return this.timeline.trace().valueWithoutPayloads();
 	}
 
 	@Override
 	public long eventCount() {
-		return this.timeline.trace().events();
+		return this.timeline.trace().eventCount();
 	}
 
 	@Override
@@ -80,7 +80,7 @@ final class DefaultSimulation implements InternalSimulation {
 
 	@Override
 	public NodeFaults node(InetSocketAddress address) {
-		SimulatedTransport transport = this.bound.get(address);
+		SimulatedTransport transport = this.transportsByAddress.get(address);
 		if (transport == null) {
 			throw new IllegalArgumentException("No node is bound to " + address);
 		}
@@ -89,12 +89,12 @@ final class DefaultSimulation implements InternalSimulation {
 
 	@Override
 	public boolean isBound(InetSocketAddress address) {
-		return this.bound.containsKey(address);
+		return this.transportsByAddress.containsKey(address);
 	}
 
 	@Override
 	public RandomGenerator random(String purpose) {
-		return this.seeds.fork("scenario " + purpose);
+		return this.seeds.deriveRandom("scenario " + purpose);
 	}
 
 	@Override
@@ -109,7 +109,7 @@ final class DefaultSimulation implements InternalSimulation {
 
 	@Override
 	public TransportFactory transportFactory() {
-		return this.decorator.apply(new TransportFactory() {
+		return this.transportDecorator.apply(new TransportFactory() {
 
 			@Override
 			public Transport bind(TransportOptions options) throws IOException {
@@ -126,40 +126,40 @@ final class DefaultSimulation implements InternalSimulation {
 
 	@Override
 	public void decorateTransports(UnaryOperator<TransportFactory> decorator) {
-		this.decorator = decorator;
+		this.transportDecorator = decorator;
 	}
 
 	private Transport bind(TransportOptions options) throws IOException {
-		InetSocketAddress wanted = options.bind();
+		InetSocketAddress wanted = options.bindAddress();
 		if (wanted.isUnresolved() || wanted.getAddress().isAnyLocalAddress()) {
 			throw new BindException("cannot bind " + wanted + " in a simulation: every node needs a unique IP address");
 		}
 		InetSocketAddress address = wanted;
-		for (int port = FIRST_PICKED_PORT; address.getPort() == 0
+		for (int port = FIRST_DYNAMIC_PORT; address.getPort() == 0
 				|| (wanted.getPort() == 0 && isBound(address)); port++) {
 			address = new InetSocketAddress(wanted.getAddress(), port);
 		}
 		if (isBound(address)) {
 			throw new BindException("cannot bind " + address + ": already in use");
 		}
-		SimulatedNode node = new SimulatedNode(this, address, this.nodes++, options.udpReceiveBufferBytes());
+		SimulatedNode node = new SimulatedNode(this, address, this.nextNodeNumber++, options.udpReceiveBufferBytes());
 		SimulatedTransport transport = new SimulatedTransport(this, node, options);
-		this.bound.put(address, transport);
+		this.transportsByAddress.put(address, transport);
 		return transport;
 	}
 
 	void unbind(SimulatedTransport transport) {
-		this.bound.remove(transport.boundAddress(), transport);
+		this.transportsByAddress.remove(transport.boundAddress(), transport);
 	}
 
-	@Nullable SimulatedTransport boundAt(InetSocketAddress address) {
-		return this.bound.get(address);
+	@Nullable SimulatedTransport transportAt(InetSocketAddress address) {
+		return this.transportsByAddress.get(address);
 	}
 
 	@Override
 	public void after(Duration delay, Runnable action) {
-		this.timeline.push(this.timeline.in(delay.toNanos()), Timeline.TASK, () -> {
-			this.timeline.note(-1, Timeline.SCRIPT_KIND);
+		this.timeline.schedule(this.timeline.timeAfter(delay.toNanos()), Timeline.TASK_PHASE, () -> {
+			this.timeline.addToTrace(-1, Timeline.SCENARIO_ACTION_TRACE_KIND);
 			action.run();
 		});
 	}
@@ -171,41 +171,41 @@ final class DefaultSimulation implements InternalSimulation {
 
 	@Override
 	public void runFor(Duration duration) {
-		run(() -> false, duration);
+		runEventsUntil(() -> false, duration);
 	}
 
 	@Override
 	public boolean runUntil(BooleanSupplier condition, Duration limit) {
-		return run(condition, limit);
+		return runEventsUntil(condition, limit);
 	}
 
-	private boolean run(BooleanSupplier condition, Duration limit) {
-		long end = this.timeline.in(limit.toNanos());
+	private boolean runEventsUntil(BooleanSupplier condition, Duration limit) {
+		long end = this.timeline.timeAfter(limit.toNanos());
 		if (condition.getAsBoolean()) {
 			return true;
 		}
-		while (this.timeline.hasEvent(end)) {
-			this.timeline.step();
+		while (this.timeline.hasEventUntil(end)) {
+			this.timeline.runNextEvent();
 			if (condition.getAsBoolean()) {
 				return true;
 			}
 		}
-		this.timeline.idle(end);
+		this.timeline.skipTo(end);
 		return false;
 	}
 
 	@Override
 	public boolean step() {
-		if (!this.timeline.hasEvent(Long.MAX_VALUE)) {
+		if (!this.timeline.hasEventUntil(Long.MAX_VALUE)) {
 			return false;
 		}
-		this.timeline.step();
+		this.timeline.runNextEvent();
 		return true;
 	}
 
 	@Override
 	public void keepFailures(boolean keep) {
-		this.timeline.keepFailures(keep);
+		this.timeline.setContinueOnFailure(keep);
 	}
 
 	@Override

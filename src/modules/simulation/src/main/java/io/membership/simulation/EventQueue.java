@@ -18,7 +18,7 @@ final class EventQueue {
 
 	private long[] times = new long[INITIAL_CAPACITY];
 
-	private long[] orders = new long[INITIAL_CAPACITY];
+	private long[] tieBreakers = new long[INITIAL_CAPACITY];
 
 	private @Nullable Event[] events = new @Nullable Event[INITIAL_CAPACITY];
 
@@ -33,7 +33,7 @@ final class EventQueue {
 	}
 
 	/** The time of the earliest event; the queue must not be empty. */
-	long earliest() {
+	long earliestTime() {
 		return this.times[0];
 	}
 
@@ -41,19 +41,19 @@ final class EventQueue {
 		if (this.size == this.events.length) {
 			int capacity = this.size * 2;
 			this.times = Arrays.copyOf(this.times, capacity);
-			this.orders = Arrays.copyOf(this.orders, capacity);
+			this.tieBreakers = Arrays.copyOf(this.tieBreakers, capacity);
 			this.events = Arrays.copyOf(this.events, capacity);
 		}
 		int index = this.size++;
 		while (index > 0) {
 			int parent = (index - 1) >> 2;
-			if (!before(time, order, parent)) {
+			if (!isBefore(time, order, parent)) {
 				break;
 			}
-			move(parent, index);
+			moveEntry(parent, index);
 			index = parent;
 		}
-		put(index, time, order, event);
+		setEntry(index, time, order, event);
 	}
 
 	Event poll() {
@@ -63,7 +63,7 @@ final class EventQueue {
 		}
 		int last = --this.size;
 		long time = this.times[last];
-		long order = this.orders[last];
+		long order = this.tieBreakers[last];
 		Event event = this.events[last];
 		this.events[last] = null;
 		if (last > 0) {
@@ -82,33 +82,33 @@ final class EventQueue {
 			int least = first;
 			int end = Math.min(first + 4, this.size);
 			for (int child = first + 1; child < end; child++) {
-				if (before(this.times[child], this.orders[child], least)) {
+				if (isBefore(this.times[child], this.tieBreakers[child], least)) {
 					least = child;
 				}
 			}
-			if (before(time, order, least)) {
+			if (isBefore(time, order, least)) {
 				break;
 			}
-			move(least, index);
+			moveEntry(least, index);
 			index = least;
 		}
-		put(index, time, order, event);
+		setEntry(index, time, order, event);
 	}
 
-	private boolean before(long time, long order, int other) {
+	private boolean isBefore(long time, long order, int other) {
 		long otherTime = this.times[other];
-		return (time != otherTime) ? time < otherTime : order < this.orders[other];
+		return (time != otherTime) ? time < otherTime : order < this.tieBreakers[other];
 	}
 
-	private void move(int from, int to) {
+	private void moveEntry(int from, int to) {
 		this.times[to] = this.times[from];
-		this.orders[to] = this.orders[from];
+		this.tieBreakers[to] = this.tieBreakers[from];
 		this.events[to] = this.events[from];
 	}
 
-	private void put(int index, long time, long order, @Nullable Event event) {
+	private void setEntry(int index, long time, long order, @Nullable Event event) {
 		this.times[index] = time;
-		this.orders[index] = order;
+		this.tieBreakers[index] = order;
 		this.events[index] = event;
 	}
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class FrameAssembler {
 
 	/** Fills the buffer behind the received bytes, where a scanner must not look. */
-	private static final byte JUNK = (byte) 0xA5;
+	private static final byte FILLER_BYTE = (byte) 0xA5;
 
 	private final FrameScanner scanner;
 
@@ -35,7 +35,7 @@ final class FrameAssembler {
 	 * @throws FrameRefusedException if the frame is refused or over a limit
 	 */
 	byte @Nullable [] add(byte[] chunk) throws FrameRefusedException {
-		if (!this.budget.take(chunk.length)) {
+		if (!this.budget.tryReserve(chunk.length)) {
 			throw new FrameRefusedException(TransportDrop.BYTE_BUDGET, "unfinished frames exceed the byte budget");
 		}
 		append(chunk);
@@ -61,7 +61,7 @@ final class FrameAssembler {
 		if (needed > this.buffer.length) {
 			int capacity = (this.length == 0) ? needed + 16 : needed * 2;
 			this.buffer = Arrays.copyOf(this.buffer, capacity);
-			Arrays.fill(this.buffer, needed, capacity, JUNK);
+			Arrays.fill(this.buffer, needed, capacity, FILLER_BYTE);
 		}
 		System.arraycopy(chunk, 0, this.buffer, this.length, chunk.length);
 		this.length = needed;

@@ -38,9 +38,9 @@ public record LinkConditions(double loss, double duplication, double corruption,
 	 * Checks the values.
 	 */
 	public LinkConditions {
-		probability("loss", loss);
-		probability("duplication", duplication);
-		probability("corruption", corruption);
+		requireProbability("loss", loss);
+		requireProbability("duplication", duplication);
+		requireProbability("corruption", corruption);
 		if (minLatency.isNegative() || maxLatency.compareTo(minLatency) < 0) {
 			throw new IllegalArgumentException(
 					"latency must satisfy 0 <= min <= max, but is " + minLatency + " to " + maxLatency);
@@ -53,7 +53,7 @@ public record LinkConditions(double loss, double duplication, double corruption,
 		}
 	}
 
-	private static void probability(String name, double value) {
+	private static void requireProbability(String name, double value) {
 		if (!(value >= 0 && value <= 1)) {
 			throw new IllegalArgumentException(name + " must be a probability from 0 to 1, but is " + value);
 		}

@@ -9,40 +9,40 @@ import org.jspecify.annotations.Nullable;
 /** The conditions of all links; the most specific setting applies. */
 final class LinkTable {
 
-	private final Map<InetSocketAddress, Map<InetSocketAddress, LinkConditions>> links = new HashMap<>();
+	private final Map<InetSocketAddress, Map<InetSocketAddress, LinkConditions>> conditionsByLink = new HashMap<>();
 
-	private final Map<InetSocketAddress, LinkConditions> outbound = new HashMap<>();
+	private final Map<InetSocketAddress, LinkConditions> conditionsBySender = new HashMap<>();
 
-	private final Map<InetSocketAddress, LinkConditions> inbound = new HashMap<>();
+	private final Map<InetSocketAddress, LinkConditions> conditionsByReceiver = new HashMap<>();
 
-	private LinkConditions general = LinkConditions.GOOD;
+	private LinkConditions defaultConditions = LinkConditions.GOOD;
 
-	LinkConditions general() {
-		return this.general;
+	LinkConditions defaultConditions() {
+		return this.defaultConditions;
 	}
 
-	void general(LinkConditions conditions) {
-		this.general = conditions;
+	void setDefaultConditions(LinkConditions conditions) {
+		this.defaultConditions = conditions;
 	}
 
-	void link(InetSocketAddress from, InetSocketAddress to, @Nullable LinkConditions conditions) {
-		Map<InetSocketAddress, LinkConditions> destinations = this.links.computeIfAbsent(from,
+	void setLinkConditions(InetSocketAddress from, InetSocketAddress to, @Nullable LinkConditions conditions) {
+		Map<InetSocketAddress, LinkConditions> destinations = this.conditionsByLink.computeIfAbsent(from,
 				(key) -> new HashMap<>());
-		set(destinations, to, conditions);
+		putOrRemove(destinations, to, conditions);
 		if (destinations.isEmpty()) {
-			this.links.remove(from);
+			this.conditionsByLink.remove(from);
 		}
 	}
 
-	void outbound(InetSocketAddress from, @Nullable LinkConditions conditions) {
-		set(this.outbound, from, conditions);
+	void setOutboundConditions(InetSocketAddress from, @Nullable LinkConditions conditions) {
+		putOrRemove(this.conditionsBySender, from, conditions);
 	}
 
-	void inbound(InetSocketAddress to, @Nullable LinkConditions conditions) {
-		set(this.inbound, to, conditions);
+	void setInboundConditions(InetSocketAddress to, @Nullable LinkConditions conditions) {
+		putOrRemove(this.conditionsByReceiver, to, conditions);
 	}
 
-	private static void set(Map<InetSocketAddress, LinkConditions> map, InetSocketAddress address,
+	private static void putOrRemove(Map<InetSocketAddress, LinkConditions> map, InetSocketAddress address,
 			@Nullable LinkConditions conditions) {
 		if (conditions != null) {
 			map.put(address, conditions);
@@ -52,19 +52,19 @@ final class LinkTable {
 		}
 	}
 
-	LinkConditions find(InetSocketAddress from, InetSocketAddress to) {
+	LinkConditions findConditions(InetSocketAddress from, InetSocketAddress to) {
 		LinkConditions own = null;
-		if (!this.links.isEmpty()) {
-			Map<InetSocketAddress, LinkConditions> destinations = this.links.get(from);
+		if (!this.conditionsByLink.isEmpty()) {
+			Map<InetSocketAddress, LinkConditions> destinations = this.conditionsByLink.get(from);
 			own = (destinations != null) ? destinations.get(to) : null;
 		}
-		if (own == null && !this.outbound.isEmpty()) {
-			own = this.outbound.get(from);
+		if (own == null && !this.conditionsBySender.isEmpty()) {
+			own = this.conditionsBySender.get(from);
 		}
-		if (own == null && !this.inbound.isEmpty()) {
-			own = this.inbound.get(to);
+		if (own == null && !this.conditionsByReceiver.isEmpty()) {
+			own = this.conditionsByReceiver.get(to);
 		}
-		return (own != null) ? own : this.general;
+		return (own != null) ? own : this.defaultConditions;
 	}
 
 }

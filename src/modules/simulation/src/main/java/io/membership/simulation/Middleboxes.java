@@ -18,14 +18,14 @@ public final class Middleboxes {
 	private record Link(InetSocketAddress from, InetSocketAddress to) {
 	}
 
-	private final Set<Link> rejected = new HashSet<>();
+	private final Set<Link> rejectedLinks = new HashSet<>();
 
-	private final Map<InetSocketAddress, InetSocketAddress> outside = new HashMap<>();
+	private final Map<InetSocketAddress, InetSocketAddress> externalByInternalAddress = new HashMap<>();
 
-	private final Map<InetSocketAddress, InetSocketAddress> inside = new HashMap<>();
+	private final Map<InetSocketAddress, InetSocketAddress> internalByExternalAddress = new HashMap<>();
 
 	/** How often the connections of each address were forgotten. */
-	private final Map<InetSocketAddress, Integer> generations = new HashMap<>();
+	private final Map<InetSocketAddress, Integer> connectionGenerations = new HashMap<>();
 
 	private final DefaultSimulation simulation;
 
@@ -40,7 +40,7 @@ public final class Middleboxes {
 	 * @param to the node behind the firewall
 	 */
 	public void reject(InetSocketAddress from, InetSocketAddress to) {
-		this.rejected.add(new Link(from, to));
+		this.rejectedLinks.add(new Link(from, to));
 	}
 
 	/**
@@ -50,8 +50,8 @@ public final class Middleboxes {
 	 * @param seenAs the source address that the other nodes see
 	 */
 	public void translate(InetSocketAddress node, InetSocketAddress seenAs) {
-		this.outside.put(node, seenAs);
-		this.inside.put(seenAs, node);
+		this.externalByInternalAddress.put(node, seenAs);
+		this.internalByExternalAddress.put(seenAs, node);
 	}
 
 	/**
@@ -60,7 +60,7 @@ public final class Middleboxes {
 	 * @param node the address of the node
 	 */
 	public void forgetConnections(InetSocketAddress node) {
-		this.generations.merge(node, 1, Integer::sum);
+		this.connectionGenerations.merge(node, 1, Integer::sum);
 	}
 
 	/**
@@ -69,7 +69,7 @@ public final class Middleboxes {
 	 * @param node the address of the node
 	 */
 	public void resetConnections(InetSocketAddress node) {
-		cut(node, true);
+		terminateConnections(node, true);
 	}
 
 	/**
@@ -78,40 +78,40 @@ public final class Middleboxes {
 	 * @param node the address of the node
 	 */
 	public void closeConnections(InetSocketAddress node) {
-		cut(node, false);
+		terminateConnections(node, false);
 	}
 
-	private void cut(InetSocketAddress node, boolean reset) {
-		SimulatedTransport transport = this.simulation.boundAt(node);
+	private void terminateConnections(InetSocketAddress node, boolean reset) {
+		SimulatedTransport transport = this.simulation.transportAt(node);
 		if (transport != null) {
-			transport.cutStreams(reset);
+			transport.terminateStreams(reset);
 		}
 	}
 
 	/** Ends all rejections and translations. Forgotten connections are not restored. */
 	public void clear() {
-		this.rejected.clear();
-		this.outside.clear();
-		this.inside.clear();
+		this.rejectedLinks.clear();
+		this.externalByInternalAddress.clear();
+		this.internalByExternalAddress.clear();
 	}
 
 	boolean rejects(InetSocketAddress from, InetSocketAddress to) {
-		return !this.rejected.isEmpty() && this.rejected.contains(new Link(from, to));
+		return !this.rejectedLinks.isEmpty() && this.rejectedLinks.contains(new Link(from, to));
 	}
 
-	InetSocketAddress source(InetSocketAddress node) {
-		return this.outside.getOrDefault(node, node);
+	InetSocketAddress translateSource(InetSocketAddress node) {
+		return this.externalByInternalAddress.getOrDefault(node, node);
 	}
 
-	InetSocketAddress destination(InetSocketAddress to) {
-		return this.inside.getOrDefault(to, to);
+	InetSocketAddress translateDestination(InetSocketAddress to) {
+		return this.internalByExternalAddress.getOrDefault(to, to);
 	}
 
 	/**
 	 * Returns a number that changes when the connections between two nodes are forgotten.
 	 */
-	int generation(InetSocketAddress one, InetSocketAddress other) {
-		return this.generations.getOrDefault(one, 0) + this.generations.getOrDefault(other, 0);
+	int connectionGeneration(InetSocketAddress one, InetSocketAddress other) {
+		return this.connectionGenerations.getOrDefault(one, 0) + this.connectionGenerations.getOrDefault(other, 0);
 	}
 
 }

@@ -35,11 +35,11 @@ public final class Network {
 
 	private final Middleboxes middleboxes;
 
-	private final Set<InetSocketAddress> silent = new HashSet<>();
+	private final Set<InetSocketAddress> silentAddresses = new HashSet<>();
 
 	private final Map<InetSocketAddress, Traffic.Counter> traffic = new HashMap<>();
 
-	private boolean refusing = true;
+	private boolean refusesUnboundAddresses = true;
 
 	private @Nullable PacketObserver observer;
 
@@ -54,7 +54,7 @@ public final class Network {
 	 * @param conditions the conditions; {@link LinkConditions#GOOD} by default
 	 */
 	public void conditions(LinkConditions conditions) {
-		this.links.general(conditions);
+		this.links.setDefaultConditions(conditions);
 	}
 
 	/**
@@ -63,7 +63,7 @@ public final class Network {
 	 * @param max longest latency
 	 */
 	public void latency(Duration min, Duration max) {
-		this.links.general(this.links.general().withLatency(min, max));
+		this.links.setDefaultConditions(this.links.defaultConditions().withLatency(min, max));
 	}
 
 	/**
@@ -71,7 +71,7 @@ public final class Network {
 	 * @param probability that a packet is lost
 	 */
 	public void loss(double probability) {
-		this.links.general(this.links.general().withLoss(probability));
+		this.links.setDefaultConditions(this.links.defaultConditions().withLoss(probability));
 	}
 
 	/**
@@ -83,7 +83,7 @@ public final class Network {
 	 * @param conditions the conditions, or {@code null} to remove them
 	 */
 	public void link(InetSocketAddress from, InetSocketAddress to, @Nullable LinkConditions conditions) {
-		this.links.link(from, to, conditions);
+		this.links.setLinkConditions(from, to, conditions);
 	}
 
 	/**
@@ -92,7 +92,7 @@ public final class Network {
 	 * @param conditions the conditions, or {@code null} to remove them
 	 */
 	public void outbound(InetSocketAddress from, @Nullable LinkConditions conditions) {
-		this.links.outbound(from, conditions);
+		this.links.setOutboundConditions(from, conditions);
 	}
 
 	/**
@@ -101,7 +101,7 @@ public final class Network {
 	 * @param conditions the conditions, or {@code null} to remove them
 	 */
 	public void inbound(InetSocketAddress to, @Nullable LinkConditions conditions) {
-		this.links.inbound(to, conditions);
+		this.links.setInboundConditions(to, conditions);
 	}
 
 	/**
@@ -154,7 +154,7 @@ public final class Network {
 	 * as when the host itself is gone
 	 */
 	public void refuseConnections(boolean refused) {
-		this.refusing = refused;
+		this.refusesUnboundAddresses = refused;
 	}
 
 	/**
@@ -165,10 +165,10 @@ public final class Network {
 	 */
 	public void silent(InetSocketAddress address, boolean silent) {
 		if (silent) {
-			this.silent.add(address);
+			this.silentAddresses.add(address);
 		}
 		else {
-			this.silent.remove(address);
+			this.silentAddresses.remove(address);
 		}
 	}
 
@@ -206,61 +206,61 @@ public final class Network {
 		return this.traffic.values().stream().map(Traffic.Counter::snapshot).reduce(Traffic.NONE, Traffic::plus);
 	}
 
-	Traffic.Counter counter(InetSocketAddress address) {
+	Traffic.Counter trafficCounter(InetSocketAddress address) {
 		return this.traffic.computeIfAbsent(address, (key) -> new Traffic.Counter());
 	}
 
 	/** The conditions from one address to another, without cuts and partitions. */
 	LinkConditions conditions(InetSocketAddress from, InetSocketAddress to) {
-		return from.equals(to) ? LinkConditions.GOOD : this.links.find(from, to);
+		return from.equals(to) ? LinkConditions.GOOD : this.links.findConditions(from, to);
 	}
 
-	boolean connects(InetSocketAddress from, InetSocketAddress to) {
-		return from.equals(to) || this.topology.connects(from, to);
+	boolean isReachable(InetSocketAddress from, InetSocketAddress to) {
+		return from.equals(to) || this.topology.isReachable(from, to);
 	}
 
-	boolean refuses(InetSocketAddress address) {
-		return this.refusing && !this.silent.contains(address);
+	boolean refusesWhenUnbound(InetSocketAddress address) {
+		return this.refusesUnboundAddresses && !this.silentAddresses.contains(address);
 	}
 
-	void report(InetSocketAddress from, InetSocketAddress to, byte[] packet, PacketOutcome outcome) {
+	void notifyObserver(InetSocketAddress from, InetSocketAddress to, byte[] packet, PacketOutcome outcome) {
 		if (this.observer != null) {
 			try {
 				this.observer.packet(from, to, packet, outcome);
 			}
 			catch (Throwable ex) {
 				// Not thrown into the protocol that happens to be sending.
-				this.timeline.failed(ex);
+				this.timeline.recordFailure(ex);
 			}
 		}
 	}
 
 	/** Sends a packet on its way, or drops it. */
 	void send(SimulatedNode sender, InetSocketAddress address, byte[] packet, @Nullable FailureCallback onFailure) {
-		InetSocketAddress to = this.middleboxes.destination(address);
+		InetSocketAddress to = this.middleboxes.translateDestination(address);
 		LinkConditions link = conditions(sender.address, to);
-		IOException failure = writeFailure(link, to, packet);
+		IOException failure = findSendError(link, to, packet);
 		if (failure != null) {
-			report(sender.address, to, packet, PacketOutcome.UNREACHABLE);
+			notifyObserver(sender.address, to, packet, PacketOutcome.UNREACHABLE);
 			if (onFailure != null) {
 				sender.execute(() -> onFailure.failed(failure));
 			}
 			return;
 		}
-		sender.traffic.packetSent(packet.length);
-		PacketOutcome loss = lossOf(link, sender, to, packet);
+		sender.traffic.recordPacketSent(packet.length);
+		PacketOutcome loss = findDropReason(link, sender, to, packet);
 		if (loss != null) {
-			report(sender.address, to, packet, loss);
+			notifyObserver(sender.address, to, packet, loss);
 			return;
 		}
 		SplittableRandom random = sender.networkRandom;
-		deliver(link, sender, to, packet);
+		scheduleDelivery(link, sender, to, packet);
 		if (link.duplication() > 0 && random.nextDouble() < link.duplication()) {
-			deliver(link, sender, to, packet);
+			scheduleDelivery(link, sender, to, packet);
 		}
 	}
 
-	private static @Nullable IOException writeFailure(LinkConditions link, InetSocketAddress to, byte[] packet) {
+	private static @Nullable IOException findSendError(LinkConditions link, InetSocketAddress to, byte[] packet) {
 		if (packet.length > LinkConditions.MAX_UDP_PAYLOAD) {
 			return new IOException("message too long: " + packet.length + " bytes to " + to);
 		}
@@ -270,15 +270,15 @@ public final class Network {
 		return null;
 	}
 
-	private @Nullable PacketOutcome lossOf(LinkConditions link, SimulatedNode sender, InetSocketAddress to,
+	private @Nullable PacketOutcome findDropReason(LinkConditions link, SimulatedNode sender, InetSocketAddress to,
 			byte[] packet) {
-		if (link.packetsBlocked() || !connects(sender.address, to)) {
+		if (link.packetsBlocked() || !isReachable(sender.address, to)) {
 			return PacketOutcome.BLOCKED;
 		}
 		if (packet.length > link.maxDatagramBytes()) {
 			return PacketOutcome.TOO_BIG;
 		}
-		if (link.packetsPerSecond() > 0 && sender.packetsThisSecond() > link.packetsPerSecond()) {
+		if (link.packetsPerSecond() > 0 && sender.incrementPacketsThisSecond() > link.packetsPerSecond()) {
 			return PacketOutcome.LOST;
 		}
 		if (link.loss() > 0 && sender.networkRandom.nextDouble() < link.loss()) {
@@ -287,7 +287,7 @@ public final class Network {
 		return null;
 	}
 
-	private void deliver(LinkConditions link, SimulatedNode sender, InetSocketAddress to, byte[] packet) {
+	private void scheduleDelivery(LinkConditions link, SimulatedNode sender, InetSocketAddress to, byte[] packet) {
 		SplittableRandom random = sender.networkRandom;
 		// A copy for each delivery: nodes share no memory in the real world either.
 		byte[] copy = packet.clone();
@@ -296,8 +296,8 @@ public final class Network {
 				copy[random.nextInt(copy.length)] ^= (byte) random.nextInt(1, 256);
 			}
 		}
-		this.timeline.push(this.timeline.in(randomLatencyNanos(link, random)), Timeline.INBOUND,
-				new PacketEvent(this.simulation, this.middleboxes.source(sender.address), to, copy));
+		this.timeline.schedule(this.timeline.timeAfter(randomLatencyNanos(link, random)), Timeline.INBOUND_PHASE,
+				new PacketEvent(this.simulation, this.middleboxes.translateSource(sender.address), to, copy));
 	}
 
 	static long randomLatencyNanos(LinkConditions link, SplittableRandom random) {

@@ -28,7 +28,7 @@ abstract class NodeEvent implements Event {
 	}
 
 	/** The node cannot take the event any more, or its socket buffer is full. */
-	void discarded(PacketOutcome why) {
+	void onDiscarded(PacketOutcome why) {
 	}
 
 	boolean isInbound() {
@@ -36,13 +36,13 @@ abstract class NodeEvent implements Event {
 	}
 
 	/** A task or a timer. */
-	static final class Work extends NodeEvent {
+	static final class TaskEvent extends NodeEvent {
 
 		private final SimulatedNode node;
 
 		private final Runnable task;
 
-		Work(SimulatedNode node, Kind kind, Runnable task) {
+		TaskEvent(SimulatedNode node, Kind kind, Runnable task) {
 			super(kind);
 			this.node = node;
 			this.task = task;
@@ -50,7 +50,7 @@ abstract class NodeEvent implements Event {
 
 		@Override
 		public void fire() {
-			this.node.arrive(this);
+			this.node.dispatchEvent(this);
 		}
 
 		@Override

@@ -51,7 +51,7 @@ public final class NodeFaults {
 	 * @param perEvent how long; zero for a healthy node
 	 */
 	public void slow(Duration perEvent) {
-		this.transport.node().slow(perEvent);
+		this.transport.node().setTimePerEvent(perEvent);
 	}
 
 	/**
@@ -70,7 +70,7 @@ public final class NodeFaults {
 	 * @param duration from now
 	 */
 	public void stickBlocking(Duration duration) {
-		this.transport.node().stickBlocking(duration);
+		this.transport.node().stallBlockingExecutor(duration);
 	}
 
 	/**
@@ -86,13 +86,13 @@ public final class NodeFaults {
 	 * @param speed seconds of the node in a second; 1 for a good clock
 	 */
 	public void drift(double speed) {
-		this.transport.node().drift(speed);
+		this.transport.node().setClockSpeed(speed);
 	}
 
 	/**
 	 * Kills the process: no callback is called, nothing is sent, and the address can be
-	 * bound again. {@link Network#refuseConnections} and {@link Network#silent} decide
-	 * how its streams end.
+	 * bound again. {@link Network#refuseConnections} and {@link Network#silentAddresses}
+	 * decide how its streams end.
 	 */
 	public void crash() {
 		this.transport.crash();

@@ -27,19 +27,19 @@ final class PacketEvent extends NodeEvent {
 
 	@Override
 	public void fire() {
-		this.receiver = this.simulation.boundAt(this.to);
+		this.receiver = this.simulation.transportAt(this.to);
 		if (this.receiver == null) {
-			discarded(PacketOutcome.NO_LISTENER);
+			onDiscarded(PacketOutcome.NO_LISTENER);
 		}
 		else {
-			this.receiver.node().arrive(this);
+			this.receiver.node().dispatchEvent(this);
 		}
 	}
 
 	@Override
 	void handle() {
 		if (this.receiver != null) {
-			this.simulation.network().report(this.from, this.to, this.packet, PacketOutcome.DELIVERED);
+			this.simulation.network().notifyObserver(this.from, this.to, this.packet, PacketOutcome.DELIVERED);
 			this.receiver.receivePacket(this.from, this.packet);
 		}
 	}
@@ -50,8 +50,8 @@ final class PacketEvent extends NodeEvent {
 	}
 
 	@Override
-	void discarded(PacketOutcome why) {
-		this.simulation.network().report(this.from, this.to, this.packet, why);
+	void onDiscarded(PacketOutcome why) {
+		this.simulation.network().notifyObserver(this.from, this.to, this.packet, why);
 	}
 
 }

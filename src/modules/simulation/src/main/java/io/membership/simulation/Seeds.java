@@ -15,7 +15,7 @@ final class Seeds {
 
 	private final long seed;
 
-	private final Map<InetSocketAddress, Integer> lives = new HashMap<>();
+	private final Map<InetSocketAddress, Integer> startCountByAddress = new HashMap<>();
 
 	Seeds(long seed) {
 		this.seed = seed;
@@ -24,11 +24,11 @@ final class Seeds {
 	/**
 	 * Returns a new name for a node at an address; a restart does not repeat its draws.
 	 */
-	String nextLife(InetSocketAddress address) {
-		return address + "#" + this.lives.merge(address, 1, Integer::sum);
+	String nextRunName(InetSocketAddress address) {
+		return address + "#" + this.startCountByAddress.merge(address, 1, Integer::sum);
 	}
 
-	SplittableRandom fork(String name) {
+	SplittableRandom deriveRandom(String name) {
 		long state = this.seed;
 		for (byte part : name.getBytes(StandardCharsets.UTF_8)) {
 			state = TraceHash.mix(state ^ part);

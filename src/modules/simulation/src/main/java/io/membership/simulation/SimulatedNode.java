@@ -25,9 +25,9 @@ final class SimulatedNode implements NodeRuntime {
 	/** The wall clock starts here, independent of the real date. */
 	static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
 
-	private static final long MIN_BLOCKING_DELAY = 10_000;
+	private static final long MIN_BLOCKING_DELAY_NANOS = 10_000;
 
-	private static final long MAX_BLOCKING_DELAY = 200_000;
+	private static final long MAX_BLOCKING_DELAY_NANOS = 200_000;
 
 	private static final long NANOS_PER_SECOND = 1_000_000_000;
 
@@ -44,30 +44,30 @@ final class SimulatedNode implements NodeRuntime {
 
 	private final LoopRandom random;
 
-	private final SplittableRandom blockingRandom;
+	private final SplittableRandom blockingDelayRandom;
 
-	private final long clockOrigin;
+	private final long clockOriginNanos;
 
 	private final Backlog backlog;
 
-	private final Event nextTask = this::runNextTask;
+	private final Event runNextTaskEvent = this::runNextTask;
 
-	private final List<Runnable> heldBlocking = new ArrayList<>();
+	private final List<Runnable> deferredBlockingTasks = new ArrayList<>();
 
-	private @Nullable Runnable whenUncaught;
+	private @Nullable Runnable uncaughtExceptionHandler;
 
-	private long wallClockOffset;
+	private long wallClockOffsetNanos;
 
-	private double speed = 1;
+	private double clockSpeed = 1;
 
 	/** When the clock began to run at this speed, and what it showed then. */
-	private long speedSince;
+	private long speedChangedAtNanos;
 
-	private long clockThen;
+	private long clockAtSpeedChangeNanos;
 
-	private long second;
+	private long rateLimitSecond;
 
-	private int packets;
+	private int packetsInRateLimitSecond;
 
 	private boolean dead;
 
@@ -75,56 +75,56 @@ final class SimulatedNode implements NodeRuntime {
 
 	private boolean readsSockets;
 
-	private boolean behind;
+	private boolean backlogged;
 
-	private long turnToken;
+	private long loopTurnGeneration;
 
-	private long pausedUntil;
+	private long pausedUntilNanos;
 
-	private long busyUntil;
+	private long busyUntilNanos;
 
-	private long stuckUntil;
+	private long executorStalledUntilNanos;
 
 	private long nanosPerEvent;
 
 	private long pausedNanos;
 
-	private long quotaToken;
+	private long throttleGeneration;
 
 	SimulatedNode(DefaultSimulation simulation, InetSocketAddress address, int number, int socketBufferBytes) {
 		this.timeline = simulation.timeline();
 		this.address = address;
 		this.number = number;
 		this.backlog = new Backlog(socketBufferBytes);
-		this.traffic = simulation.network().counter(address);
-		String life = simulation.seeds().nextLife(address);
-		this.random = new LoopRandom(this, simulation.seeds().fork("node " + life));
-		this.networkRandom = simulation.seeds().fork("network " + life);
-		this.blockingRandom = simulation.seeds().fork("blocking " + life);
+		this.traffic = simulation.network().trafficCounter(address);
+		String life = simulation.seeds().nextRunName(address);
+		this.random = new LoopRandom(this, simulation.seeds().deriveRandom("node " + life));
+		this.networkRandom = simulation.seeds().deriveRandom("network " + life);
+		this.blockingDelayRandom = simulation.seeds().deriveRandom("blocking " + life);
 		// Only differences of nanoTime mean anything; code that takes 0 for "never" or
 		// expects it to be positive must fail here and not in production.
-		this.clockOrigin = simulation.seeds().fork("clock " + life).nextLong() >> 2;
+		this.clockOriginNanos = simulation.seeds().deriveRandom("clock " + life).nextLong() >> 2;
 	}
 
 	@Override
 	public long nanoTime() {
-		return this.clockOrigin + clock();
+		return this.clockOriginNanos + localElapsedNanos();
 	}
 
 	@Override
 	public Instant wallClock() {
-		return EPOCH.plusNanos(clock()).plusNanos(this.wallClockOffset);
+		return EPOCH.plusNanos(localElapsedNanos()).plusNanos(this.wallClockOffsetNanos);
 	}
 
-	private long clock() {
-		long passed = this.timeline.now() - this.speedSince;
-		return this.clockThen + ((this.speed != 1) ? (long) (passed * this.speed) : passed);
+	private long localElapsedNanos() {
+		long passed = this.timeline.now() - this.speedChangedAtNanos;
+		return this.clockAtSpeedChangeNanos + ((this.clockSpeed != 1) ? (long) (passed * this.clockSpeed) : passed);
 	}
 
-	void drift(double newSpeed) {
-		this.clockThen = clock();
-		this.speedSince = this.timeline.now();
-		this.speed = newSpeed;
+	void setClockSpeed(double newSpeed) {
+		this.clockAtSpeedChangeNanos = localElapsedNanos();
+		this.speedChangedAtNanos = this.timeline.now();
+		this.clockSpeed = newSpeed;
 	}
 
 	@Override
@@ -134,7 +134,7 @@ final class SimulatedNode implements NodeRuntime {
 
 	@Override
 	public boolean inEventLoop() {
-		return this.timeline.current() == this;
+		return this.timeline.currentNode() == this;
 	}
 
 	@Override
@@ -144,25 +144,25 @@ final class SimulatedNode implements NodeRuntime {
 		}
 		// The queue is the same whether the node is behind or not, so that tasks keep
 		// their order when it falls behind in between.
-		this.backlog.add(new NodeEvent.Work(this, NodeEvent.Kind.TASK, task));
-		if (!this.behind) {
-			this.timeline.push(this.timeline.now(), Timeline.TASK, this.nextTask);
+		this.backlog.add(new NodeEvent.TaskEvent(this, NodeEvent.Kind.TASK, task));
+		if (!this.backlogged) {
+			this.timeline.schedule(this.timeline.now(), Timeline.TASK_PHASE, this.runNextTaskEvent);
 		}
 	}
 
 	private void runNextTask() {
-		NodeEvent task = (this.dead || this.behind) ? null : this.backlog.nextTask();
+		NodeEvent task = (this.dead || this.backlogged) ? null : this.backlog.nextTask();
 		if (task != null) {
-			processOnTime(task);
+			processImmediately(task);
 		}
 	}
 
 	@Override
 	public void schedule(long delayNanos, Runnable task) {
 		if (!this.dead) {
-			long delay = (this.speed != 1) ? (long) Math.ceil(delayNanos / this.speed) : delayNanos;
-			this.timeline.push(this.timeline.in(delay), Timeline.TIMER,
-					new NodeEvent.Work(this, NodeEvent.Kind.TIMER, task));
+			long delay = (this.clockSpeed != 1) ? (long) Math.ceil(delayNanos / this.clockSpeed) : delayNanos;
+			this.timeline.schedule(this.timeline.timeAfter(delay), Timeline.TIMER_PHASE,
+					new NodeEvent.TaskEvent(this, NodeEvent.Kind.TIMER, task));
 		}
 	}
 
@@ -172,7 +172,7 @@ final class SimulatedNode implements NodeRuntime {
 	}
 
 	@Override
-	public Executor blocking() {
+	public Executor blockingExecutor() {
 		return this::executeBlocking;
 	}
 
@@ -180,8 +180,9 @@ final class SimulatedNode implements NodeRuntime {
 		if (this.crashed) {
 			return;
 		}
-		long delay = this.blockingRandom.nextLong(MIN_BLOCKING_DELAY, MAX_BLOCKING_DELAY) + this.nanosPerEvent;
-		this.timeline.push(this.timeline.in(delay), Timeline.TASK, () -> runBlocking(task));
+		long delay = this.blockingDelayRandom.nextLong(MIN_BLOCKING_DELAY_NANOS, MAX_BLOCKING_DELAY_NANOS)
+				+ this.nanosPerEvent;
+		this.timeline.schedule(this.timeline.timeAfter(delay), Timeline.TASK_PHASE, () -> runBlocking(task));
 	}
 
 	private void runBlocking(Runnable task) {
@@ -189,109 +190,109 @@ final class SimulatedNode implements NodeRuntime {
 			return;
 		}
 		long now = this.timeline.now();
-		if (now < this.pausedUntil || now < this.stuckUntil) {
-			this.heldBlocking.add(task);
+		if (now < this.pausedUntilNanos || now < this.executorStalledUntilNanos) {
+			this.deferredBlockingTasks.add(task);
 			return;
 		}
-		this.timeline.note(this.number, Timeline.BLOCKING_KIND);
+		this.timeline.addToTrace(this.number, Timeline.BLOCKING_TASK_TRACE_KIND);
 		task.run();
 	}
 
-	private void releaseBlocking() {
-		List<Runnable> held = List.copyOf(this.heldBlocking);
-		this.heldBlocking.clear();
+	private void resubmitBlockingTasks() {
+		List<Runnable> held = List.copyOf(this.deferredBlockingTasks);
+		this.deferredBlockingTasks.clear();
 		held.forEach(this::executeBlocking);
 	}
 
-	void whenUncaught(Runnable action) {
-		this.whenUncaught = action;
+	void setUncaughtExceptionHandler(Runnable action) {
+		this.uncaughtExceptionHandler = action;
 	}
 
-	void uncaught() {
-		if (this.whenUncaught != null) {
-			this.whenUncaught.run();
+	void onUncaughtException() {
+		if (this.uncaughtExceptionHandler != null) {
+			this.uncaughtExceptionHandler.run();
 		}
 	}
 
 	/** Counts a packet; returns how many this node has sent in the present second. */
-	int packetsThisSecond() {
+	int incrementPacketsThisSecond() {
 		long now = this.timeline.now() / NANOS_PER_SECOND;
-		this.packets = (now == this.second) ? this.packets + 1 : 1;
-		this.second = now;
-		return this.packets;
+		this.packetsInRateLimitSecond = (now == this.rateLimitSecond) ? this.packetsInRateLimitSecond + 1 : 1;
+		this.rateLimitSecond = now;
+		return this.packetsInRateLimitSecond;
 	}
 
 	/** Handles a due event now, or adds it to the backlog if the node is busy. */
-	void arrive(NodeEvent event) {
+	void dispatchEvent(NodeEvent event) {
 		if (this.dead) {
-			event.discarded(PacketOutcome.NO_LISTENER);
+			event.onDiscarded(PacketOutcome.NO_LISTENER);
 		}
-		else if (this.behind || (!this.readsSockets && event.isInbound())) {
+		else if (this.backlogged || (!this.readsSockets && event.isInbound())) {
 			this.backlog.add(event);
 		}
 		else {
-			processOnTime(event);
+			processImmediately(event);
 		}
 	}
 
-	private void processOnTime(NodeEvent event) {
-		process(event);
+	private void processImmediately(NodeEvent event) {
+		processEvent(event);
 		if (this.nanosPerEvent > 0 && !this.dead) {
-			fallBehind(this.busyUntil);
+			deferEventsUntil(this.busyUntilNanos);
 		}
 	}
 
-	private void process(NodeEvent event) {
-		this.busyUntil = this.timeline.in(this.nanosPerEvent);
-		this.timeline.handle(this, event);
+	private void processEvent(NodeEvent event) {
+		this.busyUntilNanos = this.timeline.timeAfter(this.nanosPerEvent);
+		this.timeline.runOnNode(this, event);
 	}
 
-	private void fallBehind(long until) {
-		this.behind = true;
-		long token = ++this.turnToken;
-		this.timeline.push(until, Timeline.INBOUND, () -> turn(token));
+	private void deferEventsUntil(long until) {
+		this.backlogged = true;
+		long token = ++this.loopTurnGeneration;
+		this.timeline.schedule(until, Timeline.INBOUND_PHASE, () -> processBacklog(token));
 	}
 
-	private void turn(long token) {
-		if (this.dead || token != this.turnToken) {
+	private void processBacklog(long token) {
+		if (this.dead || token != this.loopTurnGeneration) {
 			return;
 		}
 		long now = this.timeline.now();
-		long idleUntil = Math.max(this.pausedUntil, this.busyUntil);
+		long idleUntil = Math.max(this.pausedUntilNanos, this.busyUntilNanos);
 		if (now < idleUntil) {
-			fallBehind(idleUntil);
+			deferEventsUntil(idleUntil);
 			return;
 		}
-		if (!this.heldBlocking.isEmpty() && now >= this.stuckUntil) {
-			releaseBlocking();
+		if (!this.deferredBlockingTasks.isEmpty() && now >= this.executorStalledUntilNanos) {
+			resubmitBlockingTasks();
 		}
 		NodeEvent event = this.backlog.next(this.readsSockets);
 		if (event != null) {
-			process(event);
+			processEvent(event);
 		}
-		if (this.dead || token != this.turnToken) {
+		if (this.dead || token != this.loopTurnGeneration) {
 			return;
 		}
-		if (now < this.busyUntil || now < this.pausedUntil || !this.backlog.isEmpty(this.readsSockets)) {
-			fallBehind(Math.max(now, this.busyUntil));
+		if (now < this.busyUntilNanos || now < this.pausedUntilNanos || !this.backlog.isEmpty(this.readsSockets)) {
+			deferEventsUntil(Math.max(now, this.busyUntilNanos));
 		}
 		else {
-			this.behind = false;
+			this.backlogged = false;
 		}
 	}
 
-	void readSockets() {
+	void startReadingSockets() {
 		this.readsSockets = true;
-		if (!this.behind) {
-			fallBehind(this.timeline.now());
+		if (!this.backlogged) {
+			deferEventsUntil(this.timeline.now());
 		}
 	}
 
 	/** Nothing of a dead node runs any more, except blocking tasks after a close. */
-	void die(boolean crash) {
+	void terminate(boolean crash) {
 		this.dead = true;
 		this.crashed |= crash;
-		this.backlog.discard(PacketOutcome.NO_LISTENER);
+		this.backlog.discardAll(PacketOutcome.NO_LISTENER);
 	}
 
 	boolean isDead() {
@@ -299,53 +300,55 @@ final class SimulatedNode implements NodeRuntime {
 	}
 
 	void pause(long nanos) {
-		this.pausedUntil = Math.max(this.pausedUntil, this.timeline.in(nanos));
-		if (!this.behind) {
-			fallBehind(this.pausedUntil);
+		this.pausedUntilNanos = Math.max(this.pausedUntilNanos, this.timeline.timeAfter(nanos));
+		if (!this.backlogged) {
+			deferEventsUntil(this.pausedUntilNanos);
 		}
 	}
 
 	void resume() {
-		this.pausedUntil = this.timeline.now();
-		if (this.behind) {
-			fallBehind(this.pausedUntil);
+		this.pausedUntilNanos = this.timeline.now();
+		if (this.backlogged) {
+			deferEventsUntil(this.pausedUntilNanos);
 		}
 	}
 
 	/** Whether the loop is behind, so that it does not accept connections immediately. */
-	boolean isBehind() {
-		return this.behind || !this.readsSockets;
+	boolean isBacklogged() {
+		return this.backlogged || !this.readsSockets;
 	}
 
 	/** Runs the node for only a part of each period; a whole period removes the limit. */
 	void throttle(long running, long period) {
-		endOfQuota(running, period, ++this.quotaToken);
+		scheduleThrottlePause(running, period, ++this.throttleGeneration);
 	}
 
-	private void endOfQuota(long running, long period, long token) {
+	private void scheduleThrottlePause(long running, long period, long token) {
 		long held = period - running;
 		if (held > 0) {
-			this.timeline.push(this.timeline.in(running), Timeline.TASK, () -> {
-				if (!this.dead && token == this.quotaToken) {
+			this.timeline.schedule(this.timeline.timeAfter(running), Timeline.TASK_PHASE, () -> {
+				if (!this.dead && token == this.throttleGeneration) {
 					pause(held);
 					this.pausedNanos += held;
-					this.timeline.push(this.timeline.in(held), Timeline.TASK, () -> endOfQuota(running, period, token));
+					this.timeline.schedule(this.timeline.timeAfter(held), Timeline.TASK_PHASE,
+							() -> scheduleThrottlePause(running, period, token));
 				}
 			});
 		}
 	}
 
-	void slow(Duration perEvent) {
+	void setTimePerEvent(Duration perEvent) {
 		this.nanosPerEvent = perEvent.toNanos();
 	}
 
-	void stickBlocking(Duration duration) {
-		this.stuckUntil = Math.max(this.stuckUntil, this.timeline.in(duration.toNanos()));
-		this.timeline.push(this.stuckUntil, Timeline.TASK, this::releaseBlocking);
+	void stallBlockingExecutor(Duration duration) {
+		this.executorStalledUntilNanos = Math.max(this.executorStalledUntilNanos,
+				this.timeline.timeAfter(duration.toNanos()));
+		this.timeline.schedule(this.executorStalledUntilNanos, Timeline.TASK_PHASE, this::resubmitBlockingTasks);
 	}
 
 	void stepWallClock(Duration step) {
-		this.wallClockOffset += step.toNanos();
+		this.wallClockOffsetNanos += step.toNanos();
 	}
 
 	@Override

@@ -15,16 +15,16 @@ import java.util.concurrent.TimeUnit;
 /** The wire between the two ends of a stream. */
 final class SimulatedStream {
 
-	private static final long SYN_RETRY = TimeUnit.SECONDS.toNanos(1);
+	private static final long SYN_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	private static final long DATA_RETRY = TimeUnit.MILLISECONDS.toNanos(200);
+	private static final long DATA_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-	private static final long GIVE_UP_RETRY = TimeUnit.SECONDS.toNanos(64);
+	private static final long MAX_RETRY_DELAY_NANOS = TimeUnit.SECONDS.toNanos(64);
 
 	private static final int MAX_CHUNKS = 4;
 
 	/** Half of the chunk boundaries fall in the header, where scanner bugs are likely. */
-	private static final int HEADER = 24;
+	private static final int HEADER_BYTES = 24;
 
 	final DefaultSimulation simulation;
 
@@ -33,106 +33,109 @@ final class SimulatedStream {
 	final SimulatedNode clientNode;
 
 	/** The client's ephemeral address, which the server sees. */
-	final InetSocketAddress local;
+	final InetSocketAddress clientAddress;
 
-	final InetSocketAddress remote;
+	final InetSocketAddress serverAddress;
 
-	private final int generation;
+	private final int natGeneration;
 
 	/** A host that has vanished does not retransmit. */
 	private boolean clientVanished;
 
 	private boolean serverVanished;
 
-	SimulatedStream(DefaultSimulation simulation, SimulatedNode clientNode, InetSocketAddress local,
-			InetSocketAddress remote) {
+	SimulatedStream(DefaultSimulation simulation, SimulatedNode clientNode, InetSocketAddress clientAddress,
+			InetSocketAddress serverAddress) {
 		this.simulation = simulation;
 		this.timeline = simulation.timeline();
 		this.clientNode = clientNode;
-		this.local = local;
-		this.remote = remote;
-		this.generation = presentGeneration();
+		this.clientAddress = clientAddress;
+		this.serverAddress = serverAddress;
+		this.natGeneration = currentNatGeneration();
 	}
 
-	private int presentGeneration() {
-		return this.simulation.network().middleboxes().generation(this.clientNode.address, this.remote);
+	private int currentNatGeneration() {
+		return this.simulation.network()
+			.middleboxes()
+			.connectionGeneration(this.clientNode.address, this.serverAddress);
 	}
 
-	LinkConditions toServer() {
-		return this.simulation.network().conditions(this.clientNode.address, this.remote);
+	LinkConditions conditionsToServer() {
+		return this.simulation.network().conditions(this.clientNode.address, this.serverAddress);
 	}
 
 	/**
 	 * Retransmits the SYN until it is answered or the client gives up.
 	 */
-	void synToServer(SynAnswer answer) {
-		synToServer(SYN_RETRY, answer);
+	void sendSyn(ConnectAttempt answer) {
+		sendSyn(SYN_RETRY_NANOS, answer);
 	}
 
-	private void synToServer(long retry, SynAnswer answer) {
-		if (!answer.isWanted() || retry > GIVE_UP_RETRY) {
+	private void sendSyn(long retry, ConnectAttempt answer) {
+		if (!answer.isPending() || retry > MAX_RETRY_DELAY_NANOS) {
 			return;
 		}
-		Runnable again = () -> synToServer(retry * 2, answer);
-		LinkConditions link = toServer();
-		if (isLost(link, true)) {
-			this.timeline.push(this.timeline.in(retry), Timeline.INBOUND, again::run);
+		Runnable again = () -> sendSyn(retry * 2, answer);
+		LinkConditions link = conditionsToServer();
+		if (isSegmentLost(link, true)) {
+			this.timeline.schedule(this.timeline.timeAfter(retry), Timeline.INBOUND_PHASE, again::run);
 			return;
 		}
-		this.timeline.push(this.timeline.in(latency(link)), Timeline.INBOUND, () -> {
-			if (!answer.arrives()) {
-				this.timeline.push(this.timeline.in(retry), Timeline.INBOUND, again::run);
+		this.timeline.schedule(this.timeline.timeAfter(randomLatencyNanos(link)), Timeline.INBOUND_PHASE, () -> {
+			if (!answer.tryAnswerSyn()) {
+				this.timeline.schedule(this.timeline.timeAfter(retry), Timeline.INBOUND_PHASE, again::run);
 			}
 		});
 	}
 
 	/** Sends a segment without data to the server, or to the client. */
-	void carry(boolean toServer, Runnable arrival) {
-		carry(toServer, DATA_RETRY, arrival, () -> {
+	void sendSegment(boolean toServer, Runnable arrival) {
+		sendSegment(toServer, DATA_RETRY_NANOS, arrival, () -> {
 		});
 	}
 
-	private void carry(boolean toServer, long retry, Runnable arrival, Runnable givenUp) {
-		if ((toServer ? this.clientVanished : this.serverVanished) || retry > GIVE_UP_RETRY) {
+	private void sendSegment(boolean toServer, long retry, Runnable arrival, Runnable givenUp) {
+		if ((toServer ? this.clientVanished : this.serverVanished) || retry > MAX_RETRY_DELAY_NANOS) {
 			givenUp.run();
 			return;
 		}
-		LinkConditions link = toServer ? toServer()
-				: this.simulation.network().conditions(this.remote, this.clientNode.address);
-		if (isLost(link, toServer)) {
-			this.timeline.push(this.timeline.in(retry), Timeline.INBOUND,
-					() -> carry(toServer, retry * 2, arrival, givenUp));
+		LinkConditions link = toServer ? conditionsToServer()
+				: this.simulation.network().conditions(this.serverAddress, this.clientNode.address);
+		if (isSegmentLost(link, toServer)) {
+			this.timeline.schedule(this.timeline.timeAfter(retry), Timeline.INBOUND_PHASE,
+					() -> sendSegment(toServer, retry * 2, arrival, givenUp));
 		}
 		else {
-			this.timeline.push(this.timeline.in(latency(link)), Timeline.INBOUND, arrival::run);
+			this.timeline.schedule(this.timeline.timeAfter(randomLatencyNanos(link)), Timeline.INBOUND_PHASE,
+					arrival::run);
 		}
 	}
 
 	/** Sends a frame in one or several chunks. */
-	void carryFrame(boolean toServer, byte[] frame, FrameCarriage carriage) {
-		carryChunk(toServer, frame, cuts(frame.length), 0, carriage);
+	void sendFrame(boolean toServer, byte[] frame, FrameTransfer carriage) {
+		sendChunk(toServer, frame, randomChunkBoundaries(frame.length), 0, carriage);
 	}
 
-	private void carryChunk(boolean toServer, byte[] frame, int[] cuts, int index, FrameCarriage carriage) {
+	private void sendChunk(boolean toServer, byte[] frame, int[] cuts, int index, FrameTransfer carriage) {
 		if (index == cuts.length - 1) {
-			carry(toServer, DATA_RETRY, carriage::endArrives, carriage::givenUp);
+			sendSegment(toServer, DATA_RETRY_NANOS, carriage::onComplete, carriage::onAbandoned);
 			return;
 		}
 		byte[] chunk = Arrays.copyOfRange(frame, cuts[index], cuts[index + 1]);
-		carry(toServer, DATA_RETRY, () -> {
-			carriage.chunkArrives(chunk);
-			carryChunk(toServer, frame, cuts, index + 1, carriage);
-		}, carriage::givenUp);
+		sendSegment(toServer, DATA_RETRY_NANOS, () -> {
+			carriage.onChunk(chunk);
+			sendChunk(toServer, frame, cuts, index + 1, carriage);
+		}, carriage::onAbandoned);
 	}
 
 	/** Where a frame is cut into chunks: whole in half of the cases. */
-	private int[] cuts(int length) {
+	private int[] randomChunkBoundaries(int length) {
 		SplittableRandom random = this.clientNode.networkRandom;
 		int chunks = random.nextBoolean() ? 1 : random.nextInt(2, MAX_CHUNKS + 1);
 		int[] cuts = new int[chunks + 1];
 		cuts[chunks] = length;
 		for (int index = 1; index < chunks; index++) {
-			int bound = random.nextBoolean() ? Math.min(length, HEADER) : length;
+			int bound = random.nextBoolean() ? Math.min(length, HEADER_BYTES) : length;
 			cuts[index] = (bound > 0) ? random.nextInt(bound) : 0;
 		}
 		Arrays.sort(cuts);
@@ -141,7 +144,7 @@ final class SimulatedStream {
 	}
 
 	/** The host of one end disappears silently. */
-	void vanish(boolean client) {
+	void markHostVanished(boolean client) {
 		if (client) {
 			this.clientVanished = true;
 		}
@@ -150,41 +153,41 @@ final class SimulatedStream {
 		}
 	}
 
-	private boolean isLost(LinkConditions link, boolean toServer) {
-		InetSocketAddress from = toServer ? this.clientNode.address : this.remote;
-		InetSocketAddress to = toServer ? this.remote : this.clientNode.address;
-		return this.generation != presentGeneration() || link.streamsBlocked() || link.unreachable()
-				|| !this.simulation.network().connects(from, to)
+	private boolean isSegmentLost(LinkConditions link, boolean toServer) {
+		InetSocketAddress from = toServer ? this.clientNode.address : this.serverAddress;
+		InetSocketAddress to = toServer ? this.serverAddress : this.clientNode.address;
+		return this.natGeneration != currentNatGeneration() || link.streamsBlocked() || link.unreachable()
+				|| !this.simulation.network().isReachable(from, to)
 				|| (link.loss() > 0 && this.clientNode.networkRandom.nextDouble() < link.loss());
 	}
 
-	private long latency(LinkConditions link) {
+	private long randomLatencyNanos(LinkConditions link) {
 		return Network.randomLatencyNanos(link, this.clientNode.networkRandom);
 	}
 
 	/** Follows the progress of a frame in transit. */
-	interface FrameCarriage {
+	interface FrameTransfer {
 
-		void chunkArrives(byte[] chunk);
+		void onChunk(byte[] chunk);
 
-		void endArrives();
+		void onComplete();
 
 		/** The rest never arrives. */
-		void givenUp();
+		void onAbandoned();
 
 	}
 
 	/** A connection attempt whose SYN is in transit. */
-	interface SynAnswer {
+	interface ConnectAttempt {
 
 		/** Whether the client still wants to connect. */
-		boolean isWanted();
+		boolean isPending();
 
 		/**
 		 * The segment arrives at the server's host.
 		 * @return whether there is any answer, so that it need not be repeated
 		 */
-		boolean arrives();
+		boolean tryAnswerSyn();
 
 	}
 

@@ -35,16 +35,16 @@ final class SimulatedTransport implements Transport {
 
 	private final ByteBudget budget;
 
-	private final Map<InetAddress, Integer> inboundStreams = new HashMap<>();
+	private final Map<InetAddress, Integer> inboundStreamsByAddress = new HashMap<>();
 
 	/** Insertion order, as it decides in which order they end. */
 	private final Set<StreamEnd> openStreams = new LinkedHashSet<>();
 
-	private final CompletableFuture<Void> closed = new CompletableFuture<>();
+	private final CompletableFuture<Void> closeFuture = new CompletableFuture<>();
 
 	private @Nullable TransportHandler handler;
 
-	private int streamsInbound;
+	private int inboundStreamCount;
 
 	private int streamsStarted;
 
@@ -56,7 +56,7 @@ final class SimulatedTransport implements Transport {
 		this.simulation = simulation;
 		this.timeline = simulation.timeline();
 		this.node = node;
-		node.whenUncaught(() -> dropped(TransportDrop.INTERNAL_ERROR, null));
+		node.setUncaughtExceptionHandler(() -> reportDrop(TransportDrop.INTERNAL_ERROR, null));
 		this.options = options;
 		this.budget = new ByteBudget(options.inboundByteBudget());
 	}
@@ -77,7 +77,7 @@ final class SimulatedTransport implements Transport {
 			throw new IllegalStateException("transport of " + this.node + " has been started already");
 		}
 		this.handler = Objects.requireNonNull(handler, "handler");
-		this.node.readSockets();
+		this.node.startReadingSockets();
 	}
 
 	@Override
@@ -103,7 +103,7 @@ final class SimulatedTransport implements Transport {
 	private void connect(InetSocketAddress to, byte[] frame, boolean wantsReply, Duration timeout,
 			ExchangeCallback callback) {
 		InetSocketAddress local = new InetSocketAddress(
-				this.simulation.network().middleboxes().source(this.node.address).getAddress(),
+				this.simulation.network().middleboxes().translateSource(this.node.address).getAddress(),
 				FIRST_EPHEMERAL_PORT + this.streamsStarted++ % (1 << 14));
 		SimulatedStream stream = new SimulatedStream(this.simulation, this.node, local, to);
 		new StreamClient(this, stream, frame, wantsReply, callback).connect(timeout);
@@ -116,8 +116,8 @@ final class SimulatedTransport implements Transport {
 	}
 
 	void receivePacket(InetSocketAddress from, byte[] packet) {
-		this.node.traffic.packetReceived(packet.length);
-		handler().packet(from, packet);
+		this.node.traffic.recordPacketReceived(packet.length);
+		handler().onPacket(from, packet);
 	}
 
 	/**
@@ -125,28 +125,28 @@ final class SimulatedTransport implements Transport {
 	 * current input, and the node keeps running. Here it also fails the simulation.
 	 * @return whether it succeeded
 	 */
-	boolean guard(Runnable work) {
+	boolean runCatching(Runnable work) {
 		try {
 			work.run();
 			return true;
 		}
 		catch (Throwable ex) {
-			this.timeline.failed(ex);
-			dropped(TransportDrop.INTERNAL_ERROR, null);
+			this.timeline.recordFailure(ex);
+			reportDrop(TransportDrop.INTERNAL_ERROR, null);
 			return false;
 		}
 	}
 
 	/** Reports a drop to the handler, if there is one yet. */
-	void dropped(DropReason reason, @Nullable InetSocketAddress from) {
+	void reportDrop(DropReason reason, @Nullable InetSocketAddress from) {
 		if (this.handler == null) {
 			return;
 		}
 		try {
-			this.handler.dropped(reason, from);
+			this.handler.onDropped(reason, from);
 		}
 		catch (Throwable ex) {
-			this.timeline.failed(ex);
+			this.timeline.recordFailure(ex);
 		}
 	}
 
@@ -170,8 +170,8 @@ final class SimulatedTransport implements Transport {
 	}
 
 	/** Adds a connection to the accept queue, unless the queue is full. */
-	boolean connectionArrives() {
-		if (this.node.isBehind() && this.waitingConnections >= Backlog.MAX_ACCEPTS) {
+	boolean tryQueueConnection() {
+		if (this.node.isBacklogged() && this.waitingConnections >= Backlog.MAX_PENDING_CONNECTIONS) {
 			return false;
 		}
 		this.waitingConnections++;
@@ -179,46 +179,46 @@ final class SimulatedTransport implements Transport {
 	}
 
 	/** A connection will not be accepted, as its handshake did not end. */
-	void connectionVanishes() {
+	void removeQueuedConnection() {
 		this.waitingConnections--;
 	}
 
 	/**
 	 * Takes a connection from the accept queue; returns whether it is within the limits.
 	 */
-	boolean accept(InetAddress from) {
+	boolean tryAcceptConnection(InetAddress from) {
 		this.waitingConnections--;
-		int fromThere = this.inboundStreams.getOrDefault(from, 0);
-		if (this.streamsInbound >= this.options.maxInboundStreams()
+		int fromThere = this.inboundStreamsByAddress.getOrDefault(from, 0);
+		if (this.inboundStreamCount >= this.options.maxInboundStreams()
 				|| fromThere >= this.options.maxInboundStreamsPerAddress()) {
-			dropped(TransportDrop.STREAM_LIMIT, new InetSocketAddress(from, 0));
+			reportDrop(TransportDrop.STREAM_LIMIT, new InetSocketAddress(from, 0));
 			return false;
 		}
-		this.streamsInbound++;
-		this.inboundStreams.put(from, fromThere + 1);
+		this.inboundStreamCount++;
+		this.inboundStreamsByAddress.put(from, fromThere + 1);
 		return true;
 	}
 
 	void releaseInbound(InetAddress from) {
-		this.streamsInbound--;
-		this.inboundStreams.computeIfPresent(from, (key, count) -> (count > 1) ? count - 1 : null);
+		this.inboundStreamCount--;
+		this.inboundStreamsByAddress.computeIfPresent(from, (key, count) -> (count > 1) ? count - 1 : null);
 	}
 
-	void opened(StreamEnd end) {
+	void onStreamOpened(StreamEnd end) {
 		this.openStreams.add(end);
 	}
 
-	void closed(StreamEnd end) {
+	void onStreamClosed(StreamEnd end) {
 		this.openStreams.remove(end);
 	}
 
-	void cutStreams(boolean reset) {
-		List.copyOf(this.openStreams).forEach((end) -> end.cut(reset));
+	void terminateStreams(boolean reset) {
+		List.copyOf(this.openStreams).forEach((end) -> end.onTerminatedByMiddlebox(reset));
 	}
 
 	/** Whether nothing of any stream is left. */
 	boolean hasNoStreams() {
-		return this.openStreams.isEmpty() && this.streamsInbound == 0 && this.inboundStreams.isEmpty()
+		return this.openStreams.isEmpty() && this.inboundStreamCount == 0 && this.inboundStreamsByAddress.isEmpty()
 				&& this.waitingConnections == 0 && this.budget.used() == 0;
 	}
 
@@ -228,15 +228,15 @@ final class SimulatedTransport implements Transport {
 			this.closing = true;
 			this.node.execute(this::closeNow);
 		}
-		return this.closed.minimalCompletionStage();
+		return this.closeFuture.minimalCompletionStage();
 	}
 
 	private void closeNow() {
 		// Twice: a callback that fails may start one more stream, which fails as well.
 		for (int round = 0; round < 2; round++) {
-			List.copyOf(this.openStreams).forEach(StreamEnd::transportCloses);
+			List.copyOf(this.openStreams).forEach(StreamEnd::onTransportClosed);
 		}
-		gone(false);
+		terminateAndUnbind(false);
 	}
 
 	/** Kills the process: no callback runs, and none of its code runs again. */
@@ -244,14 +244,14 @@ final class SimulatedTransport implements Transport {
 		this.closing = true;
 		List<StreamEnd> ends = List.copyOf(this.openStreams);
 		this.openStreams.clear();
-		gone(true);
-		ends.forEach(StreamEnd::hostCrashes);
+		terminateAndUnbind(true);
+		ends.forEach(StreamEnd::onProcessCrash);
 	}
 
-	private void gone(boolean crash) {
-		this.node.die(crash);
+	private void terminateAndUnbind(boolean crash) {
+		this.node.terminate(crash);
 		this.simulation.unbind(this);
-		this.timeline.push(this.timeline.now(), Timeline.TASK, () -> this.closed.complete(null));
+		this.timeline.schedule(this.timeline.now(), Timeline.TASK_PHASE, () -> this.closeFuture.complete(null));
 	}
 
 	@Override

@@ -15,7 +15,7 @@ import io.membership.internal.runtime.Transport.ExchangeCallback;
 import org.jspecify.annotations.Nullable;
 
 /** The end of a stream that connects, writes one frame, and may read one. */
-final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
+final class StreamClient implements StreamEnd, SimulatedStream.ConnectAttempt {
 
 	private final SimulatedTransport transport;
 
@@ -29,16 +29,16 @@ final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
 
 	private @Nullable StreamServer server;
 
-	private @Nullable FrameAssembler reply;
+	private @Nullable FrameAssembler replyAssembler;
 
 	private boolean done;
 
-	private boolean writing;
+	private boolean writeStarted;
 
-	private boolean written;
+	private boolean writeFinished;
 
 	/** Whether the stream stays open after its reply. */
-	private boolean held;
+	private boolean keptOpen;
 
 	StreamClient(SimulatedTransport transport, SimulatedStream stream, byte[] request, boolean wantsReply,
 			ExchangeCallback callback) {
@@ -50,230 +50,234 @@ final class StreamClient implements StreamEnd, SimulatedStream.SynAnswer {
 	}
 
 	void connect(Duration timeout) {
-		this.reply = this.wantsReply ? new FrameAssembler(this.transport.handler().replyScanner(),
+		this.replyAssembler = this.wantsReply ? new FrameAssembler(this.transport.handler().replyScanner(),
 				this.transport.options().maxFrameBytes(), this.transport.budget()) : null;
-		this.transport.opened(this);
+		this.transport.onStreamOpened(this);
 		SimulatedNode node = this.transport.node();
-		if (this.stream.remote.isUnresolved()) {
-			node.execute(() -> fail(new UnknownHostException("not resolved: " + this.stream.remote)));
+		if (this.stream.serverAddress.isUnresolved()) {
+			node.execute(() -> failExchange(new UnknownHostException("not resolved: " + this.stream.serverAddress)));
 			return;
 		}
-		if (this.stream.toServer().unreachable()) {
-			node.execute(() -> fail(new NoRouteToHostException("no route to " + this.stream.remote)));
+		if (this.stream.conditionsToServer().unreachable()) {
+			node.execute(() -> failExchange(new NoRouteToHostException("no route to " + this.stream.serverAddress)));
 			return;
 		}
-		node.schedule(timeout.toNanos(),
-				() -> fail(new SocketTimeoutException(this.stream.remote + " did not respond within " + timeout)));
-		this.stream.synToServer(this);
+		node.schedule(timeout.toNanos(), () -> failExchange(
+				new SocketTimeoutException(this.stream.serverAddress + " did not respond within " + timeout)));
+		this.stream.sendSyn(this);
 	}
 
 	@Override
-	public boolean isWanted() {
+	public boolean isPending() {
 		return !this.done;
 	}
 
 	@Override
-	public boolean arrives() {
-		if (this.stream.simulation.network().middleboxes().rejects(this.transport.boundAddress(), this.stream.remote)) {
-			this.stream.carry(false, this::refusalArrives);
+	public boolean tryAnswerSyn() {
+		if (this.stream.simulation.network()
+			.middleboxes()
+			.rejects(this.transport.boundAddress(), this.stream.serverAddress)) {
+			this.stream.sendSegment(false, this::onConnectionRefused);
 			return true;
 		}
-		SimulatedTransport listener = this.stream.simulation.boundAt(this.stream.remote);
+		SimulatedTransport listener = this.stream.simulation.transportAt(this.stream.serverAddress);
 		if (listener == null) {
-			boolean refused = this.stream.simulation.network().refuses(this.stream.remote);
+			boolean refused = this.stream.simulation.network().refusesWhenUnbound(this.stream.serverAddress);
 			if (refused) {
-				this.stream.carry(false, this::refusalArrives);
+				this.stream.sendSegment(false, this::onConnectionRefused);
 			}
 			return refused;
 		}
-		if (!listener.connectionArrives()) {
+		if (!listener.tryQueueConnection()) {
 			return false;
 		}
 		StreamServer peer = new StreamServer(listener, this.stream, this);
 		this.server = peer;
-		this.stream.carry(false, () -> establish(peer));
+		this.stream.sendSegment(false, () -> onSynAck(peer));
 		return true;
 	}
 
-	private void refusalArrives() {
-		receive(() -> fail(new ConnectException("connection refused by " + this.stream.remote)));
+	private void onConnectionRefused() {
+		runOnEventLoop(() -> failExchange(new ConnectException("connection refused by " + this.stream.serverAddress)));
 	}
 
 	/** The server's first segment arrives at the client's host. */
-	private void establish(StreamServer peer) {
+	private void onSynAck(StreamServer peer) {
 		if (this.done) {
-			this.stream.carry(true, peer::endArrives);
+			this.stream.sendSegment(true, peer::onFin);
 		}
 		else {
-			this.stream.carry(true, peer::acknowledgementArrives);
-			receive(() -> connected(peer));
+			this.stream.sendSegment(true, peer::onHandshakeAck);
+			runOnEventLoop(() -> onConnected(peer));
 		}
 	}
 
-	private void connected(StreamServer peer) {
+	private void onConnected(StreamServer peer) {
 		if (this.done) {
-			this.stream.carry(true, peer::endArrives);
+			this.stream.sendSegment(true, peer::onFin);
 			return;
 		}
-		if (!this.callback.connected()) {
-			this.stream.carry(true, peer::endArrives);
-			fail(new SocketException("the request was canceled after connecting to " + this.stream.remote));
+		if (!this.callback.onConnected()) {
+			this.stream.sendSegment(true, peer::onFin);
+			failExchange(
+					new SocketException("the request was canceled after connecting to " + this.stream.serverAddress));
 			return;
 		}
-		this.writing = true;
-		this.transport.node().traffic.frameSent(this.request.length);
+		this.writeStarted = true;
+		this.transport.node().traffic.recordFrameSent(this.request.length);
 		// The kernel now owns the data, and sends it even if this end gives up.
-		this.stream.carryFrame(true, this.request, new RequestCarriage(peer));
+		this.stream.sendFrame(true, this.request, new RequestTransfer(peer));
 
 	}
 
 	/** A chunk of the reply arrives at the client's host. */
-	void dataArrives(byte[] chunk) {
-		this.transport.node().arrive(new StreamEvent(chunk, () -> received(chunk)));
+	void onData(byte[] chunk) {
+		this.transport.node().dispatchEvent(new StreamEvent(chunk, () -> readReplyChunk(chunk)));
 	}
 
-	private void received(byte[] chunk) {
-		if (this.done || this.reply == null) {
+	private void readReplyChunk(byte[] chunk) {
+		if (this.done || this.replyAssembler == null) {
 			return;
 		}
 		try {
-			byte[] frame = this.reply.add(chunk);
+			byte[] frame = this.replyAssembler.add(chunk);
 			if (frame != null) {
-				this.transport.node().traffic.frameReceived(frame.length);
-				this.held = this.callback.keepOpen(this::letGo);
-				complete(frame);
+				this.transport.node().traffic.recordFrameReceived(frame.length);
+				this.keptOpen = this.callback.keepOpen(this::closeIfKeptOpen);
+				completeExchange(frame);
 			}
 		}
 		catch (FrameRefusedException ex) {
-			fail(ex);
+			failExchange(ex);
 		}
 		catch (RuntimeException ex) {
-			this.stream.timeline.failed(ex);
-			fail(ex);
+			this.stream.timeline.recordFailure(ex);
+			failExchange(ex);
 		}
 	}
 
-	void endArrives() {
-		receive(() -> ended(new EOFException(this.stream.remote + " closed the stream before a whole reply")));
+	void onFin() {
+		runOnEventLoop(() -> onPeerClosed(
+				new EOFException(this.stream.serverAddress + " closed the stream before a whole reply")));
 	}
 
-	void resetArrives() {
-		receive(() -> ended(new SocketException("connection reset by " + this.stream.remote)));
+	void onReset() {
+		runOnEventLoop(() -> onPeerClosed(new SocketException("connection reset by " + this.stream.serverAddress)));
 	}
 
-	private void ended(IOException cause) {
-		if (this.held) {
-			letGo();
-			this.callback.closed(cause instanceof SocketException);
+	private void onPeerClosed(IOException cause) {
+		if (this.keptOpen) {
+			closeIfKeptOpen();
+			this.callback.onClosed(cause instanceof SocketException);
 		}
-		else if (!this.wantsReply && !this.done && this.writing && cause instanceof EOFException) {
-			complete(TraceHash.NO_BYTES);
+		else if (!this.wantsReply && !this.done && this.writeStarted && cause instanceof EOFException) {
+			completeExchange(TraceHash.NO_BYTES);
 		}
 		else {
-			fail(cause);
+			failExchange(cause);
 		}
 	}
 
-	private void letGo() {
-		if (this.held) {
-			this.held = false;
-			finish();
-			endData();
+	private void closeIfKeptOpen() {
+		if (this.keptOpen) {
+			this.keptOpen = false;
+			markDoneAndRelease();
+			sendFin();
 		}
 	}
 
 	@Override
-	public void cut(boolean reset) {
+	public void onTerminatedByMiddlebox(boolean reset) {
 		if (reset) {
-			resetArrives();
+			onReset();
 		}
 		else {
-			endArrives();
+			onFin();
 		}
 	}
 
-	private void receive(Runnable work) {
-		this.transport.node().arrive(new StreamEvent(TraceHash.NO_BYTES, work));
+	private void runOnEventLoop(Runnable work) {
+		this.transport.node().dispatchEvent(new StreamEvent(TraceHash.NO_BYTES, work));
 	}
 
-	private void complete(byte[] frame) {
-		finish();
+	private void completeExchange(byte[] frame) {
+		markDoneAndRelease();
 		this.callback.completed(frame);
 	}
 
-	private void fail(Throwable cause) {
+	private void failExchange(Throwable cause) {
 		if (this.done) {
 			return;
 		}
-		finish();
-		endData();
+		markDoneAndRelease();
+		sendFin();
 		this.callback.failed(cause);
 	}
 
 	/** Notifies the server, unless the close follows data that is still in flight. */
-	private void endData() {
+	private void sendFin() {
 		StreamServer peer = this.server;
-		if (peer != null && this.written) {
-			this.stream.carry(true, peer::endArrives);
+		if (peer != null && this.writeFinished) {
+			this.stream.sendSegment(true, peer::onFin);
 		}
 	}
 
-	private void finish() {
+	private void markDoneAndRelease() {
 		this.done = true;
-		if (!this.held && (!this.writing || this.written)) {
-			this.transport.closed(this);
+		if (!this.keptOpen && (!this.writeStarted || this.writeFinished)) {
+			this.transport.onStreamClosed(this);
 		}
-		if (this.reply != null) {
-			this.reply.release();
+		if (this.replyAssembler != null) {
+			this.replyAssembler.release();
 		}
 	}
 
 	@Override
-	public void transportCloses() {
-		letGo();
-		this.transport.guard(() -> fail(new ClosedChannelException()));
+	public void onTransportClosed() {
+		closeIfKeptOpen();
+		this.transport.runCatching(() -> failExchange(new ClosedChannelException()));
 	}
 
 	@Override
-	public void hostCrashes() {
-		boolean open = !this.done || this.held;
-		this.held = false;
+	public void onProcessCrash() {
+		boolean open = !this.done || this.keptOpen;
+		this.keptOpen = false;
 		this.done = true;
-		if (!this.stream.simulation.network().refuses(this.transport.boundAddress())) {
-			this.stream.vanish(true);
+		if (!this.stream.simulation.network().refusesWhenUnbound(this.transport.boundAddress())) {
+			this.stream.markHostVanished(true);
 		}
 		else if (open) {
-			endData();
+			sendFin();
 		}
 	}
 
 	/** The request in transit, which this end can no longer cancel. */
-	private final class RequestCarriage implements SimulatedStream.FrameCarriage {
+	private final class RequestTransfer implements SimulatedStream.FrameTransfer {
 
 		private final StreamServer peer;
 
-		RequestCarriage(StreamServer peer) {
+		RequestTransfer(StreamServer peer) {
 			this.peer = peer;
 		}
 
 		@Override
-		public void chunkArrives(byte[] chunk) {
-			this.peer.dataArrives(chunk);
+		public void onChunk(byte[] chunk) {
+			this.peer.onData(chunk);
 		}
 
 		@Override
-		public void endArrives() {
-			givenUp();
-			if (StreamClient.this.done && !StreamClient.this.held) {
-				this.peer.endArrives();
+		public void onComplete() {
+			onAbandoned();
+			if (StreamClient.this.done && !StreamClient.this.keptOpen) {
+				this.peer.onFin();
 			}
 		}
 
 		@Override
-		public void givenUp() {
-			StreamClient.this.written = true;
-			if (StreamClient.this.done && !StreamClient.this.held) {
-				StreamClient.this.transport.closed(StreamClient.this);
+		public void onAbandoned() {
+			StreamClient.this.writeFinished = true;
+			if (StreamClient.this.done && !StreamClient.this.keptOpen) {
+				StreamClient.this.transport.onStreamClosed(StreamClient.this);
 			}
 		}
 

@@ -4,12 +4,12 @@ package io.membership.simulation;
 interface StreamEnd {
 
 	/** The transport closes, on its event loop. */
-	void transportCloses();
+	void onTransportClosed();
 
 	/** The process is gone; nothing may be called on its loop any more. */
-	void hostCrashes();
+	void onProcessCrash();
 
 	/** A middlebox ends the stream, by a reset or in order. */
-	void cut(boolean reset);
+	void onTerminatedByMiddlebox(boolean reset);
 
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The end of a stream that accepts it, reads one frame, and may answer with one. */
 final class StreamServer implements StreamEnd, FrameReply {
 
-	private static final long HANDSHAKE_LIMIT = TimeUnit.SECONDS.toNanos(60);
+	private static final long HANDSHAKE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
 	private final SimulatedTransport transport;
 
@@ -20,19 +20,19 @@ final class StreamServer implements StreamEnd, FrameReply {
 
 	private final StreamClient client;
 
-	private @Nullable FrameAssembler request;
+	private @Nullable FrameAssembler requestAssembler;
 
 	private boolean established;
 
 	private boolean accepted;
 
-	private boolean begun;
+	private boolean requestStarted;
 
-	private boolean received;
+	private boolean requestComplete;
 
 	private boolean answered;
 
-	private boolean held;
+	private boolean keptOpen;
 
 	private boolean resetOnExit;
 
@@ -42,11 +42,12 @@ final class StreamServer implements StreamEnd, FrameReply {
 		this.transport = transport;
 		this.stream = stream;
 		this.client = client;
-		stream.timeline.push(stream.timeline.in(HANDSHAKE_LIMIT), Timeline.INBOUND, this::giveUpHandshake);
+		stream.timeline.schedule(stream.timeline.timeAfter(HANDSHAKE_TIMEOUT_NANOS), Timeline.INBOUND_PHASE,
+				this::onHandshakeTimeout);
 	}
 
 	/** The end of the handshake arrives at the server's host. */
-	void acknowledgementArrives() {
+	void onHandshakeAck() {
 		resetOrEstablish();
 	}
 
@@ -56,98 +57,99 @@ final class StreamServer implements StreamEnd, FrameReply {
 	 */
 	private boolean resetOrEstablish() {
 		if (this.transport.node().isDead()) {
-			if (this.stream.simulation.network().refuses(this.stream.remote)) {
-				this.stream.carry(false, this.client::resetArrives);
+			if (this.stream.simulation.network().refusesWhenUnbound(this.stream.serverAddress)) {
+				this.stream.sendSegment(false, this.client::onReset);
 			}
 			return false;
 		}
 		if (!this.established) {
 			this.established = true;
-			this.transport.opened(this);
-			receive(TraceHash.NO_BYTES, this::accept);
+			this.transport.onStreamOpened(this);
+			runOnEventLoop(TraceHash.NO_BYTES, this::acceptConnection);
 		}
 		return true;
 	}
 
 	/** Frees the slot in the accept queue if the handshake is incomplete. */
-	private void giveUpHandshake() {
+	private void onHandshakeTimeout() {
 		if (!this.established) {
 			this.established = true;
 			this.closed = true;
-			this.transport.connectionVanishes();
+			this.transport.removeQueuedConnection();
 		}
 	}
 
-	private void accept() {
-		this.accepted = this.transport.accept(from());
+	private void acceptConnection() {
+		this.accepted = this.transport.tryAcceptConnection(clientIp());
 		if (!this.accepted) {
 			closeStream();
 			return;
 		}
-		this.request = new FrameAssembler(this.transport.handler().requestScanner(),
+		this.requestAssembler = new FrameAssembler(this.transport.handler().requestScanner(),
 				this.transport.options().maxFrameBytes(), this.transport.budget());
-		this.transport.node().schedule(this.transport.options().streamTimeout().toNanos(), this::timedOut);
+		this.transport.node().schedule(this.transport.options().streamTimeout().toNanos(), this::onTimeout);
 	}
 
-	private void timedOut() {
-		if (!this.held) {
-			drop(TransportDrop.STREAM_TIMEOUT);
+	private void onTimeout() {
+		if (!this.keptOpen) {
+			dropStream(TransportDrop.STREAM_TIMEOUT);
 		}
 	}
 
 	/** A chunk of the request arrives at the server's host. */
-	void dataArrives(byte[] chunk) {
+	void onData(byte[] chunk) {
 		if (resetOrEstablish()) {
-			receive(chunk, () -> received(chunk));
+			runOnEventLoop(chunk, () -> readRequestChunk(chunk));
 		}
 	}
 
-	private void received(byte[] chunk) {
-		if (this.closed || this.received || this.request == null) {
+	private void readRequestChunk(byte[] chunk) {
+		if (this.closed || this.requestComplete || this.requestAssembler == null) {
 			return;
 		}
-		this.begun |= chunk.length > 0;
+		this.requestStarted |= chunk.length > 0;
 		try {
-			byte[] frame = this.request.add(chunk);
+			byte[] frame = this.requestAssembler.add(chunk);
 			if (frame != null) {
-				this.received = true;
-				this.transport.node().traffic.frameReceived(frame.length);
-				handle(frame);
+				this.requestComplete = true;
+				this.transport.node().traffic.recordFrameReceived(frame.length);
+				deliverFrame(frame);
 			}
 		}
 		catch (FrameRefusedException ex) {
-			drop(ex.reason());
+			dropStream(ex.reason());
 		}
 		catch (RuntimeException ex) {
-			this.stream.timeline.failed(ex);
-			drop(TransportDrop.INTERNAL_ERROR);
+			this.stream.timeline.recordFailure(ex);
+			dropStream(TransportDrop.INTERNAL_ERROR);
 		}
 	}
 
-	private void handle(byte[] frame) {
-		if (!this.transport.guard(() -> this.transport.handler().frame(this.stream.local, frame, this))) {
+	private void deliverFrame(byte[] frame) {
+		if (!this.transport
+			.runCatching(() -> this.transport.handler().onFrame(this.stream.clientAddress, frame, this))) {
 			closeStream();
 		}
 	}
 
 	/** The client's FIN or RST arrives at the server's host. */
-	void endArrives() {
+	void onFin() {
 		if (resetOrEstablish()) {
-			receive(TraceHash.NO_BYTES, this::ended);
+			runOnEventLoop(TraceHash.NO_BYTES, this::onPeerClosed);
 		}
 	}
 
-	private void ended() {
-		if (this.held) {
+	private void onPeerClosed() {
+		if (this.keptOpen) {
 			closeStream();
 			return;
 		}
-		if (this.received) {
+		if (this.requestComplete) {
 			// The client has given up waiting.
 			return;
 		}
-		if (this.begun) {
-			drop(TransportDrop.STREAM_ENDED);
+		if (this.requestStarted) {
+			dropStream(TransportDrop.STREAM_ENDED);
 		}
 		else {
 			// A connection without data is not a drop: port checks do that.
@@ -157,47 +159,47 @@ final class StreamServer implements StreamEnd, FrameReply {
 
 	@Override
 	public void send(byte[] frame) {
-		answer();
+		markAnswered();
 		if (this.closed) {
 			return;
 		}
-		this.transport.node().traffic.frameSent(frame.length);
-		release();
-		this.stream.carryFrame(false, frame, new ReplyCarriage());
+		this.transport.node().traffic.recordFrameSent(frame.length);
+		markClosedAndRelease();
+		this.stream.sendFrame(false, frame, new ReplyTransfer());
 	}
 
 	@Override
 	public void close() {
-		answer();
+		markAnswered();
 		closeStream();
 	}
 
 	@Override
-	public void hold(byte[] frame, boolean resetOnExit) {
+	public void sendAndKeepOpen(byte[] frame, boolean resetOnExit) {
 		if (this.closed) {
 			return;
 		}
-		this.held = true;
+		this.keptOpen = true;
 		this.resetOnExit = resetOnExit;
 		releaseLimits();
-		this.transport.node().traffic.frameSent(frame.length);
-		this.stream.carry(false, () -> this.client.dataArrives(frame));
+		this.transport.node().traffic.recordFrameSent(frame.length);
+		this.stream.sendSegment(false, () -> this.client.onData(frame));
 	}
 
-	private void answer() {
+	private void markAnswered() {
 		if (!this.transport.node().isDead() && !this.transport.node().inEventLoop()) {
 			throw new IllegalStateException("a frame is answered off the event loop of " + this.transport.node());
 		}
 		if (this.answered) {
-			throw new IllegalStateException("a frame from " + this.stream.local + " is answered twice");
+			throw new IllegalStateException("a frame from " + this.stream.clientAddress + " is answered twice");
 		}
 		this.answered = true;
 	}
 
-	private void drop(DropReason reason) {
+	private void dropStream(DropReason reason) {
 		if (!this.closed) {
 			closeStream();
-			this.transport.dropped(reason, this.stream.local);
+			this.transport.reportDrop(reason, this.stream.clientAddress);
 		}
 	}
 
@@ -207,77 +209,77 @@ final class StreamServer implements StreamEnd, FrameReply {
 
 	private void closeStream(boolean reset) {
 		if (!this.closed) {
-			release();
-			this.transport.closed(this);
-			this.stream.carry(false, reset ? this.client::resetArrives : this.client::endArrives);
+			markClosedAndRelease();
+			this.transport.onStreamClosed(this);
+			this.stream.sendSegment(false, reset ? this.client::onReset : this.client::onFin);
 		}
 	}
 
-	private void release() {
+	private void markClosedAndRelease() {
 		this.closed = true;
 		releaseLimits();
 	}
 
 	private void releaseLimits() {
-		if (this.request != null) {
-			this.request.release();
+		if (this.requestAssembler != null) {
+			this.requestAssembler.release();
 		}
 		if (this.accepted) {
 			this.accepted = false;
-			this.transport.releaseInbound(from());
+			this.transport.releaseInbound(clientIp());
 		}
 	}
 
-	private void receive(byte[] data, Runnable work) {
-		this.transport.node().arrive(new StreamEvent(data, work));
+	private void runOnEventLoop(byte[] data, Runnable work) {
+		this.transport.node().dispatchEvent(new StreamEvent(data, work));
 	}
 
-	private InetAddress from() {
-		return this.stream.local.getAddress();
+	private InetAddress clientIp() {
+		return this.stream.clientAddress.getAddress();
 	}
 
 	@Override
-	public void transportCloses() {
+	public void onTransportClosed() {
 		closeStream(this.resetOnExit);
 	}
 
 	@Override
-	public void cut(boolean reset) {
-		this.client.cut(reset);
+	public void onTerminatedByMiddlebox(boolean reset) {
+		this.client.onTerminatedByMiddlebox(reset);
 	}
 
 	@Override
-	public void hostCrashes() {
+	public void onProcessCrash() {
 		boolean open = !this.closed;
 		this.closed = true;
-		if (!this.stream.simulation.network().refuses(this.stream.remote)) {
-			this.stream.vanish(false);
+		if (!this.stream.simulation.network().refusesWhenUnbound(this.stream.serverAddress)) {
+			this.stream.markHostVanished(false);
 		}
 		else if (open) {
 			// a kernel closes an idle socket in order, unless it has a linger time of
 			// zero
-			this.stream.carry(false,
-					(this.held && !this.resetOnExit) ? this.client::endArrives : this.client::resetArrives);
+			this.stream.sendSegment(false,
+					(this.keptOpen && !this.resetOnExit) ? this.client::onFin : this.client::onReset);
 		}
 	}
 
 	/** The reply on its way, during which the stream is still open. */
-	private final class ReplyCarriage implements SimulatedStream.FrameCarriage {
+	private final class ReplyTransfer implements SimulatedStream.FrameTransfer {
 
 		@Override
-		public void chunkArrives(byte[] chunk) {
-			StreamServer.this.client.dataArrives(chunk);
+		public void onChunk(byte[] chunk) {
+			StreamServer.this.client.onData(chunk);
 		}
 
 		@Override
-		public void endArrives() {
-			givenUp();
-			StreamServer.this.client.endArrives();
+		public void onComplete() {
+			onAbandoned();
+			StreamServer.this.client.onFin();
 		}
 
 		@Override
-		public void givenUp() {
-			StreamServer.this.transport.closed(StreamServer.this);
+		public void onAbandoned() {
+			StreamServer.this.transport.onStreamClosed(StreamServer.this);
 		}
 
 	}

@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
 final class Timeline {
 
 	/** At one instant, events run in the order of their phases. */
-	static final int INBOUND = 0;
+	static final int INBOUND_PHASE = 0;
 
-	static final int TASK = 1;
+	static final int TASK_PHASE = 1;
 
-	static final int TIMER = 2;
+	static final int TIMER_PHASE = 2;
 
-	static final int BLOCKING_KIND = 16;
+	static final int BLOCKING_TASK_TRACE_KIND = 16;
 
-	static final int SCRIPT_KIND = 17;
+	static final int SCENARIO_ACTION_TRACE_KIND = 17;
 
 	private static final int PHASE_SHIFT = 60;
 
@@ -33,76 +33,76 @@ final class Timeline {
 
 	private final long seed;
 
-	private long now;
+	private long nowNanos;
 
-	private long pushed;
+	private long nextSequence;
 
 	private int eventsAtThisInstant;
 
-	private boolean keepsFailures;
+	private boolean continueOnFailure;
 
-	private @Nullable SimulatedNode current;
+	private @Nullable SimulatedNode currentNode;
 
-	private @Nullable Thread runner;
+	private @Nullable Thread runningThread;
 
-	private @Nullable Runnable check;
+	private @Nullable Runnable invariantCheck;
 
 	Timeline(long seed) {
 		this.seed = seed;
 	}
 
 	long now() {
-		return this.now;
+		return this.nowNanos;
 	}
 
 	/** Saturates at {@code Long.MAX_VALUE} instead of overflowing. */
-	long in(long delayNanos) {
-		long time = this.now + Math.max(0, delayNanos);
+	long timeAfter(long delayNanos) {
+		long time = this.nowNanos + Math.max(0, delayNanos);
 		return (time < 0) ? Long.MAX_VALUE : time;
 	}
 
-	void push(long time, int phase, Event event) {
-		if (this.runner != null && this.runner != Thread.currentThread()) {
+	void schedule(long time, int phase, Event event) {
+		if (this.runningThread != null && this.runningThread != Thread.currentThread()) {
 			throw new IllegalStateException("a simulation is single-threaded, but " + Thread.currentThread()
-					+ " called it while it was running on " + this.runner);
+					+ " called it while it was running on " + this.runningThread);
 		}
-		this.queue.add(time, ((long) phase << PHASE_SHIFT) | this.pushed++, event);
+		this.queue.add(time, ((long) phase << PHASE_SHIFT) | this.nextSequence++, event);
 	}
 
-	boolean hasEvent(long until) {
-		return !this.queue.isEmpty() && this.queue.earliest() <= until;
+	boolean hasEventUntil(long until) {
+		return !this.queue.isEmpty() && this.queue.earliestTime() <= until;
 	}
 
-	void idle(long until) {
-		this.now = until;
+	void skipTo(long until) {
+		this.nowNanos = until;
 	}
 
-	void step() {
-		if (this.runner != null) {
+	void runNextEvent() {
+		if (this.runningThread != null) {
 			throw new IllegalStateException("cannot advance virtual time from within a simulated event");
 		}
-		advance(this.queue.earliest());
-		this.runner = Thread.currentThread();
+		advanceClock(this.queue.earliestTime());
+		this.runningThread = Thread.currentThread();
 		try {
 			this.queue.poll().fire();
-			if (this.check != null) {
-				this.check.run();
+			if (this.invariantCheck != null) {
+				this.invariantCheck.run();
 			}
 		}
 		catch (Throwable ex) {
-			failed(ex);
+			recordFailure(ex);
 		}
 		finally {
-			this.runner = null;
+			this.runningThread = null;
 		}
-		if (!this.failures.isEmpty() && !this.keepsFailures) {
+		if (!this.failures.isEmpty() && !this.continueOnFailure) {
 			throw new SimulationException(this + " failed: " + this.failures.get(0), takeFailures());
 		}
 	}
 
-	private void advance(long time) {
-		if (time != this.now) {
-			this.now = time;
+	private void advanceClock(long time) {
+		if (time != this.nowNanos) {
+			this.nowNanos = time;
 			this.eventsAtThisInstant = 0;
 		}
 		else if (++this.eventsAtThisInstant > MAX_EVENTS_AT_AN_INSTANT) {
@@ -112,41 +112,41 @@ final class Timeline {
 	}
 
 	/** The node whose event loop runs, if any. */
-	@Nullable SimulatedNode current() {
-		return this.current;
+	@Nullable SimulatedNode currentNode() {
+		return this.currentNode;
 	}
 
 	/** Runs an event on the event loop of a node. */
-	void handle(SimulatedNode node, NodeEvent event) {
-		this.trace.add(this.now, node.number, event.kind.ordinal(), event.payload());
-		this.current = node;
+	void runOnNode(SimulatedNode node, NodeEvent event) {
+		this.trace.add(this.nowNanos, node.number, event.kind.ordinal(), event.payload());
+		this.currentNode = node;
 		try {
 			event.handle();
 		}
 		catch (Throwable ex) {
-			failed(ex);
-			node.uncaught();
+			recordFailure(ex);
+			node.onUncaughtException();
 		}
 		finally {
-			this.current = null;
+			this.currentNode = null;
 		}
 	}
 
 	/** Records an event that does not run on an event loop. */
-	void note(int node, int kind) {
-		this.trace.add(this.now, node, kind, TraceHash.NO_BYTES);
+	void addToTrace(int node, int kind) {
+		this.trace.add(this.nowNanos, node, kind, TraceHash.NO_BYTES);
 	}
 
 	TraceHash trace() {
 		return this.trace;
 	}
 
-	void failed(Throwable cause) {
+	void recordFailure(Throwable cause) {
 		this.failures.add(cause);
 	}
 
-	void keepFailures(boolean keep) {
-		this.keepsFailures = keep;
+	void setContinueOnFailure(boolean keep) {
+		this.continueOnFailure = keep;
 	}
 
 	List<Throwable> takeFailures() {
@@ -156,12 +156,12 @@ final class Timeline {
 	}
 
 	void afterEachEvent(@Nullable Runnable check) {
-		this.check = check;
+		this.invariantCheck = check;
 	}
 
 	@Override
 	public String toString() {
-		return "simulation with seed " + this.seed + " at " + Duration.ofNanos(this.now);
+		return "simulation with seed " + this.seed + " at " + Duration.ofNanos(this.nowNanos);
 	}
 
 }

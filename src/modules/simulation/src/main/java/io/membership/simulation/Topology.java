@@ -12,20 +12,20 @@ import java.util.Set;
 final class Topology {
 
 	/** Group of the addresses that the partition does not name. */
-	private static final long THE_REST = 1;
+	private static final long DEFAULT_GROUP_MASK = 1;
 
-	private final Map<InetSocketAddress, Set<InetSocketAddress>> cuts = new HashMap<>();
+	private final Map<InetSocketAddress, Set<InetSocketAddress>> cutLinks = new HashMap<>();
 
-	private final Map<InetSocketAddress, Long> groups = new HashMap<>();
+	private final Map<InetSocketAddress, Long> groupMaskByAddress = new HashMap<>();
 
 	void cut(InetSocketAddress from, InetSocketAddress to) {
-		this.cuts.computeIfAbsent(from, (key) -> new HashSet<>()).add(to);
+		this.cutLinks.computeIfAbsent(from, (key) -> new HashSet<>()).add(to);
 	}
 
 	void restore(InetSocketAddress from, InetSocketAddress to) {
-		Set<InetSocketAddress> destinations = this.cuts.get(from);
+		Set<InetSocketAddress> destinations = this.cutLinks.get(from);
 		if (destinations != null && destinations.remove(to) && destinations.isEmpty()) {
-			this.cuts.remove(from);
+			this.cutLinks.remove(from);
 		}
 	}
 
@@ -33,33 +33,33 @@ final class Topology {
 		if (partition.size() >= Long.SIZE) {
 			throw new IllegalArgumentException("a partition has at most 63 groups, but there are " + partition.size());
 		}
-		this.groups.clear();
-		long group = THE_REST;
+		this.groupMaskByAddress.clear();
+		long group = DEFAULT_GROUP_MASK;
 		for (Collection<InetSocketAddress> members : partition) {
 			group <<= 1;
 			for (InetSocketAddress member : members) {
-				this.groups.merge(member, group, (one, other) -> one | other);
+				this.groupMaskByAddress.merge(member, group, (one, other) -> one | other);
 			}
 		}
 	}
 
 	void heal() {
-		this.cuts.clear();
-		this.groups.clear();
+		this.cutLinks.clear();
+		this.groupMaskByAddress.clear();
 	}
 
-	boolean connects(InetSocketAddress from, InetSocketAddress to) {
-		if (!this.cuts.isEmpty()) {
-			Set<InetSocketAddress> destinations = this.cuts.get(from);
+	boolean isReachable(InetSocketAddress from, InetSocketAddress to) {
+		if (!this.cutLinks.isEmpty()) {
+			Set<InetSocketAddress> destinations = this.cutLinks.get(from);
 			if (destinations != null && destinations.contains(to)) {
 				return false;
 			}
 		}
-		return this.groups.isEmpty() || (groupsOf(from) & groupsOf(to)) != 0;
+		return this.groupMaskByAddress.isEmpty() || (groupMaskOf(from) & groupMaskOf(to)) != 0;
 	}
 
-	private long groupsOf(InetSocketAddress address) {
-		return this.groups.getOrDefault(address, THE_REST);
+	private long groupMaskOf(InetSocketAddress address) {
+		return this.groupMaskByAddress.getOrDefault(address, DEFAULT_GROUP_MASK);
 	}
 
 }

@@ -11,33 +11,33 @@ final class TraceHash {
 
 	private long hash;
 
-	private long shape;
+	private long hashWithoutPayloads;
 
-	private long events;
+	private long eventCount;
 
 	void add(long time, int node, int kind, byte[] payload) {
 		long what = (long) node << 8 | kind;
 		long content = payload.length;
-		this.shape = mix(mix(mix(this.shape ^ time) + what) ^ content);
+		this.hashWithoutPayloads = mix(mix(mix(this.hashWithoutPayloads ^ time) + what) ^ content);
 		if (payload.length > 0) {
 			this.crc.reset();
 			this.crc.update(payload);
 			content = content << 32 | this.crc.getValue();
 		}
 		this.hash = mix(mix(mix(this.hash ^ time) + what) ^ content);
-		this.events++;
+		this.eventCount++;
 	}
 
 	long value() {
 		return this.hash;
 	}
 
-	long shape() {
-		return this.shape;
+	long valueWithoutPayloads() {
+		return this.hashWithoutPayloads;
 	}
 
-	long events() {
-		return this.events;
+	long eventCount() {
+		return this.eventCount;
 	}
 
 	/** A bijection that spreads every input bit over the whole word (SplitMix64). */

@@ -62,22 +62,22 @@ public record Traffic(long packetsSent, long packetBytesSent, long packetsReceiv
 
 		private long frameBytesReceived;
 
-		void packetSent(int bytes) {
+		void recordPacketSent(int bytes) {
 			this.packetsSent++;
 			this.packetBytesSent += bytes;
 		}
 
-		void packetReceived(int bytes) {
+		void recordPacketReceived(int bytes) {
 			this.packetsReceived++;
 			this.packetBytesReceived += bytes;
 		}
 
-		void frameSent(int bytes) {
+		void recordFrameSent(int bytes) {
 			this.framesSent++;
 			this.frameBytesSent += bytes;
 		}
 
-		void frameReceived(int bytes) {
+		void recordFrameReceived(int bytes) {
 			this.framesReceived++;
 			this.frameBytesReceived += bytes;
 		}

@@ -109,7 +109,7 @@ class DeterminismTests {
 		else {
 			node.sendNow(peer, "ping");
 		}
-		node.runtime.blocking().execute(() -> node.note("blocking"));
+		node.runtime.blockingExecutor().execute(() -> node.note("blocking"));
 		node.runtime.schedule(Duration.ofMillis(100).toNanos(), () -> talk(node, all));
 	}
 

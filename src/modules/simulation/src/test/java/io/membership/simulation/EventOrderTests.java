@@ -124,14 +124,14 @@ class EventOrderTests {
 		answers.add(this.node.runtime.inEventLoop());
 		this.node.runtime.execute(() -> answers.add(this.node.runtime.inEventLoop()));
 		this.node.runtime.execute(() -> answers.add(other.runtime.inEventLoop()));
-		this.node.runtime.blocking().execute(() -> answers.add(this.node.runtime.inEventLoop()));
+		this.node.runtime.blockingExecutor().execute(() -> answers.add(this.node.runtime.inEventLoop()));
 		this.simulation.runFor(Duration.ofSeconds(1));
 		assertThat(answers).containsExactly(false, true, false, false);
 	}
 
 	@Test
 	void blockingWorkRunsLaterInVirtualTime() {
-		this.node.runtime.blocking().execute(() -> this.node.note("done"));
+		this.node.runtime.blockingExecutor().execute(() -> this.node.note("done"));
 		this.simulation.runFor(Duration.ZERO);
 		assertThat(this.node.log).isEmpty();
 		this.simulation.runFor(Duration.ofMillis(1));

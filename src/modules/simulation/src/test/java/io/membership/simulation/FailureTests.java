@@ -19,12 +19,12 @@ class FailureTests {
 	private final TestNode clumsy = new TestNode(this.simulation) {
 
 		@Override
-		public void packet(InetSocketAddress from, byte[] packet) {
+		public void onPacket(InetSocketAddress from, byte[] packet) {
 			throw new IllegalStateException("clumsy");
 		}
 
 		@Override
-		public void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+		public void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
 			throw new IllegalStateException("clumsy");
 		}
 
@@ -73,7 +73,7 @@ class FailureTests {
 		TestNode twice = new TestNode(this.simulation) {
 
 			@Override
-			public void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+			public void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
 				reply.send(frame("one"));
 				reply.send(frame("two"));
 			}
@@ -87,7 +87,7 @@ class FailureTests {
 
 	@Test
 	void anExceptionFromBlockingWorkOrTheScenarioFailsTheRun() {
-		this.peer.runtime.blocking().execute(() -> {
+		this.peer.runtime.blockingExecutor().execute(() -> {
 			throw new IllegalStateException("blocking");
 		});
 		assertThatExceptionOfType(SimulationException.class).isThrownBy(() -> this.simulation.runFor(SECOND));

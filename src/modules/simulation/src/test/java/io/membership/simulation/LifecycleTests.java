@@ -132,7 +132,7 @@ class LifecycleTests {
 		TestNode mute = new TestNode(this.simulation) {
 
 			@Override
-			public void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+			public void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
 				note("frame");
 			}
 

@@ -265,7 +265,7 @@ class NetworkFaultsTests {
 		to.log.clear();
 		from.sendFrame(to.address(), "hi", Duration.ofMillis(50));
 		this.simulation.runFor(Duration.ofMillis(100));
-		boolean back = packets && !this.network.connects(to.address(), from.address());
+		boolean back = packets && !this.network.isReachable(to.address(), from.address());
 		// A stream needs both directions.
 		assertThat(to.log.contains("frame hi")).isEqualTo(packets && !back);
 		return packets;

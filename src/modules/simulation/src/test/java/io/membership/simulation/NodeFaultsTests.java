@@ -26,7 +26,7 @@ class NodeFaultsTests {
 	void aPausedNodeRunsNothing() {
 		timer(10, "timer");
 		this.node.runtime.execute(() -> this.node.note("task"));
-		this.node.runtime.blocking().execute(() -> this.node.note("blocking"));
+		this.node.runtime.blockingExecutor().execute(() -> this.node.note("blocking"));
 		this.peer.send(this.node, "x");
 		this.node.faults().pause(SECOND);
 		this.simulation.runFor(SECOND.minusNanos(1));
@@ -100,7 +100,7 @@ class NodeFaultsTests {
 	@Test
 	void aPauseWithoutAnEndLastsUntilResume() {
 		this.node.faults().pause();
-		this.node.runtime.blocking().execute(() -> this.node.note("blocking"));
+		this.node.runtime.blockingExecutor().execute(() -> this.node.note("blocking"));
 		this.peer.send(this.node, "x");
 		this.simulation.runFor(Duration.ofDays(1));
 		assertThat(this.node.log).isEmpty();
@@ -186,7 +186,7 @@ class NodeFaultsTests {
 	@Test
 	void aStuckBlockingExecutorLeavesTheEventLoopAlone() {
 		this.node.faults().stickBlocking(Duration.ofMinutes(1));
-		this.node.runtime.blocking().execute(() -> this.node.note("blocking"));
+		this.node.runtime.blockingExecutor().execute(() -> this.node.note("blocking"));
 		this.peer.send(this.node, "x");
 		this.simulation.runFor(Duration.ofSeconds(59));
 		assertThat(this.node.log).containsExactly("packet x");
@@ -198,7 +198,7 @@ class NodeFaultsTests {
 	void aStuckBlockingExecutorThatWasPausedTooWaitsForBoth() {
 		this.node.faults().stickBlocking(SECOND);
 		this.node.faults().pause(SECOND.multipliedBy(2));
-		this.node.runtime.blocking().execute(() -> this.node.note("blocking"));
+		this.node.runtime.blockingExecutor().execute(() -> this.node.note("blocking"));
 		this.simulation.runFor(SECOND.multipliedBy(2));
 		assertThat(this.node.log).isEmpty();
 		this.simulation.runFor(SECOND);
@@ -210,7 +210,7 @@ class NodeFaultsTests {
 		InetSocketAddress address = this.node.address();
 		timer(100, "timer");
 		this.node.runtime.execute(() -> this.node.note("task"));
-		this.node.runtime.blocking().execute(() -> this.node.note("blocking"));
+		this.node.runtime.blockingExecutor().execute(() -> this.node.note("blocking"));
 		this.peer.send(this.node, "x");
 		this.node.exchange(this.peer.address(), "q", SECOND);
 		this.node.faults().crash();

@@ -16,7 +16,7 @@ class PublicApiTests {
 
 	@Test
 	void thePublicTypesMatchTheList() {
-		assertThat(this.api.types()).containsExactlyElementsOf(PublicApi.listed("/public-api.txt"));
+		assertThat(this.api.types()).containsExactlyElementsOf(PublicApi.readTypeList("/public-api.txt"));
 	}
 
 	@Test
@@ -26,7 +26,7 @@ class PublicApiTests {
 
 	@Test
 	void noApiSignatureExposesAnInternalType() {
-		assertThat(this.api.leaks()).isEmpty();
+		assertThat(this.api.leakedInternalTypes()).isEmpty();
 	}
 
 }

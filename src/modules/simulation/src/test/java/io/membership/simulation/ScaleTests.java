@@ -52,7 +52,7 @@ class ScaleTests {
 		}
 
 		@Override
-		public void packet(InetSocketAddress from, byte[] packet) {
+		public void onPacket(InetSocketAddress from, byte[] packet) {
 			this.received++;
 		}
 

@@ -167,11 +167,11 @@ class StreamTests {
 	@Test
 	void aPausedServerAcceptsALimitedNumberOfConnections() {
 		this.server.faults().pause(SECOND.multipliedBy(5));
-		for (int index = 0; index < Backlog.MAX_ACCEPTS + 5; index++) {
+		for (int index = 0; index < Backlog.MAX_PENDING_CONNECTIONS + 5; index++) {
 			this.client.sendFrame(this.server.address(), "f", SECOND);
 		}
 		this.simulation.runFor(LONG);
-		assertThat(this.server.log).hasSize(Backlog.MAX_ACCEPTS);
+		assertThat(this.server.log).hasSize(Backlog.MAX_PENDING_CONNECTIONS);
 	}
 
 	@Test
@@ -318,8 +318,8 @@ class StreamTests {
 				10, 3, 10_000, 65536, null, PacketProtocol.UDP)) {
 
 			@Override
-			public void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
-				this.runtime.schedule(SECOND.toNanos() / 2, () -> super.frame(from, frame, reply));
+			public void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+				this.runtime.schedule(SECOND.toNanos() / 2, () -> super.onFrame(from, frame, reply));
 			}
 
 		};
@@ -353,7 +353,7 @@ class StreamTests {
 		this.server = new TestNode(this.simulation) {
 
 			@Override
-			public void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+			public void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
 				note("frame");
 			}
 
@@ -370,7 +370,7 @@ class StreamTests {
 		this.server = new TestNode(this.simulation) {
 
 			@Override
-			public void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+			public void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
 				this.runtime.schedule(SECOND.toNanos(), () -> reply.send(frame("late")));
 			}
 
@@ -387,7 +387,7 @@ class StreamTests {
 		this.server = new TestNode(this.simulation) {
 
 			@Override
-			public void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+			public void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
 				seen.add(from);
 				reply.close();
 			}

@@ -93,12 +93,12 @@ class TestNode implements TransportHandler {
 	}
 
 	@Override
-	public void packet(InetSocketAddress from, byte[] packet) {
+	public void onPacket(InetSocketAddress from, byte[] packet) {
 		note("packet " + text(packet));
 	}
 
 	@Override
-	public void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+	public void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
 		String text = text(frame).substring(Integer.BYTES);
 		note("frame " + text);
 		if (this.answers) {
@@ -110,7 +110,7 @@ class TestNode implements TransportHandler {
 	}
 
 	@Override
-	public void dropped(DropReason reason, @Nullable InetSocketAddress from) {
+	public void onDropped(DropReason reason, @Nullable InetSocketAddress from) {
 		note("dropped " + reason);
 	}
 

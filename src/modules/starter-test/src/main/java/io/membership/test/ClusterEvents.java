@@ -38,15 +38,15 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 
 	private final List<ApplicationEvent> events = new ArrayList<>();
 
-	private final Map<String, MemberEvent> latest = new HashMap<>();
+	private final Map<String, MemberEvent> latestByMember = new HashMap<>();
 
 	ClusterEvents() {
 	}
 
 	/** Ignores events that do not come from the cluster. */
-	synchronized void add(ApplicationEvent event) {
+	synchronized void recordEvent(ApplicationEvent event) {
 		if (event instanceof MemberEvent change) {
-			this.latest.put(change.getMember().name(), change);
+			this.latestByMember.put(change.getMember().name(), change);
 			this.events.add(event);
 		}
 		else if (event instanceof UserEvent || event instanceof QueryEvent || event instanceof NameConflictEvent
@@ -80,12 +80,12 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 	 * load} or {@code service stock registered}, in order
 	 */
 	public List<String> texts() {
-		return all().stream().map(ClusterEvents::text).toList();
+		return all().stream().map(ClusterEvents::describeEvent).toList();
 	}
 
-	private static String text(ApplicationEvent event) {
+	private static String describeEvent(ApplicationEvent event) {
 		if (event instanceof MemberEvent change) {
-			return change.getMember().name() + " " + kind(change, "Member");
+			return change.getMember().name() + " " + describeChange(change, "Member");
 		}
 		if (event instanceof UserEvent user) {
 			return "event " + user.getName();
@@ -94,7 +94,7 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 			return "query " + query.getName();
 		}
 		if (isServiceEvent(event)) {
-			return "service " + ((ServiceEvent) event).getServiceName() + " " + kind(event, "Service");
+			return "service " + ((ServiceEvent) event).getServiceName() + " " + describeChange(event, "Service");
 		}
 		return (event instanceof NameConflictEvent) ? "name conflict" : event.toString();
 	}
@@ -104,14 +104,14 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 	}
 
 	/** For example {@code joined} of {@code MemberJoinedEvent}. */
-	private static String kind(ApplicationEvent event, String prefix) {
+	private static String describeChange(ApplicationEvent event, String prefix) {
 		String name = event.getClass().getSimpleName();
 		return name.substring(prefix.length(), name.length() - "Event".length()).toLowerCase(Locale.ROOT);
 	}
 
 	/** Includes events from before this test method. */
-	synchronized Optional<MemberEvent> latest(String member) {
-		return Optional.ofNullable(this.latest.get(member));
+	synchronized Optional<MemberEvent> latestMemberEvent(String member) {
+		return Optional.ofNullable(this.latestByMember.get(member));
 	}
 
 	/** Clears the recorded events. This also happens before each test method. */
@@ -123,9 +123,9 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 	 * Waits until the given events have been recorded in this order, possibly with other
 	 * events in between.
 	 */
-	synchronized boolean await(List<String> wanted, Duration limit) throws InterruptedException {
+	synchronized boolean awaitInOrder(List<String> wanted, Duration limit) throws InterruptedException {
 		long end = System.nanoTime() + limit.toNanos();
-		while (!contains(wanted)) {
+		while (!containsInOrder(wanted)) {
 			long left = (end - System.nanoTime()) / 1_000_000;
 			if (left <= 0) {
 				return false;
@@ -135,7 +135,7 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 		return true;
 	}
 
-	private boolean contains(List<String> wanted) {
+	private boolean containsInOrder(List<String> wanted) {
 		int found = 0;
 		for (String text : texts()) {
 			if (found < wanted.size() && text.equals(wanted.get(found))) {

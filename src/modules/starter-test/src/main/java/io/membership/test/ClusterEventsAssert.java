@@ -17,11 +17,11 @@ import org.assertj.core.api.AbstractAssert;
 public final class ClusterEventsAssert extends AbstractAssert<ClusterEventsAssert, ClusterEvents> {
 
 	/** What {@link ClusterEvents#texts} can contain. */
-	private static final Pattern TEXT = Pattern
+	private static final Pattern EVENT_DESCRIPTION_PATTERN = Pattern
 		.compile("(?s).+ (joined|left|failed|suspected|recovered|updated|reaped)|(event|query) .+|name conflict"
 				+ "|service .+ (registered|deregistered|updated|healthchanged)|[\\w.]+Event\\b.*");
 
-	private Duration limit = Duration.ofMinutes(1);
+	private Duration timeout = Duration.ofMinutes(1);
 
 	ClusterEventsAssert(ClusterEvents actual) {
 		super(actual, ClusterEventsAssert.class);
@@ -33,7 +33,7 @@ public final class ClusterEventsAssert extends AbstractAssert<ClusterEventsAsser
 	 * @return this assertion
 	 */
 	public ClusterEventsAssert within(Duration duration) {
-		this.limit = duration;
+		this.timeout = duration;
 		return this;
 	}
 
@@ -122,10 +122,10 @@ public final class ClusterEventsAssert extends AbstractAssert<ClusterEventsAsser
 	public ClusterEventsAssert containsInOrder(String... texts) {
 		isNotNull();
 		List<String> wanted = List.of(texts);
-		wanted.forEach(ClusterEventsAssert::requirePossible);
+		wanted.forEach(ClusterEventsAssert::requireValidDescription);
 		try {
-			if (!this.actual.await(wanted, this.limit)) {
-				failWithMessage("Expected the events%n  %s%nwithin %s, but these arrived:%n  %s", wanted, this.limit,
+			if (!this.actual.awaitInOrder(wanted, this.timeout)) {
+				failWithMessage("Expected the events%n  %s%nwithin %s, but these arrived:%n  %s", wanted, this.timeout,
 						this.actual.texts());
 			}
 		}
@@ -144,15 +144,15 @@ public final class ClusterEventsAssert extends AbstractAssert<ClusterEventsAsser
 	 */
 	public ClusterEventsAssert doesNotContain(String text) {
 		isNotNull();
-		requirePossible(text);
+		requireValidDescription(text);
 		if (this.actual.texts().contains(text)) {
 			failWithMessage("Expected no event%n  %s%nbut these arrived:%n  %s", text, this.actual.texts());
 		}
 		return this;
 	}
 
-	private static void requirePossible(String text) {
-		if (!TEXT.matcher(text).matches()) {
+	private static void requireValidDescription(String text) {
+		if (!EVENT_DESCRIPTION_PATTERN.matcher(text).matches()) {
 			throw new IllegalArgumentException("No event is described as '" + text + "'. Use "
 					+ "'MEMBER joined|left|failed|suspected|recovered|updated|reaped', 'event NAME', 'query NAME', "
 					+ "'service NAME registered|deregistered|updated|healthchanged' or 'name conflict'");

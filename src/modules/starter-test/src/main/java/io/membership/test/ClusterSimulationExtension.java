@@ -14,7 +14,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
 /** Runs a method once for each seed, until it fails. */
 final class ClusterSimulationExtension implements TestTemplateInvocationContextProvider {
 
-	static final String SEED = "membership.simulation.seed";
+	static final String SEED_PROPERTY = "membership.simulation.seed";
 
 	@Override
 	public boolean supportsTestTemplate(ExtensionContext context) {
@@ -27,19 +27,19 @@ final class ClusterSimulationExtension implements TestTemplateInvocationContextP
 			.findAnnotation(context.getTestMethod(), ClusterSimulation.class)
 			.orElseThrow();
 		AtomicBoolean failed = new AtomicBoolean();
-		return seeds(context, simulation).takeWhile((seed) -> !failed.get())
+		return seedsToRun(context, simulation).takeWhile((seed) -> !failed.get())
 			.mapToObj((seed) -> new SeedInvocation(seed, simulation.members(), failed));
 	}
 
-	private static LongStream seeds(ExtensionContext context, ClusterSimulation simulation) {
-		return context.getConfigurationParameter(SEED)
+	private static LongStream seedsToRun(ExtensionContext context, ClusterSimulation simulation) {
+		return context.getConfigurationParameter(SEED_PROPERTY)
 			.map((seed) -> LongStream.of(Long.parseLong(seed.strip())))
 			.orElseGet(() -> LongStream.rangeClosed(1, simulation.seeds()));
 	}
 
 	/** The invocation with one seed. */
-	private record SeedInvocation(long seed, int members,
-			AtomicBoolean failed) implements TestTemplateInvocationContext {
+	private record SeedInvocation(long seed, int memberCount,
+			AtomicBoolean anySeedFailed) implements TestTemplateInvocationContext {
 
 		@Override
 		public String getDisplayName(int invocationIndex) {
@@ -48,7 +48,7 @@ final class ClusterSimulationExtension implements TestTemplateInvocationContextP
 
 		@Override
 		public List<Extension> getAdditionalExtensions() {
-			return List.of(new SeedRun(this.seed, this.members, this.failed));
+			return List.of(new SeedRun(this.seed, this.memberCount, this.anySeedFailed));
 		}
 
 	}

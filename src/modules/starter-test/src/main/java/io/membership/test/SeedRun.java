@@ -15,13 +15,13 @@ final class SeedRun implements ParameterResolver, TestExecutionExceptionHandler 
 
 	private final long seed;
 
-	private final AtomicBoolean failed;
+	private final AtomicBoolean anySeedFailed;
 
 	private final SimulatedCluster.Builder builder;
 
-	SeedRun(long seed, int members, AtomicBoolean failed) {
+	SeedRun(long seed, int members, AtomicBoolean anySeedFailed) {
 		this.seed = seed;
-		this.failed = failed;
+		this.anySeedFailed = anySeedFailed;
 		this.builder = SimulatedCluster.of(members).seed(seed);
 	}
 
@@ -42,14 +42,14 @@ final class SeedRun implements ParameterResolver, TestExecutionExceptionHandler 
 		if (failure instanceof TestAbortedException) {
 			throw failure;
 		}
-		this.failed.set(true);
-		throw new AssertionError(describe(failure), failure);
+		this.anySeedFailed.set(true);
+		throw new AssertionError(describeFailure(failure), failure);
 	}
 
-	private String describe(Throwable failure) {
+	private String describeFailure(Throwable failure) {
 		String message = String.valueOf(failure.getMessage());
-		String replay = "Failed with seed " + this.seed + "; replay it with -D" + ClusterSimulationExtension.SEED + "="
-				+ this.seed + "\n";
+		String replay = "Failed with seed " + this.seed + "; replay it with -D"
+				+ ClusterSimulationExtension.SEED_PROPERTY + "=" + this.seed + "\n";
 		String timelines = this.builder.started()
 			.stream()
 			.map(SimulatedCluster::timeline)

@@ -23,7 +23,7 @@ import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberLeftEvent;
 import io.membership.spring.event.MemberReapedEvent;
-import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.PayloadConverter;
 import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
 import org.awaitility.Awaitility;
@@ -47,32 +47,32 @@ import org.springframework.context.SmartLifecycle;
  */
 public final class TestCluster implements SmartLifecycle {
 
-	private static final Duration AGREEMENT = Duration.ofSeconds(30);
+	private static final Duration DEFAULT_AGREEMENT_TIMEOUT = Duration.ofSeconds(30);
 
-	private static final Duration POLL = Duration.ofMillis(10);
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
-	private final ObjectProvider<ClusterRuntime> application;
+	private final ObjectProvider<ClusterRuntime> applicationRuntime;
 
-	private final SeparableTransports transports;
+	private final PartitionableTransportFactory transports;
 
 	private final ClusterEvents events;
 
 	private final ConfigurableApplicationContext context;
 
-	private final ApplicationListener<ApplicationEvent> recorder;
+	private final ApplicationListener<ApplicationEvent> eventRecorder;
 
-	private final int count;
+	private final int otherMemberCount;
 
 	private final Map<String, TestMember> members = new LinkedHashMap<>();
 
 	private boolean running;
 
-	TestCluster(int members, ObjectProvider<ClusterRuntime> application, SeparableTransports transports,
-			ClusterEvents events, ConfigurableApplicationContext context) {
-		this.count = members;
+	TestCluster(int members, ObjectProvider<ClusterRuntime> applicationRuntime,
+			PartitionableTransportFactory transports, ClusterEvents events, ConfigurableApplicationContext context) {
+		this.otherMemberCount = members;
 		this.context = context;
-		this.recorder = new Recorder(events);
-		this.application = application;
+		this.eventRecorder = new Recorder(events);
+		this.applicationRuntime = applicationRuntime;
 		this.transports = transports;
 		this.events = events;
 	}
@@ -81,11 +81,12 @@ public final class TestCluster implements SmartLifecycle {
 	@Override
 	public void start() {
 		// as the last listener, so that those of the application have run
-		this.context.addApplicationListener(this.recorder);
-		ClusterConfig config = application().config();
-		for (int number = 1; number <= this.count; number++) {
-			TestMember member = new TestMember(settings("member-" + number, config), this.transports, this::seeds,
-					this.context.containsBean("membershipRemoteEvents") ? this.context.getBean(Payloads.class) : null);
+		this.context.addApplicationListener(this.eventRecorder);
+		ClusterConfig config = applicationCluster().config();
+		for (int number = 1; number <= this.otherMemberCount; number++) {
+			TestMember member = new TestMember(createMemberConfig("member-" + number, config), this.transports,
+					this::seedAddresses, this.context.containsBean("membershipRemoteEvents")
+							? this.context.getBean(PayloadConverter.class) : null);
 			member.start();
 			this.members.put(member.name(), member);
 		}
@@ -93,7 +94,7 @@ public final class TestCluster implements SmartLifecycle {
 	}
 
 	/** Copies the application's settings, except those that identify its member. */
-	private static ClusterConfig settings(String name, ClusterConfig config) {
+	private static ClusterConfig createMemberConfig(String name, ClusterConfig config) {
 		Keyring keys = config.memberlist().encryption().keyring();
 		Keyring copy = keys.isEmpty() ? Keyring.empty() : Keyring.of(keys.keys());
 		return config
@@ -108,8 +109,8 @@ public final class TestCluster implements SmartLifecycle {
 			.withKeyringFile(null);
 	}
 
-	private List<String> seeds() {
-		return Stream.concat(Stream.of(applicationAddress()), running().map(TestMember::address))
+	private List<String> seedAddresses() {
+		return Stream.concat(Stream.of(applicationAddress()), runningMembers().map(TestMember::address))
 			.map((address) -> address.getAddress().getHostAddress() + ":" + address.getPort())
 			.toList();
 	}
@@ -125,7 +126,7 @@ public final class TestCluster implements SmartLifecycle {
 	@Override
 	public void stop() {
 		this.running = false;
-		running().toList().forEach(TestMember::crash);
+		runningMembers().toList().forEach(TestMember::crash);
 	}
 
 	@Override
@@ -165,13 +166,13 @@ public final class TestCluster implements SmartLifecycle {
 	 * @param names the members of one side
 	 */
 	public void partition(String... names) {
-		this.transports.separate(Stream.of(names).map((name) -> member(name).address()).toList());
+		this.transports.partition(Stream.of(names).map((name) -> member(name).address()).toList());
 	}
 
 	/** Ends a partition, and lets the members join each other again. */
 	public void heal() {
 		if (this.transports.heal()) {
-			running().toList().forEach(TestMember::rejoin);
+			runningMembers().toList().forEach(TestMember::rejoin);
 		}
 	}
 
@@ -180,7 +181,7 @@ public final class TestCluster implements SmartLifecycle {
 	 * @see #awaitAgreement(Duration)
 	 */
 	public void awaitAgreement() {
-		awaitAgreement(AGREEMENT);
+		awaitAgreement(DEFAULT_AGREEMENT_TIMEOUT);
 	}
 
 	/**
@@ -195,28 +196,31 @@ public final class TestCluster implements SmartLifecycle {
 		Awaitility.await("agreement of the application and all running members")
 			.pollInSameThread()
 			.pollDelay(Duration.ZERO)
-			.pollInterval(POLL)
+			.pollInterval(POLL_INTERVAL)
 			.atMost(limit)
 			.untilAsserted(this::requireAgreement);
 	}
 
 	private void requireAgreement() {
 		List<String> problems = new ArrayList<>();
-		check("the application", application(), applicationAddress(), problems);
-		running().forEach((member) -> check(member.name(), member.cluster(), member.address(), problems));
-		application().allMembers()
+		checkMemberView("the application", applicationCluster(), applicationAddress(), problems);
+		runningMembers()
+			.forEach((member) -> checkMemberView(member.name(), member.cluster(), member.address(), problems));
+		applicationCluster().allMembers()
 			.stream()
-			.filter((member) -> this.members.containsKey(member.name()) && !isPublished(member))
+			.filter((member) -> this.members.containsKey(member.name()) && !isLatestChangePublished(member))
 			.forEach((member) -> problems.add("the application has not published that " + member + " changed"));
 		if (!problems.isEmpty()) {
 			throw new AssertionError(String.join("\n", problems));
 		}
 	}
 
-	private void check(String who, Cluster cluster, InetSocketAddress address, List<String> problems) {
-		Set<String> expected = Stream.concat(
-				Stream.of(applicationName()).filter((name) -> this.transports.connects(address, applicationAddress())),
-				running().filter((member) -> this.transports.connects(address, member.address())).map(TestMember::name))
+	private void checkMemberView(String who, Cluster cluster, InetSocketAddress address, List<String> problems) {
+		Set<String> expected = Stream
+			.concat(Stream.of(applicationName())
+				.filter((name) -> this.transports.isReachable(address, applicationAddress())),
+					runningMembers().filter((member) -> this.transports.isReachable(address, member.address()))
+						.map(TestMember::name))
 			.collect(Collectors.toCollection(TreeSet::new));
 		List<ClusterMember> seen = cluster.allMembers();
 		Set<String> present = seen.stream()
@@ -229,8 +233,8 @@ public final class TestCluster implements SmartLifecycle {
 		}
 	}
 
-	private boolean isPublished(ClusterMember member) {
-		MemberEvent latest = this.events.latest(member.name()).orElse(null);
+	private boolean isLatestChangePublished(ClusterMember member) {
+		MemberEvent latest = this.events.latestMemberEvent(member.name()).orElse(null);
 		if (latest == null) {
 			return false;
 		}
@@ -243,12 +247,12 @@ public final class TestCluster implements SmartLifecycle {
 		return gone != member.isPresent() && !stale;
 	}
 
-	private Stream<TestMember> running() {
+	private Stream<TestMember> runningMembers() {
 		return this.members.values().stream().filter(TestMember::isRunning);
 	}
 
-	private Cluster application() {
-		ClusterRuntime runtime = this.application.getIfAvailable();
+	private Cluster applicationCluster() {
+		ClusterRuntime runtime = this.applicationRuntime.getIfAvailable();
 		if (runtime == null || runtime.node().cluster().isEmpty()) {
 			throw new IllegalStateException("@AutoConfigureMembership requires membership.protocol=serf, "
 					+ "membership.enabled=true and the auto-configuration of the starter");
@@ -257,11 +261,11 @@ public final class TestCluster implements SmartLifecycle {
 	}
 
 	private String applicationName() {
-		return application().config().memberlist().name();
+		return applicationCluster().config().memberlist().name();
 	}
 
 	private InetSocketAddress applicationAddress() {
-		return application().memberlist().localMember().address();
+		return applicationCluster().memberlist().localMember().address();
 	}
 
 	@Override
@@ -273,7 +277,7 @@ public final class TestCluster implements SmartLifecycle {
 
 		@Override
 		public void onApplicationEvent(ApplicationEvent event) {
-			this.events.add(event);
+			this.events.recordEvent(event);
 		}
 
 	}

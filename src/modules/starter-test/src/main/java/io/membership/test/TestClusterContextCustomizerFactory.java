@@ -25,16 +25,16 @@ final class TestClusterContextCustomizerFactory implements ContextCustomizerFact
 	}
 
 	/** A record, so that tests with the same number of members share a context. */
-	private record Customizer(int members) implements ContextCustomizer {
+	private record Customizer(int memberCount) implements ContextCustomizer {
 
 		@Override
 		public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration merged) {
 			BeanDefinitionRegistry registry = (BeanDefinitionRegistry) context.getBeanFactory();
 			registry.registerBeanDefinition("membershipTestTransports",
-					new RootBeanDefinition(SeparableTransports.class));
+					new RootBeanDefinition(PartitionableTransportFactory.class));
 			registry.registerBeanDefinition("membershipTestEvents", new RootBeanDefinition(ClusterEvents.class));
 			RootBeanDefinition cluster = new RootBeanDefinition(TestCluster.class);
-			cluster.getConstructorArgumentValues().addIndexedArgumentValue(0, this.members);
+			cluster.getConstructorArgumentValues().addIndexedArgumentValue(0, this.memberCount);
 			cluster.setAutowireMode(RootBeanDefinition.AUTOWIRE_CONSTRUCTOR);
 			registry.registerBeanDefinition("membershipTestCluster", cluster);
 		}

@@ -30,17 +30,17 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 
 	private static final Logger logger = LoggerFactory.getLogger(TestDefaultsContextCustomizerFactory.class);
 
-	static final String PROPERTY_SOURCE = "membershipTestDefaults";
+	static final String PROPERTY_SOURCE_NAME = "membershipTestDefaults";
 
-	private static final String SWITCH = "membership.test.defaults";
+	private static final String ENABLED_PROPERTY = "membership.test.defaults";
 
-	private static final AtomicInteger APPLICATIONS = new AtomicInteger();
+	private static final AtomicInteger APPLICATION_COUNTER = new AtomicInteger();
 
 	/** Without the prefix {@code membership.}. */
-	private static final Map<String, Object> ISOLATION = Map.ofEntries(Map.entry("bind-address", "127.0.0.1"),
-			Map.entry("bind-interface", ""), Map.entry("bind-port", "0"), Map.entry("advertise-address", ""),
-			Map.entry("advertise-port", "0"), Map.entry("profile", "local"), Map.entry("join", ""),
-			Map.entry("seeds.dns", ""), Map.entry("seeds.srv", ""), Map.entry("seeds.mdns", ""),
+	private static final Map<String, Object> ISOLATION_PROPERTIES = Map.ofEntries(
+			Map.entry("bind-address", "127.0.0.1"), Map.entry("bind-interface", ""), Map.entry("bind-port", "0"),
+			Map.entry("advertise-address", ""), Map.entry("advertise-port", "0"), Map.entry("profile", "local"),
+			Map.entry("join", ""), Map.entry("seeds.dns", ""), Map.entry("seeds.srv", ""), Map.entry("seeds.mdns", ""),
 			Map.entry("seeds.file", ""), Map.entry("seeds.jdbc.enabled", "false"), Map.entry("seeds.beans", "false"),
 			Map.entry("wait-for-join", "0s"), Map.entry("start.min-members", "2"), Map.entry("fail-fast", "false"),
 			Map.entry("snapshot.path", ""), Map.entry("encryption.keys", ""), Map.entry("encryption.keyring-file", ""),
@@ -56,14 +56,14 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 		return new Customizer();
 	}
 
-	private static void apply(ConfigurableEnvironment environment) {
-		if (!environment.getProperty(SWITCH, Boolean.class, true)) {
+	private static void applyDefaults(ConfigurableEnvironment environment) {
+		if (!environment.getProperty(ENABLED_PROPERTY, Boolean.class, true)) {
 			return;
 		}
 		logger.info("Applying the membership test defaults: loopback address, free port, no seeds and no encryption. "
-				+ "Set {}=false to use the application's configuration", SWITCH);
+				+ "Set {}=false to use the application's configuration", ENABLED_PROPERTY);
 		MutablePropertySources sources = environment.getPropertySources();
-		MapPropertySource defaults = new MapPropertySource(PROPERTY_SOURCE, defaults());
+		MapPropertySource defaults = new MapPropertySource(PROPERTY_SOURCE_NAME, createDefaults());
 		if (sources.contains(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME)) {
 			sources.addBefore(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, defaults);
 		}
@@ -72,11 +72,11 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 		}
 	}
 
-	private static Map<String, Object> defaults() {
+	private static Map<String, Object> createDefaults() {
 
 		Map<String, Object> defaults = new LinkedHashMap<>();
-		ISOLATION.forEach((name, value) -> defaults.put("membership." + name, value));
-		defaults.put("membership.node-name", "application-" + APPLICATIONS.incrementAndGet());
+		ISOLATION_PROPERTIES.forEach((name, value) -> defaults.put("membership." + name, value));
+		defaults.put("membership.node-name", "application-" + APPLICATION_COUNTER.incrementAndGet());
 		// the startup fails if a property is set without its module
 		if (ClassUtils.isPresent("io.membership.catalog.ServiceCatalog", null)) {
 			defaults.put("membership.seeds.discovery-client", "");
@@ -98,7 +98,7 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 
 		@Override
 		public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration merged) {
-			apply(context.getEnvironment());
+			applyDefaults(context.getEnvironment());
 		}
 
 	}

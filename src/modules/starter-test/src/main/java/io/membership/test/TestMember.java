@@ -19,7 +19,7 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.runtime.TransportFactory;
-import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.PayloadConverter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,30 +30,30 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TestMember {
 
-	private static final Duration LIMIT = Duration.ofSeconds(20);
+	private static final Duration OPERATION_TIMEOUT = Duration.ofSeconds(20);
 
 	private final ClusterConfig config;
 
 	private final TransportFactory transports;
 
-	private final Supplier<List<String>> seeds;
+	private final Supplier<List<String>> seedAddresses;
 
 	/** Converts remote events; {@code null} if they are not enabled. */
-	private final @Nullable Payloads remoteEvents;
+	private final @Nullable PayloadConverter remoteEventConverter;
 
 	private @Nullable Cluster cluster;
 
 	/** Does not name the sender's type, because its module is optional. */
-	private @Nullable Consumer<Object> sender;
+	private @Nullable Consumer<Object> remoteEventSender;
 
 	private int port;
 
-	TestMember(ClusterConfig config, TransportFactory transports, Supplier<List<String>> seeds,
-			@Nullable Payloads remoteEvents) {
-		this.remoteEvents = remoteEvents;
+	TestMember(ClusterConfig config, TransportFactory transports, Supplier<List<String>> seedAddresses,
+			@Nullable PayloadConverter remoteEventConverter) {
+		this.remoteEventConverter = remoteEventConverter;
 		this.config = config;
 		this.transports = transports;
-		this.seeds = seeds;
+		this.seedAddresses = seedAddresses;
 	}
 
 	/** Starts the member again after it was stopped or has crashed, and joins it. */
@@ -65,7 +65,7 @@ public final class TestMember {
 	}
 
 	void start() {
-		List<String> others = this.seeds.get();
+		List<String> others = this.seedAddresses.get();
 		Cluster created = InternalCluster.create(this.config.withMemberlist(
 				(gossip) -> gossip.withNetwork((network) -> network.withBindPort(this.port))), this.transports);
 		try {
@@ -81,7 +81,7 @@ public final class TestMember {
 
 	/** Joins all others again, so that a healed partition is detected immediately. */
 	void rejoin() {
-		await(cluster().join(this.seeds.get(), false));
+		await(cluster().join(this.seedAddresses.get(), false));
 	}
 
 	/** Leaves the cluster and shuts down gracefully. */
@@ -98,7 +98,7 @@ public final class TestMember {
 	public void crash() {
 		await(cluster().shutdown());
 		this.cluster = null;
-		this.sender = null;
+		this.remoteEventSender = null;
 	}
 
 	/**
@@ -124,14 +124,14 @@ public final class TestMember {
 	 * @throws IllegalStateException if the application has not enabled remote events
 	 */
 	public void sendRemoteEvent(Object event) {
-		if (this.remoteEvents == null) {
+		if (this.remoteEventConverter == null) {
 			throw new IllegalStateException(
 					"Remote events require membership-bus and membership.remote-events.enabled=true");
 		}
-		if (this.sender == null) {
-			this.sender = new RemoteEventSender(cluster(), this.remoteEvents)::send;
+		if (this.remoteEventSender == null) {
+			this.remoteEventSender = new RemoteEventSender(cluster(), this.remoteEventConverter)::send;
 		}
-		this.sender.accept(event);
+		this.remoteEventSender.accept(event);
 	}
 
 	/**
@@ -169,7 +169,7 @@ public final class TestMember {
 
 	private <T extends @Nullable Object> void await(CompletableFuture<T> call) {
 		try {
-			call.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+			call.get(OPERATION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -179,7 +179,8 @@ public final class TestMember {
 			throw new IllegalStateException("An operation on " + name() + " failed", ex.getCause());
 		}
 		catch (TimeoutException ex) {
-			throw new IllegalStateException("An operation on " + name() + " did not finish within " + LIMIT, ex);
+			throw new IllegalStateException("An operation on " + name() + " did not finish within " + OPERATION_TIMEOUT,
+					ex);
 		}
 	}
 

@@ -54,7 +54,7 @@ class ClusterSimulationTests {
 	@Test
 	void aPropertyReplaysOneSeed() {
 		ran.clear();
-		run("failsWithTheSecondSeed", Map.of(ClusterSimulationExtension.SEED, "42"));
+		run("failsWithTheSecondSeed", Map.of(ClusterSimulationExtension.SEED_PROPERTY, "42"));
 		assertThat(ran).containsExactly(42L);
 	}
 

@@ -25,7 +25,7 @@ import io.membership.leadership.Leadership;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.actuate.ClusterEndpointContributor;
-import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.PayloadConverter;
 import io.membership.spring.internal.actuate.ClusterEndpoint;
 import io.membership.spring.internal.actuate.ClusterHealthIndicator;
 import io.membership.spring.internal.actuate.ClusterInfoContributor;
@@ -54,10 +54,10 @@ class MockedBeansTests {
 	@Nested
 	@SpringBootTest
 	@MockitoBean(types = { Cluster.class, ClusterTemplate.class, Memberlist.class, MemberlistConfig.class,
-			ClusterConfig.class, TransportFactory.class, PayloadCodec.class, Payloads.class, ServiceDiscovery.class,
-			ServiceCatalog.class, LocalServices.class, CatalogConfig.class, AgentLog.class, ClusterEndpoint.class,
-			ClusterHealthIndicator.class, ClusterInfoContributor.class, ServiceRegistry.class, Registration.class,
-			DiscoveryClient.class, Quorum.class, Owners.class, Leadership.class })
+			ClusterConfig.class, TransportFactory.class, PayloadCodec.class, PayloadConverter.class,
+			ServiceDiscovery.class, ServiceCatalog.class, LocalServices.class, CatalogConfig.class, AgentLog.class,
+			ClusterEndpoint.class, ClusterHealthIndicator.class, ClusterInfoContributor.class, ServiceRegistry.class,
+			Registration.class, DiscoveryClient.class, Quorum.class, Owners.class, Leadership.class })
 	class AllAtOnce {
 
 		@Autowired

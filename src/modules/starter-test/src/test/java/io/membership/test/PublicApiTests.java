@@ -14,7 +14,7 @@ class PublicApiTests {
 
 	@Test
 	void thePublicTypesMatchTheList() {
-		assertThat(this.api.types()).containsExactlyElementsOf(PublicApi.listed("/test-public-api.txt"));
+		assertThat(this.api.types()).containsExactlyElementsOf(PublicApi.readTypeList("/test-public-api.txt"));
 	}
 
 	@Test
@@ -24,7 +24,7 @@ class PublicApiTests {
 
 	@Test
 	void noApiSignatureExposesAnInternalType() {
-		assertThat(this.api.leaks()).isEmpty();
+		assertThat(this.api.leakedInternalTypes()).isEmpty();
 	}
 
 }

@@ -137,17 +137,17 @@ final class Intruder implements TransportHandler {
 	}
 
 	@Override
-	public void packet(InetSocketAddress from, byte[] packet) {
+	public void onPacket(InetSocketAddress from, byte[] packet) {
 		// answers nothing
 	}
 
 	@Override
-	public void frame(InetSocketAddress from, byte[] frame, FrameReply reply) {
+	public void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
 		reply.close();
 	}
 
 	@Override
-	public void dropped(DropReason reason, @Nullable InetSocketAddress from) {
+	public void onDropped(DropReason reason, @Nullable InetSocketAddress from) {
 		// expects nothing
 	}
 

@@ -85,7 +85,7 @@ final class Lies {
 
 	private Message service() {
 		long epoch = this.random.nextBoolean() ? this.began << 16 : number();
-		return onTopic("_channel/" + ServiceDiscovery.CHANNEL,
+		return onTopic("_channel/" + ServiceDiscovery.CHANNEL_NAME,
 				ForgedMessages.change(ForgedServices.of(this.name, epoch, 1 + number(), this.random.nextInt(500))));
 	}
 

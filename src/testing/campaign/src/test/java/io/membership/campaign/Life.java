@@ -75,13 +75,13 @@ final class Life {
 		this.messages = MessageChannel.open("messages", this.cluster, new MessageChannel.Receiver() {
 
 			@Override
-			public void received(String sender, byte[] content) {
+			public void onMessage(String sender, byte[] content) {
 				swarm.ledger.delivered(Life.this, Way.REMOTE_EVENT, content);
 				listen();
 			}
 
 			@Override
-			public void lost(String sender, long count) {
+			public void onMessagesLost(String sender, long count) {
 				swarm.ledger.lost(new Ledger.Account(sender, Life.this), count);
 			}
 

@@ -30,7 +30,8 @@ final class Queues implements Checker {
 		for (Life life : this.swarm.up()) {
 			MemberlistMetrics gossip = InternalMemberlist.of(life.cluster.memberlist()).metrics();
 			ClusterMetrics cluster = InternalCluster.of(life.cluster).metrics();
-			long waiting = gossip.broadcastQueueDepth() + cluster.listeners().depth() + gossip.listeners().depth();
+			long waiting = gossip.broadcastQueueDepth() + cluster.listeners().depth()
+					+ gossip.listenerMetrics().depth();
 			if (waiting > 0) {
 				return waiting + " messages and events wait at " + life;
 			}

@@ -35,7 +35,7 @@ final class Reached {
 		note(ClusterMetrics.Counter.values(), InternalCluster.of(life.cluster).metrics()::count);
 		note(TopicMetrics.Counter.values(), InternalChannels.of(Channels.of(life.cluster)).metrics()::count);
 		note(CatalogMetrics.Counter.values(), life.services.metrics()::count);
-		@Nullable ChannelMetrics channel = life.services.metrics().channel();
+		@Nullable ChannelMetrics channel = life.services.metrics().channelMetrics();
 		if (channel != null) {
 			note(ChannelMetrics.Counter.values(), channel::count);
 		}

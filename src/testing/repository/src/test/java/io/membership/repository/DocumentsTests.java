@@ -126,8 +126,8 @@ class DocumentsTests {
 		AllMeters.list().stream().flatMap((meter) -> meter.tags().stream()).map(MeterTag::key).forEach(known::add);
 		known.add(MembershipObservation.LowCardinalityKey.CLUSTER.asString());
 		ConfigurationMetadata.properties().forEach((property) -> known.add(property.name()));
-		known.add(ApplicationService.MANAGEMENT_PORT);
-		known.add(ApplicationService.MANAGEMENT_PATH);
+		known.add(ApplicationService.MANAGEMENT_PORT_KEY);
+		known.add(ApplicationService.MANAGEMENT_PATH_KEY);
 		known.add(new DefaultMessageSendObservationConvention().getName());
 		known.add(new DefaultMessageProcessObservationConvention().getName());
 		List<Path> named = new ArrayList<>(documents());

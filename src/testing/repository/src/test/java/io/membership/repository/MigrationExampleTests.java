@@ -61,7 +61,7 @@ class MigrationExampleTests {
 
 			ApplicationContext added = start("added", Addresses.format(oldest.address()), loader);
 			assertThat(added.getBean(ReplicatedState.class).snapshot().length).isEqualTo(3 << 20);
-			assertThat(owners.awaitOldest(Eventually.LIMIT)).isEqualTo(oldest);
+			assertThat(owners.awaitOldest(Eventually.TIMEOUT)).isEqualTo(oldest);
 			assertThatIllegalStateException()
 				.isThrownBy(() -> owners.withTags(Map.of("tier", "none")).awaitOldest(Duration.ZERO))
 				.withMessageContaining("tier=none");

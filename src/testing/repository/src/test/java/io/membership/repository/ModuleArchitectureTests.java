@@ -15,7 +15,7 @@ import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.membership.internal.runtime.Futures;
-import io.membership.spring.internal.handler.HandlerScope;
+import io.membership.spring.internal.handler.HandlerLoggingScope;
 import io.membership.spring.internal.lifecycle.MembershipLeaveLifecycle;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -173,7 +173,7 @@ class ModuleArchitectureTests {
 	void logLinesCarryNoFieldsExceptThePrefixedOneOfHandlers() {
 		noClasses().should().callMethodWhere(target(name("addKeyValue"))).check(withCore);
 		noClasses().that()
-			.areNotAssignableTo(HandlerScope.class)
+			.areNotAssignableTo(HandlerLoggingScope.class)
 			.should()
 			.dependOnClassesThat()
 			.areAssignableTo(MDC.class)

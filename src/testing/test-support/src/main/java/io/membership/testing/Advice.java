@@ -43,7 +43,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 public record Advice(String analyzer, List<String> cells) {
 
 	/** The table, relative to its module. */
-	public static final String TABLE = "src/test/resources/advice.txt";
+	public static final String TABLE_PATH = "src/test/resources/advice.txt";
 
 	/**
 	 * Reads the table of the current module.
@@ -51,7 +51,7 @@ public record Advice(String analyzer, List<String> cells) {
 	 * @throws IOException if it cannot be read
 	 */
 	public static List<Advice> rows() throws IOException {
-		return rows(Path.of(TABLE));
+		return rows(Path.of(TABLE_PATH));
 	}
 
 	/**
@@ -82,8 +82,8 @@ public record Advice(String analyzer, List<String> cells) {
 	 * @param application starts the application with arguments
 	 * @throws Exception if the application does not start after a change
 	 */
-	public void follow(Class<?> test, Path folder, CharSequence output, Function<String[], AutoCloseable> application)
-			throws Exception {
+	public void verifyAdviceFixesFailure(Class<?> test, Path folder, CharSequence output,
+			Function<String[], AutoCloseable> application) throws Exception {
 		assertThat(this.cells).as("a mistake, a description and advice").hasSizeGreaterThan(2);
 		try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Map<String, String> values = Map.of("<busy>", String.valueOf(busy.getLocalPort()), "<tls>",
@@ -109,12 +109,12 @@ public record Advice(String analyzer, List<String> cells) {
 		return this.cells.get(0);
 	}
 
-	private record Launcher(Class<?> test, Path folder, Map<String, String> values,
+	private record Launcher(Class<?> testClass, Path folder, Map<String, String> placeholderValues,
 			Function<String[], AutoCloseable> application) {
 
 		void start(String settings) throws Exception {
 			Path directory = Files.createTempDirectory(this.folder, "run");
-			Map<String, String> all = parse("spring.main.banner-mode=off spring.main.web-application-type=none "
+			Map<String, String> all = parseSettings("spring.main.banner-mode=off spring.main.web-application-type=none "
 					+ "bind-address=127.0.0.1 bind-port=0 " + settings.replace("<dir>", directory.toString()));
 			String hidden = all.remove("hide");
 			List<String> arguments = new ArrayList<>();
@@ -127,7 +127,7 @@ public record Advice(String analyzer, List<String> cells) {
 				}
 				else if (name.equals("bean")) {
 					arguments.add("--spring.main.sources="
-							+ setting.getValue().replaceAll("\\w+", this.test.getName() + "\\$$0"));
+							+ setting.getValue().replaceAll("\\w+", this.testClass.getName() + "\\$$0"));
 				}
 				else {
 					arguments
@@ -135,7 +135,8 @@ public record Advice(String analyzer, List<String> cells) {
 				}
 			}
 			ClassLoader original = Thread.currentThread().getContextClassLoader();
-			Thread.currentThread().setContextClassLoader((hidden != null) ? without(hidden, original) : original);
+			Thread.currentThread()
+				.setContextClassLoader((hidden != null) ? classLoaderHiding(hidden, original) : original);
 			try {
 				this.application.apply(arguments.toArray(String[]::new)).close();
 			}
@@ -144,7 +145,7 @@ public record Advice(String analyzer, List<String> cells) {
 			}
 		}
 
-		private Map<String, String> parse(String settings) {
+		private Map<String, String> parseSettings(String settings) {
 			Map<String, String> all = new LinkedHashMap<>();
 			for (String setting : settings.split(" +", -1)) {
 				if (setting.startsWith("-")) {
@@ -153,14 +154,14 @@ public record Advice(String analyzer, List<String> cells) {
 				else {
 					String[] parts = setting.split("=", 2);
 					all.put(parts[0], parts[1]);
-					this.values.forEach(
+					this.placeholderValues.forEach(
 							(name, value) -> all.computeIfPresent(parts[0], (key, text) -> text.replace(name, value)));
 				}
 			}
 			return all;
 		}
 
-		private static ClassLoader without(String hidden, ClassLoader parent) {
+		private static ClassLoader classLoaderHiding(String hidden, ClassLoader parent) {
 			return new ClassLoader(parent) {
 
 				@Override

@@ -7,7 +7,7 @@ import com.sun.management.ThreadMXBean;
 /** Counts the bytes that the current thread allocates. */
 public final class Allocations {
 
-	private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+	private static final ThreadMXBean THREAD_BEAN = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
 	private Allocations() {
 	}
@@ -19,9 +19,9 @@ public final class Allocations {
 	public static long of(Action action) {
 		try {
 			action.run();
-			long before = THREADS.getThreadAllocatedBytes(Thread.currentThread().getId());
+			long before = THREAD_BEAN.getThreadAllocatedBytes(Thread.currentThread().getId());
 			action.run();
-			return THREADS.getThreadAllocatedBytes(Thread.currentThread().getId()) - before;
+			return THREAD_BEAN.getThreadAllocatedBytes(Thread.currentThread().getId()) - before;
 		}
 		catch (Exception ex) {
 			throw new AssertionError(ex);

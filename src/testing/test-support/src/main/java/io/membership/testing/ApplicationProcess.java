@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /** A Spring Boot application in a separate JVM, on loopback. */
 public class ApplicationProcess extends MemberProcess {
 
-	private static final Pattern ERROR = Pattern.compile("^\\S+\\s+ERROR ");
+	private static final Pattern ERROR_LINE = Pattern.compile("^\\S+\\s+ERROR ");
 
 	private final String mainClass;
 
@@ -55,9 +55,9 @@ public class ApplicationProcess extends MemberProcess {
 	}
 
 	@Override
-	protected final boolean forgetPorts() {
+	protected final boolean tryResetPorts() {
 		this.httpPort = 0;
-		return super.forgetPorts();
+		return super.tryResetPorts();
 	}
 
 	/** Returns the properties of its command line, except addresses and ports. */
@@ -78,7 +78,7 @@ public class ApplicationProcess extends MemberProcess {
 		all.put("spring.main.banner-mode", "off");
 		all.put("membership.bind-address", "127.0.0.1");
 		all.put("membership.bind-port", port());
-		all.putAll(presentValues(properties()));
+		all.putAll(resolveSuppliers(properties()));
 		List<String> command = JavaCommand.ofApplication(this.classPath);
 		command.addAll(jvmOptions());
 		command.add(this.mainClass);
@@ -118,7 +118,7 @@ public class ApplicationProcess extends MemberProcess {
 
 	@Override
 	public final List<String> errors() {
-		return log().lines().filter(ERROR.asPredicate()).toList();
+		return log().lines().filter(ERROR_LINE.asPredicate()).toList();
 	}
 
 	@Override

@@ -16,11 +16,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  */
 public final class BlockableDisk implements AutoCloseable {
 
-	private static final long BYTES = 16L * 1024 * 1024;
+	private static final long SIZE_BYTES = 16L * 1024 * 1024;
 
 	private final Path folder;
 
-	private final Thread atTheEnd = new Thread(this::release);
+	private final Thread shutdownHook = new Thread(this::unblock);
 
 	/**
 	 * Creates an empty disk.
@@ -30,17 +30,17 @@ public final class BlockableDisk implements AutoCloseable {
 		Path image = parent.resolve("disk.img");
 		this.folder = parent.resolve("disk");
 		try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
-			file.setLength(BYTES);
+			file.setLength(SIZE_BYTES);
 			Files.createDirectory(this.folder);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		VirtualNetwork.run(List.of("mkfs.ext4", "-q", image.toString()));
+		VirtualNetwork.runCommand(List.of("mkfs.ext4", "-q", image.toString()));
 		ProgramResult mounted = ProgramResult.of("mount", "-o", "loop,noatime", image.toString(),
 				this.folder.toString());
 		assumeTrue(mounted.isSuccess(), () -> "cannot mount a disk image: " + mounted.output());
-		Runtime.getRuntime().addShutdownHook(this.atTheEnd);
+		Runtime.getRuntime().addShutdownHook(this.shutdownHook);
 	}
 
 	/** Returns the folder where the disk is mounted. */
@@ -48,22 +48,22 @@ public final class BlockableDisk implements AutoCloseable {
 		return this.folder;
 	}
 
-	/** Blocks each process that writes, until {@link #release()}. */
+	/** Blocks each process that writes, until {@link #unblock()}. */
 	public void block() {
-		VirtualNetwork.run(List.of("fsfreeze", "--freeze", this.folder.toString()));
+		VirtualNetwork.runCommand(List.of("fsfreeze", "--freeze", this.folder.toString()));
 	}
 
 	/** Lets blocked processes continue. */
-	public void release() {
+	public void unblock() {
 		ProgramResult.of("fsfreeze", "--unfreeze", this.folder.toString());
 	}
 
 	/** Releases and removes the disk, also while processes have open files on it. */
 	@Override
 	public void close() {
-		release();
-		VirtualNetwork.run(List.of("umount", "--lazy", this.folder.toString()));
-		Runtime.getRuntime().removeShutdownHook(this.atTheEnd);
+		unblock();
+		VirtualNetwork.runCommand(List.of("umount", "--lazy", this.folder.toString()));
+		Runtime.getRuntime().removeShutdownHook(this.shutdownHook);
 	}
 
 }

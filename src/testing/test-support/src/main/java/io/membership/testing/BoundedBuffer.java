@@ -7,29 +7,29 @@ import java.util.Deque;
 /** Keeps the most recently written bytes. Thread-safe. */
 final class BoundedBuffer {
 
-	private static final int LIMIT = 200_000;
+	private static final int MAX_BYTES = 200_000;
 
 	private final Deque<byte[]> chunks = new ArrayDeque<>();
 
 	private int size;
 
-	private boolean cut;
+	private boolean truncated;
 
 	synchronized void write(byte[] bytes, int offset, int length) {
 		byte[] chunk = new byte[length];
 		System.arraycopy(bytes, offset, chunk, 0, length);
 		this.chunks.add(chunk);
 		this.size += length;
-		while (this.size > LIMIT && this.chunks.size() > 1) {
+		while (this.size > MAX_BYTES && this.chunks.size() > 1) {
 			this.size -= this.chunks.remove().length;
-			this.cut = true;
+			this.truncated = true;
 		}
 	}
 
 	synchronized void clear() {
 		this.chunks.clear();
 		this.size = 0;
-		this.cut = false;
+		this.truncated = false;
 	}
 
 	@Override
@@ -40,7 +40,7 @@ final class BoundedBuffer {
 			System.arraycopy(chunk, 0, all, at, chunk.length);
 			at += chunk.length;
 		}
-		return (this.cut ? "... earlier output omitted ...\n" : "") + new String(all, StandardCharsets.UTF_8);
+		return (this.truncated ? "... earlier output omitted ...\n" : "") + new String(all, StandardCharsets.UTF_8);
 	}
 
 }

@@ -32,17 +32,17 @@ public final class Browser extends ServerProcess {
 
 	@Override
 	protected boolean isReady() {
-		return activePort() != null;
+		return readDevToolsPort() != null;
 	}
 
 	@Override
-	protected boolean forgetPorts() {
+	protected boolean tryResetPorts() {
 		return false;
 	}
 
 	/** Returns the first line of the file that Chromium writes when it listens. */
-	private @Nullable String activePort() {
-		return text("profile/DevToolsActivePort").lines().findFirst().orElse(null);
+	private @Nullable String readDevToolsPort() {
+		return readFile("profile/DevToolsActivePort").lines().findFirst().orElse(null);
 	}
 
 	/**
@@ -54,9 +54,9 @@ public final class Browser extends ServerProcess {
 	 * @return the tab, to be closed by the caller
 	 */
 	public BrowserTab open(String address, int width, int height, String colorScheme) {
-		JsonNode target = new JsonApi("http://127.0.0.1:" + activePort()).put("json/new?about:blank");
+		JsonNode target = new JsonApi("http://127.0.0.1:" + readDevToolsPort()).put("json/new?about:blank");
 		BrowserTab tab = BrowserTab.connect(target.path("webSocketDebuggerUrl").asString());
-		tab.show(address, width, height, colorScheme);
+		tab.navigateTo(address, width, height, colorScheme);
 		return tab;
 	}
 

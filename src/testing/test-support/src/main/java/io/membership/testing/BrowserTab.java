@@ -26,13 +26,13 @@ public final class BrowserTab implements WebSocket.Listener, AutoCloseable {
 
 	private static final JsonMapper json = new JsonMapper();
 
-	private final Map<Integer, CompletableFuture<JsonNode>> calls = new ConcurrentHashMap<>();
+	private final Map<Integer, CompletableFuture<JsonNode>> pendingCalls = new ConcurrentHashMap<>();
 
-	private final StringBuilder received = new StringBuilder();
+	private final StringBuilder partialMessage = new StringBuilder();
 
 	private @Nullable WebSocket socket;
 
-	private int number;
+	private int lastCallId;
 
 	private BrowserTab() {
 	}
@@ -45,12 +45,12 @@ public final class BrowserTab implements WebSocket.Listener, AutoCloseable {
 		return tab;
 	}
 
-	void show(String address, int width, int height, String colorScheme) {
-		call("Emulation.setDeviceMetricsOverride",
+	void navigateTo(String address, int width, int height, String colorScheme) {
+		callDevTools("Emulation.setDeviceMetricsOverride",
 				Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
-		call("Emulation.setEmulatedMedia",
+		callDevTools("Emulation.setEmulatedMedia",
 				Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", colorScheme))));
-		JsonNode result = call("Page.navigate", Map.of("url", address));
+		JsonNode result = callDevTools("Page.navigate", Map.of("url", address));
 		assertThat(result.path("errorText").asString("")).as(address).isEmpty();
 	}
 
@@ -60,7 +60,7 @@ public final class BrowserTab implements WebSocket.Listener, AutoCloseable {
 	 * @return the value of the expression, as JSON
 	 */
 	public JsonNode evaluate(String expression) {
-		JsonNode answer = call("Runtime.evaluate",
+		JsonNode answer = callDevTools("Runtime.evaluate",
 				Map.of("expression", expression, "returnByValue", true, "awaitPromise", true));
 		assertThat(answer.has("exceptionDetails")).as(() -> expression + ": " + answer).isFalse();
 		return answer.path("result").path("value");
@@ -84,13 +84,14 @@ public final class BrowserTab implements WebSocket.Listener, AutoCloseable {
 		};
 		Map<String, Object> parameters = Map.of("type", "keyDown", "key", key, "code", key, "windowsVirtualKeyCode",
 				code, "text", key.equals("Enter") ? "\r" : "");
-		call("Input.dispatchKeyEvent", parameters);
-		call("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", key, "code", key, "windowsVirtualKeyCode", code));
+		callDevTools("Input.dispatchKeyEvent", parameters);
+		callDevTools("Input.dispatchKeyEvent",
+				Map.of("type", "keyUp", "key", key, "code", key, "windowsVirtualKeyCode", code));
 	}
 
 	/** Writes a picture of the window to a PNG file. */
 	public void screenshot(Path file) {
-		JsonNode answer = call("Page.captureScreenshot", Map.of("format", "png"));
+		JsonNode answer = callDevTools("Page.captureScreenshot", Map.of("format", "png"));
 		try {
 			Files.write(file, Base64.getDecoder().decode(answer.path("data").asString()));
 		}
@@ -99,10 +100,10 @@ public final class BrowserTab implements WebSocket.Listener, AutoCloseable {
 		}
 	}
 
-	private JsonNode call(String method, Map<String, Object> parameters) {
-		int id = ++this.number;
+	private JsonNode callDevTools(String method, Map<String, Object> parameters) {
+		int id = ++this.lastCallId;
 		CompletableFuture<JsonNode> answer = new CompletableFuture<>();
-		this.calls.put(id, answer);
+		this.pendingCalls.put(id, answer);
 		WebSocket open = Objects.requireNonNull(this.socket, "the tab is not open");
 		open.sendText(json.writeValueAsString(Map.of("id", id, "method", method, "params", parameters)), true);
 		JsonNode message = Eventually.result(answer, "the answer to " + method);
@@ -112,11 +113,11 @@ public final class BrowserTab implements WebSocket.Listener, AutoCloseable {
 
 	@Override
 	public @Nullable CompletionStage<?> onText(WebSocket webSocket, CharSequence data, boolean last) {
-		this.received.append(data);
+		this.partialMessage.append(data);
 		if (last) {
-			JsonNode message = json.readTree(this.received.toString());
-			this.received.setLength(0);
-			CompletableFuture<JsonNode> call = this.calls.remove(message.path("id").asInt(-1));
+			JsonNode message = json.readTree(this.partialMessage.toString());
+			this.partialMessage.setLength(0);
+			CompletableFuture<JsonNode> call = this.pendingCalls.remove(message.path("id").asInt(-1));
 			if (call != null) {
 				call.complete(message);
 			}
@@ -128,7 +129,7 @@ public final class BrowserTab implements WebSocket.Listener, AutoCloseable {
 	/** Closes the tab. */
 	@Override
 	public void close() {
-		call("Page.close", Map.of());
+		callDevTools("Page.close", Map.of());
 	}
 
 }

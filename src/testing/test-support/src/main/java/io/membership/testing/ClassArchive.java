@@ -25,10 +25,10 @@ import java.util.stream.Stream;
 final class ClassArchive {
 
 	/** A run that starts no more applications would gain nothing from an archive. */
-	static final int LISTS = 4;
+	static final int MIN_CLASS_LISTS = 4;
 
 	/** A list with this class belongs to an application that has started. */
-	static final String STARTED = "org/springframework/boot/context/event/ApplicationReadyEvent";
+	static final String STARTUP_MARKER_CLASS = "org/springframework/boot/context/event/ApplicationReadyEvent";
 
 	private final List<String> jars;
 
@@ -39,7 +39,7 @@ final class ClassArchive {
 	private final Path archive;
 
 	/** Exists while a JVM writes the archive, and after it has failed to. */
-	private final Path claim;
+	private final Path lockFile;
 
 	/**
 	 * Describes the archive of a class path.
@@ -54,26 +54,26 @@ final class ClassArchive {
 		byte[] key = (JavaCommand.JAVA + Runtime.version() + versions).getBytes(StandardCharsets.UTF_8);
 		this.folder = parent.resolve(UUID.nameUUIDFromBytes(key).toString()).toAbsolutePath();
 		this.archive = this.folder.resolve("classes.jsa");
-		this.claim = this.folder.resolve("claim");
+		this.lockFile = this.folder.resolve("claim");
 	}
 
 	/**
 	 * Returns the JVM options for one start. They include the class path, with the jars
 	 * first: an archive can cover only the beginning of a class path, and no directory.
 	 */
-	List<String> options() {
+	List<String> jvmOptions() {
 		List<String> options = new ArrayList<>();
 		try {
 			if (Files.exists(this.archive)) {
 				options.add("-XX:SharedArchiveFile=" + this.archive);
 			}
-			else if (!Files.exists(this.claim)) {
-				List<String> lists = completeLists();
-				if (lists.size() < LISTS) {
+			else if (!Files.exists(this.lockFile)) {
+				List<String> lists = readCompleteClassLists();
+				if (lists.size() < MIN_CLASS_LISTS) {
 					options.add("-XX:DumpLoadedClassList=" + this.folder.resolve(UUID.randomUUID() + ".list"));
 				}
-				else if (claim()) {
-					write(Collections.max(lists, Comparator.comparingInt(String::length)));
+				else if (tryCreateLockFile()) {
+					startArchiveWriter(Collections.max(lists, Comparator.comparingInt(String::length)));
 				}
 			}
 		}
@@ -86,12 +86,12 @@ final class ClassArchive {
 		return options;
 	}
 
-	private List<String> completeLists() throws IOException {
+	private List<String> readCompleteClassLists() throws IOException {
 		List<String> lists = new ArrayList<>();
 		try (Stream<Path> files = Files.list(Files.createDirectories(this.folder))) {
 			for (Path file : files.filter((each) -> each.toString().endsWith(".list")).toList()) {
 				String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-				if (text.contains(STARTED)) {
+				if (text.contains(STARTUP_MARKER_CLASS)) {
 					// the application may be writing the last line
 					lists.add(text.substring(0, text.lastIndexOf('\n') + 1));
 				}
@@ -100,9 +100,9 @@ final class ClassArchive {
 		return lists;
 	}
 
-	private boolean claim() throws IOException {
+	private boolean tryCreateLockFile() throws IOException {
 		try {
-			Files.createFile(this.claim).toFile().deleteOnExit();
+			Files.createFile(this.lockFile).toFile().deleteOnExit();
 			return true;
 		}
 		catch (FileAlreadyExistsException ex) {
@@ -110,7 +110,7 @@ final class ClassArchive {
 		}
 	}
 
-	private void write(String classes) throws IOException {
+	private void startArchiveWriter(String classes) throws IOException {
 		deleteOutdatedArchives();
 		Path list = Files.writeString(this.folder.resolve("classes.txt"), classes, StandardCharsets.ISO_8859_1);
 		Path unfinished = this.folder.resolve(UUID.randomUUID() + ".part");
@@ -122,7 +122,7 @@ final class ClassArchive {
 		Runtime.getRuntime().addShutdownHook(new Thread(writer::destroyForcibly));
 		writer.onExit().thenRun(() -> {
 			if (writer.exitValue() == 0) {
-				publish(unfinished);
+				publishArchive(unfinished);
 			}
 		});
 	}
@@ -136,7 +136,7 @@ final class ClassArchive {
 		}
 	}
 
-	private void publish(Path finished) {
+	private void publishArchive(Path finished) {
 		try {
 			Files.move(finished, this.archive, StandardCopyOption.ATOMIC_MOVE);
 		}

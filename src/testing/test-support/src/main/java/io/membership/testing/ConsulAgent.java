@@ -19,11 +19,11 @@ public final class ConsulAgent extends ServerProcess {
 
 	private final @Nullable ConsulAgent server;
 
-	private final boolean acls;
+	private final boolean aclsEnabled;
 
 	private final String httpHost;
 
-	private final UnaryOperator<List<String>> onHost;
+	private final UnaryOperator<List<String>> commandWrapper;
 
 	private int httpPort = Ports.reserve();
 
@@ -31,16 +31,16 @@ public final class ConsulAgent extends ServerProcess {
 
 	private int rpcPort = Ports.reserve();
 
-	private int dataFolders;
+	private int dataFolderIndex;
 
 	/** Creates a client agent of a server, or a server if that is {@code null}. */
-	ConsulAgent(Path folder, @Nullable ConsulAgent server, boolean acls, String httpHost,
-			UnaryOperator<List<String>> onHost) {
+	ConsulAgent(Path folder, @Nullable ConsulAgent server, boolean aclsEnabled, String httpHost,
+			UnaryOperator<List<String>> commandWrapper) {
 		super(folder, (server != null) ? "consul-agent" : "consul-server");
 		this.server = server;
-		this.acls = acls;
+		this.aclsEnabled = aclsEnabled;
 		this.httpHost = httpHost;
-		this.onHost = onHost;
+		this.commandWrapper = commandWrapper;
 	}
 
 	@Override
@@ -48,7 +48,7 @@ public final class ConsulAgent extends ServerProcess {
 		Map<String, Object> config = new LinkedHashMap<>();
 		config.put("node_name", name());
 		config.put("node_id", new UUID(1, (this.server != null) ? 2 : 1).toString());
-		config.put("data_dir", file("data-" + this.dataFolders).toString());
+		config.put("data_dir", file("data-" + this.dataFolderIndex).toString());
 		config.put("bind_addr", "127.0.0.1");
 		config.put("client_addr", this.httpHost);
 		config.put("disable_update_check", true);
@@ -65,14 +65,14 @@ public final class ConsulAgent extends ServerProcess {
 			config.put("server", true);
 			config.put("bootstrap", true);
 		}
-		if (this.acls) {
+		if (this.aclsEnabled) {
 			config.put("primary_datacenter", "dc1");
 			config.put("acl", Map.of("enabled", true, "default_policy", "deny", "tokens",
 					Map.of("master", ConsulCluster.MANAGEMENT_TOKEN, "agent", ConsulCluster.MANAGEMENT_TOKEN)));
 		}
 		try {
 			Path file = Files.writeString(file("json"), JsonMapper.shared().writeValueAsString(config));
-			return this.onHost.apply(List.of("consul", "agent", "-config-file", file.toString()));
+			return this.commandWrapper.apply(List.of("consul", "agent", "-config-file", file.toString()));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
@@ -86,7 +86,7 @@ public final class ConsulAgent extends ServerProcess {
 	}
 
 	@Override
-	protected boolean forgetPorts() {
+	protected boolean tryResetPorts() {
 		this.httpPort = Ports.reserve();
 		this.gossipPort = Ports.reserve();
 		this.rpcPort = Ports.reserve();
@@ -94,8 +94,8 @@ public final class ConsulAgent extends ServerProcess {
 	}
 
 	/** Makes the next start begin without data, as in a new container. */
-	public void forgetData() {
-		this.dataFolders++;
+	public void useEmptyDataFolder() {
+		this.dataFolderIndex++;
 	}
 
 	/**
@@ -107,7 +107,7 @@ public final class ConsulAgent extends ServerProcess {
 		List<String> command = new ArrayList<>(List.of("env", "CONSUL_HTTP_ADDR=" + url(),
 				"CONSUL_HTTP_TOKEN=" + ConsulCluster.MANAGEMENT_TOKEN, "consul"));
 		command.addAll(List.of(arguments));
-		return ProgramResult.of(this.onHost.apply(command).toArray(String[]::new));
+		return ProgramResult.of(this.commandWrapper.apply(command).toArray(String[]::new));
 	}
 
 	/** Returns the port of the HTTP API. */

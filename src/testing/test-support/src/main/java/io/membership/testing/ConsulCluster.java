@@ -102,7 +102,7 @@ public final class ConsulCluster implements AutoCloseable {
 	 * @param rules the rules of its policy
 	 * @return the secret
 	 */
-	public String token(String rules) {
+	public String createToken(String rules) {
 		String policy = UUID.randomUUID().toString();
 		put("acl/policy", Map.of("Name", policy, "Rules", rules));
 		return put("acl/token", Map.of("Policies", List.of(Map.of("Name", policy)))).path("SecretID").asString();

@@ -23,11 +23,11 @@ import javax.tools.ToolProvider;
  */
 public final class DocumentExamples {
 
-	private static final Pattern EXAMPLE = Pattern.compile("(?ms)^ *```java\n(.*?)^ *```$");
+	private static final Pattern JAVA_CODE_BLOCK = Pattern.compile("(?ms)^ *```java\n(.*?)^ *```$");
 
-	private static final Pattern CLASS = Pattern.compile("(?m)^(?:public )?class (\\w+)");
+	private static final Pattern CLASS_DECLARATION = Pattern.compile("(?m)^(?:public )?class (\\w+)");
 
-	private static final Pattern OPTIONAL_MODULE = Pattern
+	private static final Pattern OPTIONAL_MODULE_IMPORT = Pattern
 		.compile("import io\\.membership\\.(agent|bus|channel|catalog|console|discovery|jobs)\\.");
 
 	private DocumentExamples() {
@@ -39,13 +39,13 @@ public final class DocumentExamples {
 	 */
 	public static List<Example> all() throws IOException {
 		List<Example> examples = new ArrayList<>();
-		for (Path document : documents()) {
-			for (MatchResult example : EXAMPLE.matcher(Files.readString(document)).results().toList()) {
+		for (Path document : findDocuments()) {
+			for (MatchResult example : JAVA_CODE_BLOCK.matcher(Files.readString(document)).results().toList()) {
 				String source = example.group(1);
 				if (document.endsWith("testing.md") && source.contains("Tests {")) {
 					continue;
 				}
-				Matcher name = CLASS.matcher(source);
+				Matcher name = CLASS_DECLARATION.matcher(source);
 				if (!name.find()) {
 					throw new AssertionError("An example of " + document + " is not a class:\n" + source);
 				}
@@ -70,8 +70,8 @@ public final class DocumentExamples {
 		}
 	}
 
-	private static List<Path> documents() throws IOException {
-		Path root = root();
+	private static List<Path> findDocuments() throws IOException {
+		Path root = findRepositoryRoot();
 		try (Stream<Path> files = Files.walk(root.resolve("src/docs"))) {
 			return Stream.concat(Stream.of(root.resolve("README.md")), files)
 				.filter((file) -> file.toString().endsWith(".md") && !file.endsWith("leader-election.md")
@@ -82,7 +82,7 @@ public final class DocumentExamples {
 	}
 
 	/** Modules lie at different depths below the root of the repository. */
-	private static Path root() {
+	private static Path findRepositoryRoot() {
 		Path folder = Path.of("").toAbsolutePath();
 		while (!Files.isDirectory(folder.resolve("src/docs"))) {
 			folder = Objects.requireNonNull(folder.getParent(), "No parent directory contains src/docs");
@@ -105,7 +105,8 @@ public final class DocumentExamples {
 		 * @return {@code false} if the starter is sufficient
 		 */
 		public boolean requiresOptionalModule() {
-			return OPTIONAL_MODULE.matcher(this.source).find() || requiresSpringCloud() || requiresSpringSecurity();
+			return OPTIONAL_MODULE_IMPORT.matcher(this.source).find() || requiresSpringCloud()
+					|| requiresSpringSecurity();
 		}
 
 		/**

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Draw {
 
-	private static final int SPECIAL = 4;
+	private static final int BOUNDARY_VALUE_COUNT = 4;
 
 	private final FuzzedDataProvider data;
 
@@ -47,7 +47,7 @@ public final class Draw {
 	 * @param max highest number
 	 */
 	public long between(long min, long max) {
-		return switch (this.data.consumeInt(0, 4 * SPECIAL)) {
+		return switch (this.data.consumeInt(0, 4 * BOUNDARY_VALUE_COUNT)) {
 			case 1 -> min;
 			case 2 -> max;
 			case 3 -> (min < max) ? min + 1 : min;
@@ -73,7 +73,7 @@ public final class Draw {
 	 * @param maxLength largest number of characters
 	 */
 	public String text(int maxLength) {
-		int length = length(maxLength);
+		int length = drawLength(maxLength);
 		boolean ascii = bool();
 		StringBuilder text = new StringBuilder(length);
 		for (int i = 0; i < length; i++) {
@@ -88,7 +88,7 @@ public final class Draw {
 	 * @param maxLength largest number of bytes
 	 */
 	public byte[] bytes(int maxLength) {
-		return this.data.consumeBytes(length(maxLength));
+		return this.data.consumeBytes(drawLength(maxLength));
 	}
 
 	/**
@@ -116,7 +116,7 @@ public final class Draw {
 	 * @param element draws an element
 	 */
 	public <T> List<T> list(int maxSize, Supplier<T> element) {
-		int size = length(maxSize);
+		int size = drawLength(maxSize);
 		List<T> list = new ArrayList<>(size);
 		for (int i = 0; i < size; i++) {
 			list.add(element.get());
@@ -133,7 +133,7 @@ public final class Draw {
 	 * @param value draws a value
 	 */
 	public <K, V> Map<K, V> map(int maxSize, Supplier<K> key, Supplier<V> value) {
-		int size = length(maxSize);
+		int size = drawLength(maxSize);
 		Map<K, V> map = new LinkedHashMap<>();
 		for (int i = 0; i < size; i++) {
 			map.put(key.get(), value.get());
@@ -155,7 +155,7 @@ public final class Draw {
 	}
 
 	/** Draws a length; half of all are short, so that an input is enough for many. */
-	private int length(int max) {
+	private int drawLength(int max) {
 		return bool() ? between(0, Math.min(max, 8)) : between(0, max);
 	}
 

@@ -17,10 +17,10 @@ import org.awaitility.pollinterval.PollInterval;
 public final class Eventually {
 
 	/** Maximum time to wait for one condition. */
-	public static final Duration LIMIT = Duration.ofMinutes(2);
+	public static final Duration TIMEOUT = Duration.ofMinutes(2);
 
 	/** Checks often at first, then ten times a second. */
-	private static final PollInterval INTERVAL = (polls, previous) -> Duration.ofMillis(Math.min(100, 5L * polls));
+	private static final PollInterval POLL_INTERVAL = (polls, previous) -> Duration.ofMillis(Math.min(100, 5L * polls));
 
 	private Eventually() {
 	}
@@ -30,7 +30,7 @@ public final class Eventually {
 	 * @param assertion the assertion, whose message describes the missing state
 	 */
 	public static void eventually(ThrowingRunnable assertion) {
-		limited(Awaitility.await()).untilAsserted(assertion);
+		withDefaults(Awaitility.await()).untilAsserted(assertion);
 	}
 
 	/**
@@ -39,7 +39,7 @@ public final class Eventually {
 	 * @return accepts the condition
 	 */
 	public static ConditionFactory await(String what) {
-		return limited(Awaitility.await(what));
+		return withDefaults(Awaitility.await(what));
 	}
 
 	/**
@@ -59,14 +59,14 @@ public final class Eventually {
 	 * @param latch the latch
 	 * @param what description of the event that opens it
 	 */
-	public static void open(CountDownLatch latch, String what) {
+	public static void awaitLatch(CountDownLatch latch, String what) {
 		await(what).until(() -> latch.getCount() == 0);
 	}
 
-	private static ConditionFactory limited(ConditionFactory wait) {
-		return wait.atMost(LIMIT)
+	private static ConditionFactory withDefaults(ConditionFactory wait) {
+		return wait.atMost(TIMEOUT)
 			.pollDelay(Duration.ZERO)
-			.pollInterval(INTERVAL)
+			.pollInterval(POLL_INTERVAL)
 			.failFast("a program has ended", TestProcess::requireAllRunning);
 	}
 

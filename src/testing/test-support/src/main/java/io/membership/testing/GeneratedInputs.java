@@ -10,10 +10,10 @@ import java.util.Arrays;
 import java.util.Random;
 
 import com.code_intelligence.jazzer.driver.FuzzedDataProviderImpl;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
-import org.jspecify.annotations.Nullable;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
@@ -23,7 +23,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
  */
 final class GeneratedInputs implements InvocationInterceptor {
 
-	private static final int LARGEST = 8192;
+	private static final int MAX_INPUT_BYTES = 8192;
 
 	@Override
 	public void interceptTestTemplateMethod(Invocation<Void> invocation, ReflectiveInvocationContext<Method> context,
@@ -42,12 +42,12 @@ final class GeneratedInputs implements InvocationInterceptor {
 		}
 		Random random = new Random(31L * method.toString().hashCode() + Arrays.hashCode(seed));
 		for (int i = 0; i < tries; i++) {
-			run(method, context.getTarget().orElse(null),
-					(seed.length > 0) ? Variations.of(seed, random) : input(random));
+			invokeTest(method, context.getTarget().orElse(null),
+					(seed.length > 0) ? Variations.of(seed, random) : randomInput(random));
 		}
 	}
 
-	private static void run(Method method, @Nullable Object target, byte[] input) throws Throwable {
+	private static void invokeTest(Method method, @Nullable Object target, byte[] input) throws Throwable {
 		method.setAccessible(true);
 		try {
 			if (method.getParameterTypes()[0] == byte[].class) {
@@ -60,19 +60,19 @@ final class GeneratedInputs implements InvocationInterceptor {
 			}
 		}
 		catch (InvocationTargetException ex) {
-			throw new AssertionError("Failed for the input in " + store(method, input) + ": " + ex.getCause(),
+			throw new AssertionError("Failed for the input in " + saveFailedInput(method, input) + ": " + ex.getCause(),
 					ex.getCause());
 		}
 	}
 
 	/** Short inputs are as probable as long ones. */
-	private static byte[] input(Random random) {
-		byte[] input = new byte[random.nextInt(LARGEST >>> random.nextInt(13)) + 1];
+	private static byte[] randomInput(Random random) {
+		byte[] input = new byte[random.nextInt(MAX_INPUT_BYTES >>> random.nextInt(13)) + 1];
 		random.nextBytes(input);
 		return input;
 	}
 
-	private static Path store(Method method, byte[] input) {
+	private static Path saveFailedInput(Method method, byte[] input) {
 		Path file = Path.of("target", "failed-inputs", method.getDeclaringClass().getName(), method.getName(),
 				Integer.toHexString(Arrays.hashCode(input)));
 		try {

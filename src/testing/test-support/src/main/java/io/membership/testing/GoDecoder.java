@@ -13,14 +13,14 @@ public final class GoDecoder implements AutoCloseable {
 
 	private final TestProcess process;
 
-	private final Writer packets;
+	private final Writer packetWriter;
 
-	private final BufferedReader answers;
+	private final BufferedReader resultReader;
 
 	private GoDecoder(TestProcess process) {
 		this.process = process;
-		this.packets = process.input();
-		this.answers = process.output();
+		this.packetWriter = process.input();
+		this.resultReader = process.output();
 	}
 
 	/**
@@ -28,7 +28,7 @@ public final class GoDecoder implements AutoCloseable {
 	 * @return the decoder
 	 */
 	public static GoDecoder start() {
-		return new GoDecoder(TestProcess.startConversation("decoder",
+		return new GoDecoder(TestProcess.startInteractive("decoder",
 				GoPeerBinary.workFolder().resolve(ProcessHandle.current().pid() + "-decoder.log"),
 				List.of(GoPeerBinary.path().toString(), "judge")));
 	}
@@ -42,13 +42,13 @@ public final class GoDecoder implements AutoCloseable {
 	public List<String> decode(List<byte[]> batch) {
 		try {
 			for (byte[] packet : batch) {
-				this.packets.write(HexFormat.of().formatHex(packet) + "\n");
+				this.packetWriter.write(HexFormat.of().formatHex(packet) + "\n");
 			}
-			this.packets.write("\n");
-			this.packets.flush();
+			this.packetWriter.write("\n");
+			this.packetWriter.flush();
 			List<String> lines = new ArrayList<>(batch.size());
 			while (lines.size() < batch.size()) {
-				String line = this.answers.readLine();
+				String line = this.resultReader.readLine();
 				if (line == null) {
 					throw new IllegalStateException("The Go decoder has ended. " + this.process.describeLog());
 				}
@@ -63,14 +63,14 @@ public final class GoDecoder implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.process.mayEnd();
+		this.process.allowExit();
 		try {
-			this.packets.close();
+			this.packetWriter.close();
 		}
 		catch (IOException ex) {
 			// the process has ended already
 		}
-		this.process.awaitEnd();
+		this.process.awaitExit();
 	}
 
 }

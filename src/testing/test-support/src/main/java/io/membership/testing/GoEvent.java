@@ -79,12 +79,13 @@ public sealed interface GoEvent {
 			case "join" -> new Membership(Kind.JOIN, GoNode.of(line.get("node")));
 			case "leave" -> new Membership(Kind.LEAVE, GoNode.of(line.get("node")));
 			case "update" -> new Membership(Kind.UPDATE, GoNode.of(line.get("node")));
-			case "message" -> new Message(GoNode.bytes(line.get("payload")));
-			case "remoteState" -> new RemoteState(GoNode.bytes(line.get("payload")), line.get("join") == Boolean.TRUE);
+			case "message" -> new Message(GoNode.decodeBase64(line.get("payload")));
+			case "remoteState" ->
+				new RemoteState(GoNode.decodeBase64(line.get("payload")), line.get("join") == Boolean.TRUE);
 			case "conflict" -> new Conflict(GoNode.of(line.get("node")), GoNode.of(line.get("other")));
 			case "ping" -> new PingComplete(GoNode.of(line.get("node")),
 					Duration.ofNanos((Long) Objects.requireNonNull(line.get("rttNanos"))),
-					GoNode.bytes(line.get("payload")));
+					GoNode.decodeBase64(line.get("payload")));
 			default -> throw new IllegalArgumentException("unknown event " + kind);
 		};
 	}

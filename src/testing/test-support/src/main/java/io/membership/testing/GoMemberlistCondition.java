@@ -9,7 +9,7 @@ final class GoMemberlistCondition implements ExecutionCondition {
 
 	@Override
 	public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-		return Requirement.evaluate(GoPeerBinary.missing());
+		return Requirement.evaluate(GoPeerBinary.missingRequirement());
 	}
 
 }

@@ -27,25 +27,25 @@ public record GoNode(String name, InetSocketAddress address, byte[] meta, String
 	 * @param json the parsed object
 	 */
 	public static GoNode of(@Nullable Object json) {
-		Map<String, @Nullable Object> fields = Json.object(json);
+		Map<String, @Nullable Object> fields = Json.asObject(json);
 		String name = (String) Objects.requireNonNull(fields.get("name"));
-		byte[] meta = bytes(fields.get("meta"));
+		byte[] meta = decodeBase64(fields.get("meta"));
 		String state = (String) fields.getOrDefault("state", "unknown");
 		Long incarnation = (Long) fields.getOrDefault("incarnation", -1L);
-		List<Integer> vsn = Json.array(fields.getOrDefault("vsn", List.of()))
+		List<Integer> vsn = Json.asArray(fields.getOrDefault("vsn", List.of()))
 			.stream()
 			.map((number) -> ((Long) Objects.requireNonNull(number)).intValue())
 			.toList();
-		return new GoNode(name, address(fields), meta, Objects.requireNonNull(state),
+		return new GoNode(name, parseAddress(fields), meta, Objects.requireNonNull(state),
 				Objects.requireNonNull(incarnation), vsn);
 	}
 
-	static InetSocketAddress address(Map<String, @Nullable Object> fields) {
+	static InetSocketAddress parseAddress(Map<String, @Nullable Object> fields) {
 		String addr = (String) Objects.requireNonNull(fields.get("addr"));
 		return new InetSocketAddress(addr, ((Long) Objects.requireNonNull(fields.get("port"))).intValue());
 	}
 
-	static byte[] bytes(@Nullable Object base64) {
+	static byte[] decodeBase64(@Nullable Object base64) {
 		return Base64.getDecoder().decode((String) Objects.requireNonNull(base64));
 	}
 

@@ -29,11 +29,11 @@ final class GoPeerBinary {
 	/** Where Debian's golang-github-hashicorp-memberlist-dev puts the sources. */
 	private static final Path GOPATH = Path.of(System.getProperty("membership.interop.gopath", "/usr/share/gocode"));
 
-	private static final String LIBRARY = "src/github.com/hashicorp/memberlist";
+	private static final String MEMBERLIST_SOURCE_PATH = "src/github.com/hashicorp/memberlist";
 
-	private static final Path MODULE = Path.of(System.getProperty("basedir", "")).toAbsolutePath();
+	private static final Path MODULE_FOLDER = Path.of(System.getProperty("basedir", "")).toAbsolutePath();
 
-	private static @Nullable Path built;
+	private static @Nullable Path executable;
 
 	private GoPeerBinary() {
 	}
@@ -42,8 +42,8 @@ final class GoPeerBinary {
 	 * Returns which program is missing.
 	 * @return the missing requirement, or empty if they can run
 	 */
-	static Optional<String> missing() {
-		if (!Files.isDirectory(GOPATH.resolve(LIBRARY))) {
+	static Optional<String> missingRequirement() {
+		if (!Files.isDirectory(GOPATH.resolve(MEMBERLIST_SOURCE_PATH))) {
 			return Optional.of("the sources of memberlist (golang-github-hashicorp-memberlist-dev) are not installed");
 		}
 		try {
@@ -61,7 +61,7 @@ final class GoPeerBinary {
 	 */
 	static Path workFolder() {
 		try {
-			return Files.createDirectories(MODULE.resolve("target").resolve("interop"));
+			return Files.createDirectories(MODULE_FOLDER.resolve("target").resolve("interop"));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
@@ -73,45 +73,45 @@ final class GoPeerBinary {
 	 * @return the executable
 	 */
 	static synchronized Path path() {
-		if (built == null) {
+		if (executable == null) {
 			try {
-				built = build();
+				executable = build();
 			}
 			catch (IOException ex) {
 				throw new UncheckedIOException(ex);
 			}
 		}
-		return built;
+		return executable;
 	}
 
 	private static Path build() throws IOException {
-		Path sources = sources();
+		Path sources = findSources();
 		Path folder = workFolder();
-		Path binary = folder.resolve("go-memberlist-" + hash(sources));
+		Path binary = folder.resolve("go-memberlist-" + hashSources(sources));
 		// Test runs of one checkout may overlap: one compiles, the others wait and find
 		// it done.
 		try (FileChannel channel = FileChannel.open(folder.resolve("build.lock"), StandardOpenOption.CREATE,
 				StandardOpenOption.WRITE); FileLock lock = channel.lock()) {
 			if (lock.isValid() && !Files.isExecutable(binary)) {
 				Path fresh = folder.resolve("go-memberlist.new");
-				go(sources, "build", "-o", fresh.toString(), ".");
+				runGo(sources, "build", "-o", fresh.toString(), ".");
 				Files.move(fresh, binary, StandardCopyOption.ATOMIC_MOVE);
 			}
 		}
 		return binary;
 	}
 
-	private static Path sources() {
-		for (Path folder = MODULE; folder != null; folder = folder.getParent()) {
+	private static Path findSources() {
+		for (Path folder = MODULE_FOLDER; folder != null; folder = folder.getParent()) {
 			Path sources = folder.resolve("src/testing/interop/go-memberlist");
 			if (Files.isRegularFile(sources.resolve("main.go"))) {
 				return sources;
 			}
 		}
-		throw new IllegalStateException("src/testing/interop/go-memberlist not found above " + MODULE);
+		throw new IllegalStateException("src/testing/interop/go-memberlist not found above " + MODULE_FOLDER);
 	}
 
-	private static String hash(Path sources) throws IOException {
+	private static String hashSources(Path sources) throws IOException {
 		try (Stream<Path> files = Files.list(sources)) {
 			MessageDigest digest = MessageDigest.getInstance("SHA-256");
 			digest.update(goVersion().getBytes(StandardCharsets.UTF_8));
@@ -128,14 +128,14 @@ final class GoPeerBinary {
 
 	private static String goVersion() {
 		try {
-			return go(MODULE, "version");
+			return runGo(MODULE_FOLDER, "version");
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
 	}
 
-	private static String go(Path directory, String... arguments) throws IOException {
+	private static String runGo(Path directory, String... arguments) throws IOException {
 		ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of("go"), Stream.of(arguments)).toList())
 			.directory(directory.toFile())
 			.redirectErrorStream(true);

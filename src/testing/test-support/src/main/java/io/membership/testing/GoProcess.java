@@ -25,30 +25,30 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GoProcess implements AutoCloseable {
 
-	private static final AtomicLong COUNT = new AtomicLong();
+	private static final AtomicLong PROCESS_COUNTER = new AtomicLong();
 
 	private final String name;
 
 	private final TestProcess process;
 
-	private final Writer commands;
+	private final Writer commandWriter;
 
-	private final AtomicLong ids = new AtomicLong();
+	private final AtomicLong commandIds = new AtomicLong();
 
-	private final Map<Long, CompletableFuture<Map<String, @Nullable Object>>> replies = new ConcurrentHashMap<>();
+	private final Map<Long, CompletableFuture<Map<String, @Nullable Object>>> pendingReplies = new ConcurrentHashMap<>();
 
 	private final List<GoEvent> events = new CopyOnWriteArrayList<>();
 
-	private final CompletableFuture<InetSocketAddress> ready = new CompletableFuture<>();
+	private final CompletableFuture<InetSocketAddress> addressWhenReady = new CompletableFuture<>();
 
-	private volatile @Nullable Throwable end;
+	private volatile @Nullable Throwable exitCause;
 
 	private volatile boolean paused;
 
 	private GoProcess(String name, TestProcess process) {
 		this.name = name;
 		this.process = process;
-		this.commands = process.input();
+		this.commandWriter = process.input();
 	}
 
 	/**
@@ -59,13 +59,13 @@ public final class GoProcess implements AutoCloseable {
 	 */
 	public static GoProcess start(String name, List<String> arguments) {
 		Path log = GoPeerBinary.workFolder()
-			.resolve(ProcessHandle.current().pid() + "-" + COUNT.incrementAndGet() + "-" + name + ".log");
-		GoProcess peer = new GoProcess(name, TestProcess.startConversation(name, log, command(arguments)));
-		Thread reader = new Thread(peer::read, "go-peer-" + name);
+			.resolve(ProcessHandle.current().pid() + "-" + PROCESS_COUNTER.incrementAndGet() + "-" + name + ".log");
+		GoProcess peer = new GoProcess(name, TestProcess.startInteractive(name, log, command(arguments)));
+		Thread reader = new Thread(peer::readOutput, "go-peer-" + name);
 		reader.setDaemon(true);
 		reader.start();
 		try {
-			peer.await(peer.ready, "its start");
+			peer.await(peer.addressWhenReady, "its start");
 			return peer;
 		}
 		catch (RuntimeException ex) {
@@ -85,7 +85,7 @@ public final class GoProcess implements AutoCloseable {
 
 	/** Returns the address at which the peer can be joined. */
 	public InetSocketAddress address() {
-		return this.ready.join();
+		return this.addressWhenReady.join();
 	}
 
 	/**
@@ -104,22 +104,22 @@ public final class GoProcess implements AutoCloseable {
 	 * @throws GoPeerException if memberlist answered with an error
 	 */
 	public @Nullable Object call(String command, Map<String, Object> fields) {
-		long id = this.ids.incrementAndGet();
+		long id = this.commandIds.incrementAndGet();
 		Map<String, Object> line = new LinkedHashMap<>(fields);
 		line.put("id", id);
 		line.put("cmd", command);
 		CompletableFuture<Map<String, @Nullable Object>> reply = new CompletableFuture<>();
-		this.replies.put(id, reply);
+		this.pendingReplies.put(id, reply);
 		try {
-			synchronized (this.commands) {
-				this.commands.write(Json.write(line) + "\n");
-				this.commands.flush();
+			synchronized (this.commandWriter) {
+				this.commandWriter.write(Json.write(line) + "\n");
+				this.commandWriter.flush();
 			}
 		}
 		catch (IOException ex) {
 			throw new IllegalStateException("peer " + this.name + " is gone", ex);
 		}
-		failReplies();
+		failRepliesIfExited();
 		Map<String, @Nullable Object> answer = await(reply, command);
 		if (answer.get("error") instanceof String error) {
 			throw new GoPeerException(this.name, command, error);
@@ -129,7 +129,7 @@ public final class GoProcess implements AutoCloseable {
 
 	private <T> T await(CompletableFuture<T> future, String what) {
 		try {
-			return future.get(Eventually.LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+			return future.get(Eventually.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (ExecutionException | TimeoutException ex) {
 			throw new IllegalStateException(
@@ -141,38 +141,38 @@ public final class GoProcess implements AutoCloseable {
 		}
 	}
 
-	private void read() {
+	private void readOutput() {
 		Throwable cause = new IOException("the process ended");
 		try (BufferedReader lines = this.process.output()) {
 			for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-				handle(Json.parseObject(line));
+				onOutputLine(Json.parseObject(line));
 			}
 		}
 		catch (IOException | RuntimeException ex) {
 			cause = ex;
 		}
-		this.end = cause;
-		this.ready.completeExceptionally(cause);
-		failReplies();
+		this.exitCause = cause;
+		this.addressWhenReady.completeExceptionally(cause);
+		failRepliesIfExited();
 	}
 
-	/** Called after {@link #end} is set, and by each later request. */
-	private void failReplies() {
-		Throwable cause = this.end;
+	/** Called after {@link #exitCause} is set, and by each later request. */
+	private void failRepliesIfExited() {
+		Throwable cause = this.exitCause;
 		if (cause != null) {
-			this.replies.values().forEach((reply) -> reply.completeExceptionally(cause));
+			this.pendingReplies.values().forEach((reply) -> reply.completeExceptionally(cause));
 		}
 	}
 
-	private void handle(Map<String, @Nullable Object> line) {
+	private void onOutputLine(Map<String, @Nullable Object> line) {
 		if (line.get("reply") instanceof Long id) {
-			CompletableFuture<Map<String, @Nullable Object>> reply = this.replies.remove(id);
+			CompletableFuture<Map<String, @Nullable Object>> reply = this.pendingReplies.remove(id);
 			if (reply != null) {
 				reply.complete(line);
 			}
 		}
 		else if (line.containsKey("ready")) {
-			this.ready.complete(GoNode.address(Json.object(line.get("ready"))));
+			this.addressWhenReady.complete(GoNode.parseAddress(Json.asObject(line.get("ready"))));
 		}
 		else {
 			this.events.add(GoEvent.of(line));
@@ -204,17 +204,17 @@ public final class GoProcess implements AutoCloseable {
 	/** Closes the input, which ends the peer. */
 	@Override
 	public void close() {
-		this.process.mayEnd();
+		this.process.allowExit();
 		if (this.paused && this.process.isAlive()) {
 			resume();
 		}
 		try {
-			this.commands.close();
+			this.commandWriter.close();
 		}
 		catch (IOException ex) {
 			// It is gone already.
 		}
-		this.process.awaitEnd();
+		this.process.awaitExit();
 	}
 
 	/**
@@ -222,7 +222,7 @@ public final class GoProcess implements AutoCloseable {
 	 * @return zero if it ended by itself, 137 if it was killed
 	 */
 	public int exitCode() {
-		return this.process.awaitEnd();
+		return this.process.awaitExit();
 	}
 
 }

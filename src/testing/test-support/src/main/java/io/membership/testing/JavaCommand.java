@@ -50,7 +50,7 @@ public final class JavaCommand {
 		// with the default MetaspaceSize, loading classes causes several full collections
 		List<String> command = new ArrayList<>(
 				List.of(JAVA, "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=128m"));
-		command.addAll(classPath.equals(CLASS_PATH) ? ARCHIVE.options() : List.of("-cp", classPath));
+		command.addAll(classPath.equals(CLASS_PATH) ? ARCHIVE.jvmOptions() : List.of("-cp", classPath));
 		return command;
 	}
 

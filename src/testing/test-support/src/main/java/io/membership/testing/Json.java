@@ -30,34 +30,34 @@ public final class Json {
 	 */
 	public static @Nullable Object parse(String text) {
 		try {
-			return value(mapper.readTree(text));
+			return toJavaValue(mapper.readTree(text));
 		}
 		catch (JacksonException ex) {
 			throw new IllegalArgumentException(ex);
 		}
 	}
 
-	private static @Nullable Object value(JsonNode node) {
+	private static @Nullable Object toJavaValue(JsonNode node) {
 		return switch (node.getNodeType()) {
 			case OBJECT -> {
 				Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-				node.forEachEntry((name, field) -> fields.put(name, value(field)));
+				node.forEachEntry((name, field) -> fields.put(name, toJavaValue(field)));
 				yield fields;
 			}
 			case ARRAY -> {
 				List<@Nullable Object> elements = new ArrayList<>();
-				node.forEach((element) -> elements.add(value(element)));
+				node.forEach((element) -> elements.add(toJavaValue(element)));
 				yield elements;
 			}
 			case STRING -> node.stringValue();
 			case BOOLEAN -> node.booleanValue();
 			case NULL -> null;
-			case NUMBER -> number(node);
+			case NUMBER -> toNumber(node);
 			default -> throw new IllegalArgumentException("not a JSON value: " + node);
 		};
 	}
 
-	private static Object number(JsonNode node) {
+	private static Object toNumber(JsonNode node) {
 		if (!node.isIntegralNumber()) {
 			return node.doubleValue();
 		}
@@ -70,7 +70,7 @@ public final class Json {
 	 * @return its fields in their order
 	 */
 	public static Map<String, @Nullable Object> parseObject(String text) {
-		return object(parse(text));
+		return asObject(parse(text));
 	}
 
 	/**
@@ -78,7 +78,7 @@ public final class Json {
 	 * @return its fields in their order
 	 */
 	@SuppressWarnings("unchecked")
-	public static Map<String, @Nullable Object> object(@Nullable Object value) {
+	public static Map<String, @Nullable Object> asObject(@Nullable Object value) {
 		if (value instanceof Map) {
 			return (Map<String, @Nullable Object>) value;
 		}
@@ -90,7 +90,7 @@ public final class Json {
 	 * @return its elements
 	 */
 	@SuppressWarnings("unchecked")
-	public static List<@Nullable Object> array(@Nullable Object value) {
+	public static List<@Nullable Object> asArray(@Nullable Object value) {
 		if (value instanceof List) {
 			return (List<@Nullable Object>) value;
 		}

@@ -18,11 +18,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * JSON over HTTP.
  *
- * @param base the address, to which a path is appended after a slash
+ * @param baseUrl the address, to which a path is appended after a slash
  */
-public record JsonApi(String base) {
+public record JsonApi(String baseUrl) {
 
-	private static final HttpClient client = HttpClient.newBuilder().connectTimeout(Eventually.LIMIT).build();
+	private static final HttpClient client = HttpClient.newBuilder().connectTimeout(Eventually.TIMEOUT).build();
 
 	private static final JsonMapper json = new JsonMapper();
 
@@ -31,7 +31,7 @@ public record JsonApi(String base) {
 	 * @return the body of a successful response
 	 */
 	public JsonNode get(String path) {
-		return success("GET", path, null);
+		return sendExpectingSuccess("GET", path, null);
 	}
 
 	/**
@@ -41,7 +41,7 @@ public record JsonApi(String base) {
 	 * @return the body of a successful response
 	 */
 	public JsonNode post(String path, @Nullable Object body) {
-		return success("POST", path, body);
+		return sendExpectingSuccess("POST", path, body);
 	}
 
 	/**
@@ -49,7 +49,7 @@ public record JsonApi(String base) {
 	 * @return the body of a successful response
 	 */
 	public JsonNode put(String path) {
-		return success("PUT", path, null);
+		return sendExpectingSuccess("PUT", path, null);
 	}
 
 	/**
@@ -57,10 +57,10 @@ public record JsonApi(String base) {
 	 * @return the body of a successful response
 	 */
 	public JsonNode delete(String path) {
-		return success("DELETE", path, null);
+		return sendExpectingSuccess("DELETE", path, null);
 	}
 
-	private JsonNode success(String method, String path, @Nullable Object body) {
+	private JsonNode sendExpectingSuccess(String method, String path, @Nullable Object body) {
 		HttpResponse<String> response = send(method, path, body);
 		assertThat(response.statusCode()).as("%s: %s", path, response.body()).isBetween(200, 299);
 		return response.body().isEmpty() ? json.missingNode() : json.readTree(response.body());
@@ -75,8 +75,8 @@ public record JsonApi(String base) {
 	 * @throws UncheckedIOException if there is no response
 	 */
 	public HttpResponse<String> send(String method, String path, @Nullable Object body) {
-		HttpRequest request = HttpRequest.newBuilder(URI.create(this.base + "/" + path))
-			.timeout(Eventually.LIMIT)
+		HttpRequest request = HttpRequest.newBuilder(URI.create(this.baseUrl + "/" + path))
+			.timeout(Eventually.TIMEOUT)
 			.header("Content-Type", "application/json")
 			.method(method,
 					(body != null) ? BodyPublishers.ofString(json.writeValueAsString(body)) : BodyPublishers.noBody())
@@ -97,7 +97,7 @@ public record JsonApi(String base) {
 	 * Returns whether a server answers.
 	 * @return whether there is a response, successful or not
 	 */
-	public boolean answers(String path) {
+	public boolean isResponding(String path) {
 		try {
 			return send("GET", path, null).statusCode() > 0;
 		}

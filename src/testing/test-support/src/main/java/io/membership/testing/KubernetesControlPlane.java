@@ -82,8 +82,9 @@ public final class KubernetesControlPlane implements AutoCloseable {
 
 	private String startEtcd() {
 		String clients = "http://127.0.0.1:" + Ports.reserve();
-		start(List.of("etcd", "--data-dir=" + file("etcd"), "--unsafe-no-fsync", "--listen-client-urls=" + clients,
-				"--advertise-client-urls=" + clients, "--listen-peer-urls=http://127.0.0.1:" + Ports.reserve()));
+		startProcess(List.of("etcd", "--data-dir=" + file("etcd"), "--unsafe-no-fsync",
+				"--listen-client-urls=" + clients, "--advertise-client-urls=" + clients,
+				"--listen-peer-urls=http://127.0.0.1:" + Ports.reserve()));
 		TestProcess etcd = this.processes.get(0);
 		Eventually.await("the start of etcd").until(() -> etcd.log().contains("ready to serve client requests"));
 		return clients;
@@ -91,7 +92,7 @@ public final class KubernetesControlPlane implements AutoCloseable {
 
 	private void startApiServer(String etcd, String address, int port, String... options) {
 		Path key = file("key.pem");
-		start(List.of("kube-apiserver", "--etcd-servers=" + etcd, "--bind-address=" + address,
+		startProcess(List.of("kube-apiserver", "--etcd-servers=" + etcd, "--bind-address=" + address,
 				"--advertise-address=" + address, "--secure-port=" + port, "--endpoint-reconciler-type=none",
 				"--tls-cert-file=" + file("cert.pem"), "--tls-private-key-file=" + key,
 				"--token-auth-file=" + file("tokens"), "--service-account-key-file=" + file("cert.pem"),
@@ -121,7 +122,8 @@ public final class KubernetesControlPlane implements AutoCloseable {
 	}
 
 	private void startComponent(String program, String... options) {
-		start(List.of(program, "--kubeconfig=" + kubeconfig(), "--leader-elect=false", "--secure-port=0"), options);
+		startProcess(List.of(program, "--kubeconfig=" + kubeconfig(), "--leader-elect=false", "--secure-port=0"),
+				options);
 	}
 
 	/**
@@ -149,7 +151,7 @@ public final class KubernetesControlPlane implements AutoCloseable {
 	 * @return its output, including warnings
 	 */
 	public String kubectl(String... arguments) {
-		return outputOf(tryKubectl(arguments));
+		return requireSuccess(tryKubectl(arguments));
 	}
 
 	/**
@@ -157,7 +159,7 @@ public final class KubernetesControlPlane implements AutoCloseable {
 	 * @return the result
 	 */
 	public ProgramResult tryKubectl(String... arguments) {
-		return run("kubectl", arguments);
+		return runProgram("kubectl", arguments);
 	}
 
 	/**
@@ -165,7 +167,7 @@ public final class KubernetesControlPlane implements AutoCloseable {
 	 * @return its output, including warnings
 	 */
 	public String helm(String... arguments) {
-		return outputOf(tryHelm(arguments));
+		return requireSuccess(tryHelm(arguments));
 	}
 
 	/**
@@ -173,27 +175,27 @@ public final class KubernetesControlPlane implements AutoCloseable {
 	 * @return the result
 	 */
 	public ProgramResult tryHelm(String... arguments) {
-		return run("helm", arguments);
+		return runProgram("helm", arguments);
 	}
 
 	/** Kills the servers. */
 	@Override
 	public void close() {
-		this.processes.forEach(TestProcess::mayEnd);
+		this.processes.forEach(TestProcess::allowExit);
 		this.processes.forEach(TestProcess::close);
 	}
 
-	private void start(List<String> program, String... options) {
+	private void startProcess(List<String> program, String... options) {
 		String name = program.get(0);
-		this.processes.add(TestProcess.start(name, file(name + ".log"), command(program, options)));
+		this.processes.add(TestProcess.start(name, file(name + ".log"), buildCommand(program, options)));
 	}
 
-	private ProgramResult run(String program, String... arguments) {
-		return ProgramResult.of(command(List.of(program), arguments).toArray(String[]::new));
+	private ProgramResult runProgram(String program, String... arguments) {
+		return ProgramResult.of(buildCommand(List.of(program), arguments).toArray(String[]::new));
 	}
 
 	/** The empty environment keeps the user's clusters, caches and proxies out. */
-	private List<String> command(List<String> program, String... arguments) {
+	private List<String> buildCommand(List<String> program, String... arguments) {
 		List<String> command = new ArrayList<>(List.of("env", "-i", "PATH=" + System.getenv("PATH"),
 				"HOME=" + this.directory, "KUBECONFIG=" + kubeconfig()));
 		command.addAll(program);
@@ -205,7 +207,7 @@ public final class KubernetesControlPlane implements AutoCloseable {
 		return this.directory.resolve(name);
 	}
 
-	private static String outputOf(ProgramResult result) {
+	private static String requireSuccess(ProgramResult result) {
 		if (!result.isSuccess()) {
 			throw new AssertionError("Exit code " + result.exitCode() + ": " + result.output());
 		}

@@ -64,9 +64,9 @@ public final class MariaDbServer implements AutoCloseable {
 		TestProcess running = this.process;
 		this.process = null;
 		if (running != null && running.isAlive()) {
-			running.mayEnd();
+			running.allowExit();
 			running.terminate();
-			running.awaitEnd();
+			running.awaitExit();
 		}
 	}
 
@@ -74,7 +74,7 @@ public final class MariaDbServer implements AutoCloseable {
 	@Override
 	public void close() {
 		stop();
-		VirtualNetwork.run(List.of("rm", "-rf", this.directory.toString()));
+		VirtualNetwork.runCommand(List.of("rm", "-rf", this.directory.toString()));
 	}
 
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class MemberProcess extends ServerProcess {
 
-	private final boolean successor;
+	private final boolean replacesOtherMember;
 
 	/** Zero until a port is reserved. */
 	private int port;
@@ -27,7 +27,7 @@ public abstract class MemberProcess extends ServerProcess {
 	 */
 	protected MemberProcess(Path folder, String name) {
 		super(folder, name);
-		this.successor = false;
+		this.replacesOtherMember = false;
 	}
 
 	/**
@@ -37,7 +37,7 @@ public abstract class MemberProcess extends ServerProcess {
 	 */
 	protected MemberProcess(Path folder, MemberProcess other) {
 		super(folder, other.name());
-		this.successor = true;
+		this.replacesOtherMember = true;
 		this.port = other.port();
 		this.rpcPort = other.rpcPort();
 	}
@@ -46,12 +46,12 @@ public abstract class MemberProcess extends ServerProcess {
 	 * Returns false for the successor of another member, which needs that member's ports.
 	 */
 	@Override
-	protected boolean forgetPorts() {
-		if (!this.successor) {
+	protected boolean tryResetPorts() {
+		if (!this.replacesOtherMember) {
 			this.port = 0;
 			this.rpcPort = 0;
 		}
-		return !this.successor;
+		return !this.replacesOtherMember;
 	}
 
 	/**

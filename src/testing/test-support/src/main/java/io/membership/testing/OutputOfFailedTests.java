@@ -20,53 +20,53 @@ import org.junit.platform.launcher.TestPlan;
  */
 public final class OutputOfFailedTests implements TestExecutionListener {
 
-	private final BoundedBuffer ofClass = new BoundedBuffer();
+	private final BoundedBuffer classOutput = new BoundedBuffer();
 
-	private final BoundedBuffer ofTest = new BoundedBuffer();
+	private final BoundedBuffer testOutput = new BoundedBuffer();
 
-	private volatile BoundedBuffer current = this.ofClass;
+	private volatile BoundedBuffer currentOutput = this.classOutput;
 
 	private @Nullable TestPlan plan;
 
-	private @Nullable PrintStream out;
+	private @Nullable PrintStream originalOut;
 
-	private @Nullable PrintStream err;
+	private @Nullable PrintStream originalErr;
 
 	@Override
 	public void testPlanExecutionStarted(TestPlan plan) {
 		this.plan = plan;
-		this.out = System.out;
-		this.err = System.err;
-		PrintStream kept = new PrintStream(new Kept(), true, StandardCharsets.UTF_8);
+		this.originalOut = System.out;
+		this.originalErr = System.err;
+		PrintStream kept = new PrintStream(new CapturingStream(), true, StandardCharsets.UTF_8);
 		System.setOut(kept);
 		System.setErr(kept);
 	}
 
 	@Override
 	public void testPlanExecutionFinished(TestPlan plan) {
-		System.setOut(this.out);
-		System.setErr(this.err);
+		System.setOut(this.originalOut);
+		System.setErr(this.originalErr);
 	}
 
 	@Override
 	public void executionStarted(TestIdentifier test) {
 		if (test.isTest()) {
-			TestProcess.forgetEnded();
-			this.ofTest.clear();
-			this.current = this.ofTest;
+			TestProcess.removeExitedProcesses();
+			this.testOutput.clear();
+			this.currentOutput = this.testOutput;
 		}
 		else if (isClass(test) && !isInClass(test)) {
-			this.ofClass.clear();
+			this.classOutput.clear();
 		}
 	}
 
 	@Override
 	public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-		this.current = this.ofClass;
+		this.currentOutput = this.classOutput;
 		if (result.getStatus() == TestExecutionResult.Status.FAILED) {
-			print(test, result);
+			printCapturedOutput(test, result);
 		}
-		this.ofTest.clear();
+		this.testOutput.clear();
 	}
 
 	private static boolean isClass(TestIdentifier test) {
@@ -78,31 +78,31 @@ public final class OutputOfFailedTests implements TestExecutionListener {
 		return current != null && current.getParent(test).filter(OutputOfFailedTests::isClass).isPresent();
 	}
 
-	private void print(TestIdentifier test, TestExecutionResult result) {
-		StringBuilder text = new StringBuilder().append(this.ofClass).append(this.ofTest);
-		for (TestProcess process : TestProcess.recent()) {
+	private void printCapturedOutput(TestIdentifier test, TestExecutionResult result) {
+		StringBuilder text = new StringBuilder().append(this.classOutput).append(this.testOutput);
+		for (TestProcess process : TestProcess.recentProcesses()) {
 			text.append("---- ").append(process).append(": ").append(process.describeLog()).append('\n');
 		}
 		StringWriter trace = new StringWriter();
 		result.getThrowable().ifPresent((failure) -> failure.printStackTrace(new PrintWriter(trace)));
-		PrintStream to = this.out;
+		PrintStream to = this.originalOut;
 		if (to != null) {
 			to.println("---- output of " + test.getUniqueId() + " ----\n" + text + trace + "---- end of output ----");
 		}
 	}
 
 	/** Writes to the stream that is current at the time of the write. */
-	private final class Kept extends OutputStream {
+	private final class CapturingStream extends OutputStream {
 
 		@Override
 		public void write(int b) {
-			OutputOfFailedTests.this.current.write(new byte[] { (byte) b }, 0, 1);
+			OutputOfFailedTests.this.currentOutput.write(new byte[] { (byte) b }, 0, 1);
 		}
 
 		@Override
 		public void write(byte[] bytes, int offset, int length) {
-			OutputOfFailedTests.this.current.write(bytes, offset, length);
-			UnexpectedErrors.written(new String(bytes, offset, length, StandardCharsets.UTF_8));
+			OutputOfFailedTests.this.currentOutput.write(bytes, offset, length);
+			UnexpectedErrors.onConsoleOutput(new String(bytes, offset, length, StandardCharsets.UTF_8));
 		}
 
 	}

@@ -18,9 +18,9 @@ record PortRange(int first, int last) {
 	private static final PortRange UNPRIVILEGED = new PortRange(1024, 65_535);
 
 	/** Ephemeral range that IANA recommends and that macOS and Windows use. */
-	private static final PortRange RECOMMENDED = new PortRange(49_152, 65_535);
+	private static final PortRange IANA_EPHEMERAL = new PortRange(49_152, 65_535);
 
-	private static final int ENOUGH = 500;
+	private static final int MIN_SIZE = 500;
 
 	int size() {
 		return this.last - this.first + 1;
@@ -33,7 +33,7 @@ record PortRange(int first, int last) {
 			return parse(Files.readString(setting));
 		}
 		catch (IOException | IllegalArgumentException ex) {
-			return RECOMMENDED;
+			return IANA_EPHEMERAL;
 		}
 	}
 
@@ -53,10 +53,10 @@ record PortRange(int first, int last) {
 	 */
 	static PortRange outsideOf(PortRange ephemeral) {
 		PortRange best = PREFERRED.without(ephemeral);
-		if (best.size() < ENOUGH) {
+		if (best.size() < MIN_SIZE) {
 			best = UNPRIVILEGED.without(ephemeral);
 		}
-		return (best.size() < ENOUGH) ? PREFERRED : best;
+		return (best.size() < MIN_SIZE) ? PREFERRED : best;
 	}
 
 	/** Returns the larger part of this range below or above another one. */

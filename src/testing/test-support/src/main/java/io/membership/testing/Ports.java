@@ -27,9 +27,9 @@ public final class Ports {
 	private static final Set<Integer> reserved = new HashSet<>();
 
 	/** Lock file; the JVM that reserves port n locks the byte at offset n. */
-	private static final FileChannel locks = openLocks();
+	private static final FileChannel lockFile = openLockFile();
 
-	private static int next = ThreadLocalRandom.current().nextInt(RANGE.size());
+	private static int nextOffset = ThreadLocalRandom.current().nextInt(RANGE.size());
 
 	private Ports() {
 	}
@@ -40,9 +40,9 @@ public final class Ports {
 	 */
 	public static synchronized int reserve() {
 		for (int i = 0; i < RANGE.size(); i++) {
-			int port = RANGE.first() + next;
-			next = (next + 1) % RANGE.size();
-			if (!reserved.contains(port) && isFree(port) && lock(port)) {
+			int port = RANGE.first() + nextOffset;
+			nextOffset = (nextOffset + 1) % RANGE.size();
+			if (!reserved.contains(port) && isFree(port) && tryLock(port)) {
 				reserved.add(port);
 				return port;
 			}
@@ -76,9 +76,9 @@ public final class Ports {
 	}
 
 	/** Locks a port until the JVM ends. Returns whether that succeeded. */
-	static boolean lock(int port) {
+	static boolean tryLock(int port) {
 		try {
-			return locks.tryLock(port, 1, false) != null;
+			return lockFile.tryLock(port, 1, false) != null;
 		}
 		catch (OverlappingFileLockException ex) {
 			return false;
@@ -88,7 +88,7 @@ public final class Ports {
 		}
 	}
 
-	private static FileChannel openLocks() {
+	private static FileChannel openLockFile() {
 		try {
 			String user = System.getProperty("user.name").replaceAll("\\W", "_");
 			return FileChannel.open(

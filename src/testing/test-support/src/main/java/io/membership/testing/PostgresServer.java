@@ -23,9 +23,9 @@ public final class PostgresServer implements AutoCloseable {
 	/** Name of the database user, and of the system user if the tests run as root. */
 	public static final String USER = "postgres";
 
-	private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
+	private static final boolean RUNNING_AS_ROOT = "root".equals(System.getProperty("user.name"));
 
-	private final Path programs = findPrograms();
+	private final Path binDirectory = findBinDirectory();
 
 	private final int port = Ports.reserve();
 
@@ -52,11 +52,11 @@ public final class PostgresServer implements AutoCloseable {
 		this.address = address;
 		try {
 			this.directory = Files.createTempDirectory("membership-postgres");
-			if (ROOT) {
-				VirtualNetwork.run(List.of("chown", USER, this.directory.toString()));
+			if (RUNNING_AS_ROOT) {
+				VirtualNetwork.runCommand(List.of("chown", USER, this.directory.toString()));
 			}
-			VirtualNetwork.run(command("initdb", "--no-sync", "--auth=trust", "--username=" + USER, "--locale=C",
-					"--encoding=UTF8"));
+			VirtualNetwork.runCommand(buildCommand("initdb", "--no-sync", "--auth=trust", "--username=" + USER,
+					"--locale=C", "--encoding=UTF8"));
 			Files.writeString(this.directory.resolve("data/pg_hba.conf"), "host all all samenet trust\n",
 					StandardOpenOption.APPEND);
 		}
@@ -76,7 +76,8 @@ public final class PostgresServer implements AutoCloseable {
 
 	/** Starts the server again after {@link #stop()}, with the same data and port. */
 	public void start() {
-		List<String> command = command("postgres", "-h", this.address, "-p", Integer.toString(this.port), "-k", "");
+		List<String> command = buildCommand("postgres", "-h", this.address, "-p", Integer.toString(this.port), "-k",
+				"");
 		Path log = this.directory.resolve("postgres.log");
 		TestProcess started = (this.host != null) ? this.host.start(log, command)
 				: TestProcess.start("postgres", log, command);
@@ -89,9 +90,9 @@ public final class PostgresServer implements AutoCloseable {
 		TestProcess running = this.process;
 		this.process = null;
 		if (running != null && running.isAlive()) {
-			running.mayEnd();
+			running.allowExit();
 			running.signal("-INT");
-			running.awaitEnd();
+			running.awaitExit();
 		}
 	}
 
@@ -99,21 +100,21 @@ public final class PostgresServer implements AutoCloseable {
 	@Override
 	public void close() {
 		stop();
-		VirtualNetwork.run(List.of("rm", "-rf", this.directory.toString()));
+		VirtualNetwork.runCommand(List.of("rm", "-rf", this.directory.toString()));
 	}
 
 	/** PostgreSQL refuses to run as root. */
-	private List<String> command(String program, String... arguments) {
+	private List<String> buildCommand(String program, String... arguments) {
 		List<String> command = new ArrayList<>(List.of("env", "--chdir=" + this.directory));
-		if (ROOT) {
+		if (RUNNING_AS_ROOT) {
 			command.addAll(List.of("setpriv", "--reuid=" + USER, "--regid=" + USER, "--clear-groups"));
 		}
-		command.addAll(List.of(this.programs.resolve(program).toString(), "-D", "data"));
+		command.addAll(List.of(this.binDirectory.resolve(program).toString(), "-D", "data"));
 		command.addAll(List.of(arguments));
 		return command;
 	}
 
-	private static Path findPrograms() {
+	private static Path findBinDirectory() {
 		File[] versions = new File("/usr/lib/postgresql").listFiles();
 		return Stream.of((versions != null) ? versions : new File[0])
 			.map((version) -> version.toPath().resolve("bin"))

@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public final class PrivateNetwork {
 
-	private static final String SETUP = "ip link set lo up && ip link set lo multicast on"
+	private static final String SETUP_SCRIPT = "ip link set lo up && ip link set lo multicast on"
 			+ " && ip route add 224.0.0.0/4 dev lo src 127.0.0.1 && ip -6 route add ff02::/16 dev lo"
 			+ " && exec \"$@\"";
 
@@ -23,7 +23,7 @@ public final class PrivateNetwork {
 	 * Checks whether this machine allows tests to create such a network.
 	 * @return what is missing, or empty
 	 */
-	public static Optional<String> missing() {
+	public static Optional<String> missingRequirement() {
 		try {
 			ProgramResult result = run(List.of("true"));
 			return result.isSuccess() ? Optional.empty()
@@ -40,7 +40,7 @@ public final class PrivateNetwork {
 	 * @return its result
 	 */
 	public static ProgramResult run(List<String> command) {
-		List<String> line = new ArrayList<>(List.of("unshare", "-Urn", "sh", "-c", SETUP, "sh"));
+		List<String> line = new ArrayList<>(List.of("unshare", "-Urn", "sh", "-c", SETUP_SCRIPT, "sh"));
 		line.addAll(command);
 		return ProgramResult.of(line.toArray(String[]::new));
 	}

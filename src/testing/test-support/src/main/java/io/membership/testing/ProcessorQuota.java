@@ -19,55 +19,56 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  */
 public final class ProcessorQuota implements AutoCloseable {
 
-	private static final Path CONTROLLER = Path.of("/sys/fs/cgroup/cpu");
+	private static final Path CPU_CGROUP_ROOT = Path.of("/sys/fs/cgroup/cpu");
 
-	private static final String MEMBERS = "cgroup.procs";
+	private static final String PROCESS_LIST_FILE = "cgroup.procs";
 
-	private final Path group = CONTROLLER.resolve("membership-test-" + ProcessHandle.current().pid());
+	private final Path cgroup = CPU_CGROUP_ROOT.resolve("membership-test-" + ProcessHandle.current().pid());
 
 	private final List<TestProcess> processes = new ArrayList<>();
 
-	private @Nullable TestProcess burner;
+	private @Nullable TestProcess busyLoopProcess;
 
 	/**
 	 * Creates the group.
 	 * @param quota its CPU time per period of 100 ms
 	 */
 	public ProcessorQuota(Duration quota) {
-		assumeTrue(Files.isWritable(CONTROLLER.resolve(MEMBERS)), "the cgroup v1 CPU controller is not writable");
+		assumeTrue(Files.isWritable(CPU_CGROUP_ROOT.resolve(PROCESS_LIST_FILE)),
+				"the cgroup v1 CPU controller is not writable");
 		try {
-			Files.createDirectory(this.group);
+			Files.createDirectory(this.cgroup);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		write(this.group.resolve("cpu.cfs_period_us"), 100_000);
-		write(this.group.resolve("cpu.cfs_quota_us"), quota.toNanos() / 1000);
+		write(this.cgroup.resolve("cpu.cfs_period_us"), 100_000);
+		write(this.cgroup.resolve("cpu.cfs_quota_us"), quota.toNanos() / 1000);
 	}
 
 	/** Adds a process. */
 	public void add(TestProcess process) {
 		this.processes.add(process);
-		write(this.group.resolve(MEMBERS), process.pid());
+		write(this.cgroup.resolve(PROCESS_LIST_FILE), process.pid());
 	}
 
 	/**
 	 * Starts a program in the group that takes all the time it gets.
 	 * @param host the host on which it runs
 	 */
-	public void burn(VirtualHost host) {
+	public void startBusyLoop(VirtualHost host) {
 		TestProcess started = host.start(Path.of("/dev/null"), List.of("sh", "-c", "while :; do :; done"));
-		this.burner = started;
-		write(this.group.resolve(MEMBERS), started.pid());
+		this.busyLoopProcess = started;
+		write(this.cgroup.resolve(PROCESS_LIST_FILE), started.pid());
 	}
 
 	/**
 	 * Returns how often the group has used up its quota.
 	 * @return the number of throttled periods
 	 */
-	public long shortages() {
+	public long throttledPeriods() {
 		String name = "nr_throttled ";
-		try (Stream<String> lines = Files.lines(this.group.resolve("cpu.stat"))) {
+		try (Stream<String> lines = Files.lines(this.cgroup.resolve("cpu.stat"))) {
 			return lines.filter((line) -> line.startsWith(name))
 				.mapToLong((line) -> Long.parseLong(line.substring(name.length())))
 				.sum();
@@ -80,12 +81,12 @@ public final class ProcessorQuota implements AutoCloseable {
 	/** Frees the processes and removes the group. */
 	@Override
 	public void close() {
-		this.processes.forEach((process) -> write(CONTROLLER.resolve(MEMBERS), process.pid()));
-		if (this.burner != null) {
-			this.burner.close();
+		this.processes.forEach((process) -> write(CPU_CGROUP_ROOT.resolve(PROCESS_LIST_FILE), process.pid()));
+		if (this.busyLoopProcess != null) {
+			this.busyLoopProcess.close();
 		}
 		try {
-			Files.delete(this.group);
+			Files.delete(this.cgroup);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

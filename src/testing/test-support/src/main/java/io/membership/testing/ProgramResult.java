@@ -37,12 +37,12 @@ public record ProgramResult(int exitCode, String output) {
 			CompletableFuture<Void> limit = CompletableFuture.runAsync(() -> {
 				late.set(true);
 				process.destroyForcibly();
-			}, CompletableFuture.delayedExecutor(Eventually.LIMIT.toMillis(), TimeUnit.MILLISECONDS));
+			}, CompletableFuture.delayedExecutor(Eventually.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
 			try {
 				String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 				int exitCode = process.waitFor();
 				if (late.get()) {
-					throw new AssertionError(builder.command() + " has not ended within " + Eventually.LIMIT
+					throw new AssertionError(builder.command() + " has not ended within " + Eventually.TIMEOUT
 							+ ". The end of its output:\n" + LastLines.of(output));
 				}
 				return new ProgramResult(exitCode, output);

@@ -15,18 +15,18 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * A PromQL expression of the dashboard or of the alert rules.
  *
- * @param where the panel or rule that it belongs to
+ * @param origin the panel or rule that it belongs to
  * @param expression the expression, ready to be evaluated
  */
-public record PrometheusQuery(String where, String expression) {
+public record PrometheusQuery(String origin, String expression) {
 
 	/** The folder of the dashboard and the alert rules. */
-	public static final Path FOLDER = folder();
+	public static final Path GRAFANA_FOLDER = findGrafanaFolder();
 
 	/** Meters of the artifact {@code membership-leadership} begin with this. */
-	private static final String LEADERSHIP = "membership_leadership_";
+	private static final String LEADERSHIP_METER_PREFIX = "membership_leadership_";
 
-	private static Path folder() {
+	private static Path findGrafanaFolder() {
 		for (Path root = Path.of("").toAbsolutePath(); root != null; root = root.getParent()) {
 			Path found = root.resolve("src/deploy/grafana");
 			if (Files.exists(found)) {
@@ -46,7 +46,7 @@ public record PrometheusQuery(String where, String expression) {
 		for (JsonNode panel : panels()) {
 			for (JsonNode target : panel.path("targets")) {
 				queries.add(new PrometheusQuery("panel '" + panel.path("title").asString() + "'",
-						filled(target.path("expr").asString())));
+						substituteVariables(target.path("expr").asString())));
 			}
 		}
 		return queries;
@@ -58,7 +58,7 @@ public record PrometheusQuery(String where, String expression) {
 	 * @throws IOException if a dashboard cannot be read
 	 */
 	public static List<JsonNode> dashboards() throws IOException {
-		try (Stream<Path> files = Files.list(FOLDER)) {
+		try (Stream<Path> files = Files.list(GRAFANA_FOLDER)) {
 			return files.filter((file) -> file.toString().endsWith(".json"))
 				.sorted()
 				.map(JsonMapper.shared()::readTree)
@@ -76,7 +76,7 @@ public record PrometheusQuery(String where, String expression) {
 	}
 
 	/** As Grafana fills the variables in when everything is selected. */
-	private static String filled(String expression) {
+	private static String substituteVariables(String expression) {
 		return expression.replace("$cluster", ".*").replace("$member", ".*").replace("$__rate_interval", "30s");
 	}
 
@@ -87,7 +87,7 @@ public record PrometheusQuery(String where, String expression) {
 	 */
 	public static List<PrometheusQuery> ofAlertRules() throws IOException {
 		List<PrometheusQuery> queries = new ArrayList<>();
-		for (JsonNode group : yaml("alerts.yml").path("groups")) {
+		for (JsonNode group : readYaml("alerts.yml").path("groups")) {
 			for (JsonNode rule : group.path("rules")) {
 				if (rule.has("alert")) {
 					queries.add(new PrometheusQuery("rule " + rule.path("alert").asString(),
@@ -105,7 +105,7 @@ public record PrometheusQuery(String where, String expression) {
 	 */
 	public static List<PrometheusQuery> ofAlertTests() throws IOException {
 		List<PrometheusQuery> queries = new ArrayList<>();
-		for (JsonNode test : yaml("alerts-test.yml").path("tests")) {
+		for (JsonNode test : readYaml("alerts-test.yml").path("tests")) {
 			for (JsonNode series : test.path("input_series")) {
 				queries.add(new PrometheusQuery("test '" + test.path("name").asString() + "'",
 						series.path("series").asString()));
@@ -114,8 +114,8 @@ public record PrometheusQuery(String where, String expression) {
 		return queries;
 	}
 
-	private static JsonNode yaml(String file) throws IOException {
-		try (Reader reader = Files.newBufferedReader(FOLDER.resolve(file))) {
+	private static JsonNode readYaml(String file) throws IOException {
+		try (Reader reader = Files.newBufferedReader(GRAFANA_FOLDER.resolve(file))) {
 			return JsonMapper.shared().valueToTree(new Yaml().load(reader));
 		}
 	}
@@ -125,8 +125,8 @@ public record PrometheusQuery(String where, String expression) {
 	 * exactly if both sides of every comparison do.
 	 * @return the changed query
 	 */
-	public PrometheusQuery whetherOrNotItFires() {
-		return new PrometheusQuery(this.where, this.expression.replaceAll("\\s(==|!=|<=|>=|<|>) ", " $1 bool "));
+	public PrometheusQuery withBoolComparisons() {
+		return new PrometheusQuery(this.origin, this.expression.replaceAll("\\s(==|!=|<=|>=|<|>) ", " $1 bool "));
 	}
 
 	/**
@@ -134,13 +134,13 @@ public record PrometheusQuery(String where, String expression) {
 	 * data. Its own tests evaluate these.
 	 * @return whether this is about leaders and locks
 	 */
-	public boolean isOfLeadership() {
-		return this.expression.contains(LEADERSHIP);
+	public boolean usesLeadershipMeters() {
+		return this.expression.contains(LEADERSHIP_METER_PREFIX);
 	}
 
 	@Override
 	public String toString() {
-		return this.where + ": " + this.expression;
+		return this.origin + ": " + this.expression;
 	}
 
 }

@@ -17,9 +17,9 @@ import tools.jackson.databind.JsonNode;
  */
 public final class PrometheusServer extends ServerProcess {
 
-	private final Path config;
+	private final Path configFile;
 
-	private final Path data;
+	private final Path dataFolder;
 
 	private int port = Ports.reserve();
 
@@ -46,8 +46,8 @@ public final class PrometheusServer extends ServerProcess {
 
 	private PrometheusServer(Path folder, String targets) throws IOException {
 		super(folder, "prometheus");
-		this.data = folder.resolve("data");
-		this.config = Files.writeString(file("yml"), """
+		this.dataFolder = folder.resolve("data");
+		this.configFile = Files.writeString(file("yml"), """
 				global:
 				  scrape_interval: 1s
 				  scrape_timeout: 1s
@@ -57,22 +57,22 @@ public final class PrometheusServer extends ServerProcess {
 				scrape_configs:
 				  - job_name: sample
 				    %s
-				""".formatted(PrometheusQuery.FOLDER.resolve("alerts.yml").toRealPath(), targets));
+				""".formatted(PrometheusQuery.GRAFANA_FOLDER.resolve("alerts.yml").toRealPath(), targets));
 	}
 
 	@Override
 	protected List<String> command() {
-		return List.of("prometheus", "--config.file=" + this.config, "--storage.tsdb.path=" + this.data,
+		return List.of("prometheus", "--config.file=" + this.configFile, "--storage.tsdb.path=" + this.dataFolder,
 				"--web.listen-address=127.0.0.1:" + this.port, "--log.level=warn");
 	}
 
 	@Override
 	protected boolean isReady() {
-		return http().answers("-/ready");
+		return http().isResponding("-/ready");
 	}
 
 	@Override
-	protected boolean forgetPorts() {
+	protected boolean tryResetPorts() {
 		this.port = Ports.reserve();
 		return true;
 	}
@@ -92,8 +92,8 @@ public final class PrometheusServer extends ServerProcess {
 	/**
 	 * Returns the values that an expression has now; what is not a number is left out.
 	 */
-	public List<Double> values(String expression) {
-		return api("query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8)).path("result")
+	public List<Double> queryValues(String expression) {
+		return getApiData("query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8)).path("result")
 			.valueStream()
 			.map((sample) -> Double.valueOf(sample.path("value").path(1).asString().replace("+Inf", "Infinity")))
 			.filter((value) -> !value.isNaN())
@@ -105,7 +105,7 @@ public final class PrometheusServer extends ServerProcess {
 	 * @return their names
 	 */
 	public List<String> alerts() {
-		return api("alerts").path("alerts")
+		return getApiData("alerts").path("alerts")
 			.valueStream()
 			.map((alert) -> alert.path("labels").path("alertname").asString())
 			.toList();
@@ -113,10 +113,10 @@ public final class PrometheusServer extends ServerProcess {
 
 	/**
 	 * Returns the alert rules that Prometheus has evaluated without an error.
-	 * @return their names, as {@link PrometheusQuery#where()} has them
+	 * @return their names, as {@link PrometheusQuery#origin()} has them
 	 */
 	public List<String> healthyRules() {
-		return api("rules").path("groups")
+		return getApiData("rules").path("groups")
 			.valueStream()
 			.flatMap((group) -> group.path("rules").valueStream())
 			.filter((rule) -> "alerting".equals(rule.path("type").asString()))
@@ -125,7 +125,7 @@ public final class PrometheusServer extends ServerProcess {
 			.toList();
 	}
 
-	private JsonNode api(String path) {
+	private JsonNode getApiData(String path) {
 		return http().get("api/v1/" + path).path("data");
 	}
 

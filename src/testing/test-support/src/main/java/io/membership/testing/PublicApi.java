@@ -23,15 +23,15 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 public final class PublicApi {
 
 	/** In the documentation of the type: that of a member is indented. */
-	private static final Pattern SINCE = Pattern.compile("(?m)^ \\* @since \\d+\\.\\d+\\.\\d+$");
+	private static final Pattern SINCE_TAG = Pattern.compile("(?m)^ \\* @since \\d+\\.\\d+\\.\\d+$");
 
-	private final String root;
+	private final String rootPackage;
 
 	private final JavaClasses classes;
 
-	private PublicApi(String root) {
-		this.root = root;
-		this.classes = MainClasses.in(root);
+	private PublicApi(String rootPackage) {
+		this.rootPackage = rootPackage;
+		this.classes = MainClasses.in(rootPackage);
 	}
 
 	/**
@@ -47,7 +47,10 @@ public final class PublicApi {
 	 * @return the names, sorted
 	 */
 	public List<String> types() {
-		return offered().filter((type) -> type.getEnclosingClass().isEmpty()).map(JavaClass::getName).sorted().toList();
+		return apiTypes().filter((type) -> type.getEnclosingClass().isEmpty())
+			.map(JavaClass::getName)
+			.sorted()
+			.toList();
 	}
 
 	/**
@@ -57,10 +60,10 @@ public final class PublicApi {
 	 * @return the names, sorted
 	 */
 	public List<String> typesWithoutSince() {
-		return types().stream().filter((type) -> !SINCE.matcher(source(type)).find()).toList();
+		return types().stream().filter((type) -> !SINCE_TAG.matcher(readSource(type)).find()).toList();
 	}
 
-	private static String source(String type) {
+	private static String readSource(String type) {
 		try {
 			return Files.readString(Path.of("src/main/java", type.replace('.', '/') + ".java"));
 		}
@@ -73,18 +76,18 @@ public final class PublicApi {
 	 * Returns the members of the API whose signature exposes an internal type.
 	 * @return each member with each such type, sorted
 	 */
-	public Set<String> leaks() {
+	public Set<String> leakedInternalTypes() {
 		Set<String> leaks = new TreeSet<>();
-		offered().forEach((type) -> type.getMembers()
+		apiTypes().forEach((type) -> type.getMembers()
 			.stream()
-			.filter((member) -> isOffered(type, member))
+			.filter((member) -> isPublicApi(type, member))
 			.forEach((member) -> member.getAllInvolvedRawTypes()
 				.stream()
-				.filter((shown) -> !isOffered(shown))
+				.filter((shown) -> !isPublicApi(shown))
 				.forEach((shown) -> leaks.add(member.getFullName() + " shows " + shown.getName()))));
-		offered().forEach((type) -> Stream.concat(type.getSuperclass().stream(), type.getInterfaces().stream())
+		apiTypes().forEach((type) -> Stream.concat(type.getSuperclass().stream(), type.getInterfaces().stream())
 			.flatMap((parent) -> parent.getAllInvolvedRawTypes().stream())
-			.filter((parent) -> !isOffered(parent))
+			.filter((parent) -> !isPublicApi(parent))
 			.forEach((parent) -> leaks.add(type.getName() + " extends " + parent.getName())));
 		return leaks;
 	}
@@ -93,7 +96,7 @@ public final class PublicApi {
 	 * Reads a list of types, one in each line; lines with {@code #} are comments.
 	 * @param resource path of the list on the class path
 	 */
-	public static List<String> listed(String resource) {
+	public static List<String> readTypeList(String resource) {
 		try (InputStream in = PublicApi.class.getResourceAsStream(resource)) {
 			if (in == null) {
 				throw new IllegalStateException(resource + " is not on the class path");
@@ -107,8 +110,8 @@ public final class PublicApi {
 		}
 	}
 
-	private Stream<JavaClass> offered() {
-		return this.classes.stream().filter(this::isOffered);
+	private Stream<JavaClass> apiTypes() {
+		return this.classes.stream().filter(this::isPublicApi);
 	}
 
 	/**
@@ -116,16 +119,16 @@ public final class PublicApi {
 	 * public, and none is internal. Types of other modules count as usable unless they
 	 * are internal.
 	 */
-	private boolean isOffered(JavaClass type) {
+	private boolean isPublicApi(JavaClass type) {
 		JavaClass base = type.getBaseComponentType();
 		if (!base.getPackageName().startsWith("io.membership")) {
 			return true;
 		}
 		return base.getModifiers().contains(JavaModifier.PUBLIC) && !base.getName().contains(".internal.")
-				&& base.getEnclosingClass().map(this::isOffered).orElse(true);
+				&& base.getEnclosingClass().map(this::isPublicApi).orElse(true);
 	}
 
-	private static boolean isOffered(JavaClass type, JavaMember member) {
+	private static boolean isPublicApi(JavaClass type, JavaMember member) {
 		Set<JavaModifier> modifiers = member.getModifiers();
 		if (modifiers.contains(JavaModifier.SYNTHETIC) || modifiers.contains(JavaModifier.BRIDGE)) {
 			return false;
@@ -136,7 +139,7 @@ public final class PublicApi {
 
 	@Override
 	public String toString() {
-		return "API of " + this.root;
+		return "API of " + this.rootPackage;
 	}
 
 }

@@ -11,11 +11,11 @@ import org.slf4j.LoggerFactory;
 /** The lines that a part of the code logs until this record is closed. */
 public final class RecordedLog implements AutoCloseable {
 
-	private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+	private final ListAppender<ILoggingEvent> appender = new ListAppender<>();
 
 	private final Logger logger;
 
-	private final Level before;
+	private final Level originalLevel;
 
 	/**
 	 * Begins to record.
@@ -23,16 +23,16 @@ public final class RecordedLog implements AutoCloseable {
 	 */
 	public RecordedLog(String name) {
 		this.logger = (Logger) LoggerFactory.getLogger(name);
-		this.before = this.logger.getLevel();
-		this.lines.start();
+		this.originalLevel = this.logger.getLevel();
+		this.appender.start();
 		this.logger.setLevel(Level.DEBUG);
 		this.logger.setAdditive(false);
-		this.logger.addAppender(this.lines);
+		this.logger.addAppender(this.appender);
 	}
 
 	/** Returns the messages of a level so far. */
-	public List<String> at(Level level) {
-		return List.copyOf(this.lines.list)
+	public List<String> messagesAt(Level level) {
+		return List.copyOf(this.appender.list)
 			.stream()
 			.filter((line) -> line.getLevel() == level)
 			.map(ILoggingEvent::getFormattedMessage)
@@ -41,9 +41,9 @@ public final class RecordedLog implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.logger.detachAppender(this.lines);
+		this.logger.detachAppender(this.appender);
 		this.logger.setAdditive(true);
-		this.logger.setLevel(this.before);
+		this.logger.setLevel(this.originalLevel);
 	}
 
 }

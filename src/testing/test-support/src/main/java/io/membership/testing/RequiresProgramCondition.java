@@ -17,11 +17,11 @@ final class RequiresProgramCondition implements ExecutionCondition {
 	@Override
 	public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
 		return AnnotationSupport.findAnnotation(context.getElement(), RequiresProgram.class)
-			.map((required) -> Requirement.evaluate(missing(required.value())))
+			.map((required) -> Requirement.evaluate(missingRequirement(required.value())))
 			.orElseGet(() -> ConditionEvaluationResult.enabled("no program is required"));
 	}
 
-	private static Optional<String> missing(String program) {
+	private static Optional<String> missingRequirement(String program) {
 		boolean there = Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
 			.anyMatch((folder) -> Files.isExecutable(Path.of(folder, program)));
 		return there ? Optional.empty() : Optional.of(program + " is not on the PATH");

@@ -11,7 +11,7 @@ final class RequiresVirtualNetworkCondition implements ExecutionCondition {
 	public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
 		// once for the class, not again for each of its tests
 		return context.getTestMethod().isPresent() ? ConditionEvaluationResult.enabled("the class is enabled")
-				: Requirement.evaluate(VirtualNetwork.missing());
+				: Requirement.evaluate(VirtualNetwork.missingRequirement());
 	}
 
 }

@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class SerfAgent extends MemberProcess {
 
-	private static final Pattern ERROR = Pattern.compile("\\[ERR]|\\[WARN].*(unknown|unsupported|invalid)",
+	private static final Pattern ERROR_LINE = Pattern.compile("\\[ERR]|\\[WARN].*(unknown|unsupported|invalid)",
 			Pattern.CASE_INSENSITIVE);
 
 	private final Map<String, Object> config;
@@ -55,7 +55,7 @@ public final class SerfAgent extends MemberProcess {
 		all.put("log_level", "debug");
 		all.put("event_handlers", List.of("user=echo \"$SERF_USER_EVENT $(cat)\" >> '" + file("events") + "'",
 				"query:load=echo \"load of $SERF_SELF_NAME for $(cat)\""));
-		all.putAll(presentValues(this.config));
+		all.putAll(resolveSuppliers(this.config));
 		try {
 			Files.writeString(file("json"), new JsonMapper().writeValueAsString(all));
 		}
@@ -67,7 +67,7 @@ public final class SerfAgent extends MemberProcess {
 
 	@Override
 	protected boolean isReady() {
-		return process().log().contains("Serf agent running!") && serf().call("members").isSuccess();
+		return process().log().contains("Serf agent running!") && serf().tryRun("members").isSuccess();
 	}
 
 	@Override
@@ -77,12 +77,12 @@ public final class SerfAgent extends MemberProcess {
 
 	@Override
 	public List<String> errors() {
-		return log().lines().filter(ERROR.asPredicate()).toList();
+		return log().lines().filter(ERROR_LINE.asPredicate()).toList();
 	}
 
 	@Override
 	public String receivedEvents() {
-		return text("events");
+		return readFile("events");
 	}
 
 }

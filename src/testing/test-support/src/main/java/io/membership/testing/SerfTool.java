@@ -25,8 +25,8 @@ public record SerfTool(String rpcAddress, String rpcKey) {
 	 * Runs a command.
 	 * @return the result, successful or not
 	 */
-	public ProgramResult call(String command, String... arguments) {
-		return ProgramResult.of(line(command, arguments).toArray(String[]::new));
+	public ProgramResult tryRun(String command, String... arguments) {
+		return ProgramResult.of(commandLine(command, arguments).toArray(String[]::new));
 	}
 
 	/**
@@ -34,7 +34,7 @@ public record SerfTool(String rpcAddress, String rpcKey) {
 	 * @return its output
 	 */
 	public String run(String command, String... arguments) {
-		ProgramResult result = call(command, arguments);
+		ProgramResult result = tryRun(command, arguments);
 		assertThat(result.exitCode()).as("serf %s %s: %s", command, List.of(arguments), result.output()).isZero();
 		return result.output();
 	}
@@ -43,7 +43,7 @@ public record SerfTool(String rpcAddress, String rpcKey) {
 	 * Runs a command that must succeed and print JSON.
 	 * @return its output
 	 */
-	public JsonNode json(String command, String... arguments) {
+	public JsonNode runForJson(String command, String... arguments) {
 		List<String> all = new ArrayList<>(List.of("-format=json"));
 		all.addAll(List.of(arguments));
 		return json.readTree(run(command, all.toArray(String[]::new)));
@@ -54,7 +54,7 @@ public record SerfTool(String rpcAddress, String rpcKey) {
 	 * @param filters arguments of the command
 	 */
 	public Map<String, SeenMember> members(String... filters) {
-		return json("members", filters).get("members")
+		return runForJson("members", filters).get("members")
 			.valueStream()
 			.map((member) -> SeenMember.of(member, "addr"))
 			.collect(Collectors.toMap(SeenMember::name, (member) -> member));
@@ -67,11 +67,11 @@ public record SerfTool(String rpcAddress, String rpcKey) {
 	 * @param arguments its arguments
 	 * @return the running command
 	 */
-	public TestProcess stream(Path output, String command, String... arguments) {
-		return TestProcess.start("serf " + command, output, line(command, arguments));
+	public TestProcess startInBackground(Path output, String command, String... arguments) {
+		return TestProcess.start("serf " + command, output, commandLine(command, arguments));
 	}
 
-	private List<String> line(String command, String... arguments) {
+	private List<String> commandLine(String command, String... arguments) {
 		List<String> line = new ArrayList<>(List.of("serf", command, "-rpc-addr=" + this.rpcAddress));
 		if (!this.rpcKey.isEmpty()) {
 			line.add("-rpc-auth=" + this.rpcKey);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class ServerProcess implements AutoCloseable {
 
-	private static final int STARTS = 5;
+	private static final int MAX_START_ATTEMPTS = 5;
 
 	private final String name;
 
@@ -53,14 +53,14 @@ public abstract class ServerProcess implements AutoCloseable {
 	 * Forgets the ports, so the server reserves others.
 	 * @return whether the server can use other ports
 	 */
-	protected abstract boolean forgetPorts();
+	protected abstract boolean tryResetPorts();
 
 	/**
 	 * Replaces the suppliers among the values of a configuration.
 	 * @param config the configuration
 	 * @return a copy with the values that they supply now
 	 */
-	protected static Map<String, Object> presentValues(Map<String, Object> config) {
+	protected static Map<String, Object> resolveSuppliers(Map<String, Object> config) {
 		Map<String, Object> present = new LinkedHashMap<>(config);
 		present.replaceAll((name, value) -> (value instanceof Supplier<?> later) ? later.get() : value);
 		return present;
@@ -75,11 +75,11 @@ public abstract class ServerProcess implements AutoCloseable {
 	/** Starts or restarts the server with the same ports and files. */
 	public final void launch() {
 		TestProcess launched = TestProcess.start(this.name, file("log"), command());
-		launched.mayEndIf(() -> saysThatAPortIsTaken(launched.log().toLowerCase(Locale.ROOT)));
+		launched.allowExitIf(() -> reportsPortInUse(launched.log().toLowerCase(Locale.ROOT)));
 		this.process = launched;
 	}
 
-	private static boolean saysThatAPortIsTaken(String log) {
+	private static boolean reportsPortInUse(String log) {
 		return log.contains("address already in use") || log.contains("was already in use");
 	}
 
@@ -88,13 +88,13 @@ public abstract class ServerProcess implements AutoCloseable {
 		for (int starts = 1;; starts++) {
 			Eventually.await(this.name + " to be ready").until(() -> !process().isAlive() || isReady());
 			if (process().isAlive()) {
-				process().mustRun();
+				process().disallowExit();
 				return;
 			}
 			process().requireRunning();
 			// its log, which says so, may soon be gone
-			process().mayEnd();
-			if (starts == STARTS || !forgetPorts()) {
+			process().allowExit();
+			if (starts == MAX_START_ATTEMPTS || !tryResetPorts()) {
 				throw new AssertionError(process() + " cannot bind its port. " + process().describeLog());
 			}
 			launch();
@@ -132,7 +132,7 @@ public abstract class ServerProcess implements AutoCloseable {
 	 * @param suffix the end of the file's name
 	 * @return the text, empty if the file does not exist
 	 */
-	public final String text(String suffix) {
+	public final String readFile(String suffix) {
 		try {
 			return Files.exists(file(suffix)) ? Files.readString(file(suffix)) : "";
 		}
@@ -146,7 +146,7 @@ public abstract class ServerProcess implements AutoCloseable {
 	 * @return the log
 	 */
 	public final String log() {
-		return text("log");
+		return readFile("log");
 	}
 
 	/** Returns the process of the last start. */

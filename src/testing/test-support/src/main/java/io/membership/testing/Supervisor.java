@@ -19,22 +19,22 @@ import org.jspecify.annotations.Nullable;
 public final class Supervisor {
 
 	/** Begins the line of an application that the supervisor would kill. */
-	public static final String KILL = "KILL ";
+	public static final String KILL_LINE_PREFIX = "KILL ";
 
 	/** Begins the line after each round. */
-	public static final String ROUND = "ROUND ";
+	public static final String ROUND_LINE_PREFIX = "ROUND ";
 
-	private static final int FAILURES = 3;
+	private static final int FAILURE_THRESHOLD = 3;
 
 	private final HttpClient http;
 
-	private final Duration limit;
+	private final Duration timeout;
 
-	private final Map<String, Integer> failures = new HashMap<>();
+	private final Map<String, Integer> consecutiveFailures = new HashMap<>();
 
-	private Supervisor(Duration limit) {
-		this.limit = limit;
-		this.http = HttpClient.newBuilder().connectTimeout(limit).build();
+	private Supervisor(Duration timeout) {
+		this.timeout = timeout;
+		this.http = HttpClient.newBuilder().connectTimeout(timeout).build();
 	}
 
 	/**
@@ -46,29 +46,29 @@ public final class Supervisor {
 		Supervisor supervisor = new Supervisor(Duration.ofMillis(Long.parseLong(arguments[0])));
 		for (int round = 1;; round++) {
 			for (int i = 1; i < arguments.length; i++) {
-				supervisor.check(arguments[i]);
+				supervisor.checkHealth(arguments[i]);
 			}
-			System.out.println(ROUND + round);
+			System.out.println(ROUND_LINE_PREFIX + round);
 			TimeUnit.SECONDS.sleep(1);
 		}
 	}
 
-	private void check(String address) throws InterruptedException {
-		String problem = problem(address);
+	private void checkHealth(String address) throws InterruptedException {
+		String problem = findHealthProblem(address);
 		if (problem == null) {
-			this.failures.remove(address);
+			this.consecutiveFailures.remove(address);
 			return;
 		}
 		System.out.println(address + " fails: " + problem);
-		if (this.failures.merge(address, 1, Integer::sum) == FAILURES) {
-			this.failures.remove(address);
-			System.out.println(KILL + address);
+		if (this.consecutiveFailures.merge(address, 1, Integer::sum) == FAILURE_THRESHOLD) {
+			this.consecutiveFailures.remove(address);
+			System.out.println(KILL_LINE_PREFIX + address);
 		}
 	}
 
-	private @Nullable String problem(String address) throws InterruptedException {
+	private @Nullable String findHealthProblem(String address) throws InterruptedException {
 		try {
-			HttpRequest request = HttpRequest.newBuilder(URI.create(address)).timeout(this.limit).build();
+			HttpRequest request = HttpRequest.newBuilder(URI.create(address)).timeout(this.timeout).build();
 			HttpResponse<String> response = this.http.send(request, HttpResponse.BodyHandlers.ofString());
 			return (response.statusCode() == 200) ? null : response.statusCode() + " " + response.body();
 		}

@@ -20,9 +20,9 @@ public enum TestCertificates {
 	/** Another certificate of the same authority, for the same names. */
 	RENEWED("renewed"),
 	/** A certificate of the same authority for the names of another host. */
-	ELSEWHERE("elsewhere"),
+	OTHER_HOST("elsewhere"),
 	/** A certificate of another authority. */
-	STRANGER("stranger");
+	OTHER_AUTHORITY("stranger");
 
 	private final String name;
 
@@ -38,9 +38,9 @@ public enum TestCertificates {
 	public Path writeTo(Path directory) {
 		try {
 			Files.createDirectories(directory);
-			write(this.name, directory.resolve("cert.pem"));
-			write(this.name + "-key", directory.resolve("key.pem"));
-			write("ca", directory.resolve("ca.pem"));
+			copyPem(this.name, directory.resolve("cert.pem"));
+			copyPem(this.name + "-key", directory.resolve("key.pem"));
+			copyPem("ca", directory.resolve("ca.pem"));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
@@ -53,7 +53,7 @@ public enum TestCertificates {
 	 * @return the PEM file
 	 */
 	public InputStream certificate() {
-		return open(this.name);
+		return openPem(this.name);
 	}
 
 	/**
@@ -61,7 +61,7 @@ public enum TestCertificates {
 	 * @return the PEM file
 	 */
 	public InputStream key() {
-		return open(this.name + "-key");
+		return openPem(this.name + "-key");
 	}
 
 	/**
@@ -69,16 +69,16 @@ public enum TestCertificates {
 	 * @return the PEM file
 	 */
 	public static InputStream authority() {
-		return open("ca");
+		return openPem("ca");
 	}
 
-	private static void write(String name, Path file) throws IOException {
-		try (InputStream pem = open(name)) {
+	private static void copyPem(String name, Path file) throws IOException {
+		try (InputStream pem = openPem(name)) {
 			Files.write(file, pem.readAllBytes());
 		}
 	}
 
-	private static InputStream open(String name) {
+	private static InputStream openPem(String name) {
 		return Objects.requireNonNull(TestCertificates.class.getResourceAsStream("tls/" + name + ".pem"), name);
 	}
 

@@ -25,11 +25,11 @@ public final class TestProcess implements AutoCloseable {
 	private static final Pattern APPLICATION_SETTING = Pattern
 		.compile("(?i)(SPRING|SERVER|MANAGEMENT|LOGGING|MEMBERSHIP|GOSSIP|KUBERNETES)[_.].*|DEBUG|TRACE");
 
-	private static final Set<TestProcess> started = ConcurrentHashMap.newKeySet();
+	private static final Set<TestProcess> startedProcesses = ConcurrentHashMap.newKeySet();
 
 	static {
 		Runtime.getRuntime()
-			.addShutdownHook(new Thread(() -> started.forEach((each) -> each.process.destroyForcibly())));
+			.addShutdownHook(new Thread(() -> startedProcesses.forEach((each) -> each.process.destroyForcibly())));
 	}
 
 	private final String name;
@@ -39,16 +39,16 @@ public final class TestProcess implements AutoCloseable {
 	private final Path log;
 
 	/** Offset in the log file at which the output of this process begins. */
-	private final int logStart;
+	private final int logStartOffset;
 
-	private volatile BooleanSupplier mayEnd = () -> false;
+	private volatile BooleanSupplier exitAllowed = () -> false;
 
 	private TestProcess(String name, ProcessBuilder builder, Path log) throws IOException {
 		this.name = name;
 		this.log = log.toAbsolutePath();
-		this.logStart = logText().length();
+		this.logStartOffset = readLogFile().length();
 		this.process = builder.start();
-		started.add(this);
+		startedProcesses.add(this);
 	}
 
 	/**
@@ -71,7 +71,7 @@ public final class TestProcess implements AutoCloseable {
 	 * @param command program and arguments
 	 * @return the running program
 	 */
-	public static TestProcess startConversation(String name, Path log, List<String> command) {
+	public static TestProcess startInteractive(String name, Path log, List<String> command) {
 		return start(name, log,
 				new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile())));
 	}
@@ -104,7 +104,7 @@ public final class TestProcess implements AutoCloseable {
 	 * @throws AssertionError with the end of its log
 	 */
 	static void requireAllRunning() {
-		started.forEach(TestProcess::requireRunning);
+		startedProcesses.forEach(TestProcess::requireRunning);
 	}
 
 	/**
@@ -112,38 +112,40 @@ public final class TestProcess implements AutoCloseable {
 	 * @throws AssertionError with the end of its log
 	 */
 	public void requireRunning() {
-		if (!isAlive() && !this.mayEnd.getAsBoolean()) {
+		if (!isAlive() && !this.exitAllowed.getAsBoolean()) {
 			throw new AssertionError(this + " has ended with exit code " + this.process.exitValue()
 					+ " while the test needs it. " + describeLog());
 		}
 	}
 
-	/** Returns the running programs, and ended ones before {@link #forgetEnded}. */
-	static List<TestProcess> recent() {
-		return List.copyOf(started);
+	/**
+	 * Returns the running programs, and ended ones before {@link #removeExitedProcesses}.
+	 */
+	static List<TestProcess> recentProcesses() {
+		return List.copyOf(startedProcesses);
 	}
 
 	/** Forgets the ended programs that were allowed to end. */
-	static void forgetEnded() {
-		started.removeIf((process) -> !process.isAlive() && process.mayEnd.getAsBoolean());
+	static void removeExitedProcesses() {
+		startedProcesses.removeIf((process) -> !process.isAlive() && process.exitAllowed.getAsBoolean());
 	}
 
 	/** Allows the program to end on its own. */
-	public void mayEnd() {
-		mayEndIf(() -> true);
+	public void allowExit() {
+		allowExitIf(() -> true);
 	}
 
 	/**
 	 * Allows the program to end on its own under a condition.
 	 * @param condition evaluated after the end
 	 */
-	void mayEndIf(BooleanSupplier condition) {
-		this.mayEnd = condition;
+	void allowExitIf(BooleanSupplier condition) {
+		this.exitAllowed = condition;
 	}
 
 	/** Requires the program to keep running again. */
-	void mustRun() {
-		mayEndIf(() -> false);
+	void disallowExit() {
+		allowExitIf(() -> false);
 	}
 
 	/** Returns whether the program is running. */
@@ -158,11 +160,11 @@ public final class TestProcess implements AutoCloseable {
 
 	/** Kills the program, as {@code kill -9} does, and waits for its end. */
 	public void kill() {
-		mayEnd();
+		allowExit();
 		List<ProcessHandle> children = this.process.descendants().toList();
 		this.process.destroyForcibly();
 		children.forEach(ProcessHandle::destroyForcibly);
-		awaitEnd();
+		awaitExit();
 		if (!children.isEmpty()) {
 			Eventually.await("the end of the programs that " + this + " has started")
 				.until(() -> children.stream().noneMatch(TestProcess::isRunning));
@@ -183,7 +185,7 @@ public final class TestProcess implements AutoCloseable {
 	 * Asks the program to end, as {@code kill} does. It may shut down gracefully.
 	 */
 	public void terminate() {
-		mayEnd();
+		allowExit();
 		this.process.destroy();
 	}
 
@@ -191,11 +193,11 @@ public final class TestProcess implements AutoCloseable {
 	 * Waits until the program has ended on its own.
 	 * @return its exit code
 	 */
-	public int awaitEnd() {
-		mayEnd();
+	public int awaitExit() {
+		allowExit();
 		try {
-			if (!this.process.waitFor(Eventually.LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
-				throw new AssertionError(this + " has not ended within " + Eventually.LIMIT + ". " + describeLog());
+			if (!this.process.waitFor(Eventually.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+				throw new AssertionError(this + " has not ended within " + Eventually.TIMEOUT + ". " + describeLog());
 			}
 			return this.process.exitValue();
 		}
@@ -221,7 +223,7 @@ public final class TestProcess implements AutoCloseable {
 	 * @return its log
 	 */
 	public String log() {
-		return logText().substring(this.logStart);
+		return readLogFile().substring(this.logStartOffset);
 	}
 
 	/** Returns the writer for the standard input of an interactive program. */
@@ -253,7 +255,7 @@ public final class TestProcess implements AutoCloseable {
 		return "Process '" + this.name + "' (" + pid() + ")";
 	}
 
-	private String logText() {
+	private String readLogFile() {
 		try {
 			return Files.exists(this.log) ? Files.readString(this.log, StandardCharsets.UTF_8) : "";
 		}

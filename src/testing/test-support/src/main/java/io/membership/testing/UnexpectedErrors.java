@@ -18,21 +18,24 @@ import org.junit.platform.commons.support.AnnotationSupport;
 public final class UnexpectedErrors implements AfterEachCallback, AfterAllCallback {
 
 	/** Matches the layouts of Logback and Spring Boot, which abbreviate the logger. */
-	private static final Pattern OURS = Pattern
+	private static final Pattern LIBRARY_ERROR_LINE = Pattern
 		.compile("\\bERROR +(\\d+ --- )?(\\[.*?\\] +)*(io?\\.membership|i\\.m)\\.");
 
-	private static final boolean SPRING = UnexpectedErrors.class
+	private static final boolean SPRING_BOOT_PRESENT = UnexpectedErrors.class
 		.getResource("/org/springframework/boot/SpringApplication.class") != null;
 
 	private static final int MAX_LINES = 1000;
 
-	private static final List<String> logged = new ArrayList<>();
+	private static final List<String> loggedErrors = new ArrayList<>();
 
 	/** Receives console output; Logback writes each event in one piece. */
-	static void written(String text) {
-		if (SPRING && text.contains("ERROR")) {
-			synchronized (logged) {
-				text.lines().filter(OURS.asPredicate()).limit(MAX_LINES - logged.size()).forEach(logged::add);
+	static void onConsoleOutput(String text) {
+		if (SPRING_BOOT_PRESENT && text.contains("ERROR")) {
+			synchronized (loggedErrors) {
+				text.lines()
+					.filter(LIBRARY_ERROR_LINE.asPredicate())
+					.limit(MAX_LINES - loggedErrors.size())
+					.forEach(loggedErrors::add);
 			}
 		}
 	}
@@ -43,14 +46,14 @@ public final class UnexpectedErrors implements AfterEachCallback, AfterAllCallba
 			.flatMap((element) -> AnnotationSupport.findAnnotation(element, ExpectedError.class).stream())
 			.flatMap((annotation) -> Stream.of(annotation.value()))
 			.toList();
-		synchronized (logged) {
+		synchronized (loggedErrors) {
 			// for a line that a cached context can log during any test of a module
 			context.getConfigurationParameter("membership.expected-error")
-				.ifPresent((text) -> logged.removeIf((line) -> line.contains(text)));
-			List<String> unexpected = logged.stream()
+				.ifPresent((text) -> loggedErrors.removeIf((line) -> line.contains(text)));
+			List<String> unexpected = loggedErrors.stream()
 				.filter((line) -> expected.stream().noneMatch(line::contains))
 				.toList();
-			logged.clear();
+			loggedErrors.clear();
 			if (!unexpected.isEmpty()) {
 				throw new AssertionError("Fix the cause of these lines, or add @ExpectedError: " + unexpected);
 			}

@@ -42,26 +42,26 @@ import com.sun.source.util.Trees;
  */
 public final class UntrustedText {
 
-	private static final String ESCAPING = "io.membership.internal.SafeText";
+	private static final String SAFE_TEXT_CLASS = "io.membership.internal.SafeText";
 
 	/** Methods of untrusted types that escape the text themselves. */
-	private static final Set<String> ESCAPED = Set.of("describe");
+	private static final Set<String> SELF_ESCAPING_METHODS = Set.of("describe");
 
-	private final Predicate<String> carriers;
+	private final Predicate<String> untrustedTypes;
 
 	private final Trees trees;
 
 	private final Types types;
 
-	private final TypeMirror throwable;
+	private final TypeMirror throwableType;
 
-	private final Set<String> leaks = new TreeSet<>();
+	private final Set<String> unescapedUses = new TreeSet<>();
 
-	private UntrustedText(Predicate<String> carriers, JavacTask task) {
-		this.carriers = carriers;
+	private UntrustedText(Predicate<String> untrustedTypes, JavacTask task) {
+		this.untrustedTypes = untrustedTypes;
 		this.trees = Trees.instance(task);
 		this.types = task.getTypes();
-		this.throwable = task.getElements().getTypeElement("java.lang.Throwable").asType();
+		this.throwableType = task.getElements().getTypeElement("java.lang.Throwable").asType();
 	}
 
 	/**
@@ -71,7 +71,7 @@ public final class UntrustedText {
 	 * other members
 	 * @return each place as {@code File.java:line: expression}
 	 */
-	public static Set<String> leaks(Path folder, Predicate<String> carriers) {
+	public static Set<String> findUnescapedUses(Path folder, Predicate<String> carriers) {
 		JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
 		try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
 				Stream<Path> sources = Files.walk(folder)) {
@@ -82,8 +82,8 @@ public final class UntrustedText {
 			Iterable<? extends CompilationUnitTree> units = task.parse();
 			task.analyze();
 			UntrustedText search = new UntrustedText(carriers, task);
-			units.forEach((unit) -> search.new Sinks().scan(unit, null));
-			return search.leaks;
+			units.forEach((unit) -> search.new SinkScanner().scan(unit, null));
+			return search.unescapedUses;
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
@@ -100,25 +100,26 @@ public final class UntrustedText {
 			return isText(this.trees.getTypeMirror(path)) && isUntrustedCall(path, call, element, depth);
 		}
 		if (tree instanceof MemberSelectTree && element != null && element.getKind() == ElementKind.FIELD) {
-			return isText(element.asType()) && this.carriers.test(owner(element));
+			return isText(element.asType()) && this.untrustedTypes.test(declaringTypeName(element));
 		}
 		if (tree instanceof IdentifierTree) {
 			return element != null && element.getKind() == ElementKind.LOCAL_VARIABLE
 					&& isUntrustedVariable(this.trees.getPath(element), depth);
 		}
-		return isAnyUntrusted(path, depth);
+		return hasUntrustedChild(path, depth);
 	}
 
 	private boolean isUntrustedCall(TreePath path, MethodInvocationTree call, Element method, int depth) {
-		String owner = (method != null) ? owner(method) : "";
-		if (owner.equals(ESCAPING) || (method != null && ESCAPED.contains(method.getSimpleName().toString()))) {
+		String owner = (method != null) ? declaringTypeName(method) : "";
+		if (owner.equals(SAFE_TEXT_CLASS)
+				|| (method != null && SELF_ESCAPING_METHODS.contains(method.getSimpleName().toString()))) {
 			return false;
 		}
-		if (this.carriers.test(owner)) {
+		if (this.untrustedTypes.test(owner)) {
 			return true;
 		}
 		// the methods of the project itself are checked where they log
-		return !owner.startsWith("io.membership") && (isAny(path, call.getArguments(), depth)
+		return !owner.startsWith("io.membership") && (hasUntrustedExpression(path, call.getArguments(), depth)
 				|| (call.getMethodSelect() instanceof MemberSelectTree select
 						&& isUntrusted(new TreePath(path, select.getExpression()), depth + 1)));
 	}
@@ -129,12 +130,12 @@ public final class UntrustedText {
 				&& isUntrusted(new TreePath(variable, declared.getInitializer()), depth + 1);
 	}
 
-	private boolean isAny(TreePath path, List<? extends ExpressionTree> expressions, int depth) {
+	private boolean hasUntrustedExpression(TreePath path, List<? extends ExpressionTree> expressions, int depth) {
 		return expressions.stream().anyMatch((part) -> isUntrusted(new TreePath(path, part), depth + 1));
 	}
 
 	/** Looks at the parts of a concatenation, a condition or parentheses. */
-	private boolean isAnyUntrusted(TreePath path, int depth) {
+	private boolean hasUntrustedChild(TreePath path, int depth) {
 		boolean[] found = new boolean[1];
 		new TreePathScanner<Void, Void>() {
 
@@ -154,7 +155,7 @@ public final class UntrustedText {
 		return found[0];
 	}
 
-	private static String owner(Element element) {
+	private static String declaringTypeName(Element element) {
 		return (element.getEnclosingElement() instanceof TypeElement type) ? type.getQualifiedName().toString() : "";
 	}
 
@@ -165,13 +166,13 @@ public final class UntrustedText {
 	}
 
 	/** Visits log lines and exceptions. */
-	private final class Sinks extends TreePathScanner<Void, Void> {
+	private final class SinkScanner extends TreePathScanner<Void, Void> {
 
 		@Override
 		public Void visitMethodInvocation(MethodInvocationTree call, Void nothing) {
 			Element method = UntrustedText.this.trees.getElement(getCurrentPath());
-			if (method != null && owner(method).startsWith("org.slf4j.")) {
-				check(call.getArguments());
+			if (method != null && declaringTypeName(method).startsWith("org.slf4j.")) {
+				checkArguments(call.getArguments());
 			}
 			return super.visitMethodInvocation(call, null);
 		}
@@ -179,18 +180,18 @@ public final class UntrustedText {
 		@Override
 		public Void visitNewClass(NewClassTree created, Void nothing) {
 			TypeMirror type = UntrustedText.this.trees.getTypeMirror(getCurrentPath());
-			if (type != null && UntrustedText.this.types.isSubtype(type, UntrustedText.this.throwable)) {
-				check(created.getArguments());
+			if (type != null && UntrustedText.this.types.isSubtype(type, UntrustedText.this.throwableType)) {
+				checkArguments(created.getArguments());
 			}
 			return super.visitNewClass(created, null);
 		}
 
-		private void check(List<? extends ExpressionTree> arguments) {
+		private void checkArguments(List<? extends ExpressionTree> arguments) {
 			for (ExpressionTree argument : arguments) {
 				if (isUntrusted(new TreePath(getCurrentPath(), argument), 0)) {
 					CompilationUnitTree unit = getCurrentPath().getCompilationUnit();
 					long at = UntrustedText.this.trees.getSourcePositions().getStartPosition(unit, argument);
-					UntrustedText.this.leaks.add(Path.of(unit.getSourceFile().getName()).getFileName() + ":"
+					UntrustedText.this.unescapedUses.add(Path.of(unit.getSourceFile().getName()).getFileName() + ":"
 							+ unit.getLineMap().getLineNumber(at) + ": " + argument);
 				}
 			}

@@ -7,7 +7,7 @@ import java.util.Random;
 public final class Variations {
 
 	/** Values that a variation inserts: the ends of the ranges of numbers and lengths. */
-	private static final byte[][] BORDERS = { { 0 }, { 1 }, { -1 }, { 127 }, { -128 }, { 0, 0, 0, 0 },
+	private static final byte[][] BOUNDARY_VALUES = { { 0 }, { 1 }, { -1 }, { 127 }, { -128 }, { 0, 0, 0, 0 },
 			{ -1, -1, -1, -1 }, { 127, -1, -1, -1 }, { -1, -1, -1, -1, -1, -1, -1, -1 } };
 
 	private Variations() {
@@ -28,14 +28,15 @@ public final class Variations {
 				case 1 -> input[at] ^= (byte) (1 << random.nextInt(8));
 				case 2 -> input[at] += (byte) (random.nextBoolean() ? 1 : -1);
 				case 3 -> input = Arrays.copyOf(input, at + 1);
-				case 4 -> input = spliced(input, at, Arrays.copyOfRange(input, random.nextInt(at + 1), input.length));
-				default -> input = spliced(input, at, BORDERS[random.nextInt(BORDERS.length)]);
+				case 4 ->
+					input = overwriteAt(input, at, Arrays.copyOfRange(input, random.nextInt(at + 1), input.length));
+				default -> input = overwriteAt(input, at, BOUNDARY_VALUES[random.nextInt(BOUNDARY_VALUES.length)]);
 			}
 		}
 		return input;
 	}
 
-	private static byte[] spliced(byte[] input, int at, byte[] part) {
+	private static byte[] overwriteAt(byte[] input, int at, byte[] part) {
 		byte[] result = Arrays.copyOf(input, Math.max(input.length, at + part.length));
 		System.arraycopy(part, 0, result, at, part.length);
 		return result;

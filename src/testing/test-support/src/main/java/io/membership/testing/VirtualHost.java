@@ -13,9 +13,9 @@ public final class VirtualHost {
 	/**
 	 * Files in here take the place of those in {@code /etc} for processes of the host.
 	 */
-	private static final Path FILES = Path.of("/etc/netns");
+	private static final Path NETNS_CONFIG_FOLDER = Path.of("/etc/netns");
 
-	private static final String NAMED = "hostname \"$0\" && exec \"$@\"";
+	private static final String SET_HOSTNAME_SCRIPT = "hostname \"$0\" && exec \"$@\"";
 
 	private final VirtualNetwork network;
 
@@ -23,7 +23,7 @@ public final class VirtualHost {
 
 	private final String namespace;
 
-	private final List<String> variables = new ArrayList<>();
+	private final List<String> environmentVariables = new ArrayList<>();
 
 	private final List<TestProcess> processes = new ArrayList<>();
 
@@ -36,9 +36,9 @@ public final class VirtualHost {
 	void create() {
 		VirtualNetwork.ip("netns", "add", this.namespace);
 		VirtualNetwork.ip("-n", this.namespace, "link", "set", "lo", "up");
-		hosts("127.0.0.1 localhost", "::1 localhost");
+		writeHostsFile("127.0.0.1 localhost", "::1 localhost");
 		// any DNS query is refused immediately
-		file("resolv.conf", "nameserver 127.0.0.1\n");
+		writeEtcFile("resolv.conf", "nameserver 127.0.0.1\n");
 	}
 
 	/**
@@ -49,7 +49,7 @@ public final class VirtualHost {
 	 */
 	public VirtualHost connect(String interfaceName, String toSwitch, String... addresses) {
 		this.network.connect(this.namespace, interfaceName, toSwitch);
-		return up(interfaceName, addresses);
+		return bringUpInterface(interfaceName, addresses);
 	}
 
 	/**
@@ -57,12 +57,12 @@ public final class VirtualHost {
 	 * @param interfaceName name of the bridge
 	 * @param address its address with prefix length
 	 */
-	public VirtualHost bridge(String interfaceName, String address) {
+	public VirtualHost addBridge(String interfaceName, String address) {
 		ip("link", "add", interfaceName, "type", "bridge");
-		return up(interfaceName, address);
+		return bringUpInterface(interfaceName, address);
 	}
 
-	private VirtualHost up(String interfaceName, String... addresses) {
+	private VirtualHost bringUpInterface(String interfaceName, String... addresses) {
 		for (String address : addresses) {
 			// IPv6 addresses are usable immediately without duplicate address detection
 			List<String> command = new ArrayList<>(List.of("addr", "add", address, "dev", interfaceName));
@@ -92,7 +92,7 @@ public final class VirtualHost {
 	 * @param command program and arguments
 	 */
 	public VirtualHost run(String... command) {
-		VirtualNetwork.run(command(List.of(command)));
+		VirtualNetwork.runCommand(command(List.of(command)));
 		return this;
 	}
 
@@ -100,16 +100,16 @@ public final class VirtualHost {
 	 * Replaces the names that the host knows without a name server.
 	 * @param lines lines of {@code /etc/hosts}
 	 */
-	public VirtualHost hosts(String... lines) {
-		return file("hosts", String.join("\n", lines) + "\n");
+	public VirtualHost writeHostsFile(String... lines) {
+		return writeEtcFile("hosts", String.join("\n", lines) + "\n");
 	}
 
 	/**
 	 * Replaces the configuration of the host's DNS resolver.
 	 * @param lines lines of {@code /etc/resolv.conf}
 	 */
-	public VirtualHost resolver(String... lines) {
-		return file("resolv.conf", String.join("\n", lines) + "\n");
+	public VirtualHost writeResolvConf(String... lines) {
+		return writeEtcFile("resolv.conf", String.join("\n", lines) + "\n");
 	}
 
 	/**
@@ -117,14 +117,14 @@ public final class VirtualHost {
 	 * @param variable its name
 	 * @param value its value
 	 */
-	public VirtualHost variable(String variable, String value) {
-		this.variables.add(variable + "=" + value);
+	public VirtualHost setEnvironmentVariable(String variable, String value) {
+		this.environmentVariables.add(variable + "=" + value);
 		return this;
 	}
 
-	private VirtualHost file(String file, String text) {
+	private VirtualHost writeEtcFile(String file, String text) {
 		try {
-			Path folder = Files.createDirectories(FILES.resolve(this.namespace));
+			Path folder = Files.createDirectories(NETNS_CONFIG_FOLDER.resolve(this.namespace));
 			Files.writeString(folder.resolve(file), text);
 			return this;
 		}
@@ -152,8 +152,8 @@ public final class VirtualHost {
 	 */
 	public List<String> command(List<String> command) {
 		List<String> all = new ArrayList<>(List.of("ip", "netns", "exec", this.namespace, "unshare", "--uts", "sh",
-				"-c", NAMED, this.name, "env"));
-		all.addAll(this.variables);
+				"-c", SET_HOSTNAME_SCRIPT, this.name, "env"));
+		all.addAll(this.environmentVariables);
 		all.addAll(command);
 		return all;
 	}
@@ -166,7 +166,7 @@ public final class VirtualHost {
 
 	static void removeFiles(String namespace) {
 		try {
-			Path folder = FILES.resolve(namespace);
+			Path folder = NETNS_CONFIG_FOLDER.resolve(namespace);
 			for (String file : List.of("hosts", "resolv.conf")) {
 				Files.deleteIfExists(folder.resolve(file));
 			}

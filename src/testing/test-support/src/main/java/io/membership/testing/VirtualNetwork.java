@@ -19,39 +19,40 @@ import java.util.stream.Collectors;
  */
 public final class VirtualNetwork implements AutoCloseable {
 
-	private static final String PREFIX = "membership-test-";
+	private static final String NAMESPACE_PREFIX = "membership-test-";
 
-	private static final AtomicInteger counter = new AtomicInteger();
+	private static final AtomicInteger networkCounter = new AtomicInteger();
 
-	private final String prefix = PREFIX + ProcessHandle.current().pid() + "-" + counter.incrementAndGet() + "-";
+	private final String namespacePrefix = NAMESPACE_PREFIX + ProcessHandle.current().pid() + "-"
+			+ networkCounter.incrementAndGet() + "-";
 
 	private final List<VirtualHost> hosts = new ArrayList<>();
 
 	private final List<String> switches = new ArrayList<>();
 
-	private final Thread atTheEnd = new Thread(this::remove);
+	private final Thread shutdownHook = new Thread(this::removeNamespaces);
 
 	/** The ports of the switches, by the namespaces of their hosts. */
-	private final Map<String, List<Port>> ports = new HashMap<>();
+	private final Map<String, List<Port>> switchPortsByNamespace = new HashMap<>();
 
-	private int cables;
+	private int vethCount;
 
-	private record Port(String name, String ofSwitch) {
+	private record Port(String name, String switchNamespace) {
 	}
 
 	/** Creates an empty network. */
 	public VirtualNetwork() {
 		removeLeftovers();
-		Runtime.getRuntime().addShutdownHook(this.atTheEnd);
+		Runtime.getRuntime().addShutdownHook(this.shutdownHook);
 	}
 
 	/**
 	 * Checks whether this machine allows tests to create such a network.
 	 * @return what is missing, or empty
 	 */
-	public static Optional<String> missing() {
+	public static Optional<String> missingRequirement() {
 		try (VirtualNetwork network = new VirtualNetwork()) {
-			network.host("probe").connect("eth0", "lan", "192.0.2.1/24").run("true");
+			network.addHost("probe").connect("eth0", "lan", "192.0.2.1/24").run("true");
 			return Optional.empty();
 		}
 		catch (IllegalStateException | UncheckedIOException ex) {
@@ -63,8 +64,8 @@ public final class VirtualNetwork implements AutoCloseable {
 	 * Adds a host that has loopback only.
 	 * @param name its name, also the one that its processes see
 	 */
-	public VirtualHost host(String name) {
-		VirtualHost host = new VirtualHost(this, name, this.prefix + name);
+	public VirtualHost addHost(String name) {
+		VirtualHost host = new VirtualHost(this, name, this.namespacePrefix + name);
 		this.hosts.add(host);
 		host.create();
 		return host;
@@ -76,17 +77,17 @@ public final class VirtualNetwork implements AutoCloseable {
 	 */
 	public void removeHost(VirtualHost host) {
 		// the kernel keeps a deleted namespace until its last socket has timed out
-		for (Port port : this.ports.getOrDefault(host.namespace(), List.of())) {
-			ip("-n", port.ofSwitch(), "link", "del", port.name());
+		for (Port port : this.switchPortsByNamespace.getOrDefault(host.namespace(), List.of())) {
+			ip("-n", port.switchNamespace(), "link", "del", port.name());
 		}
-		this.ports.remove(host.namespace());
+		this.switchPortsByNamespace.remove(host.namespace());
 		this.hosts.remove(host);
 		host.remove();
 	}
 
 	/** Connects an interface of a host to a switch, which may be new. */
 	void connect(String namespace, String interfaceName, String toSwitch) {
-		String other = this.prefix + "switch-" + toSwitch;
+		String other = this.namespacePrefix + "switch-" + toSwitch;
 		if (!this.switches.contains(other)) {
 			this.switches.add(other);
 			ip("netns", "add", other);
@@ -95,37 +96,37 @@ public final class VirtualNetwork implements AutoCloseable {
 				ip("-n", other, "link", "set", bridge, "up");
 			}
 		}
-		String port = "port" + ++this.cables;
+		String port = "port" + ++this.vethCount;
 		ip("link", "add", interfaceName, "netns", namespace, "type", "veth", "peer", "name", port, "netns", other);
 		ip("-n", other, "link", "set", port, "master", "bridge", "up");
-		this.ports.computeIfAbsent(namespace, (host) -> new ArrayList<>()).add(new Port(port, other));
+		this.switchPortsByNamespace.computeIfAbsent(namespace, (host) -> new ArrayList<>()).add(new Port(port, other));
 	}
 
 	/**
 	 * Partitions the network into two parts, whose hosts do not reach each other.
 	 * @param part the hosts of one part
 	 */
-	public void split(Collection<VirtualHost> part) {
-		plug(part, "part");
+	public void partition(Collection<VirtualHost> part) {
+		attachToBridge(part, "part");
 	}
 
 	/**
-	 * Connects hosts with the others again, after {@link #split}.
+	 * Connects hosts with the others again, after {@link #partition}.
 	 * @param part the hosts
 	 */
-	public void unite(Collection<VirtualHost> part) {
-		plug(part, "bridge");
+	public void heal(Collection<VirtualHost> part) {
+		attachToBridge(part, "bridge");
 	}
 
 	/** One command for each switch: flapping networks need it to be fast. */
-	private void plug(Collection<VirtualHost> part, String bridge) {
+	private void attachToBridge(Collection<VirtualHost> part, String bridge) {
 		for (String each : this.switches) {
 			String changes = part.stream()
-				.flatMap((host) -> this.ports.getOrDefault(host.namespace(), List.of()).stream())
-				.filter((port) -> port.ofSwitch().equals(each))
+				.flatMap((host) -> this.switchPortsByNamespace.getOrDefault(host.namespace(), List.of()).stream())
+				.filter((port) -> port.switchNamespace().equals(each))
 				.map((port) -> "link set " + port.name() + " master " + bridge + "\n")
 				.collect(Collectors.joining());
-			run(List.of("sh", "-c", "printf '" + changes + "' | ip -n " + each + " -batch -"));
+			runCommand(List.of("sh", "-c", "printf '" + changes + "' | ip -n " + each + " -batch -"));
 		}
 	}
 
@@ -133,10 +134,10 @@ public final class VirtualNetwork implements AutoCloseable {
 	static void ip(String... arguments) {
 		List<String> command = new ArrayList<>(List.of("ip"));
 		command.addAll(List.of(arguments));
-		run(command);
+		runCommand(command);
 	}
 
-	static void run(List<String> command) {
+	static void runCommand(List<String> command) {
 		ProgramResult result = ProgramResult.of(command.toArray(String[]::new));
 		if (!result.isSuccess()) {
 			throw new IllegalStateException(String.join(" ", command) + ": " + result.output().strip());
@@ -146,11 +147,11 @@ public final class VirtualNetwork implements AutoCloseable {
 	/** Ends the processes of the hosts and removes the network. */
 	@Override
 	public void close() {
-		remove();
-		Runtime.getRuntime().removeShutdownHook(this.atTheEnd);
+		removeNamespaces();
+		Runtime.getRuntime().removeShutdownHook(this.shutdownHook);
 	}
 
-	private synchronized void remove() {
+	private synchronized void removeNamespaces() {
 		this.hosts.forEach(VirtualHost::remove);
 		this.hosts.clear();
 		this.switches.forEach((each) -> ProgramResult.of("ip", "netns", "del", each));
@@ -162,21 +163,21 @@ public final class VirtualNetwork implements AutoCloseable {
 		ProgramResult.of("ip", "netns", "list")
 			.output()
 			.lines()
-			.map((line) -> upTo(line, ' '))
-			.filter((name) -> name.startsWith(PREFIX) && !isRunning(name))
+			.map((line) -> substringBefore(line, ' '))
+			.filter((name) -> name.startsWith(NAMESPACE_PREFIX) && !isOwnerProcessRunning(name))
 			.forEach((name) -> {
 				ProgramResult.of("ip", "netns", "del", name);
 				VirtualHost.removeFiles(name);
 			});
 	}
 
-	private static String upTo(String text, char end) {
+	private static String substringBefore(String text, char end) {
 		int index = text.indexOf(end);
 		return (index < 0) ? text : text.substring(0, index);
 	}
 
-	private static boolean isRunning(String namespace) {
-		String pid = upTo(namespace.substring(PREFIX.length()), '-');
+	private static boolean isOwnerProcessRunning(String namespace) {
+		String pid = substringBefore(namespace.substring(NAMESPACE_PREFIX.length()), '-');
 		try {
 			return ProcessHandle.of(Long.parseLong(pid)).isPresent();
 		}

@@ -21,7 +21,7 @@ public final class WatchedSeries {
 
 	private final Map<String, DoubleSupplier> series = new TreeMap<>();
 
-	private final Set<String> moved = new TreeSet<>();
+	private final Set<String> changedSeries = new TreeSet<>();
 
 	private final BiConsumer<String, BooleanSupplier> waiter;
 
@@ -90,13 +90,15 @@ public final class WatchedSeries {
 			double start = before[i];
 			this.waiter.accept(id + " to " + ((sign > 0) ? "rise" : "fall") + " from " + start,
 					() -> sign * (value(id) - start) > 0);
-			this.moved.add(id);
+			this.changedSeries.add(id);
 		}
 	}
 
 	/** Fails if there is a series that the test has not seen move. */
 	public void assertAllMoved() {
-		assertThat(this.moved).as("the series that have a scenario").isNotEmpty().isEqualTo(this.series.keySet());
+		assertThat(this.changedSeries).as("the series that have a scenario")
+			.isNotEmpty()
+			.isEqualTo(this.series.keySet());
 	}
 
 }

@@ -25,14 +25,14 @@ class ClassArchiveTests {
 
 	@Test
 	void theJarsComeFirstOnTheClassPath() {
-		assertThat(archiveOf("tests", "b.jar", "classes", "a.jar").options()).endsWith("-cp",
+		assertThat(archiveOf("tests", "b.jar", "classes", "a.jar").jvmOptions()).endsWith("-cp",
 				String.join(File.pathSeparator, "b.jar", "a.jar", "tests", "classes"));
 	}
 
 	@Test
 	void applicationsThatHaveNotStartedProduceNoArchive() throws IOException {
 		ClassArchive archive = archiveOf("a.jar");
-		for (int i = 0; i <= ClassArchive.LISTS; i++) {
+		for (int i = 0; i <= ClassArchive.MIN_CLASS_LISTS; i++) {
 			list(archive, "java/lang/Object\n");
 		}
 	}
@@ -44,12 +44,12 @@ class ClassArchiveTests {
 		Path jar = this.folder.resolve("a.jar");
 		new JarOutputStream(Files.newOutputStream(jar), new Manifest()).close();
 		ClassArchive archive = archiveOf(this.folder.toString(), jar.toString());
-		for (int i = 0; i < ClassArchive.LISTS; i++) {
-			list(archive, "java/lang/Object\n" + ClassArchive.STARTED + "\n@lambda-pro");
+		for (int i = 0; i < ClassArchive.MIN_CLASS_LISTS; i++) {
+			list(archive, "java/lang/Object\n" + ClassArchive.STARTUP_MARKER_CLASS + "\n@lambda-pro");
 		}
-		await("the archive").until(() -> archive.options().get(0).startsWith("-XX:SharedArchiveFile="));
+		await("the archive").until(() -> archive.jvmOptions().get(0).startsWith("-XX:SharedArchiveFile="));
 		List<String> command = new ArrayList<>(List.of(JavaCommand.JAVA, "-Xshare:on"));
-		command.addAll(archive.options());
+		command.addAll(archive.jvmOptions());
 		command.add("-version");
 		ProgramResult result = ProgramResult.of(command.toArray(String[]::new));
 		assertThat(result.isSuccess()).as(result.output()).isTrue();
@@ -60,7 +60,7 @@ class ClassArchiveTests {
 	}
 
 	private static void list(ClassArchive archive, String classes) throws IOException {
-		String option = archive.options().get(0);
+		String option = archive.jvmOptions().get(0);
 		assertThat(option).startsWith(LIST);
 		Files.writeString(Path.of(option.substring(LIST.length())), classes);
 	}

@@ -44,7 +44,7 @@ class PortsTests {
 	static final class Tries {
 
 		public static void main(String[] arguments) {
-			System.out.println(Ports.lock(Integer.parseInt(arguments[0])) ? "reserved" : "refused");
+			System.out.println(Ports.tryLock(Integer.parseInt(arguments[0])) ? "reserved" : "refused");
 		}
 
 	}

@@ -75,7 +75,7 @@ class ServerProcessTests {
 		}
 
 		@Override
-		protected boolean forgetPorts() {
+		protected boolean tryResetPorts() {
 			this.port = Ports.reserve();
 			return this.otherPorts;
 		}

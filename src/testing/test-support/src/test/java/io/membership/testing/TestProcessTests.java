@@ -59,25 +59,25 @@ class TestProcessTests {
 	@Test
 	void anExpectedExitDoesNotCountAsAFailure() {
 		this.process = start("exit", "4", "done");
-		assertThat(this.process.awaitEnd()).isEqualTo(4);
+		assertThat(this.process.awaitExit()).isEqualTo(4);
 		Eventually.await("nothing").until(() -> true);
 	}
 
 	@Test
 	void theLogCoversOnlyTheLastStart() {
-		start("exit", "0", "first").awaitEnd();
+		start("exit", "0", "first").awaitExit();
 		this.process = start("exit", "0", "second");
-		this.process.awaitEnd();
+		this.process.awaitExit();
 		assertThat(log()).isEqualTo("second\n");
 	}
 
 	@Test
 	void aConversationUsesTheStandardStreamsAndErrorsGoToTheLog() throws IOException {
-		this.process = TestProcess.startConversation("program", this.folder.resolve("log"),
+		this.process = TestProcess.startInteractive("program", this.folder.resolve("log"),
 				JavaCommand.ofProgram(Program.class, "talk"));
 		this.process.input().append("hello\n").flush();
 		assertThat(this.process.output().readLine()).isEqualTo("heard hello");
-		this.process.awaitEnd();
+		this.process.awaitExit();
 		assertThat(log()).isEqualTo("trouble\n");
 	}
 

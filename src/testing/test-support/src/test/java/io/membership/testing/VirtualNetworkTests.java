@@ -16,9 +16,9 @@ class VirtualNetworkTests {
 	@Test
 	void aHostHasItsOwnNameAndAddresses() {
 		try (VirtualNetwork network = new VirtualNetwork()) {
-			VirtualHost host = network.host("box")
+			VirtualHost host = network.addHost("box")
 				.connect("eth0", "lan", "192.0.2.1/24", "fd00::1/64")
-				.hosts("192.0.2.2 other");
+				.writeHostsFile("192.0.2.2 other");
 			assertThat(output(host, "hostname")).isEqualTo("box");
 			assertThat(output(host, "cat", "/etc/hosts")).isEqualTo("192.0.2.2 other");
 			assertThat(output(host, "ip", "-brief", "addr", "show", "eth0")).contains("192.0.2.1/24", "fd00::1/64");
@@ -28,7 +28,7 @@ class VirtualNetworkTests {
 	@Test
 	void aFailedCommandOnAHostIsAnErrorWithItsOutput() {
 		try (VirtualNetwork network = new VirtualNetwork()) {
-			VirtualHost host = network.host("box");
+			VirtualHost host = network.addHost("box");
 			assertThatIllegalStateException().isThrownBy(() -> host.run("sh", "-c", "echo broken; exit 3"))
 				.withMessageContaining("broken");
 		}
@@ -37,14 +37,14 @@ class VirtualNetworkTests {
 	@Test
 	void hostsInAnotherPartitionAreUnreachable() {
 		try (VirtualNetwork network = new VirtualNetwork()) {
-			VirtualHost a = network.host("a").connect("eth0", "lan", "192.0.2.1/24");
-			VirtualHost b = network.host("b").connect("eth0", "lan", "192.0.2.2/24");
-			VirtualHost c = network.host("c").connect("eth0", "lan", "192.0.2.3/24");
+			VirtualHost a = network.addHost("a").connect("eth0", "lan", "192.0.2.1/24");
+			VirtualHost b = network.addHost("b").connect("eth0", "lan", "192.0.2.2/24");
+			VirtualHost c = network.addHost("c").connect("eth0", "lan", "192.0.2.3/24");
 			assertThat(isReached(a, b)).isTrue();
-			network.split(List.of(a, c));
+			network.partition(List.of(a, c));
 			assertThat(isReached(a, b)).isFalse();
 			assertThat(isReached(a, c)).isTrue();
-			network.unite(List.of(a, c));
+			network.heal(List.of(a, c));
 			assertThat(isReached(a, b)).isTrue();
 		}
 	}
@@ -60,7 +60,7 @@ class VirtualNetworkTests {
 	void nothingIsLeftWhenItIsClosed(@TempDir Path folder) {
 		TestProcess process;
 		try (VirtualNetwork network = new VirtualNetwork()) {
-			VirtualHost host = network.host("box").connect("eth0", "lan");
+			VirtualHost host = network.addHost("box").connect("eth0", "lan");
 			process = host.start(folder.resolve("log"), List.of("sleep", "1000"));
 			assertThat(namespaces()).hasSize(2);
 		}

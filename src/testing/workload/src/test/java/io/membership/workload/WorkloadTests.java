@@ -132,9 +132,9 @@ class WorkloadTests {
 
 	private void stopOldest() {
 		TestProcess process = this.running.remove(0).process();
-		process.mayEnd();
+		process.allowExit();
 		process.terminate();
-		process.awaitEnd();
+		process.awaitExit();
 		if (!this.running.isEmpty()) {
 			awaitWork();
 		}

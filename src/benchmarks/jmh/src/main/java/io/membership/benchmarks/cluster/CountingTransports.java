@@ -84,8 +84,8 @@ final class CountingTransports implements TransportFactory {
 			count(request);
 			this.transport.exchange(to, request, timeout, new ExchangeCallback() {
 				@Override
-				public boolean connected() {
-					return callback.connected();
+				public boolean onConnected() {
+					return callback.onConnected();
 				}
 
 				@Override
@@ -94,8 +94,8 @@ final class CountingTransports implements TransportFactory {
 				}
 
 				@Override
-				public void closed(boolean reset) {
-					callback.closed(reset);
+				public void onClosed(boolean reset) {
+					callback.onClosed(reset);
 				}
 
 				@Override

@@ -76,12 +76,12 @@ final class MemberlistBenchmarkMember extends MembershipMember implements Topic.
 	}
 
 	@Override
-	public void message(Topic.Delivery message) {
+	public void onMessage(Topic.Delivery message) {
 		arrived(message.payload());
 	}
 
 	@Override
-	public void lost(String sender, long count) {
+	public void onMessagesLost(String sender, long count) {
 		// the benchmark counts the arrivals
 	}
 

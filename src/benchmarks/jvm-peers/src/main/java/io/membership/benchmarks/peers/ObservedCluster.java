@@ -73,7 +73,7 @@ final class ObservedCluster {
 
 	/** Starts a range of members. Except for Serf agents, they share a process. */
 	void start(VirtualHost host, int from, int to, Path logs) throws InterruptedException {
-		host.variable(HostedMembers.SUBNET, this.subnet);
+		host.setEnvironmentVariable(HostedMembers.SUBNET, this.subnet);
 		boolean shared = false;
 		for (int index = from; index < to; index++) {
 			String library = library(index);
@@ -89,7 +89,7 @@ final class ObservedCluster {
 
 	private void start(VirtualHost host, int first, List<String> command, Path logs) throws InterruptedException {
 		String id = this.name + "-" + first;
-		TestProcess process = TestProcess.startConversation(id, logs.resolve(id + ".log"), host.command(command));
+		TestProcess process = TestProcess.startInteractive(id, logs.resolve(id + ".log"), host.command(command));
 		this.processes.add(process);
 		Thread reader = new Thread(() -> read(process, first), id);
 		reader.setDaemon(true);

@@ -104,7 +104,7 @@ public final class OutageBenchmark {
 		}
 		String name = "host-" + number;
 		Path batch = Files.write(this.logs.resolve(name + ".ip"), commands);
-		return this.network.host(name).connect("eth0", "lan").ip("-batch", batch.toString());
+		return this.network.addHost(name).connect("eth0", "lan").ip("-batch", batch.toString());
 	}
 
 	private void measure(String cut, boolean last) throws InterruptedException {
@@ -112,7 +112,7 @@ public final class OutageBenchmark {
 		int first = cut.equals("host") ? 2 : 1;
 		List<VirtualHost> lost = this.hosts.subList(first, 3);
 		this.clusters.forEach((cluster) -> cluster.cutAt(this.firsts[first]));
-		this.network.split(lost);
+		this.network.partition(lost);
 		if (this.arp) {
 			this.hosts.forEach((host) -> host.ip("neighbor", "flush", "dev", "eth0"));
 		}
@@ -124,7 +124,7 @@ public final class OutageBenchmark {
 		}
 		double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
 		if (!loss || !last) {
-			this.network.unite(lost);
+			this.network.heal(lost);
 			settle();
 		}
 		for (ObservedCluster cluster : this.clusters) {

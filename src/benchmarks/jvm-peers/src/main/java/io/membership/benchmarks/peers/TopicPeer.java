@@ -73,12 +73,12 @@ final class TopicPeer extends ChannelsPeer {
 		}
 
 		@Override
-		public void received(String sender, byte[] content) {
+		public void onMessage(String sender, byte[] content) {
 			arrived(content);
 		}
 
 		@Override
-		public void lost(String sender, long count) {
+		public void onMessagesLost(String sender, long count) {
 			// the scenario counts the broadcasts that do not arrive
 		}
 

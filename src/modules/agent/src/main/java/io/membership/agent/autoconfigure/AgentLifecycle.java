@@ -31,7 +31,7 @@ final class AgentLifecycle extends MembershipLifecycle {
 
 	private final AgentSettings settings;
 
-	private final AgentLog log;
+	private final AgentLog agentLog;
 
 	private final Runnable afterLeave;
 
@@ -42,11 +42,11 @@ final class AgentLifecycle extends MembershipLifecycle {
 	private volatile boolean running;
 
 	/** The callback runs on a separate thread after {@code serf leave} has succeeded. */
-	AgentLifecycle(Cluster cluster, AgentSettings settings, AgentLog log, Runnable afterLeave) {
+	AgentLifecycle(Cluster cluster, AgentSettings settings, AgentLog agentLog, Runnable afterLeave) {
 		super(PHASE);
 		this.cluster = cluster;
 		this.settings = settings;
-		this.log = log;
+		this.agentLog = agentLog;
 		this.afterLeave = afterLeave;
 	}
 
@@ -59,27 +59,28 @@ final class AgentLifecycle extends MembershipLifecycle {
 	public void start() {
 		this.running = true;
 		if (!this.settings.handlers().isEmpty()) {
-			this.handlers = EventHandlers.attach(this.cluster, this.settings.handlers(), this.settings.handling());
+			this.handlers = EventHandlers.attach(this.cluster, this.settings.handlers(),
+					this.settings.handlerSettings());
 		}
 		RpcServerConfig rpc = this.settings.rpc();
 		if (rpc != null) {
 			try {
-				this.server = RpcServer.start(rpc, this.cluster, this.log, new Application(this.handlers));
+				this.server = RpcServer.start(rpc, this.cluster, this.agentLog, new Application(this.handlers));
 			}
 			catch (IOException ex) {
-				close();
+				closeServerAndHandlers();
 				throw new RpcStartException(rpc.address(), ex);
 			}
 		}
 	}
 
 	@Override
-	protected CompletableFuture<?> end() {
-		close();
+	protected CompletableFuture<?> stopAsync() {
+		closeServerAndHandlers();
 		return CompletableFuture.completedFuture(null);
 	}
 
-	private void close() {
+	private void closeServerAndHandlers() {
 		this.running = false;
 		if (this.server != null) {
 			this.server.close();
@@ -108,14 +109,14 @@ final class AgentLifecycle extends MembershipLifecycle {
 		}
 
 		@Override
-		public void left() {
+		public void onMemberLeft() {
 			logger.warn("The member has left the cluster on request of a client of the RPC server");
 			AgentLifecycle.this.afterLeave.run();
 		}
 
 		@Override
 		public Map<String, String> eventHandlers() {
-			return (this.handlers != null) ? this.handlers.descriptions() : Map.of();
+			return (this.handlers != null) ? this.handlers.scriptsByEvent() : Map.of();
 		}
 
 	}

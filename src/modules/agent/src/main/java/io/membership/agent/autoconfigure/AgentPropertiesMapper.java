@@ -22,33 +22,33 @@ final class AgentPropertiesMapper {
 
 	static AgentSettings map(MembershipAgentProperties from) {
 		EventHandlerProperties handler = from.eventHandler();
-		EventHandlerSettings handling = PropertyValues.valid("event-handler",
+		EventHandlerSettings handling = PropertyValues.createOrRejectProperty("event-handler",
 				"Correct the setting that is named above, or remove it.",
 				() -> new EventHandlerSettings(handler.shell(), handler.timeout(), handler.concurrency(),
-						handler.queueCapacity(), PropertyValues.withText(handler.environment())));
-		List<EventHandlerSpec> specs = PropertyValues.withText(from.eventHandlers())
+						handler.queueCapacity(), PropertyValues.stripAndDropBlanks(handler.environment())));
+		List<EventHandlerSpec> specs = PropertyValues.stripAndDropBlanks(from.eventHandlers())
 			.stream()
-			.map((text) -> PropertyValues.valid("event-handlers",
+			.map((text) -> PropertyValues.createOrRejectProperty("event-handlers",
 					"Write it as [FILTER=]SCRIPT, for example user:deploy=./deploy.sh.",
 					() -> EventHandlerSpec.parse(text)))
 			.toList();
-		return new AgentSettings(from.rpc().enabled() ? rpc(from.rpc()) : null, specs, handling);
+		return new AgentSettings(from.rpc().enabled() ? mapRpcConfig(from.rpc()) : null, specs, handling);
 	}
 
-	private static RpcServerConfig rpc(RpcProperties from) {
-		return RpcServerConfig.at(
-				PropertyValues.hostAndPort("rpc.address", from.address(), RpcServerConfig.DEFAULT_PORT),
+	private static RpcServerConfig mapRpcConfig(RpcProperties from) {
+		return RpcServerConfig.of(
+				PropertyValues.parseHostAndPort("rpc.address", from.address(), RpcServerConfig.DEFAULT_PORT),
 				StringUtils.hasText(from.authKey()) ? from.authKey() : null);
 	}
 
-	static @Nullable MdnsDiscovery mdns(MembershipAgentProperties from) {
+	static @Nullable MdnsDiscovery createMdnsDiscovery(MembershipAgentProperties from) {
 		String name = from.seeds().mdns();
 		String networkInterface = from.seeds().mdnsInterface();
 		if (!StringUtils.hasText(name)) {
 			return null;
 		}
 		String stripped = name.strip();
-		return PropertyValues.valid("seeds.mdns", "Use a name such as shop, the same on all members.",
+		return PropertyValues.createOrRejectProperty("seeds.mdns", "Use a name such as shop, the same on all members.",
 				() -> new MdnsDiscovery(stripped,
 						StringUtils.hasText(networkInterface) ? networkInterface.strip() : null));
 	}

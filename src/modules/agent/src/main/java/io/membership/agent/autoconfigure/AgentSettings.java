@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rpc settings of the RPC server; {@code null} for none
  * @param handlers programs to run on events
- * @param handling how to run them
+ * @param handlerSettings how to run them
  */
-record AgentSettings(@Nullable RpcServerConfig rpc, List<EventHandlerSpec> handlers, EventHandlerSettings handling) {
+record AgentSettings(@Nullable RpcServerConfig rpc, List<EventHandlerSpec> handlers,
+		EventHandlerSettings handlerSettings) {
 
 	AgentSettings {
 		handlers = List.copyOf(handlers);

@@ -19,7 +19,7 @@ import org.springframework.beans.factory.DisposableBean;
  */
 final class LogbackAgentLog implements DisposableBean {
 
-	private static final String NAME = "membership-agent-log";
+	private static final String APPENDER_NAME = "membership-agent-log";
 
 	private final LoggerContext context;
 
@@ -28,10 +28,10 @@ final class LogbackAgentLog implements DisposableBean {
 	private LogbackAgentLog(LoggerContext context, AgentLog log) {
 		this.context = context;
 		this.appender = new Appender(log);
-		this.appender.setName(NAME);
+		this.appender.setName(APPENDER_NAME);
 		this.appender.setContext(context);
 		this.appender.start();
-		root().addAppender(this.appender);
+		rootLogger().addAppender(this.appender);
 	}
 
 	/**
@@ -47,11 +47,11 @@ final class LogbackAgentLog implements DisposableBean {
 
 	@Override
 	public void destroy() {
-		root().detachAppender(this.appender);
+		rootLogger().detachAppender(this.appender);
 		this.appender.stop();
 	}
 
-	private Logger root() {
+	private Logger rootLogger() {
 		return this.context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
 	}
 
@@ -65,11 +65,11 @@ final class LogbackAgentLog implements DisposableBean {
 
 		@Override
 		protected void append(ILoggingEvent event) {
-			this.log.append(level(event.getLevel()), event.getLoggerName(), event.getFormattedMessage(),
+			this.log.append(toAgentLevel(event.getLevel()), event.getLoggerName(), event.getFormattedMessage(),
 					Instant.ofEpochMilli(event.getTimeStamp()));
 		}
 
-		private static AgentLog.Level level(Level level) {
+		private static AgentLog.Level toAgentLevel(Level level) {
 			return switch (level.toInt()) {
 				case Level.TRACE_INT -> AgentLog.Level.TRACE;
 				case Level.DEBUG_INT -> AgentLog.Level.DEBUG;

@@ -38,7 +38,7 @@ public final class MembershipAgentAutoConfiguration {
 
 	@Bean
 	SeedProviderFactory membershipMdnsSeeds(MembershipAgentProperties properties) {
-		return () -> AgentPropertiesMapper.mdns(properties);
+		return () -> AgentPropertiesMapper.createMdnsDiscovery(properties);
 	}
 
 	@Bean

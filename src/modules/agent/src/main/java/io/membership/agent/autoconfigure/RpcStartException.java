@@ -10,10 +10,10 @@ final class RpcStartException extends RuntimeException {
 
 	RpcStartException(InetSocketAddress address, IOException cause) {
 		super("The RPC server for the serf tool cannot listen on " + address.getAddress().getHostAddress() + " port "
-				+ address.getPort() + ": " + reason(cause), cause);
+				+ address.getPort() + ": " + causeMessage(cause), cause);
 	}
 
-	private static String reason(IOException failure) {
+	private static String causeMessage(IOException failure) {
 		Throwable cause = failure.getCause();
 		return String.valueOf(((cause != null) ? cause : failure).getMessage());
 	}

@@ -18,9 +18,9 @@ import io.membership.Subscription;
 public final class AgentLog {
 
 	/** Number of lines kept, as in Serf. */
-	public static final int CAPACITY = 512;
+	public static final int MAX_LINES = 512;
 
-	private final Deque<Line> lines = new ArrayDeque<>(CAPACITY);
+	private final Deque<Line> lines = new ArrayDeque<>(MAX_LINES);
 
 	private final List<Watcher> watchers = new ArrayList<>();
 
@@ -35,11 +35,11 @@ public final class AgentLog {
 	public void append(Level level, String loggerName, String message, Instant time) {
 		Line line = new Line(level, LogLines.format(level, loggerName, message, time));
 		synchronized (this.lines) {
-			if (this.lines.size() == CAPACITY) {
+			if (this.lines.size() == MAX_LINES) {
 				this.lines.removeFirst();
 			}
 			this.lines.addLast(line);
-			this.watchers.forEach((watcher) -> watcher.see(line));
+			this.watchers.forEach((watcher) -> watcher.onLine(line));
 		}
 	}
 
@@ -65,7 +65,7 @@ public final class AgentLog {
 	public Subscription watch(Level minimum, Consumer<String> watcher) {
 		Watcher added = new Watcher(minimum, watcher);
 		synchronized (this.lines) {
-			this.lines.forEach(added::see);
+			this.lines.forEach(added::onLine);
 			this.watchers.add(added);
 		}
 		return () -> {
@@ -93,17 +93,17 @@ public final class AgentLog {
 	/** Not a record: two watchers are never the same. */
 	private static final class Watcher {
 
-		private final Level minimum;
+		private final Level minimumLevel;
 
 		private final Consumer<String> sink;
 
-		private Watcher(Level minimum, Consumer<String> sink) {
-			this.minimum = minimum;
+		private Watcher(Level minimumLevel, Consumer<String> sink) {
+			this.minimumLevel = minimumLevel;
 			this.sink = sink;
 		}
 
-		private void see(Line line) {
-			if (line.isAtLeast(this.minimum)) {
+		private void onLine(Line line) {
+			if (line.isAtLeast(this.minimumLevel)) {
 				this.sink.accept(line.text());
 			}
 		}

@@ -12,9 +12,9 @@ import io.netty.channel.Channel;
 
 /**
  * Throttles an address that has presented too many wrong keys: its subsequent keys,
- * including the correct one, are checked sequentially, one per {@link #PACE}, across all
- * its connections. A client that disconnects before its turn learns nothing. Confined to
- * the event loop.
+ * including the correct one, are checked sequentially, one per {@link #ATTEMPT_INTERVAL},
+ * across all its connections. A client that disconnects before its turn learns nothing.
+ * Confined to the event loop.
  */
 final class AuthThrottle {
 
@@ -22,22 +22,22 @@ final class AuthThrottle {
 	 * Short enough that a client with the correct key gets its turn before its connection
 	 * times out, even if all other connections from its address are waiting.
 	 */
-	static final Duration PACE = Duration.ofMillis(125);
+	static final Duration ATTEMPT_INTERVAL = Duration.ofMillis(125);
 
-	private final WrongKeys wrongKeys;
+	private final AuthFailureCounter authFailures;
 
 	/** The keys that wait, by network; one without a waiting key has no entry. */
-	private final Map<Object, Queue<Turn>> waiting = new HashMap<>();
+	private final Map<Object, Queue<QueuedAttempt>> attemptsByNetwork = new HashMap<>();
 
-	private record Turn(Channel client, Runnable comparison) {
+	private record QueuedAttempt(Channel client, Runnable keyCheck) {
 	}
 
-	AuthThrottle(WrongKeys wrongKeys) {
-		this.wrongKeys = wrongKeys;
+	AuthThrottle(AuthFailureCounter authFailures) {
+		this.authFailures = authFailures;
 	}
 
-	boolean isFree(SocketAddress client) {
-		return !this.waiting.containsKey(ClientNetwork.of(client)) && !this.wrongKeys.areTooMany(client);
+	boolean canAuthenticateNow(SocketAddress client) {
+		return !this.attemptsByNetwork.containsKey(ClientNetwork.of(client)) && !this.authFailures.isOverLimit(client);
 	}
 
 	/**
@@ -45,31 +45,31 @@ final class AuthThrottle {
 	 * @param client the connection; dropped if it is closed meanwhile
 	 * @param comparison compares the key
 	 */
-	void await(Channel client, Runnable comparison) {
+	void enqueueAttempt(Channel client, Runnable comparison) {
 		Object network = ClientNetwork.of(client.remoteAddress());
-		Queue<Turn> queue = this.waiting.get(network);
+		Queue<QueuedAttempt> queue = this.attemptsByNetwork.get(network);
 		if (queue == null) {
 			queue = new ArrayDeque<>();
-			this.waiting.put(network, queue);
-			scheduleNext(client, network);
+			this.attemptsByNetwork.put(network, queue);
+			scheduleNextAttempt(client, network);
 		}
-		queue.add(new Turn(client, comparison));
+		queue.add(new QueuedAttempt(client, comparison));
 	}
 
-	private void scheduleNext(Channel client, Object network) {
-		client.eventLoop().schedule(() -> next(network), PACE.toNanos(), TimeUnit.NANOSECONDS);
+	private void scheduleNextAttempt(Channel client, Object network) {
+		client.eventLoop().schedule(() -> runNextAttempt(network), ATTEMPT_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
 	}
 
-	private void next(Object network) {
-		Queue<Turn> queue = this.waiting.getOrDefault(network, new ArrayDeque<>());
+	private void runNextAttempt(Object network) {
+		Queue<QueuedAttempt> queue = this.attemptsByNetwork.getOrDefault(network, new ArrayDeque<>());
 		queue.removeIf((turn) -> !turn.client().isOpen());
-		Turn turn = queue.poll();
+		QueuedAttempt turn = queue.poll();
 		if (turn == null) {
-			this.waiting.remove(network);
+			this.attemptsByNetwork.remove(network);
 			return;
 		}
-		scheduleNext(turn.client(), network);
-		turn.comparison().run();
+		scheduleNextAttempt(turn.client(), network);
+		turn.keyCheck().run();
 	}
 
 }

@@ -17,13 +17,13 @@ final class ClusterCommands {
 		this.context = context;
 	}
 
-	CompletionStage<RpcReply> event(IpcFields body) throws IOException {
-		return RpcReply
-			.after(this.context.target().publish(body.text("Name"), body.bytes("Payload"), body.bool("Coalesce")));
+	CompletionStage<RpcReply> publishEvent(IpcFields body) throws IOException {
+		return RpcReply.fromOutcome(
+				this.context.target().publish(body.text("Name"), body.bytes("Payload"), body.bool("Coalesce")));
 	}
 
 	CompletionStage<RpcReply> forceLeave(IpcFields body) throws IOException {
-		return RpcReply.after(this.context.target().forceLeave(body.text("Node"), body.bool("Prune")));
+		return RpcReply.fromOutcome(this.context.target().forceLeave(body.text("Node"), body.bool("Prune")));
 	}
 
 	/** A join succeeds if it reaches at least one address. */
@@ -33,22 +33,22 @@ final class ClusterCommands {
 		try {
 			return this.context.target().join(addresses, ignoreOld).handle((result, failure) -> {
 				if (failure != null) {
-					return joined(RpcReply.message(failure), 0);
+					return joinReply(RpcReply.errorMessageOf(failure), 0);
 				}
-				return joined((result.reached() == 0) ? describe(result) : "", result.reached());
+				return joinReply((result.reached() == 0) ? describeJoinFailures(result) : "", result.reached());
 			});
 		}
 		catch (IllegalArgumentException | IllegalStateException ex) {
-			return joined(RpcReply.message(ex), 0).now();
+			return joinReply(RpcReply.errorMessageOf(ex), 0).toCompletedStage();
 		}
 	}
 
-	private static RpcReply joined(String error, int reached) {
+	private static RpcReply joinReply(String error, int reached) {
 		return RpcReply.of(error, new IpcWriter().map(1).key("Num").signed(reached));
 	}
 
 	/** Formats errors like Serf's go-multierror library. */
-	private static String describe(JoinResult result) {
+	private static String describeJoinFailures(JoinResult result) {
 		Map<String, String> failures = new TreeMap<>(result.failures());
 		if (failures.isEmpty()) {
 			return "";
@@ -65,21 +65,21 @@ final class ClusterCommands {
 	 * receive it.
 	 */
 	CompletionStage<RpcReply> leave() {
-		return RpcReply.after(this.context.target().leave())
-			.thenApply((reply) -> reply.error().isEmpty() ? reply.whenSent(this::left) : reply);
+		return RpcReply.fromOutcome(this.context.target().leave())
+			.thenApply((reply) -> reply.error().isEmpty() ? reply.whenSent(this::notifyApplicationOfLeave) : reply);
 	}
 
 	/**
 	 * Runs on a thread that outlives both the server and the application context.
 	 */
-	private void left() {
-		Thread thread = new Thread(this.context.application()::left, "membership-rpc-left");
+	private void notifyApplicationOfLeave() {
+		Thread thread = new Thread(this.context.application()::onMemberLeft, "membership-rpc-left");
 		thread.setDaemon(false);
 		thread.start();
 	}
 
-	CompletionStage<RpcReply> tags(IpcFields body) throws IOException {
-		return RpcReply.after(this.context.target().tags(body.textMap("Tags"), body.texts("DeleteTags")));
+	CompletionStage<RpcReply> updateTags(IpcFields body) throws IOException {
+		return RpcReply.fromOutcome(this.context.target().updateTags(body.textMap("Tags"), body.texts("DeleteTags")));
 	}
 
 }

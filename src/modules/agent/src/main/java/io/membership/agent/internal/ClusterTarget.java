@@ -53,7 +53,7 @@ record ClusterTarget(Cluster cluster) implements RpcTarget {
 	}
 
 	@Override
-	public CompletableFuture<Void> tags(Map<String, String> set, Collection<String> delete) {
+	public CompletableFuture<Void> updateTags(Map<String, String> set, Collection<String> delete) {
 		return this.cluster.updateTags(set, delete);
 	}
 

@@ -21,26 +21,26 @@ import io.membership.internal.SafeText;
  */
 public final class EventFilter {
 
-	private static final String USER = "user";
+	private static final String USER_EVENT_TYPE = "user";
 
-	private static final String QUERY = "query";
+	private static final String QUERY_TYPE = "query";
 
-	private static final String EVERYTHING = "*";
+	private static final String WILDCARD = "*";
 
-	private static final List<MemberChange> SERF_CHANGES = Stream.of(MemberChange.values())
+	private static final List<MemberChange> SERF_MEMBER_CHANGES = Stream.of(MemberChange.values())
 		.filter((change) -> !change.isSuspicion())
 		.toList();
 
 	/** Matches all events. */
-	public static final EventFilter ALL = parse(EVERYTHING);
+	public static final EventFilter ALL = parse(WILDCARD);
 
 	private final Set<String> terms = new LinkedHashSet<>();
 
 	private final Set<MemberChange> memberEvents = EnumSet.noneOf(MemberChange.class);
 
-	private final Set<String> users = new HashSet<>();
+	private final Set<String> userEventNames = new HashSet<>();
 
-	private final Set<String> queries = new HashSet<>();
+	private final Set<String> queryNames = new HashSet<>();
 
 	private EventFilter() {
 	}
@@ -54,8 +54,8 @@ public final class EventFilter {
 	 */
 	public static EventFilter parse(String text) {
 		EventFilter filter = new EventFilter();
-		for (String term : text.isEmpty() ? new String[] { EVERYTHING } : text.split(",", -1)) {
-			filter.add(term);
+		for (String term : text.isEmpty() ? new String[] { WILDCARD } : text.split(",", -1)) {
+			filter.addTerm(term);
 		}
 		return filter;
 	}
@@ -80,11 +80,11 @@ public final class EventFilter {
 	}
 
 	public boolean matchesUser(String name) {
-		return contains(this.users, name);
+		return matchesName(this.userEventNames, name);
 	}
 
 	public boolean matchesQuery(String name) {
-		return contains(this.queries, name);
+		return matchesName(this.queryNames, name);
 	}
 
 	/**
@@ -96,34 +96,34 @@ public final class EventFilter {
 		return List.copyOf(this.terms);
 	}
 
-	private void add(String term) {
+	private void addTerm(String term) {
 		int colon = term.indexOf(':');
 		String type = (colon < 0) ? term : term.substring(0, colon);
 		String name = (colon < 0) ? "" : term.substring(colon + 1);
-		if (type.equals(USER)) {
-			this.users.add(name);
+		if (type.equals(USER_EVENT_TYPE)) {
+			this.userEventNames.add(name);
 		}
-		else if (type.equals(QUERY)) {
-			this.queries.add(name);
+		else if (type.equals(QUERY_TYPE)) {
+			this.queryNames.add(name);
 		}
-		else if (term.equals(EVERYTHING)) {
-			this.users.add("");
-			this.queries.add("");
-			this.memberEvents.addAll(SERF_CHANGES);
+		else if (term.equals(WILDCARD)) {
+			this.userEventNames.add("");
+			this.queryNames.add("");
+			this.memberEvents.addAll(SERF_MEMBER_CHANGES);
 		}
 		else {
-			this.memberEvents.add(memberEvent(term));
+			this.memberEvents.add(parseMemberChange(term));
 		}
 		this.terms.add(type + ":" + name);
 	}
 
 	/** The empty name stands for all names. */
-	private static boolean contains(Set<String> names, String name) {
+	private static boolean matchesName(Set<String> names, String name) {
 		return names.contains("") || names.contains(name);
 	}
 
-	private static MemberChange memberEvent(String term) {
-		for (MemberChange type : SERF_CHANGES) {
+	private static MemberChange parseMemberChange(String term) {
+		for (MemberChange type : SERF_MEMBER_CHANGES) {
 			if (type.serfName().equals(term)) {
 				return type;
 			}

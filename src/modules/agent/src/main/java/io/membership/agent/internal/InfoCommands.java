@@ -18,7 +18,7 @@ import io.membership.internal.wire.WireException;
 /** Read-only commands. */
 final class InfoCommands {
 
-	private static final Coordinate UNKNOWN = new Coordinate(new double[0], 0, 0, 0);
+	private static final Coordinate UNKNOWN_COORDINATE = new Coordinate(new double[0], 0, 0, 0);
 
 	private final RpcContext context;
 
@@ -26,8 +26,8 @@ final class InfoCommands {
 		this.context = context;
 	}
 
-	CompletionStage<RpcReply> members() {
-		return members(this.context.target().members());
+	CompletionStage<RpcReply> listMembers() {
+		return membersReply(this.context.target().members());
 	}
 
 	/**
@@ -35,23 +35,23 @@ final class InfoCommands {
 	 * connection.
 	 * @throws WireException if an expression is invalid
 	 */
-	CompletionStage<RpcReply> membersFiltered(IpcFields body) throws IOException {
+	CompletionStage<RpcReply> listFilteredMembers(IpcFields body) throws IOException {
 		try {
 			MemberFilter filter = new MemberFilter(body.textMap("Tags"), body.text("Status"), body.text("Name"));
-			return members(filter.choose(this.context.target().members()));
+			return membersReply(filter.selectMatching(this.context.target().members()));
 		}
 		catch (PatternSyntaxException ex) {
 			throw new WireException(WireDrop.MALFORMED, "Failed to compile regex: " + SafeText.of(ex.getMessage()));
 		}
 	}
 
-	private static CompletionStage<RpcReply> members(List<ClusterMember> members) {
-		return RpcReply.of(MemberWriter.write(new IpcWriter().map(1).key("Members"), members)).now();
+	private static CompletionStage<RpcReply> membersReply(List<ClusterMember> members) {
+		return RpcReply.of(MemberWriter.write(new IpcWriter().map(1).key("Members"), members)).toCompletedStage();
 	}
 
 	CompletionStage<RpcReply> coordinate(IpcFields body) throws IOException {
 		Coordinate known = this.context.target().coordinate(body.text("Node")).orElse(null);
-		Coordinate coordinate = (known != null) ? known : UNKNOWN;
+		Coordinate coordinate = (known != null) ? known : UNKNOWN_COORDINATE;
 		IpcWriter out = new IpcWriter().map(2).key("Coord").map(4);
 		out.key("Adjustment").decimal(coordinate.adjustment()).key("Error").decimal(coordinate.error());
 		out.key("Height").decimal(coordinate.height()).key("Vec");
@@ -64,21 +64,21 @@ final class InfoCommands {
 				out.decimal(component);
 			}
 		}
-		return RpcReply.of(out.key("Ok").bool(known != null)).now();
+		return RpcReply.of(out.key("Ok").bool(known != null)).toCompletedStage();
 	}
 
 	CompletionStage<RpcReply> stats() {
 		RpcTarget target = this.context.target();
 		IpcWriter out = new IpcWriter().map(5);
-		out.key("agent").texts(Map.of("name", target.name()));
-		out.key("event_handlers").texts(new TreeMap<>(this.context.application().eventHandlers()));
-		out.key("runtime").texts(runtime());
-		out.key("serf").texts(new TreeMap<>(target.stats()));
-		return RpcReply.of(out.key("tags").texts(new TreeMap<>(target.tags()))).now();
+		out.key("agent").textMap(Map.of("name", target.name()));
+		out.key("event_handlers").textMap(new TreeMap<>(this.context.application().eventHandlers()));
+		out.key("runtime").textMap(runtimeStats());
+		out.key("serf").textMap(new TreeMap<>(target.stats()));
+		return RpcReply.of(out.key("tags").textMap(new TreeMap<>(target.tags()))).toCompletedStage();
 	}
 
 	/** Returns the Java counterparts of a Go program's runtime statistics. */
-	private static Map<String, String> runtime() {
+	private static Map<String, String> runtimeStats() {
 		String processors = Integer.toString(Runtime.getRuntime().availableProcessors());
 		Map<String, String> runtime = new TreeMap<>();
 		runtime.put("os", System.getProperty("os.name", "").toLowerCase(Locale.ROOT));

@@ -14,41 +14,44 @@ import org.jspecify.annotations.Nullable;
  */
 final class IpcFramer {
 
-	private static final int FIRST_CAPACITY = 512;
+	private static final int INITIAL_CAPACITY = 512;
 
-	private byte[] buffer = new byte[FIRST_CAPACITY];
+	private byte[] buffer = new byte[INITIAL_CAPACITY];
 
 	/** Start of the next value. */
-	private int from;
+	private int readPosition;
 
-	private int end;
+	private int writePosition;
 
 	private @Nullable MsgpackScanner scanner;
 
-	private int scannerLimit;
+	private int maxValueBytes;
 
-	/** Makes room for more bytes and returns the array; {@link #added} must follow. */
-	byte[] room(int bytes) {
-		if (this.from > 0) {
-			System.arraycopy(this.buffer, this.from, this.buffer, 0, this.end - this.from);
-			this.end -= this.from;
-			this.from = 0;
+	/**
+	 * Makes room for more bytes and returns the array; {@link #advanceWritePosition} must
+	 * follow.
+	 */
+	byte[] ensureWritable(int bytes) {
+		if (this.readPosition > 0) {
+			System.arraycopy(this.buffer, this.readPosition, this.buffer, 0, this.writePosition - this.readPosition);
+			this.writePosition -= this.readPosition;
+			this.readPosition = 0;
 			if (this.scanner != null) {
-				startScan(this.scannerLimit);
+				startScan(this.maxValueBytes);
 			}
 		}
-		if (this.buffer.length - this.end < bytes) {
-			this.buffer = Arrays.copyOf(this.buffer, Math.max(2 * this.buffer.length, this.end + bytes));
+		if (this.buffer.length - this.writePosition < bytes) {
+			this.buffer = Arrays.copyOf(this.buffer, Math.max(2 * this.buffer.length, this.writePosition + bytes));
 		}
 		return this.buffer;
 	}
 
-	int position() {
-		return this.end;
+	int writePosition() {
+		return this.writePosition;
 	}
 
-	void added(int bytes) {
-		this.end += bytes;
+	void advanceWritePosition(int bytes) {
+		this.writePosition += bytes;
 	}
 
 	/**
@@ -57,42 +60,42 @@ final class IpcFramer {
 	 * @return its bytes, or {@code null} if it is not complete yet
 	 * @throws WireException if it is malformed, nested too deeply or too large
 	 */
-	byte @Nullable [] next(int limit) throws WireException {
-		if (this.from == this.end) {
+	byte @Nullable [] nextValue(int limit) throws WireException {
+		if (this.readPosition == this.writePosition) {
 			return null;
 		}
 		MsgpackScanner current = (this.scanner != null) ? this.scanner : startScan(limit);
-		int valueEnd = current.scan(this.buffer, this.end);
+		int valueEnd = current.scan(this.buffer, this.writePosition);
 		if (valueEnd == MsgpackScanner.NEED_MORE) {
 			return null;
 		}
-		byte[] value = Arrays.copyOfRange(this.buffer, this.from, valueEnd);
-		this.from = valueEnd;
+		byte[] value = Arrays.copyOfRange(this.buffer, this.readPosition, valueEnd);
+		this.readPosition = valueEnd;
 		this.scanner = null;
-		if (this.from == this.end) {
-			reset();
+		if (this.readPosition == this.writePosition) {
+			resetBuffer();
 		}
 		return value;
 	}
 
-	boolean hasPartial() {
-		return this.from < this.end;
+	boolean hasPartialValue() {
+		return this.readPosition < this.writePosition;
 	}
 
 	private MsgpackScanner startScan(int limit) {
-		MsgpackScanner started = new MsgpackScanner((long) this.from + limit);
-		started.start(this.from);
+		MsgpackScanner started = new MsgpackScanner((long) this.readPosition + limit);
+		started.start(this.readPosition);
 		this.scanner = started;
-		this.scannerLimit = limit;
+		this.maxValueBytes = limit;
 		return started;
 	}
 
 	/** Releases the memory of a large request once the connection is idle. */
-	private void reset() {
-		this.from = 0;
-		this.end = 0;
-		if (this.buffer.length > FIRST_CAPACITY) {
-			this.buffer = new byte[FIRST_CAPACITY];
+	private void resetBuffer() {
+		this.readPosition = 0;
+		this.writePosition = 0;
+		if (this.buffer.length > INITIAL_CAPACITY) {
+			this.buffer = new byte[INITIAL_CAPACITY];
 		}
 	}
 

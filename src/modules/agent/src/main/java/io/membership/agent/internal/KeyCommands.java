@@ -25,24 +25,25 @@ final class KeyCommands {
 
 	CompletionStage<RpcReply> install(IpcFields body) throws IOException {
 		String key = body.text("Key");
-		return answer((keys) -> keys.install(key), false);
+		return runKeyOperation((keys) -> keys.install(key), false);
 	}
 
 	CompletionStage<RpcReply> use(IpcFields body) throws IOException {
 		String key = body.text("Key");
-		return answer((keys) -> keys.use(key), false);
+		return runKeyOperation((keys) -> keys.use(key), false);
 	}
 
 	CompletionStage<RpcReply> remove(IpcFields body) throws IOException {
 		String key = body.text("Key");
-		return answer((keys) -> keys.remove(key), false);
+		return runKeyOperation((keys) -> keys.remove(key), false);
 	}
 
 	CompletionStage<RpcReply> list() {
-		return answer(KeyManager::list, true);
+		return runKeyOperation(KeyManager::list, true);
 	}
 
-	private CompletionStage<RpcReply> answer(Function<KeyManager, CompletableFuture<KeyResult>> work, boolean list) {
+	private CompletionStage<RpcReply> runKeyOperation(Function<KeyManager, CompletableFuture<KeyResult>> work,
+			boolean list) {
 		CompletableFuture<KeyResult> asked;
 		try {
 			asked = work.apply(this.context.target().keys());
@@ -52,18 +53,19 @@ final class KeyCommands {
 		}
 		return asked.handle((result, failure) -> {
 			if (failure != null) {
-				return RpcReply.of(RpcReply.message(failure), body(list ? Map.of() : null, Map.of(), 0, 0, 0));
+				return RpcReply.of(RpcReply.errorMessageOf(failure),
+						encodeReplyBody(list ? Map.of() : null, Map.of(), 0, 0, 0));
 			}
 			String error = result.error();
 			Map<String, Integer> keys = list ? new TreeMap<>(result.keys()) : null;
 			return RpcReply.of((error != null) ? error : "",
-					body(keys, result.messages(), result.errors(), result.members(), result.answers()));
+					encodeReplyBody(keys, result.messages(), result.errors(), result.members(), result.answers()));
 		});
 	}
 
-	private static IpcWriter body(@Nullable Map<String, Integer> keys, Map<String, String> messages, int errors,
-			int members, int answers) {
-		IpcWriter body = new IpcWriter().map(5).key("Keys").counts(keys).key("Messages").texts(messages);
+	private static IpcWriter encodeReplyBody(@Nullable Map<String, Integer> keys, Map<String, String> messages,
+			int errors, int members, int answers) {
+		IpcWriter body = new IpcWriter().map(5).key("Keys").countMap(keys).key("Messages").textMap(messages);
 		return body.key("NumErr").signed(errors).key("NumNodes").signed(members).key("NumResp").signed(answers);
 	}
 

@@ -22,9 +22,9 @@ import io.membership.internal.RegexCost;
 final class MemberFilter {
 
 	/** Limit for the characters of all expressions together. */
-	private static final int MAX_LENGTH = 1024;
+	private static final int MAX_TOTAL_EXPRESSION_LENGTH = 1024;
 
-	private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+	private static final long MATCH_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	private final Map<String, Pattern> tags = new LinkedHashMap<>();
 
@@ -41,12 +41,13 @@ final class MemberFilter {
 	 */
 	MemberFilter(Map<String, String> tags, String status, String name) {
 		int length = tags.values().stream().mapToInt(String::length).sum() + status.length() + name.length();
-		if (length > MAX_LENGTH || tags.size() > MAX_LENGTH) {
-			throw new PatternSyntaxException("expressions are longer than " + MAX_LENGTH + " characters");
+		if (length > MAX_TOTAL_EXPRESSION_LENGTH || tags.size() > MAX_TOTAL_EXPRESSION_LENGTH) {
+			throw new PatternSyntaxException(
+					"expressions are longer than " + MAX_TOTAL_EXPRESSION_LENGTH + " characters");
 		}
-		tags.forEach((tag, expression) -> this.tags.put(tag, compile(expression)));
-		this.status = matcher(status);
-		this.name = matcher(name);
+		tags.forEach((tag, expression) -> this.tags.put(tag, compileAnchored(expression)));
+		this.status = toPredicate(status);
+		this.name = toPredicate(name);
 	}
 
 	/**
@@ -55,14 +56,14 @@ final class MemberFilter {
 	 * @return the matching members
 	 * @throws PatternSyntaxException if the expressions are too expensive
 	 */
-	List<ClusterMember> choose(List<ClusterMember> members) {
+	List<ClusterMember> selectMatching(List<ClusterMember> members) {
 		long start = System.nanoTime();
 		List<ClusterMember> chosen = new ArrayList<>();
 		for (ClusterMember member : members) {
 			if (matches(member)) {
 				chosen.add(member);
 			}
-			if (System.nanoTime() - start > MAX_NANOS) {
+			if (System.nanoTime() - start > MATCH_TIMEOUT_NANOS) {
 				throw new PatternSyntaxException("expressions take too long");
 			}
 		}
@@ -76,15 +77,15 @@ final class MemberFilter {
 				&& this.status.test(member.status().serfName()) && this.name.test(member.name());
 	}
 
-	private static Predicate<String> matcher(String expression) {
+	private static Predicate<String> toPredicate(String expression) {
 		if (expression.isEmpty()) {
 			return (text) -> true;
 		}
-		Pattern pattern = compile(expression);
+		Pattern pattern = compileAnchored(expression);
 		return (text) -> pattern.matcher(text).find();
 	}
 
-	private static Pattern compile(String expression) {
+	private static Pattern compileAnchored(String expression) {
 		if (!RegexCost.isCheap(expression)) {
 			throw new PatternSyntaxException("expression is too complex");
 		}

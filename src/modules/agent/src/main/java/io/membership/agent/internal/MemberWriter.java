@@ -31,7 +31,7 @@ final class MemberWriter {
 		out.key("ProtocolMax").unsigned(versions.protocolMax());
 		out.key("ProtocolMin").unsigned(versions.protocolMin());
 		out.key("Status").text(member.status().serfName());
-		out.key("Tags").texts(member.tags());
+		out.key("Tags").textMap(member.tags());
 	}
 
 }

@@ -15,31 +15,31 @@ final class RecordBuffer {
 
 	private final byte[] header;
 
-	private final int capacity;
+	private final int maxRecords;
 
 	private final long maxBytes;
 
 	/** Bytes buffered in all streams of the connection. */
-	private final AtomicLong bytes;
+	private final AtomicLong connectionBufferedBytes;
 
-	private final RecordPump pump;
+	private final RecordSender sender;
 
 	private final Queue<byte[]> records = new ArrayDeque<>();
 
-	private boolean open;
+	private boolean sendingStarted;
 
 	private boolean closed;
 
-	private boolean ended;
+	private boolean lastRecordQueued;
 
 	private boolean dropping;
 
-	RecordBuffer(long seq, int capacity, long maxBytes, AtomicLong bytes, RecordPump pump) {
+	RecordBuffer(long seq, int maxRecords, long maxBytes, AtomicLong connectionBufferedBytes, RecordSender sender) {
 		this.header = IpcWriter.header(seq, "").toBytes();
-		this.capacity = capacity;
+		this.maxRecords = maxRecords;
 		this.maxBytes = maxBytes;
-		this.bytes = bytes;
-		this.pump = pump;
+		this.connectionBufferedBytes = connectionBufferedBytes;
+		this.sender = sender;
 	}
 
 	/** Adds a record or drops it. Neither waits nor logs. */
@@ -58,45 +58,45 @@ final class RecordBuffer {
 			if (this.closed) {
 				return;
 			}
-			boolean room = this.records.isEmpty()
-					|| this.records.size() < this.capacity && this.bytes.get() + record.length <= this.maxBytes;
+			boolean room = this.records.isEmpty() || this.records.size() < this.maxRecords
+					&& this.connectionBufferedBytes.get() + record.length <= this.maxBytes;
 			if (!room && !always) {
 				warnOnce();
 				return;
 			}
 			this.records.add(record);
-			this.bytes.addAndGet(record.length);
-			this.ended = always;
-			if (!this.open) {
+			this.connectionBufferedBytes.addAndGet(record.length);
+			this.lastRecordQueued = always;
+			if (!this.sendingStarted) {
 				return;
 			}
 		}
-		this.pump.ready();
+		this.sender.scheduleDrain();
 	}
 
 	/** Reports drops once each time the client falls behind. */
 	private void warnOnce() {
 		if (!this.dropping) {
 			this.dropping = true;
-			this.pump.dropping();
+			this.sender.logDroppedRecords();
 		}
 	}
 
 	/** Starts sending. The client does not know the stream before. */
-	void open() {
+	void startSending() {
 		synchronized (this.records) {
-			this.open = true;
+			this.sendingStarted = true;
 		}
-		this.pump.ready();
+		this.sender.scheduleDrain();
 	}
 
 	byte @Nullable [] poll() {
 		synchronized (this.records) {
-			byte[] record = this.open ? this.records.poll() : null;
+			byte[] record = this.sendingStarted ? this.records.poll() : null;
 			if (record != null) {
-				this.bytes.addAndGet(-record.length);
+				this.connectionBufferedBytes.addAndGet(-record.length);
 				this.dropping &= !this.records.isEmpty();
-				if (this.ended && this.records.isEmpty()) {
+				if (this.lastRecordQueued && this.records.isEmpty()) {
 					close();
 				}
 			}
@@ -108,10 +108,10 @@ final class RecordBuffer {
 	void close() {
 		synchronized (this.records) {
 			this.closed = true;
-			this.records.forEach((record) -> this.bytes.addAndGet(-record.length));
+			this.records.forEach((record) -> this.connectionBufferedBytes.addAndGet(-record.length));
 			this.records.clear();
 		}
-		this.pump.remove(this);
+		this.sender.remove(this);
 	}
 
 	private static byte[] concat(byte[] first, byte[] second) {

@@ -16,7 +16,7 @@ public interface RpcApplication {
 	 * agent exits at this point. Called on a separate thread, so it may close the
 	 * application.
 	 */
-	default void left() {
+	default void onMemberLeft() {
 	}
 
 	/**

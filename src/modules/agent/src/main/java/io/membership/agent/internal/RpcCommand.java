@@ -31,7 +31,7 @@ enum RpcCommand {
 	}
 
 	/** Returns whether the server logs requests for this command. */
-	boolean isChange() {
+	boolean changesClusterState() {
 		return switch (this) {
 			case FORCE_LEAVE, JOIN, LEAVE, INSTALL_KEY, USE_KEY, REMOVE_KEY, TAGS -> true;
 			default -> false;

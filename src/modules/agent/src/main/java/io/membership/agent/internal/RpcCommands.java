@@ -11,11 +11,11 @@ import io.netty.channel.Channel;
  */
 final class RpcCommands {
 
-	private final ClusterCommands cluster;
+	private final ClusterCommands clusterCommands;
 
-	private final InfoCommands info;
+	private final InfoCommands infoCommands;
 
-	private final KeyCommands keys;
+	private final KeyCommands keyCommands;
 
 	private final RpcStreams streams;
 
@@ -23,16 +23,16 @@ final class RpcCommands {
 
 	private final RpcQueries queries;
 
-	private final RecordPump pump;
+	private final RecordSender recordSender;
 
 	RpcCommands(RpcContext context, Channel channel) {
-		this.pump = new RecordPump(channel, context.config().limits(), context.problems());
-		this.cluster = new ClusterCommands(context);
-		this.info = new InfoCommands(context);
-		this.keys = new KeyCommands(context);
-		this.streams = new RpcStreams(context, this.pump);
-		this.monitor = new RpcMonitor(context.log(), this.pump);
-		this.queries = new RpcQueries(context, this.pump);
+		this.recordSender = new RecordSender(channel, context.config().limits(), context.problemLogger());
+		this.clusterCommands = new ClusterCommands(context);
+		this.infoCommands = new InfoCommands(context);
+		this.keyCommands = new KeyCommands(context);
+		this.streams = new RpcStreams(context, this.recordSender);
+		this.monitor = new RpcMonitor(context.log(), this.recordSender);
+		this.queries = new RpcQueries(context, this.recordSender);
 	}
 
 	/**
@@ -45,45 +45,45 @@ final class RpcCommands {
 	 */
 	CompletionStage<RpcReply> execute(RpcCommand command, long seq, IpcFields body) throws IOException {
 		return switch (command) {
-			case EVENT -> this.cluster.event(body);
-			case FORCE_LEAVE -> this.cluster.forceLeave(body);
-			case JOIN -> this.cluster.join(body);
-			case LEAVE -> this.cluster.leave();
-			case TAGS -> this.cluster.tags(body);
-			case MEMBERS -> this.info.members();
-			case MEMBERS_FILTERED -> this.info.membersFiltered(body);
-			case STATS -> this.info.stats();
-			case GET_COORDINATE -> this.info.coordinate(body);
-			case INSTALL_KEY -> this.keys.install(body);
-			case USE_KEY -> this.keys.use(body);
-			case REMOVE_KEY -> this.keys.remove(body);
-			case LIST_KEYS -> this.keys.list();
-			case STREAM -> this.streams.stream(seq, body).now();
-			case MONITOR -> this.monitor.monitor(seq, body).now();
-			case STOP -> stop(body.unsigned("Stop")).now();
-			case QUERY -> this.queries.query(seq, body);
+			case EVENT -> this.clusterCommands.publishEvent(body);
+			case FORCE_LEAVE -> this.clusterCommands.forceLeave(body);
+			case JOIN -> this.clusterCommands.join(body);
+			case LEAVE -> this.clusterCommands.leave();
+			case TAGS -> this.clusterCommands.updateTags(body);
+			case MEMBERS -> this.infoCommands.listMembers();
+			case MEMBERS_FILTERED -> this.infoCommands.listFilteredMembers(body);
+			case STATS -> this.infoCommands.stats();
+			case GET_COORDINATE -> this.infoCommands.coordinate(body);
+			case INSTALL_KEY -> this.keyCommands.install(body);
+			case USE_KEY -> this.keyCommands.use(body);
+			case REMOVE_KEY -> this.keyCommands.remove(body);
+			case LIST_KEYS -> this.keyCommands.list();
+			case STREAM -> this.streams.startEventStream(seq, body).toCompletedStage();
+			case MONITOR -> this.monitor.startLogStream(seq, body).toCompletedStage();
+			case STOP -> stopStream(body.unsigned("Stop")).toCompletedStage();
+			case QUERY -> this.queries.startQuery(seq, body);
 			case RESPOND -> this.streams.respond(body);
 			case HANDSHAKE, AUTH -> throw new IllegalArgumentException(command + " must be handled by RpcSession");
 		};
 	}
 
 	/** Always succeeds, even if there is nothing to stop. */
-	private RpcReply stop(long seq) {
+	private RpcReply stopStream(long seq) {
 		this.monitor.stop(seq);
 		this.streams.stop(seq);
 		return RpcReply.ok();
 	}
 
 	/** Resumes sending when the client reads again. */
-	void writable() {
-		this.pump.drain();
+	void onWritable() {
+		this.recordSender.drain();
 	}
 
 	void close() {
 		this.streams.close();
 		this.monitor.close();
 		this.queries.close();
-		this.pump.closeAll();
+		this.recordSender.closeAll();
 	}
 
 }

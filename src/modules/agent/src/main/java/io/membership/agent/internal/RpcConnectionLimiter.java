@@ -18,14 +18,14 @@ final class RpcConnectionLimiter {
 
 	private final RpcServerConfig.Limits limits;
 
-	private final ClientProblems problems;
+	private final ClientProblemLogger problemLogger;
 
 	/** In the order of their arrival. */
-	private final Map<Channel, RpcSession> open = new LinkedHashMap<>();
+	private final Map<Channel, RpcSession> openSessions = new LinkedHashMap<>();
 
-	RpcConnectionLimiter(RpcServerConfig.Limits limits, ClientProblems problems) {
+	RpcConnectionLimiter(RpcServerConfig.Limits limits, ClientProblemLogger problemLogger) {
 		this.limits = limits;
-		this.problems = problems;
+		this.problemLogger = problemLogger;
 	}
 
 	/**
@@ -34,41 +34,42 @@ final class RpcConnectionLimiter {
 	 * @param session its session
 	 * @return {@code false} if the limit is reached
 	 */
-	boolean take(Channel channel, RpcSession session) {
+	boolean tryAdmit(Channel channel, RpcSession session) {
 		SocketAddress client = channel.remoteAddress();
-		if (client == null || !hasRoom(client)) {
+		if (client == null || !ensureCapacity(client)) {
 			if (client != null) {
-				this.problems.log(client, "was refused because the connection limit is reached");
+				this.problemLogger.log(client, "was refused because the connection limit is reached");
 			}
 			return false;
 		}
-		this.open.put(channel, session);
-		channel.closeFuture().addListener((closed) -> this.open.remove(channel));
+		this.openSessions.put(channel, session);
+		channel.closeFuture().addListener((closed) -> this.openSessions.remove(channel));
 		return true;
 	}
 
-	private boolean hasRoom(SocketAddress client) {
+	private boolean ensureCapacity(SocketAddress client) {
 		Object network = ClientNetwork.of(client);
 		Predicate<Channel> neighbours = (channel) -> ClientNetwork.of(channel.remoteAddress()).equals(network);
-		long near = this.open.keySet().stream().filter(neighbours).count();
+		long near = this.openSessions.keySet().stream().filter(neighbours).count();
 		if (near >= this.limits.connectionsPerAddress()) {
-			return displace(neighbours);
+			return evictUnauthenticatedClient(neighbours);
 		}
-		return this.open.size() < this.limits.connections() || displace((channel) -> true);
+		return this.openSessions.size() < this.limits.connections() || evictUnauthenticatedClient((channel) -> true);
 	}
 
-	private boolean displace(Predicate<Channel> candidates) {
-		return displace(candidates, RpcSession::isGuessing) || displace(candidates, RpcSession::isIdleUnauthenticated);
+	private boolean evictUnauthenticatedClient(Predicate<Channel> candidates) {
+		return evictOldest(candidates, RpcSession::hasOnlyFailedAuthAttempts)
+				|| evictOldest(candidates, RpcSession::isIdleUnauthenticated);
 	}
 
 	/** Closes the oldest connection of such a client, if there is one. */
-	private boolean displace(Predicate<Channel> candidates, Predicate<RpcSession> evictable) {
-		for (Map.Entry<Channel, RpcSession> entry : this.open.entrySet()) {
+	private boolean evictOldest(Predicate<Channel> candidates, Predicate<RpcSession> evictable) {
+		for (Map.Entry<Channel, RpcSession> entry : this.openSessions.entrySet()) {
 			Channel channel = entry.getKey();
 			if (evictable.test(entry.getValue()) && candidates.test(channel)) {
-				this.problems.log(channel.remoteAddress(),
+				this.problemLogger.log(channel.remoteAddress(),
 						"has not authenticated and is disconnected because the connection limit is reached");
-				this.open.remove(channel);
+				this.openSessions.remove(channel);
 				channel.close();
 				return true;
 			}

@@ -7,21 +7,22 @@ package io.membership.agent.internal;
  * @param log the log
  * @param application the application that contains the server
  * @param config the settings
- * @param wrongKeys counts of wrong keys by address
- * @param throttle the keys that wait because their address has presented too many wrong
- * ones
- * @param problems logs client errors
+ * @param authFailures counts of wrong keys by address
+ * @param authThrottle the keys that wait because their address has presented too many
+ * wrong ones
+ * @param problemLogger logs client errors
  */
 record RpcContext(RpcTarget target, AgentLog log, RpcApplication application, RpcServerConfig config,
-		WrongKeys wrongKeys, AuthThrottle throttle, ClientProblems problems) {
+		AuthFailureCounter authFailures, AuthThrottle authThrottle, ClientProblemLogger problemLogger) {
 
 	RpcContext(RpcTarget target, AgentLog log, RpcApplication application, RpcServerConfig config) {
-		this(target, log, application, config, new WrongKeys(config.limits().failuresPerAddress(), System::nanoTime));
+		this(target, log, application, config,
+				new AuthFailureCounter(config.limits().maxAuthFailuresPerAddress(), System::nanoTime));
 	}
 
 	private RpcContext(RpcTarget target, AgentLog log, RpcApplication application, RpcServerConfig config,
-			WrongKeys wrongKeys) {
-		this(target, log, application, config, wrongKeys, new AuthThrottle(wrongKeys), new ClientProblems());
+			AuthFailureCounter authFailures) {
+		this(target, log, application, config, authFailures, new AuthThrottle(authFailures), new ClientProblemLogger());
 	}
 
 }

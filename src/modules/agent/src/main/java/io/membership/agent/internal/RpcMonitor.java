@@ -11,46 +11,46 @@ final class RpcMonitor {
 
 	private final AgentLog log;
 
-	private final RecordPump pump;
+	private final RecordSender recordSender;
 
-	private @Nullable Open open;
+	private @Nullable LogStream activeStream;
 
-	RpcMonitor(AgentLog log, RecordPump pump) {
+	RpcMonitor(AgentLog log, RecordSender recordSender) {
 		this.log = log;
-		this.pump = pump;
+		this.recordSender = recordSender;
 	}
 
-	RpcReply monitor(long seq, IpcFields body) throws IOException {
+	RpcReply startLogStream(long seq, IpcFields body) throws IOException {
 		String name = body.text("LogLevel").toUpperCase(Locale.ROOT);
-		AgentLog.Level level = level(name);
+		AgentLog.Level level = parseLevel(name);
 		if (level == null) {
 			return RpcReply.error("Unknown log level: " + name);
 		}
-		if (this.open != null) {
+		if (this.activeStream != null) {
 			return RpcReply.error("Monitor already exists");
 		}
-		RecordBuffer buffer = this.pump.buffer(seq);
+		RecordBuffer buffer = this.recordSender.createBuffer(seq);
 		Subscription subscription = this.log.watch(level,
 				(line) -> buffer.offer(new IpcWriter().map(1).key("Log").text(line)));
-		this.open = new Open(seq, subscription, buffer);
-		return RpcReply.ok().whenSent(buffer::open);
+		this.activeStream = new LogStream(seq, subscription, buffer);
+		return RpcReply.ok().whenSent(buffer::startSending);
 	}
 
 	void stop(long seq) {
-		if (this.open != null && this.open.seq() == seq) {
+		if (this.activeStream != null && this.activeStream.seq() == seq) {
 			close();
 		}
 	}
 
 	void close() {
-		if (this.open != null) {
-			this.open.subscription().close();
-			this.open.buffer().close();
-			this.open = null;
+		if (this.activeStream != null) {
+			this.activeStream.subscription().close();
+			this.activeStream.buffer().close();
+			this.activeStream = null;
 		}
 	}
 
-	private static AgentLog.@Nullable Level level(String name) {
+	private static AgentLog.@Nullable Level parseLevel(String name) {
 		for (AgentLog.Level level : AgentLog.Level.values()) {
 			if (level.name().equals(name)) {
 				return level;
@@ -59,7 +59,7 @@ final class RpcMonitor {
 		return null;
 	}
 
-	private record Open(long seq, Subscription subscription, RecordBuffer buffer) {
+	private record LogStream(long seq, Subscription subscription, RecordBuffer buffer) {
 	}
 
 }

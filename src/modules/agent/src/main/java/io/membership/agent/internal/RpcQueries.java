@@ -16,94 +16,94 @@ import org.jspecify.annotations.Nullable;
 /** The queries sent by one connection; any number of them may run at the same time. */
 final class RpcQueries {
 
-	private static final String PING = DefaultQueryRequest.INTERNAL_PREFIX + "ping";
+	private static final String PING_QUERY_NAME = DefaultQueryRequest.INTERNAL_PREFIX + "ping";
 
-	private static final int MAX_RELAYS = 255;
+	private static final int MAX_RELAY_FACTOR = 255;
 
 	/** Twice the ack and the answer that each member can send. */
 	private static final int RECORDS_PER_MEMBER = 4;
 
 	private final RpcContext context;
 
-	private final RecordPump pump;
+	private final RecordSender recordSender;
 
-	private final Set<Running> running = ConcurrentHashMap.newKeySet();
+	private final Set<RunningQuery> runningQueries = ConcurrentHashMap.newKeySet();
 
-	RpcQueries(RpcContext context, RecordPump pump) {
+	RpcQueries(RpcContext context, RecordSender recordSender) {
 		this.context = context;
-		this.pump = pump;
+		this.recordSender = recordSender;
 	}
 
-	CompletionStage<RpcReply> query(long seq, IpcFields body) throws IOException {
-		QueryRequest request = request(body);
+	CompletionStage<RpcReply> startQuery(long seq, IpcFields body) throws IOException {
+		QueryRequest request = parseRequest(body);
 		if (request.name().startsWith(DefaultQueryRequest.INTERNAL_PREFIX)
-				&& !(request.name().equals(PING) && request.payload().length == 0)) {
+				&& !(request.name().equals(PING_QUERY_NAME) && request.payload().length == 0)) {
 			return RpcReply.error("Queries cannot contain the '" + DefaultQueryRequest.INTERNAL_PREFIX + "' prefix")
-				.now();
+				.toCompletedStage();
 		}
 		RpcServerConfig.Limits limits = this.context.config().limits();
-		if (this.running.size() >= limits.streams()) {
-			return RpcReply.error("Too many queries").now();
+		if (this.runningQueries.size() >= limits.streams()) {
+			return RpcReply.error("Too many queries").toCompletedStage();
 		}
 		int members = this.context.target().members().size();
-		Running query = new Running(
-				this.pump.buffer(seq, Math.max(limits.bufferedRecords(), RECORDS_PER_MEMBER * members)));
-		this.running.add(query);
-		return query.ask(request);
+		RunningQuery query = new RunningQuery(
+				this.recordSender.createBuffer(seq, Math.max(limits.bufferedRecords(), RECORDS_PER_MEMBER * members)));
+		this.runningQueries.add(query);
+		return query.sendQuery(request);
 	}
 
-	private static QueryRequest request(IpcFields body) throws IOException {
+	private static QueryRequest parseRequest(IpcFields body) throws IOException {
 		long nanos = body.signed("Timeout", Long.MIN_VALUE, Long.MAX_VALUE);
 		Duration timeout = (nanos > 0) ? Duration.ofNanos(nanos) : null;
 		return QueryRequest.of(body.text("Name"), body.bytes("Payload"))
 			.toNodes(body.texts("FilterNodes"))
 			.toTags(body.textMap("FilterTags"))
 			.withAck(body.bool("RequestAck"))
-			.withRelayFactor((int) body.signed("RelayFactor", 0, MAX_RELAYS))
+			.withRelayFactor((int) body.signed("RelayFactor", 0, MAX_RELAY_FACTOR))
 			.withTimeout(timeout);
 	}
 
 	void close() {
-		this.running.forEach(Running::cancel);
+		this.runningQueries.forEach(RunningQuery::cancel);
 	}
 
 	/** Forwards answers to the client. The cluster calls it on its listener threads. */
-	private final class Running implements QueryListener {
+	private final class RunningQuery implements QueryListener {
 
 		private final RecordBuffer buffer;
 
 		private volatile @Nullable PendingQuery pending;
 
-		private Running(RecordBuffer buffer) {
+		private RunningQuery(RecordBuffer buffer) {
 			this.buffer = buffer;
 		}
 
-		private CompletionStage<RpcReply> ask(QueryRequest request) {
+		private CompletionStage<RpcReply> sendQuery(QueryRequest request) {
 			PendingQuery asked = RpcQueries.this.context.target().query(request, this);
 			this.pending = asked;
 			return asked.sent().handle((sent, failure) -> {
 				if (failure != null) {
-					end();
-					return RpcReply.error(RpcReply.message(failure));
+					unregisterAndCloseBuffer();
+					return RpcReply.error(RpcReply.errorMessageOf(failure));
 				}
-				return RpcReply.ok().whenSent(this.buffer::open);
+				return RpcReply.ok().whenSent(this.buffer::startSending);
 			});
 		}
 
 		@Override
 		public void acknowledged(String from) {
-			this.buffer.offer(record("ack", from, new byte[0]));
+			this.buffer.offer(encodeRecord("ack", from, new byte[0]));
 		}
 
 		@Override
 		public void answered(QueryAnswer answer) {
-			this.buffer.offer(record("response", answer.from(), answer.payload()));
+			this.buffer.offer(encodeRecord("response", answer.from(), answer.payload()));
 		}
 
 		@Override
 		public void closed() {
-			RpcQueries.this.running.remove(this);
-			this.buffer.offerLast(record("done", "", new byte[0]));
+			RpcQueries.this.runningQueries.remove(this);
+			this.buffer.offerLast(encodeRecord("done", "", new byte[0]));
 		}
 
 		private void cancel() {
@@ -111,15 +111,15 @@ final class RpcQueries {
 			if (asked != null) {
 				asked.cancel();
 			}
-			end();
+			unregisterAndCloseBuffer();
 		}
 
-		private void end() {
-			RpcQueries.this.running.remove(this);
+		private void unregisterAndCloseBuffer() {
+			RpcQueries.this.runningQueries.remove(this);
 			this.buffer.close();
 		}
 
-		private static IpcWriter record(String type, String from, byte[] payload) {
+		private static IpcWriter encodeRecord(String type, String from, byte[] payload) {
 			return new IpcWriter().map(3).key("From").text(from).key("Payload").bytes(payload).key("Type").text(type);
 		}
 

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param error the error message; empty on success
  * @param body the body, sent even with an error; {@code null} if the command has none
- * @param close whether the connection closes after the reply
- * @param sent runs when the reply was written or could not be written; {@code null} for
+ * @param closesConnection whether the connection closes after the reply
+ * @param onSent runs when the reply was written or could not be written; {@code null} for
  * none
  */
-record RpcReply(String error, byte @Nullable [] body, boolean close, @Nullable Runnable sent) {
+record RpcReply(String error, byte @Nullable [] body, boolean closesConnection, @Nullable Runnable onSent) {
 
 	private static final RpcReply OK = error("");
 
@@ -43,20 +43,20 @@ record RpcReply(String error, byte @Nullable [] body, boolean close, @Nullable R
 	}
 
 	RpcReply whenSent(Runnable action) {
-		return new RpcReply(this.error, this.body, this.close, action);
+		return new RpcReply(this.error, this.body, this.closesConnection, action);
 	}
 
-	CompletionStage<RpcReply> now() {
+	CompletionStage<RpcReply> toCompletedStage() {
 		return CompletableFuture.completedFuture(this);
 	}
 
 	/** Returns a reply without a body, completed when the operation succeeds or fails. */
-	static CompletionStage<RpcReply> after(CompletionStage<?> work) {
-		return work.handle((done, failure) -> (failure != null) ? error(message(failure)) : ok());
+	static CompletionStage<RpcReply> fromOutcome(CompletionStage<?> work) {
+		return work.handle((done, failure) -> (failure != null) ? error(errorMessageOf(failure)) : ok());
 	}
 
 	/** Returns the message of a failure. Messages of the core contain no secrets. */
-	static String message(Throwable failure) {
+	static String errorMessageOf(Throwable failure) {
 		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
 				: failure;
 		String message = (cause instanceof MessageTooLargeException tooLarge) ? tooLarge.serfMessage()

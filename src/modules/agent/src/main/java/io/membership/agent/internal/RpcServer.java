@@ -39,19 +39,19 @@ public final class RpcServer implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(RpcServer.class);
 
-	private static final int READ_BYTES = 8192;
+	private static final int READ_BUFFER_BYTES = 8192;
 
-	private static final int WRITE_LOW_BYTES = 32 * 1024;
+	private static final int WRITE_LOW_WATER_MARK_BYTES = 32 * 1024;
 
-	private static final int WRITE_HIGH_BYTES = 128 * 1024;
+	private static final int WRITE_HIGH_WATER_MARK_BYTES = 128 * 1024;
 
-	private static final int BACKLOG = 128;
+	private static final int ACCEPT_BACKLOG = 128;
 
-	private static final long CLOSE_SECONDS = 5;
+	private static final long CLOSE_TIMEOUT_SECONDS = 5;
 
 	private final RpcContext context;
 
-	private final MultiThreadIoEventLoopGroup loop;
+	private final MultiThreadIoEventLoopGroup eventLoopGroup;
 
 	/** The listening socket and the connections of the clients. */
 	private final ChannelGroup channels;
@@ -65,15 +65,15 @@ public final class RpcServer implements AutoCloseable {
 
 	private RpcServer(RpcContext context) throws IOException {
 		this.context = context;
-		this.connectionLimiter = new RpcConnectionLimiter(context.config().limits(), context.problems());
-		this.loop = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("membership-rpc", true),
+		this.connectionLimiter = new RpcConnectionLimiter(context.config().limits(), context.problemLogger());
+		this.eventLoopGroup = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("membership-rpc", true),
 				NioIoHandler.newFactory());
-		this.channels = new DefaultChannelGroup(this.loop.next(), true);
+		this.channels = new DefaultChannelGroup(this.eventLoopGroup.next(), true);
 		try {
 			this.address = (InetSocketAddress) bind().localAddress();
 		}
 		catch (IOException | RuntimeException ex) {
-			this.loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
+			this.eventLoopGroup.shutdownGracefully(0, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
 			throw ex;
 		}
 	}
@@ -105,17 +105,17 @@ public final class RpcServer implements AutoCloseable {
 	}
 
 	private Channel bind() throws IOException {
-		ChannelFuture bound = new ServerBootstrap().group(this.loop)
+		ChannelFuture bound = new ServerBootstrap().group(this.eventLoopGroup)
 			.channel(NioServerSocketChannel.class)
 			.option(ChannelOption.SO_REUSEADDR, true)
-			.option(ChannelOption.SO_BACKLOG, BACKLOG)
-			.childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES))
+			.option(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG)
+			.childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BUFFER_BYTES))
 			.childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,
-					new WriteBufferWaterMark(WRITE_LOW_BYTES, WRITE_HIGH_BYTES))
+					new WriteBufferWaterMark(WRITE_LOW_WATER_MARK_BYTES, WRITE_HIGH_WATER_MARK_BYTES))
 			.childHandler(new ChannelInitializer<>() {
 				@Override
 				protected void initChannel(Channel channel) {
-					accept(channel);
+					acceptConnection(channel);
 				}
 			})
 			.bind(this.context.config().address())
@@ -131,7 +131,7 @@ public final class RpcServer implements AutoCloseable {
 	/**
 	 * Admits or refuses a client. Runs on the event loop, which all connections share.
 	 */
-	private void accept(Channel channel) {
+	private void acceptConnection(Channel channel) {
 		try {
 			channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
 		}
@@ -139,7 +139,7 @@ public final class RpcServer implements AutoCloseable {
 			// macOS refuses options after a reset, which the first read reports
 		}
 		RpcSession session = new RpcSession(this.context, channel);
-		if (this.connectionLimiter.take(channel, session)) {
+		if (this.connectionLimiter.tryAdmit(channel, session)) {
 			channel.pipeline().addLast(session);
 			this.channels.add(channel);
 		}
@@ -158,14 +158,15 @@ public final class RpcServer implements AutoCloseable {
 			// a loop that is shut down while it runs a task can end with its channels
 			// open
 			this.channels.close()
-				.addListener((done) -> this.loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS));
+				.addListener(
+						(done) -> this.eventLoopGroup.shutdownGracefully(0, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS));
 		}
-		for (EventExecutor executor : this.loop) {
+		for (EventExecutor executor : this.eventLoopGroup) {
 			if (executor.inEventLoop()) {
 				return;
 			}
 		}
-		this.loop.terminationFuture().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+		this.eventLoopGroup.terminationFuture().awaitUninterruptibly(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
 	}
 
 }

@@ -41,11 +41,11 @@ public record RpcServerConfig(InetSocketAddress address, @Nullable String authKe
 
 	/** Returns Serf's defaults: the loopback address and no key. */
 	public static RpcServerConfig loopback() {
-		return at(new InetSocketAddress(InetAddress.getLoopbackAddress(), DEFAULT_PORT), null);
+		return of(new InetSocketAddress(InetAddress.getLoopbackAddress(), DEFAULT_PORT), null);
 	}
 
 	/** Returns settings with the default limits. */
-	public static RpcServerConfig at(InetSocketAddress address, @Nullable String authKey) {
+	public static RpcServerConfig of(InetSocketAddress address, @Nullable String authKey) {
 		return new RpcServerConfig(address, authKey, Limits.DEFAULT);
 	}
 
@@ -62,7 +62,7 @@ public record RpcServerConfig(InetSocketAddress address, @Nullable String authKe
 
 	/**
 	 * Limits for clients.
-	 * 
+	 *
 	 * @param connections number of open connections
 	 * @param connectionsPerAddress number of open connections from one IP address
 	 * @param requestBytes largest header or body of a request
@@ -77,16 +77,16 @@ public record RpcServerConfig(InetSocketAddress address, @Nullable String authKe
 	 * @param requestTimeout time from the first byte of a request to its last
 	 * @param stallTimeout time without progress in sending after which the server closes
 	 * the connection
-	 * @param failureDelay delay of the reply to a wrong key
-	 * @param failures number of wrong keys that a connection may try
-	 * @param failuresPerAddress number of wrong keys from one IP address (for IPv6, one
-	 * /64 network) within a minute, after which each further wrong key closes its
-	 * connection
+	 * @param authFailureDelay delay of the reply to a wrong key
+	 * @param maxAuthFailuresPerConnection number of wrong keys that a connection may try
+	 * @param maxAuthFailuresPerAddress number of wrong keys from one IP address (for
+	 * IPv6, one /64 network) within a minute, after which each further wrong key closes
+	 * its connection
 	 */
 	public record Limits(int connections, int connectionsPerAddress, int requestBytes, int unauthenticatedRequestBytes,
 			int streams, int bufferedRecords, int bufferedBytes, Duration authenticationTimeout,
-			Duration requestTimeout, Duration stallTimeout, Duration failureDelay, int failures,
-			int failuresPerAddress) {
+			Duration requestTimeout, Duration stallTimeout, Duration authFailureDelay, int maxAuthFailuresPerConnection,
+			int maxAuthFailuresPerAddress) {
 
 		/** Far above the needs of tools. */
 		public static final Limits DEFAULT = new Limits(128, 64, 256 * 1024, 4096, 64, 512, 4 * 1024 * 1024,

@@ -33,23 +33,23 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 
 	private final RpcServerConfig.Limits limits;
 
-	private final ClientProblems problems;
+	private final ClientProblemLogger problemLogger;
 
-	private final AuthThrottle throttle;
+	private final AuthThrottle authThrottle;
 
 	private final Channel channel;
 
 	private final IpcFramer framer = new IpcFramer();
 
-	private final RpcGate gate;
+	private final RpcAuthenticator authenticator;
 
 	private final RpcCommands commands;
 
-	private @Nullable Request waiting;
+	private @Nullable Request requestAwaitingBody;
 
-	private boolean busy;
+	private boolean requestInProgress;
 
-	private boolean ended;
+	private boolean closing;
 
 	private @Nullable Future<?> authenticationTimer;
 
@@ -59,122 +59,123 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 
 	RpcSession(RpcContext context, Channel channel) {
 		this.limits = context.config().limits();
-		this.problems = context.problems();
-		this.throttle = context.throttle();
+		this.problemLogger = context.problemLogger();
+		this.authThrottle = context.authThrottle();
 		this.channel = channel;
-		this.gate = new RpcGate(context.config(), context.wrongKeys(), channel.remoteAddress());
+		this.authenticator = new RpcAuthenticator(context.config(), context.authFailures(), channel.remoteAddress());
 		this.commands = new RpcCommands(context, channel);
 	}
 
 	@Override
 	public void channelActive(ChannelHandlerContext handler) {
 		logger.debug("RPC client {} has connected", Addresses.format(this.channel.remoteAddress()));
-		this.authenticationTimer = after(this.limits.authenticationTimeout(),
+		this.authenticationTimer = scheduleDisconnect(this.limits.authenticationTimeout(),
 				"has not authenticated in time and is disconnected");
 	}
 
 	@Override
 	public void channelRead(ChannelHandlerContext handler, Object message) {
 		try {
-			if (!this.ended) {
+			if (!this.closing) {
 				ByteBuf bytes = (ByteBuf) message;
 				int length = bytes.readableBytes();
-				bytes.readBytes(this.framer.room(length), this.framer.position(), length);
-				this.framer.added(length);
+				bytes.readBytes(this.framer.ensureWritable(length), this.framer.writePosition(), length);
+				this.framer.advanceWritePosition(length);
 			}
 		}
 		finally {
 			ReferenceCountUtil.release(message);
 		}
-		process();
+		processRequests();
 	}
 
 	/** Handles complete requests until one must wait. */
-	private void process() {
+	private void processRequests() {
 		try {
-			while (!this.ended && !this.busy && this.channel.isWritable()) {
-				byte[] value = this.framer.next(
-						this.gate.isPassed() ? this.limits.requestBytes() : this.limits.unauthenticatedRequestBytes());
+			while (!this.closing && !this.requestInProgress && this.channel.isWritable()) {
+				byte[] value = this.framer.nextValue(this.authenticator.isAccessGranted() ? this.limits.requestBytes()
+						: this.limits.unauthenticatedRequestBytes());
 				if (value == null) {
 					break;
 				}
-				take(IpcFields.read(value));
+				onHeaderOrBody(IpcFields.read(value));
 			}
 		}
 		catch (IOException | RuntimeException ex) {
-			refuse(ex);
+			closeAfterInvalidRequest(ex);
 		}
-		this.channel.config().setAutoRead(!this.busy && this.channel.isWritable());
-		watchRequest();
+		this.channel.config().setAutoRead(!this.requestInProgress && this.channel.isWritable());
+		updateRequestTimer();
 	}
 
-	private void take(IpcFields value) throws IOException {
-		this.requestTimer = cancel(this.requestTimer);
-		Request request = this.waiting;
+	private void onHeaderOrBody(IpcFields value) throws IOException {
+		this.requestTimer = cancelTimer(this.requestTimer);
+		Request request = this.requestAwaitingBody;
 		if (request != null) {
-			this.waiting = null;
-			run(request.command(), request.seq(), value);
+			this.requestAwaitingBody = null;
+			dispatchCommand(request.command(), request.seq(), value);
 			return;
 		}
 		long seq = value.unsigned("Seq");
 		RpcCommand command = RpcCommand.of(value.text("Command"));
-		if (!this.gate.isHandshaken() && command != RpcCommand.HANDSHAKE) {
-			write(seq, RpcReply.fatal("Handshake required"));
+		if (!this.authenticator.isHandshakeComplete() && command != RpcCommand.HANDSHAKE) {
+			writeReply(seq, RpcReply.fatal("Handshake required"));
 		}
 		else if (command == null) {
 			// An unknown command leaves open whether a body follows.
-			write(seq, RpcReply.fatal(this.gate.isAuthenticated() ? "Unsupported command" : "Authentication required"));
+			writeReply(seq, RpcReply
+				.fatal(this.authenticator.isAuthenticated() ? "Unsupported command" : "Authentication required"));
 		}
 		else if (command.hasBody()) {
-			this.waiting = new Request(command, seq);
+			this.requestAwaitingBody = new Request(command, seq);
 		}
 		else {
-			run(command, seq, IpcFields.none());
+			dispatchCommand(command, seq, IpcFields.none());
 		}
 	}
 
-	private void run(RpcCommand command, long seq, IpcFields body) throws IOException {
+	private void dispatchCommand(RpcCommand command, long seq, IpcFields body) throws IOException {
 		if (command == RpcCommand.HANDSHAKE) {
-			write(seq, this.gate.handshake(body));
-			welcome();
+			writeReply(seq, this.authenticator.handshake(body));
+			cancelTimerIfAuthenticated();
 		}
 		else if (command == RpcCommand.AUTH) {
 			authenticate(seq, body);
 		}
-		else if (!this.gate.isAuthenticated()) {
-			write(seq, RpcReply.error("Authentication required"));
+		else if (!this.authenticator.isAuthenticated()) {
+			writeReply(seq, RpcReply.error("Authentication required"));
 		}
 		else {
-			if (command.isChange()) {
+			if (command.changesClusterState()) {
 				logger.info("RPC client {} runs {}", Addresses.format(this.channel.remoteAddress()), command);
 			}
-			answer(seq, execute(command, seq, body));
+			replyWhenComplete(seq, executeCommand(command, seq, body));
 		}
 	}
 
-	private CompletionStage<RpcReply> execute(RpcCommand command, long seq, IpcFields body) throws IOException {
+	private CompletionStage<RpcReply> executeCommand(RpcCommand command, long seq, IpcFields body) throws IOException {
 		try {
 			return this.commands.execute(command, seq, body);
 		}
 		catch (IllegalArgumentException | IllegalStateException ex) {
 			// The cluster rejects it immediately (too large, or no longer running). Close
 			// the connection if the client expects a body, or it would wait forever.
-			String message = RpcReply.message(ex);
-			return (command.isReadOnly() ? RpcReply.fatal(message) : RpcReply.error(message)).now();
+			String message = RpcReply.errorMessageOf(ex);
+			return (command.isReadOnly() ? RpcReply.fatal(message) : RpcReply.error(message)).toCompletedStage();
 		}
 	}
 
 	private void authenticate(long seq, IpcFields body) throws IOException {
 		String key = body.text("AuthKey");
-		if (this.throttle.isFree(this.channel.remoteAddress())) {
-			compare(seq, key);
+		if (this.authThrottle.canAuthenticateNow(this.channel.remoteAddress())) {
+			checkAuthKey(seq, key);
 			return;
 		}
-		this.busy = true;
-		this.throttle.await(this.channel, () -> {
-			this.busy = false;
-			compare(seq, key);
-			process();
+		this.requestInProgress = true;
+		this.authThrottle.enqueueAttempt(this.channel, () -> {
+			this.requestInProgress = false;
+			checkAuthKey(seq, key);
+			processRequests();
 		});
 	}
 
@@ -182,87 +183,88 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 	 * Delays the reply to a wrong key. The session handles nothing else meanwhile, which
 	 * slows down guessing.
 	 */
-	private void compare(long seq, String key) {
-		RpcReply reply = this.gate.authenticate(key);
+	private void checkAuthKey(long seq, String key) {
+		RpcReply reply = this.authenticator.authenticate(key);
 		if (reply.error().isEmpty()) {
-			write(seq, reply);
-			welcome();
+			writeReply(seq, reply);
+			cancelTimerIfAuthenticated();
 			return;
 		}
-		this.problems.log(this.channel.remoteAddress(), "presented a wrong authentication key");
-		this.busy = true;
+		this.problemLogger.log(this.channel.remoteAddress(), "presented a wrong authentication key");
+		this.requestInProgress = true;
 		this.channel.eventLoop()
-			.schedule(() -> finish(seq, reply), this.limits.failureDelay().toNanos(), TimeUnit.NANOSECONDS);
+			.schedule(() -> replyAndResume(seq, reply), this.limits.authFailureDelay().toNanos(), TimeUnit.NANOSECONDS);
 	}
 
 	/** Removes the authentication deadline once the client is authenticated. */
-	private void welcome() {
-		if (this.gate.isPassed()) {
-			this.authenticationTimer = cancel(this.authenticationTimer);
+	private void cancelTimerIfAuthenticated() {
+		if (this.authenticator.isAccessGranted()) {
+			this.authenticationTimer = cancelTimer(this.authenticationTimer);
 		}
 	}
 
-	boolean isGuessing() {
-		return !this.gate.isPassed() && this.gate.hasFailed();
+	boolean hasOnlyFailedAuthAttempts() {
+		return !this.authenticator.isAccessGranted() && this.authenticator.hasFailedAttempt();
 	}
 
 	/** Returns whether the client has not presented a key yet. */
 	boolean isIdleUnauthenticated() {
-		return !this.gate.isPassed() && !this.busy;
+		return !this.authenticator.isAccessGranted() && !this.requestInProgress;
 	}
 
-	private void answer(long seq, CompletionStage<RpcReply> stage) {
+	private void replyWhenComplete(long seq, CompletionStage<RpcReply> stage) {
 		CompletableFuture<RpcReply> work = stage.toCompletableFuture();
 		if (work.isDone() && !work.isCompletedExceptionally()) {
-			write(seq, work.join());
+			writeReply(seq, work.join());
 			return;
 		}
-		this.busy = true;
+		this.requestInProgress = true;
 		work.whenComplete((reply, failure) -> {
-			RpcReply done = (failure != null) ? RpcReply.error(RpcReply.message(failure)) : reply;
+			RpcReply done = (failure != null) ? RpcReply.error(RpcReply.errorMessageOf(failure)) : reply;
 			try {
-				this.channel.eventLoop().execute(() -> finish(seq, done));
+				this.channel.eventLoop().execute(() -> replyAndResume(seq, done));
 			}
 			catch (RejectedExecutionException ex) {
 				// The server has been closed, and this connection with it.
-				runSent(done);
+				runSentCallback(done);
 			}
 		});
 	}
 
-	private void finish(long seq, RpcReply reply) {
-		this.busy = false;
-		write(seq, reply);
-		process();
+	private void replyAndResume(long seq, RpcReply reply) {
+		this.requestInProgress = false;
+		writeReply(seq, reply);
+		processRequests();
 	}
 
-	private void write(long seq, RpcReply reply) {
+	private void writeReply(long seq, RpcReply reply) {
 		byte[] header = IpcWriter.header(seq, reply.error()).toBytes();
 		byte[] body = reply.body();
 		ByteBuf bytes = (body != null) ? Unpooled.wrappedBuffer(header, body) : Unpooled.wrappedBuffer(header);
-		this.ended |= reply.close();
+		this.closing |= reply.closesConnection();
 		ChannelFuture written = this.channel.writeAndFlush(bytes);
-		written.addListener((done) -> runSent(reply));
-		if (reply.close()) {
+		written.addListener((done) -> runSentCallback(reply));
+		if (reply.closesConnection()) {
 			written.addListener(ChannelFutureListener.CLOSE);
 		}
 	}
 
-	private static void runSent(RpcReply reply) {
-		Runnable sent = reply.sent();
+	private static void runSentCallback(RpcReply reply) {
+		Runnable sent = reply.onSent();
 		if (sent != null) {
 			sent.run();
 		}
 	}
 
 	/** Limits the time for an incomplete request. */
-	private void watchRequest() {
-		boolean incomplete = !this.ended && !this.busy && (this.waiting != null || this.framer.hasPartial());
+	private void updateRequestTimer() {
+		boolean incomplete = !this.closing && !this.requestInProgress
+				&& (this.requestAwaitingBody != null || this.framer.hasPartialValue());
 		if (!incomplete) {
-			this.requestTimer = cancel(this.requestTimer);
+			this.requestTimer = cancelTimer(this.requestTimer);
 		}
 		else if (this.requestTimer == null) {
-			this.requestTimer = after(this.limits.requestTimeout(),
+			this.requestTimer = scheduleDisconnect(this.limits.requestTimeout(),
 					"takes too long to send a request and is disconnected");
 		}
 	}
@@ -270,21 +272,22 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 	@Override
 	public void channelWritabilityChanged(ChannelHandlerContext handler) {
 		if (this.channel.isWritable()) {
-			this.stallTimer = cancel(this.stallTimer);
-			this.commands.writable();
-			process();
+			this.stallTimer = cancelTimer(this.stallTimer);
+			this.commands.onWritable();
+			processRequests();
 		}
 		else if (this.stallTimer == null) {
-			this.stallTimer = after(this.limits.stallTimeout(), "does not read its replies and is disconnected");
+			this.stallTimer = scheduleDisconnect(this.limits.stallTimeout(),
+					"does not read its replies and is disconnected");
 		}
 	}
 
 	@Override
 	public void channelInactive(ChannelHandlerContext handler) {
-		this.ended = true;
-		this.authenticationTimer = cancel(this.authenticationTimer);
-		this.requestTimer = cancel(this.requestTimer);
-		this.stallTimer = cancel(this.stallTimer);
+		this.closing = true;
+		this.authenticationTimer = cancelTimer(this.authenticationTimer);
+		this.requestTimer = cancelTimer(this.requestTimer);
+		this.stallTimer = cancelTimer(this.stallTimer);
 		this.commands.close();
 		logger.debug("RPC client {} has disconnected", Addresses.format(this.channel.remoteAddress()));
 	}
@@ -296,22 +299,23 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 	}
 
 	/** Closes the connection after malformed input, as the rest cannot be parsed. */
-	private void refuse(Exception cause) {
+	private void closeAfterInvalidRequest(Exception cause) {
 		if (!(cause instanceof WireException)) {
-			this.problems.log(this.channel.remoteAddress(), "has caused an unexpected exception", cause.toString());
+			this.problemLogger.log(this.channel.remoteAddress(), "has caused an unexpected exception",
+					cause.toString());
 			logger.debug("Unexpected exception while handling an RPC request", cause);
 		}
 		disconnect("has sent an invalid request and is disconnected", String.valueOf(cause.getMessage()));
 	}
 
-	private Future<?> after(Duration delay, String problem) {
+	private Future<?> scheduleDisconnect(Duration delay, String problem) {
 		return this.channel.eventLoop().schedule(() -> disconnect(problem, ""), delay.toNanos(), TimeUnit.NANOSECONDS);
 	}
 
 	private void disconnect(String problem, String details) {
-		this.ended = true;
-		if (this.gate.isPassed()) {
-			this.problems.log(this.channel.remoteAddress(), problem, details);
+		this.closing = true;
+		if (this.authenticator.isAccessGranted()) {
+			this.problemLogger.log(this.channel.remoteAddress(), problem, details);
 		}
 		else {
 			logger.debug("RPC client {} {}", Addresses.format(this.channel.remoteAddress()), problem);
@@ -319,7 +323,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 		this.channel.close();
 	}
 
-	private static @Nullable Future<?> cancel(@Nullable Future<?> timer) {
+	private static @Nullable Future<?> cancelTimer(@Nullable Future<?> timer) {
 		if (timer != null) {
 			timer.cancel(false);
 		}

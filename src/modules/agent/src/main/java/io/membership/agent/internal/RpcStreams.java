@@ -14,22 +14,22 @@ import org.jspecify.annotations.Nullable;
 /** The event streams of one connection, and its answers to the queries shown in them. */
 final class RpcStreams {
 
-	static final String NO_QUERY = "No pending queries matching ID";
+	static final String NO_PENDING_QUERY_MESSAGE = "No pending queries matching ID";
 
 	private final RpcContext context;
 
-	private final RecordPump pump;
+	private final RecordSender recordSender;
 
 	private final Map<Long, Stream> streams = new HashMap<>();
 
-	private final ShownQueries queries = new ShownQueries();
+	private final AnswerableQueries queries = new AnswerableQueries();
 
-	RpcStreams(RpcContext context, RecordPump pump) {
+	RpcStreams(RpcContext context, RecordSender recordSender) {
 		this.context = context;
-		this.pump = pump;
+		this.recordSender = recordSender;
 	}
 
-	RpcReply stream(long seq, IpcFields body) throws IOException {
+	RpcReply startEventStream(long seq, IpcFields body) throws IOException {
 		EventFilter filter;
 		try {
 			filter = EventFilter.parse(body.text("Type"));
@@ -43,10 +43,10 @@ final class RpcStreams {
 		if (this.streams.size() >= this.context.config().limits().streams()) {
 			return RpcReply.error("Too many streams");
 		}
-		RecordBuffer buffer = this.pump.buffer(seq);
-		Subscription subscription = this.context.target().subscribe((event) -> show(event, filter, buffer));
+		RecordBuffer buffer = this.recordSender.createBuffer(seq);
+		Subscription subscription = this.context.target().subscribe((event) -> forwardEvent(event, filter, buffer));
 		this.streams.put(seq, new Stream(subscription, buffer));
-		return RpcReply.ok().whenSent(buffer::open);
+		return RpcReply.ok().whenSent(buffer::startSending);
 	}
 
 	void stop(long seq) {
@@ -59,10 +59,11 @@ final class RpcStreams {
 	CompletionStage<RpcReply> respond(IpcFields body) throws IOException {
 		ReceivedQuery query = this.queries.find(body.unsigned("ID"));
 		if (query == null) {
-			return RpcReply.error(NO_QUERY).now();
+			return RpcReply.error(NO_PENDING_QUERY_MESSAGE).toCompletedStage();
 		}
 		return query.respond(body.bytes("Payload"))
-			.handle((done, failure) -> (failure != null) ? RpcReply.error(refusal(failure)) : RpcReply.ok());
+			.handle((done, failure) -> (failure != null) ? RpcReply.error(describeRespondFailure(failure))
+					: RpcReply.ok());
 	}
 
 	void close() {
@@ -72,20 +73,20 @@ final class RpcStreams {
 	}
 
 	/** Returns the same error for expired and for answered queries, as Serf does. */
-	private static String refusal(Throwable failure) {
+	private static String describeRespondFailure(Throwable failure) {
 		Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
-		return (cause instanceof IllegalStateException) ? NO_QUERY : RpcReply.message(failure);
+		return (cause instanceof IllegalStateException) ? NO_PENDING_QUERY_MESSAGE : RpcReply.errorMessageOf(failure);
 	}
 
 	/** Called on the cluster's listener threads. */
-	private void show(SerfEvent event, EventFilter filter, RecordBuffer buffer) {
-		IpcWriter record = record(event, filter);
+	private void forwardEvent(SerfEvent event, EventFilter filter, RecordBuffer buffer) {
+		IpcWriter record = encodeIfMatching(event, filter);
 		if (record != null) {
 			buffer.offer(record);
 		}
 	}
 
-	private @Nullable IpcWriter record(SerfEvent event, EventFilter filter) {
+	private @Nullable IpcWriter encodeIfMatching(SerfEvent event, EventFilter filter) {
 		if (event instanceof SerfEvent.MembersChanged change && filter.matches(change)) {
 			IpcWriter record = new IpcWriter().map(2).key("Event").text(change.type().serfName()).key("Members");
 			return MemberWriter.write(record, change.members());

@@ -36,7 +36,7 @@ interface RpcTarget {
 
 	CompletableFuture<JoinResult> join(Collection<String> addresses, boolean ignoreOld);
 
-	CompletableFuture<Void> tags(Map<String, String> set, Collection<String> delete);
+	CompletableFuture<Void> updateTags(Map<String, String> set, Collection<String> delete);
 
 	CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce);
 

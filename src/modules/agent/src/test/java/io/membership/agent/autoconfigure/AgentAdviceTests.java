@@ -25,7 +25,8 @@ class AgentAdviceTests {
 	@MethodSource("io.membership.testing.Advice#rows()")
 	void theApplicationStartsAfterFollowingTheAdvice(Advice advice, @TempDir Path folder, CapturedOutput output)
 			throws Exception {
-		advice.follow(getClass(), folder, output, (arguments) -> SpringApplication.run(Application.class, arguments));
+		advice.verifyAdviceFixesFailure(getClass(), folder, output,
+				(arguments) -> SpringApplication.run(Application.class, arguments));
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -163,7 +163,7 @@ class AgentIntegrationTests {
 	private static boolean answersHandshake(InetSocketAddress address) throws Exception {
 		try (Socket socket = new Socket()) {
 			socket.connect(address);
-			socket.setSoTimeout((int) Eventually.LIMIT.toMillis());
+			socket.setSoTimeout((int) Eventually.TIMEOUT.toMillis());
 			request(socket, 0, "handshake", "Version", 1);
 			MessageUnpacker answer = MessagePack.newDefaultUnpacker(socket.getInputStream());
 			return answer.unpackValue().toJson().contains("\"Error\"");

@@ -85,7 +85,7 @@ class FakeTarget implements RpcTarget, KeyManager {
 	}
 
 	@Override
-	public CompletableFuture<Void> tags(Map<String, String> set, Collection<String> delete) {
+	public CompletableFuture<Void> updateTags(Map<String, String> set, Collection<String> delete) {
 		Map<String, String> tags = new TreeMap<>(this.tags);
 		tags.keySet().removeAll(delete);
 		tags.putAll(set);

@@ -68,12 +68,12 @@ class IpcCodecTests {
 		IpcFramer framer = new IpcFramer();
 		int values = 0;
 		for (byte one : request) {
-			framer.room(1)[framer.position()] = one;
-			framer.added(1);
-			values += (framer.next(1 << 20) != null) ? 1 : 0;
+			framer.ensureWritable(1)[framer.writePosition()] = one;
+			framer.advanceWritePosition(1);
+			values += (framer.nextValue(1 << 20) != null) ? 1 : 0;
 		}
 		assertThat(values).isEqualTo(2);
-		assertThat(framer.hasPartial()).isFalse();
+		assertThat(framer.hasPartialValue()).isFalse();
 	}
 
 	@Test

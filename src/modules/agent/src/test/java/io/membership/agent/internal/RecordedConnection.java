@@ -35,9 +35,9 @@ final class RecordedConnection {
 	static Stream<RecordedConnection> all() {
 		try (InputStream in = RecordedConnection.class.getResourceAsStream("/vectors/serf-rpc.json")) {
 			String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-			return Json.array(Json.parseObject(text).get("vectors"))
+			return Json.asArray(Json.parseObject(text).get("vectors"))
 				.stream()
-				.map((vector) -> new RecordedConnection(Json.object(vector)));
+				.map((vector) -> new RecordedConnection(Json.asObject(vector)));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
@@ -65,9 +65,9 @@ final class RecordedConnection {
 		if (!this.json.containsKey("segments")) {
 			return List.of(clientBytes());
 		}
-		return Json.array(this.json.get("segments"))
+		return Json.asArray(this.json.get("segments"))
 			.stream()
-			.map(Json::array)
+			.map(Json::asArray)
 			.filter((segment) -> "c2s".equals(segment.get(0)))
 			.map((segment) -> HexFormat.of().parseHex((String) segment.get(1)))
 			.toList();
@@ -78,37 +78,37 @@ final class RecordedConnection {
 	}
 
 	private Map<String, @Nullable Object> decoded() {
-		return Json.object(this.json.get("decoded"));
+		return Json.asObject(this.json.get("decoded"));
 	}
 
 	/** All responses and records that have a body. */
 	private Stream<Map<String, @Nullable Object>> responses(String command, String kind) {
-		List<@Nullable Object> responses = decoded().containsKey("responses") ? Json.array(decoded().get("responses"))
+		List<@Nullable Object> responses = decoded().containsKey("responses") ? Json.asArray(decoded().get("responses"))
 				: List.of();
 		return responses.stream()
-			.map(Json::object)
+			.map(Json::asObject)
 			.filter((response) -> command.equals(response.get("for")) && kind.equals(response.get("kind"))
 					&& response.get("body") != null);
 	}
 
 	Stream<Map<String, @Nullable Object>> bodies(String command, String kind) {
-		return responses(command, kind).map((response) -> Json.object(response.get("body")));
+		return responses(command, kind).map((response) -> Json.asObject(response.get("body")));
 	}
 
 	/** The error of the first response to a command. */
 	String error(String command) {
 		return responses(command, "response")
-			.map((response) -> (String) Json.object(response.get("header")).get("Error"))
+			.map((response) -> (String) Json.asObject(response.get("header")).get("Error"))
 			.findFirst()
 			.orElseThrow();
 	}
 
 	Stream<Map<String, @Nullable Object>> requests(String command) {
-		List<@Nullable Object> requests = isDialogue() ? Json.array(decoded().get("requests")) : List.of();
+		List<@Nullable Object> requests = isDialogue() ? Json.asArray(decoded().get("requests")) : List.of();
 		return requests.stream()
-			.map(Json::object)
-			.filter((request) -> command.equals(Json.object(request.get("header")).get("Command")))
-			.map((request) -> Json.object(request.get("body")));
+			.map(Json::asObject)
+			.filter((request) -> command.equals(Json.asObject(request.get("header")).get("Command")))
+			.map((request) -> Json.asObject(request.get("body")));
 	}
 
 	boolean isDialogue() {
@@ -116,7 +116,7 @@ final class RecordedConnection {
 	}
 
 	static ClusterMember member(@Nullable Object json) {
-		Map<String, @Nullable Object> member = Json.object(json);
+		Map<String, @Nullable Object> member = Json.asObject(json);
 		try {
 			return new MemberDetails((String) member.get("Name"),
 					new InetSocketAddress(InetAddress.getByAddress(bytes(member.get("Addr"))), number(member, "Port")),
@@ -139,12 +139,12 @@ final class RecordedConnection {
 
 	static Map<String, String> texts(@Nullable Object json) {
 		Map<String, String> texts = new LinkedHashMap<>();
-		Json.object(json).forEach((name, value) -> texts.put(name, (String) value));
+		Json.asObject(json).forEach((name, value) -> texts.put(name, (String) value));
 		return texts;
 	}
 
 	static byte[] bytes(@Nullable Object json) {
-		return (json != null) ? HexFormat.of().parseHex((String) Json.object(json).get("$bytes")) : new byte[0];
+		return (json != null) ? HexFormat.of().parseHex((String) Json.asObject(json).get("$bytes")) : new byte[0];
 	}
 
 	@Override

@@ -32,7 +32,7 @@ final class RecordedTarget extends FakeTarget {
 		}
 		for (String command : List.of("members", "members-filtered")) {
 			recording.bodies(command, "response")
-				.forEach((body) -> this.members = Json.array(body.get("Members"))
+				.forEach((body) -> this.members = Json.asArray(body.get("Members"))
 					.stream()
 					.map(RecordedConnection::member)
 					.toList());
@@ -64,14 +64,14 @@ final class RecordedTarget extends FakeTarget {
 		Map<String, Coordinate> known = new HashMap<>();
 		for (int i = 0; i < answers.size(); i++) {
 			if (Boolean.TRUE.equals(answers.get(i).get("Ok"))) {
-				known.put(names.get(i), coordinate(Json.object(answers.get(i).get("Coord"))));
+				known.put(names.get(i), coordinate(Json.asObject(answers.get(i).get("Coord"))));
 			}
 		}
 		this.coordinates = known;
 	}
 
 	private static Coordinate coordinate(Map<String, @Nullable Object> json) {
-		double[] vector = Json.array(json.get("Vec")).stream().mapToDouble((value) -> (Double) value).toArray();
+		double[] vector = Json.asArray(json.get("Vec")).stream().mapToDouble((value) -> (Double) value).toArray();
 		return new Coordinate(vector, (Double) json.get("Error"), (Double) json.get("Adjustment"),
 				(Double) json.get("Height"));
 	}
@@ -79,7 +79,7 @@ final class RecordedTarget extends FakeTarget {
 	private static KeyResult keyResult(Map<String, @Nullable Object> body) {
 		Map<String, Integer> keys = new LinkedHashMap<>();
 		if (body.get("Keys") != null) {
-			Json.object(body.get("Keys")).forEach((key, count) -> keys.put(key, ((Long) count).intValue()));
+			Json.asObject(body.get("Keys")).forEach((key, count) -> keys.put(key, ((Long) count).intValue()));
 		}
 		return new KeyResult(RecordedConnection.number(body, "NumNodes"), RecordedConnection.number(body, "NumResp"),
 				RecordedConnection.number(body, "NumErr"), RecordedConnection.texts(body.get("Messages")), keys,
@@ -117,7 +117,7 @@ final class RecordedTarget extends FakeTarget {
 				.findFirst()
 				.orElseThrow();
 			return new SerfEvent.MembersChanged(type,
-					Json.array(body.get("Members")).stream().map(RecordedConnection::member).toList());
+					Json.asArray(body.get("Members")).stream().map(RecordedConnection::member).toList());
 		}
 		long time = (Long) body.get("LTime");
 		String name = (String) body.get("Name");

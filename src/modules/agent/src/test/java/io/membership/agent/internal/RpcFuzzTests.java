@@ -56,10 +56,10 @@ class RpcFuzzTests {
 		try {
 			for (int at = 0; at < input.length;) {
 				int length = Math.min(part.getAsInt(), input.length - at);
-				System.arraycopy(input, at, framer.room(length), framer.position(), length);
-				framer.added(length);
+				System.arraycopy(input, at, framer.ensureWritable(length), framer.writePosition(), length);
+				framer.advanceWritePosition(length);
 				at += length;
-				for (byte[] value = framer.next(limit); value != null; value = framer.next(limit)) {
+				for (byte[] value = framer.nextValue(limit); value != null; value = framer.nextValue(limit)) {
 					assertThat(value).hasSizeBetween(1, limit);
 					values.add(HexFormat.of().formatHex(value));
 				}

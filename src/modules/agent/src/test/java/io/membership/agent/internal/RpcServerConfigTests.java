@@ -14,24 +14,24 @@ class RpcServerConfigTests {
 	void anAddressThatOthersCanReachNeedsAKey() {
 		InetSocketAddress open = new InetSocketAddress("0.0.0.0", 7373);
 		for (String none : new String[] { null, "" }) {
-			assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> RpcServerConfig.at(open, none))
+			assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> RpcServerConfig.of(open, none))
 				.withMessageContaining("rpc.address")
 				.withMessageContaining("rpc.auth-key");
 		}
-		assertThat(RpcServerConfig.at(open, "k").address()).isEqualTo(open);
-		assertThat(RpcServerConfig.at(new InetSocketAddress("127.0.0.2", 1), null).authKey()).isNull();
+		assertThat(RpcServerConfig.of(open, "k").address()).isEqualTo(open);
+		assertThat(RpcServerConfig.of(new InetSocketAddress("127.0.0.2", 1), null).authKey()).isNull();
 	}
 
 	@Test
 	void anAddressThatCannotBeResolvedIsRefused() {
 		InetSocketAddress unresolved = InetSocketAddress.createUnresolved("nowhere.invalid", 7373);
-		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> RpcServerConfig.at(unresolved, "k"))
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> RpcServerConfig.of(unresolved, "k"))
 			.withMessageContaining("nowhere.invalid");
 	}
 
 	@Test
 	void theKeyIsNotShown() {
-		assertThat(RpcServerConfig.at(RpcServerConfig.loopback().address(), "s3cret").toString()).contains("hidden")
+		assertThat(RpcServerConfig.of(RpcServerConfig.loopback().address(), "s3cret").toString()).contains("hidden")
 			.doesNotContain("s3cret");
 	}
 

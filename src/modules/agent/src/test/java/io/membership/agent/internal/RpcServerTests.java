@@ -37,7 +37,7 @@ import org.msgpack.value.Value;
 import org.slf4j.LoggerFactory;
 
 import static io.membership.testing.Eventually.await;
-import static io.membership.testing.Eventually.open;
+import static io.membership.testing.Eventually.awaitLatch;
 import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -164,7 +164,7 @@ class RpcServerTests {
 		Client client = client();
 		client.ask("handshake", 1, Map.of("Version", 1));
 		assertThat(client.ask("leave", 2, null)).isEmpty();
-		open(this.left, "the application to hear of the leave");
+		awaitLatch(this.left, "the application to hear of the leave");
 		assertThat(this.one.state()).isEqualTo(LifecycleState.LEFT);
 		this.one.close();
 		assertThat(client.ask("event", 3, Map.of("Name", "deploy"))).contains("not running");
@@ -270,7 +270,7 @@ class RpcServerTests {
 
 	@Test
 	void aPortThatIsInUseIsReported() {
-		RpcServerConfig taken = RpcServerConfig.at(this.server.address(), null);
+		RpcServerConfig taken = RpcServerConfig.of(this.server.address(), null);
 		assertThatExceptionOfType(IOException.class)
 			.isThrownBy(() -> RpcServer.start(taken, this.one, this.log, RpcApplication.NONE))
 			.withMessageContaining(Integer.toString(this.server.address().getPort()));
@@ -282,14 +282,14 @@ class RpcServerTests {
 		client.ask("handshake", 1, Map.of("Version", 1));
 		this.server.close();
 		assertThat(client.socket.getInputStream().read()).isEqualTo(-1);
-		RpcServerConfig same = RpcServerConfig.at(this.server.address(), null);
+		RpcServerConfig same = RpcServerConfig.of(this.server.address(), null);
 		this.open.add(RpcServer.start(same, this.one, this.log, RpcApplication.NONE));
 	}
 
 	private Cluster cluster(String name) throws IOException {
 		MemberlistConfig gossip = MemberlistConfig.local(name)
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
-			.withTransport((transport) -> transport.withTcpTimeout(Eventually.LIMIT));
+			.withTransport((transport) -> transport.withTcpTimeout(Eventually.TIMEOUT));
 		Cluster cluster = InternalCluster.create(ClusterConfig.of(gossip), this.transports);
 		cluster.start();
 		this.open.add(cluster);
@@ -299,7 +299,7 @@ class RpcServerTests {
 	private RpcServer server(RpcServerConfig config) throws IOException {
 		RpcServer started = RpcServer.start(config, this.one, this.log, new RpcApplication() {
 			@Override
-			public void left() {
+			public void onMemberLeft() {
 				RpcServerTests.this.left.countDown();
 			}
 		});
@@ -308,8 +308,8 @@ class RpcServerTests {
 	}
 
 	private static RpcServerConfig.Limits limits(int connections) {
-		return new RpcServerConfig.Limits(connections, connections, 4096, 4096, 64, 512, 4 << 20, Eventually.LIMIT,
-				Eventually.LIMIT, Duration.ofSeconds(1), Duration.ofMillis(10), 3, 12);
+		return new RpcServerConfig.Limits(connections, connections, 4096, 4096, 64, 512, 4 << 20, Eventually.TIMEOUT,
+				Eventually.TIMEOUT, Duration.ofSeconds(1), Duration.ofMillis(10), 3, 12);
 	}
 
 	private static RpcServerConfig config(String key, RpcServerConfig.Limits limits) {
@@ -370,7 +370,7 @@ class RpcServerTests {
 
 		private Client(InetSocketAddress address, int receiveBuffer) throws IOException {
 			this.socket.setReceiveBufferSize(receiveBuffer);
-			this.socket.setSoTimeout((int) Eventually.LIMIT.toMillis());
+			this.socket.setSoTimeout((int) Eventually.TIMEOUT.toMillis());
 			this.socket.connect(address);
 			InputStream bytes = this.socket.getInputStream();
 			this.in = MessagePack.newDefaultUnpacker(bytes);

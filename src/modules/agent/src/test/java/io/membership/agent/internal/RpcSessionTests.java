@@ -282,7 +282,7 @@ class RpcSessionTests {
 		CompletableFuture<Void> left = new CompletableFuture<>();
 		RpcApplication application = new RpcApplication() {
 			@Override
-			public void left() {
+			public void onMemberLeft() {
 				left.complete(null);
 			}
 		};
@@ -314,7 +314,7 @@ class RpcSessionTests {
 	void theApplicationIsNotNotifiedOfAFailedLeave() {
 		RpcApplication application = new RpcApplication() {
 			@Override
-			public void left() {
+			public void onMemberLeft() {
 				throw new AssertionError("it has not left");
 			}
 		};
@@ -330,7 +330,7 @@ class RpcSessionTests {
 
 	private RpcContext contextAfterTooManyWrongKeys() {
 		RpcContext context = context();
-		for (int i = 0; i <= RpcServerConfig.Limits.DEFAULT.failuresPerAddress(); i++) {
+		for (int i = 0; i <= RpcServerConfig.Limits.DEFAULT.maxAuthFailuresPerAddress(); i++) {
 			new TestSession(context).handshake().send("auth", 1, Map.of("AuthKey", "s3creT"));
 		}
 		return context;

@@ -42,7 +42,7 @@ final class TestSession implements AutoCloseable {
 	}
 
 	static RpcServerConfig config(@Nullable String key) {
-		return RpcServerConfig.at(RpcServerConfig.loopback().address(), key);
+		return RpcServerConfig.of(RpcServerConfig.loopback().address(), key);
 	}
 
 	TestSession send(byte[] bytes) {

@@ -33,7 +33,7 @@ class DepartureInteropTests {
 		leaver.start();
 		this.cluster.awaitStatus(this.cluster.all(), leaver, "alive");
 		assertThat(leaver.serf().run("leave")).contains("Graceful leave complete");
-		assertThat(leaver.process().awaitEnd()).isZero();
+		assertThat(leaver.process().awaitExit()).isZero();
 		this.cluster.awaitStatus(this.cluster.patient(), leaver, "left");
 		this.cluster.awaitStatus(this.cluster.forgetful(), leaver, null);
 		this.cluster.remove(leaver);
@@ -55,7 +55,7 @@ class DepartureInteropTests {
 		leaver.start();
 		this.cluster.awaitStatus(this.cluster.all(), leaver, "alive");
 		assertThat(leaver.serf().run("leave")).contains("Graceful leave complete");
-		assertThat(leaver.process().awaitEnd()).isZero();
+		assertThat(leaver.process().awaitExit()).isZero();
 		this.cluster.awaitStatus(this.cluster.patient(), leaver, "left");
 		this.cluster.remove(leaver);
 	}

@@ -25,7 +25,7 @@ class DiscoveryInteropTests {
 
 	@Test
 	void anAgentAndApplicationsFindEachOther(@TempDir Path folder) {
-		ConditionEvaluationResult possible = Requirement.evaluate(PrivateNetwork.missing());
+		ConditionEvaluationResult possible = Requirement.evaluate(PrivateNetwork.missingRequirement());
 		assumeFalse(possible.isDisabled(), () -> possible.getReason().orElse(""));
 		ProgramResult result = PrivateNetwork
 			.run(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx128m", "-cp",

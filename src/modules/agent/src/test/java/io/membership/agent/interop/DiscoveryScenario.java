@@ -39,7 +39,7 @@ final class DiscoveryScenario {
 			nodes.add(start(new SpringApp(folder, "app", APP)));
 			awaitAgreement(nodes);
 			nodes.get(0).serf().run("leave");
-			nodes.get(0).process().awaitEnd();
+			nodes.get(0).process().awaitExit();
 			nodes.remove(0);
 			nodes.add(start(new SerfAgent(folder, "late-agent", AGENT)));
 			awaitAgreement(nodes);

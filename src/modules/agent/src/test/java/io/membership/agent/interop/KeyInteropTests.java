@@ -78,12 +78,12 @@ class KeyInteropTests {
 		String stranger = newKey();
 		for (MemberProcess asked : List.of(this.cluster.one(), this.cluster.blue())) {
 			eventually(() -> {
-				ProgramResult result = asked.serf().call("keys", "-use", stranger);
+				ProgramResult result = asked.serf().tryRun("keys", "-use", stranger);
 				assertThat(result.isSuccess()).isFalse();
 				assertThat(result.output()).contains("5/5 nodes reported failure").contains(names());
 			});
 			eventually(() -> {
-				ProgramResult result = asked.serf().call("keys", "-remove", this.cluster.keys("one").get(0));
+				ProgramResult result = asked.serf().tryRun("keys", "-remove", this.cluster.keys("one").get(0));
 				assertThat(result.output()).contains("5/5 nodes reported failure");
 			});
 		}
@@ -104,7 +104,7 @@ class KeyInteropTests {
 	/** An answer may get lost, and then the same is asked again, as an operator does. */
 	private void carryOut(MemberProcess asked, String operation, String done) {
 		eventually(() -> {
-			ProgramResult result = asked.serf().call("keys", operation);
+			ProgramResult result = asked.serf().tryRun("keys", operation);
 			assertThat(result.output()).doesNotContain("reported failure");
 			assertThat(result.output()).contains(done);
 		});
@@ -113,7 +113,7 @@ class KeyInteropTests {
 	private void assertInstalled(MemberProcess asked, String... keys) {
 		eventually(() -> {
 			List<String> shown = asked.serf()
-				.call("keys", "-list")
+				.tryRun("keys", "-list")
 				.output()
 				.lines()
 				.filter((line) -> line.endsWith("[5/5]"))

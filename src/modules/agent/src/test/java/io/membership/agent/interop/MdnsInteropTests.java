@@ -26,7 +26,7 @@ class MdnsInteropTests {
 
 	@Test
 	void serfAgentsAndOurMembersFindEachOther() {
-		ConditionEvaluationResult possible = Requirement.evaluate(PrivateNetwork.missing());
+		ConditionEvaluationResult possible = Requirement.evaluate(PrivateNetwork.missingRequirement());
 		assumeFalse(possible.isDisabled(), () -> possible.getReason().orElse(""));
 		ProgramResult result = PrivateNetwork
 			.run(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",

@@ -38,7 +38,7 @@ class MdnsNetworkTests {
 		command.addAll(List.of(InteropApplication.class.getName(), "--spring.main.web-application-type=none",
 				"--membership.node-name=" + name, "--membership.seeds.mdns=demo", "--membership.wait-for-join=2m",
 				"--membership.fail-fast=true"));
-		return network.host(name).connect("eth0", "lan", address).start(this.folder.resolve(name + ".log"), command);
+		return network.addHost(name).connect("eth0", "lan", address).start(this.folder.resolve(name + ".log"), command);
 	}
 
 }

@@ -161,7 +161,7 @@ class MixedClusterTests {
 		List<String> arguments = new ArrayList<>(List.of("-timeout=1s"));
 		arguments.addAll(List.of(filters));
 		arguments.addAll(List.of("load", "cpu"));
-		return asking.serf().json("query", arguments.toArray(String[]::new));
+		return asking.serf().runForJson("query", arguments.toArray(String[]::new));
 	}
 
 	@Test
@@ -180,7 +180,7 @@ class MixedClusterTests {
 			for (MemberProcess asked : this.cluster.all()) {
 				for (String[] pair : List.of(new String[] { "one", "red" }, new String[] { "blue", "two" },
 						new String[] { "red", "blue" })) {
-					ProgramResult result = asked.serf().call("rtt", pair);
+					ProgramResult result = asked.serf().tryRun("rtt", pair);
 					assertThat(result.output()).as("at %s", asked)
 						.contains("Estimated " + pair[0] + " <-> " + pair[1] + " rtt:");
 				}
@@ -202,8 +202,8 @@ class MixedClusterTests {
 
 	@Test
 	void theStatisticsOfAnApplicationHaveTheFieldsOfAnAgent() {
-		JsonNode agent = this.cluster.one().serf().json("info");
-		JsonNode app = this.cluster.red().serf().json("info");
+		JsonNode agent = this.cluster.one().serf().runForJson("info");
+		JsonNode app = this.cluster.red().serf().runForJson("info");
 		assertThat(app.propertyNames()).containsExactlyInAnyOrderElementsOf(agent.propertyNames());
 		assertThat(app.get("serf").propertyNames())
 			.containsExactlyInAnyOrderElementsOf(agent.get("serf").propertyNames());
@@ -216,7 +216,7 @@ class MixedClusterTests {
 	void theMonitorShowsTheLogOfAnApplication() {
 		try (TestProcess monitor = this.cluster.red()
 			.serf()
-			.stream(this.cluster.red().file("monitor"), "monitor", "-log-level=debug")) {
+			.startInBackground(this.cluster.red().file("monitor"), "monitor", "-log-level=debug")) {
 			this.cluster.two().serf().run("event", "-coalesce=false", "monitored", "now");
 			eventually(() -> assertThat(monitor.log()).contains("[INFO]", "monitored"));
 		}

@@ -33,8 +33,8 @@ class NameConflictInteropTests {
 		this.cluster.awaitStatus(this.cluster.all(), app, "alive");
 		SerfAgent agent = this.cluster.agent("double", Map.of());
 		agent.start();
-		agent.serf().call("join", this.cluster.two().address());
-		agent.process().awaitEnd();
+		agent.serf().tryRun("join", this.cluster.two().address());
+		agent.process().awaitExit();
 		assertThat(agent.log()).contains("minority in name conflict resolution");
 		assertThat(app.process().isAlive()).isTrue();
 		assertThat(app.health().at("/components/cluster/status").asString()).isEqualTo("UP");

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import static io.membership.testing.Eventually.awaitLatch;
 import static io.membership.testing.Eventually.eventually;
-import static io.membership.testing.Eventually.open;
 import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -102,13 +102,13 @@ class SerfToolTests {
 		eventuallySame("reachability", "-verbose");
 		eventuallySame("rtt", "java", "one");
 		// between itself and the one named
-		assertThat(this.java.call("rtt", "one").output()).contains("Estimated", "java", "one", "rtt: ");
+		assertThat(this.java.tryRun("rtt", "one").output()).contains("Estimated", "java", "one", "rtt: ");
 		same("rtt", "one", "nobody");
 		same("monitor", "-log-level=loud");
-		assertThat(names(this.java.call("info"))).isEqualTo(names(this.one.serf().call("info")));
-		assertThat(names(this.java.call("info", "-format=json")))
-			.isEqualTo(names(this.one.serf().call("info", "-format=json")));
-		assertThat(this.java.call("info").output()).contains("name = java", "members = 3", "role = app")
+		assertThat(names(this.java.tryRun("info"))).isEqualTo(names(this.one.serf().tryRun("info")));
+		assertThat(names(this.java.tryRun("info", "-format=json")))
+			.isEqualTo(names(this.one.serf().tryRun("info", "-format=json")));
+		assertThat(this.java.tryRun("info").output()).contains("name = java", "members = 3", "role = app")
 			.contains("user:deploy = deploy.sh");
 	}
 
@@ -126,7 +126,7 @@ class SerfToolTests {
 		eventuallySame("query", "-timeout=300ms", "nothing");
 		eventuallySame("query", "_serf_conflict", "java");
 		same("query", "load", "x".repeat(2000));
-		eventually(() -> assertThat(this.java.call("query", "-timeout=1s", "load").output())
+		eventually(() -> assertThat(this.java.tryRun("query", "-timeout=1s", "load").output())
 			.contains("Response from 'java': 0.5", "Response from 'two': 0.7", "Total Acks: 3", "Total Responses: 3"));
 	}
 
@@ -135,59 +135,61 @@ class SerfToolTests {
 		start("", Keyring.empty(), Map.of());
 		same("tags", "-set", "zone=b", "-set", "version=2");
 		same("tags", "-delete", "zone", "-set", "version=3");
-		eventually(() -> assertThat(this.two.serf().call("members", "-name=java").output())
+		eventually(() -> assertThat(this.two.serf().tryRun("members", "-name=java").output())
 			.contains("role=app", "version=3")
 			.doesNotContain("zone"));
-		assertThat(this.java.call("tags", "-set", "x=" + "y".repeat(600)).exitCode())
-			.isEqualTo(this.one.serf().call("tags", "-set", "x=" + "y".repeat(600)).exitCode());
+		assertThat(this.java.tryRun("tags", "-set", "x=" + "y".repeat(600)).exitCode())
+			.isEqualTo(this.one.serf().tryRun("tags", "-set", "x=" + "y".repeat(600)).exitCode());
 		same("join", this.two.address());
 		same("join", "-replay", this.two.address(), "127.0.0.1:1");
-		ProgramResult failed = this.java.call("join", "127.0.0.1:1");
-		assertThat(failed.exitCode()).isEqualTo(this.one.serf().call("join", "127.0.0.1:1").exitCode());
+		ProgramResult failed = this.java.tryRun("join", "127.0.0.1:1");
+		assertThat(failed.exitCode()).isEqualTo(this.one.serf().tryRun("join", "127.0.0.1:1").exitCode());
 		assertThat(failed.output()).startsWith("Error joining the cluster: 1 error occurred:\n\t* Failed to join");
 
 		same("force-leave", "nobody");
 		this.two.kill();
 		eventually(() -> {
-			assertThat(this.java.call("members", "-status=failed").output()).contains("two");
+			assertThat(this.java.tryRun("members", "-status=failed").output()).contains("two");
 			same("members", "-status=failed");
 		});
-		assertThat(this.java.call("force-leave", "two").output()).isEmpty();
+		assertThat(this.java.tryRun("force-leave", "two").output()).isEmpty();
 		eventually(() -> {
-			assertThat(this.one.serf().call("members", "-status=left").output()).contains("two");
+			assertThat(this.one.serf().tryRun("members", "-status=left").output()).contains("two");
 			same("members", "-detailed");
 		});
-		assertThat(this.java.call("force-leave", "-prune", "two")).isEqualTo(new ProgramResult(0, ""));
+		assertThat(this.java.tryRun("force-leave", "-prune", "two")).isEqualTo(new ProgramResult(0, ""));
 		eventually(() -> {
-			assertThat(this.one.serf().call("members").output()).doesNotContain("two");
+			assertThat(this.one.serf().tryRun("members").output()).doesNotContain("two");
 			same("members");
 		});
 
-		ProgramResult leave = this.java.call("leave");
-		open(this.left, "the application to hear of the leave");
-		eventually(() -> assertThat(this.one.serf().call("members", "-status=left").output()).contains("java"));
-		assertThat(leave).isEqualTo(this.one.serf().call("leave"));
+		ProgramResult leave = this.java.tryRun("leave");
+		awaitLatch(this.left, "the application to hear of the leave");
+		eventually(() -> assertThat(this.one.serf().tryRun("members", "-status=left").output()).contains("java"));
+		assertThat(leave).isEqualTo(this.one.serf().tryRun("leave"));
 	}
 
 	@Test
 	void keysAreManaged() throws Exception {
 		start("", Keyring.ofBase64(List.of(KEY)), Map.of("encrypt_key", KEY));
 		eventuallySame("keys", "-list");
-		eventually(() -> assertThat(this.java.call("keys", "-install=" + OTHER_KEY)).isEqualTo(new ProgramResult(0, """
-				==> Installing key on all members...
-				==> Successfully installed key!
-				""")));
+		eventually(
+				() -> assertThat(this.java.tryRun("keys", "-install=" + OTHER_KEY)).isEqualTo(new ProgramResult(0, """
+						==> Installing key on all members...
+						==> Successfully installed key!
+						""")));
 		eventuallySame("keys", "-list");
 		eventuallySame("keys", "-install=" + OTHER_KEY);
 		eventuallySame("keys", "-use=" + OTHER_KEY);
 		eventuallySame("keys", "-remove=" + OTHER_KEY);
-		eventually(() -> assertThat(this.java.call("keys", "-remove=" + KEY)).isEqualTo(new ProgramResult(0, """
+		eventually(() -> assertThat(this.java.tryRun("keys", "-remove=" + KEY)).isEqualTo(new ProgramResult(0, """
 				==> Removing key on all members...
 				==> Successfully removed key!
 				""")));
 		eventuallySame("keys", "-use=" + KEY);
 		eventuallySame("keys", "-list");
-		eventually(() -> assertThat(this.java.call("keys", "-list").output()).contains(OTHER_KEY).doesNotContain(KEY));
+		eventually(
+				() -> assertThat(this.java.tryRun("keys", "-list").output()).contains(OTHER_KEY).doesNotContain(KEY));
 		same("members");
 		assertThat(String.join("\n", this.log.lines(AgentLog.Level.TRACE))).doesNotContain(KEY, OTHER_KEY);
 	}
@@ -207,8 +209,8 @@ class SerfToolTests {
 		same("members");
 		for (String command : List.of("members", "info", "leave", "reachability")) {
 			for (String wrong : List.of("", "wrong")) {
-				assertThat(new SerfTool(this.java.rpcAddress(), wrong).call(command)).as(command)
-					.isEqualTo(new SerfTool(this.one.rpcAddress(), wrong).call(command));
+				assertThat(new SerfTool(this.java.rpcAddress(), wrong).tryRun(command)).as(command)
+					.isEqualTo(new SerfTool(this.one.rpcAddress(), wrong).tryRun(command));
 			}
 		}
 		assertThat(this.left.getCount()).isOne();
@@ -218,7 +220,8 @@ class SerfToolTests {
 	void theMonitorShowsTheLog() throws Exception {
 		start("", Keyring.empty(), Map.of());
 		this.log.append(AgentLog.Level.INFO, "io.membership.cluster.internal.members.Members", "before", Instant.now());
-		TestProcess monitor = this.java.stream(this.folder.resolve("monitor.txt"), "monitor", "-log-level=info");
+		TestProcess monitor = this.java.startInBackground(this.folder.resolve("monitor.txt"), "monitor",
+				"-log-level=info");
 		this.open.add(monitor);
 		eventually(() -> assertThat(monitor.log()).contains("before"));
 		this.log.append(AgentLog.Level.DEBUG, "io.membership.cluster.internal.members.Members", "too fine",
@@ -243,10 +246,10 @@ class SerfToolTests {
 		this.cluster.start();
 		this.open.add(this.cluster);
 		InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-		RpcServer server = RpcServer.start(RpcServerConfig.at(anyPort, rpcKey), this.cluster, this.log,
+		RpcServer server = RpcServer.start(RpcServerConfig.of(anyPort, rpcKey), this.cluster, this.log,
 				new RpcApplication() {
 					@Override
-					public void left() {
+					public void onMemberLeft() {
 						SerfToolTests.this.left.countDown();
 					}
 
@@ -260,7 +263,7 @@ class SerfToolTests {
 		result(this.cluster.join(List.of(this.one.address(), this.two.address()), false), "the join");
 		eventually(() -> {
 			for (SerfTool tool : List.of(this.java, this.one.serf(), this.two.serf())) {
-				assertThat(tool.call("members", "-status=alive").output().lines()).hasSize(3);
+				assertThat(tool.tryRun("members", "-status=alive").output().lines()).hasSize(3);
 			}
 		});
 	}
@@ -288,8 +291,8 @@ class SerfToolTests {
 	}
 
 	private void same(String command, String... arguments) throws Exception {
-		assertThat(comparable(this.java.call(command, arguments))).as(command + " " + List.of(arguments))
-			.isEqualTo(comparable(this.one.serf().call(command, arguments)));
+		assertThat(comparable(this.java.tryRun(command, arguments))).as(command + " " + List.of(arguments))
+			.isEqualTo(comparable(this.one.serf().tryRun(command, arguments)));
 	}
 
 	/** Without what is in random order or measured: lines and tags sorted, no times. */

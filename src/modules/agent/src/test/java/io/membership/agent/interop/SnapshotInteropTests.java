@@ -98,10 +98,10 @@ class SnapshotInteropTests {
 
 	/** An agent writes what it has buffered only when it has something more to write. */
 	private void assertSnapshotKnowsEverybody(MemberProcess node) {
-		long heard = node.serf().json("info").at("/serf/event_time").asLong() - 1;
+		long heard = node.serf().runForJson("info").at("/serf/event_time").asLong() - 1;
 		eventually(() -> {
 			this.cluster.two().serf().run("event", "-coalesce=false", "tick");
-			String snapshot = node.text("snapshot");
+			String snapshot = node.readFile("snapshot");
 			for (MemberProcess other : this.cluster.all()) {
 				assertThat(snapshot).contains("alive: " + other.name() + " " + other.address() + "\n");
 			}

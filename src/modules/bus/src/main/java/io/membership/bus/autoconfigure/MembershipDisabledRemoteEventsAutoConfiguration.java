@@ -38,14 +38,14 @@ public final class MembershipDisabledRemoteEventsAutoConfiguration {
 
 		private static final Logger logger = LoggerFactory.getLogger(RemoteEvents.class);
 
-		private final Set<Class<?>> logged = ConcurrentHashMap.newKeySet();
+		private final Set<Class<?>> loggedTypes = ConcurrentHashMap.newKeySet();
 
 		@Override
 		public void onApplicationEvent(ApplicationEvent event) {
 			Class<?> type = ((event instanceof PayloadApplicationEvent<?> published) ? published.getPayload() : event)
 				.getClass();
 			if (type.isAnnotationPresent(RemoteEvent.class) && !(event instanceof ReceivedRemoteEvent)
-					&& this.logged.add(type)) {
+					&& this.loggedTypes.add(type)) {
 				logger.warn(
 						"Remote events of type {} reach only the listeners of this application. To send them to other "
 								+ "members, set membership.remote-events.enabled=true, which requires "

@@ -13,7 +13,7 @@ import io.membership.bus.internal.cache.MissedEvictionDetector;
 import io.membership.bus.internal.properties.RemoteEventsProperties;
 import io.membership.cluster.Cluster;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.PayloadConverter;
 import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.spring.internal.metrics.ClusterNameTag;
 import io.membership.spring.internal.observation.MessageObserver;
@@ -55,7 +55,7 @@ public final class MembershipRemoteEventsAutoConfiguration {
 
 	@Bean
 	RemoteEvents membershipRemoteEvents(ConfigurableApplicationContext context, ClusterRuntime runtime,
-			ObjectProvider<MessageObserver> observer, RemoteEventsProperties properties, Payloads payloads) {
+			ObjectProvider<MessageObserver> observer, RemoteEventsProperties properties, PayloadConverter payloads) {
 		ClassLoader classes = Objects.requireNonNullElse(context.getBeanFactory().getBeanClassLoader(),
 				getClass().getClassLoader());
 		return new RemoteEvents(context, runtime.cluster(), observer.getIfAvailable(() -> MessageObserver.NONE),

@@ -39,15 +39,15 @@ public final class MembershipRemoteRefreshAutoConfiguration {
 	static final class RemoteRefresh
 			implements ApplicationListener<PayloadApplicationEvent<ClusterRefreshEvent>>, AopInfrastructureBean {
 
-		private final ApplicationEventPublisher events;
+		private final ApplicationEventPublisher eventPublisher;
 
-		RemoteRefresh(ApplicationEventPublisher events) {
-			this.events = events;
+		RemoteRefresh(ApplicationEventPublisher eventPublisher) {
+			this.eventPublisher = eventPublisher;
 		}
 
 		@Override
 		public void onApplicationEvent(PayloadApplicationEvent<ClusterRefreshEvent> event) {
-			this.events.publishEvent(new RefreshEvent(this, event.getPayload(), "cluster refresh"));
+			this.eventPublisher.publishEvent(new RefreshEvent(this, event.getPayload(), "cluster refresh"));
 		}
 
 	}

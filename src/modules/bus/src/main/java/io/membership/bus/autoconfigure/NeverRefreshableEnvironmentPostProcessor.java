@@ -15,7 +15,7 @@ final class NeverRefreshableEnvironmentPostProcessor implements EnvironmentPostP
 
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-		NeverRefreshable.add(environment, application.getClassLoader(), RemoteEventsProperties.class.getName());
+		NeverRefreshable.addClasses(environment, application.getClassLoader(), RemoteEventsProperties.class.getName());
 	}
 
 }

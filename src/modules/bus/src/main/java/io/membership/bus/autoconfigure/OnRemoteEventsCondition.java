@@ -19,9 +19,9 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  */
 final class OnRemoteEventsCondition extends SpringBootCondition {
 
-	private static final Logger log = LoggerFactory.getLogger(OnRemoteEventsCondition.class);
+	private static final Logger logger = LoggerFactory.getLogger(OnRemoteEventsCondition.class);
 
-	private static final String ENABLED = "membership.remote-events.enabled";
+	private static final String ENABLED_PROPERTY = "membership.remote-events.enabled";
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
@@ -29,8 +29,8 @@ final class OnRemoteEventsCondition extends SpringBootCondition {
 		Set<String> caches = binder.bind("membership.remote-events.caches", Bindable.setOf(String.class))
 			.orElse(Set.of());
 		String obstacle = null;
-		if (!binder.bind(ENABLED, Boolean.class).orElse(!caches.isEmpty())) {
-			obstacle = ENABLED + " is false";
+		if (!binder.bind(ENABLED_PROPERTY, Boolean.class).orElse(!caches.isEmpty())) {
+			obstacle = ENABLED_PROPERTY + " is false";
 		}
 		else if (binder.bind("membership.protocol", Protocol.class).orElse(Protocol.SERF) != Protocol.SERF) {
 			obstacle = "membership.protocol is not serf";
@@ -39,7 +39,7 @@ final class OnRemoteEventsCondition extends SpringBootCondition {
 			return ConditionOutcome.match("remote events are enabled, or a cache is listed");
 		}
 		if (!caches.isEmpty()) {
-			log.warn("Evictions from the caches {} do not reach other members, because {}", caches, obstacle);
+			logger.warn("Evictions from the caches {} do not reach other members, because {}", caches, obstacle);
 		}
 		return ConditionOutcome.noMatch(obstacle);
 	}

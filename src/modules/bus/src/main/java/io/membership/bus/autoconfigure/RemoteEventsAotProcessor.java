@@ -22,7 +22,7 @@ import org.springframework.util.ClassUtils;
  */
 final class RemoteEventsAotProcessor implements BeanFactoryInitializationAotProcessor {
 
-	private final BindingReflectionHintsRegistrar binding = new BindingReflectionHintsRegistrar();
+	private final BindingReflectionHintsRegistrar bindingHintsRegistrar = new BindingReflectionHintsRegistrar();
 
 	@Override
 	public @Nullable BeanFactoryInitializationAotContribution processAheadOfTime(
@@ -39,8 +39,8 @@ final class RemoteEventsAotProcessor implements BeanFactoryInitializationAotProc
 			.stream()
 			.map((name) -> ClassUtils.resolveClassName(name, beans.getBeanClassLoader()))
 			.toArray(Class<?>[]::new);
-		return (generated, code) -> this.binding.registerReflectionHints(generated.getRuntimeHints().reflection(),
-				types);
+		return (generated, code) -> this.bindingHintsRegistrar
+			.registerReflectionHints(generated.getRuntimeHints().reflection(), types);
 	}
 
 }

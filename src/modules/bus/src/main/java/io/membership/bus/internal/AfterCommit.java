@@ -12,9 +12,11 @@ import org.springframework.util.ClassUtils;
  */
 final class AfterCommit {
 
-	private static final boolean TRANSACTIONS = isPresent("org.springframework.transaction.TransactionManager");
+	private static final boolean TRANSACTIONS_PRESENT = isClassPresent(
+			"org.springframework.transaction.TransactionManager");
 
-	private static final boolean REACTIVE = TRANSACTIONS && isPresent("reactor.core.publisher.Mono");
+	private static final boolean REACTIVE_TRANSACTIONS_PRESENT = TRANSACTIONS_PRESENT
+			&& isClassPresent("reactor.core.publisher.Mono");
 
 	private AfterCommit() {
 	}
@@ -25,14 +27,14 @@ final class AfterCommit {
 	 * transaction; {@code null} for none
 	 */
 	static void send(Message message, @Nullable Object source) {
-		boolean deferred = (REACTIVE && ReactiveSynchronization.defer(message, source))
-				|| (TRANSACTIONS && ThreadSynchronization.defer(message));
+		boolean deferred = (REACTIVE_TRANSACTIONS_PRESENT && ReactiveSynchronization.deferUntilCommit(message, source))
+				|| (TRANSACTIONS_PRESENT && ThreadSynchronization.deferUntilCommit(message));
 		if (!deferred) {
 			message.send();
 		}
 	}
 
-	private static boolean isPresent(String name) {
+	private static boolean isClassPresent(String name) {
 		return ClassUtils.isPresent(name, AfterCommit.class.getClassLoader());
 	}
 
@@ -45,12 +47,12 @@ final class AfterCommit {
 		/**
 		 * Sends the event, and logs a failure, which must not look like a failed commit.
 		 */
-		void committed();
+		void sendOrLogFailure();
 
 		/**
 		 * Called instead of sending the event if the transaction's outcome is unknown.
 		 */
-		void inDoubt();
+		void onUnknownOutcome();
 
 	}
 

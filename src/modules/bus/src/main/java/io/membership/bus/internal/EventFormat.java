@@ -8,7 +8,7 @@ import io.membership.internal.wire.ByteReader;
 import io.membership.internal.wire.ByteWriter;
 import io.membership.internal.wire.WireException;
 import io.membership.spring.JacksonPayloadCodec;
-import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.PayloadConverter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,31 +22,31 @@ final class EventFormat {
 	private static final int MAX_EVENT_BYTES = 1024 * 1024;
 
 	/** This module's events, which an application's codec need not support. */
-	private static final Set<String> BUILT_IN = Set.of(ClusterRefreshEvent.class.getName(),
+	private static final Set<String> BUILT_IN_EVENT_TYPES = Set.of(ClusterRefreshEvent.class.getName(),
 			"io.membership.bus.internal.cache.CacheEviction", "io.membership.bus.internal.cache.EvictionsMissed");
 
 	private static final String CACHE_PACKAGE = "io.membership.bus.internal.cache.";
 
 	/** Replaces that package on the wire, where names must not change. */
-	private static final String CACHE_PREFIX = "io.membership.bus.cache.";
+	private static final String CACHE_PACKAGE_ON_WIRE = "io.membership.bus.cache.";
 
-	private final Payloads json = new Payloads(new JacksonPayloadCodec());
+	private final PayloadConverter jsonPayloads = new PayloadConverter(new JacksonPayloadCodec());
 
-	private final Payloads payloads;
+	private final PayloadConverter applicationPayloads;
 
-	EventFormat(Payloads payloads) {
-		this.payloads = payloads;
+	EventFormat(PayloadConverter applicationPayloads) {
+		this.applicationPayloads = applicationPayloads;
 	}
 
 	/** Encodes an event, or throws an {@link IllegalArgumentException}. */
 	byte[] encode(Object event, @Nullable String traceParent) {
-		byte[] body = payloads(event.getClass()).encode(event);
+		byte[] body = payloadsFor(event.getClass()).encode(event);
 		if (body.length > MAX_EVENT_BYTES) {
 			throw new IllegalArgumentException(
 					"A remote event of " + body.length + " bytes is over the limit of " + MAX_EVENT_BYTES + " bytes");
 		}
-		String type = event.getClass().getName().replace(CACHE_PACKAGE, CACHE_PREFIX);
-		return new ByteWriter().text((TraceParent.orNull(traceParent) != null) ? type + " " + traceParent : type)
+		String type = event.getClass().getName().replace(CACHE_PACKAGE, CACHE_PACKAGE_ON_WIRE);
+		return new ByteWriter().text((TraceParent.validOrNull(traceParent) != null) ? type + " " + traceParent : type)
 			.raw(body)
 			.toByteArray();
 	}
@@ -59,13 +59,14 @@ final class EventFormat {
 	Decoded decode(byte[] message, RemoteEventTypes types) throws WireException {
 		ByteReader in = new ByteReader(message, 0);
 		String[] header = in.text(MAX_HEADER_BYTES).split(" ", 3);
-		Class<?> type = types.find(header[0].replace(CACHE_PREFIX, CACHE_PACKAGE));
-		return new Decoded(header[0], (type != null) ? payloads(type).decodeRequired(in.rest(), type) : null,
-				(header.length > 1) ? TraceParent.orNull(header[1]) : null);
+		Class<?> type = types.find(header[0].replace(CACHE_PACKAGE_ON_WIRE, CACHE_PACKAGE));
+		return new Decoded(header[0],
+				(type != null) ? payloadsFor(type).decodeRequired(in.readRemaining(), type) : null,
+				(header.length > 1) ? TraceParent.validOrNull(header[1]) : null);
 	}
 
-	private Payloads payloads(Class<?> type) {
-		return BUILT_IN.contains(type.getName()) ? this.json : this.payloads;
+	private PayloadConverter payloadsFor(Class<?> type) {
+		return BUILT_IN_EVENT_TYPES.contains(type.getName()) ? this.jsonPayloads : this.applicationPayloads;
 	}
 
 	/**

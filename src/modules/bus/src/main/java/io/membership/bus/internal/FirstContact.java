@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class FirstContact {
 
 	/** How long a publisher or a shutdown waits for the first contact. */
-	static final Duration WAIT = Duration.ofSeconds(5);
+	static final Duration MAX_BLOCKING_TIME = Duration.ofSeconds(5);
 
 	/** How long messages are held if nothing waits for them. */
-	private static final Duration HOLD = Duration.ofSeconds(30);
+	private static final Duration MAX_HOLD_TIME = Duration.ofSeconds(30);
 
 	private static final long POLL_NANOS = 20_000_000L;
 
@@ -28,51 +28,52 @@ final class FirstContact {
 
 	private final NodeRuntime runtime;
 
-	private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
+	private final CompletableFuture<@Nullable Void> holdEnded = new CompletableFuture<>();
 
-	private boolean missing;
+	private boolean awaitingContact;
 
-	private long deadline;
+	private long holdDeadlineNanos;
 
 	FirstContact(Cluster cluster) {
 		this.cluster = InternalCluster.of(cluster);
 		this.runtime = InternalCluster.of(cluster).runtime();
-		this.missing = !cluster.memberlist().config().seeds().isEmpty();
-		this.deadline = this.runtime.nanoTime() + HOLD.toNanos();
+		this.awaitingContact = !cluster.memberlist().config().seeds().isEmpty();
+		this.holdDeadlineNanos = this.runtime.nanoTime() + MAX_HOLD_TIME.toNanos();
 	}
 
 	/** Polls until another member is present or the time is up. */
-	void start() {
-		if (!this.ended.isDone() && isIsolated() && this.missing && this.runtime.nanoTime() - this.deadline < 0) {
-			this.runtime.schedule(POLL_NANOS, this::start);
+	void pollForContact() {
+		if (!this.holdEnded.isDone() && isIsolated() && this.awaitingContact
+				&& this.runtime.nanoTime() - this.holdDeadlineNanos < 0) {
+			this.runtime.schedule(POLL_NANOS, this::pollForContact);
 		}
 		else {
-			this.ended.complete(null);
+			this.holdEnded.complete(null);
 		}
 	}
 
 	/** Returns a future that completes on the event loop when holding ends. */
-	CompletableFuture<?> ended() {
-		return this.ended;
+	CompletableFuture<?> holdEnded() {
+		return this.holdEnded;
 	}
 
-	/** Limits the remaining time to {@link #WAIT}. */
-	void hurry() {
-		long limit = this.runtime.nanoTime() + WAIT.toNanos();
-		if (limit - this.deadline < 0) {
-			this.deadline = limit;
+	/** Limits the remaining time to {@link #MAX_BLOCKING_TIME}. */
+	void shortenDeadline() {
+		long limit = this.runtime.nanoTime() + MAX_BLOCKING_TIME.toNanos();
+		if (limit - this.holdDeadlineNanos < 0) {
+			this.holdDeadlineNanos = limit;
 		}
 	}
 
 	/** Returns whether other members are expected, but none is present. */
 	boolean isIsolated() {
-		if (!this.missing && this.cluster.metrics().members(MemberStatus.FAILED) == 0) {
+		if (!this.awaitingContact && this.cluster.metrics().members(MemberStatus.FAILED) == 0) {
 			return false;
 		}
 		boolean alone = this.cluster.allMembers()
 			.stream()
 			.noneMatch((member) -> member.isPresent() && !member.name().equals(this.cluster.name()));
-		this.missing &= alone;
+		this.awaitingContact &= alone;
 		return alone;
 	}
 

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class MessageChannel {
 
 	/** Maximum number of messages pending for the receiver. */
-	static final int WAITING_MESSAGES = 10_000;
+	static final int MAX_PENDING_MESSAGES = 10_000;
 
 	/** Longer than a stuck receiver can delay its senders. */
 	private static final Duration SEND_TIMEOUT = Duration.ofSeconds(10);
@@ -33,7 +33,7 @@ public final class MessageChannel {
 
 	private final NodeRuntime runtime;
 
-	private final Losses losses = new Losses();
+	private final LossTracker lossTracker = new LossTracker();
 
 	private final Mailbox<Delivery> mailbox;
 
@@ -42,11 +42,12 @@ public final class MessageChannel {
 	private MessageChannel(Cluster cluster, Receiver receiver) {
 		this.runtime = InternalCluster.of(cluster).runtime();
 		// a mailbox that is not backlogged, so at most half full, must hold any message
-		long bytes = Math.max(Mailbox.Limits.of(WAITING_MESSAGES, InternalCluster.of(cluster).memory()).bytes(),
+		long bytes = Math.max(Mailbox.Limits.of(MAX_PENDING_MESSAGES, InternalCluster.of(cluster).memory()).bytes(),
 				2L * Topic.MAX_MESSAGE_BYTES);
 		this.mailbox = new Mailbox<>(receiver.getClass().getName(),
-				(delivery) -> this.losses.deliver(delivery, receiver), (work) -> this.runtime.blocking().execute(work),
-				new Mailbox.Limits(WAITING_MESSAGES, bytes), this.losses,
+				(delivery) -> this.lossTracker.deliver(delivery, receiver),
+				(work) -> this.runtime.blockingExecutor().execute(work),
+				new Mailbox.Limits(MAX_PENDING_MESSAGES, bytes), this.lossTracker,
 				InternalCluster.of(cluster).metrics().listeners(), this.runtime::nanoTime);
 		this.mailbox.pause();
 		this.outbox = new Outbox(cluster);
@@ -63,7 +64,7 @@ public final class MessageChannel {
 		Topic.Listener listener = channel.new Listener();
 		channel.runtime.execute(() -> channel.outbox
 			.open(InternalChannels.of(Channels.of(cluster)).topics().open(name, Topic.Kind.EVENTS, listener)));
-		cluster.whenShutDown(channel.outbox::abandon);
+		cluster.whenShutDown(channel.outbox::discardUnsentMessages);
 		return channel;
 	}
 
@@ -101,16 +102,16 @@ public final class MessageChannel {
 	 * Makes the other members report the loss of one message, which this member could not
 	 * send. Never blocks. On the wire, this is an empty message.
 	 */
-	void skip() {
-		this.outbox.addEmpty();
+	void sendLossMarker() {
+		this.outbox.enqueueLossMarker();
 	}
 
 	/**
 	 * Waits a few seconds for the first join if messages are held for it.
 	 * @return completes on the event loop when no message is held any longer
 	 */
-	CompletableFuture<?> released() {
-		return this.outbox.released();
+	CompletableFuture<?> whenHeldMessagesReleased() {
+		return this.outbox.whenHeldMessagesReleased();
 	}
 
 	/**
@@ -141,9 +142,9 @@ public final class MessageChannel {
 	private final class Listener implements Topic.Listener {
 
 		@Override
-		public void message(Topic.Delivery message) {
+		public void onMessage(Topic.Delivery message) {
 			if (message.payload().length == 0) {
-				lost(message.sender(), 1);
+				onMessagesLost(message.sender(), 1);
 			}
 			else {
 				MessageChannel.this.mailbox.put(new Delivery(message.sender(), message.payload()));
@@ -151,8 +152,8 @@ public final class MessageChannel {
 		}
 
 		@Override
-		public void lost(String sender, long count) {
-			MessageChannel.this.mailbox.put(MessageChannel.this.losses.of(sender, count));
+		public void onMessagesLost(String sender, long count) {
+			MessageChannel.this.mailbox.put(MessageChannel.this.lossTracker.recordLoss(sender, count));
 		}
 
 		@Override
@@ -170,14 +171,14 @@ public final class MessageChannel {
 		 * @param member the name of the sender, untrusted text
 		 * @param content the message, untrusted bytes
 		 */
-		void received(String member, byte[] content);
+		void onMessage(String member, byte[] content);
 
 		/**
 		 * Called when messages can no longer be delivered to this member.
 		 * @param member the name of the sender, untrusted text
 		 * @param count the number of lost messages
 		 */
-		void lost(String member, long count);
+		void onMessagesLost(String member, long count);
 
 	}
 
@@ -194,23 +195,23 @@ public final class MessageChannel {
 	 * Counts lost messages (never received, or dropped for lack of space) until the
 	 * receiver is notified, with one call per sender.
 	 */
-	private static final class Losses implements Mailbox.Rule<Delivery> {
+	private static final class LossTracker implements Mailbox.OverflowPolicy<Delivery> {
 
-		private final ConcurrentMap<String, Long> counts = new ConcurrentHashMap<>();
+		private final ConcurrentMap<String, Long> lostCountsBySender = new ConcurrentHashMap<>();
 
-		private Delivery of(String member, long count) {
-			this.counts.merge(member, count, Long::sum);
+		private Delivery recordLoss(String member, long count) {
+			this.lostCountsBySender.merge(member, count, Long::sum);
 			return new Delivery(member, null);
 		}
 
 		private void deliver(Delivery delivery, Receiver receiver) {
 			if (delivery.content() != null) {
-				receiver.received(delivery.member(), delivery.content());
+				receiver.onMessage(delivery.member(), delivery.content());
 				return;
 			}
-			Long count = this.counts.remove(delivery.member());
+			Long count = this.lostCountsBySender.remove(delivery.member());
 			if (count != null) {
-				receiver.lost(delivery.member(), count);
+				receiver.onMessagesLost(delivery.member(), count);
 			}
 		}
 
@@ -220,13 +221,13 @@ public final class MessageChannel {
 		}
 
 		@Override
-		public long bytes(Delivery delivery) {
+		public long sizeInBytes(Delivery delivery) {
 			return (delivery.content() != null) ? delivery.content().length : 0;
 		}
 
 		@Override
-		public Delivery dropped(Delivery delivery) {
-			return of(delivery.member(), 1);
+		public Delivery dropNotification(Delivery delivery) {
+			return recordLoss(delivery.member(), 1);
 		}
 
 		@Override

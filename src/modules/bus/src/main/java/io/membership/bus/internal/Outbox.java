@@ -13,7 +13,7 @@ import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.internal.InternalCluster;
-import io.membership.internal.runtime.Backlog;
+import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,7 +31,7 @@ final class Outbox {
 	private static final long MAX_BYTES = 512 * 1024;
 
 	/** Estimated memory of a waiting message, excluding its content. */
-	private static final int OVERHEAD = 128;
+	private static final int MESSAGE_OVERHEAD_BYTES = 128;
 
 	private static final long RETRY_NANOS = 50_000_000L;
 
@@ -39,29 +39,29 @@ final class Outbox {
 
 	private final NodeRuntime runtime;
 
-	private final FirstContact contact;
+	private final FirstContact firstContact;
 
 	/** Counts the messages in {@link #queue}; the topic counts its own. */
-	private final Backlog backlog;
+	private final BacklogCounter backlog;
 
 	private final ReentrantLock lock = new ReentrantLock();
 
-	private final Condition room = this.lock.newCondition();
+	private final Condition notFull = this.lock.newCondition();
 
 	/** The messages that the topic has not accepted yet. */
 	private final Deque<byte[]> queue = new ArrayDeque<>();
 
-	private final CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
+	private final CompletableFuture<@Nullable Void> closeCompleted = new CompletableFuture<>();
 
 	/** Confined to the event loop. */
 	private @Nullable Topic topic;
 
-	private long bytes;
+	private long unsentBytes;
 
-	private int unsent;
+	private int unsentMessages;
 
 	/** The latest messages that were sent while no other member was reachable. */
-	private long isolated;
+	private long messagesSentWhileIsolated;
 
 	/** Initially set, so that messages are held. */
 	private boolean draining = true;
@@ -70,26 +70,26 @@ final class Outbox {
 
 	Outbox(Cluster cluster) {
 		this.runtime = InternalCluster.of(cluster).runtime();
-		this.contact = new FirstContact(cluster);
+		this.firstContact = new FirstContact(cluster);
 		this.backlog = InternalChannels.of(Channels.of(cluster)).topics().backlog();
 	}
 
 	/** Sets the topic, on the event loop and before any other task of this outbox. */
 	void open(Topic opened) {
 		this.topic = opened;
-		this.contact.ended().thenRun(() -> locked(this::drain));
-		this.contact.start();
+		this.firstContact.holdEnded().thenRun(() -> runWithLock(this::drainToTopic));
+		this.firstContact.pollForContact();
 	}
 
 	/** Completes on the event loop when no message waits for the first contact. */
-	CompletableFuture<?> released() {
+	CompletableFuture<?> whenHeldMessagesReleased() {
 		this.lock.lock();
 		try {
 			if (this.queue.isEmpty()) {
 				return CompletableFuture.completedFuture(null);
 			}
-			this.runtime.execute(this.contact::hurry);
-			return this.contact.ended().copy();
+			this.runtime.execute(this.firstContact::shortenDeadline);
+			return this.firstContact.holdEnded().copy();
 		}
 		finally {
 			this.lock.unlock();
@@ -105,16 +105,16 @@ final class Outbox {
 		this.lock.lock();
 		try {
 			long left = timeout.toNanos();
-			while (!this.closed && this.bytes >= MAX_BYTES) {
+			while (!this.closed && this.unsentBytes >= MAX_BYTES) {
 				if (left <= 0) {
 					return false;
 				}
-				left = this.room.awaitNanos(left);
+				left = this.notFull.awaitNanos(left);
 			}
 			if (this.closed) {
 				throw new IllegalStateException("The message was not sent: this member is shutting down");
 			}
-			add(message);
+			enqueueMessage(message);
 			return true;
 		}
 		catch (InterruptedException ex) {
@@ -127,100 +127,100 @@ final class Outbox {
 	}
 
 	/** Queues an empty message even if there is no room. */
-	void addEmpty() {
-		locked(() -> {
+	void enqueueLossMarker() {
+		runWithLock(() -> {
 			if (!this.closed) {
-				add(new byte[0]);
+				enqueueMessage(new byte[0]);
 			}
 		});
 	}
 
-	private void add(byte[] message) {
+	private void enqueueMessage(byte[] message) {
 		this.queue.add(message);
 		this.backlog.add(message.length);
-		this.bytes += message.length + OVERHEAD;
-		this.unsent++;
-		if (this.bytes >= MAX_BYTES && !this.contact.ended().isDone()) {
-			this.runtime.execute(this.contact::hurry);
+		this.unsentBytes += message.length + MESSAGE_OVERHEAD_BYTES;
+		this.unsentMessages++;
+		if (this.unsentBytes >= MAX_BYTES && !this.firstContact.holdEnded().isDone()) {
+			this.runtime.execute(this.firstContact::shortenDeadline);
 		}
 		startDraining();
 	}
 
 	/** Accepts no more messages; the result completes when all were acknowledged. */
 	CompletableFuture<?> close() {
-		locked(() -> {
+		runWithLock(() -> {
 			if (!this.closed) {
 				this.closed = true;
-				this.room.signalAll();
+				this.notFull.signalAll();
 				startDraining();
 				this.runtime.execute(() -> {
 					Objects.requireNonNull(this.topic).close();
-					this.contact.ended().complete(null);
+					this.firstContact.holdEnded().complete(null);
 				});
 			}
 		});
-		return this.done;
+		return this.closeCompleted;
 	}
 
 	/** Called when the member has shut down, after which nothing can be sent. */
-	void abandon() {
-		locked(() -> {
-			if (this.unsent > 0) {
-				logger.warn("{} remote events were not sent because this member has shut down", this.unsent);
+	void discardUnsentMessages() {
+		runWithLock(() -> {
+			if (this.unsentMessages > 0) {
+				logger.warn("{} remote events were not sent because this member has shut down", this.unsentMessages);
 			}
 			this.closed = true;
 			this.queue.forEach((message) -> this.backlog.remove(message.length));
 			this.queue.clear();
-			this.room.signalAll();
+			this.notFull.signalAll();
 		});
-		this.done.complete(null);
+		this.closeCompleted.complete(null);
 	}
 
 	private void startDraining() {
 		if (!this.draining) {
 			this.draining = true;
-			this.runtime.execute(() -> locked(this::drain));
+			this.runtime.execute(() -> runWithLock(this::drainToTopic));
 		}
 	}
 
-	private void drain() {
+	private void drainToTopic() {
 		Topic open = Objects.requireNonNull(this.topic);
-		boolean alone = this.contact.isIsolated();
+		boolean alone = this.firstContact.isIsolated();
 		while (!this.queue.isEmpty()) {
 			byte[] message = this.queue.element();
-			int size = message.length + OVERHEAD;
-			if (!open.send(message, () -> locked(() -> release(size)))) {
+			int size = message.length + MESSAGE_OVERHEAD_BYTES;
+			if (!open.send(message, () -> runWithLock(() -> onMessageSent(size)))) {
 				// its queue is smaller than this one only if memory is very limited
-				this.runtime.schedule(RETRY_NANOS, () -> locked(this::drain));
+				this.runtime.schedule(RETRY_NANOS, () -> runWithLock(this::drainToTopic));
 				return;
 			}
 			this.queue.remove();
 			this.backlog.remove(message.length);
-			this.isolated++;
+			this.messagesSentWhileIsolated++;
 		}
-		this.isolated = alone ? this.isolated : 0;
+		this.messagesSentWhileIsolated = alone ? this.messagesSentWhileIsolated : 0;
 		this.draining = false;
 		if (this.closed) {
-			if (this.isolated > 0) {
+			if (this.messagesSentWhileIsolated > 0) {
 				logger
 					.warn("Shutting down with {} remote events and cache evictions that were published while no other "
-							+ "member was reachable. Other members may miss them", this.isolated);
+							+ "member was reachable. Other members may miss them", this.messagesSentWhileIsolated);
 			}
-			open.flush(() -> this.runtime.blocking().execute(() -> this.done.complete(null)));
+			open.flush(() -> this.runtime.blockingExecutor().execute(() -> this.closeCompleted.complete(null)));
 		}
 	}
 
-	private void release(int size) {
-		boolean wasFull = this.bytes >= MAX_BYTES;
-		this.bytes -= size;
-		this.unsent--;
-		if (wasFull && this.bytes < MAX_BYTES) {
+	private void onMessageSent(int size) {
+		boolean wasFull = this.unsentBytes >= MAX_BYTES;
+		this.unsentBytes -= size;
+		this.unsentMessages--;
+		if (wasFull && this.unsentBytes < MAX_BYTES) {
 			// after the other messages of this turn, so that a publisher wakes up once
-			this.runtime.execute(() -> locked(this.room::signalAll));
+			this.runtime.execute(() -> runWithLock(this.notFull::signalAll));
 		}
 	}
 
-	private void locked(Runnable work) {
+	private void runWithLock(Runnable work) {
 		this.lock.lock();
 		try {
 			work.run();

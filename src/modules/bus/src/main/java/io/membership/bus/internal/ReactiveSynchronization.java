@@ -23,7 +23,7 @@ final class ReactiveSynchronization implements TransactionSynchronization {
 	}
 
 	/** Returns {@code false} if there is no commit to wait for. */
-	static boolean defer(Message message, @Nullable Object source) {
+	static boolean deferUntilCommit(Message message, @Nullable Object source) {
 		if (source instanceof TransactionContext context) {
 			TransactionSynchronizationManager transaction = new TransactionSynchronizationManager(context);
 			if (transaction.isSynchronizationActive() && transaction.isActualTransactionActive()) {
@@ -40,7 +40,9 @@ final class ReactiveSynchronization implements TransactionSynchronization {
 			return Mono.empty();
 		}
 		// back pressure must not block the database driver's event loop
-		return Mono.<Void>fromRunnable((status == STATUS_COMMITTED) ? this.message::committed : this.message::inDoubt)
+		return Mono
+			.<Void>fromRunnable(
+					(status == STATUS_COMMITTED) ? this.message::sendOrLogFailure : this.message::onUnknownOutcome)
 			.subscribeOn(Schedulers.boundedElastic());
 	}
 

@@ -2,7 +2,7 @@ package io.membership.bus.internal;
 
 import io.membership.bus.RemoteEvent;
 import io.membership.cluster.Cluster;
-import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.PayloadConverter;
 
 /**
  * Sends remote events from a member that has no application context, such as a member of
@@ -15,9 +15,9 @@ public final class RemoteEventSender {
 	private final MessageChannel channel;
 
 	/** Opens the channel of remote events on a running member. */
-	public RemoteEventSender(Cluster cluster, Payloads payloads) {
+	public RemoteEventSender(Cluster cluster, PayloadConverter payloads) {
 		this.format = new EventFormat(payloads);
-		this.channel = MessageChannel.open(RemoteEvents.CHANNEL, cluster, new Discard());
+		this.channel = MessageChannel.open(RemoteEvents.CHANNEL_NAME, cluster, new DiscardingReceiver());
 		this.channel.resume();
 	}
 
@@ -32,14 +32,14 @@ public final class RemoteEventSender {
 		this.channel.send(this.format.encode(event, null));
 	}
 
-	private static final class Discard implements MessageChannel.Receiver {
+	private static final class DiscardingReceiver implements MessageChannel.Receiver {
 
 		@Override
-		public void received(String member, byte[] content) {
+		public void onMessage(String member, byte[] content) {
 		}
 
 		@Override
-		public void lost(String member, long count) {
+		public void onMessagesLost(String member, long count) {
 		}
 
 	}

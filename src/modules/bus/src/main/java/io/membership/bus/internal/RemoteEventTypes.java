@@ -24,29 +24,29 @@ import org.springframework.util.function.SingletonSupplier;
 public final class RemoteEventTypes {
 
 	/** A class loader keeps a lock for every name that it was ever asked for. */
-	private static final int MAX_UNKNOWN = 1000;
+	private static final int MAX_UNKNOWN_NAMES = 1000;
 
-	private final ClassLoader classes;
+	private final ClassLoader classLoader;
 
 	private final List<String> packages;
 
-	private final Map<String, Class<?>> known = new ConcurrentHashMap<>();
+	private final Map<String, Class<?>> typesByName = new ConcurrentHashMap<>();
 
-	private final Set<String> unknown = ConcurrentHashMap.newKeySet();
+	private final Set<String> unknownNames = ConcurrentHashMap.newKeySet();
 
 	/** The only names that are loaded after too many unknown ones. */
-	private final SingletonSupplier<Set<String>> scanned;
+	private final SingletonSupplier<Set<String>> scannedNames;
 
 	/**
 	 * Creates the allowlist.
-	 * @param classes the class loader for event types
+	 * @param classLoader the class loader for event types
 	 * @param packages the names of packages (including their subpackages) or of
 	 * individual types
 	 */
-	public RemoteEventTypes(ClassLoader classes, List<String> packages) {
-		this.classes = classes;
+	public RemoteEventTypes(ClassLoader classLoader, List<String> packages) {
+		this.classLoader = classLoader;
 		this.packages = List.copyOf(packages);
-		this.scanned = SingletonSupplier.of(() -> scan(this.packages, classes));
+		this.scannedNames = SingletonSupplier.of(() -> scan(this.packages, classLoader));
 	}
 
 	/**
@@ -76,27 +76,27 @@ public final class RemoteEventTypes {
 	 * @return the type, or {@code null} if it is not allowed or not on the class path
 	 */
 	@Nullable Class<?> find(String name) {
-		Class<?> type = this.known.get(name);
+		Class<?> type = this.typesByName.get(name);
 		if (type == null && this.packages.stream().anyMatch((it) -> name.equals(it) || name.startsWith(it + "."))) {
-			boolean full = this.unknown.size() >= MAX_UNKNOWN;
+			boolean full = this.unknownNames.size() >= MAX_UNKNOWN_NAMES;
 			// a native image has no class path to scan
-			if (full && !NativeDetector.inNativeImage() && !this.scanned.obtain().contains(name)) {
+			if (full && !NativeDetector.inNativeImage() && !this.scannedNames.obtain().contains(name)) {
 				return null;
 			}
-			type = load(name);
+			type = loadEventType(name);
 			if (type != null) {
-				this.known.put(name, type);
+				this.typesByName.put(name, type);
 			}
 			else if (!full) {
-				this.unknown.add(name);
+				this.unknownNames.add(name);
 			}
 		}
 		return type;
 	}
 
-	private @Nullable Class<?> load(String name) {
+	private @Nullable Class<?> loadEventType(String name) {
 		try {
-			Class<?> type = Class.forName(name, false, this.classes);
+			Class<?> type = Class.forName(name, false, this.classLoader);
 			return isRemote(type) ? type : null;
 		}
 		catch (ClassNotFoundException | LinkageError ex) {

@@ -16,7 +16,7 @@ import io.membership.internal.SafeText;
 import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.WireException;
-import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.PayloadConverter;
 import io.membership.spring.internal.lifecycle.MembershipLifecycle;
 import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
 import io.membership.spring.internal.observation.MessageObserver;
@@ -42,23 +42,23 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	private static final Logger logger = LoggerFactory.getLogger(RemoteEvents.class);
 
-	static final String CHANNEL = "remote-events";
+	static final String CHANNEL_NAME = "remote-events";
 
-	private static final int MAX_EARLY_BYTES = 4 * 1024 * 1024;
+	private static final int MAX_BYTES_BEFORE_START = 4 * 1024 * 1024;
 
-	private static final int MAX_IGNORED = 100;
+	private static final int MAX_IGNORED_TYPES = 100;
 
 	private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(5);
 
 	/** Ignored types, so that each is logged only once. */
-	private final Set<String> ignored = ConcurrentHashMap.newKeySet();
+	private final Set<String> ignoredTypes = ConcurrentHashMap.newKeySet();
 
 	/** Events from the initialization of beans. Also guards the next three fields. */
-	private final List<Outgoing> early = new ArrayList<>();
+	private final List<OutgoingEvent> eventsBeforeStart = new ArrayList<>();
 
-	private long earlyBytes;
+	private long bytesBeforeStart;
 
-	private int earlyLost;
+	private int eventsDroppedBeforeStart;
 
 	private volatile boolean started;
 
@@ -70,48 +70,49 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	private final MessageObserver observer;
 
-	private final RemoteEventTypes types;
+	private final RemoteEventTypes allowedTypes;
 
 	private volatile @Nullable MessageChannel channel;
 
-	private volatile boolean refreshed;
+	private volatile boolean contextRefreshed;
 
-	public RemoteEvents(ApplicationContext context, Cluster cluster, MessageObserver observer, RemoteEventTypes types,
-			Payloads payloads) {
+	public RemoteEvents(ApplicationContext context, Cluster cluster, MessageObserver observer,
+			RemoteEventTypes allowedTypes, PayloadConverter payloads) {
 		super(MembershipTransportLifecycle.PHASE + 1);
 		this.context = context;
 		this.cluster = cluster;
 		this.observer = observer;
-		this.types = types;
+		this.allowedTypes = allowedTypes;
 		this.format = new EventFormat(payloads);
 	}
 
 	@Override
 	public void start() {
-		MessageChannel opened = MessageChannel.open(CHANNEL, this.cluster, new Receiver());
-		synchronized (this.early) {
+		MessageChannel opened = MessageChannel.open(CHANNEL_NAME, this.cluster, new Receiver());
+		synchronized (this.eventsBeforeStart) {
 			this.channel = opened;
-			this.early.forEach(Outgoing::committed);
-			this.early.clear();
-			for (; this.earlyLost > 0; this.earlyLost--) {
-				opened.skip();
+			this.eventsBeforeStart.forEach(OutgoingEvent::sendOrLogFailure);
+			this.eventsBeforeStart.clear();
+			for (; this.eventsDroppedBeforeStart > 0; this.eventsDroppedBeforeStart--) {
+				opened.sendLossMarker();
 			}
 			this.started = true;
 		}
-		if (this.refreshed) {
+		if (this.contextRefreshed) {
 			opened.resume();
 		}
 	}
 
 	@Override
-	protected CompletableFuture<?> end() {
+	protected CompletableFuture<?> stopAsync() {
 		MessageChannel open = this.channel;
 		this.channel = null;
-		return (open != null) ? Futures.within(open.close(), FLUSH_TIMEOUT) : CompletableFuture.completedFuture(null);
+		return (open != null) ? Futures.withTimeout(open.close(), FLUSH_TIMEOUT)
+				: CompletableFuture.completedFuture(null);
 	}
 
 	@Override
-	protected void endFailed(Throwable failure) {
+	protected void onStopFailure(Throwable failure) {
 		logger.warn("Not all members have acknowledged the last remote events within {}; some may miss them",
 				FLUSH_TIMEOUT);
 	}
@@ -144,7 +145,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 			send(published.getPayload(), published.getSource());
 		}
 		else if (event instanceof ContextRefreshedEvent refresh && refresh.getApplicationContext() == this.context) {
-			this.refreshed = true;
+			this.contextRefreshed = true;
 			MessageChannel open = this.channel;
 			if (open != null) {
 				open.resume();
@@ -159,23 +160,25 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	private void awaitJoin() {
 		MessageChannel open = this.channel;
 		if (open != null) {
-			Futures.within(open.released(), FirstContact.WAIT).exceptionally((timeout) -> null).join();
+			Futures.withTimeout(open.whenHeldMessagesReleased(), FirstContact.MAX_BLOCKING_TIME)
+				.exceptionally((timeout) -> null)
+				.join();
 		}
 	}
 
 	/** Keeps an event until the first start; returns {@code false} after that. */
-	private boolean keep(Outgoing event) {
-		synchronized (this.early) {
+	private boolean bufferUntilStarted(OutgoingEvent event) {
+		synchronized (this.eventsBeforeStart) {
 			if (this.started || this.channel != null) {
 				return false;
 			}
-			this.earlyBytes += event.message.length;
-			if (this.earlyBytes <= MAX_EARLY_BYTES) {
-				this.early.add(event);
+			this.bytesBeforeStart += event.message.length;
+			if (this.bytesBeforeStart <= MAX_BYTES_BEFORE_START) {
+				this.eventsBeforeStart.add(event);
 			}
-			else if (this.earlyLost++ == 0) {
+			else if (this.eventsDroppedBeforeStart++ == 0) {
 				logger.warn("More than {} bytes of remote events were published before this member started. "
-						+ "The other members report the remaining ones as lost", MAX_EARLY_BYTES);
+						+ "The other members report the remaining ones as lost", MAX_BYTES_BEFORE_START);
 			}
 			return true;
 		}
@@ -193,23 +196,23 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	private void send(Object event, @Nullable Object source) {
 		String type = event.getClass().getName();
-		this.observer.publish(type, (traceParent) -> {
-			AfterCommit.send(new Outgoing(type, this.format.encode(event, traceParent)), source);
+		this.observer.observePublish(type, (traceParent) -> {
+			AfterCommit.send(new OutgoingEvent(type, this.format.encode(event, traceParent)), source);
 			return CompletableFuture.completedFuture(null);
 		}).join();
 	}
 
-	private void publish(String member, EventFormat.Decoded decoded) {
+	private void publishReceivedEvent(String member, EventFormat.Decoded decoded) {
 		String name = decoded.type();
 		Object event = decoded.event();
 		if (event != null) {
-			this.observer.process(new HandledMessage(ObservedMessageType.EVENT, name,
+			this.observer.observeHandler(new HandledMessage(ObservedMessageType.EVENT, name,
 					"ApplicationEventPublisher.publishEvent", decoded.traceParent()), () -> {
 						this.context.publishEvent(new ReceivedRemoteEvent<>(this, member, event));
 						return CompletableFuture.completedFuture(null);
 					});
 		}
-		else if (this.ignored.size() < MAX_IGNORED && this.ignored.add(name)) {
+		else if (this.ignoredTypes.size() < MAX_IGNORED_TYPES && this.ignoredTypes.add(name)) {
 			logger.info(
 					"Ignoring remote events of type {} from {}: the type is not in "
 							+ "membership.remote-events.packages or is not annotated with @RemoteEvent",
@@ -217,20 +220,20 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 		}
 	}
 
-	private final class Outgoing implements AfterCommit.Message {
+	private final class OutgoingEvent implements AfterCommit.Message {
 
 		private final String type;
 
 		private final byte[] message;
 
-		private Outgoing(String type, byte[] message) {
+		private OutgoingEvent(String type, byte[] message) {
 			this.type = type;
 			this.message = message;
 		}
 
 		@Override
 		public void send() {
-			if (!RemoteEvents.this.started && keep(this)) {
+			if (!RemoteEvents.this.started && bufferUntilStarted(this)) {
 				return;
 			}
 			MessageChannel open = RemoteEvents.this.channel;
@@ -242,13 +245,13 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 				open.send(this.message);
 			}
 			catch (IllegalStateException ex) {
-				open.skip();
+				open.sendLossMarker();
 				throw ex;
 			}
 		}
 
 		@Override
-		public void committed() {
+		public void sendOrLogFailure() {
 			try {
 				send();
 			}
@@ -258,12 +261,12 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 		}
 
 		@Override
-		public void inDoubt() {
+		public void onUnknownOutcome() {
 			logger.warn("Remote event of type {} was not sent because the outcome of its transaction is unknown. "
 					+ "The other members report it as lost", this.type);
 			MessageChannel open = RemoteEvents.this.channel;
 			if (open != null) {
-				open.skip();
+				open.sendLossMarker();
 			}
 		}
 
@@ -271,35 +274,35 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	private final class Receiver implements MessageChannel.Receiver {
 
-		private final InternalCluster local = InternalCluster.of(RemoteEvents.this.cluster);
+		private final InternalCluster internalCluster = InternalCluster.of(RemoteEvents.this.cluster);
 
-		private final RateLimit decodeWarnings = new RateLimit(Duration.ofMinutes(1));
+		private final RateLimit decodeWarningRateLimit = new RateLimit(Duration.ofMinutes(1));
 
-		private final RateLimit lossWarnings = new RateLimit(Duration.ofMinutes(1));
+		private final RateLimit lossWarningRateLimit = new RateLimit(Duration.ofMinutes(1));
 
 		@Override
-		public void received(String member, byte[] content) {
+		public void onMessage(String member, byte[] content) {
 			EventFormat.Decoded decoded;
 			try {
-				decoded = RemoteEvents.this.format.decode(content, RemoteEvents.this.types);
+				decoded = RemoteEvents.this.format.decode(content, RemoteEvents.this.allowedTypes);
 			}
 			catch (WireException | RuntimeException | LinkageError ex) {
-				lost(member, 1);
-				this.local.metrics().listeners().failed(ex);
-				if (this.decodeWarnings.tryAcquire(this.local.runtime().nanoTime())) {
+				onMessagesLost(member, 1);
+				this.internalCluster.metrics().listeners().recordFailure(ex);
+				if (this.decodeWarningRateLimit.tryAcquire(this.internalCluster.runtime().nanoTime())) {
 					logger.warn("Cannot decode a remote event from '{}' ({} similar warnings suppressed)",
-							SafeText.of(member), this.decodeWarnings.takeSuppressed(), ex);
+							SafeText.of(member), this.decodeWarningRateLimit.takeSuppressed(), ex);
 				}
 				return;
 			}
-			publish(member, decoded);
+			publishReceivedEvent(member, decoded);
 		}
 
 		@Override
-		public void lost(String member, long count) {
-			if (this.lossWarnings.tryAcquire(this.local.runtime().nanoTime())) {
+		public void onMessagesLost(String member, long count) {
+			if (this.lossWarningRateLimit.tryAcquire(this.internalCluster.runtime().nanoTime())) {
 				logger.warn("Lost {} remote events from '{}' ({} similar warnings suppressed)", count,
-						SafeText.of(member), this.lossWarnings.takeSuppressed());
+						SafeText.of(member), this.lossWarningRateLimit.takeSuppressed());
 			}
 			RemoteEvents.this.context.publishEvent(new RemoteEventsLostEvent(RemoteEvents.this, member, count));
 		}

@@ -23,7 +23,7 @@ final class ThreadSynchronization implements TransactionSynchronization, Priorit
 	private final List<Message> messages = new ArrayList<>();
 
 	/** The number of messages at each savepoint; no entry stands for zero. */
-	private final IdentityHashMap<Object, Integer> savepoints = new IdentityHashMap<>(1);
+	private final IdentityHashMap<Object, Integer> messageCountsBySavepoint = new IdentityHashMap<>(1);
 
 	private boolean committed;
 
@@ -31,13 +31,13 @@ final class ThreadSynchronization implements TransactionSynchronization, Priorit
 	private volatile boolean completed;
 
 	/** Returns {@code false} if there is no commit to wait for. */
-	static boolean defer(Message message) {
-		ThreadSynchronization transaction = register();
+	static boolean deferUntilCommit(Message message) {
+		ThreadSynchronization transaction = getOrRegister();
 		return transaction != null && !transaction.committed && transaction.messages.add(message);
 	}
 
 	/** Returns the synchronization of the current transaction, if there is one. */
-	static @Nullable ThreadSynchronization register() {
+	static @Nullable ThreadSynchronization getOrRegister() {
 		if (!TransactionSynchronizationManager.isSynchronizationActive()
 				|| !TransactionSynchronizationManager.isActualTransactionActive()) {
 			return null;
@@ -69,20 +69,20 @@ final class ThreadSynchronization implements TransactionSynchronization, Priorit
 	@Override
 	public void savepoint(Object savepoint) {
 		if (!this.messages.isEmpty()) {
-			this.savepoints.put(savepoint, this.messages.size());
+			this.messageCountsBySavepoint.put(savepoint, this.messages.size());
 		}
 	}
 
 	@Override
 	public void savepointRollback(Object savepoint) {
 		int size = this.messages.size();
-		this.messages.subList(Math.min(size, this.savepoints.getOrDefault(savepoint, 0)), size).clear();
+		this.messages.subList(Math.min(size, this.messageCountsBySavepoint.getOrDefault(savepoint, 0)), size).clear();
 	}
 
 	@Override
 	public void afterCommit() {
 		this.committed = true;
-		this.messages.forEach(Message::committed);
+		this.messages.forEach(Message::sendOrLogFailure);
 		this.messages.clear();
 	}
 
@@ -97,7 +97,7 @@ final class ThreadSynchronization implements TransactionSynchronization, Priorit
 			afterCommit();
 		}
 		else if (status == STATUS_UNKNOWN) {
-			this.messages.forEach(Message::inDoubt);
+			this.messages.forEach(Message::onUnknownOutcome);
 		}
 	}
 

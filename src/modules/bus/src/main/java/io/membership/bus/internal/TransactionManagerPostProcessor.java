@@ -23,7 +23,7 @@ public final class TransactionManagerPostProcessor implements BeanPostProcessor,
 				@Override
 				public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
 					if (failure == null) {
-						ThreadSynchronization.register();
+						ThreadSynchronization.getOrRegister();
 					}
 				}
 

@@ -26,7 +26,8 @@ class BusAdviceTests {
 	@MethodSource("io.membership.testing.Advice#rows()")
 	void theApplicationStartsAfterFollowingTheAdvice(Advice advice, @TempDir Path folder, CapturedOutput output)
 			throws Exception {
-		advice.follow(getClass(), folder, output, (arguments) -> SpringApplication.run(Application.class, arguments));
+		advice.verifyAdviceFixesFailure(getClass(), folder, output,
+				(arguments) -> SpringApplication.run(Application.class, arguments));
 	}
 
 	@Configuration(proxyBeanMethods = false)

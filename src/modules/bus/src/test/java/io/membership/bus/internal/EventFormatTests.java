@@ -14,7 +14,7 @@ import io.membership.bus.RemoteEvent;
 import io.membership.internal.wire.ByteWriter;
 import io.membership.internal.wire.WireException;
 import io.membership.spring.JacksonPayloadCodec;
-import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.PayloadConverter;
 import io.membership.spring.internal.observation.MessageObserver;
 import io.membership.testing.GoldenVectors;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class EventFormatTests implements MessageChannel.Receiver {
 
 	private static final String TRACE_PARENT = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
 
-	private final EventFormat format = new EventFormat(new Payloads(new JacksonPayloadCodec()));
+	private final EventFormat format = new EventFormat(new PayloadConverter(new JacksonPayloadCodec()));
 
 	private final RemoteEventTypes types = new RemoteEventTypes(getClass().getClassLoader(),
 			List.of(RemoteEvent.class.getPackageName()));
@@ -87,11 +87,11 @@ class EventFormatTests implements MessageChannel.Receiver {
 	}
 
 	@Override
-	public void received(String member, byte[] content) {
+	public void onMessage(String member, byte[] content) {
 	}
 
 	@Override
-	public void lost(String member, long count) {
+	public void onMessagesLost(String member, long count) {
 	}
 
 	@RemoteEvent

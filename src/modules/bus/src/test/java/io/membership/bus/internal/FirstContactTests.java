@@ -44,7 +44,7 @@ class FirstContactTests implements MessageChannel.Receiver {
 	void aJobThatEndsImmediatelyDeliversItsMessages(int millisUntilReachable, CapturedOutput output) {
 		MessageChannel channel = startJob();
 		channel.send(new byte[1]);
-		CompletableFuture<?> released = channel.released();
+		CompletableFuture<?> released = channel.whenHeldMessagesReleased();
 		this.world.advance(Duration.ofMillis(millisUntilReachable));
 		this.world.heal();
 		this.world.await(released);
@@ -95,7 +95,7 @@ class FirstContactTests implements MessageChannel.Receiver {
 		channel.send(new byte[1]);
 		channel.send(new byte[1]);
 		Duration start = this.world.now();
-		this.world.await(channel.released());
+		this.world.await(channel.whenHeldMessagesReleased());
 		shutDown(channel);
 		assertThat(this.world.now().minus(start)).isBetween(Duration.ofSeconds(5), Duration.ofSeconds(7));
 		assertThat(output).containsOnlyOnce(WARNING).contains("Shutting down with 2 remote events");
@@ -104,7 +104,7 @@ class FirstContactTests implements MessageChannel.Receiver {
 	@Test
 	void aJobWithoutMessagesNeitherWaitsNorWarns(CapturedOutput output) {
 		MessageChannel channel = startJob();
-		assertThat(channel.released()).isDone();
+		assertThat(channel.whenHeldMessagesReleased()).isDone();
 		shutDown(channel);
 		assertThat(output).doesNotContain(WARNING);
 	}
@@ -156,12 +156,12 @@ class FirstContactTests implements MessageChannel.Receiver {
 	}
 
 	@Override
-	public void received(String member, byte[] content) {
+	public void onMessage(String member, byte[] content) {
 		this.received.add(content);
 	}
 
 	@Override
-	public void lost(String member, long count) {
+	public void onMessagesLost(String member, long count) {
 		this.lost += count;
 	}
 

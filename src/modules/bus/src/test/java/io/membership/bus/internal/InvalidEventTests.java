@@ -44,14 +44,14 @@ class InvalidEventTests {
 		try (SimulatedApplications applications = new SimulatedApplications();
 				RecordedLog log = new RecordedLog("io.membership")) {
 			applications.start(0, MessageObserver.NONE);
-			MessageChannel sender = MessageChannel.open(RemoteEvents.CHANNEL, applications.world.member(2).cluster(),
-					new MessageChannel.Receiver() {
+			MessageChannel sender = MessageChannel.open(RemoteEvents.CHANNEL_NAME,
+					applications.world.member(2).cluster(), new MessageChannel.Receiver() {
 						@Override
-						public void received(String member, byte[] content) {
+						public void onMessage(String member, byte[] content) {
 						}
 
 						@Override
-						public void lost(String member, long count) {
+						public void onMessagesLost(String member, long count) {
 						}
 					});
 			for (int minute = 0; minute < 2; minute++) {
@@ -63,7 +63,7 @@ class InvalidEventTests {
 			assertThat(applications.received()).hasSize(100).containsOnly("lost 1");
 			assertThat(InternalCluster.of(applications.world.member(1).cluster()).metrics().listeners().errors())
 				.isEqualTo(100);
-			assertThat(log.at(Level.WARN)).hasSize(4).last().asString().contains("49 similar warnings");
+			assertThat(log.messagesAt(Level.WARN)).hasSize(4).last().asString().contains("49 similar warnings");
 		}
 	}
 

@@ -125,7 +125,7 @@ class MessageChannelTests {
 	@Test
 	void messagesThatDoNotFitAreReportedAsLost() {
 		Node slow = formWithOneThatDoesNotReceive();
-		int sent = MessageChannel.WAITING_MESSAGES + 500;
+		int sent = MessageChannel.MAX_PENDING_MESSAGES + 500;
 		for (int i = 0; i < sent; i++) {
 			this.nodes.get(0).send("x");
 			if (i % 100 == 0) {
@@ -136,8 +136,8 @@ class MessageChannelTests {
 		assertThat(slow.received).isEmpty();
 		slow.channel.resume();
 		run(1);
-		assertThat(slow.received).hasSize(MessageChannel.WAITING_MESSAGES);
-		assertThat(slow.lost).isEqualTo(sent - MessageChannel.WAITING_MESSAGES);
+		assertThat(slow.received).hasSize(MessageChannel.MAX_PENDING_MESSAGES);
+		assertThat(slow.lost).isEqualTo(sent - MessageChannel.MAX_PENDING_MESSAGES);
 	}
 
 	@Test
@@ -306,12 +306,12 @@ class MessageChannelTests {
 		}
 
 		@Override
-		public void received(String from, byte[] content) {
+		public void onMessage(String from, byte[] content) {
 			this.received.add(new String(content, StandardCharsets.UTF_8));
 		}
 
 		@Override
-		public void lost(String from, long count) {
+		public void onMessagesLost(String from, long count) {
 			this.lost += count;
 		}
 

@@ -113,14 +113,14 @@ class MessageLoadTests {
 		}
 
 		@Override
-		public void received(String member, byte[] content) {
+		public void onMessage(String member, byte[] content) {
 			if (this.next.merge(member, 1, Integer::sum) != ByteBuffer.wrap(content).getInt() + 1) {
 				this.outOfOrder++;
 			}
 		}
 
 		@Override
-		public void lost(String member, long count) {
+		public void onMessagesLost(String member, long count) {
 			this.lost += count;
 		}
 

@@ -42,12 +42,12 @@ class ReactiveTransactionTests implements AfterCommit.Message {
 	}
 
 	@Override
-	public void committed() {
+	public void sendOrLogFailure() {
 		this.steps.add("committed");
 	}
 
 	@Override
-	public void inDoubt() {
+	public void onUnknownOutcome() {
 		this.steps.add("inDoubt");
 	}
 

@@ -45,12 +45,12 @@ class ShortLivedApplicationTests {
 					List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
 							"-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
 							Job.class.getName(), "127.0.0.1:" + port, end))) {
-				job.mayEnd();
+				job.allowExit();
 				await("the event").until(() -> job.log().contains("Published"));
 				if (end.equals("SIGTERM")) {
 					job.terminate();
 				}
-				job.awaitEnd();
+				job.awaitExit();
 				assertThat(job.log()).doesNotContain("may miss them");
 				eventually(() -> assertThat(server.getBean(Application.class).received).containsExactly(new Done(1)));
 			}

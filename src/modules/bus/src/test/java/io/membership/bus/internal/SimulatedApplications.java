@@ -11,7 +11,7 @@ import io.membership.channel.Channels;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.JacksonPayloadCodec;
-import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.PayloadConverter;
 import io.membership.spring.internal.observation.MessageObserver;
 
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -41,7 +41,7 @@ public final class SimulatedApplications implements AutoCloseable {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 		RemoteEvents events = new RemoteEvents(context, member.cluster(), observer,
 				new RemoteEventTypes(getClass().getClassLoader(), List.of(RemoteEvent.class.getPackageName())),
-				new Payloads(new JacksonPayloadCodec()));
+				new PayloadConverter(new JacksonPayloadCodec()));
 		context.addApplicationListener(events);
 		context.addApplicationListener((event) -> {
 			if (event instanceof ReceivedRemoteEvent<?> remote) {

@@ -27,7 +27,7 @@ class MembershipChannelsAutoConfigurationTests {
 			.run()) {
 			Memberlist member = context.getBean(Memberlist.class);
 			eventually(() -> assertThat(
-					((DefaultMember) member.localMember()).state().extensions() & Message.Alive.CHANNELS)
+					((DefaultMember) member.localMember()).state().extensions() & Message.Alive.CAPABILITY_CHANNELS)
 				.isNotZero());
 			assertThat(member.localMember().incarnation()).isOne();
 		}

@@ -5,7 +5,7 @@ import java.util.Optional;
 import io.membership.console.internal.actuate.ClusterConsoleEndpoint;
 import io.membership.console.internal.actuate.ClusterConsoleEndpointWebExtension;
 import io.membership.console.internal.history.HistoryLifecycle;
-import io.membership.console.internal.overview.Overviews;
+import io.membership.console.internal.overview.OverviewProvider;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.context.ClusterRuntime;
 
@@ -37,13 +37,13 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 public final class MembershipConsoleEndpointAutoConfiguration {
 
 	@Bean
-	Overviews membershipConsoleOverviews(ApplicationContext context, ClusterRuntime runtime,
+	OverviewProvider membershipConsoleOverviews(ApplicationContext context, ClusterRuntime runtime,
 			ObjectProvider<PathMappedEndpoints> endpoints) {
-		return new Overviews(context, runtime.node(), endpoints::getIfAvailable);
+		return new OverviewProvider(context, runtime.node(), endpoints::getIfAvailable);
 	}
 
 	@Bean
-	ClusterConsoleEndpointWebExtension membershipClusterConsoleEndpointWebExtension(Overviews overviews,
+	ClusterConsoleEndpointWebExtension membershipClusterConsoleEndpointWebExtension(OverviewProvider overviews,
 			Optional<HistoryLifecycle> history, ObjectProvider<PathMappedEndpoints> endpoints) {
 		return new ClusterConsoleEndpointWebExtension(overviews, history.map(HistoryLifecycle::history).orElse(null),
 				endpoints::getObject);

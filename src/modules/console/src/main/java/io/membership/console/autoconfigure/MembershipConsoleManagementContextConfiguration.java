@@ -32,7 +32,7 @@ import org.springframework.web.server.WebFilter;
 @ManagementContextConfiguration(proxyBeanMethods = false)
 public final class MembershipConsoleManagementContextConfiguration {
 
-	private static final String CONSOLE = "clusterconsole";
+	private static final String CONSOLE_ENDPOINT_ID = "clusterconsole";
 
 	/** The filters of a Spring MVC application. */
 	@Configuration(proxyBeanMethods = false)
@@ -44,7 +44,7 @@ public final class MembershipConsoleManagementContextConfiguration {
 		@ConditionalOnAvailableEndpoint(endpoint = ClusterConsoleEndpoint.class, exposure = EndpointExposure.WEB)
 		ConsoleFilter membershipConsoleFilter(DispatcherServletPath servlet,
 				ObjectProvider<PathMappedEndpoints> endpoints) {
-			return new ConsoleFilter(new EndpointPath(servlet.getPrefix(), CONSOLE, endpoints::getObject));
+			return new ConsoleFilter(new EndpointPath(servlet.getPrefix(), CONSOLE_ENDPOINT_ID, endpoints::getObject));
 		}
 
 		@Bean
@@ -52,7 +52,8 @@ public final class MembershipConsoleManagementContextConfiguration {
 		@ConditionalOnBean(HistoryLifecycle.class)
 		EventStreamFilter membershipEventStreamFilter(DispatcherServletPath servlet,
 				ObjectProvider<PathMappedEndpoints> endpoints, ObjectProvider<HistoryLifecycle> lifecycle) {
-			return new EventStreamFilter(new EndpointPath(servlet.getPrefix(), CONSOLE, endpoints::getObject),
+			return new EventStreamFilter(
+					new EndpointPath(servlet.getPrefix(), CONSOLE_ENDPOINT_ID, endpoints::getObject),
 					() -> lifecycle.getObject().history());
 		}
 
@@ -67,7 +68,7 @@ public final class MembershipConsoleManagementContextConfiguration {
 		@Bean
 		@ConditionalOnAvailableEndpoint(endpoint = ClusterConsoleEndpoint.class, exposure = EndpointExposure.WEB)
 		ConsoleWebFilter membershipConsoleWebFilter(ObjectProvider<PathMappedEndpoints> endpoints) {
-			return new ConsoleWebFilter(new EndpointPath("", CONSOLE, endpoints::getObject));
+			return new ConsoleWebFilter(new EndpointPath("", CONSOLE_ENDPOINT_ID, endpoints::getObject));
 		}
 
 		@Bean
@@ -75,7 +76,7 @@ public final class MembershipConsoleManagementContextConfiguration {
 		@ConditionalOnBean(HistoryLifecycle.class)
 		EventStreamWebFilter membershipEventStreamWebFilter(ObjectProvider<PathMappedEndpoints> endpoints,
 				ObjectProvider<HistoryLifecycle> lifecycle) {
-			return new EventStreamWebFilter(new EndpointPath("", CONSOLE, endpoints::getObject),
+			return new EventStreamWebFilter(new EndpointPath("", CONSOLE_ENDPOINT_ID, endpoints::getObject),
 					() -> lifecycle.getObject().history());
 		}
 

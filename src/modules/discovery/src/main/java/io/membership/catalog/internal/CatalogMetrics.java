@@ -51,21 +51,22 @@ public final class CatalogMetrics {
 
 	private final AtomicLongArray counters = new AtomicLongArray(Counter.values().length);
 
-	private final AtomicLongArray syncs = new AtomicLongArray(SyncKind.values().length * SyncOutcome.values().length);
+	private final AtomicLongArray syncCounts = new AtomicLongArray(
+			SyncKind.values().length * SyncOutcome.values().length);
 
-	private final Map<String, Long> lastFullSyncs = new ConcurrentHashMap<>();
+	private final Map<String, Long> lastFullSyncNanosByBackend = new ConcurrentHashMap<>();
 
-	private volatile int backends = 1;
+	private volatile int backendCount = 1;
 
-	private volatile LongSupplier clock = () -> 0;
+	private volatile LongSupplier nanoClock = () -> 0;
 
-	private volatile LongSupplier outOfSync = () -> 0;
+	private volatile LongSupplier outOfSyncGauge = () -> 0;
 
-	private volatile ToIntFunction<HealthStatus> instances = (status) -> 0;
+	private volatile ToIntFunction<HealthStatus> instanceGauge = (status) -> 0;
 
-	private volatile IntSupplier omitted = () -> 0;
+	private volatile IntSupplier omittedInstanceGauge = () -> 0;
 
-	private volatile @Nullable ChannelMetrics channel;
+	private volatile @Nullable ChannelMetrics channelMetrics;
 
 	CatalogMetrics() {
 	}
@@ -75,8 +76,8 @@ public final class CatalogMetrics {
 	}
 
 	/** Returns the number of syncs since startup, across all catalogs. */
-	public long syncs(SyncKind kind, SyncOutcome outcome) {
-		return this.syncs.get(index(kind, outcome));
+	public long syncCount(SyncKind kind, SyncOutcome outcome) {
+		return this.syncCounts.get(syncCountIndex(kind, outcome));
 	}
 
 	/**
@@ -85,68 +86,69 @@ public final class CatalogMetrics {
 	 * @return the age; {@code null} if a catalog was never synced
 	 */
 	public @Nullable Duration lastFullSyncAge() {
-		if (this.lastFullSyncs.size() < this.backends) {
+		if (this.lastFullSyncNanosByBackend.size() < this.backendCount) {
 			return null;
 		}
-		long now = this.clock.getAsLong();
-		return Duration.ofNanos(this.lastFullSyncs.values().stream().mapToLong((last) -> now - last).max().orElse(0));
+		long now = this.nanoClock.getAsLong();
+		return Duration
+			.ofNanos(this.lastFullSyncNanosByBackend.values().stream().mapToLong((last) -> now - last).max().orElse(0));
 	}
 
 	/** Returns the number of local changes that have not reached every catalog. */
-	public long outOfSync() {
-		return this.outOfSync.getAsLong();
+	public long outOfSyncCount() {
+		return this.outOfSyncGauge.getAsLong();
 	}
 
-	public int instances(HealthStatus status) {
-		return this.instances.applyAsInt(status);
+	public int instanceCount(HealthStatus status) {
+		return this.instanceGauge.applyAsInt(status);
 	}
 
 	/** Returns the number of instances that are missing because of a limit. */
-	public int omitted() {
-		return this.omitted.getAsInt();
+	public int omittedInstanceCount() {
+		return this.omittedInstanceGauge.getAsInt();
 	}
 
 	/** Returns the bytes sent for replication, including anti-entropy exchanges. */
 	public long bytesSent() {
-		ChannelMetrics current = this.channel;
+		ChannelMetrics current = this.channelMetrics;
 		return (current != null) ? current.bytesSent() : 0;
 	}
 
 	public long bytesReceived() {
-		ChannelMetrics current = this.channel;
+		ChannelMetrics current = this.channelMetrics;
 		return (current != null) ? current.bytesReceived() : 0;
 	}
 
 	/** Returns {@code null} until service discovery has started. */
-	public @Nullable ChannelMetrics channel() {
-		return this.channel;
+	public @Nullable ChannelMetrics channelMetrics() {
+		return this.channelMetrics;
 	}
 
-	void attach(LongSupplier nanoTime, LongSupplier outOfSyncCount, ToIntFunction<HealthStatus> instanceCount,
+	void bindGauges(LongSupplier nanoTime, LongSupplier outOfSyncCount, ToIntFunction<HealthStatus> instanceCount,
 			IntSupplier omittedCount, ChannelMetrics channelMetrics) {
-		this.omitted = omittedCount;
-		this.clock = nanoTime;
-		this.outOfSync = outOfSyncCount;
-		this.instances = instanceCount;
-		this.channel = channelMetrics;
+		this.omittedInstanceGauge = omittedCount;
+		this.nanoClock = nanoTime;
+		this.outOfSyncGauge = outOfSyncCount;
+		this.instanceGauge = instanceCount;
+		this.channelMetrics = channelMetrics;
 	}
 
-	void backends(int count) {
-		this.backends = count;
+	void setBackendCount(int count) {
+		this.backendCount = count;
 	}
 
 	void increment(Counter counter) {
 		this.counters.incrementAndGet(counter.ordinal());
 	}
 
-	void synced(String backend, SyncKind kind, SyncOutcome outcome, long now) {
-		this.syncs.incrementAndGet(index(kind, outcome));
+	void recordSync(String backend, SyncKind kind, SyncOutcome outcome, long now) {
+		this.syncCounts.incrementAndGet(syncCountIndex(kind, outcome));
 		if (kind == SyncKind.FULL && outcome == SyncOutcome.SUCCESS) {
-			this.lastFullSyncs.put(backend, now);
+			this.lastFullSyncNanosByBackend.put(backend, now);
 		}
 	}
 
-	private static int index(SyncKind kind, SyncOutcome outcome) {
+	private static int syncCountIndex(SyncKind kind, SyncOutcome outcome) {
 		return kind.ordinal() * SyncOutcome.values().length + outcome.ordinal();
 	}
 

@@ -22,49 +22,52 @@ import org.jspecify.annotations.Nullable;
 /** The implementation of {@link LocalServices}. */
 public final class DefaultLocalServices implements LocalServices {
 
-	private final ServiceDiscovery services;
+	private final ServiceDiscovery discovery;
 
-	DefaultLocalServices(ServiceDiscovery services) {
-		this.services = services;
+	DefaultLocalServices(ServiceDiscovery discovery) {
+		this.discovery = discovery;
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> register(ServiceRegistration registration) {
-		return call((parts) -> {
-			LocalServiceState.Local local = parts.local().register(registration);
-			parts.checks().start(local);
+		return runOnEventLoop((parts) -> {
+			LocalServiceState.RegisteredService local = parts.localState().register(registration);
+			parts.checks().startChecks(local);
 		});
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> update(ServiceDefinition service) {
-		return call((parts) -> parts.local().redefine(service));
+		return runOnEventLoop((parts) -> parts.localState().updateDefinition(service));
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> deregister(String id) {
-		return call((parts) -> parts.local().deregister(id));
+		return runOnEventLoop((parts) -> parts.localState().deregister(id));
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> deregisterAll() {
-		return call((parts) -> parts.local().all().forEach((local) -> parts.local().deregister(local.id())));
+		return runOnEventLoop((parts) -> parts.localState()
+			.allServices()
+			.forEach((local) -> parts.localState().deregister(local.id())));
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> setHealth(String id, HealthStatus health) {
-		return call((parts) -> parts.local().setHealth(local(parts, id), health, null));
+		return runOnEventLoop((parts) -> parts.localState().setHealth(requireService(parts, id), health, null));
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> setHealth(String id, HealthStatus health, String reason) {
-		return call((parts) -> parts.local().setHealth(local(parts, id), health, SafeText.of(reason)));
+		return runOnEventLoop(
+				(parts) -> parts.localState().setHealth(requireService(parts, id), health, SafeText.of(reason)));
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> report(String id, String checkId, HealthStatus status, String output) {
-		return call((parts) -> {
-			if (!parts.checks().report(local(parts, id), checkId, status, SafeText.of(output))) {
+		return runOnEventLoop((parts) -> {
+			if (!parts.checks().reportTtlResult(requireService(parts, id), checkId, status, SafeText.of(output))) {
 				throw new IllegalArgumentException(
 						"Service '" + SafeText.of(id) + "' has no TTL check '" + SafeText.of(checkId) + "'");
 			}
@@ -73,93 +76,94 @@ public final class DefaultLocalServices implements LocalServices {
 
 	@Override
 	public CompletableFuture<@Nullable Void> startMaintenance(Maintenance maintenance) {
-		return follow((parts) -> parts.maintenances().start(Maintenances.MEMBER, maintenance));
+		return composeOnEventLoop((parts) -> parts.maintenances().start(Maintenances.MEMBER_SCOPE, maintenance));
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> startMaintenance(String id, Maintenance maintenance) {
-		return follow((parts) -> parts.maintenances().start(local(parts, id).id(), maintenance));
+		return composeOnEventLoop((parts) -> parts.maintenances().start(requireService(parts, id).id(), maintenance));
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> endMaintenance() {
-		return follow((parts) -> parts.maintenances().end(Maintenances.MEMBER));
+		return composeOnEventLoop((parts) -> parts.maintenances().end(Maintenances.MEMBER_SCOPE));
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> endMaintenance(String id) {
-		return follow((parts) -> parts.maintenances().end(id));
+		return composeOnEventLoop((parts) -> parts.maintenances().end(id));
 	}
 
 	@Override
 	public Optional<Maintenance> maintenance() {
-		return maintenance(Maintenances.MEMBER);
+		return maintenance(Maintenances.MEMBER_SCOPE);
 	}
 
 	@Override
 	public Optional<Maintenance> maintenance(String id) {
-		ServiceDiscovery.Parts parts = this.services.parts();
+		ServiceDiscovery.Components parts = this.discovery.components();
 		return (parts != null)
-				? Optional.ofNullable(parts.maintenances().view().get(id)).map(Maintenances.Active::maintenance)
+				? Optional.ofNullable(parts.maintenances().snapshot().get(id)).map(Maintenances.Active::maintenance)
 				: Optional.empty();
 	}
 
 	@Override
 	public List<LocalService> services() {
-		ServiceDiscovery.Parts parts = this.services.parts();
-		return (parts != null) ? List.copyOf(parts.local().view().values()) : List.of();
+		ServiceDiscovery.Components parts = this.discovery.components();
+		return (parts != null) ? List.copyOf(parts.localState().snapshot().values()) : List.of();
 	}
 
 	@Override
 	public Optional<LocalService> service(String id) {
-		ServiceDiscovery.Parts parts = this.services.parts();
-		return (parts != null) ? Optional.ofNullable(parts.local().view().get(id)) : Optional.empty();
+		ServiceDiscovery.Components parts = this.discovery.components();
+		return (parts != null) ? Optional.ofNullable(parts.localState().snapshot().get(id)) : Optional.empty();
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> whenInSync() {
-		return await((parts, then) -> parts.local().whenInSync(then));
+		return syncAndAwait((parts, then) -> parts.localState().whenInSync(then));
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> whenSpread() {
-		return await((parts, then) -> parts.replica().whenSpread(then));
+		return syncAndAwait((parts, then) -> parts.replica().whenAcknowledged(then));
 	}
 
-	private static LocalServiceState.Local local(ServiceDiscovery.Parts parts, String id) {
-		LocalServiceState.Local local = parts.local().find(id);
+	private static LocalServiceState.RegisteredService requireService(ServiceDiscovery.Components parts, String id) {
+		LocalServiceState.RegisteredService local = parts.localState().find(id);
 		if (local == null) {
 			throw new IllegalArgumentException("There is no service '" + SafeText.of(id) + "'");
 		}
 		return local;
 	}
 
-	private CompletableFuture<@Nullable Void> await(BiConsumer<ServiceDiscovery.Parts, Runnable> register) {
-		return this.services.calls().call((result) -> {
-			ServiceDiscovery.Parts parts = parts();
+	private CompletableFuture<@Nullable Void> syncAndAwait(BiConsumer<ServiceDiscovery.Components, Runnable> register) {
+		return this.discovery.eventLoopCalls().call((result) -> {
+			ServiceDiscovery.Components parts = requireComponents();
 			// Runs after any change that was requested just before
 			parts.runtime().execute(() -> {
-				parts.local().syncNow();
+				parts.localState().syncNow();
 				register.accept(parts, () -> result.complete(null));
 			});
 		});
 	}
 
-	private CompletableFuture<@Nullable Void> call(Consumer<ServiceDiscovery.Parts> work) {
-		return this.services.calls().call((result) -> {
-			work.accept(parts());
+	private CompletableFuture<@Nullable Void> runOnEventLoop(Consumer<ServiceDiscovery.Components> work) {
+		return this.discovery.eventLoopCalls().call((result) -> {
+			work.accept(requireComponents());
 			result.complete(null);
 		});
 	}
 
-	private CompletableFuture<@Nullable Void> follow(
-			Function<ServiceDiscovery.Parts, CompletableFuture<@Nullable Void>> work) {
-		return this.services.calls().call((result) -> work.apply(parts()).whenComplete(result::settle));
+	private CompletableFuture<@Nullable Void> composeOnEventLoop(
+			Function<ServiceDiscovery.Components, CompletableFuture<@Nullable Void>> work) {
+		return this.discovery.eventLoopCalls()
+			.call((result) -> work.apply(requireComponents()).whenComplete(result::completeOrFail));
 	}
 
 	/** The components exist before the event loop receives a call. */
-	private ServiceDiscovery.Parts parts() {
-		return Objects.requireNonNull(this.services.parts(), "Service discovery has not been started");
+	private ServiceDiscovery.Components requireComponents() {
+		return Objects.requireNonNull(this.discovery.components(), "Service discovery has not been started");
 	}
 
 }

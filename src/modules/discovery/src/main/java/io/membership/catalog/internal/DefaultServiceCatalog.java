@@ -24,49 +24,52 @@ import org.jspecify.annotations.Nullable;
 /** The implementation of {@link ServiceCatalog}. */
 public final class DefaultServiceCatalog implements ServiceCatalog {
 
-	private static final int MAX_UNKNOWN = 1024;
+	private static final int MAX_CACHED_EMPTY_SERVICES = 1024;
 
 	/** The results for recently requested services that have no instances. */
-	private final Map<String, CatalogService> unknown = new ConcurrentHashMap<>();
+	private final Map<String, CatalogService> emptyServiceCache = new ConcurrentHashMap<>();
 
 	/** Set once the member is running. */
-	private volatile @Nullable Open open;
+	private volatile @Nullable RunningState runningState;
 
 	private final List<CatalogSubscription> subscriptions = new CopyOnWriteArrayList<>();
 
-	private record Open(CatalogView view, NodeRuntime runtime, BooleanSupplier stalled, MailboxMetrics mailboxMetrics) {
+	private record RunningState(CatalogView view, NodeRuntime runtime, BooleanSupplier recentlyStalled,
+			MailboxMetrics mailboxMetrics) {
 	}
 
 	DefaultServiceCatalog() {
 	}
 
 	/** Called at each start of the member; listeners are kept across runs. */
-	void opened(CatalogView view, NodeRuntime runtime, BooleanSupplier stalled, MailboxMetrics mailboxMetrics) {
-		this.open = new Open(view, runtime, stalled, mailboxMetrics);
-		this.subscriptions.forEach((each) -> each.follow(view));
+	void onMemberStarted(CatalogView view, NodeRuntime runtime, BooleanSupplier stalled,
+			MailboxMetrics mailboxMetrics) {
+		this.runningState = new RunningState(view, runtime, stalled, mailboxMetrics);
+		this.subscriptions.forEach((each) -> each.switchToView(view));
 	}
 
 	@Override
 	public Set<String> services() {
-		Open current = this.open;
-		return (current != null) ? new TreeSet<>(current.view().names()) : Set.of();
+		RunningState current = this.runningState;
+		return (current != null) ? new TreeSet<>(current.view().serviceNames()) : Set.of();
 	}
 
 	@Override
 	public CatalogService service(String name) {
-		Open current = this.open;
+		RunningState current = this.runningState;
 		CatalogService service = (current != null) ? current.view().service(name) : null;
-		return (service != null) ? service : unknown(name, current != null && current.stalled().getAsBoolean());
+		return (service != null) ? service
+				: emptyService(name, current != null && current.recentlyStalled().getAsBoolean());
 	}
 
-	private CatalogService unknown(String name, boolean stale) {
-		CatalogService empty = this.unknown.get(name);
+	private CatalogService emptyService(String name, boolean stale) {
+		CatalogService empty = this.emptyServiceCache.get(name);
 		if (empty == null || empty.stale() != stale) {
-			if (this.unknown.size() >= MAX_UNKNOWN) {
-				this.unknown.clear();
+			if (this.emptyServiceCache.size() >= MAX_CACHED_EMPTY_SERVICES) {
+				this.emptyServiceCache.clear();
 			}
 			empty = new CatalogService(name, List.of(), stale);
-			this.unknown.put(name, empty);
+			this.emptyServiceCache.put(name, empty);
 		}
 		return empty;
 	}
@@ -83,25 +86,25 @@ public final class DefaultServiceCatalog implements ServiceCatalog {
 
 	@Override
 	public long index() {
-		Open current = this.open;
+		RunningState current = this.runningState;
 		return (current != null) ? current.view().version() : 0;
 	}
 
 	@Override
 	public long index(String name) {
-		Open current = this.open;
+		RunningState current = this.runningState;
 		return (current != null) ? current.view().version(name) : 0;
 	}
 
 	@Override
 	public boolean isStale() {
-		Open current = this.open;
-		return current != null && (current.view().isAnythingHeld() || current.stalled().getAsBoolean());
+		RunningState current = this.runningState;
+		return current != null && (current.view().isAnyServicePreserved() || current.recentlyStalled().getAsBoolean());
 	}
 
 	@Override
 	public int count(HealthStatus status) {
-		Open current = this.open;
+		RunningState current = this.runningState;
 		return (current != null) ? current.view().count(status) : 0;
 	}
 
@@ -114,16 +117,17 @@ public final class DefaultServiceCatalog implements ServiceCatalog {
 
 	@Override
 	public Subscription subscribePaused(CatalogListener listener) {
-		Open current = this.open;
+		RunningState current = this.runningState;
 		if (current == null) {
 			throw new IllegalStateException("Service discovery has not been started");
 		}
 		CatalogSubscription added = new CatalogSubscription(current.view(), listener,
-				(work) -> runtime().blocking().execute(work), current.mailboxMetrics(), () -> runtime().nanoTime());
+				(work) -> runtime().blockingExecutor().execute(work), current.mailboxMetrics(),
+				() -> runtime().nanoTime());
 		added.pause();
 		this.subscriptions.add(added);
-		current.view().add(added);
-		current.view().keys().forEach(added::changed);
+		current.view().addSubscription(added);
+		current.view().instanceKeys().forEach(added::onInstanceChanged);
 		return new Subscription() {
 
 			@Override
@@ -141,7 +145,7 @@ public final class DefaultServiceCatalog implements ServiceCatalog {
 	}
 
 	private NodeRuntime runtime() {
-		return Objects.requireNonNull(this.open, "Service discovery has not been started").runtime();
+		return Objects.requireNonNull(this.runningState, "Service discovery has not been started").runtime();
 	}
 
 }

@@ -20,7 +20,7 @@ import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.internal.local.BackendSync;
 import io.membership.catalog.internal.local.CheckProbe;
-import io.membership.catalog.internal.local.Checks;
+import io.membership.catalog.internal.local.CheckScheduler;
 import io.membership.catalog.internal.local.LoadDrain;
 import io.membership.catalog.internal.local.LocalServiceState;
 import io.membership.catalog.internal.local.MaintenanceFile;
@@ -53,37 +53,38 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceDiscovery implements AutoCloseable {
 
 	/** Name of the channel that carries the catalog. */
-	public static final String CHANNEL = "catalog";
+	public static final String CHANNEL_NAME = "catalog";
 
 	/** Far below the 200 connections that a Consul agent accepts from one address. */
-	private static final int MAX_BACKEND_CALLS = 8;
+	private static final int MAX_CONCURRENT_BACKEND_CALLS = 8;
 
 	/** The components that each start creates. Confined to the event loop. */
-	public record Parts(NodeRuntime runtime, LocalServiceState local, Maintenances maintenances, LoadDrain drain,
-			Checks checks, CatalogReplica replica, StateChannel channel, List<StateSyncer> syncers) {
+	public record Components(NodeRuntime runtime, LocalServiceState localState, Maintenances maintenances,
+			LoadDrain drain, CheckScheduler checks, CatalogReplica replica, StateChannel channel,
+			List<StateSyncer> syncers) {
 	}
 
 	private final InternalCluster cluster;
 
 	private final CatalogConfig config;
 
-	private final @Nullable CheckProbe probe;
+	private final @Nullable CheckProbe checkProbe;
 
 	private final CatalogMetrics metrics = new CatalogMetrics();
 
 	private final DefaultServiceCatalog catalog = new DefaultServiceCatalog();
 
-	private final DefaultLocalServices local = new DefaultLocalServices(this);
+	private final DefaultLocalServices localServices = new DefaultLocalServices(this);
 
-	private final AtomicReference<@Nullable Parts> parts = new AtomicReference<>();
+	private final AtomicReference<@Nullable Components> components = new AtomicReference<>();
 
-	private final LoopCalls calls;
+	private final LoopCalls eventLoopCalls;
 
-	public ServiceDiscovery(Cluster cluster, CatalogConfig config, @Nullable CheckProbe probe) {
+	public ServiceDiscovery(Cluster cluster, CatalogConfig config, @Nullable CheckProbe checkProbe) {
 		this.cluster = InternalCluster.of(cluster);
 		this.config = config;
-		this.probe = probe;
-		this.calls = new LoopCalls("The services of member '" + cluster.config().memberlist().name()
+		this.checkProbe = checkProbe;
+		this.eventLoopCalls = new LoopCalls("The services of member '" + cluster.config().memberlist().name()
 				+ "' are not running; start them first");
 	}
 
@@ -98,10 +99,10 @@ public final class ServiceDiscovery implements AutoCloseable {
 	 * is already running
 	 */
 	public void start() {
-		Parts before = this.parts.get();
+		Components before = this.components.get();
 		NodeRuntime runtime = this.cluster.runtime();
 		String self = this.cluster.config().memberlist().name();
-		BooleanSupplier stalled = () -> this.cluster.memberlist().metrics().stalled();
+		BooleanSupplier stalled = () -> this.cluster.memberlist().metrics().isStalled();
 		CatalogView view = new CatalogView(runtime, this.config.preservation(), self, stalled);
 		CatalogReplica replica = new CatalogReplica(self, runtime, this.config.limits(),
 				this.cluster.memory().share(MemoryBudget.Use.SERVICES), this.metrics::increment,
@@ -112,54 +113,61 @@ public final class ServiceDiscovery implements AutoCloseable {
 		Maintenances maintenances = new Maintenances(runtime, local, file);
 		Map<String, Maintenances.Active> maintained = Map.of();
 		if (before != null) {
-			maintained = before.maintenances().view();
+			maintained = before.maintenances().snapshot();
 		}
 		else if (file != null) {
 			maintained = file.load();
 		}
 		Map<String, Maintenances.Active> resumed = maintained;
-		local.impose(maintenances);
+		local.addSyntheticChecks(maintenances);
 		MemberlistMetrics health = this.cluster.memberlist().metrics();
 		LoadDrain drain = new LoadDrain(this.config.drain(), runtime, local, this::instancesOnPresentMembers, self,
 				health::healthScore, health::totalStallNanos);
-		local.impose(drain);
+		local.addSyntheticChecks(drain);
 		List<StateSyncer> syncers = new ArrayList<>();
 		// No limit, because whenSpread() expects all changes to be published in one task
 		addBackend(new GossipCatalogBackend(replica), local, runtime, Runnable::run, Integer.MAX_VALUE, () -> "",
 				syncers);
 		for (CatalogBackend backend : this.config.backends()) {
-			addBackend(backend, local, runtime, new LimitedExecutor(runtime.blocking(), 1), MAX_BACKEND_CALLS,
+			addBackend(backend, local, runtime, new LimitedExecutor(runtime.blockingExecutor(), 1),
+					MAX_CONCURRENT_BACKEND_CALLS,
 					() -> this.cluster.memberlist().localMember().address().getAddress().getHostAddress(), syncers);
 		}
-		this.metrics.backends(syncers.size());
-		Checks checks = new Checks(local, runtime,
-				(this.probe != null) ? this.probe
-						: new SocketCheckProbe(runtime.blocking(),
+		this.metrics.setBackendCount(syncers.size());
+		CheckScheduler checks = new CheckScheduler(local, runtime,
+				(this.checkProbe != null) ? this.checkProbe
+						: new SocketCheckProbe(runtime.blockingExecutor(),
 								(delay, task) -> runtime.schedule(delay.toNanos(), task)),
 				this.cluster.memberlist().metrics()::totalStallNanos);
 		// Must run before the channel calls the replica
 		runtime.execute(() -> {
-			replica.begin((before != null) ? before.replica() : null);
-			maintenances.resume(resumed);
+			replica.startEpoch((before != null) ? before.replica() : null);
+			maintenances.restoreAfterRestart(resumed);
 		});
 		StateChannel channel = Channels.of(this.cluster)
-			.open(StateChannelConfig.of(CHANNEL).withExchangeInterval(this.config.exchangeInterval()).withEventLoop(),
-					replica);
-		this.metrics.attach(runtime::nanoTime, local::outOfSync, view::count, replica::omitted, channel.metrics());
-		Runnable opened = () -> this.catalog.opened(view, runtime, stalled, this.cluster.metrics().listeners());
+			.open(StateChannelConfig.of(CHANNEL_NAME)
+				.withExchangeInterval(this.config.exchangeInterval())
+				.withEventLoop(), replica);
+		this.metrics.bindGauges(runtime::nanoTime, local::outOfSyncCount, view::count, replica::omittedInstanceCount,
+				channel.metrics());
+		Runnable opened = () -> this.catalog.onMemberStarted(view, runtime, stalled,
+				this.cluster.metrics().listeners());
 		if (before == null) {
 			opened.run();
 		}
-		this.parts.set(new Parts(runtime, local, maintenances, drain, checks, replica, channel, List.copyOf(syncers)));
-		this.calls.open(runtime, runtime.blocking());
-		this.cluster.whenShutDown(this.calls::close);
+		this.components
+			.set(new Components(runtime, local, maintenances, drain, checks, replica, channel, List.copyOf(syncers)));
+		this.eventLoopCalls.open(runtime, runtime.blockingExecutor());
+		this.cluster.whenShutDown(this.eventLoopCalls::close);
 		runtime.execute(() -> {
-			replica.channel(channel);
+			replica.attachChannel(channel);
 			if (before != null) {
 				// the view holds the known members by now, so readers see no empty
 				// catalog
 				opened.run();
-				before.local().all().forEach((service) -> checks.start(local.register(service.current())));
+				before.localState()
+					.allServices()
+					.forEach((service) -> checks.startChecks(local.register(service.currentRegistration())));
 			}
 			syncers.forEach(StateSyncer::start);
 			drain.start();
@@ -172,7 +180,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 				defaultAddress);
 		StateSyncer syncer = new StateSyncer(backend.name(), this.config.sync(), runtime,
 				() -> this.cluster.memberlist().count(MemberStatus.ALIVE), this.metrics, sync);
-		local.add(sync, syncer::changed);
+		local.addBackend(sync, syncer::onServicesChanged);
 		syncers.add(syncer);
 	}
 
@@ -185,13 +193,13 @@ public final class ServiceDiscovery implements AutoCloseable {
 	 * timeout, or if service discovery is not running
 	 */
 	public CompletableFuture<Boolean> catchUp(Duration timeout) {
-		Parts current = this.parts.get();
+		Components current = this.components.get();
 		return (current != null) ? current.channel().catchUp(timeout)
-				: CompletableFuture.failedFuture(this.calls.notRunning());
+				: CompletableFuture.failedFuture(this.eventLoopCalls.notRunningException());
 	}
 
 	public LocalServices local() {
-		return this.local;
+		return this.localServices;
 	}
 
 	public ServiceCatalog catalog() {
@@ -204,15 +212,15 @@ public final class ServiceDiscovery implements AutoCloseable {
 	 * @return the syncers; empty before the start
 	 */
 	public List<StateSyncer> syncers() {
-		Parts current = this.parts.get();
+		Components current = this.components.get();
 		return (current != null) ? current.syncers() : List.of();
 	}
 
-	public void pause() {
+	public void pauseSyncers() {
 		syncers().forEach(StateSyncer::pause);
 	}
 
-	public void resume() {
+	public void resumeSyncers() {
 		syncers().forEach(StateSyncer::resume);
 	}
 
@@ -227,11 +235,11 @@ public final class ServiceDiscovery implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		Parts current = this.parts.get();
-		if (!this.calls.isOpen() || current == null) {
+		Components current = this.components.get();
+		if (!this.eventLoopCalls.isOpen() || current == null) {
 			return;
 		}
-		this.calls.close();
+		this.eventLoopCalls.close();
 		current.runtime().execute(() -> {
 			current.checks().stop();
 			current.drain().stop();
@@ -241,12 +249,12 @@ public final class ServiceDiscovery implements AutoCloseable {
 	}
 
 	/** Dispatches calls to the event loop while service discovery is running. */
-	LoopCalls calls() {
-		return this.calls;
+	LoopCalls eventLoopCalls() {
+		return this.eventLoopCalls;
 	}
 
-	public @Nullable Parts parts() {
-		return this.parts.get();
+	public @Nullable Components components() {
+		return this.components.get();
 	}
 
 	private List<CatalogInstance> instancesOnPresentMembers(String service) {

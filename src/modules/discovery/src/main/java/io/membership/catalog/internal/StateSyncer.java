@@ -41,9 +41,9 @@ public final class StateSyncer {
 	}
 
 	/** Largest number of members with a factor of one. */
-	private static final int SCALE_THRESHOLD = 128;
+	private static final int MAX_UNSCALED_CLUSTER_SIZE = 128;
 
-	private final String backend;
+	private final String backendName;
 
 	private final CatalogConfig.Sync config;
 
@@ -55,23 +55,23 @@ public final class StateSyncer {
 
 	private final CatalogMetrics metrics;
 
-	private final AtomicInteger pauses = new AtomicInteger();
+	private final AtomicInteger pauseDepth = new AtomicInteger();
 
 	private volatile State state = State.FULL;
 
 	private boolean started;
 
-	private boolean running;
+	private boolean fullSyncRunning;
 
 	/** Whether a full sync was requested and has not started yet. */
-	private boolean requested;
+	private boolean fullSyncRequested;
 
 	/** Timers with an older generation are stale. */
-	private long token;
+	private long timerGeneration;
 
-	StateSyncer(String backend, CatalogConfig.Sync config, NodeRuntime runtime, IntSupplier clusterSize,
+	StateSyncer(String backendName, CatalogConfig.Sync config, NodeRuntime runtime, IntSupplier clusterSize,
 			CatalogMetrics metrics, SyncTarget target) {
-		this.backend = backend;
+		this.backendName = backendName;
 		this.config = config;
 		this.runtime = runtime;
 		this.clusterSize = clusterSize;
@@ -79,8 +79,8 @@ public final class StateSyncer {
 		this.target = target;
 	}
 
-	public String backend() {
-		return this.backend;
+	public String backendName() {
+		return this.backendName;
 	}
 
 	public State state() {
@@ -93,16 +93,16 @@ public final class StateSyncer {
 	 */
 	public void syncFull() {
 		this.runtime.execute(() -> {
-			if (!this.requested) {
-				this.requested = true;
-				scheduleFull(stagger(this.config.triggerStagger().toNanos()));
+			if (!this.fullSyncRequested) {
+				this.fullSyncRequested = true;
+				scheduleFullSync(randomStaggerNanos(this.config.triggerStagger().toNanos()));
 			}
 		});
 	}
 
 	/** Requests an immediate sync of changes. */
 	public void syncChanges() {
-		this.runtime.execute(this::changed);
+		this.runtime.execute(this::onServicesChanged);
 	}
 
 	/**
@@ -111,7 +111,7 @@ public final class StateSyncer {
 	 * continue for the services that have not changed.
 	 */
 	public void pause() {
-		this.pauses.incrementAndGet();
+		this.pauseDepth.incrementAndGet();
 	}
 
 	/**
@@ -119,21 +119,21 @@ public final class StateSyncer {
 	 * @throws IllegalStateException if there was no pause to end
 	 */
 	public void resume() {
-		int left = this.pauses.decrementAndGet();
+		int left = this.pauseDepth.decrementAndGet();
 		if (left < 0) {
-			this.pauses.incrementAndGet();
+			this.pauseDepth.incrementAndGet();
 			throw new IllegalStateException("resume() was called more often than pause()");
 		}
 		if (left == 0) {
 			this.runtime.execute(() -> {
-				runFullIfDue();
-				changed();
+				runFullSyncIfDue();
+				onServicesChanged();
 			});
 		}
 	}
 
 	public boolean isPaused() {
-		return this.pauses.get() > 0;
+		return this.pauseDepth.get() > 0;
 	}
 
 	/**
@@ -144,7 +144,7 @@ public final class StateSyncer {
 	 */
 	public static int scaleFactor(int members) {
 		int factor = 1;
-		for (long size = SCALE_THRESHOLD; size < members; size *= 2) {
+		for (long size = MAX_UNSCALED_CLUSTER_SIZE; size < members; size *= 2) {
 			factor++;
 		}
 		return factor;
@@ -154,13 +154,13 @@ public final class StateSyncer {
 
 	void start() {
 		this.started = true;
-		runFullIfDue();
+		runFullSyncIfDue();
 		scheduleHeartbeat();
 	}
 
-	void changed() {
+	void onServicesChanged() {
 		if (this.started && this.state != State.STOPPED && !isPaused()) {
-			run(SyncKind.PARTIAL, this.target::syncChanges);
+			runSync(SyncKind.PARTIAL, this.target::syncChanges);
 		}
 	}
 
@@ -168,56 +168,56 @@ public final class StateSyncer {
 		this.state = State.STOPPED;
 	}
 
-	private void runFullIfDue() {
-		if (this.state != State.FULL || this.running || !this.started || isPaused()) {
+	private void runFullSyncIfDue() {
+		if (this.state != State.FULL || this.fullSyncRunning || !this.started || isPaused()) {
 			return;
 		}
-		this.running = true;
-		this.requested = false;
-		this.token++;
-		run(SyncKind.FULL, this.target::syncFull).thenAccept((success) -> {
-			this.running = false;
+		this.fullSyncRunning = true;
+		this.fullSyncRequested = false;
+		this.timerGeneration++;
+		runSync(SyncKind.FULL, this.target::syncFull).thenAccept((success) -> {
+			this.fullSyncRunning = false;
 			if (this.state != State.STOPPED) {
 				this.state = success ? State.PARTIAL : State.RETRY_FULL;
 				long interval = (success ? this.config.interval() : this.config.retryInterval()).toNanos();
-				scheduleFull(this.requested ? stagger(this.config.triggerStagger().toNanos())
-						: interval + stagger(interval));
+				scheduleFullSync(this.fullSyncRequested ? randomStaggerNanos(this.config.triggerStagger().toNanos())
+						: interval + randomStaggerNanos(interval));
 			}
 		});
 	}
 
-	private void scheduleFull(long delayNanos) {
-		long generation = this.token;
+	private void scheduleFullSync(long delayNanos) {
+		long generation = this.timerGeneration;
 		this.runtime.schedule(delayNanos, () -> {
-			if (generation == this.token && this.state != State.STOPPED) {
+			if (generation == this.timerGeneration && this.state != State.STOPPED) {
 				this.state = State.FULL;
-				runFullIfDue();
+				runFullSyncIfDue();
 			}
 		});
 	}
 
 	private void scheduleHeartbeat() {
-		long interval = this.target.heartbeatNanos();
+		long interval = this.target.heartbeatIntervalNanos();
 		if (interval > 0) {
 			this.runtime.schedule(interval, () -> {
 				if (this.state != State.STOPPED) {
-					run(SyncKind.PARTIAL, () -> this.target.heartbeat(!isPaused()));
+					runSync(SyncKind.PARTIAL, () -> this.target.sendHeartbeats(!isPaused()));
 					scheduleHeartbeat();
 				}
 			});
 		}
 	}
 
-	private long stagger(long nanos) {
+	private long randomStaggerNanos(long nanos) {
 		long range = scaleFactor(this.clusterSize.getAsInt()) * nanos;
 		return (range > 0) ? this.runtime.random().nextLong(range) : 0;
 	}
 
 	/** Runs and counts a sync. The result is whether it has succeeded. */
-	private CompletableFuture<Boolean> run(SyncKind kind, Supplier<CompletableFuture<@Nullable Void>> sync) {
+	private CompletableFuture<Boolean> runSync(SyncKind kind, Supplier<CompletableFuture<@Nullable Void>> sync) {
 		return CompletableFuture.completedFuture(sync).thenCompose(Supplier::get).handleAsync((ok, failure) -> {
 			SyncOutcome outcome = (failure == null) ? SyncOutcome.SUCCESS : SyncOutcome.FAILURE;
-			this.metrics.synced(this.backend, kind, outcome, this.runtime.nanoTime());
+			this.metrics.recordSync(this.backendName, kind, outcome, this.runtime.nanoTime());
 			return failure == null;
 		}, this.runtime::execute);
 	}

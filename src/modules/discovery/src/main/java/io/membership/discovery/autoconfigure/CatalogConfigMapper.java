@@ -34,40 +34,40 @@ final class CatalogConfigMapper {
 			.withSync(new CatalogConfig.Sync(sync.interval(), sync.retryInterval(),
 					CatalogConfig.Sync.DEFAULT.triggerStagger(), sync.timeout()))
 			.withPreservation(new CatalogConfig.Preservation(preservation.enabled(),
-					share("services.preservation.share", preservation.share()), preservation.minimum(),
+					percentToFraction("services.preservation.share", preservation.share()), preservation.minimum(),
 					preservation.window(), preservation.limit()))
-			.withDrain(drain(properties.drain()))
+			.withDrain(mapDrain(properties.drain()))
 			.withExchangeInterval(properties.exchangeInterval())
-			.withBackends(consul(properties.consul(), member));
+			.withBackends(createConsulBackends(properties.consul(), member));
 	}
 
-	private static CatalogConfig.Drain drain(MembershipServicesProperties.Drain properties) {
+	private static CatalogConfig.Drain mapDrain(MembershipServicesProperties.Drain properties) {
 		if (properties.after().isNegative() || properties.after().isZero()) {
 			throw new ConfigException("services.drain.after", properties.after() + " is not positive.",
 					"Use a duration such as 30s.");
 		}
 		return new CatalogConfig.Drain(properties.enabled(), HealthStatus.valueOf(properties.status().name()),
 				properties.after(), CatalogConfig.Drain.DEFAULT.stalled(), CatalogConfig.Drain.DEFAULT.healthScore(),
-				share("services.drain.share", properties.share()));
+				percentToFraction("services.drain.share", properties.share()));
 	}
 
-	private static double share(String property, int percent) {
+	private static double percentToFraction(String property, int percent) {
 		if (percent < 0 || percent > PERCENT) {
 			throw new ConfigException(property, percent + " is not a percentage.", "Use 0 to 100.");
 		}
 		return percent / PERCENT;
 	}
 
-	private static List<CatalogBackend> consul(MembershipServicesProperties.Consul properties,
+	private static List<CatalogBackend> createConsulBackends(MembershipServicesProperties.Consul properties,
 			Supplier<String> member) {
 		if (!StringUtils.hasText(properties.url())) {
 			return List.of();
 		}
-		return List.of(ConsulCatalogBackend.create(member, new ConsulConfig(url(properties.url().strip()),
+		return List.of(ConsulCatalogBackend.create(member, new ConsulConfig(parseConsulUrl(properties.url().strip()),
 				properties.token(), properties.timeout(), properties.timeToLive(), properties.deregisterAfter())));
 	}
 
-	private static URI url(String text) {
+	private static URI parseConsulUrl(String text) {
 		try {
 			return ConsulConfig.of(URI.create(text)).url();
 		}

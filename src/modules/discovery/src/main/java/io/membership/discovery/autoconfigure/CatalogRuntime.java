@@ -13,9 +13,10 @@ import org.springframework.aop.framework.AopInfrastructureBean;
  * mocks.
  *
  * @param discovery the service discovery
- * @param local supplies the services of the local member; lazily, because an application
- * may define them as a bean that depends on {@code discovery}
+ * @param localServices supplies the services of the local member; lazily, because an
+ * application may define them as a bean that depends on {@code discovery}
  */
-record CatalogRuntime(ServiceDiscovery discovery, Supplier<LocalServices> local) implements AopInfrastructureBean {
+record CatalogRuntime(ServiceDiscovery discovery,
+		Supplier<LocalServices> localServices) implements AopInfrastructureBean {
 
 }

@@ -48,7 +48,7 @@ final class DiscoveryClientSeedsFactory implements SeedProviderFactory, SmartIni
 		}
 		if (!ClassUtils.isPresent("org.springframework.cloud.client.discovery.DiscoveryClient",
 				this.context.getClassLoader())) {
-			throw noClient();
+			throw missingClientException();
 		}
 		OtherRegistries others = new OtherRegistries(this.context);
 		this.registries = others;
@@ -59,7 +59,7 @@ final class DiscoveryClientSeedsFactory implements SeedProviderFactory, SmartIni
 	public void afterSingletonsInstantiated() {
 		OtherRegistries others = this.registries;
 		if (others != null && !others.hasClient()) {
-			throw noClient();
+			throw missingClientException();
 		}
 	}
 
@@ -67,11 +67,11 @@ final class DiscoveryClientSeedsFactory implements SeedProviderFactory, SmartIni
 	public void onApplicationEvent(ContextRefreshedEvent event) {
 		OtherRegistries others = this.registries;
 		if (others != null && this.context.equals(event.getApplicationContext())) {
-			others.started();
+			others.onContextRefreshed();
 		}
 	}
 
-	private static ConfigException noClient() {
+	private static ConfigException missingClientException() {
 		return new ConfigException(PROPERTY, "it requires a blocking DiscoveryClient of another registry.",
 				"Add Spring Cloud's starter for Eureka, Consul or Kubernetes, or remove the property.");
 	}

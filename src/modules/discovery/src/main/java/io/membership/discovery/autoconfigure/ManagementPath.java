@@ -15,35 +15,39 @@ import org.springframework.util.StringUtils;
 final class ManagementPath {
 
 	/** Path that clients use by default. */
-	static final String DEFAULT = "/actuator";
+	static final String DEFAULT_BASE_PATH = "/actuator";
 
-	private static final String PROMETHEUS_REGISTRY = "io.micrometer.prometheusmetrics.PrometheusMeterRegistry";
+	private static final String PROMETHEUS_REGISTRY_CLASS = "io.micrometer.prometheusmetrics.PrometheusMeterRegistry";
 
 	private ManagementPath() {
 	}
 
 	/** Returns the path on the server of the endpoints. */
 	static String of(Environment environment) {
-		String server = isSeparate(environment) ? path(environment, "management.server.base-path", "")
-				: path(environment, "server.servlet.context-path", "")
-						+ path(environment, "spring.mvc.servlet.path", "")
-						+ path(environment, "spring.webflux.base-path", "");
-		String path = server + path(environment, "management.endpoints.web.base-path", DEFAULT);
+		String server = hasSeparateManagementPort(environment)
+				? readPathProperty(environment, "management.server.base-path", "")
+				: readPathProperty(environment, "server.servlet.context-path", "")
+						+ readPathProperty(environment, "spring.mvc.servlet.path", "")
+						+ readPathProperty(environment, "spring.webflux.base-path", "");
+		String path = server + readPathProperty(environment, "management.endpoints.web.base-path", DEFAULT_BASE_PATH);
 		return path.isEmpty() ? "/" : path;
 	}
 
 	/** Returns the path of the Prometheus endpoint, if it is exposed. */
-	static Optional<String> prometheus(Environment environment) {
-		if (!ClassUtils.isPresent(PROMETHEUS_REGISTRY, null) || !exposure(environment, "include")
-				|| exposure(environment, "exclude") || "-1".equals(environment.getProperty("management.server.port"))) {
+	static Optional<String> prometheusPath(Environment environment) {
+		if (!ClassUtils.isPresent(PROMETHEUS_REGISTRY_CLASS, null)
+				|| !isPrometheusInExposureList(environment, "include")
+				|| isPrometheusInExposureList(environment, "exclude")
+				|| "-1".equals(environment.getProperty("management.server.port"))) {
 			return Optional.empty();
 		}
-		String endpoint = path(environment, "management.endpoints.web.path-mapping.prometheus", "prometheus");
+		String endpoint = readPathProperty(environment, "management.endpoints.web.path-mapping.prometheus",
+				"prometheus");
 		return Optional.of(StringUtils.trimTrailingCharacter(of(environment), '/') + "/"
 				+ StringUtils.trimLeadingCharacter(endpoint, '/'));
 	}
 
-	private static boolean exposure(Environment environment, String list) {
+	private static boolean isPrometheusInExposureList(Environment environment, String list) {
 		return Binder.get(environment)
 			.bind("management.endpoints.web.exposure." + list, Bindable.listOf(String.class))
 			.map((ids) -> ids.contains("*") || ids.contains("prometheus"))
@@ -66,12 +70,12 @@ final class ManagementPath {
 						|| environment.containsProperty(server + ".ssl.certificate"));
 	}
 
-	private static boolean isSeparate(Environment environment) {
+	private static boolean hasSeparateManagementPort(Environment environment) {
 		String port = environment.getProperty("management.server.port");
 		return StringUtils.hasText(port) && !port.equals(environment.getProperty("server.port", "8080"));
 	}
 
-	private static String path(Environment environment, String property, String otherwise) {
+	private static String readPathProperty(Environment environment, String property, String otherwise) {
 		String path = environment.getProperty(property, otherwise).strip();
 		return StringUtils.trimTrailingCharacter(path, '/');
 	}

@@ -106,7 +106,7 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 		@Fallback
 		@ConditionalOnMissingBean
 		MembershipServiceRegistry membershipServiceRegistry(CatalogRuntime catalog) {
-			return new MembershipServiceRegistry(catalog.local().get());
+			return new MembershipServiceRegistry(catalog.localServices().get());
 		}
 
 		@Bean
@@ -114,7 +114,8 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 		@ConditionalOnMissingBean
 		@ConditionalOnBean(ApplicationService.class)
 		MembershipRegistration membershipRegistration(ApplicationService service, ClusterRuntime runtime) {
-			return new DefaultMembershipRegistration(service::registration, service.overrides(), runtime.node());
+			return new DefaultMembershipRegistration(service::registration, service.metadataOverrides(),
+					runtime.node());
 		}
 
 		@Bean
@@ -176,7 +177,7 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 		/** Excluded from autowiring as the cache manager of the application. */
 		@Bean(autowireCandidate = false)
 		@ConditionalOnMissingBean(LoadBalancerCacheManager.class)
-		@ConditionalOnProperty(name = SpringCloudDefaultsEnvironmentPostProcessor.LOAD_BALANCER_CACHE,
+		@ConditionalOnProperty(name = SpringCloudDefaultsEnvironmentPostProcessor.LOAD_BALANCER_CACHE_PROPERTY,
 				havingValue = "false")
 		NoLoadBalancerCache membershipNoLoadBalancerCache() {
 			return new NoLoadBalancerCache();

@@ -52,7 +52,7 @@ public final class MembershipRegistrationAutoConfiguration {
 	@Bean
 	ServiceRegistrationLifecycle membershipServiceRegistrationLifecycle(ApplicationService service,
 			CatalogRuntime catalog, ClusterRuntime runtime, ObjectProvider<ServiceRegistrar> registrar) {
-		LocalServices services = catalog.local().get();
+		LocalServices services = catalog.localServices().get();
 		return new ServiceRegistrationLifecycle(service,
 				registrar.getIfAvailable(() -> new LocalServiceRegistrar(services)), services,
 				runtime.node().memberlist());

@@ -37,7 +37,7 @@ public final class MembershipServicesAutoConfiguration {
 	@ConditionalOnMissingBean({ ServiceDiscovery.class, CatalogConfig.class })
 	CatalogConfig membershipCatalogConfig(MembershipServicesProperties properties, ClusterRuntime runtime,
 			ObjectProvider<CatalogConfigCustomizer> customizers) {
-		return settings(properties, runtime.cluster(), customizers);
+		return createCatalogConfig(properties, runtime.cluster(), customizers);
 	}
 
 	@Bean
@@ -47,12 +47,12 @@ public final class MembershipServicesAutoConfiguration {
 		ApplicationBeans application = new ApplicationBeans(beans, MembershipServicesAutoConfiguration.class);
 		ServiceDiscovery discovery = application.getOrCreate("membershipServiceDiscovery", ServiceDiscovery.class,
 				() -> ServiceDiscovery.create(runtime.cluster(), application.getOrCreate("membershipCatalogConfig",
-						CatalogConfig.class, () -> settings(properties, runtime.cluster(), customizers))));
+						CatalogConfig.class, () -> createCatalogConfig(properties, runtime.cluster(), customizers))));
 		return new CatalogRuntime(discovery,
 				() -> application.getOrCreate("membershipLocalServices", LocalServices.class, discovery::local));
 	}
 
-	private static CatalogConfig settings(MembershipServicesProperties properties, Cluster cluster,
+	private static CatalogConfig createCatalogConfig(MembershipServicesProperties properties, Cluster cluster,
 			ObjectProvider<CatalogConfigCustomizer> customizers) {
 		CatalogConfig config = CatalogConfigMapper.map(properties, cluster::name);
 		for (CatalogConfigCustomizer customizer : customizers.orderedStream().toList()) {

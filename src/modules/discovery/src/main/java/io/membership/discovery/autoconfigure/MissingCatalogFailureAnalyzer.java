@@ -22,10 +22,10 @@ import org.springframework.core.env.Environment;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class MissingCatalogFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
 
-	private static final Set<Class<?>> TYPES = Set.of(ServiceCatalog.class, LocalServices.class,
+	private static final Set<Class<?>> CATALOG_BEAN_TYPES = Set.of(ServiceCatalog.class, LocalServices.class,
 			ServiceDiscovery.class);
 
-	private static final List<Requirement> REQUIREMENTS = List.of(new Requirement("membership.enabled", "true"),
+	private static final List<Requirement> REQUIRED_PROPERTIES = List.of(new Requirement("membership.enabled", "true"),
 			new Requirement("membership.protocol", "serf"), new Requirement("membership.services.enabled", "true"));
 
 	private final Environment environment;
@@ -37,10 +37,10 @@ final class MissingCatalogFailureAnalyzer extends AbstractFailureAnalyzer<NoSuch
 	@Override
 	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, NoSuchBeanDefinitionException cause) {
 		Class<?> type = cause.getBeanType();
-		if (type == null || !TYPES.contains(type) || cause.getNumberOfBeansFound() > 0) {
+		if (type == null || !CATALOG_BEAN_TYPES.contains(type) || cause.getNumberOfBeansFound() > 0) {
 			return null;
 		}
-		for (Requirement required : REQUIREMENTS) {
+		for (Requirement required : REQUIRED_PROPERTIES) {
 			String value = this.environment.getProperty(required.property(), required.value());
 			if (!required.value().equalsIgnoreCase(value)) {
 				String setting = required.property() + "=" + value;

@@ -23,25 +23,25 @@ final class RegistrationSettingsMapper {
 	private static final String DEFAULT_NAME = "application";
 
 	/** The tag of the member, and the metadata key of the instance. */
-	private static final String ZONE = "zone";
+	private static final String ZONE_KEY = "zone";
 
 	private RegistrationSettingsMapper() {
 	}
 
 	static RegistrationSettings map(Registration properties, Environment environment, ClusterConfig cluster) {
-		String name = text(properties.name(), environment.getProperty("spring.application.name"));
-		Duration delay = notNegative("deregister-delay", properties.deregisterDelay());
-		SettingRules.positive("services.registration.health-interval", properties.healthInterval());
-		String address = address(text(properties.address(), serverAddress(environment)));
+		String name = firstNonBlank(properties.name(), environment.getProperty("spring.application.name"));
+		Duration delay = requireNonNegative("deregister-delay", properties.deregisterDelay());
+		SettingRules.requirePositive("services.registration.health-interval", properties.healthInterval());
+		String address = validateAddress(firstNonBlank(properties.address(), serverAddress(environment)));
 		return new RegistrationSettings(name.isEmpty() ? DEFAULT_NAME : name,
 				StringUtils.hasText(properties.id()) ? properties.id().strip() : null, cluster.memberlist().name(),
 				address, properties.port(), isSecure(properties.scheme(), environment), properties.tags(),
-				metadata(properties, environment, cluster), properties.followReadiness(),
+				buildMetadata(properties, environment, cluster), properties.followReadiness(),
 				StringUtils.hasText(properties.healthGroup()) ? properties.healthGroup().strip() : null,
-				properties.healthInterval(), delay, notNegative("slow-start", properties.slowStart()));
+				properties.healthInterval(), delay, requireNonNegative("slow-start", properties.slowStart()));
 	}
 
-	private static Duration notNegative(String property, Duration value) {
+	private static Duration requireNonNegative(String property, Duration value) {
 		if (value.isNegative()) {
 			throw new ConfigException("services.registration." + property, value + " is negative.",
 					"Use zero or a positive duration.");
@@ -49,9 +49,9 @@ final class RegistrationSettingsMapper {
 		return value;
 	}
 
-	private static String address(String text) {
+	private static String validateAddress(String text) {
 		try {
-			return text.isEmpty() ? text : UriHost.check(text);
+			return text.isEmpty() ? text : UriHost.requireValidHost(text);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new ConfigException("services.registration.address", ex.getMessage() + ".",
@@ -64,25 +64,25 @@ final class RegistrationSettingsMapper {
 	 * Adds the zone of the member, which Spring Cloud's load balancing reads, and the
 	 * path of the actuator, which Spring Boot Admin and Prometheus read.
 	 */
-	private static Map<String, String> metadata(Registration properties, Environment environment,
+	private static Map<String, String> buildMetadata(Registration properties, Environment environment,
 			ClusterConfig cluster) {
 		Map<String, String> metadata = new TreeMap<>(properties.metadata());
-		String zone = cluster.tags().get(ZONE);
+		String zone = cluster.tags().get(ZONE_KEY);
 		if (StringUtils.hasText(zone)) {
-			metadata.putIfAbsent(ZONE, zone);
+			metadata.putIfAbsent(ZONE_KEY, zone);
 		}
 		String management = ManagementPath.of(environment);
-		if (!management.equals(ManagementPath.DEFAULT)) {
-			metadata.putIfAbsent(ApplicationService.MANAGEMENT_PATH, management);
+		if (!management.equals(ManagementPath.DEFAULT_BASE_PATH)) {
+			metadata.putIfAbsent(ApplicationService.MANAGEMENT_PATH_KEY, management);
 		}
 		ManagementPath.scheme(environment)
-			.ifPresent((scheme) -> metadata.putIfAbsent(ApplicationService.MANAGEMENT_SCHEME, scheme));
-		ManagementPath.prometheus(environment)
-			.ifPresent((path) -> metadata.putIfAbsent(ApplicationService.PROMETHEUS_PATH, path));
+			.ifPresent((scheme) -> metadata.putIfAbsent(ApplicationService.MANAGEMENT_SCHEME_KEY, scheme));
+		ManagementPath.prometheusPath(environment)
+			.ifPresent((path) -> metadata.putIfAbsent(ApplicationService.PROMETHEUS_PATH_KEY, path));
 		return metadata;
 	}
 
-	private static String text(@Nullable String first, @Nullable String second) {
+	private static String firstNonBlank(@Nullable String first, @Nullable String second) {
 		if (StringUtils.hasText(first)) {
 			return first.strip();
 		}

@@ -24,17 +24,17 @@ import org.springframework.util.ClassUtils;
  */
 final class SpringCloudDefaultsEnvironmentPostProcessor implements EnvironmentPostProcessor, Ordered {
 
-	static final String LOAD_BALANCER_CACHE = "spring.cloud.loadbalancer.cache.enabled";
+	static final String LOAD_BALANCER_CACHE_PROPERTY = "spring.cloud.loadbalancer.cache.enabled";
 
-	private static final String REFETCH = "spring.cloud.loadbalancer.health-check.refetch-instances";
+	private static final String REFETCH_INSTANCES_PROPERTY = "spring.cloud.loadbalancer.health-check.refetch-instances";
 
-	static final String ZONE = "spring.cloud.loadbalancer.zone";
+	static final String LOAD_BALANCER_ZONE_PROPERTY = "spring.cloud.loadbalancer.zone";
 
-	private static final String ZONE_TAG = "membership.tags.zone";
+	private static final String ZONE_TAG_PROPERTY = "membership.tags.zone";
 
-	private static final String LOAD_BALANCER = "org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager";
+	private static final String LOAD_BALANCER_CLASS = "org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager";
 
-	private static final String IMMUTABLE = MembershipServicesProperties.class.getName() + ","
+	private static final String NEVER_REFRESHABLE_CLASSES = MembershipServicesProperties.class.getName() + ","
 			+ MembershipDiscoverySeedsProperties.class.getName();
 
 	@Override
@@ -43,16 +43,16 @@ final class SpringCloudDefaultsEnvironmentPostProcessor implements EnvironmentPo
 			return;
 		}
 		ClassLoader classes = application.getClassLoader();
-		NeverRefreshable.add(environment, classes, IMMUTABLE);
-		if (ClassUtils.isPresent(LOAD_BALANCER, classes)
+		NeverRefreshable.addClasses(environment, classes, NEVER_REFRESHABLE_CLASSES);
+		if (ClassUtils.isPresent(LOAD_BALANCER_CLASS, classes)
 				&& environment.getProperty("membership.services.enabled", Boolean.class, true)) {
-			setDefault(environment, LOAD_BALANCER_CACHE, "false");
-			if (environment.containsProperty(ZONE_TAG)) {
+			setDefault(environment, LOAD_BALANCER_CACHE_PROPERTY, "false");
+			if (environment.containsProperty(ZONE_TAG_PROPERTY)) {
 				// resolved later, so that a wrong value is reported for the tag
-				setDefault(environment, ZONE, "${" + ZONE_TAG + "}");
+				setDefault(environment, LOAD_BALANCER_ZONE_PROPERTY, "${" + ZONE_TAG_PROPERTY + "}");
 			}
-			setDefault(environment, REFETCH, "true");
-			setDefault(environment, REFETCH + "-interval", "5s");
+			setDefault(environment, REFETCH_INSTANCES_PROPERTY, "true");
+			setDefault(environment, REFETCH_INSTANCES_PROPERTY + "-interval", "5s");
 		}
 	}
 

@@ -27,7 +27,7 @@ import org.springframework.util.Assert;
  */
 public final class MembershipServiceRegistry implements ServiceRegistry<MembershipRegistration>, AopInfrastructureBean {
 
-	private static final Map<String, HealthStatus> STATUSES = Map.of("passing", HealthStatus.PASSING, "up",
+	private static final Map<String, HealthStatus> HEALTH_BY_STATUS_NAME = Map.of("passing", HealthStatus.PASSING, "up",
 			HealthStatus.PASSING, "warning", HealthStatus.WARNING, "critical", HealthStatus.CRITICAL, "down",
 			HealthStatus.CRITICAL);
 
@@ -53,18 +53,18 @@ public final class MembershipServiceRegistry implements ServiceRegistry<Membersh
 		ServiceRegistration service = registration.serviceRegistration();
 		String address = service.service().address();
 		if (!address.isEmpty()) {
-			UriHost.check(address);
+			UriHost.requireValidHost(address);
 		}
 		this.services.register(service);
 		if (registration instanceof DefaultMembershipRegistration own) {
-			own.overrides().publishTo(this.services, registration::serviceRegistration);
+			own.metadataOverrides().publishTo(this.services, registration::serviceRegistration);
 		}
 	}
 
 	@Override
 	public void deregister(@Nullable MembershipRegistration registration) {
 		Assert.notNull(registration, "'registration' must not be null");
-		this.services.deregister(idOf(registration));
+		this.services.deregister(localServiceIdOf(registration));
 	}
 
 	/** Does nothing: the services are removed when the member leaves. */
@@ -78,14 +78,14 @@ public final class MembershipServiceRegistry implements ServiceRegistry<Membersh
 	 */
 	@Override
 	public void setStatus(MembershipRegistration registration, String status) {
-		String id = idOf(registration);
+		String id = localServiceIdOf(registration);
 		String wanted = status.strip().toLowerCase(Locale.ROOT);
 		if (wanted.equals(OUT_OF_SERVICE)) {
 			this.services.startMaintenance(id, Maintenance.of("status OUT_OF_SERVICE"));
 			return;
 		}
-		HealthStatus health = STATUSES.get(wanted);
-		Assert.notNull(health, () -> "'status' must be one of " + new TreeSet<>(STATUSES.keySet()) + " or "
+		HealthStatus health = HEALTH_BY_STATUS_NAME.get(wanted);
+		Assert.notNull(health, () -> "'status' must be one of " + new TreeSet<>(HEALTH_BY_STATUS_NAME.keySet()) + " or "
 				+ OUT_OF_SERVICE + ", but is '" + status + "'");
 		this.services.endMaintenance(id);
 		this.services.setHealth(id, health);
@@ -99,7 +99,7 @@ public final class MembershipServiceRegistry implements ServiceRegistry<Membersh
 	@Override
 	@SuppressWarnings({ "unchecked", "TypeParameterUnusedInFormals" }) // Spring Cloud's
 	public <T> T getStatus(MembershipRegistration registration) {
-		return (T) this.services.service(idOf(registration))
+		return (T) this.services.service(localServiceIdOf(registration))
 			.map((service) -> service.health().text())
 			.orElse("UNKNOWN");
 	}
@@ -108,7 +108,7 @@ public final class MembershipServiceRegistry implements ServiceRegistry<Membersh
 	 * Returns the id within the member; Spring Cloud's id may begin with the name of the
 	 * member.
 	 */
-	private static String idOf(MembershipRegistration registration) {
+	private static String localServiceIdOf(MembershipRegistration registration) {
 		return registration.serviceRegistration().service().id();
 	}
 

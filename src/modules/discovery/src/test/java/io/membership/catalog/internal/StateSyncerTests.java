@@ -76,7 +76,7 @@ class StateSyncerTests {
 	void aFullSyncThatSucceedsLeadsToPartial() {
 		startInSync();
 		assertThat(this.syncer.state()).isEqualTo(State.PARTIAL);
-		assertThat(this.metrics.syncs(SyncKind.FULL, SyncOutcome.SUCCESS)).isEqualTo(1);
+		assertThat(this.metrics.syncCount(SyncKind.FULL, SyncOutcome.SUCCESS)).isEqualTo(1);
 	}
 
 	@Test
@@ -85,7 +85,7 @@ class StateSyncerTests {
 		this.target.fail();
 		run(0);
 		assertThat(this.syncer.state()).isEqualTo(State.RETRY_FULL);
-		assertThat(this.metrics.syncs(SyncKind.FULL, SyncOutcome.FAILURE)).isEqualTo(1);
+		assertThat(this.metrics.syncCount(SyncKind.FULL, SyncOutcome.FAILURE)).isEqualTo(1);
 	}
 
 	@Test
@@ -224,7 +224,7 @@ class StateSyncerTests {
 		this.target.succeed();
 		run(0);
 		assertThat(this.syncer.state()).isEqualTo(State.PARTIAL);
-		assertThat(this.metrics.syncs(SyncKind.PARTIAL, SyncOutcome.SUCCESS)).isEqualTo(1);
+		assertThat(this.metrics.syncCount(SyncKind.PARTIAL, SyncOutcome.SUCCESS)).isEqualTo(1);
 	}
 
 	@Test
@@ -235,7 +235,7 @@ class StateSyncerTests {
 		this.target.fail();
 		run(0);
 		assertThat(this.syncer.state()).isEqualTo(State.PARTIAL);
-		assertThat(this.metrics.syncs(SyncKind.PARTIAL, SyncOutcome.FAILURE)).isEqualTo(1);
+		assertThat(this.metrics.syncCount(SyncKind.PARTIAL, SyncOutcome.FAILURE)).isEqualTo(1);
 		run(120);
 		assertThat(this.target.calls).containsExactly("full", "changes", "full");
 	}
@@ -329,7 +329,7 @@ class StateSyncerTests {
 
 	@Test
 	void theAgeOfTheLastFullSyncIsKnown() {
-		this.metrics.attach(this.runtime::nanoTime, () -> 0, (status) -> 0, () -> 0, null);
+		this.metrics.bindGauges(this.runtime::nanoTime, () -> 0, (status) -> 0, () -> 0, null);
 		assertThat(this.metrics.lastFullSyncAge()).isNull();
 		startInSync();
 		run(30);
@@ -394,12 +394,12 @@ class StateSyncerTests {
 		}
 
 		@Override
-		public CompletableFuture<Void> heartbeat(boolean retry) {
+		public CompletableFuture<Void> sendHeartbeats(boolean retry) {
 			return call("heartbeat");
 		}
 
 		@Override
-		public long heartbeatNanos() {
+		public long heartbeatIntervalNanos() {
 			return 0;
 		}
 

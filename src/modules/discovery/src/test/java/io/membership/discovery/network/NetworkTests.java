@@ -76,7 +76,7 @@ class NetworkTests {
 	@Test
 	void theInterfaceThatLeadsToTheSeedsIsAdvertised() {
 		VirtualHost a = host("a", "10.20.30.1/24").connect("eth1", "storage", "10.99.0.1/24");
-		VirtualHost b = this.network.host("b")
+		VirtualHost b = this.network.addHost("b")
 			.connect("eth0", "elsewhere", "10.40.0.2/24")
 			.connect("eth1", "lan", "10.20.30.2/24")
 			.ip("route", "add", "default", "via", "10.40.0.254");
@@ -88,7 +88,7 @@ class NetworkTests {
 	@Test
 	void theInterfaceThatLeadsToSeedsFromAFileIsAdvertised() throws IOException {
 		VirtualHost a = host("a", "10.20.30.1/24");
-		VirtualHost b = this.network.host("b")
+		VirtualHost b = this.network.addHost("b")
 			.connect("eth0", "elsewhere", "10.40.0.2/24")
 			.connect("eth1", "lan", "10.20.30.2/24")
 			.ip("route", "add", "default", "via", "10.40.0.254");
@@ -100,7 +100,7 @@ class NetworkTests {
 
 	@Test
 	void membersOnALoopbackOnlyHostFindEachOther() {
-		VirtualHost host = this.network.host("a");
+		VirtualHost host = this.network.addHost("a");
 		start("one", host, List.of("--membership.bind-port=7946", "--server.port=8081"), "127.0.0.1:7947");
 		start("two", host, List.of("--membership.bind-port=7947", "--server.port=8082"), "127.0.0.1:7946");
 		awaitAgreementOf("demo-a-7946@127.0.0.1:7946", "demo-a-7947@127.0.0.1:7947");
@@ -120,7 +120,8 @@ class NetworkTests {
 	@Test
 	void hostsAndJvmsWithoutIpv6FindEachOther() {
 		VirtualHost a = host("a", "10.20.30.1/24").run("sh", "-c", "echo 1 > /proc/sys/net/ipv6/conf/all/disable_ipv6");
-		VirtualHost b = host("b", "10.20.30.2/24").variable("JAVA_TOOL_OPTIONS", "-Djava.net.preferIPv4Stack=true");
+		VirtualHost b = host("b", "10.20.30.2/24").setEnvironmentVariable("JAVA_TOOL_OPTIONS",
+				"-Djava.net.preferIPv4Stack=true");
 		start(a);
 		start(b, "10.20.30.1");
 		awaitAgreement("a@10.20.30.1", "b@10.20.30.2");
@@ -146,8 +147,8 @@ class NetworkTests {
 
 	@Test
 	void hostsThatResolveTheirOwnSeedNameToLoopbackFindEachOther() {
-		VirtualHost a = host("a", "10.20.30.1/24").hosts("127.0.0.1 localhost", "127.0.1.1 a", "10.20.30.2 b");
-		VirtualHost b = host("b", "10.20.30.2/24").hosts("127.0.0.1 localhost", "127.0.1.1 b", "10.20.30.1 a");
+		VirtualHost a = host("a", "10.20.30.1/24").writeHostsFile("127.0.0.1 localhost", "127.0.1.1 a", "10.20.30.2 b");
+		VirtualHost b = host("b", "10.20.30.2/24").writeHostsFile("127.0.0.1 localhost", "127.0.1.1 b", "10.20.30.1 a");
 		start(a, "a", "b");
 		start(b, "a", "b");
 		awaitAgreement("a@10.20.30.1", "b@10.20.30.2");
@@ -157,7 +158,7 @@ class NetworkTests {
 	void aNameThatResolvesToAllMembersJoinsThem() {
 		String[] names = { "127.0.0.1 localhost", "10.20.30.1 cluster", "10.20.30.2 cluster", "10.20.30.3 cluster" };
 		for (int i = 1; i <= 3; i++) {
-			start(host(List.of("a", "b", "c").get(i - 1), "10.20.30." + i + "/24").hosts(names), "cluster");
+			start(host(List.of("a", "b", "c").get(i - 1), "10.20.30." + i + "/24").writeHostsFile(names), "cluster");
 		}
 		awaitAgreement("a@10.20.30.1", "b@10.20.30.2", "c@10.20.30.3");
 	}
@@ -172,7 +173,7 @@ class NetworkTests {
 					+ " add chain ip nat out { type nat hook postrouting priority 100; };"
 					+ " add rule ip nat in ip daddr 10.20.30.254 dnat to 192.168.9.1;"
 					+ " add rule ip nat out oifname eth0 masquerade; add rule ip nat out ip daddr 192.168.9.1 masquerade");
-		VirtualHost inside = this.network.host("inside")
+		VirtualHost inside = this.network.addHost("inside")
 			.connect("eth0", "inside", "192.168.9.1/24")
 			.ip("route", "add", "default", "via", "192.168.9.254");
 		start(outside);
@@ -195,12 +196,12 @@ class NetworkTests {
 	}
 
 	private VirtualHost host(String name, String... addresses) {
-		return this.network.host(name).connect("eth0", "lan", addresses);
+		return this.network.addHost(name).connect("eth0", "lan", addresses);
 	}
 
 	/** The bridge is younger than the other interface, as on real hosts. */
 	private static VirtualHost withBridge(VirtualHost host) {
-		return host.ip("route", "add", "default", "via", "10.20.30.254").bridge("docker0", "172.17.0.1/16");
+		return host.ip("route", "add", "default", "via", "10.20.30.254").addBridge("docker0", "172.17.0.1/16");
 	}
 
 	private TestProcess start(VirtualHost host, String... join) {

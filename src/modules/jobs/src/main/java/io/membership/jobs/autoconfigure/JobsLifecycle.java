@@ -25,7 +25,7 @@ final class JobsLifecycle extends MembershipLifecycle {
 	}
 
 	@Override
-	protected CompletableFuture<?> end() {
+	protected CompletableFuture<?> stopAsync() {
 		this.started = false;
 		return CompletableFuture.completedFuture(null);
 	}

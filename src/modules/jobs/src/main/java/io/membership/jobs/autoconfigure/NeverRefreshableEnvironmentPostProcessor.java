@@ -15,7 +15,7 @@ final class NeverRefreshableEnvironmentPostProcessor implements EnvironmentPostP
 
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-		NeverRefreshable.add(environment, application.getClassLoader(), QuorumProperties.class.getName());
+		NeverRefreshable.addClasses(environment, application.getClassLoader(), QuorumProperties.class.getName());
 	}
 
 }

@@ -78,7 +78,7 @@ class JobMetersTests {
 	private static WatchedSeries watch(MeterRegistry registry) {
 		WatchedSeries series = new WatchedSeries((what, condition) -> await(what).until(condition::getAsBoolean));
 		for (MeterDefinition meter : JobMeters.DEFINITIONS) {
-			for (Tags tags : meter.series()) {
+			for (Tags tags : meter.tagCombinations()) {
 				series.add(meter.name(), tags.stream().map(Tag::getValue),
 						() -> registry.get(meter.name()).tags(tags).meter().measure().iterator().next().getValue());
 			}

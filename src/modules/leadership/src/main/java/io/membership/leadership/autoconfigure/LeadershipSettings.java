@@ -37,7 +37,7 @@ final class LeadershipSettings {
 	}
 
 	/** Returns the settings of a voter, with a port that is free. */
-	VoterSettings voter() {
+	VoterSettings createVoterSettings() {
 		List<String> voters = this.properties.voters().stream().sorted().toList();
 		if (voters.size() > MAX_VOTERS || Set.copyOf(voters).size() < voters.size() || voters.contains("")) {
 			throw new ConfigException("leadership.voters", "it is " + voters + ".",
@@ -47,13 +47,13 @@ final class LeadershipSettings {
 			throw new ConfigException("leadership.storage", "it is not set, and this member is a voter.",
 					"Set it to a directory that survives restarts, because a voter must never forget its vote, or name other members in membership.leadership.voters.");
 		}
-		InetAddress address = bindAddress();
+		InetAddress address = resolveBindAddress();
 		boolean any = address.isAnyLocalAddress();
 		return new VoterSettings(voters, address.getHostAddress(), any ? "" : address.getHostAddress(),
-				freePort(address), this.properties.storage());
+				requireFreePort(address), this.properties.storage());
 	}
 
-	private InetAddress bindAddress() {
+	private InetAddress resolveBindAddress() {
 		boolean encrypted = this.properties.ssl().bundle() != null;
 		String text = this.properties.bindAddress();
 		if (text == null) {
@@ -74,7 +74,7 @@ final class LeadershipSettings {
 		}
 	}
 
-	private int freePort(InetAddress address) {
+	private int requireFreePort(InetAddress address) {
 		try (ServerSocket probe = new ServerSocket(this.properties.port(), 1, address)) {
 			return probe.getLocalPort();
 		}

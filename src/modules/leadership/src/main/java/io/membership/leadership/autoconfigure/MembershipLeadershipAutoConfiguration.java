@@ -97,7 +97,7 @@ public final class MembershipLeadershipAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	StandaloneVoter membershipStandaloneVoter(ObjectProvider<SessionKeeper> sessions) {
-		StandaloneVoter standalone = new StandaloneVoter(this::name, this::members,
+		StandaloneVoter standalone = new StandaloneVoter(this::localMemberName, this::members,
 				() -> sessions.getObject().invalidate());
 		if (this.cluster.isEmpty()) {
 			standalone.activate("membership is disabled");
@@ -119,7 +119,7 @@ public final class MembershipLeadershipAutoConfiguration {
 	@ConditionalOnMissingBean
 	LeaderMonitor membershipLeaderMonitor(VoterConnection connection, GossipedVoters voters, StandaloneVoter standalone,
 			Optional<VoterRunner> voter) {
-		return new LeaderMonitor(connection, voters, standalone, voter, this::name,
+		return new LeaderMonitor(connection, voters, standalone, voter, this::localMemberName,
 				this.properties.lease().multipliedBy(LEASES_BEFORE_WARNING));
 	}
 
@@ -133,7 +133,7 @@ public final class MembershipLeadershipAutoConfiguration {
 				(bundle != null) ? bundles.getObject().getBundle(bundle) : null,
 				(changed) -> customizers.orderedStream().forEach((customizer) -> customizer.customize(changed))));
 		if (bundle != null) {
-			bundles.getObject().addBundleUpdateHandler(bundle, engine::reload);
+			bundles.getObject().addBundleUpdateHandler(bundle, engine::reloadCertificates);
 		}
 		return engine;
 	}
@@ -143,7 +143,7 @@ public final class MembershipLeadershipAutoConfiguration {
 	VoterConnection membershipVoterConnection(ConsensusEngine engine, GossipedVoters voters,
 			StandaloneVoter standalone) {
 		return new VoterConnection((group) -> group.equals(StandaloneVoter.GROUP) ? standalone : engine.connect(group),
-				() -> standalone.group().or(voters::group));
+				() -> standalone.group().or(voters::largestGroup));
 	}
 
 	@Bean
@@ -154,21 +154,23 @@ public final class MembershipLeadershipAutoConfiguration {
 			.map((member) -> InternalMemberlist.of(member.memberlist()).metrics());
 		LeaseClock clock = new LeaseClock(System::nanoTime, System::currentTimeMillis,
 				() -> metrics.map(MemberlistMetrics::totalStallNanos).orElse(0L));
-		return new SessionKeeper(connection, clock, this::name, this.properties.lease(), this.properties.lockDelay());
+		return new SessionKeeper(connection, clock, this::localMemberName, this.properties.lease(),
+				this.properties.lockDelay());
 	}
 
 	/** Not a condition, because the member's name is known only at run time. */
 	@Bean
 	@ConditionalOnMissingBean
 	@Nullable VoterRunner membershipVoterRunner(ConsensusEngine engine, GossipedVoters voters, VoterConnection connection) {
-		if (this.cluster.isEmpty() || !this.properties.voters().contains(name())) {
+		if (this.cluster.isEmpty() || !this.properties.voters().contains(localMemberName())) {
 			return null;
 		}
-		return new VoterRunner(engine, voters, connection, new LeadershipSettings(this.properties).voter(), name(),
-				this::announce);
+		return new VoterRunner(engine, voters, connection,
+				new LeadershipSettings(this.properties).createVoterSettings(), localMemberName(),
+				this::announceVoterTag);
 	}
 
-	private String name() {
+	private String localMemberName() {
 		return this.cluster.map((member) -> member.config().memberlist().name()).orElse("local");
 	}
 
@@ -176,9 +178,9 @@ public final class MembershipLeadershipAutoConfiguration {
 	 * Repeated until the cluster shows the tag, because a change during startup can be
 	 * lost and the application may replace its tags.
 	 */
-	private void announce(String tag) {
+	private void announceVoterTag(String tag) {
 		Cluster member = this.cluster.orElseThrow();
-		boolean shown = member.member(name())
+		boolean shown = member.member(localMemberName())
 			.filter((self) -> tag.equals(self.tags().get(VoterRunner.TAG)))
 			.isPresent();
 		if (!shown) {

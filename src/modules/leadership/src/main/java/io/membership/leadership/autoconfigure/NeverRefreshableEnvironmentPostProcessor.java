@@ -15,7 +15,8 @@ final class NeverRefreshableEnvironmentPostProcessor implements EnvironmentPostP
 
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-		NeverRefreshable.add(environment, application.getClassLoader(), MembershipLeadershipProperties.class.getName());
+		NeverRefreshable.addClasses(environment, application.getClassLoader(),
+				MembershipLeadershipProperties.class.getName());
 	}
 
 }

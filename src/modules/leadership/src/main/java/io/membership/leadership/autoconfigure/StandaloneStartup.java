@@ -19,27 +19,27 @@ import org.springframework.core.Ordered;
 final class StandaloneStartup implements ApplicationListener<ContextRefreshedEvent>, Ordered {
 
 	/** A parent context can have the role, or a listener can reject it. */
-	private static final Duration LIMIT = Duration.ofSeconds(5);
+	private static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
 	private final ApplicationContext context;
 
-	private final StandaloneVoter standalone;
+	private final StandaloneVoter standaloneVoter;
 
 	private final Candidacies candidacies;
 
-	StandaloneStartup(ApplicationContext context, StandaloneVoter standalone, Candidacies candidacies) {
+	StandaloneStartup(ApplicationContext context, StandaloneVoter standaloneVoter, Candidacies candidacies) {
 		this.context = context;
-		this.standalone = standalone;
+		this.standaloneVoter = standaloneVoter;
 		this.candidacies = candidacies;
 	}
 
 	@Override
 	public void onApplicationEvent(ContextRefreshedEvent event) {
-		long end = System.nanoTime() + LIMIT.toNanos();
+		long end = System.nanoTime() + MAX_WAIT.toNanos();
 		try {
-			while (this.context.equals(event.getApplicationContext()) && this.standalone.isActive()
+			while (this.context.equals(event.getApplicationContext()) && this.standaloneVoter.isActive()
 					&& System.nanoTime() - end < 0
-					&& this.candidacies.roles().values().stream().anyMatch(OptionalLong::isEmpty)) {
+					&& this.candidacies.tokensByRole().values().stream().anyMatch(OptionalLong::isEmpty)) {
 				TimeUnit.MILLISECONDS.sleep(5);
 			}
 		}

@@ -39,7 +39,7 @@ class AotProcessingTests {
 		RuntimeHints hints = process();
 		for (Class<?> type : List.of(MembershipLeadershipProperties.class, MembershipLeadershipProperties.Ssl.class,
 				ClusterLeadershipEndpoint.Description.class, ClusterLeadershipEndpoint.VoterState.class,
-				ClusterLeadershipEndpoint.Held.class)) {
+				ClusterLeadershipEndpoint.HeldRole.class)) {
 			assertThat(RuntimeHintsPredicates.reflection().onType(type)).as(type.getName()).accepts(hints);
 		}
 		assertThat(this.files.getGeneratedFiles(Kind.SOURCE).keySet())

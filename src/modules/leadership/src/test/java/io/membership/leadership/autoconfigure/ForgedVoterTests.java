@@ -42,7 +42,7 @@ class ForgedVoterTests {
 			ClusterTemplate cluster = application.getBean(ClusterTemplate.class);
 			String rest = ":1/0000000000000001/00000000/" + new UUID(0, 1);
 			cluster.updateTags(Map.of("leadership", "127.0.0.1" + rest));
-			String voter = voters.group().orElseThrow().voters().get(0);
+			String voter = voters.largestGroup().orElseThrow().voters().get(0);
 			assertThat(voters.find(voter)).isEqualTo(new InetSocketAddress("127.0.0.1", 1));
 			cluster.updateTags(Map.of("leadership", "192.0.2.1" + rest));
 			assertThat(voters.find(voter)).isNull();

@@ -155,7 +155,7 @@ class LeadershipApplicationTests {
 			first.getBean(VoterConnection.class).send(new Command.Floor(ahead));
 			ConfigurableApplicationContext client = applications.start("client");
 			long token = await("a leader").until(applications::token, (value) -> value > ahead);
-			assertThat(client.getBean(VoterConnection.class).read(Consistency.CONSISTENT).lastNumber())
+			assertThat(client.getBean(VoterConnection.class).read(Consistency.CONSISTENT).lastIssuedNumber())
 				.isGreaterThanOrEqualTo(token);
 			applications.stop(first);
 			VoterConnection second = applications.start("second", "membership.leadership.voters=second")

@@ -79,7 +79,7 @@ class LeadershipSettingsTests {
 		Map<String, String> prefixed = new HashMap<>();
 		this.properties.forEach((name, value) -> prefixed.put("membership.leadership." + name, value));
 		return new LeadershipSettings(new Binder(new MapConfigurationPropertySource(prefixed))
-			.bindOrCreate("membership.leadership", MembershipLeadershipProperties.class)).voter();
+			.bindOrCreate("membership.leadership", MembershipLeadershipProperties.class)).createVoterSettings();
 	}
 
 }

@@ -97,9 +97,9 @@ class LeadersUnderFaultsTests {
 			}
 			case KILLED -> restart(List.of(member));
 			case CUT_OFF -> {
-				this.members.network().split(List.of(this.members.host(member)));
+				this.members.network().partition(List.of(this.members.host(member)));
 				pass();
-				this.members.network().unite(List.of(this.members.host(member)));
+				this.members.network().heal(List.of(this.members.host(member)));
 			}
 			case PARTITIONED -> partition();
 			case ALL_KILLED -> restart(this.members.members());

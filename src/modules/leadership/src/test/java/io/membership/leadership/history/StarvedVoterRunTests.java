@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.testing.JavaCommand;
-import io.membership.testing.Patience;
+import io.membership.testing.LoadScaledTimeout;
 import io.membership.testing.ProcessorQuota;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.RequiresVirtualNetwork;
@@ -113,7 +113,8 @@ class StarvedVoterRunTests {
 		String fates = supervisor.log().substring(watched);
 		Outcome outcome = new Outcome(way, Duration.ofNanos(end - begin).toSeconds(), members.terms().size() - terms,
 				members.history().withoutHolder(begin, end).toMillis(), members.writesWithout(starved).minus(writes),
-				count(fates, Supervisor.KILL + ".*/liveness"), count(fates, Supervisor.KILL + ".*/naive"),
+				count(fates, Supervisor.KILL_LINE_PREFIX + ".*/liveness"),
+				count(fates, Supervisor.KILL_LINE_PREFIX + ".*/naive"),
 				ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
 		logger.info("Protected: {}. {}", PROTECTED, outcome);
 		Files.writeString(Files.createDirectories(REPORT.getParent()).resolve(REPORT.getFileName()),
@@ -150,7 +151,7 @@ class StarvedVoterRunTests {
 	private static void throttle(VotersOnHosts members, String voter) throws InterruptedException {
 		try (ProcessorQuota quota = new ProcessorQuota(Duration.ofMillis(20))) {
 			quota.add(members.process(voter));
-			quota.burn(members.host(voter));
+			quota.startBusyLoop(members.host(voter));
 			Thread.sleep(SECONDS * 1000L);
 		}
 	}
@@ -166,16 +167,16 @@ class StarvedVoterRunTests {
 	private TestProcess startSupervisor(VotersOnHosts members) {
 		List<String> command = new ArrayList<>(List.of(JavaCommand.JAVA, "-Xmx48m", "-XX:TieredStopAtLevel=1",
 				"-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Supervisor.class.getName(),
-				Long.toString(Patience.of(ANSWER).toMillis())));
+				Long.toString(LoadScaledTimeout.of(ANSWER).toMillis())));
 		for (String group : List.of("liveness", "naive")) {
 			members.members().forEach((member) -> command.add(members.health(member, group)));
 		}
 		TestProcess supervisor = members.network()
-			.host("supervisor")
+			.addHost("supervisor")
 			.connect("eth0", "watch", "10.20.40.99/24")
 			.start(this.directory.resolve("supervisor.log"), command);
 		await("a round in which all members are well").until(() -> {
-			String[] rounds = supervisor.log().split(Supervisor.ROUND);
+			String[] rounds = supervisor.log().split(Supervisor.ROUND_LINE_PREFIX);
 			return rounds.length > 2 && !rounds[rounds.length - 2].contains(" fails: ");
 		});
 		return supervisor;

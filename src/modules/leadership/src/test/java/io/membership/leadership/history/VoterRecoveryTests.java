@@ -89,10 +89,10 @@ class VoterRecoveryTests {
 	@Test
 	void anUnreachableVoterReturnsWithTheNetwork() {
 		List<VirtualHost> host = List.of(this.members.host(this.leading));
-		this.members.network().split(host);
+		this.members.network().partition(host);
 		this.members.awaitVoterState(this.leading, "reaches no majority");
 		this.followers.forEach(this.members::awaitWrite);
-		this.members.network().unite(host);
+		this.members.network().heal(host);
 	}
 
 	@Test
@@ -142,11 +142,11 @@ class VoterRecoveryTests {
 	@Test
 	void anEmptyVoterFormsNoSecondGroupWhileTheMajorityIsCutOff() throws IOException {
 		List<VirtualHost> majority = this.followers.stream().map(this.members::host).toList();
-		this.members.network().split(majority);
+		this.members.network().partition(majority);
 		emptyAndRestart(List.of(this.leading));
 		this.members.awaitVoterState(this.leading, "waiting for the voters " + this.followers);
 		this.followers.forEach(this.members::awaitWrite);
-		this.members.network().unite(majority);
+		this.members.network().heal(majority);
 	}
 
 	/** The other members still list the lost voter with the old group. */

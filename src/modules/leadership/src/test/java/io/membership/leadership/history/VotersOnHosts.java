@@ -72,7 +72,7 @@ final class VotersOnHosts implements AutoCloseable {
 		createCertificate();
 		for (int i = 1; i <= VOTERS + others; i++) {
 			this.hosts.put(name(i),
-					this.network.host(name(i))
+					this.network.addHost(name(i))
 						.connect("eth0", "lan", ADDRESS + i + "/24")
 						.connect("eth1", "watch", WATCHED_ADDRESS + i + "/24"));
 		}
@@ -114,7 +114,7 @@ final class VotersOnHosts implements AutoCloseable {
 	/** Shuts members down gracefully, all at the same time. */
 	void stop(List<String> some) {
 		some.forEach((member) -> process(member).terminate());
-		some.forEach((member) -> process(member).awaitEnd());
+		some.forEach((member) -> process(member).awaitExit());
 	}
 
 	private void createCertificate() {

@@ -41,7 +41,7 @@ record ApiServer(VirtualHost host, String url, String token) {
 	 * from the server's cache, because a consistent start requires a newer etcd.
 	 */
 	TestProcess watch(String path, Path log) {
-		return TestProcess.startConversation("watch", log,
+		return TestProcess.startInteractive("watch", log,
 				curl(path + "?watch=true&resourceVersion=0&timeoutSeconds=10", "--fail", "--no-buffer"));
 	}
 

@@ -89,7 +89,7 @@ final class Kubelet implements AutoCloseable {
 	private void watchPods() throws InterruptedException {
 		while (true) {
 			try (TestProcess watch = this.api.watch("/api/v1/pods", this.folder.resolve("watch.log"))) {
-				watch.mayEnd();
+				watch.allowExit();
 				watch.output().lines().map(ApiServer.JSON::readTree).forEach(this::onEvent);
 			}
 			TimeUnit.MILLISECONDS.sleep(100);

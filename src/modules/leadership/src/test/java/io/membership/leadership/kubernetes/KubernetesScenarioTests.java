@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.membership.testing.Eventually;
-import io.membership.testing.Patience;
+import io.membership.testing.LoadScaledTimeout;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.RequiresVirtualNetwork;
 import org.junit.jupiter.api.AfterAll;
@@ -262,14 +262,14 @@ class KubernetesScenarioTests {
 
 	private void assertJobsPausedLessThan(Duration limit) {
 		for (String work : JOBS) {
-			assertThat(longestPause(work)).as("longest pause of %s", work).isLessThan(Patience.of(limit));
+			assertThat(longestPause(work)).as("longest pause of %s", work).isLessThan(LoadScaledTimeout.of(limit));
 		}
 	}
 
 	private void assertWorkPausedLessThan(Duration limit) {
 		assertJobsPausedLessThan(limit);
 		assertThat(longestPause("leader")).as("longest time without a leader")
-			.isLessThan(Patience.of(limit.plusSeconds(15)));
+			.isLessThan(LoadScaledTimeout.of(limit.plusSeconds(15)));
 	}
 
 	private Duration longestPause(String work) {
@@ -322,7 +322,7 @@ class KubernetesScenarioTests {
 	private void await(String what, Callable<Boolean> condition) {
 		note("Waiting for " + what);
 		Eventually.await(what)
-			.atMost(Patience.of(Duration.ofMinutes(4)))
+			.atMost(LoadScaledTimeout.of(Duration.ofMinutes(4)))
 			.pollInterval(Duration.ofSeconds(1))
 			.until(() -> {
 				assertThat(this.cluster.kubelet().problems()).isEmpty();

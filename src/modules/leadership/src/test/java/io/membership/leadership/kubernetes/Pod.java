@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.testing.JavaCommand;
-import io.membership.testing.Patience;
+import io.membership.testing.LoadScaledTimeout;
 import io.membership.testing.ProgramResult;
 import io.membership.testing.TestProcess;
 import io.membership.testing.VirtualHost;
@@ -57,7 +57,7 @@ final class Pod {
 		this.address = network.nextAddress();
 		this.host = network.add(name(), object.at("/metadata/namespace").asString(), this.address);
 		this.variables = new PodEnvironment(object, this.address, api, folder).variables();
-		this.variables.forEach(this.host::variable);
+		this.variables.forEach(this.host::setEnvironmentVariable);
 		// starting JVMs must not starve the control plane
 		List<String> command = new ArrayList<>(List.of("nice", "-n", "5"));
 		command.addAll(JavaCommand.ofApplication());
@@ -215,7 +215,7 @@ final class Pod {
 				return;
 			}
 			this.due = Instant.now().plusSeconds(this.settings.path("periodSeconds").asInt());
-			Duration timeout = Patience.of(Duration.ofSeconds(this.settings.path("timeoutSeconds").asInt()));
+			Duration timeout = LoadScaledTimeout.of(Duration.ofSeconds(this.settings.path("timeoutSeconds").asInt()));
 			String url = "http://" + address() + ":" + port() + this.settings.at("/httpGet/path").asString();
 			List<String> curl = List.of("curl", "-sf", "--noproxy", "*", "-m", Long.toString(timeout.toSeconds()), url);
 			boolean success = ProgramResult.of(new ProcessBuilder(Pod.this.network.gateway().command(curl)))
@@ -225,7 +225,7 @@ final class Pod {
 		}
 
 		boolean hasFailed() {
-			long patience = this.passed ? 1 : Patience.of(Duration.ofSeconds(1)).toSeconds();
+			long patience = this.passed ? 1 : LoadScaledTimeout.of(Duration.ofSeconds(1)).toSeconds();
 			return this.failures >= this.settings.path("failureThreshold").asInt() * patience;
 		}
 

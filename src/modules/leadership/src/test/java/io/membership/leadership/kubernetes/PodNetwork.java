@@ -16,7 +16,7 @@ final class PodNetwork implements AutoCloseable {
 
 	private final VirtualNetwork network = new VirtualNetwork();
 
-	private final VirtualHost gateway = this.network.host("gateway").connect("eth0", "pods", GATEWAY + "/24");
+	private final VirtualHost gateway = this.network.addHost("gateway").connect("eth0", "pods", GATEWAY + "/24");
 
 	private final Deque<String> requested = new ArrayDeque<>();
 
@@ -46,11 +46,11 @@ final class PodNetwork implements AutoCloseable {
 	}
 
 	synchronized VirtualHost add(String name, String namespace, String address) {
-		return this.network.host(name)
+		return this.network.addHost(name)
 			.connect("eth0", "pods", address + "/32")
 			.ip("route", "add", "default", "via", GATEWAY, "dev", "eth0", "onlink")
-			.hosts("127.0.0.1 localhost", address + " " + name)
-			.resolver("nameserver " + GATEWAY,
+			.writeHostsFile("127.0.0.1 localhost", address + " " + name)
+			.writeResolvConf("nameserver " + GATEWAY,
 					"search " + namespace + ".svc.cluster.local svc.cluster.local cluster.local", "options ndots:5");
 	}
 

@@ -14,7 +14,7 @@ final class Agreement {
 	private List<Set<SimulatedMember>> partition = List.of();
 
 	/** Sets the sides of the partition; empty if there is no partition. */
-	void partition(List<? extends Collection<SimulatedMember>> groups) {
+	void setPartition(List<? extends Collection<SimulatedMember>> groups) {
 		this.partition = groups.stream().map(Set::copyOf).toList();
 	}
 
@@ -22,7 +22,7 @@ final class Agreement {
 	boolean viewsAgree(Collection<SimulatedMember> members) {
 		return members.stream()
 			.filter(SimulatedMember::isResponsive)
-			.collect(Collectors.groupingBy(this::sideOf))
+			.collect(Collectors.groupingBy(this::partitionSideOf))
 			.values()
 			.stream()
 			.allMatch(Agreement::seeEachOther);
@@ -40,12 +40,12 @@ final class Agreement {
 		List<MemberProcess> processes = side.stream().map(SimulatedMember::process).toList();
 		// Cheap checks come first, because tests may ask after every event.
 		return processes.stream().allMatch((process) -> process.aliveCount() == names.size())
-				&& processes.stream().allMatch(MemberProcess::isStable)
-				&& processes.stream().allMatch((process) -> process.alive().equals(names));
+				&& processes.stream().allMatch(MemberProcess::hasStableView)
+				&& processes.stream().allMatch((process) -> process.aliveMemberNames().equals(names));
 	}
 
 	/** Returns the index of the group; members in no group share the last index. */
-	private int sideOf(SimulatedMember member) {
+	private int partitionSideOf(SimulatedMember member) {
 		int side = 0;
 		while (side < this.partition.size() && !this.partition.get(side).contains(member)) {
 			side++;

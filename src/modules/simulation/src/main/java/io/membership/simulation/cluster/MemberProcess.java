@@ -25,18 +25,21 @@ interface MemberProcess {
 	CompletableFuture<?> shutdown();
 
 	/** Returns the sorted names of the alive members, including suspected ones. */
-	Set<String> alive();
+	Set<String> aliveMemberNames();
 
-	/** Returns the size of {@link #alive()} in constant time, if the view is stable. */
+	/**
+	 * Returns the size of {@link #aliveMemberNames()} in constant time, if the view is
+	 * stable.
+	 */
 	int aliveCount();
 
 	/** Returns whether no known member is suspected or leaving. */
-	boolean isStable();
+	boolean hasStableView();
 
 	/** Returns whether the listeners have received all events that led to the view. */
 	boolean listenersHaveCaughtUp();
 
 	/** Returns the known members, for failure messages. */
-	List<?> view();
+	List<?> knownMembers();
 
 }

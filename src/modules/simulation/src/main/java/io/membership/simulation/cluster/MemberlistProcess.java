@@ -43,7 +43,7 @@ record MemberlistProcess(InternalMemberlist memberlist) implements MemberProcess
 	}
 
 	@Override
-	public Set<String> alive() {
+	public Set<String> aliveMemberNames() {
 		return this.memberlist.gossipMembers()
 			.stream()
 			.map(Member::name)
@@ -56,17 +56,17 @@ record MemberlistProcess(InternalMemberlist memberlist) implements MemberProcess
 	}
 
 	@Override
-	public boolean isStable() {
+	public boolean hasStableView() {
 		return this.memberlist.count(MemberStatus.SUSPECT) == 0;
 	}
 
 	@Override
 	public boolean listenersHaveCaughtUp() {
-		return this.memberlist.metrics().listeners().depth() == 0;
+		return this.memberlist.metrics().listenerMetrics().depth() == 0;
 	}
 
 	@Override
-	public List<?> view() {
+	public List<?> knownMembers() {
 		return this.memberlist.allMembers()
 			.stream()
 			.flatMap((member) -> this.memberlist.member(member.name()).stream())

@@ -28,12 +28,12 @@ final class SerfProcess implements MemberProcess {
 	SerfProcess(InternalCluster cluster, Consumer<SerfEvent> listener) {
 		this.cluster = cluster;
 		cluster.subscribe((event) -> {
-			track(event);
+			updateReportedAlive(event);
 			listener.accept(event);
 		});
 	}
 
-	private void track(SerfEvent event) {
+	private void updateReportedAlive(SerfEvent event) {
 		if (event instanceof SerfEvent.MembersChanged change) {
 			for (ClusterMember member : change.members()) {
 				if (member.status().isEligibleForWork()) {
@@ -76,7 +76,7 @@ final class SerfProcess implements MemberProcess {
 	}
 
 	@Override
-	public Set<String> alive() {
+	public Set<String> aliveMemberNames() {
 		return this.cluster.allMembers()
 			.stream()
 			.filter((member) -> member.status().isEligibleForWork())
@@ -90,7 +90,7 @@ final class SerfProcess implements MemberProcess {
 	}
 
 	@Override
-	public boolean isStable() {
+	public boolean hasStableView() {
 		return this.cluster.allMembers()
 			.stream()
 			.noneMatch((member) -> MemberDetails.of(member).suspect() || member.status() == MemberStatus.LEAVING);
@@ -99,11 +99,11 @@ final class SerfProcess implements MemberProcess {
 	@Override
 	public boolean listenersHaveCaughtUp() {
 		// Events that coalescing holds back are in no mailbox yet.
-		return this.cluster.metrics().listeners().depth() == 0 && this.reportedAlive.equals(alive());
+		return this.cluster.metrics().listeners().depth() == 0 && this.reportedAlive.equals(aliveMemberNames());
 	}
 
 	@Override
-	public List<?> view() {
+	public List<?> knownMembers() {
 		return this.cluster.allMembers();
 	}
 

@@ -48,23 +48,23 @@ import io.membership.simulation.internal.InternalSimulation;
  */
 public final class SimulatedCluster {
 
-	private static final Duration CALL_LIMIT = Duration.ofMinutes(5);
+	private static final Duration CALL_TIMEOUT = Duration.ofMinutes(5);
 
-	private static final Duration FORM_LIMIT = Duration.ofMinutes(3);
+	private static final Duration FORMATION_TIMEOUT = Duration.ofMinutes(3);
 
 	private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-	private static final int TIMELINE_LINES = 500;
+	private static final int MAX_TIMELINE_LINES = 500;
 
-	private static final int DESCRIBED_MEMBERS = 20;
+	private static final int MAX_MEMBERS_IN_FAILURE_MESSAGE = 20;
 
 	private final Simulation simulation;
 
-	private final boolean plain;
+	private final boolean memberlistOnly;
 
-	private final IntFunction<String> names;
+	private final IntFunction<String> nameGenerator;
 
-	private final UnaryOperator<ClusterConfig> settings;
+	private final UnaryOperator<ClusterConfig> configCustomizer;
 
 	private final EventTimeline timeline;
 
@@ -74,10 +74,10 @@ public final class SimulatedCluster {
 
 	private SimulatedCluster(Builder builder) {
 		this.simulation = Simulation.create(builder.seed);
-		this.plain = builder.plain;
-		this.names = builder.names;
-		this.settings = builder.settings;
-		this.timeline = new EventTimeline(this.simulation::now, TIMELINE_LINES);
+		this.memberlistOnly = builder.memberlistOnly;
+		this.nameGenerator = builder.nameGenerator;
+		this.configCustomizer = builder.configCustomizer;
+		this.timeline = new EventTimeline(this.simulation::now, MAX_TIMELINE_LINES);
 	}
 
 	/**
@@ -117,9 +117,10 @@ public final class SimulatedCluster {
 	 * @return the member
 	 */
 	public SimulatedMember create(String name, InetSocketAddress address, UnaryOperator<ClusterConfig> more) {
-		ClusterConfig config = more.apply(config(name, address));
-		return add(this.plain ? SimulatedMember.plain(this, address, config.memberlist(), Delegates.none())
-				: SimulatedMember.serf(this, address, config));
+		ClusterConfig config = more.apply(createConfig(name, address));
+		return addMember(this.memberlistOnly
+				? SimulatedMember.createMemberlistMember(this, address, config.memberlist(), Delegates.none())
+				: SimulatedMember.createSerfMember(this, address, config));
 	}
 
 	/**
@@ -144,21 +145,21 @@ public final class SimulatedCluster {
 	 */
 	public SimulatedMember startMemberlist(String name, InetSocketAddress address, UnaryOperator<MemberlistConfig> more,
 			Delegates delegates) {
-		MemberlistConfig config = more.apply(config(name, address).memberlist());
-		return add(SimulatedMember.plain(this, address, config, delegates)).start();
+		MemberlistConfig config = more.apply(createConfig(name, address).memberlist());
+		return addMember(SimulatedMember.createMemberlistMember(this, address, config, delegates)).start();
 	}
 
-	private ClusterConfig config(String name, InetSocketAddress address) {
-		return this.settings.apply(ClusterConfig.of(MemberlistConfig.lan(name)
+	private ClusterConfig createConfig(String name, InetSocketAddress address) {
+		return this.configCustomizer.apply(ClusterConfig.of(MemberlistConfig.lan(name)
 			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()))));
 	}
 
-	private SimulatedMember add(SimulatedMember member) {
+	private SimulatedMember addMember(SimulatedMember member) {
 		this.members.add(member);
 		return member;
 	}
 
-	TransportFactory transports() {
+	TransportFactory transportFactory() {
 		return InternalSimulation.of(this.simulation).transportFactory();
 	}
 
@@ -169,7 +170,8 @@ public final class SimulatedCluster {
 	 */
 	public List<SimulatedMember> form(int count) {
 		List<SimulatedMember> group = IntStream.rangeClosed(1, count)
-			.mapToObj((number) -> create(this.names.apply(number), this.simulation.nextAddress(), (config) -> config))
+			.mapToObj((number) -> create(this.nameGenerator.apply(number), this.simulation.nextAddress(),
+					(config) -> config))
 			.toList();
 		form(group);
 		return group;
@@ -188,7 +190,7 @@ public final class SimulatedCluster {
 				await(member.join(group.get(0)));
 			}
 		}
-		awaitAgreement(group, FORM_LIMIT);
+		awaitAgreement(group, FORMATION_TIMEOUT);
 	}
 
 	/**
@@ -247,7 +249,7 @@ public final class SimulatedCluster {
 	 */
 	public void partition(List<? extends Collection<SimulatedMember>> groups) {
 		log("network", "separates " + groups.stream().map(Object::toString).collect(Collectors.joining(" and ")));
-		this.agreement.partition(groups);
+		this.agreement.setPartition(groups);
 		this.simulation.network()
 			.partition(groups.stream().map((group) -> group.stream().map(SimulatedMember::address).toList()).toList());
 	}
@@ -255,7 +257,7 @@ public final class SimulatedCluster {
 	/** Ends the partition and the packet loss. */
 	public void heal() {
 		log("network", "heals");
-		this.agreement.partition(List.of());
+		this.agreement.setPartition(List.of());
 		this.simulation.network().heal();
 		this.simulation.network().loss(0);
 	}
@@ -310,7 +312,7 @@ public final class SimulatedCluster {
 		Duration end = now().plus(limit);
 		while (!condition.getAsBoolean()) {
 			if (now().compareTo(end) >= 0) {
-				throw late(what.get(), limit);
+				throw timeoutError(what.get(), limit);
 			}
 			this.simulation.runFor(POLL_INTERVAL);
 		}
@@ -325,7 +327,7 @@ public final class SimulatedCluster {
 	 */
 	public void await(String what, BooleanSupplier condition, Duration limit) {
 		if (!this.simulation.runUntil(condition, limit)) {
-			throw late(what, limit);
+			throw timeoutError(what, limit);
 		}
 	}
 
@@ -339,9 +341,9 @@ public final class SimulatedCluster {
 		await("the condition holds", condition, limit);
 	}
 
-	private AssertionError late(String what, Duration limit) {
+	private AssertionError timeoutError(String what, Duration limit) {
 		return new AssertionError("Seed " + seed() + ", at " + Descriptions.of(now()) + ": condition not met within "
-				+ Descriptions.of(limit) + ": " + what + "\n" + views() + "\n" + timeline());
+				+ Descriptions.of(limit) + ": " + what + "\n" + describeViews() + "\n" + timeline());
 	}
 
 	/**
@@ -351,7 +353,7 @@ public final class SimulatedCluster {
 	 * @return its result
 	 */
 	public <T> T await(CompletableFuture<T> call) {
-		await("the call completes", call::isDone, CALL_LIMIT);
+		await("the call completes", call::isDone, CALL_TIMEOUT);
 		return call.join();
 	}
 
@@ -418,10 +420,10 @@ public final class SimulatedCluster {
 		return "Timeline of seed " + seed() + ":\n" + this.timeline;
 	}
 
-	private String views() {
+	private String describeViews() {
 		return running().stream()
-			.limit(DESCRIBED_MEMBERS)
-			.map((member) -> member.name() + " sees " + member.process().view())
+			.limit(MAX_MEMBERS_IN_FAILURE_MESSAGE)
+			.map((member) -> member.name() + " sees " + member.process().knownMembers())
 			.collect(Collectors.joining("\n"));
 	}
 
@@ -433,20 +435,20 @@ public final class SimulatedCluster {
 	/** Builder for a {@link SimulatedCluster}. */
 	public static final class Builder {
 
-		private final List<SimulatedCluster> started = new ArrayList<>();
+		private final List<SimulatedCluster> startedClusters = new ArrayList<>();
 
-		private int members;
+		private int memberCount;
 
 		private long seed = 1;
 
-		private UnaryOperator<ClusterConfig> settings = (config) -> config;
+		private UnaryOperator<ClusterConfig> configCustomizer = (config) -> config;
 
-		private boolean plain;
+		private boolean memberlistOnly;
 
-		private IntFunction<String> names = (number) -> "member-" + number;
+		private IntFunction<String> nameGenerator = (number) -> "member-" + number;
 
-		private Builder(int members) {
-			this.members = members;
+		private Builder(int memberCount) {
+			this.memberCount = memberCount;
 		}
 
 		/**
@@ -455,7 +457,7 @@ public final class SimulatedCluster {
 		 * @return this builder
 		 */
 		public Builder members(int count) {
-			this.members = count;
+			this.memberCount = count;
 			return this;
 		}
 
@@ -476,7 +478,7 @@ public final class SimulatedCluster {
 		 * @return this builder
 		 */
 		public Builder settings(UnaryOperator<ClusterConfig> change) {
-			this.settings = change;
+			this.configCustomizer = change;
 			return this;
 		}
 
@@ -487,7 +489,7 @@ public final class SimulatedCluster {
 		 * @return this builder
 		 */
 		public Builder memberlist() {
-			this.plain = true;
+			this.memberlistOnly = true;
 			return this;
 		}
 
@@ -497,7 +499,7 @@ public final class SimulatedCluster {
 		 * @return this builder
 		 */
 		public Builder names(IntFunction<String> naming) {
-			this.names = naming;
+			this.nameGenerator = naming;
 			return this;
 		}
 
@@ -507,8 +509,8 @@ public final class SimulatedCluster {
 		 */
 		public SimulatedCluster start() {
 			SimulatedCluster cluster = new SimulatedCluster(this);
-			this.started.add(cluster);
-			cluster.form(this.members);
+			this.startedClusters.add(cluster);
+			cluster.form(this.memberCount);
 			return cluster;
 		}
 
@@ -517,7 +519,7 @@ public final class SimulatedCluster {
 		 * @return the clusters in order
 		 */
 		public List<SimulatedCluster> started() {
-			return List.copyOf(this.started);
+			return List.copyOf(this.startedClusters);
 		}
 
 	}

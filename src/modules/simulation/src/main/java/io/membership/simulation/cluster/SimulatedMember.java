@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimulatedMember {
 
-	private final SimulatedCluster world;
+	private final SimulatedCluster simulatedCluster;
 
 	private final String name;
 
@@ -80,34 +80,35 @@ public final class SimulatedMember {
 	private Consumer<SerfEvent> listener = (event) -> {
 	};
 
-	private Consumer<ReceivedQuery> answering = (query) -> {
+	private Consumer<ReceivedQuery> queryHandler = (query) -> {
 	};
 
-	private SimulatedMember(SimulatedCluster world, String name, InetSocketAddress address,
+	private SimulatedMember(SimulatedCluster simulatedCluster, String name, InetSocketAddress address,
 			Function<SimulatedMember, MemberProcess> processFactory) {
-		this.world = world;
+		this.simulatedCluster = simulatedCluster;
 		this.name = name;
 		this.address = address;
 		this.processFactory = processFactory;
 		this.process = processFactory.apply(this);
 	}
 
-	static SimulatedMember serf(SimulatedCluster world, InetSocketAddress address, ClusterConfig config) {
+	static SimulatedMember createSerfMember(SimulatedCluster world, InetSocketAddress address, ClusterConfig config) {
 		return new SimulatedMember(world, config.memberlist().name(), address,
-				(member) -> new SerfProcess(InternalCluster.create(config, world.transports()), member::received));
+				(member) -> new SerfProcess(InternalCluster.create(config, world.transportFactory()),
+						member::onSerfEvent));
 	}
 
-	static SimulatedMember plain(SimulatedCluster world, InetSocketAddress address, MemberlistConfig config,
-			Delegates delegates) {
+	static SimulatedMember createMemberlistMember(SimulatedCluster world, InetSocketAddress address,
+			MemberlistConfig config, Delegates delegates) {
 		return new SimulatedMember(world, config.name(), address, (member) -> new MemberlistProcess(
-				InternalMemberlist.create(config, member.withRecording(delegates), world.transports())));
+				InternalMemberlist.create(config, member.withRecording(delegates), world.transportFactory())));
 	}
 
-	private void received(SerfEvent event) {
+	private void onSerfEvent(SerfEvent event) {
 		this.events.add(event);
-		this.world.log(name(), event);
+		this.simulatedCluster.log(name(), event);
 		if (event instanceof SerfEvent.Query asked) {
-			this.answering.accept(asked.query());
+			this.queryHandler.accept(asked.query());
 		}
 		this.listener.accept(event);
 	}
@@ -117,7 +118,7 @@ public final class SimulatedMember {
 		if (delegates.events() == null) {
 			recording = recording.withEvents((event) -> {
 				this.memberEvents.add(event);
-				this.world.log(name(), event);
+				this.simulatedCluster.log(name(), event);
 			});
 		}
 		if (delegates.user() == null) {
@@ -145,7 +146,7 @@ public final class SimulatedMember {
 		if (this.started) {
 			this.process = this.processFactory.apply(this);
 		}
-		this.world.log(name(), "starts");
+		this.simulatedCluster.log(name(), "starts");
 		try {
 			this.process.start();
 		}
@@ -161,7 +162,7 @@ public final class SimulatedMember {
 	/** Starts the member again and joins it through the running members. */
 	public void restart() {
 		start();
-		List<String> others = this.world.members()
+		List<String> others = this.simulatedCluster.members()
 			.stream()
 			.filter((other) -> other != this && other.isRunning())
 			.map(SimulatedMember::joinAddress)
@@ -177,7 +178,7 @@ public final class SimulatedMember {
 	 * @return the number of members reached; completes as virtual time passes
 	 */
 	public CompletableFuture<JoinResult> join(SimulatedMember... others) {
-		this.world.log(name(),
+		this.simulatedCluster.log(name(),
 				"joins " + Arrays.stream(others).map(SimulatedMember::name).collect(Collectors.joining(", ")));
 		return this.process.join(Arrays.stream(others).map(SimulatedMember::joinAddress).toList());
 	}
@@ -188,15 +189,15 @@ public final class SimulatedMember {
 	 */
 	public void stop() {
 		requireRunning();
-		this.world.log(name(), "leaves");
-		this.world.await(this.process.leave());
-		this.world.await(this.process.shutdown());
+		this.simulatedCluster.log(name(), "leaves");
+		this.simulatedCluster.await(this.process.leave());
+		this.simulatedCluster.await(this.process.shutdown());
 	}
 
 	/** Kills the process of the member without notifying the others. */
 	public void crash() {
 		requireRunning();
-		this.world.log(name(), "crashes");
+		this.simulatedCluster.log(name(), "crashes");
 		faults().crash();
 		this.crashed = true;
 	}
@@ -207,9 +208,9 @@ public final class SimulatedMember {
 	 */
 	public void pause(Duration duration) {
 		requireRunning();
-		this.world.log(name(), "pauses for " + Descriptions.of(duration));
+		this.simulatedCluster.log(name(), "pauses for " + Descriptions.of(duration));
 		faults().pause(duration);
-		this.pausedUntil = this.world.now().plus(duration);
+		this.pausedUntil = this.simulatedCluster.now().plus(duration);
 	}
 
 	/**
@@ -218,8 +219,8 @@ public final class SimulatedMember {
 	 */
 	public void setTags(Map<String, String> tags) {
 		requireRunning();
-		this.world.log(name(), "sets its tags to " + tags);
-		this.world.await(cluster().replaceTags(tags));
+		this.simulatedCluster.log(name(), "sets its tags to " + tags);
+		this.simulatedCluster.await(cluster().replaceTags(tags));
 	}
 
 	/**
@@ -229,8 +230,8 @@ public final class SimulatedMember {
 	 */
 	public void sendEvent(String event, String payload) {
 		requireRunning();
-		this.world.log(name(), "sends the event '" + event + "'");
-		this.world.await(cluster().publish(event, payload.getBytes(StandardCharsets.UTF_8), false));
+		this.simulatedCluster.log(name(), "sends the event '" + event + "'");
+		this.simulatedCluster.await(cluster().publish(event, payload.getBytes(StandardCharsets.UTF_8), false));
 	}
 
 	/**
@@ -241,10 +242,10 @@ public final class SimulatedMember {
 	 */
 	public Map<String, String> query(String query, String payload) {
 		requireRunning();
-		this.world.log(name(), "asks '" + query + "'");
+		this.simulatedCluster.log(name(), "asks '" + query + "'");
 		QueryListener ignored = new QueryListener() {
 		};
-		return this.world
+		return this.simulatedCluster
 			.await(cluster().query(QueryRequest.of(query, payload.getBytes(StandardCharsets.UTF_8)), ignored).result())
 			.answers()
 			.stream()
@@ -258,7 +259,7 @@ public final class SimulatedMember {
 	 */
 	public void onQuery(Consumer<ReceivedQuery> answer) {
 		requireSerf();
-		this.answering = answer;
+		this.queryHandler = answer;
 	}
 
 	/**
@@ -321,7 +322,7 @@ public final class SimulatedMember {
 	 * @return the faults, until the member ends
 	 */
 	public NodeFaults faults() {
-		return this.world.simulation().node(this.address);
+		return this.simulatedCluster.simulation().node(this.address);
 	}
 
 	/**
@@ -334,7 +335,7 @@ public final class SimulatedMember {
 
 	/** Whether the member runs and takes part, so that others should see it alive. */
 	boolean isResponsive() {
-		return isRunning() && this.world.now().compareTo(this.pausedUntil) >= 0;
+		return isRunning() && this.simulatedCluster.now().compareTo(this.pausedUntil) >= 0;
 	}
 
 	/**
@@ -351,7 +352,7 @@ public final class SimulatedMember {
 	 * @return the events in order, including those from before a restart
 	 */
 	public List<MemberlistEvent> memberEvents() {
-		requirePlain();
+		requireMemberlistProtocol();
 		return Collections.unmodifiableList(this.memberEvents);
 	}
 
@@ -373,7 +374,7 @@ public final class SimulatedMember {
 	 * @return the messages in order
 	 */
 	public List<byte[]> messages() {
-		requirePlain();
+		requireMemberlistProtocol();
 		return Collections.unmodifiableList(this.messages);
 	}
 
@@ -435,7 +436,7 @@ public final class SimulatedMember {
 	 * @return the names, sorted, with its own
 	 */
 	public Set<String> alive() {
-		return this.process.alive();
+		return this.process.aliveMemberNames();
 	}
 
 	private SerfProcess requireSerf() {
@@ -445,7 +446,7 @@ public final class SimulatedMember {
 		throw new IllegalStateException(name() + " uses the memberlist protocol, but this method requires Serf");
 	}
 
-	private void requirePlain() {
+	private void requireMemberlistProtocol() {
 		if (this.process instanceof SerfProcess) {
 			throw new IllegalStateException(name() + " uses the Serf protocol, but this method requires memberlist");
 		}

@@ -16,15 +16,15 @@ public final class EventTimeline {
 
 	private final int maxLines;
 
-	private long dropped;
+	private long droppedLines;
 
 	/** Turned into text only if it is read. */
-	private record Line(Duration at, String who, Object what) {
+	private record Line(Duration time, String source, Object event) {
 
 		@Override
 		public String toString() {
-			return String.format(Locale.ROOT, "%10.3f s  %-12s %s", this.at.toNanos() / 1e9, this.who,
-					Descriptions.of(this.what));
+			return String.format(Locale.ROOT, "%10.3f s  %-12s %s", this.time.toNanos() / 1e9, this.source,
+					Descriptions.of(this.event));
 		}
 
 	}
@@ -42,14 +42,14 @@ public final class EventTimeline {
 	public void add(String who, Object what) {
 		if (this.lines.size() == this.maxLines) {
 			this.lines.removeFirst();
-			this.dropped++;
+			this.droppedLines++;
 		}
 		this.lines.addLast(new Line(this.clock.get(), who, what));
 	}
 
 	@Override
 	public String toString() {
-		String before = (this.dropped > 0) ? "  (" + this.dropped + " earlier lines are left out)\n" : "";
+		String before = (this.droppedLines > 0) ? "  (" + this.droppedLines + " earlier lines are left out)\n" : "";
 		return before + this.lines.stream().map(Line::toString).collect(Collectors.joining("\n"));
 	}
 

@@ -28,13 +28,13 @@ class ReportWriter {
 
 	private final Path file;
 
-	private final String instance;
+	private final String nodeName;
 
 	ReportWriter(Leadership leadership, @Value("${report.file}") Path file,
-			@Value("${membership.node-name}") String instance) {
+			@Value("${membership.node-name}") String nodeName) {
 		this.leadership = leadership;
 		this.file = file;
-		this.instance = instance;
+		this.nodeName = nodeName;
 	}
 
 	@LeaderElected("reports")
@@ -42,13 +42,13 @@ class ReportWriter {
 	void write() throws IOException {
 		long token = this.leadership.token("reports").orElse(0);
 		String line = "%tT written by %s with token %d%n".formatted(LocalTime.now(ZoneId.systemDefault()),
-				this.instance, token);
+				this.nodeName, token);
 		Files.writeString(this.file, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
 	}
 
 	@EventListener
-	void begin(LeadershipGrantedEvent event) {
-		logger.info("{} writes the report from now on", this.instance);
+	void onLeadershipGranted(LeadershipGrantedEvent event) {
+		logger.info("{} writes the report from now on", this.nodeName);
 	}
 
 }

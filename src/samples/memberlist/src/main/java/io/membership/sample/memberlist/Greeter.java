@@ -25,14 +25,15 @@ final class Greeter implements UserDelegate {
 		List<Member> members = memberlist.gossipMembers().stream().sorted(Comparator.comparing(Member::name)).toList();
 		this.out.println(members.size() + " members: "
 				+ members.stream()
-					.map((member) -> printable(member.name()) + " " + Addresses.format(member.address()))
+					.map((member) -> replaceControlCharacters(member.name()) + " " + Addresses.format(member.address()))
 					.collect(Collectors.joining(", ")));
 		String self = memberlist.config().name();
 		byte[] greeting = ("hello from " + self).getBytes(StandardCharsets.UTF_8);
 		for (Member member : members) {
 			if (!member.name().equals(self)) {
 				memberlist.sendReliable(member, greeting).exceptionally((failure) -> {
-					this.out.println(printable(member.name()) + " was not reached: " + failure.getMessage());
+					this.out
+						.println(replaceControlCharacters(member.name()) + " was not reached: " + failure.getMessage());
 					return null;
 				});
 			}
@@ -42,11 +43,11 @@ final class Greeter implements UserDelegate {
 	/** Prints a message, which is untrusted text. */
 	@Override
 	public void message(byte[] message) {
-		this.out.println("received: " + printable(new String(message, StandardCharsets.UTF_8)));
+		this.out.println("received: " + replaceControlCharacters(new String(message, StandardCharsets.UTF_8)));
 	}
 
 	/** Replaces control characters, with which another member could forge output. */
-	private static String printable(String text) {
+	private static String replaceControlCharacters(String text) {
 		return text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
 	}
 

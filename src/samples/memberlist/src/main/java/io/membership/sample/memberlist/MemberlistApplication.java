@@ -27,7 +27,7 @@ public final class MemberlistApplication {
 	 */
 	public static void main(String[] arguments) {
 		try {
-			start(Options.parse(arguments));
+			startMember(Options.parse(arguments));
 		}
 		catch (IllegalArgumentException ex) {
 			System.err.println(ex.getMessage() + System.lineSeparator() + Options.USAGE);
@@ -39,22 +39,22 @@ public final class MemberlistApplication {
 		}
 	}
 
-	private static void start(Options options) throws IOException {
+	private static void startMember(Options options) throws IOException {
 		Greeter greeter = new Greeter(System.out);
-		Memberlist memberlist = Memberlist.create(options.config(), Delegates.none().withUser(greeter));
+		Memberlist memberlist = Memberlist.create(options.toMemberlistConfig(), Delegates.none().withUser(greeter));
 		// joins the given members in the background, and tries again until it reaches one
 		memberlist.start();
 		ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-		timer.scheduleAtFixedRate(() -> greeter.greetAll(memberlist), 1, options.interval().toSeconds(),
+		timer.scheduleAtFixedRate(() -> greeter.greetAll(memberlist), 1, options.greetingInterval().toSeconds(),
 				TimeUnit.SECONDS);
 		Runtime.getRuntime().addShutdownHook(new Thread(() -> {
 			timer.shutdownNow();
-			leave(memberlist);
+			leaveCluster(memberlist);
 		}));
 	}
 
 	/** Announces that this member is leaving, so others do not consider it failed. */
-	private static void leave(Memberlist memberlist) {
+	private static void leaveCluster(Memberlist memberlist) {
 		try (memberlist) {
 			memberlist.leave(LEAVE_TIMEOUT).join();
 		}

@@ -12,12 +12,12 @@ import io.membership.gossip.MemberlistConfig;
  * The command line of the sample.
  *
  * @param name name of the member, unique in the cluster
- * @param bind IP address to bind to
+ * @param bindAddress IP address to bind to
  * @param port port for UDP and TCP; 0 for a free one
- * @param interval time between two greetings
- * @param join addresses of members to join
+ * @param greetingInterval time between two greetings
+ * @param seeds addresses of members to join
  */
-record Options(String name, String bind, int port, Duration interval, List<String> join) {
+record Options(String name, String bindAddress, int port, Duration greetingInterval, List<String> seeds) {
 
 	static final String USAGE = """
 			Arguments: [--name=NAME] [--bind=ADDRESS] [--port=PORT] [--interval=SECONDS] [HOST:PORT ...]
@@ -35,35 +35,36 @@ record Options(String name, String bind, int port, Duration interval, List<Strin
 		Options options = new Options("member-" + ProcessHandle.current().pid(), "127.0.0.1", 7946,
 				Duration.ofSeconds(5), List.of());
 		for (String argument : arguments) {
-			options = options.with(argument);
+			options = options.withArgument(argument);
 		}
 		return options;
 	}
 
-	private Options with(String argument) {
+	private Options withArgument(String argument) {
 		String value = argument.substring(argument.indexOf('=') + 1);
 		if (argument.startsWith("--name=")) {
-			return new Options(value, this.bind, this.port, this.interval, this.join);
+			return new Options(value, this.bindAddress, this.port, this.greetingInterval, this.seeds);
 		}
 		if (argument.startsWith("--bind=")) {
-			return new Options(this.name, value, this.port, this.interval, this.join);
+			return new Options(this.name, value, this.port, this.greetingInterval, this.seeds);
 		}
 		if (argument.startsWith("--port=")) {
-			return new Options(this.name, this.bind, number(argument, value, 0), this.interval, this.join);
+			return new Options(this.name, this.bindAddress, parseNumber(argument, value, 0), this.greetingInterval,
+					this.seeds);
 		}
 		if (argument.startsWith("--interval=")) {
-			return new Options(this.name, this.bind, this.port, Duration.ofSeconds(number(argument, value, 1)),
-					this.join);
+			return new Options(this.name, this.bindAddress, this.port,
+					Duration.ofSeconds(parseNumber(argument, value, 1)), this.seeds);
 		}
 		if (argument.startsWith("-")) {
 			throw new IllegalArgumentException("Unknown argument: " + argument);
 		}
-		List<String> more = new ArrayList<>(this.join);
+		List<String> more = new ArrayList<>(this.seeds);
 		more.add(argument);
-		return new Options(this.name, this.bind, this.port, this.interval, more);
+		return new Options(this.name, this.bindAddress, this.port, this.greetingInterval, more);
 	}
 
-	private static int number(String argument, String value, int min) {
+	private static int parseNumber(String argument, String value, int min) {
 		if (!value.matches("\\d{1,5}") || Integer.parseInt(value) < min || Integer.parseInt(value) > 65535) {
 			throw new IllegalArgumentException("Not a number from " + min + " to 65535: " + argument);
 		}
@@ -71,11 +72,11 @@ record Options(String name, String bind, int port, Duration interval, List<Strin
 	}
 
 	/** Returns memberlist's settings for a local network, with these options. */
-	MemberlistConfig config() throws UnknownHostException {
-		InetAddress address = InetAddress.getByName(this.bind);
+	MemberlistConfig toMemberlistConfig() throws UnknownHostException {
+		InetAddress address = InetAddress.getByName(this.bindAddress);
 		return MemberlistConfig.lan(this.name)
 			.withNetwork((network) -> network.withBindAddress(address).withBindPort(this.port))
-			.withSeeds((seeds) -> seeds.withAddresses(this.join));
+			.withSeeds((seeds) -> seeds.withAddresses(this.seeds));
 	}
 
 }

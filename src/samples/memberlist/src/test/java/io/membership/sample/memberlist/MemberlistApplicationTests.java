@@ -35,7 +35,7 @@ class MemberlistApplicationTests {
 						Base64.getEncoder().encodeToString("hello from go-1".getBytes(StandardCharsets.UTF_8))));
 				eventually(() -> assertThat(sample.log()).contains("received: hello from go-1"));
 				sample.terminate();
-				sample.awaitEnd();
+				sample.awaitExit();
 				eventually(() -> assertThat(left(first)).containsExactly("java-1 left"));
 			}
 		}
@@ -44,7 +44,7 @@ class MemberlistApplicationTests {
 	@Test
 	void aWrongArgumentIsReportedAndTheOptionsAreExplained() throws Exception {
 		try (TestProcess sample = start("--port=many")) {
-			assertThat(sample.awaitEnd()).isEqualTo(2);
+			assertThat(sample.awaitExit()).isEqualTo(2);
 			assertThat(sample.log()).contains("Not a number from 0 to 65535: --port=many").contains("--interval");
 		}
 	}

@@ -42,10 +42,14 @@ class ShopController {
 	/** Returns the instances that currently receive calls. */
 	@GetMapping("/instances")
 	List<String> instances() {
-		return this.discoveryClient.getInstances("stock").stream().map(ShopController::name).sorted().toList();
+		return this.discoveryClient.getInstances("stock")
+			.stream()
+			.map(ShopController::describeInstance)
+			.sorted()
+			.toList();
 	}
 
-	private static String name(ServiceInstance instance) {
+	private static String describeInstance(ServiceInstance instance) {
 		return instance.getServiceId() + ":" + instance.getPort();
 	}
 

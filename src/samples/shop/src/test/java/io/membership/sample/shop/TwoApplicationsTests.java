@@ -90,7 +90,7 @@ class TwoApplicationsTests {
 			first.process().terminate();
 			awaitInstances(shop, second);
 			long out = System.nanoTime();
-			first.process().awaitEnd();
+			first.process().awaitExit();
 			long ended = System.nanoTime();
 			awaitCalls(load, 2 * THREADS, ended);
 			load.close();
@@ -160,7 +160,7 @@ class TwoApplicationsTests {
 	}
 
 	private static boolean answers(ApplicationProcess application, String path) {
-		return application.http().answers(path) && application.http().send("GET", path, null).statusCode() == 200;
+		return application.http().isResponding(path) && application.http().send("GET", path, null).statusCode() == 200;
 	}
 
 }

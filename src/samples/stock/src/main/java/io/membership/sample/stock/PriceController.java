@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class PriceController {
 
-	private static final int INITIALLY = 100;
+	private static final int INITIAL_PRICE_CENTS = 100;
 
 	@RemoteEvent
 	record PriceChanged(String item, int cents) {
@@ -37,11 +37,11 @@ class PriceController {
 
 	@GetMapping("/prices/{item}")
 	int price(@PathVariable String item) {
-		return this.prices.getOrDefault(item, INITIALLY);
+		return this.prices.getOrDefault(item, INITIAL_PRICE_CENTS);
 	}
 
 	@PutMapping("/prices/{item}")
-	void change(@PathVariable String item, @RequestParam int cents) {
+	void changePrice(@PathVariable String item, @RequestParam int cents) {
 		this.events.publishEvent(new PriceChanged(item, cents));
 	}
 
@@ -50,7 +50,7 @@ class PriceController {
 	 * shop could read the old price from it and keep that.
 	 */
 	@EventListener
-	void changed(PriceChanged event) {
+	void onPriceChanged(PriceChanged event) {
 		this.prices.put(event.item(), event.cents());
 		this.caches.evict("prices", event.item());
 	}

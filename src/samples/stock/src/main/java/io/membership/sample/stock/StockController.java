@@ -16,41 +16,42 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class StockController {
 
-	private static final int INITIALLY = 1000;
+	private static final int INITIAL_STOCK = 1000;
 
-	private final Map<String, Integer> available = new ConcurrentHashMap<>();
+	private final Map<String, Integer> stockByItem = new ConcurrentHashMap<>();
 
-	private final Duration work;
+	private final Duration simulatedLatency;
 
 	private volatile int port;
 
-	StockController(@Value("${stock.work}") Duration work) {
-		this.work = work;
+	StockController(@Value("${stock.work}") Duration simulatedLatency) {
+		this.simulatedLatency = simulatedLatency;
 	}
 
 	@EventListener
-	void listening(WebServerInitializedEvent event) {
+	void onWebServerInitialized(WebServerInitializedEvent event) {
 		this.port = event.getWebServer().getPort();
 	}
 
 	@GetMapping("/items/{item}")
 	Stock stock(@PathVariable String item) throws InterruptedException {
-		work();
-		return answer(item, this.available.getOrDefault(item, INITIALLY));
+		simulateLatency();
+		return createResponse(item, this.stockByItem.getOrDefault(item, INITIAL_STOCK));
 	}
 
 	@PostMapping("/items/{item}/reservations")
 	Stock reserve(@PathVariable String item) throws InterruptedException {
-		work();
-		return answer(item, this.available.merge(item, INITIALLY - 1, (now, ignored) -> Math.max(0, now - 1)));
+		simulateLatency();
+		return createResponse(item,
+				this.stockByItem.merge(item, INITIAL_STOCK - 1, (now, ignored) -> Math.max(0, now - 1)));
 	}
 
-	private Stock answer(String item, int number) {
+	private Stock createResponse(String item, int number) {
 		return new Stock(item, number, "stock:" + this.port);
 	}
 
-	private void work() throws InterruptedException {
-		Thread.sleep(this.work.toMillis());
+	private void simulateLatency() throws InterruptedException {
+		Thread.sleep(this.simulatedLatency.toMillis());
 	}
 
 }

@@ -45,7 +45,7 @@ class BootVersionTests {
 		try (Applications applications = new Applications()) {
 			ApplicationProcess old = applications.launch("boot-3.5", MemberApplication.class,
 					Map.of("membership.enabled", false));
-			assertThat(old.process().awaitEnd()).isNotZero();
+			assertThat(old.process().awaitExit()).isNotZero();
 			assertThat(old.log())
 				.contains(
 						"The application runs on Spring Boot 3.5.16, but "
@@ -63,7 +63,7 @@ class BootVersionTests {
 		try (Applications applications = new Applications()) {
 			ApplicationProcess old = applications.launch("netty-4.1", pinned, MemberApplication.class.getName(),
 					Map.of());
-			assertThat(old.process().awaitEnd()).isNotZero();
+			assertThat(old.process().awaitExit()).isNotZero();
 			assertThat(old.log()).contains("APPLICATION FAILED TO START", "needs Netty 4.2 or newer",
 					"netty-transport 4.1.", "remove the netty.version property");
 		}

@@ -87,9 +87,9 @@ class CallerTests {
 	}
 
 	private List<String> calls(ApplicationProcess caller, String hint) throws Exception {
-		HttpRequest request = HttpRequest.newBuilder(URI.create(caller.http().base() + "/stock/port"))
+		HttpRequest request = HttpRequest.newBuilder(URI.create(caller.http().baseUrl() + "/stock/port"))
 			.header("X-SC-LB-Hint", hint)
-			.timeout(Eventually.LIMIT)
+			.timeout(Eventually.TIMEOUT)
 			.build();
 		List<String> bodies = new ArrayList<>();
 		for (int i = 0; i < 4; i++) {

@@ -33,14 +33,14 @@ class ConsulClientTests {
 	void springCloudConsulCallsAMemberOnAnotherHostUntilItShutsDown() throws IOException {
 		try (VirtualNetwork network = new VirtualNetwork();
 				ConsulCluster consul = ConsulCluster.startOn(this.folder,
-						network.host("consul").connect("eth0", "lan", "10.7.0.1/24"), "10.7.0.1")) {
+						network.addHost("consul").connect("eth0", "lan", "10.7.0.1/24"), "10.7.0.1")) {
 			// the long TTL leaves only the deregistration to remove the instance
-			TestProcess callee = start(network.host("callee").connect("eth0", "lan", "10.7.0.2/24"),
+			TestProcess callee = start(network.addHost("callee").connect("eth0", "lan", "10.7.0.2/24"),
 					DiscoveryApplication.class, "--spring.application.name=callee", "--server.port=8080",
 					"--management.server.port=8081", "--spring.cloud.consul.enabled=false",
 					"--membership.services.consul.url=" + consul.agent().url(),
 					"--membership.services.consul.time-to-live=10m");
-			TestProcess caller = start(network.host("caller").connect("eth0", "lan", "10.7.0.3/24"),
+			TestProcess caller = start(network.addHost("caller").connect("eth0", "lan", "10.7.0.3/24"),
 					ConsulCallerApplication.class, "--spring.main.web-application-type=none",
 					"--membership.enabled=false", "--spring.cloud.consul.host=10.7.0.1",
 					"--spring.cloud.consul.port=" + consul.agent().httpPort(),
@@ -50,7 +50,7 @@ class ConsulClientTests {
 					"ConsulServiceInstance http://10.7.0.2:8080 with .*management-port=8081.* responded with .*callee"));
 
 			callee.terminate();
-			callee.awaitEnd();
+			callee.awaitExit();
 			int seen = caller.log().length();
 			eventually(() -> assertThat(caller.log().substring(seen)).contains("Found 0 instances"));
 			eventually(() -> assertThat(consul.agent().run("catalog", "services").output()).contains("consul")

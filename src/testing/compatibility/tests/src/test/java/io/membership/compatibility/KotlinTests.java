@@ -62,7 +62,7 @@ class KotlinTests {
 					.hasToString("[\"started\",\"cleaned up\",\"released\"]");
 			}
 			application.process().terminate();
-			application.process().awaitEnd();
+			application.process().awaitExit();
 			assertThat(application.process().log())
 				.containsSubsequence("The shutdown waits for", "report ended", "beans destroyed")
 				.containsSubsequence("billing ended", "beans destroyed");
@@ -75,7 +75,7 @@ class KotlinTests {
 		try (Applications applications = new Applications()) {
 			ApplicationProcess application = applications.launch("kotlin",
 					classPath("kotlin-compiler", "kotlinx-coroutines-reactor"), MAIN, Map.of());
-			assertThat(application.process().awaitEnd()).isNotZero();
+			assertThat(application.process().awaitExit()).isNotZero();
 			assertThat(application.process().log()).contains("APPLICATION FAILED TO START", "is a suspending function",
 					"org.jetbrains.kotlinx:kotlinx-coroutines-reactor");
 		}

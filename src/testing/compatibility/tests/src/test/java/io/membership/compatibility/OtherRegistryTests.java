@@ -74,7 +74,7 @@ class OtherRegistryTests {
 			first.awaitReady();
 			eventually(() -> assertThat(first.http().get("catalog").toString()).contains("app-0", "app-1"));
 			second.process().terminate();
-			second.process().awaitEnd();
+			second.process().awaitExit();
 			assertThat(second.log()).doesNotContain("Cannot add membership-address");
 		}
 	}

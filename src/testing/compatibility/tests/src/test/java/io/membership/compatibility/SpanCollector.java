@@ -34,7 +34,7 @@ final class SpanCollector implements AutoCloseable {
 
 		private static Span of(Map<String, @Nullable Object> json) {
 			return new Span(text(json, "traceId"), text(json, "id"), (String) json.get("parentId"), text(json, "kind"),
-					text(Json.object(json.get("localEndpoint")), "serviceName"), text(json, "name"));
+					text(Json.asObject(json.get("localEndpoint")), "serviceName"), text(json, "name"));
 		}
 
 		private static String text(Map<String, @Nullable Object> json, String field) {
@@ -71,7 +71,7 @@ final class SpanCollector implements AutoCloseable {
 		boolean zipped = "gzip".equals(exchange.getRequestHeaders().getFirst("Content-Encoding"));
 		InputStream in = zipped ? new GZIPInputStream(exchange.getRequestBody()) : exchange.getRequestBody();
 		String body = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		Json.array(Json.parse(body)).forEach((span) -> this.spans.add(Span.of(Json.object(span))));
+		Json.asArray(Json.parse(body)).forEach((span) -> this.spans.add(Span.of(Json.asObject(span))));
 		exchange.sendResponseHeaders(202, -1);
 		exchange.close();
 	}

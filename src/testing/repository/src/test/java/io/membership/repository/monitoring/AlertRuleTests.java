@@ -33,7 +33,7 @@ class AlertRuleTests {
 	@Test
 	@RequiresProgram("promtool")
 	void theSameHoldsAtAScrapeIntervalOfOneMinute(@TempDir Path folder) throws IOException {
-		String tests = Files.readString(PrometheusQuery.FOLDER.resolve("alerts-test.yml"));
+		String tests = Files.readString(PrometheusQuery.GRAFANA_FOLDER.resolve("alerts-test.yml"));
 		String slower = Pattern.compile("(?=  - name: )")
 			.splitAsStream(tests)
 			.filter((test) -> !test.contains(" interval: 1m"))
@@ -41,7 +41,7 @@ class AlertRuleTests {
 				.replaceAll((values) -> "values: '" + everyFourth(values.group(1)) + "'"))
 			.collect(Collectors.joining());
 		assertThat(slower).contains(" interval: 1m");
-		Files.copy(PrometheusQuery.FOLDER.resolve("alerts.yml"), folder.resolve("alerts.yml"));
+		Files.copy(PrometheusQuery.GRAFANA_FOLDER.resolve("alerts.yml"), folder.resolve("alerts.yml"));
 		run("test", "rules", Files.writeString(folder.resolve("alerts-test.yml"), slower).toString());
 	}
 
@@ -53,17 +53,17 @@ class AlertRuleTests {
 
 	@Test
 	void everyAlertHasATestInWhichItFires() throws IOException {
-		String tests = Files.readString(PrometheusQuery.FOLDER.resolve("alerts-test.yml"))
+		String tests = Files.readString(PrometheusQuery.GRAFANA_FOLDER.resolve("alerts-test.yml"))
 				+ IncidentDrillTests.incidents().map((incident) -> incident.lastingAlerts).toList();
 		for (PrometheusQuery rule : PrometheusQuery.ofAlertRules()) {
-			assertThat(tests).contains(rule.where().replace("rule ", ""));
+			assertThat(tests).contains(rule.origin().replace("rule ", ""));
 		}
 	}
 
 	@Test
 	void theReferenceGivesTheSameAdviceAsTheAlerts() throws IOException {
 		List<String> advice = Pattern.compile("description: \"(.*)\"")
-			.matcher(Files.readString(PrometheusQuery.FOLDER.resolve("alerts.yml")))
+			.matcher(Files.readString(PrometheusQuery.GRAFANA_FOLDER.resolve("alerts.yml")))
 			.results()
 			.map((match) -> match.group(1))
 			.toList();
@@ -94,7 +94,8 @@ class AlertRuleTests {
 		List<String> command = new ArrayList<>(List.of("promtool"));
 		command.addAll(List.of(arguments));
 		ProgramResult result = ProgramResult
-			.of(new ProcessBuilder(command).directory(PrometheusQuery.FOLDER.toFile()).redirectErrorStream(true));
+			.of(new ProcessBuilder(command).directory(PrometheusQuery.GRAFANA_FOLDER.toFile())
+				.redirectErrorStream(true));
 		assertThat(result.exitCode()).as(result::output).isZero();
 	}
 

@@ -76,7 +76,9 @@ class DashboardMeterTests {
 
 	@Test
 	void theMainDashboardNeedsNoOptionalModule() {
-		JsonNode panels = JsonMapper.shared().readTree(PrometheusQuery.FOLDER.resolve("dashboard.json")).path("panels");
+		JsonNode panels = JsonMapper.shared()
+			.readTree(PrometheusQuery.GRAFANA_FOLDER.resolve("dashboard.json"))
+			.path("panels");
 		assertThat(panels).isNotEmpty();
 		assertThat(seriesIn(new PrometheusQuery("all", panels.findValuesAsString("expr").toString())))
 			.extracting(METERS::get)

@@ -18,7 +18,7 @@ class DashboardSchemaTests {
 
 	@Test
 	void everyDashboardMatchesGrafanasSchema() throws IOException {
-		ProgramResult result = GrafanaChecks.types(PrometheusQuery.FOLDER);
+		ProgramResult result = GrafanaChecks.types(PrometheusQuery.GRAFANA_FOLDER);
 		assertThat(result.exitCode()).as(result::output).isZero();
 	}
 

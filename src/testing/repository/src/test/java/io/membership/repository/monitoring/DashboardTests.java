@@ -47,7 +47,7 @@ class DashboardTests {
 		}
 		this.members.forEach(SampleProcess::awaitReady);
 		this.prometheus = new PrometheusServer(folder,
-				URI.create(seed.actuator().base() + "/clusterservices/prometheus"));
+				URI.create(seed.actuator().baseUrl() + "/clusterservices/prometheus"));
 		this.prometheus.start();
 		for (SampleProcess member : this.members) {
 			eventually(() -> assertThat(member.aliveMembers()).isEqualTo(3));
@@ -78,7 +78,8 @@ class DashboardTests {
 		List<PrometheusQuery> queries = withData(PrometheusQuery.ofDashboards());
 		assertThat(queries).hasSizeGreaterThan(30);
 		for (PrometheusQuery query : queries) {
-			eventually(() -> assertThat(this.prometheus.values(query.expression())).as(query.toString()).isNotEmpty());
+			eventually(() -> assertThat(this.prometheus.queryValues(query.expression())).as(query.toString())
+				.isNotEmpty());
 		}
 	}
 
@@ -87,10 +88,11 @@ class DashboardTests {
 		List<PrometheusQuery> rules = PrometheusQuery.ofAlertRules();
 		assertThat(rules).isNotEmpty();
 		eventually(() -> assertThat(this.prometheus.healthyRules())
-			.containsExactlyInAnyOrderElementsOf(rules.stream().map(PrometheusQuery::where).toList()));
+			.containsExactlyInAnyOrderElementsOf(rules.stream().map(PrometheusQuery::origin).toList()));
 		for (PrometheusQuery rule : withData(rules)) {
-			PrometheusQuery query = rule.whetherOrNotItFires();
-			eventually(() -> assertThat(this.prometheus.values(query.expression())).as(query.toString()).isNotEmpty());
+			PrometheusQuery query = rule.withBoolComparisons();
+			eventually(() -> assertThat(this.prometheus.queryValues(query.expression())).as(query.toString())
+				.isNotEmpty());
 		}
 	}
 
@@ -112,7 +114,7 @@ class DashboardTests {
 
 	/** These members have neither voters nor certificates. */
 	private static boolean hasNoData(PrometheusQuery query) {
-		return query.isOfLeadership() || query.expression().contains("membership_certificate_");
+		return query.usesLeadershipMeters() || query.expression().contains("membership_certificate_");
 	}
 
 	private static List<PrometheusQuery> withData(List<PrometheusQuery> queries) {
@@ -138,7 +140,7 @@ class DashboardTests {
 	}
 
 	private void awaitValues(int count, String expression) {
-		eventually(() -> assertThat(this.prometheus.values(expression)).as(expression).hasSize(count));
+		eventually(() -> assertThat(this.prometheus.queryValues(expression)).as(expression).hasSize(count));
 	}
 
 	/** Adds two jobs, which the sample application does not have. */

@@ -145,7 +145,7 @@ class DashboardValueTests {
 	@Test
 	@RequiresProgram("npm")
 	void grafanaTransformsTheResultsIntoTables() throws IOException {
-		ProgramResult result = GrafanaChecks.transformations(PrometheusQuery.FOLDER, this.prometheus.address(),
+		ProgramResult result = GrafanaChecks.transformations(PrometheusQuery.GRAFANA_FOLDER, this.prometheus.address(),
 				START + END);
 		assertThat(result.exitCode()).as(result::output).isZero();
 		JsonNode members = JsonMapper.shared().readTree(result.output()).findValue("Members");
@@ -201,7 +201,7 @@ class DashboardValueTests {
 				open = open.and(tag.key(), meter.name().endsWith(".info") ? "node-" + member.instance() : "billing");
 			}
 		}
-		return meter.series()
+		return meter.tagCombinations()
 			.stream()
 			.map(open::and)
 			.map((tags) -> tags.stream()

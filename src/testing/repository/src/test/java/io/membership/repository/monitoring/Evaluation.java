@@ -51,7 +51,7 @@ final class Evaluation {
 	 * each of them.
 	 */
 	Evaluation(RecordedSeries series, Set<String> panels, List<Duration> times, Path folder) throws IOException {
-		Path rules = PrometheusQuery.FOLDER.resolve("alerts.yml");
+		Path rules = PrometheusQuery.GRAFANA_FOLDER.resolve("alerts.yml");
 		List<Map<String, String>> panelTests = createPanelTests(panels, times);
 		Map<String, Object> test = Map.of("interval", formatSeconds(RecordedSeries.STEP), "input_series",
 				series.toInputSeries(Files.readString(rules) + panelTests), "alert_rule_test",
@@ -73,7 +73,7 @@ final class Evaluation {
 		List<Map<String, String>> tests = new ArrayList<>();
 		for (PrometheusQuery rule : PrometheusQuery.ofAlertRules()) {
 			for (Duration time = INTERVAL; time.compareTo(end) <= 0; time = time.plus(INTERVAL)) {
-				tests.add(Map.of("alertname", rule.where().replace("rule ", ""), "eval_time", formatSeconds(time)));
+				tests.add(Map.of("alertname", rule.origin().replace("rule ", ""), "eval_time", formatSeconds(time)));
 			}
 		}
 		return tests;

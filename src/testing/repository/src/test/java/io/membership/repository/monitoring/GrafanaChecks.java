@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 final class GrafanaChecks {
 
-	private static final Path SOURCES = PrometheusQuery.FOLDER.resolve("../../testing/grafana");
+	private static final Path SOURCES = PrometheusQuery.GRAFANA_FOLDER.resolve("../../testing/grafana");
 
 	private static final Path FOLDER = Path.of("target", "grafana").toAbsolutePath();
 

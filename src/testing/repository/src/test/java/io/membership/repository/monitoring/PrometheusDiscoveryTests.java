@@ -25,19 +25,20 @@ class PrometheusDiscoveryTests {
 		try (SampleProcess seed = new SampleProcess(logs, "seed", Map.of())) {
 			seed.start();
 			try (PrometheusServer prometheus = new PrometheusServer(folder,
-					URI.create(seed.actuator().base() + "/clusterservices/prometheus"));
+					URI.create(seed.actuator().baseUrl() + "/clusterservices/prometheus"));
 					SampleProcess late = new SampleProcess(logs, "late",
 							Map.of("membership.join", seed.address(), "spring.application.name", "stock",
 									"management.server.port", 0, "management.server.address", "127.0.0.1",
 									"management.endpoints.web.base-path", "/manage"))) {
 				prometheus.start();
 				late.start();
-				eventually(() -> assertThat(prometheus.values("membership_members{status=\"alive\"}"))
+				eventually(() -> assertThat(prometheus.queryValues("membership_members{status=\"alive\"}"))
 					.containsExactly(2.0, 2.0));
-				eventually(() -> assertThat(prometheus.values("up{job=\"sample\", service=\"stock\", member=\"late\"}"))
+				eventually(() -> assertThat(
+						prometheus.queryValues("up{job=\"sample\", service=\"stock\", member=\"late\"}"))
 					.containsExactly(1.0));
 				late.process().terminate();
-				eventually(() -> assertThat(prometheus.values("up")).containsExactly(1.0));
+				eventually(() -> assertThat(prometheus.queryValues("up")).containsExactly(1.0));
 			}
 		}
 	}

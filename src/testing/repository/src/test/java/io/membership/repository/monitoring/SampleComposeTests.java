@@ -49,7 +49,7 @@ class SampleComposeTests {
 				.map(SampleComposeTests::addressOf)
 				.toList());
 		assertThat(findSource("prometheus", "/etc/prometheus/" + config.at("/rule_files/0").asString()))
-			.hasSameBinaryContentAs(PrometheusQuery.FOLDER.resolve("alerts.yml"));
+			.hasSameBinaryContentAs(PrometheusQuery.GRAFANA_FOLDER.resolve("alerts.yml"));
 	}
 
 	@Test
@@ -60,7 +60,7 @@ class SampleComposeTests {
 		String folder = readYaml("grafana", "/etc/grafana/provisioning/dashboards/membership.yml").findValue("path")
 			.asString();
 		assertThat(findSource("grafana", folder).resolve("dashboard.json"))
-			.hasSameBinaryContentAs(PrometheusQuery.FOLDER.resolve("dashboard.json"));
+			.hasSameBinaryContentAs(PrometheusQuery.GRAFANA_FOLDER.resolve("dashboard.json"));
 		assertThat(services.findValuesAsString("GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH"))
 			.containsExactly(folder + "/dashboard.json");
 	}

@@ -18,7 +18,7 @@ final class CommandLine {
 
 	private final List<String> arguments = new ArrayList<>();
 
-	private final StringBuilder argument = new StringBuilder();
+	private final StringBuilder currentArgument = new StringBuilder();
 
 	private boolean inArgument;
 
@@ -36,67 +36,67 @@ final class CommandLine {
 	static List<String> split(String text) {
 		CommandLine line = new CommandLine(text);
 		if (text.indexOf('\0') >= 0) {
-			throw line.invalid("it contains a NUL");
+			throw line.invalidScriptException("it contains a NUL");
 		}
 		while (line.position < text.length()) {
-			line.step();
+			line.parseNextCharacter();
 		}
-		line.end();
+		line.finishArgument();
 		if (line.arguments.isEmpty() || line.arguments.get(0).isEmpty()) {
-			throw line.invalid("it names no program");
+			throw line.invalidScriptException("it names no program");
 		}
 		return List.copyOf(line.arguments);
 	}
 
-	private void step() {
+	private void parseNextCharacter() {
 		char c = this.text.charAt(this.position++);
 		switch (c) {
-			case ' ', '\t', '\n', '\r' -> end();
-			case '\'', '"' -> quoted(c);
-			case '\\' -> literal(next("it ends with a backslash"));
-			default -> literal(c);
+			case ' ', '\t', '\n', '\r' -> finishArgument();
+			case '\'', '"' -> parseQuotedText(c);
+			case '\\' -> appendLiteral(requireNextCharacter("it ends with a backslash"));
+			default -> appendLiteral(c);
 		}
 	}
 
-	private void quoted(char quote) {
+	private void parseQuotedText(char quote) {
 		this.inArgument = true;
-		char c = next("a quote is not closed");
+		char c = requireNextCharacter("a quote is not closed");
 		while (c != quote) {
 			if (c == '\\' && quote == '"') {
-				char escaped = next("a quote is not closed");
+				char escaped = requireNextCharacter("a quote is not closed");
 				if (escaped != '"' && escaped != '\\') {
-					this.argument.append('\\');
+					this.currentArgument.append('\\');
 				}
-				this.argument.append(escaped);
+				this.currentArgument.append(escaped);
 			}
 			else {
-				this.argument.append(c);
+				this.currentArgument.append(c);
 			}
-			c = next("a quote is not closed");
+			c = requireNextCharacter("a quote is not closed");
 		}
 	}
 
-	private void literal(char c) {
+	private void appendLiteral(char c) {
 		this.inArgument = true;
-		this.argument.append(c);
+		this.currentArgument.append(c);
 	}
 
-	private char next(String problem) {
+	private char requireNextCharacter(String problem) {
 		if (this.position == this.text.length()) {
-			throw invalid(problem);
+			throw invalidScriptException(problem);
 		}
 		return this.text.charAt(this.position++);
 	}
 
-	private void end() {
+	private void finishArgument() {
 		if (this.inArgument) {
-			this.arguments.add(this.argument.toString());
-			this.argument.setLength(0);
+			this.arguments.add(this.currentArgument.toString());
+			this.currentArgument.setLength(0);
 			this.inArgument = false;
 		}
 	}
 
-	private IllegalArgumentException invalid(String problem) {
+	private IllegalArgumentException invalidScriptException(String problem) {
 		return new IllegalArgumentException(
 				"Invalid script '" + SafeText.of(this.text) + "' of an event handler: " + problem);
 	}

@@ -47,7 +47,7 @@ public final class EventHandlers implements SerfListener, AutoCloseable {
 
 	private final List<Handler> handlers;
 
-	private final ExecutorService threads;
+	private final ExecutorService executor;
 
 	private volatile @Nullable Subscription subscription;
 
@@ -64,8 +64,8 @@ public final class EventHandlers implements SerfListener, AutoCloseable {
 			EventHandlerSettings settings) {
 		this.selfName = selfName;
 		this.selfTags = selfTags;
-		this.threads = threads(settings.concurrency());
-		this.handlers = specs.stream().map((spec) -> new Handler(spec, settings, this.threads)).toList();
+		this.executor = createExecutor(settings.concurrency());
+		this.handlers = specs.stream().map((spec) -> new Handler(spec, settings, this.executor)).toList();
 	}
 
 	/**
@@ -89,7 +89,7 @@ public final class EventHandlers implements SerfListener, AutoCloseable {
 	 * @return the script by kind of event, {@code TYPE:NAME}; of several scripts for one
 	 * kind the last, as in Serf
 	 */
-	public Map<String, String> descriptions() {
+	public Map<String, String> scriptsByEvent() {
 		Map<String, String> descriptions = new LinkedHashMap<>();
 		for (Handler handler : this.handlers) {
 			handler.spec().filter().terms().forEach((term) -> descriptions.put(term, handler.spec().script()));
@@ -106,7 +106,7 @@ public final class EventHandlers implements SerfListener, AutoCloseable {
 				if (invocation == null) {
 					invocation = Invocation.of(event, this.selfName, this.selfTags.get());
 				}
-				earlier = handler.handle(invocation, earlier);
+				earlier = handler.enqueueRun(invocation, earlier);
 			}
 		}
 		if (invocation == null && event instanceof SerfEvent.Query asked) {
@@ -125,10 +125,10 @@ public final class EventHandlers implements SerfListener, AutoCloseable {
 			subscribed.close();
 		}
 		this.handlers.forEach(Handler::close);
-		this.threads.shutdown();
+		this.executor.shutdown();
 	}
 
-	private static ExecutorService threads(int count) {
+	private static ExecutorService createExecutor(int count) {
 		ThreadPoolExecutor threads = new ThreadPoolExecutor(count, count, 30, TimeUnit.SECONDS,
 				new LinkedBlockingQueue<>(), (task) -> {
 					Thread thread = new Thread(task, "membership-handler-" + threadNumber.incrementAndGet());

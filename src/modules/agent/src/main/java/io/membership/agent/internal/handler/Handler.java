@@ -22,19 +22,21 @@ final class Handler {
 
 	private static final Logger logger = LoggerFactory.getLogger(Handler.class);
 
-	private static final int MAX_LINES = 100;
+	private static final int MAX_LOGGED_LINES = 100;
 
 	/** Limits the waiting events, because a query can have a payload of 1 MiB. */
-	private static final int MAX_WAITING_BYTES = 8 * 1024 * 1024;
+	private static final int MAX_QUEUED_BYTES = 8 * 1024 * 1024;
 
 	/**
 	 * A pending run.
 	 *
 	 * @param invocation the input of the program
-	 * @param earlier completes when the earlier handlers of the event have run
-	 * @param ended completed after the run
+	 * @param earlierHandlersDone completes when the earlier handlers of the event have
+	 * run
+	 * @param completion completed after the run
 	 */
-	private record Turn(Invocation invocation, CompletableFuture<Void> earlier, CompletableFuture<Void> ended) {
+	private record QueuedRun(Invocation invocation, CompletableFuture<Void> earlierHandlersDone,
+			CompletableFuture<Void> completion) {
 	}
 
 	private final EventHandlerSpec spec;
@@ -43,34 +45,34 @@ final class Handler {
 
 	private final EventHandlerSettings settings;
 
-	private final Executor threads;
+	private final Executor executor;
 
-	private final LogLimiter failures = new LogLimiter();
+	private final LogLimiter failureLog = new LogLimiter();
 
-	private final LogLimiter drops = new LogLimiter();
+	private final LogLimiter droppedEventLog = new LogLimiter();
 
 	private final ProgramEnvironment environment;
 
-	private final Queue<Turn> waiting = new ArrayDeque<>();
+	private final Queue<QueuedRun> queuedRuns = new ArrayDeque<>();
 
-	private long waitingBytes;
+	private long queuedBytes;
 
 	private boolean busy;
 
 	private boolean closed;
 
-	private @Nullable ProgramRun run;
+	private @Nullable ProgramRun currentRun;
 
-	Handler(EventHandlerSpec spec, EventHandlerSettings settings, Executor threads) {
+	Handler(EventHandlerSpec spec, EventHandlerSettings settings, Executor executor) {
 		this.spec = spec;
-		this.command = command(spec.script(), settings);
+		this.command = buildCommand(spec.script(), settings);
 		this.settings = settings;
-		this.threads = threads;
+		this.executor = executor;
 		this.environment = new ProgramEnvironment(System.getenv(), settings.environment());
 	}
 
 	/** Returns the program that runs a script, and its arguments. */
-	static List<String> command(String script, EventHandlerSettings settings) {
+	static List<String> buildCommand(String script, EventHandlerSettings settings) {
 		return settings.shell() ? List.of("/bin/sh", "-c", script) : CommandLine.split(script);
 	}
 
@@ -84,36 +86,36 @@ final class Handler {
 	 * @param earlier completes when the earlier handlers of the event have run
 	 * @return completes when this handler has run, too, or does not run
 	 */
-	CompletableFuture<Void> handle(Invocation invocation, CompletableFuture<Void> earlier) {
-		Turn turn = new Turn(invocation, earlier, new CompletableFuture<>());
-		synchronized (this.waiting) {
+	CompletableFuture<Void> enqueueRun(Invocation invocation, CompletableFuture<Void> earlier) {
+		QueuedRun turn = new QueuedRun(invocation, earlier, new CompletableFuture<>());
+		synchronized (this.queuedRuns) {
 			if (this.closed) {
 				return earlier;
 			}
-			if (this.waiting.size() >= this.settings.queueCapacity()
-					|| this.waitingBytes + invocation.size() > MAX_WAITING_BYTES) {
-				this.drops.log(logger, "Event handler is too slow, dropping an event", this.spec.script(),
-						invocation.label());
+			if (this.queuedRuns.size() >= this.settings.queueCapacity()
+					|| this.queuedBytes + invocation.size() > MAX_QUEUED_BYTES) {
+				this.droppedEventLog.log(logger, "Event handler is too slow, dropping an event", this.spec.script(),
+						invocation.eventDescription());
 				return earlier;
 			}
-			this.waiting.add(turn);
-			this.waitingBytes += invocation.size();
+			this.queuedRuns.add(turn);
+			this.queuedBytes += invocation.size();
 			if (this.busy) {
-				return turn.ended();
+				return turn.completion();
 			}
 			this.busy = true;
 		}
-		next();
-		return turn.ended();
+		scheduleNextRun();
+		return turn.completion();
 	}
 
 	/** Drops waiting events and kills the running program. */
 	void close() {
 		ProgramRun running;
-		synchronized (this.waiting) {
+		synchronized (this.queuedRuns) {
 			this.closed = true;
-			this.waiting.clear();
-			running = this.run;
+			this.queuedRuns.clear();
+			running = this.currentRun;
 		}
 		if (running != null) {
 			running.kill();
@@ -121,102 +123,103 @@ final class Handler {
 	}
 
 	/** Runs the program for the next event, or notes that there is none. */
-	private void next() {
-		Turn next;
-		synchronized (this.waiting) {
-			next = this.waiting.poll();
+	private void scheduleNextRun() {
+		QueuedRun next;
+		synchronized (this.queuedRuns) {
+			next = this.queuedRuns.poll();
 			if (next == null) {
 				this.busy = false;
 				return;
 			}
-			this.waitingBytes -= next.invocation().size();
+			this.queuedBytes -= next.invocation().size();
 		}
-		next.earlier().thenRun(() -> submit(next));
+		next.earlierHandlersDone().thenRun(() -> submitRun(next));
 	}
 
-	private void submit(Turn turn) {
+	private void submitRun(QueuedRun turn) {
 		try {
-			this.threads.execute(() -> take(turn));
+			this.executor.execute(() -> runAndScheduleNext(turn));
 		}
 		catch (RejectedExecutionException ex) {
 			logger.trace("Event handlers are closed");
 		}
 	}
 
-	private void take(Turn turn) {
+	private void runAndScheduleNext(QueuedRun turn) {
 		try {
 			if (!isClosed()) {
-				run(turn.invocation());
+				runProgram(turn.invocation());
 			}
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
 		catch (IOException | RuntimeException ex) {
-			this.failures.log(logger, "Event handler failed", this.spec.script(), String.valueOf(ex));
+			this.failureLog.log(logger, "Event handler failed", this.spec.script(), String.valueOf(ex));
 		}
-		turn.ended().complete(null);
-		next();
+		turn.completion().complete(null);
+		scheduleNextRun();
 	}
 
-	private void run(Invocation invocation) throws IOException, InterruptedException {
-		logger.debug("Running the event handler {} for {}", this.spec.script(), SafeText.of(invocation.label()));
+	private void runProgram(Invocation invocation) throws IOException, InterruptedException {
+		logger.debug("Running the event handler {} for {}", this.spec.script(),
+				SafeText.of(invocation.eventDescription()));
 		ProgramRun started;
 		try {
-			started = ProgramRun.start(this.command, this.environment.with(invocation.environment()));
+			started = ProgramRun.start(this.command, this.environment.withEventVariables(invocation.environment()));
 		}
 		catch (IOException ex) {
-			this.failures.log(logger, "Event handler cannot be started", this.spec.script(),
+			this.failureLog.log(logger, "Event handler cannot be started", this.spec.script(),
 					String.valueOf(ex.getMessage()));
 			return;
 		}
 		boolean late;
-		synchronized (this.waiting) {
-			this.run = started;
+		synchronized (this.queuedRuns) {
+			this.currentRun = started;
 			late = this.closed;
 		}
 		try {
 			if (late) {
 				started.kill();
 			}
-			report(invocation, started.await(invocation.input(), this.settings.timeout()));
+			handleResult(invocation, started.awaitExit(invocation.input(), this.settings.timeout()));
 		}
 		finally {
-			synchronized (this.waiting) {
-				this.run = null;
+			synchronized (this.queuedRuns) {
+				this.currentRun = null;
 			}
 		}
 	}
 
-	private void report(Invocation invocation, ProgramRun.Result result) {
-		List<String> errors = lines(result.errors());
-		log(errors);
+	private void handleResult(Invocation invocation, ProgramRun.Result result) {
+		List<String> errors = nonBlankLines(result.stderr());
+		logOutput(errors);
 		Integer exitCode = result.exitCode();
 		boolean answer = exitCode != null && exitCode == 0 && invocation.query() != null;
 		if (!answer) {
-			log(lines(result.output()));
+			logOutput(nonBlankLines(result.stdout()));
 		}
 		if (exitCode == null) {
 			if (!isClosed()) {
-				this.failures.log(logger, "Event handler killed", this.spec.script(),
+				this.failureLog.log(logger, "Event handler killed", this.spec.script(),
 						"it took longer than " + this.settings.timeout());
 			}
 		}
 		else if (exitCode != 0) {
-			this.failures.log(logger, "Event handler failed", this.spec.script(),
+			this.failureLog.log(logger, "Event handler failed", this.spec.script(),
 					"exit code " + exitCode + (errors.isEmpty() ? "" : ": " + errors.get(errors.size() - 1)));
 		}
 		else if (invocation.query() != null) {
-			Answer.give(invocation.query(), result.output(), this.spec.script());
+			QueryResponder.respondWithOutput(invocation.query(), result.stdout(), this.spec.script());
 		}
 	}
 
-	private static List<String> lines(Tail output) {
+	private static List<String> nonBlankLines(OutputTail output) {
 		return output.text().lines().filter((line) -> !line.isBlank()).toList();
 	}
 
-	private void log(List<String> lines) {
-		int skipped = Math.max(0, lines.size() - MAX_LINES);
+	private void logOutput(List<String> lines) {
+		int skipped = Math.max(0, lines.size() - MAX_LOGGED_LINES);
 		if (skipped > 0) {
 			logger.debug("Omitting the first {} lines of event handler output", skipped);
 		}
@@ -226,7 +229,7 @@ final class Handler {
 	}
 
 	private boolean isClosed() {
-		synchronized (this.waiting) {
+		synchronized (this.queuedRuns) {
 			return this.closed;
 		}
 	}

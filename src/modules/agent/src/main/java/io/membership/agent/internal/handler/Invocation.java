@@ -23,14 +23,15 @@ import org.jspecify.annotations.Nullable;
  * take for a function gets a backslash before it. Payloads are passed unchanged, on
  * standard input only.
  *
- * @param label describes the event in the log
+ * @param eventDescription describes the event in the log
  * @param environment additional environment variables
  * @param input standard input of the program
  * @param query the query that the output answers; {@code null} for none
  */
-record Invocation(String label, Map<String, String> environment, byte[] input, @Nullable ReceivedQuery query) {
+record Invocation(String eventDescription, Map<String, String> environment, byte[] input,
+		@Nullable ReceivedQuery query) {
 
-	private static final String ROLE = "role";
+	private static final String ROLE_TAG = "role";
 
 	/**
 	 * Describes an event.
@@ -40,27 +41,30 @@ record Invocation(String label, Map<String, String> environment, byte[] input, @
 	 */
 	static Invocation of(SerfEvent event, String selfName, Map<String, String> selfTags) {
 		Map<String, String> environment = new LinkedHashMap<>();
-		environment.put("SERF_SELF_NAME", clean(selfName));
-		environment.put("SERF_SELF_ROLE", clean(selfTags.getOrDefault(ROLE, "")));
-		selfTags.forEach((tag, value) -> environment.putIfAbsent(tagVariable(tag), clean(value)));
+		environment.put("SERF_SELF_NAME", escape(selfName));
+		environment.put("SERF_SELF_ROLE", escape(selfTags.getOrDefault(ROLE_TAG, "")));
+		selfTags.forEach((tag, value) -> environment.putIfAbsent(tagVariableName(tag), escape(value)));
 		if (event instanceof SerfEvent.MembersChanged membership) {
 			String type = membership.type().serfName();
 			environment.put("SERF_EVENT", type);
-			String lines = membership.members().stream().map(Invocation::line).collect(Collectors.joining());
+			String lines = membership.members()
+				.stream()
+				.map(Invocation::formatMemberLine)
+				.collect(Collectors.joining());
 			return new Invocation(type, environment, lines.getBytes(StandardCharsets.UTF_8), null);
 		}
 		if (event instanceof SerfEvent.User user) {
 			environment.put("SERF_EVENT", "user");
-			environment.put("SERF_USER_EVENT", clean(user.name()));
+			environment.put("SERF_USER_EVENT", escape(user.name()));
 			environment.put("SERF_USER_LTIME", Long.toUnsignedString(user.time()));
-			return new Invocation("user:" + user.name(), environment, terminated(user.payload()), null);
+			return new Invocation("user:" + user.name(), environment, withTrailingNewline(user.payload()), null);
 		}
 		if (event instanceof SerfEvent.Query asked) {
 			ReceivedQuery query = asked.query();
 			environment.put("SERF_EVENT", "query");
-			environment.put("SERF_QUERY_NAME", clean(query.name()));
+			environment.put("SERF_QUERY_NAME", escape(query.name()));
 			environment.put("SERF_QUERY_LTIME", Long.toUnsignedString(query.time()));
-			return new Invocation("query:" + query.name(), environment, terminated(query.payload()), query);
+			return new Invocation("query:" + query.name(), environment, withTrailingNewline(query.payload()), query);
 		}
 		throw new IllegalArgumentException(
 				"Event handlers do not support the event type " + event.getClass().getSimpleName());
@@ -75,12 +79,12 @@ record Invocation(String label, Map<String, String> environment, byte[] input, @
 	 * Returns the variable of a tag; the prefix keeps it from overriding a meaningful
 	 * one.
 	 */
-	static String tagVariable(String tag) {
+	static String tagVariableName(String tag) {
 		return "SERF_TAG_" + tag.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9_]", "_");
 	}
 
 	/** Escapes text from the network for use in a variable and in a field of a line. */
-	static String clean(String wireText) {
+	static String escape(String wireText) {
 		StringBuilder clean = new StringBuilder(wireText.length());
 		if (wireText.startsWith("() {")) {
 			clean.append('\\');
@@ -104,19 +108,19 @@ record Invocation(String label, Map<String, String> environment, byte[] input, @
 		return clean.toString();
 	}
 
-	private static String line(ClusterMember member) {
+	private static String formatMemberLine(ClusterMember member) {
 		String tags = member.tags()
 			.entrySet()
 			.stream()
-			.map((tag) -> clean(tag.getKey()) + "=" + clean(tag.getValue()))
+			.map((tag) -> escape(tag.getKey()) + "=" + escape(tag.getValue()))
 			.collect(Collectors.joining(","));
-		String role = Objects.requireNonNullElse(member.tags().get(ROLE), "");
-		return clean(member.name()) + "\t" + member.address().getAddress().getHostAddress() + "\t" + clean(role) + "\t"
-				+ tags + "\n";
+		String role = Objects.requireNonNullElse(member.tags().get(ROLE_TAG), "");
+		return escape(member.name()) + "\t" + member.address().getAddress().getHostAddress() + "\t" + escape(role)
+				+ "\t" + tags + "\n";
 	}
 
 	/** Ends with a line feed, so that line-wise readers see the last line. */
-	private static byte[] terminated(byte[] payload) {
+	private static byte[] withTrailingNewline(byte[] payload) {
 		if (payload.length == 0 || payload[payload.length - 1] == '\n') {
 			return payload;
 		}

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 final class ProgramEnvironment {
 
 	/** Windows spells it {@code Path}. */
-	private static final Set<String> ALWAYS = Set.of("PATH", "Path", "HOME", "LANG");
+	private static final Set<String> ALWAYS_INHERITED = Set.of("PATH", "Path", "HOME", "LANG");
 
 	private final Map<String, String> variables = new TreeMap<>();
 
@@ -23,7 +23,7 @@ final class ProgramEnvironment {
 	 */
 	ProgramEnvironment(Map<String, String> process, Iterable<String> names) {
 		process.forEach((name, value) -> {
-			if (ALWAYS.contains(name) || (name.startsWith("SERF_") && !isOfAnEvent(name))) {
+			if (ALWAYS_INHERITED.contains(name) || (name.startsWith("SERF_") && !isEventVariable(name))) {
 				this.variables.put(name, value);
 			}
 		});
@@ -36,7 +36,7 @@ final class ProgramEnvironment {
 	}
 
 	/** Returns the variables for an event: those of the process and its own. */
-	Map<String, String> with(Map<String, String> ofEvent) {
+	Map<String, String> withEventVariables(Map<String, String> ofEvent) {
 		Map<String, String> all = new TreeMap<>(this.variables);
 		all.putAll(ofEvent);
 		return all;
@@ -46,7 +46,7 @@ final class ProgramEnvironment {
 	 * Whether a variable describes an event, as if this process was a handler itself.
 	 * Others are for the serf tool: {@code SERF_RPC_ADDR} and {@code SERF_RPC_AUTH}.
 	 */
-	private static boolean isOfAnEvent(String name) {
+	private static boolean isEventVariable(String name) {
 		return name.equals("SERF_EVENT") || name.startsWith("SERF_SELF_") || name.startsWith("SERF_TAG_")
 				|| name.startsWith("SERF_USER_") || name.startsWith("SERF_QUERY_");
 	}

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One run of a program, from start to end, on the thread that calls {@link #await}.
+ * One run of a program, from start to end, on the thread that calls {@link #awaitExit}.
  * <p>
  * Reads output as it arrives and never waits for it: the run ends with the program, even
  * if a child process still holds the output open.
@@ -23,20 +23,20 @@ final class ProgramRun {
 	private static final Logger logger = LoggerFactory.getLogger(ProgramRun.class);
 
 	/** Input of this size always fits into the pipe. */
-	private static final int PIPE_SIZE = 4096;
+	private static final int PIPE_BUFFER_BYTES = 4096;
 
-	private static final long MIN_PAUSE_MILLIS = 2;
+	private static final long MIN_POLL_INTERVAL_MILLIS = 2;
 
-	private static final long MAX_PAUSE_MILLIS = 50;
+	private static final long MAX_POLL_INTERVAL_MILLIS = 50;
 
 	/**
 	 * Result of a run.
 	 *
 	 * @param exitCode the exit code; {@code null} if the program was killed
-	 * @param output the end of its standard output
-	 * @param errors the end of its standard error
+	 * @param stdout the end of its standard output
+	 * @param stderr the end of its standard error
 	 */
-	record Result(@Nullable Integer exitCode, Tail output, Tail errors) {
+	record Result(@Nullable Integer exitCode, OutputTail stdout, OutputTail stderr) {
 	}
 
 	private final Process process;
@@ -61,21 +61,21 @@ final class ProgramRun {
 	}
 
 	/** Waits for the program to exit, and kills it on timeout or failure. */
-	Result await(byte[] input, Duration timeout) throws IOException, InterruptedException {
-		Tail output = new Tail();
-		Tail errors = new Tail();
-		feed(input);
+	Result awaitExit(byte[] input, Duration timeout) throws IOException, InterruptedException {
+		OutputTail output = new OutputTail();
+		OutputTail errors = new OutputTail();
+		startWritingInput(input);
 		long deadline = System.nanoTime() + timeout.toNanos();
-		long pause = MIN_PAUSE_MILLIS;
+		long pause = MIN_POLL_INTERVAL_MILLIS;
 		try {
 			boolean ended = false;
 			while (!ended && !this.killed) {
 				ended = this.process.waitFor(pause, TimeUnit.MILLISECONDS);
-				long before = output.total() + errors.total();
+				long before = output.totalBytes() + errors.totalBytes();
 				output.readAvailable(this.process.getInputStream());
 				errors.readAvailable(this.process.getErrorStream());
-				boolean quiet = output.total() + errors.total() == before;
-				pause = quiet ? Math.min(pause * 2, MAX_PAUSE_MILLIS) : MIN_PAUSE_MILLIS;
+				boolean quiet = output.totalBytes() + errors.totalBytes() == before;
+				pause = quiet ? Math.min(pause * 2, MAX_POLL_INTERVAL_MILLIS) : MIN_POLL_INTERVAL_MILLIS;
 				if (!ended && System.nanoTime() - deadline >= 0) {
 					kill();
 				}
@@ -101,17 +101,17 @@ final class ProgramRun {
 		}
 	}
 
-	private void feed(byte[] input) {
-		if (input.length <= PIPE_SIZE) {
-			write(input);
+	private void startWritingInput(byte[] input) {
+		if (input.length <= PIPE_BUFFER_BYTES) {
+			writeInput(input);
 			return;
 		}
-		Thread feeder = new Thread(() -> write(input), "membership-handler-input");
+		Thread feeder = new Thread(() -> writeInput(input), "membership-handler-input");
 		feeder.setDaemon(true);
 		feeder.start();
 	}
 
-	private void write(byte[] input) {
+	private void writeInput(byte[] input) {
 		try (OutputStream in = this.process.getOutputStream()) {
 			in.write(input);
 		}

@@ -48,37 +48,37 @@ record DnsMessage(List<Service> services, List<Address> addresses) {
 
 	private static final int CLASS_IN = 1;
 
-	private static final int RESPONSE = 0x8000;
+	private static final int RESPONSE_FLAG = 0x8000;
 
-	private static final int POINTER = 0xc0;
+	private static final int COMPRESSION_POINTER_MASK = 0xc0;
 
 	private static final int MAX_RECORDS = 1024;
 
-	private static final int MAX_NAME = 255;
+	private static final int MAX_NAME_LENGTH = 255;
 
-	private static final int MAX_LABEL = 63;
+	private static final int MAX_LABEL_LENGTH = 63;
 
 	/** Encodes a question for the instances of a service. */
-	static byte[] question(int id, String service) {
+	static byte[] encodeQuestion(int id, String service) {
 		ByteArrayOutputStream out = new ByteArrayOutputStream();
 		for (int field : new int[] { id, 0, 1, 0, 0, 0 }) {
-			put(out, field);
+			writeShort(out, field);
 		}
 		for (String label : service.split("\\.", -1)) {
 			byte[] bytes = label.getBytes(StandardCharsets.UTF_8);
-			if (bytes.length == 0 || bytes.length > MAX_LABEL) {
+			if (bytes.length == 0 || bytes.length > MAX_LABEL_LENGTH) {
 				throw new IllegalArgumentException("'" + service + "' is not a valid service name");
 			}
 			out.write(bytes.length);
 			out.writeBytes(bytes);
 		}
 		out.write(0);
-		put(out, TYPE_PTR);
-		put(out, CLASS_IN);
+		writeShort(out, TYPE_PTR);
+		writeShort(out, CLASS_IN);
 		return out.toByteArray();
 	}
 
-	private static void put(ByteArrayOutputStream out, int number) {
+	private static void writeShort(ByteArrayOutputStream out, int number) {
 		out.write(number >> 8);
 		out.write(number);
 	}
@@ -86,21 +86,21 @@ record DnsMessage(List<Service> services, List<Address> addresses) {
 	/**
 	 * Reads an answer. What cannot be read is left out; never throws for bad bytes.
 	 */
-	static DnsMessage answer(byte[] packet, int length) {
+	static DnsMessage decodeResponse(byte[] packet, int length) {
 		List<Service> services = new ArrayList<>();
 		List<Address> addresses = new ArrayList<>();
 		ByteBuffer in = ByteBuffer.wrap(Arrays.copyOf(packet, length));
 		try {
 			in.getShort();
-			boolean response = (in.getShort() & RESPONSE) != 0;
+			boolean response = (in.getShort() & RESPONSE_FLAG) != 0;
 			int questions = in.getShort() & 0xffff;
 			int records = (in.getShort() & 0xffff) + (in.getShort() & 0xffff) + (in.getShort() & 0xffff);
 			for (int i = 0; response && i < questions; i++) {
-				name(in);
+				readName(in);
 				in.getInt();
 			}
 			for (int i = 0; response && i < Math.min(records, MAX_RECORDS); i++) {
-				record(in, services, addresses);
+				readRecord(in, services, addresses);
 			}
 		}
 		catch (BufferUnderflowException | IllegalArgumentException | UnknownHostException ex) {
@@ -110,9 +110,9 @@ record DnsMessage(List<Service> services, List<Address> addresses) {
 		return new DnsMessage(services, addresses);
 	}
 
-	private static void record(ByteBuffer in, List<Service> services, List<Address> addresses)
+	private static void readRecord(ByteBuffer in, List<Service> services, List<Address> addresses)
 			throws UnknownHostException {
-		String owner = name(in);
+		String owner = readName(in);
 		int type = in.getShort() & 0xffff;
 		in.getShort();
 		in.getInt();
@@ -124,7 +124,7 @@ record DnsMessage(List<Service> services, List<Address> addresses) {
 		if (type == TYPE_SRV && length > 6) {
 			in.getInt();
 			int port = in.getShort() & 0xffff;
-			services.add(new Service(owner, name(in), port));
+			services.add(new Service(owner, readName(in), port));
 		}
 		else if ((type == TYPE_A && length == 4) || (type == TYPE_AAAA && length == 16)) {
 			byte[] address = new byte[length];
@@ -135,7 +135,7 @@ record DnsMessage(List<Service> services, List<Address> addresses) {
 	}
 
 	/** Reads a name, which may end in a compression pointer to an earlier offset. */
-	private static String name(ByteBuffer in) {
+	private static String readName(ByteBuffer in) {
 		StringBuilder name = new StringBuilder();
 		int back = -1;
 		int before = in.position();
@@ -144,8 +144,8 @@ record DnsMessage(List<Service> services, List<Address> addresses) {
 			if (length == 0) {
 				break;
 			}
-			if ((length & POINTER) == POINTER) {
-				int target = (length & ~POINTER) << 8 | in.get() & 0xff;
+			if ((length & COMPRESSION_POINTER_MASK) == COMPRESSION_POINTER_MASK) {
+				int target = (length & ~COMPRESSION_POINTER_MASK) << 8 | in.get() & 0xff;
 				// Pointers must lead backward, which guarantees termination.
 				if (target >= before) {
 					throw new IllegalArgumentException(
@@ -158,7 +158,7 @@ record DnsMessage(List<Service> services, List<Address> addresses) {
 			}
 			byte[] label = new byte[length];
 			in.get(label);
-			if (length > MAX_LABEL || name.length() + length > MAX_NAME) {
+			if (length > MAX_LABEL_LENGTH || name.length() + length > MAX_NAME_LENGTH) {
 				throw new IllegalArgumentException("DNS name or label is too long");
 			}
 			name.append(name.isEmpty() ? "" : ".").append(new String(label, StandardCharsets.UTF_8));

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class MdnsAnnouncement implements AutoCloseable {
 
 	/** The value that Serf agents announce. */
-	private static final int PRIORITY = 10;
+	private static final int SRV_PRIORITY = 10;
 
 	/** The value that Serf agents announce. */
-	private static final int WEIGHT = 1;
+	private static final int SRV_WEIGHT = 1;
 
-	private static final int MAX_HOST = 50;
+	private static final int MAX_HOST_NAME_LENGTH = 50;
 
 	private final JmDNS responder;
 
@@ -36,10 +36,10 @@ final class MdnsAnnouncement implements AutoCloseable {
 	static MdnsAnnouncement start(String cluster, String node, InetSocketAddress advertised,
 			@Nullable NetworkInterface where) throws IOException {
 		String host = node.replaceAll("[^A-Za-z0-9-]", "-");
-		JmDNS responder = JmDNS.create(address(advertised.getAddress(), where),
-				host.substring(0, Math.min(host.length(), MAX_HOST)) + "-" + advertised.getPort());
+		JmDNS responder = JmDNS.create(selectAddress(advertised.getAddress(), where),
+				host.substring(0, Math.min(host.length(), MAX_HOST_NAME_LENGTH)) + "-" + advertised.getPort());
 		try {
-			responder.registerService(service(cluster, node, advertised.getPort()));
+			responder.registerService(createServiceInfo(cluster, node, advertised.getPort()));
 			return new MdnsAnnouncement(responder);
 		}
 		catch (IOException | RuntimeException ex) {
@@ -52,18 +52,19 @@ final class MdnsAnnouncement implements AutoCloseable {
 	 * Names the parts of the service, because JmDNS splits a name with dots at the wrong
 	 * place.
 	 */
-	private static ServiceInfo service(String cluster, String node, int port) {
+	private static ServiceInfo createServiceInfo(String cluster, String node, int port) {
 		Map<ServiceInfo.Fields, String> name = new EnumMap<>(ServiceInfo.Fields.class);
 		name.put(ServiceInfo.Fields.Domain, "local");
 		name.put(ServiceInfo.Fields.Protocol, "tcp");
 		name.put(ServiceInfo.Fields.Application, "serf_" + cluster);
 		name.put(ServiceInfo.Fields.Instance, node);
-		return ServiceInfo.create(name, port, WEIGHT, PRIORITY, false,
+		return ServiceInfo.create(name, port, SRV_WEIGHT, SRV_PRIORITY, false,
 				Map.of("Serf '" + cluster + "' cluster", new byte[0]));
 	}
 
 	/** The address that is announced, which also determines the network. */
-	private static InetAddress address(InetAddress advertised, @Nullable NetworkInterface where) throws IOException {
+	private static InetAddress selectAddress(InetAddress advertised, @Nullable NetworkInterface where)
+			throws IOException {
 		NetworkInterface own = NetworkInterface.getByInetAddress(advertised);
 		if (own != null && (where == null || own.equals(where))) {
 			return advertised;

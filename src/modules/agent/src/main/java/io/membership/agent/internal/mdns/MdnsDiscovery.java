@@ -39,34 +39,34 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 	private static final Logger logger = LoggerFactory.getLogger(MdnsDiscovery.class);
 
 	/** Time between the queries of {@link #watch}, as in Serf. */
-	private static final Duration INTERVAL = Duration.ofSeconds(60);
+	private static final Duration QUERY_INTERVAL = Duration.ofSeconds(60);
 
 	/** How long shutdown waits for the announcement to be withdrawn. */
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
 	/** DNS labels, the first of which follows {@code _serf_}. */
-	private static final Pattern CLUSTER = Pattern.compile("[A-Za-z0-9_-]{1,57}(\\.[A-Za-z0-9_-]{1,63})*");
+	private static final Pattern CLUSTER_NAME_PATTERN = Pattern.compile("[A-Za-z0-9_-]{1,57}(\\.[A-Za-z0-9_-]{1,63})*");
 
 	/** Leaves room for the member's name in the name of the service instance. */
-	private static final int MAX_CLUSTER = 128;
+	private static final int MAX_CLUSTER_NAME_LENGTH = 128;
 
-	private final String cluster;
+	private final String clusterName;
 
 	private final @Nullable String interfaceName;
 
-	private final String service;
+	private final String serviceName;
 
 	private final MdnsLookup lookup;
 
-	private volatile ScheduledThreadPoolExecutor thread;
+	private volatile ScheduledThreadPoolExecutor executor;
 
-	private final Object announcing = new Object();
+	private final Object announceLock = new Object();
 
-	private @Nullable Member member;
+	private @Nullable Member localMember;
 
 	private @Nullable MdnsAnnouncement announcement;
 
-	private boolean warned;
+	private boolean failureLogged;
 
 	/**
 	 * The member to announce.
@@ -79,26 +79,26 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 
 	/**
 	 * Creates an instance without sending anything.
-	 * @param cluster name under which the members find each other: letters, digits,
+	 * @param clusterName name under which the members find each other: letters, digits,
 	 * dashes and underscores, with dots between words
 	 * @param interfaceName network interface to use, such as {@code eth0}; {@code null}
 	 * for all that support multicast, except loopback
 	 * @throws IllegalArgumentException if the name of the cluster is invalid
 	 */
-	public MdnsDiscovery(String cluster, @Nullable String interfaceName) {
-		if (cluster.length() > MAX_CLUSTER || !CLUSTER.matcher(cluster).matches()) {
-			throw new IllegalArgumentException("'" + SafeText.of(cluster)
+	public MdnsDiscovery(String clusterName, @Nullable String interfaceName) {
+		if (clusterName.length() > MAX_CLUSTER_NAME_LENGTH || !CLUSTER_NAME_PATTERN.matcher(clusterName).matches()) {
+			throw new IllegalArgumentException("'" + SafeText.of(clusterName)
 					+ "' is not a valid mDNS cluster name; use up to 57 letters, digits, dashes and underscores, or several such "
 					+ "words with dots between them");
 		}
-		this.cluster = cluster;
+		this.clusterName = clusterName;
 		this.interfaceName = interfaceName;
-		this.service = "_serf_" + cluster + "._tcp.local";
-		this.lookup = new MdnsLookup(this.service);
-		this.thread = newThread();
+		this.serviceName = "_serf_" + clusterName + "._tcp.local";
+		this.lookup = new MdnsLookup(this.serviceName);
+		this.executor = createExecutor();
 	}
 
-	private static ScheduledThreadPoolExecutor newThread() {
+	private static ScheduledThreadPoolExecutor createExecutor() {
 		ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1, (task) -> {
 			Thread created = new Thread(task, "membership-mdns");
 			created.setDaemon(true);
@@ -117,13 +117,13 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 	 */
 	@Override
 	public void announce(String name, InetSocketAddress advertised) {
-		synchronized (this.announcing) {
-			this.member = new Member(name, advertised);
-			if (this.thread.isShutdown()) {
-				this.thread = newThread();
+		synchronized (this.announceLock) {
+			this.localMember = new Member(name, advertised);
+			if (this.executor.isShutdown()) {
+				this.executor = createExecutor();
 			}
 		}
-		onThread(this::announceNow);
+		runOnExecutor(this::announceIfNeeded);
 	}
 
 	/**
@@ -135,8 +135,8 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 	public void watch(Consumer<List<String>> found) {
 		Set<String> reported = new HashSet<>();
 		try {
-			this.thread.scheduleWithFixedDelay(() -> discover(found, reported), 0, INTERVAL.toMillis(),
-					TimeUnit.MILLISECONDS);
+			this.executor.scheduleWithFixedDelay(() -> reportNewAddresses(found, reported), 0,
+					QUERY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (RejectedExecutionException ex) {
 			logger.debug("Discovery is closed");
@@ -145,7 +145,7 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 
 	@Override
 	public String description() {
-		return "multicast DNS " + this.cluster;
+		return "multicast DNS " + this.clusterName;
 	}
 
 	/**
@@ -155,9 +155,9 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 	 */
 	@Override
 	public List<String> seeds() throws IOException {
-		onThread(this::announceNow);
-		InetSocketAddress own = own();
-		return this.lookup.find(interfaces())
+		runOnExecutor(this::announceIfNeeded);
+		InetSocketAddress own = advertisedAddress();
+		return this.lookup.findInstances(multicastInterfaces())
 			.stream()
 			.filter((each) -> !each.equals(own))
 			.map(Addresses::format)
@@ -170,10 +170,10 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 	 */
 	@Override
 	public void close() {
-		onThread(this::withdraw);
-		this.thread.shutdown();
+		runOnExecutor(this::withdrawAnnouncement);
+		this.executor.shutdown();
 		try {
-			if (!this.thread.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+			if (!this.executor.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
 				logger.debug("Withdrawing the multicast DNS announcement takes long, not waiting for it");
 			}
 		}
@@ -182,7 +182,7 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 		}
 	}
 
-	private void discover(Consumer<List<String>> found, Set<String> reported) {
+	private void reportNewAddresses(Consumer<List<String>> found, Set<String> reported) {
 		try {
 			List<String> all = seeds();
 			List<String> fresh = all.stream().filter((each) -> !reported.contains(each)).toList();
@@ -193,37 +193,37 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 			}
 		}
 		catch (Exception | LinkageError ex) {
-			warn("Looking for members by multicast DNS has failed", ex);
+			logFailure("Looking for members by multicast DNS has failed", ex);
 		}
 	}
 
-	private @Nullable InetSocketAddress own() {
-		synchronized (this.announcing) {
-			return (this.member != null) ? this.member.advertised() : null;
+	private @Nullable InetSocketAddress advertisedAddress() {
+		synchronized (this.announceLock) {
+			return (this.localMember != null) ? this.localMember.advertised() : null;
 		}
 	}
 
 	/** Executor thread only. */
-	private void announceNow() {
+	private void announceIfNeeded() {
 		Member who;
-		synchronized (this.announcing) {
-			who = this.member;
+		synchronized (this.announceLock) {
+			who = this.localMember;
 		}
 		if (who == null || this.announcement != null) {
 			return;
 		}
 		try {
-			this.announcement = MdnsAnnouncement.start(this.cluster, who.name(), who.advertised(),
-					(this.interfaceName != null) ? named(this.interfaceName) : null);
-			logger.info("Announcing this member by multicast DNS as {}", this.service);
+			this.announcement = MdnsAnnouncement.start(this.clusterName, who.name(), who.advertised(),
+					(this.interfaceName != null) ? requireInterface(this.interfaceName) : null);
+			logger.info("Announcing this member by multicast DNS as {}", this.serviceName);
 		}
 		catch (Exception | LinkageError ex) {
-			warn("This member could not be announced by multicast DNS", ex);
+			logFailure("This member could not be announced by multicast DNS", ex);
 		}
 	}
 
 	/** Executor thread only. */
-	private void withdraw() {
+	private void withdrawAnnouncement() {
 		MdnsAnnouncement current = this.announcement;
 		if (current != null) {
 			try {
@@ -236,9 +236,9 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 		}
 	}
 
-	private void onThread(Runnable task) {
+	private void runOnExecutor(Runnable task) {
 		try {
-			this.thread.execute(task);
+			this.executor.execute(task);
 		}
 		catch (RejectedExecutionException ex) {
 			logger.trace("Discovery is closed");
@@ -246,15 +246,15 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 	}
 
 	/** Warns the first time, then logs at DEBUG. Executor thread only. */
-	private void warn(String message, Throwable cause) {
-		logger.atLevel(this.warned ? Level.DEBUG : Level.WARN)
+	private void logFailure(String message, Throwable cause) {
+		logger.atLevel(this.failureLogged ? Level.DEBUG : Level.WARN)
 			.log("{}: {}", message, SafeText.of(String.valueOf(cause.getMessage())));
-		this.warned = true;
+		this.failureLogged = true;
 	}
 
-	private List<NetworkInterface> interfaces() throws IOException {
+	private List<NetworkInterface> multicastInterfaces() throws IOException {
 		if (this.interfaceName != null) {
-			return List.of(named(this.interfaceName));
+			return List.of(requireInterface(this.interfaceName));
 		}
 		List<NetworkInterface> usable = new ArrayList<>();
 		for (NetworkInterface each : NetworkInterface.networkInterfaces().toList()) {
@@ -265,7 +265,7 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 		return usable;
 	}
 
-	private static NetworkInterface named(String name) throws IOException {
+	private static NetworkInterface requireInterface(String name) throws IOException {
 		NetworkInterface found;
 		try {
 			found = NetworkInterface.getByName(name);

@@ -35,21 +35,21 @@ final class MdnsLookup {
 
 	private static final String GROUP_V6 = "ff02::fb";
 
-	private static final int MAX_PACKET = 9000;
+	private static final int MAX_PACKET_BYTES = 9000;
 
-	private static final int MAX_PACKETS = 4096;
+	private static final int MAX_RESPONSES = 4096;
 
-	private static final long LOOKUP_MILLIS = 1000;
+	private static final long LOOKUP_TIMEOUT_MILLIS = 1000;
 
-	private static final int QUIET_MILLIS = 100;
+	private static final int QUIET_PERIOD_MILLIS = 100;
 
-	private final String service;
+	private final String serviceName;
 
 	private final byte[] question;
 
-	MdnsLookup(String service) {
-		this.service = service;
-		this.question = DnsMessage.question(0, service);
+	MdnsLookup(String serviceName) {
+		this.serviceName = serviceName;
+		this.question = DnsMessage.encodeQuestion(0, serviceName);
 	}
 
 	/**
@@ -58,19 +58,19 @@ final class MdnsLookup {
 	 * @param interfaces where to ask
 	 * @throws IOException if the question could be sent nowhere
 	 */
-	Collection<InetSocketAddress> find(List<NetworkInterface> interfaces) throws IOException {
+	Collection<InetSocketAddress> findInstances(List<NetworkInterface> interfaces) throws IOException {
 		Map<String, InetSocketAddress> found = new LinkedHashMap<>();
 		try (MulticastSocket socket = new MulticastSocket(0)) {
 			socket.setTimeToLive(255);
-			send(socket, interfaces);
-			long end = System.nanoTime() + LOOKUP_MILLIS * 1_000_000;
-			byte[] buffer = new byte[MAX_PACKET];
-			for (int i = 0; i < MAX_PACKETS; i++) {
+			sendQuestion(socket, interfaces);
+			long end = System.nanoTime() + LOOKUP_TIMEOUT_MILLIS * 1_000_000;
+			byte[] buffer = new byte[MAX_PACKET_BYTES];
+			for (int i = 0; i < MAX_RESPONSES; i++) {
 				long left = (end - System.nanoTime()) / 1_000_000;
 				if (left <= 0) {
 					break;
 				}
-				socket.setSoTimeout((int) (found.isEmpty() ? left : Math.min(left, QUIET_MILLIS)));
+				socket.setSoTimeout((int) (found.isEmpty() ? left : Math.min(left, QUIET_PERIOD_MILLIS)));
 				DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
 				try {
 					socket.receive(packet);
@@ -78,13 +78,13 @@ final class MdnsLookup {
 				catch (SocketTimeoutException ex) {
 					break;
 				}
-				read(DnsMessage.answer(buffer, packet.getLength()), packet.getAddress(), found);
+				collectInstances(DnsMessage.decodeResponse(buffer, packet.getLength()), packet.getAddress(), found);
 			}
 		}
 		return found.values();
 	}
 
-	private void send(MulticastSocket socket, List<NetworkInterface> interfaces) throws IOException {
+	private void sendQuestion(MulticastSocket socket, List<NetworkInterface> interfaces) throws IOException {
 		IOException failure = null;
 		boolean sent = false;
 		byte[] asked = this.question.clone();
@@ -92,7 +92,7 @@ final class MdnsLookup {
 		asked[0] = (byte) (id >> 8);
 		asked[1] = (byte) id;
 		for (NetworkInterface each : interfaces) {
-			for (String group : groups(each)) {
+			for (String group : multicastGroups(each)) {
 				try {
 					socket.setNetworkInterface(each);
 					socket.send(new DatagramPacket(asked, asked.length, InetAddress.getByName(group), PORT));
@@ -111,7 +111,7 @@ final class MdnsLookup {
 		}
 	}
 
-	private static List<String> groups(NetworkInterface each) {
+	private static List<String> multicastGroups(NetworkInterface each) {
 		List<String> groups = new ArrayList<>();
 		each.inetAddresses().forEach((address) -> {
 			String group = (address instanceof Inet4Address) ? GROUP_V4 : GROUP_V6;
@@ -122,11 +122,12 @@ final class MdnsLookup {
 		return groups;
 	}
 
-	private void read(DnsMessage answer, InetAddress sender, Map<String, InetSocketAddress> found) {
-		String suffix = ("." + this.service).toLowerCase(Locale.ROOT);
+	private void collectInstances(DnsMessage answer, InetAddress sender, Map<String, InetSocketAddress> found) {
+		String suffix = ("." + this.serviceName).toLowerCase(Locale.ROOT);
 		for (DnsMessage.Service each : answer.services()) {
 			if (each.port() != 0 && each.instance().toLowerCase(Locale.ROOT).endsWith(suffix)) {
-				found.put(each.instance(), new InetSocketAddress(address(each.host(), answer, sender), each.port()));
+				found.put(each.instance(),
+						new InetSocketAddress(selectAddress(each.host(), answer, sender), each.port()));
 			}
 		}
 	}
@@ -134,7 +135,7 @@ final class MdnsLookup {
 	/**
 	 * The first usable address, IPv4 rather than IPv6; else where the answer came from.
 	 */
-	private static InetAddress address(String host, DnsMessage answer, InetAddress sender) {
+	private static InetAddress selectAddress(String host, DnsMessage answer, InetAddress sender) {
 		InetAddress best = null;
 		for (DnsMessage.Address each : answer.addresses()) {
 			InetAddress address = each.address();

@@ -63,7 +63,7 @@ class EventHandlerSpecTests {
 		List<EventHandlerSpec> specs = List.of(EventHandlerSpec.parse("user:deploy,query=a"),
 				EventHandlerSpec.parse("b"), EventHandlerSpec.parse("query=c"));
 		try (EventHandlers handlers = new EventHandlers("self", Map::of, specs, EventHandlerSettings.DEFAULT)) {
-			assertThat(handlers.descriptions()).isEqualTo(Map.of("user:deploy", "a", "*:", "b", "query:", "c"));
+			assertThat(handlers.scriptsByEvent()).isEqualTo(Map.of("user:deploy", "a", "*:", "b", "query:", "c"));
 		}
 	}
 

@@ -291,8 +291,8 @@ class EventHandlersTests {
 		Map<String, String> process = Map.of("PATH", "/bin", "HOME", "/home/me", "LANG", "C", "SERF_RPC_ADDR", "a:1",
 				"SERF_USER_EVENT", "old", "MEMBERSHIP_ENCRYPTION_KEYS", "secret", "REGION", "north");
 		ProgramEnvironment environment = new ProgramEnvironment(process, List.of("REGION", "MISSING"));
-		assertThat(environment.with(Map.of("SERF_EVENT", "user"))).isEqualTo(Map.of("PATH", "/bin", "HOME", "/home/me",
-				"LANG", "C", "SERF_RPC_ADDR", "a:1", "REGION", "north", "SERF_EVENT", "user"));
+		assertThat(environment.withEventVariables(Map.of("SERF_EVENT", "user"))).isEqualTo(Map.of("PATH", "/bin",
+				"HOME", "/home/me", "LANG", "C", "SERF_RPC_ADDR", "a:1", "REGION", "north", "SERF_EVENT", "user"));
 	}
 
 	@Test
@@ -436,11 +436,11 @@ class EventHandlersTests {
 	private static String serfsOwn() throws IOException {
 		try (InputStream in = Files
 			.newInputStream(Path.of("../../../membership-core/src/test/resources/vectors/files.json"))) {
-			return Json.array(Json.parseObject(new String(in.readAllBytes(), StandardCharsets.UTF_8)).get("vectors"))
+			return Json.asArray(Json.parseObject(new String(in.readAllBytes(), StandardCharsets.UTF_8)).get("vectors"))
 				.stream()
-				.map(Json::object)
+				.map(Json::asObject)
 				.filter((vector) -> "event_handler_env".equals(vector.get("name")))
-				.map((vector) -> (String) Json.object(vector.get("decoded")).get("text"))
+				.map((vector) -> (String) Json.asObject(vector.get("decoded")).get("text"))
 				.findAny()
 				.orElseThrow();
 		}

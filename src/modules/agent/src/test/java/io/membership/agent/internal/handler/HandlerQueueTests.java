@@ -19,7 +19,7 @@ class HandlerQueueTests {
 		for (int round = 0; round < 2; round++) {
 			Invocation large = new Invocation("query:report", Map.of(), new byte[1_000_000], null);
 			for (int i = 0; i < 200; i++) {
-				handler.handle(large, CompletableFuture.completedFuture(null));
+				handler.enqueueRun(large, CompletableFuture.completedFuture(null));
 			}
 			int count = 0;
 			for (; !runs.isEmpty(); count++) {

@@ -21,9 +21,9 @@ class DnsFuzzTests {
 	@MethodSource("answers")
 	@Property
 	void anyAnswer(byte[] packet) {
-		assertThat(Allocations.of(() -> DnsMessage.answer(packet, packet.length)))
+		assertThat(Allocations.of(() -> DnsMessage.decodeResponse(packet, packet.length)))
 			.isLessThan(1024L * packet.length + 64 * 1024);
-		assertThat(DnsMessage.answer(packet, packet.length).services()).allMatch(
+		assertThat(DnsMessage.decodeResponse(packet, packet.length).services()).allMatch(
 				(service) -> service.port() >= 0 && service.port() <= 65535 && service.instance().length() < 1024);
 	}
 

@@ -34,7 +34,7 @@ class MdnsTests {
 
 	@Test
 	void aSerfAgentsAnswerContainsItsAddress() throws IOException {
-		DnsMessage answer = DnsMessage.answer(SERF, SERF.length);
+		DnsMessage answer = DnsMessage.decodeResponse(SERF, SERF.length);
 		assertThat(answer.services()).containsExactly(new DnsMessage.Service("one.x._serf_hx._tcp.local", "vm", 7501));
 		assertThat(answer.addresses())
 			.containsExactly(new DnsMessage.Address("vm", InetAddress.getByName("127.0.0.1")));
@@ -42,7 +42,7 @@ class MdnsTests {
 
 	@Test
 	void theLocalAnswerContainsTheSameInformation() throws IOException {
-		DnsMessage answer = DnsMessage.answer(JMDNS, JMDNS.length);
+		DnsMessage answer = DnsMessage.decodeResponse(JMDNS, JMDNS.length);
 		assertThat(answer.services())
 			.containsExactly(new DnsMessage.Service("java.with.dots._serf_hx._tcp.local", "java-7946.local", 7946));
 		assertThat(answer.addresses())
@@ -51,11 +51,11 @@ class MdnsTests {
 
 	@Test
 	void theQuestionIsTheOneThatSerfAsks() {
-		byte[] question = DnsMessage.question(0x1234, "_serf_hx._tcp.local");
+		byte[] question = DnsMessage.encodeQuestion(0x1234, "_serf_hx._tcp.local");
 		assertThat(HexFormat.of().formatHex(question)).isEqualTo("123400000001000000000000" + "08"
 				+ HexFormat.of().formatHex("_serf_hx".getBytes(StandardCharsets.US_ASCII)) + "045f746370056c6f63616c00"
 				+ "000c0001");
-		assertThat(DnsMessage.answer(question, question.length).services()).isEmpty();
+		assertThat(DnsMessage.decodeResponse(question, question.length).services()).isEmpty();
 	}
 
 	@Test
@@ -67,12 +67,12 @@ class MdnsTests {
 				bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
 			}
 			int length = random.nextInt(bytes.length + 1);
-			assertThatCode(() -> DnsMessage.answer(bytes, length)).doesNotThrowAnyException();
+			assertThatCode(() -> DnsMessage.decodeResponse(bytes, length)).doesNotThrowAnyException();
 		}
 		byte[] loop = Arrays.copyOf(SERF, 14);
 		loop[12] = (byte) 0xc0;
 		loop[13] = 12;
-		assertThat(DnsMessage.answer(loop, loop.length).services()).isEmpty();
+		assertThat(DnsMessage.decodeResponse(loop, loop.length).services()).isEmpty();
 	}
 
 	@ParameterizedTest

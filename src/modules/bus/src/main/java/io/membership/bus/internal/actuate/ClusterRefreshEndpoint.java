@@ -15,16 +15,16 @@ import org.springframework.context.ApplicationEventPublisher;
 @WebEndpoint(id = "clusterrefresh", defaultAccess = Access.NONE)
 public final class ClusterRefreshEndpoint implements AopInfrastructureBean {
 
-	private final ApplicationEventPublisher events;
+	private final ApplicationEventPublisher eventPublisher;
 
-	public ClusterRefreshEndpoint(ApplicationEventPublisher events) {
-		this.events = events;
+	public ClusterRefreshEndpoint(ApplicationEventPublisher eventPublisher) {
+		this.eventPublisher = eventPublisher;
 	}
 
 	/** Refreshes this member and all other members. */
 	@WriteOperation
 	public void refresh() {
-		this.events.publishEvent(new ClusterRefreshEvent());
+		this.eventPublisher.publishEvent(new ClusterRefreshEvent());
 	}
 
 }

@@ -21,30 +21,30 @@ import org.springframework.cache.Cache;
 final class CacheHandle implements Cache {
 
 	/** Bounds a handle that the application keeps: not every miss leads to a put. */
-	private static final int MAX_MISSES = 10_000;
+	private static final int MAX_TRACKED_MISSES = 10_000;
 
 	/** The thread ID of a miss whose value may be stored by any thread. */
 	private static final long ANY_THREAD = 0;
 
 	private final Cache target;
 
-	private final ListedCache listed;
+	private final ListedCache listedCache;
 
 	private final DefaultClusterCaches caches;
 
-	private final long created;
+	private final long createdAtLogicalTime;
 
 	/** Whether an operation has used this handle. */
 	private volatile boolean used;
 
 	/** The times of the misses, oldest first. Guarded by itself. */
-	private final Map<Miss, Long> misses = new LinkedHashMap<>();
+	private final Map<Miss, Long> missTimes = new LinkedHashMap<>();
 
-	CacheHandle(Cache target, ListedCache listed, DefaultClusterCaches caches) {
+	CacheHandle(Cache target, ListedCache listedCache, DefaultClusterCaches caches) {
 		this.target = target;
-		this.listed = listed;
+		this.listedCache = listedCache;
 		this.caches = caches;
-		this.created = listed.now();
+		this.createdAtLogicalTime = listedCache.logicalTime();
 	}
 
 	Cache target() {
@@ -63,30 +63,30 @@ final class CacheHandle implements Cache {
 
 	@Override
 	public @Nullable ValueWrapper get(Object key) {
-		long time = begin(key);
+		long time = beginOperation(key);
 		ValueWrapper found = this.target.get(key);
-		lookedUp(key, time, found != null);
+		afterLookup(key, time, found != null);
 		return found;
 	}
 
 	@Override
 	public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
-		long time = begin(key);
+		long time = beginOperation(key);
 		T found = this.target.get(key, type);
-		lookedUp(key, time, found != null);
+		afterLookup(key, time, found != null);
 		return found;
 	}
 
 	@Override
 	public <T> @Nullable T get(Object key, Callable<T> loader) {
-		long time = begin(key);
+		long time = beginOperation(key);
 		AtomicBoolean loaded = new AtomicBoolean();
 		T value = this.target.get(key, () -> {
 			loaded.set(true);
 			return loader.call();
 		});
 		if (loaded.get()) {
-			stored(key, time);
+			discardIfChangedOrRolledBack(key, time);
 		}
 		else {
 			discardIfChanged(key, time);
@@ -96,50 +96,50 @@ final class CacheHandle implements Cache {
 
 	@Override
 	public @Nullable CompletableFuture<?> retrieve(Object key) {
-		long time = begin(key);
+		long time = beginOperation(key);
 		CompletableFuture<?> found = this.target.retrieve(key);
 		if (found == null || !found.isDone() || found.isCompletedExceptionally() || found.join() == null) {
-			missed(new Miss(key, ANY_THREAD), time);
+			recordMiss(new Miss(key, ANY_THREAD), time);
 		}
 		return found;
 	}
 
 	@Override
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
-		long time = begin(key);
+		long time = beginOperation(key);
 		return this.target.retrieve(key, loader).whenComplete((value, failure) -> discardIfChanged(key, time));
 	}
 
-	private long begin(Object key) {
+	private long beginOperation(Object key) {
 		this.used = true;
-		this.caches.keys().learn(key);
-		return this.listed.now();
+		this.caches.keyCodec().registerTypesOf(key);
+		return this.listedCache.logicalTime();
 	}
 
-	private void lookedUp(Object key, long time, boolean hit) {
+	private void afterLookup(Object key, long time, boolean hit) {
 		if (hit) {
 			// the lookup may have called the cache's own loader
 			discardIfChanged(key, time);
 		}
 		else {
-			missed(new Miss(key, Thread.currentThread().getId()), time);
+			recordMiss(new Miss(key, Thread.currentThread().getId()), time);
 		}
 	}
 
-	private void missed(Miss miss, long time) {
-		synchronized (this.misses) {
+	private void recordMiss(Miss miss, long time) {
+		synchronized (this.missTimes) {
 			// asynchronous loads cannot be distinguished, so the earliest one counts
-			this.misses.merge(miss, time, (miss.thread() == ANY_THREAD) ? Math::min : Math::max);
-			if (this.misses.size() > MAX_MISSES) {
-				this.misses.remove(this.misses.keySet().iterator().next());
+			this.missTimes.merge(miss, time, (miss.threadId() == ANY_THREAD) ? Math::min : Math::max);
+			if (this.missTimes.size() > MAX_TRACKED_MISSES) {
+				this.missTimes.remove(this.missTimes.keySet().iterator().next());
 			}
 		}
 	}
 
-	private @Nullable Long takeMiss(Object key) {
-		synchronized (this.misses) {
-			Long time = this.misses.remove(new Miss(key, Thread.currentThread().getId()));
-			return (time != null) ? time : this.misses.remove(new Miss(key, ANY_THREAD));
+	private @Nullable Long takeMissTime(Object key) {
+		synchronized (this.missTimes) {
+			Long time = this.missTimes.remove(new Miss(key, Thread.currentThread().getId()));
+			return (time != null) ? time : this.missTimes.remove(new Miss(key, ANY_THREAD));
 		}
 	}
 
@@ -147,17 +147,17 @@ final class CacheHandle implements Cache {
 	public void put(Object key, @Nullable Object value) {
 		// @CachePut gets a new handle before it computes the value
 		boolean fresh = !this.used;
-		long now = begin(key);
-		Long missed = takeMiss(key);
-		if (this.listed.isChanging()) {
+		long now = beginOperation(key);
+		Long missed = takeMissTime(key);
+		if (this.listedCache.isInLocalChange()) {
 			this.target.put(key, value);
 		}
 		else if (missed == null) {
-			update(key, value, fresh ? this.created : now);
+			replaceAndEvictRemotely(key, value, fresh ? this.createdAtLogicalTime : now);
 		}
-		else if (!this.listed.hasChangedSince(key, missed)) {
-			write(key, value);
-			stored(key, missed);
+		else if (!this.listedCache.hasChangedSince(key, missed)) {
+			putLocally(key, value);
+			discardIfChangedOrRolledBack(key, missed);
 		}
 	}
 
@@ -165,32 +165,32 @@ final class CacheHandle implements Cache {
 	 * Replaces a value, and makes the other members evict their outdated ones.
 	 * @param since when the computation of the value began
 	 */
-	private void update(Object key, @Nullable Object value, long since) {
+	private void replaceAndEvictRemotely(Object key, @Nullable Object value, long since) {
 		try {
-			long time = this.listed.replace(key, since);
-			this.listed.discard(key, this.target);
-			write(key, value);
+			long time = this.listedCache.recordReplacement(key, since);
+			this.listedCache.discard(key, this.target);
+			putLocally(key, value);
 			discardIfChanged(key, time);
 			// if the entry is removed before the commit, a load can cache the old value
 			Transactions.afterCompletion((committed) -> {
-				long completed = this.listed.replace(key, time);
-				if (committed && !this.listed.hasChangedSince(key, completed)) {
-					this.listed.discard(key, this.target);
-					write(key, value);
+				long completed = this.listedCache.recordReplacement(key, time);
+				if (committed && !this.listedCache.hasChangedSince(key, completed)) {
+					this.listedCache.discard(key, this.target);
+					putLocally(key, value);
 					discardIfChanged(key, completed);
 				}
 				else {
-					this.listed.discard(key);
+					this.listedCache.discard(key);
 				}
 			});
 		}
 		finally {
-			this.caches.send(this.listed.name(), key);
+			this.caches.sendEviction(this.listedCache.name(), key);
 		}
 	}
 
-	private void write(Object key, @Nullable Object value) {
-		this.listed.locally(() -> {
+	private void putLocally(Object key, @Nullable Object value) {
+		this.listedCache.changeLocally(() -> {
 			this.target.put(key, value);
 			return true;
 		});
@@ -198,34 +198,34 @@ final class CacheHandle implements Cache {
 
 	@Override
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
-		long now = begin(key);
-		Long missed = takeMiss(key);
+		long now = beginOperation(key);
+		Long missed = takeMissTime(key);
 		ValueWrapper existing = this.target.putIfAbsent(key, value);
 		if (existing == null) {
-			stored(key, (missed != null) ? missed : now);
+			discardIfChangedOrRolledBack(key, (missed != null) ? missed : now);
 		}
 		return existing;
 	}
 
 	/** A value from a transaction that rolls back may never have been committed. */
-	private void stored(Object key, long time) {
+	private void discardIfChangedOrRolledBack(Object key, long time) {
 		discardIfChanged(key, time);
 		Transactions.afterCompletion((committed) -> {
-			if (!committed || this.listed.hasChangedSince(key, time)) {
-				this.listed.discard(key);
+			if (!committed || this.listedCache.hasChangedSince(key, time)) {
+				this.listedCache.discard(key);
 			}
 		});
 	}
 
 	private void discardIfChanged(Object key, long time) {
-		if (this.listed.hasChangedSince(key, time)) {
-			this.listed.discard(key);
+		if (this.listedCache.hasChangedSince(key, time)) {
+			this.listedCache.discard(key);
 		}
 	}
 
 	@Override
 	public void evict(Object key) {
-		evicting(key, () -> {
+		evictAndPropagate(key, () -> {
 			this.target.evict(key);
 			return true;
 		});
@@ -233,12 +233,12 @@ final class CacheHandle implements Cache {
 
 	@Override
 	public boolean evictIfPresent(Object key) {
-		return evicting(key, () -> this.target.evictIfPresent(key));
+		return evictAndPropagate(key, () -> this.target.evictIfPresent(key));
 	}
 
 	@Override
 	public void clear() {
-		evicting(null, () -> {
+		evictAndPropagate(null, () -> {
 			this.target.clear();
 			return true;
 		});
@@ -246,22 +246,22 @@ final class CacheHandle implements Cache {
 
 	@Override
 	public boolean invalidate() {
-		return evicting(null, this.target::invalidate);
+		return evictAndPropagate(null, this.target::invalidate);
 	}
 
-	private boolean evicting(@Nullable Object key, Supplier<Boolean> eviction) {
-		if (this.listed.isChanging()) {
+	private boolean evictAndPropagate(@Nullable Object key, Supplier<Boolean> eviction) {
+		if (this.listedCache.isInLocalChange()) {
 			return eviction.get();
 		}
 		this.used = true;
-		this.listed.change(key);
+		this.listedCache.recordChange(key);
 		try {
-			boolean present = this.listed.locally(eviction);
-			this.listed.discard(key, this.target);
+			boolean present = this.listedCache.changeLocally(eviction);
+			this.listedCache.discard(key, this.target);
 			return present;
 		}
 		finally {
-			this.caches.evicted(this.listed.name(), key);
+			this.caches.onLocalEviction(this.listedCache.name(), key);
 		}
 	}
 
@@ -275,7 +275,7 @@ final class CacheHandle implements Cache {
 		return this.target.hashCode();
 	}
 
-	private record Miss(Object key, long thread) {
+	private record Miss(Object key, long threadId) {
 
 	}
 

@@ -47,8 +47,8 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Encodes cache keys as lists of strings: the name of a type, followed by either the
  * value or the number of elements and the elements. Decoding never loads a class. It
- * creates only records and enums that this member has {@linkplain #learn used} in a key
- * itself. Thread-safe.
+ * creates only records and enums that this member has {@linkplain #registerTypesOf used}
+ * in a key itself. Thread-safe.
  */
 final class CacheKeys {
 
@@ -57,46 +57,48 @@ final class CacheKeys {
 	private static final int MAX_DEPTH = 16;
 
 	/** Arithmetic on a number such as 1E+999999999 would take hours. */
-	private static final int MAX_SCALE = 10_000;
+	private static final int MAX_DECIMAL_SCALE = 10_000;
 
-	private static final String NULL = "null";
+	private static final String NULL_MARKER = "null";
 
-	private static final List<Type> BUILT_IN = List.of(value(String.class, (text) -> text),
-			value(Long.class, Long::valueOf), value(Integer.class, Integer::valueOf),
-			value(Short.class, Short::valueOf), value(Byte.class, Byte::valueOf), value(Double.class, Double::valueOf),
-			value(Float.class, Float::valueOf), value(Boolean.class, Boolean::valueOf),
-			value(Character.class, (text) -> text.charAt(0)), value(UUID.class, UUID::fromString),
-			value(BigInteger.class, BigInteger::new), value(BigDecimal.class, CacheKeys::decimal),
-			value(URI.class, URI::create), value(Currency.class, Currency::getInstance),
+	private static final List<Type> BUILT_IN_TYPES = List.of(valueType(String.class, (text) -> text),
+			valueType(Long.class, Long::valueOf), valueType(Integer.class, Integer::valueOf),
+			valueType(Short.class, Short::valueOf), valueType(Byte.class, Byte::valueOf),
+			valueType(Double.class, Double::valueOf), valueType(Float.class, Float::valueOf),
+			valueType(Boolean.class, Boolean::valueOf), valueType(Character.class, (text) -> text.charAt(0)),
+			valueType(UUID.class, UUID::fromString), valueType(BigInteger.class, BigInteger::new),
+			valueType(BigDecimal.class, CacheKeys::parseDecimal), valueType(URI.class, URI::create),
+			valueType(Currency.class, Currency::getInstance),
 			new Value("Locale", Locale.class, (locale) -> ((Locale) locale).toLanguageTag(), Locale::forLanguageTag),
-			value(Instant.class, Instant::parse), value(LocalDate.class, LocalDate::parse),
-			value(LocalTime.class, LocalTime::parse), value(LocalDateTime.class, LocalDateTime::parse),
-			value(OffsetTime.class, OffsetTime::parse), value(OffsetDateTime.class, OffsetDateTime::parse),
-			value(ZonedDateTime.class, ZonedDateTime::parse), value(Duration.class, Duration::parse),
-			value(Period.class, Period::parse), value(Year.class, (text) -> Year.of(Integer.parseInt(text))),
-			value(YearMonth.class, YearMonth::parse), value(MonthDay.class, MonthDay::parse),
-			value(ZoneId.class, ZoneId::of),
-			new Composite("SimpleKey", SimpleKey.class, parameters(), (parts) -> new SimpleKey(parts.toArray())),
+			valueType(Instant.class, Instant::parse), valueType(LocalDate.class, LocalDate::parse),
+			valueType(LocalTime.class, LocalTime::parse), valueType(LocalDateTime.class, LocalDateTime::parse),
+			valueType(OffsetTime.class, OffsetTime::parse), valueType(OffsetDateTime.class, OffsetDateTime::parse),
+			valueType(ZonedDateTime.class, ZonedDateTime::parse), valueType(Duration.class, Duration::parse),
+			valueType(Period.class, Period::parse), valueType(Year.class, (text) -> Year.of(Integer.parseInt(text))),
+			valueType(YearMonth.class, YearMonth::parse), valueType(MonthDay.class, MonthDay::parse),
+			valueType(ZoneId.class, ZoneId::of),
+			new Composite("SimpleKey", SimpleKey.class, simpleKeyParametersReader(),
+					(parts) -> new SimpleKey(parts.toArray())),
 			new Composite("List", List.class, (list) -> (List<?>) list, (parts) -> parts),
 			new Composite("Set", Set.class, (set) -> (Set<?>) set, LinkedHashSet::new),
-			new Composite("Map", Map.class, CacheKeys::keysAndValues, CacheKeys::map),
+			new Composite("Map", Map.class, CacheKeys::keysAndValues, CacheKeys::toMap),
 			new Composite("Optional", Optional.class, (optional) -> ((Optional<?>) optional).stream().toList(),
 					(parts) -> parts.stream().findFirst()));
 
-	private final Map<Class<?>, Optional<Type>> byClass = new ConcurrentHashMap<>();
+	private final Map<Class<?>, Optional<Type>> typesByClass = new ConcurrentHashMap<>();
 
-	private final Map<String, Type> byName = new ConcurrentHashMap<>(
-			BUILT_IN.stream().collect(Collectors.toMap(Type::name, (type) -> type)));
+	private final Map<String, Type> typesByName = new ConcurrentHashMap<>(
+			BUILT_IN_TYPES.stream().collect(Collectors.toMap(Type::name, (type) -> type)));
 
 	/** Allows the records and enums of a locally used key to be decoded. */
-	void learn(Object key) {
-		learn(key, 0);
+	void registerTypesOf(Object key) {
+		registerTypesOf(key, 0);
 	}
 
-	private void learn(@Nullable Object key, int depth) {
+	private void registerTypesOf(@Nullable Object key, int depth) {
 		if (key != null && depth <= MAX_DEPTH && typeOf(key) instanceof Composite composite) {
-			for (Object part : composite.split().apply(key)) {
-				learn(part, depth + 1);
+			for (Object part : composite.toParts().apply(key)) {
+				registerTypesOf(part, depth + 1);
 			}
 		}
 	}
@@ -108,15 +110,15 @@ final class CacheKeys {
 	 */
 	List<String> encode(Object key) {
 		List<String> out = new ArrayList<>();
-		write(key, out, 0);
+		writeKey(key, out, 0);
 		Assert.isTrue(key.equals(decode(out)), () -> "a copy of " + key.getClass().getName() + " is not equal to it");
 		return out;
 	}
 
-	private void write(@Nullable Object key, List<String> out, int depth) {
+	private void writeKey(@Nullable Object key, List<String> out, int depth) {
 		Assert.isTrue(depth <= MAX_DEPTH && out.size() <= MAX_CHARS, "the key is too large");
 		if (key == null) {
-			out.add(NULL);
+			out.add(NULL_MARKER);
 			return;
 		}
 		Type type = typeOf(key);
@@ -125,10 +127,10 @@ final class CacheKeys {
 			out.add(value.format().apply(key));
 		}
 		else if (type instanceof Composite composite) {
-			Collection<?> parts = composite.split().apply(key);
+			Collection<?> parts = composite.toParts().apply(key);
 			out.add(composite.name());
 			out.add(Integer.toString(parts.size()));
-			parts.forEach((part) -> write(part, out, depth + 1));
+			parts.forEach((part) -> writeKey(part, out, depth + 1));
 		}
 		else {
 			throw new IllegalArgumentException(key.getClass().getName() + " is not supported in a key");
@@ -145,7 +147,7 @@ final class CacheKeys {
 			Assert.isTrue(encoded.stream().mapToLong((text) -> text.length() + 1L).sum() <= MAX_CHARS,
 					"the key is too large");
 			Iterator<String> in = encoded.iterator();
-			Object key = Objects.requireNonNull(read(in, 0));
+			Object key = Objects.requireNonNull(readKey(in, 0));
 			Assert.isTrue(!in.hasNext(), "the key is malformed");
 			return key;
 		}
@@ -155,38 +157,38 @@ final class CacheKeys {
 		}
 	}
 
-	private @Nullable Object read(Iterator<String> in, int depth) {
+	private @Nullable Object readKey(Iterator<String> in, int depth) {
 		Assert.isTrue(depth <= MAX_DEPTH, "the key is too large");
 		String name = in.next();
-		if (name.equals(NULL)) {
+		if (name.equals(NULL_MARKER)) {
 			return null;
 		}
-		Type type = this.byName.get(name);
+		Type type = this.typesByName.get(name);
 		if (type instanceof Value value) {
 			return value.parse().apply(in.next());
 		}
 		if (type instanceof Composite composite) {
 			List<@Nullable Object> parts = new ArrayList<>();
 			for (int left = Integer.parseInt(in.next()); left > 0; left--) {
-				parts.add(read(in, depth + 1));
+				parts.add(readKey(in, depth + 1));
 			}
-			return composite.join().apply(parts);
+			return composite.fromParts().apply(parts);
 		}
 		throw new IllegalArgumentException("this member has not used the type " + name + " in a key");
 	}
 
 	private @Nullable Type typeOf(Object key) {
 		Class<?> type = (key instanceof Enum<?> constant) ? constant.getDeclaringClass() : key.getClass();
-		Optional<Type> known = this.byClass.get(type);
+		Optional<Type> known = this.typesByClass.get(type);
 		if (known == null) {
-			known = describe(type);
-			known.ifPresent((found) -> this.byName.put(found.name(), found));
-			this.byClass.put(type, known);
+			known = describeType(type);
+			known.ifPresent((found) -> this.typesByName.put(found.name(), found));
+			this.typesByClass.put(type, known);
 		}
 		return known.orElse(null);
 	}
 
-	private static Optional<Type> describe(Class<?> type) {
+	private static Optional<Type> describeType(Class<?> type) {
 		if (type.isEnum()) {
 			Map<String, Object> constants = Arrays.stream(type.getEnumConstants())
 				.collect(Collectors.toMap(CacheKeys::constantName, (constant) -> constant));
@@ -194,14 +196,16 @@ final class CacheKeys {
 					(name) -> Objects.requireNonNull(constants.get(name))));
 		}
 		return type.isRecord() ? describeRecord(type)
-				: BUILT_IN.stream().filter((known) -> known.type().isAssignableFrom(type)).findFirst();
+				: BUILT_IN_TYPES.stream().filter((known) -> known.type().isAssignableFrom(type)).findFirst();
 	}
 
 	/** The name lists the components, so that another version is an unknown type. */
 	private static Optional<Type> describeRecord(Class<?> type) {
 		try {
 			List<RecordComponent> components = List.of(type.getRecordComponents());
-			List<Field> fields = components.stream().map((component) -> field(type, component.getName())).toList();
+			List<Field> fields = components.stream()
+				.map((component) -> accessibleField(type, component.getName()))
+				.toList();
 			Constructor<?> constructor = ReflectionUtils.accessibleConstructor(type,
 					fields.stream().map(Field::getType).toArray(Class<?>[]::new));
 			String name = fields.stream()
@@ -209,7 +213,7 @@ final class CacheKeys {
 				.collect(Collectors.joining(",", type.getName() + "(", ")"));
 			return Optional.of(new Composite(name, type,
 					(key) -> fields.stream().map((field) -> ReflectionUtils.getField(field, key)).toList(),
-					(parts) -> create(constructor, parts)));
+					(parts) -> instantiateRecord(constructor, parts)));
 		}
 		catch (NoSuchMethodException | RuntimeException | Error ex) {
 			// A closed module, or a native image (which throws an Error) without hints
@@ -217,7 +221,7 @@ final class CacheKeys {
 		}
 	}
 
-	private static Object create(Constructor<?> constructor, List<@Nullable Object> arguments) {
+	private static Object instantiateRecord(Constructor<?> constructor, List<@Nullable Object> arguments) {
 		try {
 			return constructor.newInstance(arguments.toArray());
 		}
@@ -226,12 +230,12 @@ final class CacheKeys {
 		}
 	}
 
-	private static Function<Object, Collection<?>> parameters() {
-		Field field = field(SimpleKey.class, "params");
+	private static Function<Object, Collection<?>> simpleKeyParametersReader() {
+		Field field = accessibleField(SimpleKey.class, "params");
 		return (key) -> Arrays.asList((Object[]) Objects.requireNonNull(ReflectionUtils.getField(field, key)));
 	}
 
-	private static Field field(Class<?> type, String name) {
+	private static Field accessibleField(Class<?> type, String name) {
 		Field field = Objects.requireNonNull(ReflectionUtils.findField(type, name));
 		ReflectionUtils.makeAccessible(field);
 		return field;
@@ -241,9 +245,9 @@ final class CacheKeys {
 		return ((Enum<?>) constant).name();
 	}
 
-	private static BigDecimal decimal(String text) {
+	private static BigDecimal parseDecimal(String text) {
 		BigDecimal number = new BigDecimal(text);
-		Assert.isTrue(Math.abs((long) number.scale()) <= MAX_SCALE, "the key is too large");
+		Assert.isTrue(Math.abs((long) number.scale()) <= MAX_DECIMAL_SCALE, "the key is too large");
 		return number;
 	}
 
@@ -254,7 +258,7 @@ final class CacheKeys {
 			.toList();
 	}
 
-	private static Object map(List<@Nullable Object> parts) {
+	private static Object toMap(List<@Nullable Object> parts) {
 		Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
 		for (int i = 0; i < parts.size(); i += 2) {
 			map.put(parts.get(i), parts.get(i + 1));
@@ -262,7 +266,7 @@ final class CacheKeys {
 		return map;
 	}
 
-	private static Value value(Class<?> type, Function<String, Object> parse) {
+	private static Value valueType(Class<?> type, Function<String, Object> parse) {
 		return new Value(type.getSimpleName(), type, Object::toString, parse);
 	}
 
@@ -279,8 +283,8 @@ final class CacheKeys {
 
 	}
 
-	private record Composite(String name, Class<?> type, Function<Object, Collection<?>> split,
-			Function<List<@Nullable Object>, Object> join) implements Type {
+	private record Composite(String name, Class<?> type, Function<Object, Collection<?>> toParts,
+			Function<List<@Nullable Object>, Object> fromParts) implements Type {
 
 	}
 

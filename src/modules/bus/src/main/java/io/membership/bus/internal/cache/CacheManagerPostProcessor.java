@@ -30,17 +30,17 @@ public final class CacheManagerPostProcessor implements BeanPostProcessor, AopIn
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		if (!(bean instanceof CacheManager manager) || this.caches.get().names().isEmpty()) {
+		if (!(bean instanceof CacheManager manager) || this.caches.get().cacheNames().isEmpty()) {
 			return bean;
 		}
 		DefaultClusterCaches all = this.caches.get();
-		all.add(manager);
+		all.addCacheManager(manager);
 		ProxyFactory factory = new ProxyFactory(manager);
 		factory.setProxyTargetClass(!Modifier.isFinal(manager.getClass().getModifiers()));
 		factory.addAdvice((MethodInterceptor) (call) -> {
 			Object result = call.proceed();
 			if (call.getMethod().getName().equals("resetCaches")) {
-				all.reset(manager);
+				all.clearCachesOf(manager);
 			}
 			return (result instanceof Cache cache) ? decorate(cache, manager, all) : result;
 		});
@@ -48,11 +48,11 @@ public final class CacheManagerPostProcessor implements BeanPostProcessor, AopIn
 	}
 
 	private static Cache decorate(Cache cache, CacheManager manager, DefaultClusterCaches all) {
-		ListedCache listed = all.listed(cache.getName());
+		ListedCache listed = all.findAndMarkUsed(cache.getName());
 		if (listed == null) {
 			return cache;
 		}
-		listed.foundIn(manager);
+		listed.addOwningManager(manager);
 		return new CacheHandle((cache instanceof CacheHandle inner) ? inner.target() : cache, listed, all);
 	}
 

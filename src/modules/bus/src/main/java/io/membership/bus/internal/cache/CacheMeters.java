@@ -36,7 +36,7 @@ public final class CacheMeters implements MeterBinder, AopInfrastructureBean {
 		MeterRegistrar registrar = new MeterRegistrar(registry, this.commonTags);
 		for (ClearReason reason : ClearReason.values()) {
 			registrar.counter(CLEARS, Tags.of("reason", MeterTag.valueOf(reason)), this.caches,
-					(counted) -> counted.clears(reason));
+					(counted) -> counted.clearCount(reason));
 		}
 	}
 

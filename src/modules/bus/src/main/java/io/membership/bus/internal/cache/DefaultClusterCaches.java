@@ -37,31 +37,31 @@ public final class DefaultClusterCaches
 
 	private final String scope;
 
-	private final Consumer<Object> events;
+	private final Consumer<Object> eventSender;
 
 	private final List<CacheManager> managers = new CopyOnWriteArrayList<>();
 
-	private final Map<String, ListedCache> listed;
+	private final Map<String, ListedCache> listedCaches;
 
-	private final CacheKeys keys = new CacheKeys();
+	private final CacheKeys keyCodec = new CacheKeys();
 
-	private final AtomicLongArray clears = new AtomicLongArray(ClearReason.values().length);
+	private final AtomicLongArray clearCountsByReason = new AtomicLongArray(ClearReason.values().length);
 
-	private final Set<String> warnings = ConcurrentHashMap.newKeySet();
+	private final Set<String> loggedWarnings = ConcurrentHashMap.newKeySet();
 
 	/** The name of this member, once it is running. */
-	private volatile @Nullable String member;
+	private volatile @Nullable String localMemberName;
 
-	private volatile Predicate<String> outOfScope = (name) -> false;
+	private volatile Predicate<String> isMemberOutOfScope = (name) -> false;
 
-	private volatile boolean hasEvicted;
+	private volatile boolean hasSentEviction;
 
-	private volatile boolean used;
+	private volatile boolean usedSinceLastClear;
 
-	public DefaultClusterCaches(String scope, Set<String> names, Consumer<Object> events) {
+	public DefaultClusterCaches(String scope, Set<String> names, Consumer<Object> eventSender) {
 		this.scope = scope;
-		this.events = events;
-		this.listed = names.stream()
+		this.eventSender = eventSender;
+		this.listedCaches = names.stream()
 			.collect(Collectors.toUnmodifiableMap((name) -> name, (name) -> new ListedCache(name, this.managers)));
 	}
 
@@ -76,43 +76,43 @@ public final class DefaultClusterCaches
 	}
 
 	private void evictEverywhere(String cache, @Nullable Object key) {
-		ListedCache local = this.listed.get(cache);
+		ListedCache local = this.listedCaches.get(cache);
 		if (local != null) {
-			local.evict(key);
+			local.evictLocally(key);
 		}
-		evicted(cache, key);
+		onLocalEviction(cache, key);
 	}
 
 	/** Completes {@link CacheManager#resetCaches}, which bypasses the decorators. */
-	void reset(CacheManager manager) {
-		for (ListedCache cache : this.listed.values()) {
-			if (cache.isIn(manager)) {
+	void clearCachesOf(CacheManager manager) {
+		for (ListedCache cache : this.listedCaches.values()) {
+			if (cache.isManagedBy(manager)) {
 				clear(cache.name());
 			}
 		}
 	}
 
 	/** Completes a local eviction. A null key means all entries. */
-	void evicted(String cache, @Nullable Object key) {
-		ListedCache local = this.listed.get(cache);
+	void onLocalEviction(String cache, @Nullable Object key) {
+		ListedCache local = this.listedCaches.get(cache);
 		if (local != null) {
 			// until the commit, other threads can cache the old value again
-			Transactions.afterCompletion((committed) -> local.evict(key));
+			Transactions.afterCompletion((committed) -> local.evictLocally(key));
 		}
-		send(cache, key);
+		sendEviction(cache, key);
 	}
 
 	/** Sends an eviction to the other members. A null key means all entries. */
-	void send(String cache, @Nullable Object key) {
+	void sendEviction(String cache, @Nullable Object key) {
 		List<String> encoded = null;
 		try {
-			encoded = (key != null) ? this.keys.encode(key) : null;
+			encoded = (key != null) ? this.keyCodec.encode(key) : null;
 		}
 		catch (IllegalArgumentException ex) {
-			unsupported(cache, "the other members", ex);
+			reportUnsupportedKey(cache, "the other members", ex);
 		}
-		this.hasEvicted = true;
-		this.events.accept(new CacheEviction(this.scope, cache, encoded));
+		this.hasSentEviction = true;
+		this.eventSender.accept(new CacheEviction(this.scope, cache, encoded));
 	}
 
 	/**
@@ -120,21 +120,21 @@ public final class DefaultClusterCaches
 	 * @param name the name of this member
 	 * @param outOfScope tests whether another member is known not to share the scope
 	 */
-	void started(String name, Predicate<String> outOfScope) {
-		this.member = name;
-		this.outOfScope = outOfScope;
-		if (!this.listed.isEmpty() && this.managers.isEmpty()) {
+	void onMemberStarted(String name, Predicate<String> outOfScope) {
+		this.localMemberName = name;
+		this.isMemberOutOfScope = outOfScope;
+		if (!this.listedCaches.isEmpty() && this.managers.isEmpty()) {
 			logger.warn("Evictions from the caches {} are not propagated, because no CacheManager bean was found. "
-					+ "Enable caching, and declare a custom cache manager with @Bean", names());
+					+ "Enable caching, and declare a custom cache manager with @Bean", cacheNames());
 		}
-		clearAll(ClearReason.DISCONNECTED, "this member was not running yet");
+		clearLocalCaches(ClearReason.DISCONNECTED, "this member was not running yet");
 		reportEarlierEvictions(null);
 	}
 
 	/** Notifies a member, or all if it is {@code null}, of evictions that it missed. */
 	void reportEarlierEvictions(@Nullable String to) {
-		if (this.hasEvicted) {
-			this.events.accept(new EvictionsMissed(this.scope, to));
+		if (this.hasSentEviction) {
+			this.eventSender.accept(new EvictionsMissed(this.scope, to));
 		}
 	}
 
@@ -146,68 +146,69 @@ public final class DefaultClusterCaches
 
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
-		if (event instanceof RemoteEventsLostEvent lost && !this.outOfScope.test(lost.getMember())) {
-			clearAll(ClearReason.MISSED_EVICTIONS, "events from " + SafeText.of(lost.getMember()) + " were lost");
+		if (event instanceof RemoteEventsLostEvent lost && !this.isMemberOutOfScope.test(lost.getMember())) {
+			clearLocalCaches(ClearReason.MISSED_EVICTIONS,
+					"events from " + SafeText.of(lost.getMember()) + " were lost");
 		}
 		else if (event instanceof ReceivedRemoteEvent<?> received) {
 			if (received.getPayload() instanceof CacheEviction eviction && this.scope.equals(eviction.scope())) {
-				apply(eviction);
+				applyRemoteEviction(eviction);
 			}
 			else if (received.getPayload() instanceof EvictionsMissed missed && this.scope.equals(missed.scope())
-					&& (missed.member() == null || missed.member().equals(this.member))) {
-				clearAll(ClearReason.MISSED_EVICTIONS,
+					&& (missed.member() == null || missed.member().equals(this.localMemberName))) {
+				clearLocalCaches(ClearReason.MISSED_EVICTIONS,
 						SafeText.of(received.getMember()) + " made evictions that it could not send to this member");
 			}
 		}
 	}
 
-	private void apply(CacheEviction eviction) {
-		ListedCache local = this.listed.get(String.valueOf(eviction.cache()));
+	private void applyRemoteEviction(CacheEviction eviction) {
+		ListedCache local = this.listedCaches.get(String.valueOf(eviction.cache()));
 		if (local == null) {
 			return;
 		}
 		Object key = null;
 		try {
-			key = (eviction.key() != null) ? this.keys.decode(eviction.key()) : null;
+			key = (eviction.key() != null) ? this.keyCodec.decode(eviction.key()) : null;
 		}
 		catch (IllegalArgumentException ex) {
-			unsupported(local.name(), "this member", ex);
+			reportUnsupportedKey(local.name(), "this member", ex);
 		}
-		local.evict(key);
+		local.evictLocally(key);
 	}
 
-	private void unsupported(String cache, String where, IllegalArgumentException cause) {
-		this.clears.incrementAndGet(ClearReason.UNSUPPORTED_KEY.ordinal());
+	private void reportUnsupportedKey(String cache, String where, IllegalArgumentException cause) {
+		this.clearCountsByReason.incrementAndGet(ClearReason.UNSUPPORTED_KEY.ordinal());
 		String problem = SafeText.of(String.valueOf(cause.getMessage()));
-		boolean first = this.warnings.size() < MAX_WARNINGS && this.warnings.add(cache + " " + problem);
+		boolean first = this.loggedWarnings.size() < MAX_WARNINGS && this.loggedWarnings.add(cache + " " + problem);
 		logger.atLevel(first ? Level.WARN : Level.DEBUG)
 			.log("Clearing the whole cache '{}' on {} instead of evicting one key: {}", cache, where, problem);
 	}
 
 	/** Clears the listed caches of this member, which may have missed an eviction. */
-	void clearAll(ClearReason reason, String cause) {
-		if (this.listed.isEmpty()) {
+	void clearLocalCaches(ClearReason reason, String cause) {
+		if (this.listedCaches.isEmpty()) {
 			return;
 		}
-		logger.atLevel(this.used ? Level.INFO : Level.DEBUG)
-			.log("Clearing the caches {}, which may have missed evictions: {}", names(), cause);
-		this.used = false;
-		for (ListedCache cache : this.listed.values()) {
+		logger.atLevel(this.usedSinceLastClear ? Level.INFO : Level.DEBUG)
+			.log("Clearing the caches {}, which may have missed evictions: {}", cacheNames(), cause);
+		this.usedSinceLastClear = false;
+		for (ListedCache cache : this.listedCaches.values()) {
 			try {
-				cache.evict(null);
+				cache.evictLocally(null);
 			}
 			catch (RuntimeException ex) {
 				logger.error("Could not clear the cache '{}', which may now be stale", cache.name(), ex);
 			}
 		}
-		this.clears.incrementAndGet(reason.ordinal());
+		this.clearCountsByReason.incrementAndGet(reason.ordinal());
 	}
 
-	long clears(ClearReason reason) {
-		return this.clears.get(reason.ordinal());
+	long clearCount(ClearReason reason) {
+		return this.clearCountsByReason.get(reason.ordinal());
 	}
 
-	void add(CacheManager manager) {
+	void addCacheManager(CacheManager manager) {
 		this.managers.add(manager);
 	}
 
@@ -215,21 +216,21 @@ public final class DefaultClusterCaches
 		return this.scope;
 	}
 
-	Set<String> names() {
-		return this.listed.keySet();
+	Set<String> cacheNames() {
+		return this.listedCaches.keySet();
 	}
 
 	/** Returns a cache that is about to be used, or {@code null} if it is not listed. */
-	@Nullable ListedCache listed(String cache) {
-		ListedCache found = this.listed.get(cache);
-		if (found != null && !this.used) {
-			this.used = true;
+	@Nullable ListedCache findAndMarkUsed(String cache) {
+		ListedCache found = this.listedCaches.get(cache);
+		if (found != null && !this.usedSinceLastClear) {
+			this.usedSinceLastClear = true;
 		}
 		return found;
 	}
 
-	CacheKeys keys() {
-		return this.keys;
+	CacheKeys keyCodec() {
+		return this.keyCodec;
 	}
 
 }

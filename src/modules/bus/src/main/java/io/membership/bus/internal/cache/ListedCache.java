@@ -19,21 +19,21 @@ import org.springframework.cache.CacheManager;
  */
 final class ListedCache {
 
-	private static final int SLOTS = 4096;
+	private static final int KEY_SLOTS = 4096;
 
 	private final String name;
 
 	private final List<CacheManager> managers;
 
-	private final Set<CacheManager> owners = ConcurrentHashMap.newKeySet();
+	private final Set<CacheManager> owningManagers = ConcurrentHashMap.newKeySet();
 
-	private final AtomicLong clock = new AtomicLong();
+	private final AtomicLong logicalClock = new AtomicLong();
 
-	private final AtomicLong cleared = new AtomicLong();
+	private final AtomicLong lastClearTime = new AtomicLong();
 
-	private final AtomicLongArray changed = new AtomicLongArray(SLOTS);
+	private final AtomicLongArray changeTimesBySlot = new AtomicLongArray(KEY_SLOTS);
 
-	private final ThreadLocal<Boolean> changing = ThreadLocal.withInitial(() -> false);
+	private final ThreadLocal<Boolean> inLocalChange = ThreadLocal.withInitial(() -> false);
 
 	ListedCache(String name, List<CacheManager> managers) {
 		this.name = name;
@@ -44,12 +44,12 @@ final class ListedCache {
 		return this.name;
 	}
 
-	long now() {
-		return this.clock.get();
+	long logicalTime() {
+		return this.logicalClock.get();
 	}
 
 	boolean hasChangedSince(Object key, long time) {
-		return this.cleared.get() > time || this.changed.get(slot(key)) > time;
+		return this.lastClearTime.get() > time || this.changeTimesBySlot.get(slotOf(key)) > time;
 	}
 
 	/**
@@ -57,13 +57,13 @@ final class ListedCache {
 	 * @param key the key; {@code null} for all entries
 	 * @return the time of the change
 	 */
-	long change(@Nullable Object key) {
-		long time = this.clock.incrementAndGet();
+	long recordChange(@Nullable Object key) {
+		long time = this.logicalClock.incrementAndGet();
 		if (key != null) {
-			this.changed.accumulateAndGet(slot(key), time, Math::max);
+			this.changeTimesBySlot.accumulateAndGet(slotOf(key), time, Math::max);
 		}
 		else {
-			this.cleared.accumulateAndGet(time, Math::max);
+			this.lastClearTime.accumulateAndGet(time, Math::max);
 		}
 		return time;
 	}
@@ -74,20 +74,20 @@ final class ListedCache {
 	 * @return the time as of which the value is current: now, unless the key has changed
 	 * in the meantime
 	 */
-	long replace(Object key, long since) {
-		long time = this.clock.incrementAndGet();
-		long previous = this.changed.getAndAccumulate(slot(key), time, Math::max);
-		return (previous > since || this.cleared.get() > since) ? since : time;
+	long recordReplacement(Object key, long since) {
+		long time = this.logicalClock.incrementAndGet();
+		long previous = this.changeTimesBySlot.getAndAccumulate(slotOf(key), time, Math::max);
+		return (previous > since || this.lastClearTime.get() > since) ? since : time;
 	}
 
-	private static int slot(Object key) {
+	private static int slotOf(Object key) {
 		int hash = key.hashCode();
-		return (hash ^ (hash >>> 16)) & (SLOTS - 1);
+		return (hash ^ (hash >>> 16)) & (KEY_SLOTS - 1);
 	}
 
 	/** Evicts a key, or all entries if it is {@code null}, on this member only. */
-	void evict(@Nullable Object key) {
-		change(key);
+	void evictLocally(@Nullable Object key) {
+		recordChange(key);
 		discard(key);
 	}
 
@@ -98,10 +98,10 @@ final class ListedCache {
 
 	/** Removes a key from the local caches of this name, except the given one. */
 	void discard(@Nullable Object key, @Nullable Cache except) {
-		locally(() -> {
+		changeLocally(() -> {
 			for (CacheManager manager : this.managers) {
-				Cache cache = isIn(manager) ? manager.getCache(this.name) : null;
-				if (cache == null || (except != null && isSame(cache, except))) {
+				Cache cache = isManagedBy(manager) ? manager.getCache(this.name) : null;
+				if (cache == null || (except != null && hasSameNativeCache(cache, except))) {
 					continue;
 				}
 				if (key != null) {
@@ -116,40 +116,40 @@ final class ListedCache {
 	}
 
 	@SuppressWarnings("ReferenceEquality")
-	private static boolean isSame(Cache one, Cache other) {
+	private static boolean hasSameNativeCache(Cache one, Cache other) {
 		return one.getNativeCache() == other.getNativeCache();
 	}
 
 	/** Records that a manager has this cache, even if it does not report the name. */
-	void foundIn(CacheManager manager) {
+	void addOwningManager(CacheManager manager) {
 		// unlike add, contains takes no lock
-		if (!this.owners.contains(manager)) {
-			this.owners.add(manager);
+		if (!this.owningManagers.contains(manager)) {
+			this.owningManagers.add(manager);
 		}
 	}
 
 	/** Avoids {@code getCache}, which creates a missing cache in most managers. */
-	boolean isIn(CacheManager manager) {
-		return this.owners.contains(manager) || manager.getCacheNames().contains(this.name);
+	boolean isManagedBy(CacheManager manager) {
+		return this.owningManagers.contains(manager) || manager.getCacheNames().contains(this.name);
 	}
 
 	/**
 	 * Changes a cache. Its manager may delegate to other managers, whose nested changes
 	 * must not be sent.
 	 */
-	boolean locally(Supplier<Boolean> change) {
-		boolean nested = isChanging();
-		this.changing.set(true);
+	boolean changeLocally(Supplier<Boolean> change) {
+		boolean nested = isInLocalChange();
+		this.inLocalChange.set(true);
 		try {
 			return change.get();
 		}
 		finally {
-			this.changing.set(nested);
+			this.inLocalChange.set(nested);
 		}
 	}
 
-	boolean isChanging() {
-		return this.changing.get();
+	boolean isInLocalChange() {
+		return this.inLocalChange.get();
 	}
 
 }

@@ -36,9 +36,9 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 	private static final Logger logger = LoggerFactory.getLogger(MissedEvictionDetector.class);
 
 	/** Holds a hash of the scope, which takes little of the limited room for tags. */
-	private static final String TAG = "_cache";
+	private static final String SCOPE_TAG = "_cache";
 
-	private static final Duration INTERVAL = Duration.ofSeconds(1);
+	private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
 	/** After a shorter pause, the others still know this member, or suspect it. */
 	private static final Duration LONG_PAUSE = Duration.ofSeconds(10);
@@ -47,12 +47,12 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 
 	private final DefaultClusterCaches caches;
 
-	private final String scope;
+	private final String scopeHash;
 
 	/** The live members that have announced the same scope. */
-	private final Set<String> sharing = ConcurrentHashMap.newKeySet();
+	private final Set<String> membersInScope = ConcurrentHashMap.newKeySet();
 
-	private final AtomicBoolean warned = new AtomicBoolean();
+	private final AtomicBoolean tagFailureLogged = new AtomicBoolean();
 
 	private volatile @Nullable Subscription subscription;
 
@@ -61,22 +61,26 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 		super(MembershipTransportLifecycle.PHASE + 2);
 		this.cluster = cluster;
 		this.caches = caches;
-		this.scope = Integer.toHexString(caches.scope().hashCode());
+		this.scopeHash = Integer.toHexString(caches.scope().hashCode());
 	}
 
 	@Override
 	public void start() {
-		Watch watch = new Watch();
-		this.subscription = watch.members;
-		this.sharing.clear();
-		this.cluster.allMembers().stream().filter(this::hasScope).map(ClusterMember::name).forEach(this.sharing::add);
+		PeriodicCheck watch = new PeriodicCheck();
+		this.subscription = watch.memberSubscription;
+		this.membersInScope.clear();
+		this.cluster.allMembers()
+			.stream()
+			.filter(this::hasSameScope)
+			.map(ClusterMember::name)
+			.forEach(this.membersInScope::add);
 		announceScope();
-		this.caches.started(this.cluster.name(), this::isOutOfScope);
-		watch.schedule();
+		this.caches.onMemberStarted(this.cluster.name(), this::isOutOfScope);
+		watch.scheduleNextCheck();
 	}
 
 	@Override
-	protected CompletableFuture<?> end() {
+	protected CompletableFuture<?> stopAsync() {
 		Subscription running = this.subscription;
 		this.subscription = null;
 		if (running != null) {
@@ -90,21 +94,22 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 		return this.subscription != null;
 	}
 
-	private void changed(MemberChange change, ClusterMember member) {
+	private void onMemberChanged(MemberChange change, ClusterMember member) {
 		if (member.name().equals(this.cluster.name())) {
 			return;
 		}
 		switch (change) {
 			case JOINED, UPDATED -> {
 				// the tag of a starting member can follow its join
-				if (hasScope(member) && (this.sharing.add(member.name()) || change == MemberChange.JOINED)) {
-					clear(member.name(), "has joined");
+				if (hasSameScope(member) && (this.membersInScope.add(member.name()) || change == MemberChange.JOINED)) {
+					clearCachesAfterMemberChange(member.name(), "has joined");
 					this.caches.reportEarlierEvictions(member.name());
 				}
 			}
 			case FAILED, LEFT -> {
-				if (this.sharing.remove(member.name()) || hasScope(member)) {
-					clear(member.name(), (change == MemberChange.LEFT) ? "has left" : "has failed");
+				if (this.membersInScope.remove(member.name()) || hasSameScope(member)) {
+					clearCachesAfterMemberChange(member.name(),
+							(change == MemberChange.LEFT) ? "has left" : "has failed");
 				}
 			}
 			default -> {
@@ -113,34 +118,34 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 		}
 	}
 
-	private boolean hasScope(ClusterMember member) {
-		return this.scope.equals(member.tags().get(TAG));
+	private boolean hasSameScope(ClusterMember member) {
+		return this.scopeHash.equals(member.tags().get(SCOPE_TAG));
 	}
 
 	private boolean isOutOfScope(String name) {
-		return !this.sharing.contains(name)
-				&& this.cluster.member(name).filter((known) -> !hasScope(known)).isPresent();
+		return !this.membersInScope.contains(name)
+				&& this.cluster.member(name).filter((known) -> !hasSameScope(known)).isPresent();
 	}
 
 	/** Sets the tag unless it is there. The application may replace all its tags. */
 	private void announceScope() {
-		if (this.cluster.member(this.cluster.name()).filter(this::hasScope).isPresent()) {
+		if (this.cluster.member(this.cluster.name()).filter(this::hasSameScope).isPresent()) {
 			return;
 		}
-		this.cluster.updateTags(Map.of(TAG, this.scope)).whenComplete((done, failure) -> {
-			if (failure != null && this.warned.compareAndSet(false, true)) {
-				logger.warn("Could not set the tag {}, so caches may stay stale after this member joins or fails", TAG,
-						failure);
+		this.cluster.updateTags(Map.of(SCOPE_TAG, this.scopeHash)).whenComplete((done, failure) -> {
+			if (failure != null && this.tagFailureLogged.compareAndSet(false, true)) {
+				logger.warn("Could not set the tag {}, so caches may stay stale after this member joins or fails",
+						SCOPE_TAG, failure);
 			}
 		});
 	}
 
-	private void clear(String member, String what) {
-		this.caches.clearAll(ClearReason.MEMBERSHIP_CHANGE, SafeText.of(member) + " " + what);
+	private void clearCachesAfterMemberChange(String member, String what) {
+		this.caches.clearLocalCaches(ClearReason.MEMBERSHIP_CHANGE, SafeText.of(member) + " " + what);
 	}
 
 	/** Polls for the conditions that cause no member event. One check runs at a time. */
-	private final class Watch {
+	private final class PeriodicCheck {
 
 		private final Cluster cluster = MissedEvictionDetector.this.cluster;
 
@@ -148,49 +153,50 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 
 		private final NodeRuntime runtime = InternalCluster.of(this.cluster).runtime();
 
-		private final Subscription members = this.cluster.subscribeToMembers(MissedEvictionDetector.this::changed);
+		private final Subscription memberSubscription = this.cluster
+			.subscribeToMembers(MissedEvictionDetector.this::onMemberChanged);
 
-		private long refutations = refutations();
+		private long lastRefutationCount = refutationCount();
 
 		/** By the wall clock, because the monotonic one stops in a suspended machine. */
-		private Instant checked = this.runtime.wallClock();
+		private Instant lastCheckTime = this.runtime.wallClock();
 
-		private void schedule() {
-			this.runtime.execute(() -> this.runtime.schedule(INTERVAL.toNanos(),
-					() -> this.runtime.blocking().execute(this::check)));
+		private void scheduleNextCheck() {
+			this.runtime.execute(() -> this.runtime.schedule(CHECK_INTERVAL.toNanos(),
+					() -> this.runtime.blockingExecutor().execute(this::runCheck)));
 		}
 
 		@SuppressWarnings("ReferenceEquality")
-		private void check() {
-			if (MissedEvictionDetector.this.subscription != this.members) {
+		private void runCheck() {
+			if (MissedEvictionDetector.this.subscription != this.memberSubscription) {
 				return;
 			}
 			try {
 				announceScope();
-				checkThisMember();
+				clearIfPausedOrSuspected();
 			}
 			catch (RuntimeException ex) {
 				logger.warn("Could not check whether cache evictions were missed", ex);
 			}
 			finally {
-				schedule();
+				scheduleNextCheck();
 			}
 		}
 
-		private void checkThisMember() {
+		private void clearIfPausedOrSuspected() {
 			Instant now = this.runtime.wallClock();
-			long refuted = refutations();
-			if (now.isAfter(this.checked.plus(LONG_PAUSE))) {
-				this.caches.clearAll(ClearReason.DISCONNECTED, "this member was paused");
+			long refuted = refutationCount();
+			if (now.isAfter(this.lastCheckTime.plus(LONG_PAUSE))) {
+				this.caches.clearLocalCaches(ClearReason.DISCONNECTED, "this member was paused");
 			}
-			else if (refuted != this.refutations) {
-				this.caches.clearAll(ClearReason.DISCONNECTED, "this member was suspected");
+			else if (refuted != this.lastRefutationCount) {
+				this.caches.clearLocalCaches(ClearReason.DISCONNECTED, "this member was suspected");
 			}
-			this.checked = now;
-			this.refutations = refuted;
+			this.lastCheckTime = now;
+			this.lastRefutationCount = refuted;
 		}
 
-		private long refutations() {
+		private long refutationCount() {
 			return InternalMemberlist.of(this.cluster.memberlist())
 				.metrics()
 				.count(MemberlistMetrics.Counter.REFUTATIONS);

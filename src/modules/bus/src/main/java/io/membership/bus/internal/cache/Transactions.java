@@ -9,7 +9,7 @@ import org.springframework.util.ClassUtils;
 /** Lets the local caches react to the outcome of the current transaction. */
 final class Transactions {
 
-	private static final boolean PRESENT = ClassUtils.isPresent(
+	private static final boolean SPRING_TX_PRESENT = ClassUtils.isPresent(
 			"org.springframework.transaction.support.TransactionSynchronizationManager",
 			Transactions.class.getClassLoader());
 
@@ -22,7 +22,7 @@ final class Transactions {
 	 * savepoint also counts as a rollback
 	 */
 	static void afterCompletion(Consumer<Boolean> callback) {
-		if (PRESENT) {
+		if (SPRING_TX_PRESENT) {
 			Synchronization.register(callback);
 		}
 	}

@@ -95,7 +95,7 @@ class CacheConsistencyTests {
 		this.one.cache().evict(new StringBuilder());
 		this.shops.settle();
 		assertThat(this.two.has(0)).isFalse();
-		assertThat(this.one.caches().clears(ClearReason.UNSUPPORTED_KEY)).isEqualTo(2);
+		assertThat(this.one.caches().clearCount(ClearReason.UNSUPPORTED_KEY)).isEqualTo(2);
 		assertThat(output.getAll().lines().filter((line) -> line.contains("WARN")))
 			.filteredOn((line) -> line.contains("StringBuilder is not supported"))
 			.hasSize(1);

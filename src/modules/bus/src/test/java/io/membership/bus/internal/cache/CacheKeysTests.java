@@ -60,7 +60,7 @@ class CacheKeysTests {
 	@ParameterizedTest
 	@MethodSource("supported")
 	void aKeyIsDecodedToAnEqualKey(Object key) {
-		this.receiver.learn(key);
+		this.receiver.registerTypesOf(key);
 		assertThat(this.receiver.decode(this.sender.encode(key))).isEqualTo(key).hasSameHashCodeAs(key);
 	}
 
@@ -75,7 +75,7 @@ class CacheKeysTests {
 	@Test
 	void aKeyThatCannotBeCopiedIsRejected() {
 		unsupported().forEach((key) -> {
-			this.sender.learn(key);
+			this.sender.registerTypesOf(key);
 			assertThatIllegalArgumentException().isThrownBy(() -> this.sender.encode(key));
 		});
 	}
@@ -91,7 +91,7 @@ class CacheKeysTests {
 
 	@Test
 	void malformedKeysAreRejected() {
-		this.receiver.learn(new Product(1, Size.SMALL));
+		this.receiver.registerTypesOf(new Product(1, Size.SMALL));
 		String product = this.sender.encode(new Product(1, null)).get(0);
 		List<List<String>> malformed = List.of(List.of(), List.of("null"), List.of("Long"), List.of("Long", "x"),
 				List.of("Long", "1", "Long"), Arrays.asList("String", null), List.of("List", "2147483647"),

@@ -54,7 +54,7 @@ class CacheMetersTests {
 		WatchedSeries series = new WatchedSeries(
 				(what, condition) -> this.world.await(what, condition, Duration.ofMinutes(5)));
 		for (MeterDefinition meter : CacheMeters.DEFINITIONS) {
-			for (Tags tags : meter.series()) {
+			for (Tags tags : meter.tagCombinations()) {
 				series.add(meter.name(), tags.stream().map(Tag::getValue),
 						() -> this.registry.get(meter.name())
 							.tags(tags)

@@ -66,7 +66,7 @@ class DefaultClusterCachesTests {
 	@Test
 	void aListedCacheIsNotCreatedInAnUnrelatedManager() {
 		CacheManager unrelated = bean(new ConcurrentMapCacheManager());
-		this.caches.started("one", (name) -> false);
+		this.caches.onMemberStarted("one", (name) -> false);
 		this.caches.evict("prices", "tea");
 		assertThat(unrelated.getCacheNames()).isEmpty();
 	}
@@ -134,7 +134,7 @@ class DefaultClusterCachesTests {
 		this.caches.onApplicationEvent(
 				new ReceivedRemoteEvent<>(this, "one", new CacheEviction("shop", "prices", List.of("Unknown", "0"))));
 		assertThat(cache(this.manager).get("tea")).isNull();
-		assertThat(this.caches.clears(ClearReason.UNSUPPORTED_KEY)).isEqualTo(1);
+		assertThat(this.caches.clearCount(ClearReason.UNSUPPORTED_KEY)).isEqualTo(1);
 	}
 
 	@Test

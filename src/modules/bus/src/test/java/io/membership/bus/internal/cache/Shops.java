@@ -13,7 +13,7 @@ import io.membership.bus.internal.RemoteEvents;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.JacksonPayloadCodec;
-import io.membership.spring.internal.Payloads;
+import io.membership.spring.internal.PayloadConverter;
 import io.membership.spring.internal.observation.MessageObserver;
 
 import org.springframework.cache.Cache;
@@ -63,7 +63,7 @@ final class Shops implements AutoCloseable {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 		RemoteEvents events = new RemoteEvents(context, member.cluster(), MessageObserver.NONE,
 				new RemoteEventTypes(getClass().getClassLoader(), List.of(getClass().getPackageName())),
-				new Payloads(new JacksonPayloadCodec()));
+				new PayloadConverter(new JacksonPayloadCodec()));
 		DefaultClusterCaches caches = new DefaultClusterCaches(scope, Set.of("prices"), events::send);
 		context.addApplicationListener(events);
 		context.addApplicationListener(caches);

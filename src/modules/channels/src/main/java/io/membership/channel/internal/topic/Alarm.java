@@ -11,9 +11,9 @@ final class Alarm {
 
 	private final Runnable task;
 
-	private boolean set;
+	private boolean scheduled;
 
-	private long due;
+	private long dueAtNanos;
 
 	Alarm(NodeRuntime runtime, Runnable task) {
 		this.runtime = runtime;
@@ -21,15 +21,15 @@ final class Alarm {
 	}
 
 	/** Runs the task at a monotonic time, unless it runs earlier. */
-	void at(long nanos) {
-		if (this.set && nanos - this.due >= 0) {
+	void fireNoLaterThan(long nanos) {
+		if (this.scheduled && nanos - this.dueAtNanos >= 0) {
 			return;
 		}
-		this.set = true;
-		this.due = nanos;
+		this.scheduled = true;
+		this.dueAtNanos = nanos;
 		this.runtime.schedule(nanos - this.runtime.nanoTime(), () -> {
-			if (this.set && this.due == nanos) {
-				this.set = false;
+			if (this.scheduled && this.dueAtNanos == nanos) {
+				this.scheduled = false;
 				this.task.run();
 			}
 		});

@@ -35,10 +35,10 @@ final class LocalTopic implements Topic {
 	private static final long MAX_QUEUE_BYTES = 32 * 1024 * 1024;
 
 	/** How long messages are retained for a failed member. */
-	private static final long RETENTION_NANOS = Duration.ofMinutes(5).toNanos();
+	private static final long FAILED_PEER_RETENTION_NANOS = Duration.ofMinutes(5).toNanos();
 
 	/** How far back a new receiver of state starts: the time that a join may take. */
-	private static final long REPLAY_NANOS = Duration.ofSeconds(2).toNanos();
+	private static final long REPLAY_WINDOW_NANOS = Duration.ofSeconds(2).toNanos();
 
 	final String name;
 
@@ -53,20 +53,20 @@ final class LocalTopic implements Topic {
 
 	private final SegmentBuffer buffer;
 
-	private final long bufferLimit;
+	private final long bufferLimitBytes;
 
-	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(1));
+	private final RateLimit queueFullWarningRateLimit = new RateLimit(Duration.ofMinutes(1));
 
-	private final RateLimit lossWarnings = new RateLimit(Duration.ofSeconds(10));
+	private final RateLimit lossWarningRateLimit = new RateLimit(Duration.ofSeconds(10));
 
 	/** The failed receivers for which messages are retained, and since when. */
-	private final Map<Peer, Long> failed = new LinkedHashMap<>();
+	private final Map<Peer, Long> failedAtNanosByPeer = new LinkedHashMap<>();
 
 	/** Created with the first message. */
 	private @Nullable SendStream stream;
 
 	/** Since when messages have been waiting for a receiver. */
-	private @Nullable Long blockedSince;
+	private @Nullable Long blockedSinceNanos;
 
 	LocalTopic(Peers peers, String name, Kind kind) {
 		MemoryBudget.Share memory = peers.memory.share(MemoryBudget.Use.TOPIC_SEND);
@@ -76,7 +76,7 @@ final class LocalTopic implements Topic {
 
 		this.queue = new SendQueue(Math.min(MAX_QUEUE_BYTES, peers.memory.limit() / 4), peers.network.backlog());
 		this.buffer = new SegmentBuffer(memory);
-		this.bufferLimit = Math.max(MIN_BUFFER_BYTES, Math.min(MAX_BUFFER_BYTES, memory.limit() / 2));
+		this.bufferLimitBytes = Math.max(MIN_BUFFER_BYTES, Math.min(MAX_BUFFER_BYTES, memory.limit() / 2));
 	}
 
 	@Override
@@ -86,14 +86,14 @@ final class LocalTopic implements Topic {
 					"A message of " + message.length + " bytes exceeds the limit of " + MAX_MESSAGE_BYTES + " bytes");
 		}
 		if (this.queue.offer(message, sent, this.peers.now())) {
-			stream().schedule();
+			getOrCreateStream().scheduleTransmit();
 			return true;
 		}
 		this.peers.metrics.add(TopicMetrics.Counter.REFUSED, 1);
-		if (this.warnings.tryAcquire(this.peers.now())) {
+		if (this.queueFullWarningRateLimit.tryAcquire(this.peers.now())) {
 			logger.warn(
 					"Refusing messages on topic {}: {} bytes are waiting for slower members. Wait for earlier messages to complete before sending more",
-					this.name, this.queue.limit());
+					this.name, this.queue.limitBytes());
 		}
 		return false;
 	}
@@ -105,16 +105,17 @@ final class LocalTopic implements Topic {
 			acknowledged.run();
 		}
 		else if (this.queue.isEmpty()) {
-			sending.whenStable(acknowledged);
+			sending.whenAcknowledgedByAll(acknowledged);
 		}
 		else {
-			this.queue.afterLast(() -> sending.whenStable(acknowledged));
+			this.queue.addCallbackToLastMessage(() -> sending.whenAcknowledgedByAll(acknowledged));
 		}
 	}
 
 	@Override
 	public boolean isAcknowledged() {
-		return this.stream == null || (this.queue.isEmpty() && this.stream.stable() == this.buffer.end().segment());
+		return this.stream == null
+				|| (this.queue.isEmpty() && this.stream.firstUnacknowledgedSegment() == this.buffer.end().segment());
 	}
 
 	@Override
@@ -126,27 +127,28 @@ final class LocalTopic implements Topic {
 	 * Reports messages that this member has missed. Anti-entropy repairs lost changes of
 	 * state.
 	 */
-	void lost(String sender, long count) {
+	void reportLoss(String sender, long count) {
 		if (this.listener == null) {
 			return;
 		}
 		if (this.kind != Kind.STATE) {
 			this.peers.metrics.add(TopicMetrics.Counter.LOST, count);
-			if (this.lossWarnings.tryAcquire(this.peers.now())) {
+			if (this.lossWarningRateLimit.tryAcquire(this.peers.now())) {
 				logger.warn(
 						"Lost {} messages from member '{}' on topic {}: this member was unreachable or too slow, or the sender crashed",
 						count, SafeText.of(sender), this.name);
 			}
 		}
-		this.listener.lost(sender, count);
+		this.listener.onMessagesLost(sender, count);
 	}
 
-	void stop() {
+	void reportAbandonedMessages() {
 		if (this.stream == null || this.kind == Kind.STATE) {
 			return;
 		}
-		long stable = Math.max(this.stream.stable(), this.buffer.first().segment());
-		long count = this.queue.size() + this.buffer.end().messages() - this.buffer.positionOf(stable).messages();
+		long stable = Math.max(this.stream.firstUnacknowledgedSegment(), this.buffer.first().segment());
+		long count = this.queue.size() + this.buffer.end().messagesBefore()
+				- this.buffer.positionOf(stable).messagesBefore();
 		if (count > 0) {
 			this.peers.metrics.add(TopicMetrics.Counter.ABANDONED, count);
 			logger.warn(
@@ -156,88 +158,89 @@ final class LocalTopic implements Topic {
 	}
 
 	/** Adds, suspends or removes a receiver. */
-	void update(Peer peer) {
+	void updateReceiver(Peer peer) {
 		if (this.stream == null) {
 			return;
 		}
 		if (peer.status == MemberStatus.FAILED && this.kind != Kind.STATE) {
-			this.failed.putIfAbsent(peer, this.peers.now());
+			this.failedAtNanosByPeer.putIfAbsent(peer, this.peers.now());
 		}
 		else {
-			this.failed.remove(peer);
+			this.failedAtNanosByPeer.remove(peer);
 		}
 		if (peer.status == MemberStatus.LEFT) {
-			this.stream.remove(peer);
+			this.stream.removeReceiver(peer);
 			return;
 		}
-		Position first = (this.kind == Kind.STATE) ? this.buffer.since(this.peers.now() - REPLAY_NANOS)
-				: this.buffer.end();
-		if (this.kind == Kind.EVENTS && peer.older) {
+		Position first = (this.kind == Kind.STATE)
+				? this.buffer.firstCreatedSince(this.peers.now() - REPLAY_WINDOW_NANOS) : this.buffer.end();
+		if (this.kind == Kind.EVENTS && peer.startedBeforeLocalMember) {
 			first = new Position(0, 0);
 		}
-		this.stream.update(peer, first.messages(), first);
+		this.stream.updateReceiver(peer, first.messagesBefore(), first);
 	}
 
-	@Nullable SendStream streamOf(StreamId id) {
+	@Nullable SendStream findStream(StreamId id) {
 		return (this.stream != null && this.stream.id.equals(id)) ? this.stream : null;
 	}
 
-	private SendStream stream() {
+	private SendStream getOrCreateStream() {
 		if (this.stream == null) {
-			StreamId id = new StreamId(this.peers.self, this.name, this.peers.runtime.random().nextLong());
-			this.stream = new SendStream(this.peers, id, this.buffer, this::refill);
-			this.peers.all().forEach(this::update);
+			StreamId id = new StreamId(this.peers.localId, this.name, this.peers.runtime.random().nextLong());
+			this.stream = new SendStream(this.peers, id, this.buffer, this::refillBuffer);
+			this.peers.all().forEach(this::updateReceiver);
 		}
 		return Objects.requireNonNull(this.stream);
 	}
 
-	private void refill() {
-		SendStream sending = stream();
+	private void refillBuffer() {
+		SendStream sending = getOrCreateStream();
 		long now = this.peers.now();
-		trim(sending, now);
+		trimBuffer(sending, now);
 		List<Runnable> callbacks = new ArrayList<>();
 		long end = this.buffer.end().segment();
-		long demand = this.queue.isEmpty() ? end : sending.demand();
-		int room = this.peers.network.maxMessageBytes() - TopicPacket.HEADER_BYTES - this.name.length();
-		while (!this.queue.isEmpty() && this.buffer.end().segment() < demand && makeRoom(sending, end)) {
-			this.queue.moveSegment(this.buffer, room, this.buffer.bytes() >= this.bufferLimit, callbacks);
+		long demand = this.queue.isEmpty() ? end : sending.sendableSegmentLimit();
+		int room = this.peers.network.maxMessageBytes() - TopicPacket.MAX_HEADER_BYTES - this.name.length();
+		while (!this.queue.isEmpty() && this.buffer.end().segment() < demand && tryFreeBufferSpace(sending, end)) {
+			this.queue.moveSegment(this.buffer, room, this.buffer.bytes() >= this.bufferLimitBytes, callbacks);
 		}
 		if (this.buffer.end().segment() > end) {
-			sending.appended();
+			sending.onSegmentsAppended();
 			// without responsive receivers, no acknowledgment triggers the next round
-			sending.schedule();
+			sending.scheduleTransmit();
 		}
-		if (this.blockedSince != null) {
-			this.peers.metrics.add(TopicMetrics.Counter.BACK_PRESSURE_NANOS, now - this.blockedSince);
+		if (this.blockedSinceNanos != null) {
+			this.peers.metrics.add(TopicMetrics.Counter.BACK_PRESSURE_NANOS, now - this.blockedSinceNanos);
 		}
-		this.blockedSince = this.queue.isEmpty() ? null : now;
+		this.blockedSinceNanos = this.queue.isEmpty() ? null : now;
 		callbacks.forEach(Runnable::run);
 	}
 
 	/** Evicts segments that no responsive receiver needs, if the buffer is full. */
-	private boolean makeRoom(SendStream sending, long unsent) {
-		long needed = (this.buffer.bytes() >= this.bufferLimit) ? Math.min(unsent, sending.needed()) : 0;
-		while (this.buffer.bytes() >= this.bufferLimit && this.buffer.first().segment() < needed) {
+	private boolean tryFreeBufferSpace(SendStream sending, long unsent) {
+		long needed = (this.buffer.bytes() >= this.bufferLimitBytes)
+				? Math.min(unsent, sending.firstSegmentNeededByResponsivePeers()) : 0;
+		while (this.buffer.bytes() >= this.bufferLimitBytes && this.buffer.first().segment() < needed) {
 			this.buffer.removeBefore(this.buffer.first().segment() + 1);
 		}
 		// A started message is always completed. Receivers reserve memory for it, so
 		// senders that stop halfway could deadlock.
-		return this.buffer.bytes() < this.bufferLimit || this.queue.isInMessage();
+		return this.buffer.bytes() < this.bufferLimitBytes || this.queue.hasPartlyMovedMessage();
 	}
 
 	/** Removes the segments that no present, failed or future receiver needs. */
-	private void trim(SendStream sending, long now) {
-		long keep = sending.stable();
-		this.failed.values().removeIf((since) -> now - since >= RETENTION_NANOS);
-		for (Peer peer : this.failed.keySet()) {
-			keep = Math.min(keep, sending.acknowledgedBy(peer));
+	private void trimBuffer(SendStream sending, long now) {
+		long keep = sending.firstUnacknowledgedSegment();
+		this.failedAtNanosByPeer.values().removeIf((since) -> now - since >= FAILED_PEER_RETENTION_NANOS);
+		for (Peer peer : this.failedAtNanosByPeer.keySet()) {
+			keep = Math.min(keep, sending.firstUnacknowledgedBy(peer));
 		}
 		if (this.kind == Kind.STATE) {
-			keep = Math.min(keep, this.buffer.since(now - REPLAY_NANOS).segment());
+			keep = Math.min(keep, this.buffer.firstCreatedSince(now - REPLAY_WINDOW_NANOS).segment());
 		}
 		this.buffer.removeBefore(keep);
 		if (!this.buffer.isEmpty()) {
-			sending.alarm.at(now + 2 * REPLAY_NANOS);
+			sending.alarm.fireNoLaterThan(now + 2 * REPLAY_WINDOW_NANOS);
 		}
 	}
 

@@ -11,13 +11,13 @@ import io.membership.internal.runtime.StableHash;
  */
 final class Peer {
 
-	private static final long MILLISECOND = 1_000_000;
+	private static final long NANOS_PER_MILLI = 1_000_000;
 
 	/** Limits the effect of a sample that includes a pause of either side. */
-	private static final long MAX_SAMPLE_NANOS = 500 * MILLISECOND;
+	private static final long MAX_RTT_SAMPLE_NANOS = 500 * NANOS_PER_MILLI;
 
 	/** How long to use a forwarder before trying the direct path again. */
-	private static final long DETOUR_NANOS = 1000 * MILLISECOND;
+	private static final long FORWARDER_EXPIRY_NANOS = 1000 * NANOS_PER_MILLI;
 
 	/** Identifies the run on the wire; never 0. */
 	final long id;
@@ -25,36 +25,36 @@ final class Peer {
 	final String name;
 
 	/** When the local member learned of this run. */
-	final long since;
+	final long knownSinceNanos;
 
 	InetSocketAddress address;
 
 	/** Whether this run started before the local one, by the wall clocks. */
-	boolean older;
+	boolean startedBeforeLocalMember;
 
 	/** {@code LEFT} also stands for a run that a restart has replaced. */
 	MemberStatus status = MemberStatus.LEFT;
 
 	/** Whether it has sent a packet to the current run of the local member. */
-	boolean knowsUs;
+	boolean knowsLocalRun;
 
-	long changed;
+	long statusChangedAtNanos;
 
-	private long roundTrip = 10 * MILLISECOND;
+	private long smoothedRttNanos = 10 * NANOS_PER_MILLI;
 
-	private long variation = 5 * MILLISECOND;
+	private long rttVariationNanos = 5 * NANOS_PER_MILLI;
 
-	private boolean measured;
+	private boolean hasRttSample;
 
-	private long detour;
+	private long forwarderId;
 
-	private long detourUntil;
+	private long forwarderExpiresAtNanos;
 
-	Peer(long id, String name, InetSocketAddress address, long since) {
+	Peer(long id, String name, InetSocketAddress address, long knownSinceNanos) {
 		this.id = id;
 		this.name = name;
 		this.address = address;
-		this.since = since;
+		this.knownSinceNanos = knownSinceNanos;
 	}
 
 	static long idOf(String name, long run) {
@@ -62,39 +62,40 @@ final class Peer {
 	}
 
 	/** Updates the estimate of the round-trip time, as in RFC 6298, section 2. */
-	void measured(long nanos) {
-		long sample = Math.min(nanos, MAX_SAMPLE_NANOS);
-		this.variation = this.measured ? (3 * this.variation + Math.abs(this.roundTrip - sample)) / 4 : sample / 4;
-		this.roundTrip = this.measured ? (7 * this.roundTrip + sample) / 8 : sample;
-		this.measured = true;
+	void recordRtt(long nanos) {
+		long sample = Math.min(nanos, MAX_RTT_SAMPLE_NANOS);
+		this.rttVariationNanos = this.hasRttSample
+				? (3 * this.rttVariationNanos + Math.abs(this.smoothedRttNanos - sample)) / 4 : sample / 4;
+		this.smoothedRttNanos = this.hasRttSample ? (7 * this.smoothedRttNanos + sample) / 8 : sample;
+		this.hasRttSample = true;
 	}
 
 	/**
 	 * Returns the time after which a segment that a later one has overtaken counts as
 	 * lost. The lower bound tolerates reordering on a fast network.
 	 */
-	long lossDelay() {
-		return this.roundTrip + Math.max(4 * this.variation, 2 * MILLISECOND);
+	long lossDelayNanos() {
+		return this.smoothedRttNanos + Math.max(4 * this.rttVariationNanos, 2 * NANOS_PER_MILLI);
 	}
 
 	/** Returns the time to wait for an acknowledgment (RFC 9002, section 6.2.1). */
-	long probeTimeout() {
-		return lossDelay() + TopicPacket.ACK_DELAY_NANOS;
+	long probeTimeoutNanos() {
+		return lossDelayNanos() + TopicPacket.ACK_DELAY_NANOS;
 	}
 
 	/**
 	 * Records the forwarder through which the peer has responded; 0 for the direct path.
 	 */
-	void reachedVia(long forwarder, long now) {
-		if (forwarder != via(now)) {
-			this.detour = forwarder;
-			this.detourUntil = now + DETOUR_NANOS;
+	void recordForwarder(long forwarder, long now) {
+		if (forwarder != currentForwarder(now)) {
+			this.forwarderId = forwarder;
+			this.forwarderExpiresAtNanos = now + FORWARDER_EXPIRY_NANOS;
 		}
 	}
 
 	/** Returns the forwarder to use, or 0 for none. */
-	long via(long now) {
-		return (now - this.detourUntil < 0) ? this.detour : 0;
+	long currentForwarder(long now) {
+		return (now - this.forwarderExpiresAtNanos < 0) ? this.forwarderId : 0;
 	}
 
 }

@@ -27,13 +27,13 @@ final class Peers {
 	/**
 	 * Number of absent runs that are remembered, in addition to one for each present run.
 	 */
-	private static final int MIN_ABSENT = 256;
+	private static final int MIN_RETAINED_ABSENT_PEERS = 256;
 
 	/** Average number of receivers that watch a stream for a crash of its sender. */
-	private static final int WATCHERS = 12;
+	private static final int WATCHERS_PER_STREAM = 12;
 
 	/** The id of the local run. */
-	final long self;
+	final long localId;
 
 	final NodeRuntime runtime;
 
@@ -43,27 +43,27 @@ final class Peers {
 
 	final TopicMetrics metrics;
 
-	private final long started;
+	private final long startedAtNanos;
 
 	private final Map<Long, Peer> byId = new LinkedHashMap<>();
 
 	/** The latest run of each name. */
-	private final Map<String, Peer> byName = new HashMap<>();
+	private final Map<String, Peer> latestByName = new HashMap<>();
 
 	private final List<Peer> present = new ArrayList<>();
 
 	/** Failed and ended runs, the longest absent first. */
 	private final Set<Peer> absent = new LinkedHashSet<>();
 
-	private long stamp;
+	private long lastTimestampMicros;
 
-	Peers(long self, NodeRuntime runtime, TopicNetwork network, MemoryBudget memory, TopicMetrics metrics) {
-		this.self = self;
+	Peers(long localId, NodeRuntime runtime, TopicNetwork network, MemoryBudget memory, TopicMetrics metrics) {
+		this.localId = localId;
 		this.runtime = runtime;
 		this.network = network;
 		this.memory = memory;
 		this.metrics = metrics;
-		this.started = runtime.nanoTime();
+		this.startedAtNanos = runtime.nanoTime();
 	}
 
 	long now() {
@@ -71,22 +71,22 @@ final class Peers {
 	}
 
 	/** Returns the local clock in microseconds, strictly increasing. */
-	long nextStamp() {
-		this.stamp = Math.max(this.stamp + 1, (now() - this.started) / 1000);
-		return this.stamp;
+	long nextTimestampMicros() {
+		this.lastTimestampMicros = Math.max(this.lastTimestampMicros + 1, (now() - this.startedAtNanos) / 1000);
+		return this.lastTimestampMicros;
 	}
 
 	/** Returns the monotonic time of a stamp. */
-	long timeOf(long micros) {
-		return this.started + micros * 1000;
+	long toNanoTime(long micros) {
+		return this.startedAtNanos + micros * 1000;
 	}
 
 	@Nullable Peer get(long id) {
 		return this.byId.get(id);
 	}
 
-	@Nullable Peer latest(String name) {
-		return this.byName.get(name);
+	@Nullable Peer latestRunOf(String name) {
+		return this.latestByName.get(name);
 	}
 
 	Collection<Peer> all() {
@@ -96,7 +96,7 @@ final class Peers {
 	/** Returns a run, which becomes the latest of its name. */
 	Peer add(String name, long id, InetSocketAddress address) {
 		Peer peer = this.byId.computeIfAbsent(id, (key) -> new Peer(id, name, address, now()));
-		this.byName.put(name, peer);
+		this.latestByName.put(name, peer);
 		return peer;
 	}
 
@@ -109,18 +109,18 @@ final class Peers {
 			this.present.remove(peer);
 		}
 		peer.status = status;
-		peer.changed = now();
+		peer.statusChangedAtNanos = now();
 	}
 
 	/** Removes the longest absent run if there are too many, and returns it. */
-	@Nullable Peer evict() {
-		if (this.absent.size() <= MIN_ABSENT + this.present.size()) {
+	@Nullable Peer evictLongestAbsent() {
+		if (this.absent.size() <= MIN_RETAINED_ABSENT_PEERS + this.present.size()) {
 			return null;
 		}
 		Peer oldest = this.absent.iterator().next();
 		this.absent.remove(oldest);
 		this.byId.remove(oldest.id);
-		this.byName.remove(oldest.name, oldest);
+		this.latestByName.remove(oldest.name, oldest);
 		return oldest;
 	}
 
@@ -128,9 +128,9 @@ final class Peers {
 	 * Returns whether a member watches a stream. Members that disagree exchange a few
 	 * more packets.
 	 */
-	boolean watches(long member, StreamId stream) {
+	boolean isWatcher(long member, StreamId stream) {
 		long hash = ((member ^ stream.nonce()) * 0x9e3779b97f4a7c15L) >>> 32;
-		return hash % Math.max(1, this.present.size()) < WATCHERS;
+		return hash % Math.max(1, this.present.size()) < WATCHERS_PER_STREAM;
 	}
 
 	/** Returns a random member to forward a packet, or 0 if there is none. */
@@ -144,15 +144,15 @@ final class Peers {
 	}
 
 	/** Returns the route to a member, which is direct if the forwarder is not present. */
-	Route route(Peer to, long via) {
+	Route routeTo(Peer to, long via) {
 		Peer forwarder = (via != 0) ? get(via) : null;
-		return new Route(this.self, to.id, (forwarder != null && forwarder.status.isPresent()) ? via : 0);
+		return new Route(this.localId, to.id, (forwarder != null && forwarder.status.isPresent()) ? via : 0);
 	}
 
 	/** Sends a packet to the advertised address of its next hop. */
 	void send(TopicPacket message) {
 		Route route = message.route();
-		Peer next = get((route.via() != 0 && route.via() != this.self) ? route.via() : route.to());
+		Peer next = get((route.via() != 0 && route.via() != this.localId) ? route.via() : route.to());
 		if (next != null) {
 			this.network.send(next.address, message.encode());
 		}

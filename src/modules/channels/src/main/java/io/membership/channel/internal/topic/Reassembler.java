@@ -20,26 +20,26 @@ final class Reassembler {
 	 * Lower bound of the memory for messages in progress. A sender that stops in the
 	 * middle of a message must not block the fragmented messages of all others.
 	 */
-	private static final long MIN_BYTES = 4L * Topic.MAX_MESSAGE_BYTES;
+	private static final long MIN_MEMORY_BYTES = 4L * Topic.MAX_MESSAGE_BYTES;
 
 	private final MemoryBudget.Share memory;
 
 	/** The fragmented message in progress. */
-	private @Nullable ByteBuffer partial;
+	private @Nullable ByteBuffer partialMessage;
 
 	Reassembler(MemoryBudget.Share memory) {
 		this.memory = memory;
 	}
 
 	/** Parses the payload of a segment. */
-	static Content parse(byte[] payload) throws WireException {
+	static Content parseSegment(byte[] payload) throws WireException {
 		ByteReader in = new ByteReader(payload, 0);
 		byte[] continuation = in.bytes(payload.length);
 		List<byte[]> messages = new ArrayList<>();
 		while (!in.isAtEnd()) {
-			int length = in.count(Topic.MAX_MESSAGE_BYTES);
+			int length = in.boundedVarint(Topic.MAX_MESSAGE_BYTES);
 			if (length > in.remaining()) {
-				return new Content(continuation, messages, in.rest(), length);
+				return new Content(continuation, messages, in.readRemaining(), length);
 			}
 			messages.add(in.raw(length));
 		}
@@ -47,9 +47,10 @@ final class Reassembler {
 	}
 
 	/** Returns whether there is memory for a segment. */
-	boolean accepts(Content content) {
-		long used = this.memory.used() - ((this.partial != null) ? this.partial.capacity() : 0);
-		return content.head() == null || used + content.length() <= Math.max(MIN_BYTES, this.memory.limit());
+	boolean hasMemoryFor(Content content) {
+		long used = this.memory.used() - ((this.partialMessage != null) ? this.partialMessage.capacity() : 0);
+		return content.firstFragment() == null
+				|| used + content.fragmentedMessageLength() <= Math.max(MIN_MEMORY_BYTES, this.memory.limit());
 	}
 
 	/**
@@ -60,53 +61,55 @@ final class Reassembler {
 	 * fit together
 	 */
 	@SuppressWarnings("ByteBufferBackingArray") // the buffer wraps a whole array
-	int add(Content content, Consumer<byte[]> complete) {
+	int addSegment(Content content, Consumer<byte[]> complete) {
 		int discarded = 0;
-		ByteBuffer message = this.partial;
+		ByteBuffer message = this.partialMessage;
 		if (message != null) {
 			boolean fits = content.continuation().length <= message.remaining();
 			if (fits && !message.put(content.continuation()).hasRemaining()) {
-				discard();
+				discardPartialMessage();
 				complete.accept(message.array());
 			}
-			else if (!fits || content.begun() > 0) {
-				discarded = discard();
+			else if (!fits || content.startedMessageCount() > 0) {
+				discarded = discardPartialMessage();
 			}
 		}
-		content.messages().forEach(complete);
-		if (content.head() != null) {
-			this.partial = ByteBuffer.wrap(new byte[content.length()]).put(content.head());
-			this.memory.add(content.length());
+		content.wholeMessages().forEach(complete);
+		if (content.firstFragment() != null) {
+			this.partialMessage = ByteBuffer.wrap(new byte[content.fragmentedMessageLength()])
+				.put(content.firstFragment());
+			this.memory.adjustUsed(content.fragmentedMessageLength());
 		}
 		return discarded;
 	}
 
 	/** Discards the message in progress, and returns 1 if there was one. */
-	int discard() {
-		if (this.partial == null) {
+	int discardPartialMessage() {
+		if (this.partialMessage == null) {
 			return 0;
 		}
-		this.memory.add(-this.partial.capacity());
-		this.partial = null;
+		this.memory.adjustUsed(-this.partialMessage.capacity());
+		this.partialMessage = null;
 		return 1;
 	}
 
 	boolean isIdle() {
-		return this.partial == null;
+		return this.partialMessage == null;
 	}
 
 	/**
 	 * The parts of a segment.
 	 *
 	 * @param continuation the next fragment of an earlier message; may be empty
-	 * @param messages the messages that are entirely in the segment
-	 * @param head the first fragment of a message, if there is one
-	 * @param length the total length of that message
+	 * @param wholeMessages the messages that are entirely in the segment
+	 * @param firstFragment the first fragment of a message, if there is one
+	 * @param fragmentedMessageLength the total length of that message
 	 */
-	record Content(byte[] continuation, List<byte[]> messages, byte @Nullable [] head, int length) {
+	record Content(byte[] continuation, List<byte[]> wholeMessages, byte @Nullable [] firstFragment,
+			int fragmentedMessageLength) {
 
-		int begun() {
-			return this.messages.size() + ((this.head != null) ? 1 : 0);
+		int startedMessageCount() {
+			return this.wholeMessages.size() + ((this.firstFragment != null) ? 1 : 0);
 		}
 
 	}

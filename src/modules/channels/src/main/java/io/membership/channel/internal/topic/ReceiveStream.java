@@ -41,19 +41,19 @@ final class ReceiveStream {
 
 	private final Peers peers;
 
-	private final Function<String, @Nullable LocalTopic> topics;
+	private final Function<String, @Nullable LocalTopic> topicLookup;
 
 	private final MemoryBudget.Share memory;
 
 	private final Reassembler reassembler;
 
-	private final boolean firstOfTopic;
+	private final boolean firstStreamOfTopic;
 
 	/** The segments that have arrived but are not delivered. */
-	private final Map<Long, Held> held = new HashMap<>(2);
+	private final Map<Long, BufferedSegment> bufferedSegments = new HashMap<>(2);
 
 	/** The undelivered messages of the current segment. */
-	private final Deque<byte[]> messages = new ArrayDeque<>(1);
+	private final Deque<byte[]> undeliveredMessages = new ArrayDeque<>(1);
 
 	private final Alarm alarm;
 
@@ -61,157 +61,159 @@ final class ReceiveStream {
 	private Position position;
 
 	/** The segments before this position will not be retransmitted. */
-	private Position floor;
+	private Position oldestAvailable;
 
-	private Position end;
+	private Position knownEnd;
 
 	/**
 	 * The message at which a relay has started this stream, until the sender reports
 	 * which message it meant to be the first; otherwise 0.
 	 */
-	private long relayedStart;
+	private long relayedStartMessage;
 
 	/**
 	 * The member that gets the acknowledgments, and the forwarder and stamp of its latest
 	 * packet.
 	 */
-	private Peer source;
+	private Peer ackTarget;
 
-	private long via;
+	private long ackForwarderId;
 
-	private long echo;
+	private long timestampToEcho;
 
-	private long heard;
+	private long lastPacketAtNanos;
 
-	private @Nullable Long acknowledgeAt;
+	private @Nullable Long ackDueAtNanos;
 
-	private long pollNanos = MIN_POLL_NANOS;
+	private long pollIntervalNanos = MIN_POLL_NANOS;
 
-	ReceiveStream(Peers peers, Function<String, @Nullable LocalTopic> topics, Peer sender, Data first,
-			boolean firstOfTopic) {
+	ReceiveStream(Peers peers, Function<String, @Nullable LocalTopic> topicLookup, Peer sender, Data first,
+			boolean firstStreamOfTopic) {
 		this.peers = peers;
-		this.topics = topics;
+		this.topicLookup = topicLookup;
 		this.sender = sender;
-		this.source = sender;
+		this.ackTarget = sender;
 		this.id = first.stream();
-		this.firstOfTopic = firstOfTopic;
+		this.firstStreamOfTopic = firstStreamOfTopic;
 		this.memory = peers.memory.share(MemoryBudget.Use.TOPIC_REORDER);
 		this.reassembler = new Reassembler(peers.memory.share(MemoryBudget.Use.TOPIC_REASSEMBLY));
 		// starting before the floor makes the first delivery count the evicted messages
-		this.position = new Position(-1, first.range().start());
-		this.relayedStart = first.range().start();
-		this.floor = first.range().first();
-		this.end = this.floor;
-		this.alarm = new Alarm(peers.runtime, this::advance);
-		this.relay = new StreamRelay(peers, this, first.range().start());
+		this.position = new Position(-1, first.range().startMessage());
+		this.relayedStartMessage = first.range().startMessage();
+		this.oldestAvailable = first.range().firstAvailable();
+		this.knownEnd = this.oldestAvailable;
+		this.alarm = new Alarm(peers.runtime, this::deliverAndAcknowledge);
+		this.relay = new StreamRelay(peers, this, first.range().startMessage());
 	}
 
 	void receive(Peer from, Data data) throws WireException {
 		Segment segment = data.segment();
-		Reassembler.Content content = (segment != null) ? Reassembler.parse(segment.payload()) : null;
-		if (from != this.source && this.acknowledgeAt != null) {
-			acknowledge(false);
+		Reassembler.Content content = (segment != null) ? Reassembler.parseSegment(segment.payload()) : null;
+		if (from != this.ackTarget && this.ackDueAtNanos != null) {
+			sendAck(false);
 		}
 		long now = this.peers.now();
-		this.echo = (from == this.source) ? Math.max(this.echo, data.stamp()) : data.stamp();
-		this.source = from;
-		this.via = data.route().via();
-		this.heard = now;
+		this.timestampToEcho = (from == this.ackTarget) ? Math.max(this.timestampToEcho, data.timestampMicros())
+				: data.timestampMicros();
+		this.ackTarget = from;
+		this.ackForwarderId = data.route().via();
+		this.lastPacketAtNanos = now;
 		Range range = data.range();
-		this.end = later(this.end, range.end());
+		this.knownEnd = laterOf(this.knownEnd, range.end());
 		if (from == this.sender) {
-			lost(this.relayedStart - range.start());
-			this.relayedStart = 0;
+			reportLoss(this.relayedStartMessage - range.startMessage());
+			this.relayedStartMessage = 0;
 		}
 		// a live sender may still have what a relay lacks
 		if (from == this.sender || this.sender.status != MemberStatus.ALIVE) {
-			this.floor = later(this.floor, range.first());
+			this.oldestAvailable = laterOf(this.oldestAvailable, range.firstAvailable());
 		}
-		boolean gap = segment != null && segment.number() > this.position.segment() + this.held.size()
+		boolean gap = segment != null && segment.number() > this.position.segment() + this.bufferedSegments.size()
 				&& this.position.segment() >= 0;
 		if (segment != null && content != null) {
 			long created = now - Math.min(segment.ageMillis(), Integer.MAX_VALUE) * 1_000_000;
-			hold(segment.number(), new Held(segment.payload(), content, created));
-			acknowledgeBy(now + TopicPacket.ACK_DELAY_NANOS);
+			bufferSegment(segment.number(), new BufferedSegment(segment.payload(), content, created));
+			acknowledgeNoLaterThan(now + TopicPacket.ACK_DELAY_NANOS);
 		}
-		if (data.reply() || gap) {
-			acknowledgeBy(now);
+		if (data.ackRequested() || gap) {
+			acknowledgeNoLaterThan(now);
 		}
-		advance();
-		this.relay.heard(from, range);
+		deliverAndAcknowledge();
+		this.relay.onPacket(from, range);
 	}
 
 	/**
 	 * Returns whether this is the sender's first stream on a topic that the local member
 	 * uses. A run has only one, so forged streams must not displace it.
 	 */
-	boolean isEstablished() {
-		return this.firstOfTopic && this.topics.apply(this.id.topic()) != null;
+	boolean isFirstStreamOfKnownTopic() {
+		return this.firstStreamOfTopic && this.topicLookup.apply(this.id.topic()) != null;
 	}
 
-	private void hold(long number, Held segment) {
-		long first = Math.max(this.position.segment(), this.floor.segment());
+	private void bufferSegment(long number, BufferedSegment segment) {
+		long first = Math.max(this.position.segment(), this.oldestAvailable.segment());
 		boolean inWindow = number >= this.position.segment() && number < first + SendWindow.MAX_SIZE;
 		// the next segment may exceed the budget, or other streams could block this one
-		long excess = this.memory.used() + segment.bytes() - this.memory.limit();
-		boolean fits = excess <= 0 || (number == first && (excess <= this.memory.limit() || isEstablished()));
-		if (inWindow && fits && this.held.size() < 2 * SendWindow.MAX_SIZE
-				&& this.held.putIfAbsent(number, segment) == null) {
-			this.memory.add(segment.bytes());
+		long excess = this.memory.used() + segment.estimatedBytes() - this.memory.limit();
+		boolean fits = excess <= 0
+				|| (number == first && (excess <= this.memory.limit() || isFirstStreamOfKnownTopic()));
+		if (inWindow && fits && this.bufferedSegments.size() < 2 * SendWindow.MAX_SIZE
+				&& this.bufferedSegments.putIfAbsent(number, segment) == null) {
+			this.memory.adjustUsed(segment.estimatedBytes());
 		}
 	}
 
 	/** Delivers what is possible, acknowledges if that is due, and sets the alarm. */
-	void advance() {
+	void deliverAndAcknowledge() {
 		long now = this.peers.now();
-		boolean expired = now - this.heard >= EXPIRY_NANOS;
+		boolean expired = now - this.lastPacketAtNanos >= EXPIRY_NANOS;
 		if (expired && !isCaughtUp()) {
-			expire();
+			discardIncompleteData();
 		}
-		long before = progress();
-		boolean blocked = !deliver();
-		if (progress() != before) {
-			this.pollNanos = MIN_POLL_NANOS;
-			acknowledgeBy(now + TopicPacket.ACK_DELAY_NANOS);
+		long before = deliveryProgress();
+		boolean blocked = !deliverInOrder();
+		if (deliveryProgress() != before) {
+			this.pollIntervalNanos = MIN_POLL_NANOS;
+			acknowledgeNoLaterThan(now + TopicPacket.ACK_DELAY_NANOS);
 		}
-		if (this.acknowledgeAt != null && now - this.acknowledgeAt >= 0) {
-			acknowledge(false);
+		if (this.ackDueAtNanos != null && now - this.ackDueAtNanos >= 0) {
+			sendAck(false);
 		}
-		if (this.acknowledgeAt != null) {
-			this.alarm.at(this.acknowledgeAt);
+		if (this.ackDueAtNanos != null) {
+			this.alarm.fireNoLaterThan(this.ackDueAtNanos);
 		}
 		if (blocked) {
-			this.alarm.at(now + this.pollNanos);
-			this.pollNanos = Math.min(MAX_POLL_NANOS, 2 * this.pollNanos);
+			this.alarm.fireNoLaterThan(now + this.pollIntervalNanos);
+			this.pollIntervalNanos = Math.min(MAX_POLL_NANOS, 2 * this.pollIntervalNanos);
 		}
 		else if (!expired && !isCaughtUp()) {
-			this.alarm.at(this.heard + EXPIRY_NANOS);
+			this.alarm.fireNoLaterThan(this.lastPacketAtNanos + EXPIRY_NANOS);
 		}
 	}
 
 	/** Returns whether everything that has arrived in order was delivered. */
-	private boolean deliver() {
-		LocalTopic topic = this.topics.apply(this.id.topic());
+	private boolean deliverInOrder() {
+		LocalTopic topic = this.topicLookup.apply(this.id.topic());
 		while (true) {
 			Topic.Listener listener = (topic != null) ? topic.listener : null;
-			Held next = this.held.get(this.position.segment());
-			if (!this.messages.isEmpty()) {
+			BufferedSegment next = this.bufferedSegments.get(this.position.segment());
+			if (!this.undeliveredMessages.isEmpty()) {
 				if (listener != null && !listener.isReady()) {
 					return false;
 				}
-				byte[] message = this.messages.remove();
+				byte[] message = this.undeliveredMessages.remove();
 				if (listener != null) {
-					listener.message(new Topic.Delivery(this.sender.name, message));
+					listener.onMessage(new Topic.Delivery(this.sender.name, message));
 				}
 			}
 			else if (next != null) {
-				if (!this.reassembler.accepts(next.content())) {
+				if (!this.reassembler.hasMemoryFor(next.content())) {
 					return false;
 				}
-				extract(next);
+				extractMessages(next);
 			}
-			else if (this.position.segment() < this.floor.segment()) {
-				skipToFloor();
+			else if (this.position.segment() < this.oldestAvailable.segment()) {
+				skipToOldestAvailable();
 			}
 			else {
 				return true;
@@ -219,75 +221,76 @@ final class ReceiveStream {
 		}
 	}
 
-	private void extract(Held segment) {
-		this.held.remove(this.position.segment());
-		this.memory.add(-segment.bytes());
-		int begun = segment.content().begun();
-		this.relay.retain(this.position, segment.payload(), segment.created(), begun);
-		this.position = new Position(this.position.segment() + 1, this.position.messages() + begun);
-		lost(this.reassembler.add(segment.content(), this.messages::add));
+	private void extractMessages(BufferedSegment segment) {
+		this.bufferedSegments.remove(this.position.segment());
+		this.memory.adjustUsed(-segment.estimatedBytes());
+		int begun = segment.content().startedMessageCount();
+		this.relay.retainSegment(this.position, segment.payload(), segment.createdAtNanos(), begun);
+		this.position = new Position(this.position.segment() + 1, this.position.messagesBefore() + begun);
+		reportLoss(this.reassembler.addSegment(segment.content(), this.undeliveredMessages::add));
 	}
 
-	private void skipToFloor() {
-		long count = Math.max(0, this.floor.messages() - this.position.messages()) + this.reassembler.discard();
-		this.position = this.floor;
-		releaseBefore(this.floor.segment());
-		lost(count);
+	private void skipToOldestAvailable() {
+		long count = Math.max(0, this.oldestAvailable.messagesBefore() - this.position.messagesBefore())
+				+ this.reassembler.discardPartialMessage();
+		this.position = this.oldestAvailable;
+		discardSegmentsBefore(this.oldestAvailable.segment());
+		reportLoss(count);
 	}
 
 	/**
 	 * Releases the memory of a silent stream. If its sender is gone, the missing messages
 	 * are lost.
 	 */
-	private void expire() {
-		if (this.messages.isEmpty() && !this.held.containsKey(this.position.segment())) {
-			releaseBefore(Long.MAX_VALUE);
-			lost(this.reassembler.discard());
+	private void discardIncompleteData() {
+		if (this.undeliveredMessages.isEmpty() && !this.bufferedSegments.containsKey(this.position.segment())) {
+			discardSegmentsBefore(Long.MAX_VALUE);
+			reportLoss(this.reassembler.discardPartialMessage());
 			if (!this.sender.status.isPresent()) {
-				this.floor = later(this.floor, this.end);
+				this.oldestAvailable = laterOf(this.oldestAvailable, this.knownEnd);
 			}
 		}
 	}
 
 	/** Ends the stream, and reports its undelivered messages as lost. */
 	void close() {
-		long count = this.messages.size();
-		this.messages.clear();
-		this.floor = later(this.floor, this.end);
-		releaseBefore(Long.MAX_VALUE);
-		lost(count);
-		skipToFloor();
+		long count = this.undeliveredMessages.size();
+		this.undeliveredMessages.clear();
+		this.oldestAvailable = laterOf(this.oldestAvailable, this.knownEnd);
+		discardSegmentsBefore(Long.MAX_VALUE);
+		reportLoss(count);
+		skipToOldestAvailable();
 		this.relay.close();
 	}
 
-	private void releaseBefore(long number) {
-		this.held.entrySet().removeIf((entry) -> {
+	private void discardSegmentsBefore(long number) {
+		this.bufferedSegments.entrySet().removeIf((entry) -> {
 			boolean old = entry.getKey() < number;
-			this.memory.add(old ? -entry.getValue().bytes() : 0);
+			this.memory.adjustUsed(old ? -entry.getValue().estimatedBytes() : 0);
 			return old;
 		});
 	}
 
-	private void lost(long count) {
-		LocalTopic topic = this.topics.apply(this.id.topic());
+	private void reportLoss(long count) {
+		LocalTopic topic = this.topicLookup.apply(this.id.topic());
 		if (count > 0 && topic != null) {
-			topic.lost(this.sender.name, count);
+			topic.reportLoss(this.sender.name, count);
 		}
 	}
 
 	private boolean isCaughtUp() {
-		return this.position.segment() >= this.end.segment() && this.messages.isEmpty() && this.held.isEmpty()
-				&& this.reassembler.isIdle();
+		return this.position.segment() >= this.knownEnd.segment() && this.undeliveredMessages.isEmpty()
+				&& this.bufferedSegments.isEmpty() && this.reassembler.isIdle();
 	}
 
 	/** Returns a number that grows with each delivered message and segment. */
-	private long progress() {
-		return this.position.segment() + this.position.messages() - this.messages.size();
+	private long deliveryProgress() {
+		return this.position.segment() + this.position.messagesBefore() - this.undeliveredMessages.size();
 	}
 
-	private void acknowledgeBy(long nanos) {
-		if (this.acknowledgeAt == null || nanos - this.acknowledgeAt < 0) {
-			this.acknowledgeAt = nanos;
+	private void acknowledgeNoLaterThan(long nanos) {
+		if (this.ackDueAtNanos == null || nanos - this.ackDueAtNanos < 0) {
+			this.ackDueAtNanos = nanos;
 		}
 	}
 
@@ -295,26 +298,27 @@ final class ReceiveStream {
 	 * Sends the status to the source of the latest packet.
 	 * @param reply whether to ask for a heartbeat
 	 */
-	void acknowledge(boolean reply) {
-		this.acknowledgeAt = null;
-		long next = this.position.segment() - (this.messages.isEmpty() ? 0 : 1);
-		long received = this.messages.isEmpty() ? 0 : 1;
-		for (long number : this.held.keySet()) {
+	void sendAck(boolean reply) {
+		this.ackDueAtNanos = null;
+		long next = this.position.segment() - (this.undeliveredMessages.isEmpty() ? 0 : 1);
+		long received = this.undeliveredMessages.isEmpty() ? 0 : 1;
+		for (long number : this.bufferedSegments.keySet()) {
 			received |= (number - next < Long.SIZE) ? 1L << (number - next) : 0;
 		}
-		long delivered = Math.max(0, this.position.messages() - this.messages.size());
-		this.peers.send(new Status(this.peers.route(this.source, this.via), this.id, reply, this.echo, next, received,
-				delivered));
+		long delivered = Math.max(0, this.position.messagesBefore() - this.undeliveredMessages.size());
+		this.peers.send(new Status(this.peers.routeTo(this.ackTarget, this.ackForwarderId), this.id, reply,
+				this.timestampToEcho, next, received, delivered));
 	}
 
-	private static Position later(Position one, Position other) {
+	private static Position laterOf(Position one, Position other) {
 		return (other.segment() > one.segment()) ? other : one;
 	}
 
-	private record Held(byte[] payload, Reassembler.Content content, long created) {
+	private record BufferedSegment(byte[] payload, Reassembler.Content content, long createdAtNanos) {
 
-		int bytes() {
-			return SegmentBuffer.ENTRY_BYTES + 2 * this.payload.length + 24 * this.content.begun();
+		int estimatedBytes() {
+			return SegmentBuffer.ENTRY_OVERHEAD_BYTES + 2 * this.payload.length
+					+ 24 * this.content.startedMessageCount();
 		}
 
 	}

@@ -13,7 +13,7 @@ import io.membership.internal.runtime.MemoryBudget;
 final class SegmentBuffer {
 
 	/** Estimated memory of an entry without its payload. */
-	static final int ENTRY_BYTES = 128;
+	static final int ENTRY_OVERHEAD_BYTES = 128;
 
 	private final Map<Long, Entry> entries = new HashMap<>(2);
 
@@ -34,8 +34,8 @@ final class SegmentBuffer {
 	 */
 	void add(byte[] payload, long created, int messages) {
 		this.entries.put(this.end.segment(), new Entry(this.end, payload, created));
-		this.end = new Position(this.end.segment() + 1, this.end.messages() + messages);
-		charge(ENTRY_BYTES + payload.length);
+		this.end = new Position(this.end.segment() + 1, this.end.messagesBefore() + messages);
+		adjustMemoryUsage(ENTRY_OVERHEAD_BYTES + payload.length);
 	}
 
 	Entry get(long segment) {
@@ -51,9 +51,9 @@ final class SegmentBuffer {
 	}
 
 	/** Returns the position of the first segment that was created at or after a time. */
-	Position since(long nanos) {
+	Position firstCreatedSince(long nanos) {
 		long segment = first().segment();
-		while (segment < this.end.segment() && get(segment).created() - nanos < 0) {
+		while (segment < this.end.segment() && get(segment).createdAtNanos() - nanos < 0) {
 			segment++;
 		}
 		return positionOf(segment);
@@ -65,7 +65,7 @@ final class SegmentBuffer {
 
 	void removeBefore(long segment) {
 		for (long first = first().segment(); first < Math.min(segment, this.end.segment()); first++) {
-			charge(-ENTRY_BYTES - get(first).payload().length);
+			adjustMemoryUsage(-ENTRY_OVERHEAD_BYTES - get(first).payload().length);
 			this.entries.remove(first);
 		}
 	}
@@ -84,12 +84,12 @@ final class SegmentBuffer {
 		return this.bytes;
 	}
 
-	private void charge(long change) {
+	private void adjustMemoryUsage(long change) {
 		this.bytes += change;
-		this.memory.add(change);
+		this.memory.adjustUsed(change);
 	}
 
-	record Entry(Position position, byte[] payload, long created) {
+	record Entry(Position position, byte[] payload, long createdAtNanos) {
 	}
 
 }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 
-import io.membership.internal.runtime.Backlog;
+import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.wire.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -22,43 +22,43 @@ import org.jspecify.annotations.Nullable;
  */
 final class SendQueue {
 
-	private static final int LENGTH_BYTES = 3;
+	private static final int MAX_LENGTH_PREFIX_BYTES = 3;
 
 	/** Estimated memory of a waiting message without its bytes. */
-	private static final int ENTRY_BYTES = 64;
+	private static final int ENTRY_OVERHEAD_BYTES = 64;
 
 	private final Deque<Entry> entries = new ArrayDeque<>();
 
-	private final long limit;
+	private final long limitBytes;
 
-	private final Backlog backlog;
+	private final BacklogCounter backlog;
 
-	private long bytes;
+	private long queuedBytes;
 
 	/** The number of bytes of the first message that are in earlier segments. */
-	private int offset;
+	private int firstMessageOffset;
 
-	SendQueue(long limit, Backlog backlog) {
-		this.limit = limit;
+	SendQueue(long limitBytes, BacklogCounter backlog) {
+		this.limitBytes = limitBytes;
 		this.backlog = backlog;
 	}
 
 	/** Adds a message unless the queue is full. */
 	boolean offer(byte[] message, @Nullable Runnable sent, long now) {
-		if (!isEmpty() && this.bytes + ENTRY_BYTES + message.length > this.limit) {
+		if (!isEmpty() && this.queuedBytes + ENTRY_OVERHEAD_BYTES + message.length > this.limitBytes) {
 			return false;
 		}
 		Entry entry = new Entry(message, now, new ArrayList<>(1));
 		this.entries.add(entry);
 		this.backlog.add(message.length);
-		this.bytes += ENTRY_BYTES + message.length;
+		this.queuedBytes += ENTRY_OVERHEAD_BYTES + message.length;
 		if (sent != null) {
 			entry.callbacks().add(sent);
 		}
 		return true;
 	}
 
-	void afterLast(Runnable callback) {
+	void addCallbackToLastMessage(Runnable callback) {
 		this.entries.getLast().callbacks().add(callback);
 	}
 
@@ -71,41 +71,42 @@ final class SendQueue {
 	void moveSegment(SegmentBuffer buffer, int room, boolean full, List<Runnable> callbacks) {
 		ByteWriter out = new ByteWriter();
 		Entry first = this.entries.getFirst();
-		int continued = (this.offset > 0) ? Math.min(first.message().length - this.offset, room - LENGTH_BYTES) : 0;
-		out.number(continued);
+		int continued = (this.firstMessageOffset > 0)
+				? Math.min(first.message().length - this.firstMessageOffset, room - MAX_LENGTH_PREFIX_BYTES) : 0;
+		out.varint(continued);
 		if (continued > 0) {
-			write(out, continued, callbacks);
+			writeFragment(out, continued, callbacks);
 		}
 		int begun = 0;
-		while (!full && !isEmpty() && this.offset == 0) {
+		while (!full && !isEmpty() && this.firstMessageOffset == 0) {
 			int length = this.entries.getFirst().message().length;
-			int free = room - out.size() - LENGTH_BYTES;
-			boolean fitsNextSegment = length < room - LENGTH_BYTES;
+			int free = room - out.size() - MAX_LENGTH_PREFIX_BYTES;
+			boolean fitsNextSegment = length < room - MAX_LENGTH_PREFIX_BYTES;
 			if (length > free && (fitsNextSegment || free <= 0)) {
 				break;
 			}
-			write(out.number(length), Math.min(length, free), callbacks);
+			writeFragment(out.varint(length), Math.min(length, free), callbacks);
 			begun++;
 		}
-		buffer.add(out.toByteArray(), first.queued(), begun);
+		buffer.add(out.toByteArray(), first.queuedAtNanos(), begun);
 	}
 
-	private void write(ByteWriter out, int length, List<Runnable> callbacks) {
+	private void writeFragment(ByteWriter out, int length, List<Runnable> callbacks) {
 		Entry entry = this.entries.getFirst();
-		out.raw(Arrays.copyOfRange(entry.message(), this.offset, this.offset + length));
-		this.offset += length;
-		if (this.offset == entry.message().length) {
-			this.offset = 0;
+		out.raw(Arrays.copyOfRange(entry.message(), this.firstMessageOffset, this.firstMessageOffset + length));
+		this.firstMessageOffset += length;
+		if (this.firstMessageOffset == entry.message().length) {
+			this.firstMessageOffset = 0;
 			this.entries.remove();
 			this.backlog.remove(entry.message().length);
-			this.bytes -= ENTRY_BYTES + entry.message().length;
+			this.queuedBytes -= ENTRY_OVERHEAD_BYTES + entry.message().length;
 			callbacks.addAll(entry.callbacks());
 		}
 	}
 
 	/** Returns whether the first message is partly in the buffer. */
-	boolean isInMessage() {
-		return this.offset > 0;
+	boolean hasPartlyMovedMessage() {
+		return this.firstMessageOffset > 0;
 	}
 
 	boolean isEmpty() {
@@ -116,11 +117,11 @@ final class SendQueue {
 		return this.entries.size();
 	}
 
-	long limit() {
-		return this.limit;
+	long limitBytes() {
+		return this.limitBytes;
 	}
 
-	private record Entry(byte[] message, long queued, List<Runnable> callbacks) {
+	private record Entry(byte[] message, long queuedAtNanos, List<Runnable> callbacks) {
 	}
 
 }

@@ -28,12 +28,12 @@ final class SendStream {
 	 * Packets after which the stream yields, so that the event loop can read
 	 * acknowledgments.
 	 */
-	private static final int BURST = 256;
+	private static final int MAX_BURST_PACKETS = 256;
 
 	private static final long YIELD_NANOS = 200_000;
 
 	/** Idle time before the watchers are notified that everything is stable. */
-	private static final long STABLE_DELAY_NANOS = Duration.ofMillis(100).toNanos();
+	private static final long STABLE_ANNOUNCEMENT_DELAY_NANOS = Duration.ofMillis(100).toNanos();
 
 	final StreamId id;
 
@@ -43,49 +43,49 @@ final class SendStream {
 
 	private final Peers peers;
 
-	private final Runnable refill;
+	private final Runnable refillBuffer;
 
 	private final Map<Peer, SendWindow> windows = new LinkedHashMap<>();
 
 	/** The windows of present receivers with unacknowledged segments. */
-	private final Set<SendWindow> open = new LinkedHashSet<>();
+	private final Set<SendWindow> activeWindows = new LinkedHashSet<>();
 
 	/** The open windows that may have something to send. */
-	private final Set<SendWindow> ready = new LinkedHashSet<>();
+	private final Set<SendWindow> readyWindows = new LinkedHashSet<>();
 
-	private final Deque<Waiter> waiters = new ArrayDeque<>();
+	private final Deque<Waiter> stabilityWaiters = new ArrayDeque<>();
 
 	/**
 	 * An open window that is furthest behind; {@code null} if it has to be determined.
 	 */
-	private @Nullable SendWindow slowest;
+	private @Nullable SendWindow slowestWindow;
 
 	/** The highest limit of any window. */
-	private long demand;
+	private long highestWindowLimit;
 
-	private long appended;
+	private long lastAppendAtNanos;
 
 	/** The end of the stream when the watchers were last notified. */
-	private long announced;
+	private long endAnnouncedToWatchers;
 
 	/** The end of the stream when all receivers were last notified. */
-	private long announcedToAll;
+	private long endAnnouncedToAll;
 
-	private boolean scheduled;
+	private boolean transmitScheduled;
 
 	/**
 	 * Creates a stream without receivers.
-	 * @param refill called before each transmission, to append and remove segments
+	 * @param refillBuffer called before each transmission, to append and remove segments
 	 */
-	SendStream(Peers peers, StreamId id, SegmentBuffer buffer, Runnable refill) {
+	SendStream(Peers peers, StreamId id, SegmentBuffer buffer, Runnable refillBuffer) {
 		this.peers = peers;
 		this.id = id;
 		this.buffer = buffer;
-		this.refill = refill;
-		this.appended = peers.now();
+		this.refillBuffer = refillBuffer;
+		this.lastAppendAtNanos = peers.now();
 		this.alarm = new Alarm(peers.runtime, () -> {
-			this.ready.addAll(this.open);
-			transmit();
+			this.readyWindows.addAll(this.activeWindows);
+			transmitReadyWindows();
 		});
 	}
 
@@ -93,42 +93,42 @@ final class SendStream {
 	 * Adds a receiver unless it is known, and suspends or resumes it according to its
 	 * status.
 	 */
-	void update(Peer peer, long startMessage, Position first) {
+	void updateReceiver(Peer peer, long startMessage, Position first) {
 		SendWindow window = this.windows.computeIfAbsent(peer,
 				(key) -> new SendWindow(this.peers, this, peer, startMessage, first));
 		if (peer.status.isPresent()) {
-			open(window);
+			activateWindow(window);
 		}
 		else {
-			close(window);
+			deactivateWindow(window);
 		}
-		schedule();
+		scheduleTransmit();
 	}
 
-	void remove(Peer peer) {
+	void removeReceiver(Peer peer) {
 		SendWindow window = this.windows.remove(peer);
 		if (window != null) {
-			close(window);
-			schedule();
+			deactivateWindow(window);
+			scheduleTransmit();
 		}
 	}
 
 	/** Returns the first segment that a receiver has not acknowledged. */
-	long acknowledgedBy(Peer peer) {
+	long firstUnacknowledgedBy(Peer peer) {
 		SendWindow window = this.windows.get(peer);
-		return (window != null) ? window.acknowledged() : Long.MAX_VALUE;
+		return (window != null) ? window.firstUnacknowledged() : Long.MAX_VALUE;
 	}
 
 	/**
 	 * Starts sending the segments that were appended to the buffer, to the watchers
 	 * first.
 	 */
-	void appended() {
-		this.appended = this.peers.now();
+	void onSegmentsAppended() {
+		this.lastAppendAtNanos = this.peers.now();
 		for (boolean watchers : new boolean[] { true, false }) {
 			for (SendWindow window : this.windows.values()) {
-				if (window.peer.status.isPresent() && this.peers.watches(window.peer.id, this.id) == watchers) {
-					open(window);
+				if (window.peer.status.isPresent() && this.peers.isWatcher(window.peer.id, this.id) == watchers) {
+					activateWindow(window);
 				}
 			}
 		}
@@ -138,33 +138,34 @@ final class SendStream {
 	 * Returns the end of the segments that the fastest receiver can take. Messages beyond
 	 * it wait and share segments.
 	 */
-	long demand() {
+	long sendableSegmentLimit() {
 		long now = this.peers.now();
 		long end = this.buffer.end().segment();
-		if (this.demand <= end && this.open.stream().allMatch((window) -> window.isStalled(now))) {
-			this.demand = end + SendWindow.MIN_SIZE;
+		if (this.highestWindowLimit <= end && this.activeWindows.stream().allMatch((window) -> window.isStalled(now))) {
+			this.highestWindowLimit = end + SendWindow.MIN_SIZE;
 		}
-		return this.demand;
+		return this.highestWindowLimit;
 	}
 
 	/** Returns the first segment that a present receiver has not acknowledged. */
-	long stable() {
-		if (this.slowest == null) {
-			for (SendWindow window : this.open) {
-				if (this.slowest == null || window.acknowledged() <= this.slowest.acknowledged()) {
-					this.slowest = window;
+	long firstUnacknowledgedSegment() {
+		if (this.slowestWindow == null) {
+			for (SendWindow window : this.activeWindows) {
+				if (this.slowestWindow == null
+						|| window.firstUnacknowledged() <= this.slowestWindow.firstUnacknowledged()) {
+					this.slowestWindow = window;
 				}
 			}
 		}
-		return (this.slowest != null) ? this.slowest.acknowledged() : this.buffer.end().segment();
+		return (this.slowestWindow != null) ? this.slowestWindow.firstUnacknowledged() : this.buffer.end().segment();
 	}
 
-	/** Like {@link #stable()}, but ignores stalled receivers. */
-	long needed() {
+	/** Like {@link #firstUnacknowledgedSegment()}, but ignores stalled receivers. */
+	long firstSegmentNeededByResponsivePeers() {
 		long now = this.peers.now();
-		return this.open.stream()
+		return this.activeWindows.stream()
 			.filter((window) -> !window.isStalled(now))
-			.mapToLong(SendWindow::acknowledged)
+			.mapToLong(SendWindow::firstUnacknowledged)
 			.min()
 			.orElse(this.buffer.end().segment());
 	}
@@ -173,13 +174,13 @@ final class SendStream {
 	 * Runs a callback when the current segments are stable, and notifies all receivers of
 	 * that.
 	 */
-	void whenStable(Runnable callback) {
-		this.waiters.add(new Waiter(this.buffer.end().segment(), callback));
-		schedule();
+	void whenAcknowledgedByAll(Runnable callback) {
+		this.stabilityWaiters.add(new Waiter(this.buffer.end().segment(), callback));
+		scheduleTransmit();
 	}
 
-	boolean isAwaited() {
-		return !this.waiters.isEmpty();
+	boolean hasWaiters() {
+		return !this.stabilityWaiters.isEmpty();
 	}
 
 	void receive(Peer from, Status status) {
@@ -188,67 +189,67 @@ final class SendStream {
 			return;
 		}
 		window.receive(status, this.peers.now());
-		this.demand = Math.max(this.demand, window.limit());
-		if (window == this.slowest) {
-			this.slowest = null;
+		this.highestWindowLimit = Math.max(this.highestWindowLimit, window.segmentLimit());
+		if (window == this.slowestWindow) {
+			this.slowestWindow = null;
 		}
-		if (window.acknowledged() == this.buffer.end().segment()) {
-			close(window);
+		if (window.firstUnacknowledged() == this.buffer.end().segment()) {
+			deactivateWindow(window);
 		}
-		else if (this.open.contains(window)) {
-			this.ready.add(window);
+		else if (this.activeWindows.contains(window)) {
+			this.readyWindows.add(window);
 		}
-		schedule();
+		scheduleTransmit();
 	}
 
 	/**
 	 * Transmits after the other tasks of this turn, so that their messages share packets.
 	 */
-	void schedule() {
-		if (!this.scheduled) {
-			this.scheduled = true;
-			this.peers.runtime.execute(this::scheduledTransmit);
+	void scheduleTransmit() {
+		if (!this.transmitScheduled) {
+			this.transmitScheduled = true;
+			this.peers.runtime.execute(this::runScheduledTransmit);
 		}
 	}
 
 	/** Stops sending. */
 	void cancel() {
-		List.copyOf(this.windows.keySet()).forEach(this::remove);
+		List.copyOf(this.windows.keySet()).forEach(this::removeReceiver);
 	}
 
-	private void open(SendWindow window) {
-		if (window.acknowledged() < this.buffer.end().segment()) {
-			if (this.open.add(window)) {
-				window.restart(this.peers.now());
-				this.slowest = null;
+	private void activateWindow(SendWindow window) {
+		if (window.firstUnacknowledged() < this.buffer.end().segment()) {
+			if (this.activeWindows.add(window)) {
+				window.resetTimeouts(this.peers.now());
+				this.slowestWindow = null;
 			}
-			this.ready.add(window);
+			this.readyWindows.add(window);
 		}
 	}
 
-	private void close(SendWindow window) {
-		this.open.remove(window);
-		this.ready.remove(window);
-		if (window == this.slowest) {
-			this.slowest = null;
+	private void deactivateWindow(SendWindow window) {
+		this.activeWindows.remove(window);
+		this.readyWindows.remove(window);
+		if (window == this.slowestWindow) {
+			this.slowestWindow = null;
 		}
 	}
 
-	private void scheduledTransmit() {
-		this.scheduled = false;
-		transmit();
+	private void runScheduledTransmit() {
+		this.transmitScheduled = false;
+		transmitReadyWindows();
 	}
 
-	private void transmit() {
-		this.refill.run();
+	private void transmitReadyWindows() {
+		this.refillBuffer.run();
 		int packets = 0;
-		for (Iterator<SendWindow> next = this.ready.iterator(); next.hasNext() && packets < BURST;) {
+		for (Iterator<SendWindow> next = this.readyWindows.iterator(); next.hasNext() && packets < MAX_BURST_PACKETS;) {
 			packets += next.next().transmit(this.peers.now());
 			next.remove();
 		}
-		if (!this.ready.isEmpty() && !this.scheduled) {
-			this.scheduled = true;
-			this.peers.runtime.schedule(YIELD_NANOS, this::scheduledTransmit);
+		if (!this.readyWindows.isEmpty() && !this.transmitScheduled) {
+			this.transmitScheduled = true;
+			this.peers.runtime.schedule(YIELD_NANOS, this::runScheduledTransmit);
 		}
 		announceStable();
 	}
@@ -256,28 +257,28 @@ final class SendStream {
 	/** Notifies receivers that they need not relay the segments that they hold. */
 	private void announceStable() {
 		long end = this.buffer.end().segment();
-		long due = this.appended + STABLE_DELAY_NANOS;
-		boolean idle = this.open.isEmpty();
-		if (idle && isAwaited() && this.announcedToAll < end) {
-			this.announcedToAll = end;
-			announce((peer) -> true);
+		long due = this.lastAppendAtNanos + STABLE_ANNOUNCEMENT_DELAY_NANOS;
+		boolean idle = this.activeWindows.isEmpty();
+		if (idle && hasWaiters() && this.endAnnouncedToAll < end) {
+			this.endAnnouncedToAll = end;
+			sendHeartbeats((peer) -> true);
 		}
-		else if (idle && this.announced < end && this.peers.now() - due >= 0) {
-			announce((peer) -> this.peers.watches(peer.id, this.id));
+		else if (idle && this.endAnnouncedToWatchers < end && this.peers.now() - due >= 0) {
+			sendHeartbeats((peer) -> this.peers.isWatcher(peer.id, this.id));
 		}
-		else if (idle && this.announced < end) {
-			this.alarm.at(due);
+		else if (idle && this.endAnnouncedToWatchers < end) {
+			this.alarm.fireNoLaterThan(due);
 		}
-		while (isAwaited() && this.waiters.getFirst().segment() <= stable()) {
-			this.waiters.remove().callback().run();
+		while (hasWaiters() && this.stabilityWaiters.getFirst().segment() <= firstUnacknowledgedSegment()) {
+			this.stabilityWaiters.remove().callback().run();
 		}
 	}
 
-	private void announce(Predicate<Peer> audience) {
-		this.announced = this.buffer.end().segment();
+	private void sendHeartbeats(Predicate<Peer> audience) {
+		this.endAnnouncedToWatchers = this.buffer.end().segment();
 		for (SendWindow window : this.windows.values()) {
 			if (window.peer.status.isPresent() && audience.test(window.peer)) {
-				window.heartbeat(window.peer.via(this.peers.now()));
+				window.sendHeartbeat(window.peer.currentForwarder(this.peers.now()));
 			}
 		}
 	}

@@ -32,24 +32,24 @@ final class SendWindow {
 	static final int MIN_SIZE = 8;
 
 	/** Time without progress after which a receiver no longer holds back the sender. */
-	private static final long STALL_NANOS = Duration.ofSeconds(2).toNanos();
+	private static final long SILENT_RECEIVER_STALL_NANOS = Duration.ofSeconds(2).toNanos();
 
 	/**
 	 * The same for a receiver that responds, but whose listener is busy. Longer than its
 	 * mailbox waits for a stuck listener.
 	 */
-	private static final long BUSY_NANOS = Duration.ofSeconds(6).toNanos();
+	private static final long BUSY_RECEIVER_STALL_NANOS = Duration.ofSeconds(6).toNanos();
 
 	/**
 	 * A stall also takes this many probes, so that a pause of the sender does not cause
 	 * one.
 	 */
-	private static final int STALL_PROBES = 4;
+	private static final int PROBES_BEFORE_STALL = 4;
 
-	private static final long MAX_TIMEOUT_NANOS = Duration.ofMillis(500).toNanos();
+	private static final long MAX_PROBE_TIMEOUT_NANOS = Duration.ofMillis(500).toNanos();
 
 	/** Longer than it takes to declare a silent member failed. */
-	private static final long WARN_NANOS = Duration.ofSeconds(30).toNanos();
+	private static final long NO_PROGRESS_WARNING_NANOS = Duration.ofSeconds(30).toNanos();
 
 	private static final Logger logger = LoggerFactory.getLogger(SendWindow.class);
 
@@ -63,95 +63,98 @@ final class SendWindow {
 	private final long startMessage;
 
 	/** The first segment that it can get. */
-	private final Position first;
+	private final Position startPosition;
 
-	private long acknowledged;
+	private long firstUnacknowledged;
 
 	/** The first segment that has never been sent. */
-	private long next;
+	private long nextToSend;
 
-	private long received;
+	private long selectiveAckBits;
 
-	private long messages;
+	private long acknowledgedMessages;
 
-	private long echo;
+	private long latestEchoedTimestamp;
 
 	/** The stamp of the latest transmission of each unacknowledged segment. */
-	private final Map<Long, Long> stamps = new HashMap<>(2);
+	private final Map<Long, Long> timestampsBySegment = new HashMap<>(2);
 
-	private long latestStamp;
+	private long latestSentTimestamp;
 
 	private int size = MIN_SIZE;
 
 	/**
 	 * Losses of segments that were sent before this stamp do not shrink the window again.
 	 */
-	private long recoveryStamp;
+	private long recoveryStartTimestamp;
 
-	private int probes;
+	private int probesWithoutProgress;
 
-	private int unanswered;
+	private int unansweredProbes;
 
-	private long progressed;
+	private long lastProgressAtNanos;
 
-	private long probeAt;
+	private long nextProbeAtNanos;
 
-	private boolean warned;
+	private boolean stuckWarningLogged;
 
-	SendWindow(Peers peers, SendStream stream, Peer peer, long startMessage, Position first) {
+	SendWindow(Peers peers, SendStream stream, Peer peer, long startMessage, Position startPosition) {
 		this.peers = peers;
 		this.stream = stream;
 		this.peer = peer;
 		this.startMessage = startMessage;
-		this.first = first;
-		this.acknowledged = first.segment();
-		this.next = first.segment();
+		this.startPosition = startPosition;
+		this.firstUnacknowledged = startPosition.segment();
+		this.nextToSend = startPosition.segment();
 	}
 
-	long acknowledged() {
-		return this.acknowledged;
+	long firstUnacknowledged() {
+		return this.firstUnacknowledged;
 	}
 
 	/** Returns the first segment that does not fit into the window. */
-	long limit() {
-		return this.acknowledged + this.size;
+	long segmentLimit() {
+		return this.firstUnacknowledged + this.size;
 	}
 
 	boolean isStalled(long now) {
-		long limit = (this.unanswered < STALL_PROBES) ? BUSY_NANOS : STALL_NANOS;
-		return this.probes >= STALL_PROBES && now - this.progressed >= limit;
+		long limit = (this.unansweredProbes < PROBES_BEFORE_STALL) ? BUSY_RECEIVER_STALL_NANOS
+				: SILENT_RECEIVER_STALL_NANOS;
+		return this.probesWithoutProgress >= PROBES_BEFORE_STALL && now - this.lastProgressAtNanos >= limit;
 	}
 
 	/** Restarts the timeouts, after progress or an idle time. */
-	void restart(long now) {
-		this.probes = 0;
-		this.warned = false;
-		this.progressed = now;
-		this.probeAt = now + this.peer.probeTimeout();
+	void resetTimeouts(long now) {
+		this.probesWithoutProgress = 0;
+		this.stuckWarningLogged = false;
+		this.lastProgressAtNanos = now;
+		this.nextProbeAtNanos = now + this.peer.probeTimeoutNanos();
 	}
 
 	void receive(Status status, long now) {
-		if (status.echo() > this.echo && status.echo() <= this.latestStamp) {
-			this.echo = status.echo();
-			this.unanswered = 0;
-			this.peer.measured(Math.max(0, now - this.peers.timeOf(this.echo)));
-			this.peer.reachedVia(status.route().via(), now);
+		if (status.echoedTimestamp() > this.latestEchoedTimestamp
+				&& status.echoedTimestamp() <= this.latestSentTimestamp) {
+			this.latestEchoedTimestamp = status.echoedTimestamp();
+			this.unansweredProbes = 0;
+			this.peer.recordRtt(Math.max(0, now - this.peers.toNanoTime(this.latestEchoedTimestamp)));
+			this.peer.recordForwarder(status.route().via(), now);
 		}
 		// a receiver can be ahead of a member that relays the stream
-		long position = Math.min(status.next(), this.stream.buffer.end().segment());
-		if (position > this.acknowledged || status.messages() > this.messages) {
-			restart(now);
-			this.messages = Math.max(this.messages, status.messages());
+		long position = Math.min(status.nextSegment(), this.stream.buffer.end().segment());
+		if (position > this.firstUnacknowledged || status.deliveredMessages() > this.acknowledgedMessages) {
+			resetTimeouts(now);
+			this.acknowledgedMessages = Math.max(this.acknowledgedMessages, status.deliveredMessages());
 		}
-		if (position > this.acknowledged || (position == this.acknowledged && status.echo() >= this.echo)) {
-			this.size = (int) Math.min(MAX_SIZE, this.size + (position - this.acknowledged + 3) / 4);
-			this.acknowledged = position;
-			this.next = Math.max(this.next, position);
-			this.received = status.received();
-			this.stamps.keySet().removeIf((segment) -> segment < position);
+		if (position > this.firstUnacknowledged
+				|| (position == this.firstUnacknowledged && status.echoedTimestamp() >= this.latestEchoedTimestamp)) {
+			this.size = (int) Math.min(MAX_SIZE, this.size + (position - this.firstUnacknowledged + 3) / 4);
+			this.firstUnacknowledged = position;
+			this.nextToSend = Math.max(this.nextToSend, position);
+			this.selectiveAckBits = status.selectiveAckBits();
+			this.timestampsBySegment.keySet().removeIf((segment) -> segment < position);
 		}
-		if (status.reply()) {
-			heartbeat(status.route().via());
+		if (status.heartbeatRequested()) {
+			sendHeartbeat(status.route().via());
 		}
 	}
 
@@ -162,81 +165,85 @@ final class SendWindow {
 	int transmit(long now) {
 		int packets = 0;
 		// a receiver must first acknowledge the loss of evicted segments
-		if (this.acknowledged >= this.stream.buffer.first().segment()) {
+		if (this.firstUnacknowledged >= this.stream.buffer.first().segment()) {
 			packets += retransmitOvertaken(now);
-			long until = Math.min(limit(), this.stream.buffer.end().segment());
+			long until = Math.min(segmentLimit(), this.stream.buffer.end().segment());
 			// several acknowledgments per window, so that losing one causes no stall
 			int interval = Math.max(MIN_SIZE / 2, Integer.highestOneBit(this.size) / 4);
-			for (; this.next < until; this.next++) {
-				boolean reply = (this.next + 1) % interval == 0 && this.next - this.acknowledged >= interval - 1;
-				send(this.next, reply || this.stream.isAwaited(), this.peer.via(now));
+			for (; this.nextToSend < until; this.nextToSend++) {
+				boolean reply = (this.nextToSend + 1) % interval == 0
+						&& this.nextToSend - this.firstUnacknowledged >= interval - 1;
+				send(this.nextToSend, reply || this.stream.hasWaiters(), this.peer.currentForwarder(now));
 				this.peers.metrics.add(TopicMetrics.Counter.SEGMENTS, 1);
 				packets++;
 			}
 		}
-		if (now - this.probeAt >= 0) {
-			probe(now);
+		if (now - this.nextProbeAtNanos >= 0) {
+			sendProbe(now);
 			packets++;
 		}
-		this.stream.alarm.at(this.probeAt);
+		this.stream.alarm.fireNoLaterThan(this.nextProbeAtNanos);
 		return packets;
 	}
 
 	private int retransmitOvertaken(long now) {
 		int packets = 0;
-		for (long segment = this.acknowledged; segment < this.next; segment++) {
-			long stamp = this.stamps.getOrDefault(segment, 0L);
-			if (stamp >= this.echo || isReceived(segment)) {
+		for (long segment = this.firstUnacknowledged; segment < this.nextToSend; segment++) {
+			long stamp = this.timestampsBySegment.getOrDefault(segment, 0L);
+			if (stamp >= this.latestEchoedTimestamp || isReceived(segment)) {
 				continue;
 			}
-			long lostAt = this.peers.timeOf(stamp) + this.peer.lossDelay();
+			long lostAt = this.peers.toNanoTime(stamp) + this.peer.lossDelayNanos();
 			if (now - lostAt < 0) {
-				this.stream.alarm.at(lostAt);
+				this.stream.alarm.fireNoLaterThan(lostAt);
 				continue;
 			}
-			if (stamp > this.recoveryStamp) {
+			if (stamp > this.recoveryStartTimestamp) {
 				this.size = Math.max(MIN_SIZE, this.size / 2);
-				this.recoveryStamp = this.latestStamp;
+				this.recoveryStartTimestamp = this.latestSentTimestamp;
 			}
-			retransmit(segment, this.peer.via(now));
-			this.probeAt = now + this.peer.probeTimeout();
+			retransmit(segment, this.peer.currentForwarder(now));
+			this.nextProbeAtNanos = now + this.peer.probeTimeoutNanos();
 			packets++;
 		}
 		return packets;
 	}
 
 	private void warnIfStuck(long now) {
-		if (!this.warned && this.peer.status == MemberStatus.ALIVE && now - this.progressed >= WARN_NANOS
-				&& !this.peers.network.isUnreachable()) {
-			this.warned = true;
+		if (!this.stuckWarningLogged && this.peer.status == MemberStatus.ALIVE
+				&& now - this.lastProgressAtNanos >= NO_PROGRESS_WARNING_NANOS
+				&& !this.peers.network.isLocalMemberUnreachable()) {
+			this.stuckWarningLogged = true;
 			logger.warn(
 					"Member {} is alive, but has accepted no message on topic {} for {} s. Either its listener is blocked, or the network drops UDP packets to it. If only large packets are dropped, lower membership.gossip.udp-buffer-size",
 					SafeText.of(this.peer.name), SafeText.of(this.stream.id.topic()),
-					Duration.ofNanos(WARN_NANOS).toSeconds());
+					Duration.ofNanos(NO_PROGRESS_WARNING_NANOS).toSeconds());
 		}
 	}
 
-	private void probe(long now) {
+	private void sendProbe(long now) {
 		warnIfStuck(now);
-		if (!this.peer.knowsUs) {
-			this.peers.network.introduce(this.peer.name);
+		if (!this.peer.knowsLocalRun) {
+			this.peers.network.sendAliveTo(this.peer.name);
 		}
-		long via = (this.unanswered > 0 || this.peer.via(now) != 0) ? this.peers.randomForwarder(this.peer) : 0;
+		long via = (this.unansweredProbes > 0 || this.peer.currentForwarder(now) != 0)
+				? this.peers.randomForwarder(this.peer) : 0;
 		if (via != 0) {
 			probeVia(via);
 		}
 		// has the later stamp, so the direct path wins if both work
 		probeVia(0);
-		long timeout = this.peer.probeTimeout() << Math.min(this.probes / 2, 10);
-		this.probeAt = now + Math.min(timeout, Math.max(MAX_TIMEOUT_NANOS, this.peer.probeTimeout()));
-		this.probes++;
-		this.unanswered++;
+		long timeout = this.peer.probeTimeoutNanos() << Math.min(this.probesWithoutProgress / 2, 10);
+		this.nextProbeAtNanos = now
+				+ Math.min(timeout, Math.max(MAX_PROBE_TIMEOUT_NANOS, this.peer.probeTimeoutNanos()));
+		this.probesWithoutProgress++;
+		this.unansweredProbes++;
 	}
 
 	private void probeVia(long via) {
-		boolean available = this.acknowledged >= this.stream.buffer.first().segment();
-		if (available && !isReceived(this.acknowledged)) {
-			retransmit(this.acknowledged, via);
+		boolean available = this.firstUnacknowledged >= this.stream.buffer.first().segment();
+		if (available && !isReceived(this.firstUnacknowledged)) {
+			retransmit(this.firstUnacknowledged, via);
 		}
 		else {
 			send(null, true, via);
@@ -244,7 +251,7 @@ final class SendWindow {
 	}
 
 	private boolean isReceived(long segment) {
-		return (this.received >>> (segment - this.acknowledged) & 1) != 0;
+		return (this.selectiveAckBits >>> (segment - this.firstUnacknowledged) & 1) != 0;
 	}
 
 	private void retransmit(long segment, long via) {
@@ -254,23 +261,24 @@ final class SendWindow {
 
 	private void send(long number, boolean reply, long via) {
 		SegmentBuffer.Entry entry = this.stream.buffer.get(number);
-		long ageMillis = Math.max(0, this.peers.now() - entry.created()) / 1_000_000;
+		long ageMillis = Math.max(0, this.peers.now() - entry.createdAtNanos()) / 1_000_000;
 		send(new Segment(number, ageMillis, entry.payload()), reply, via);
-		this.stamps.put(number, this.latestStamp);
+		this.timestampsBySegment.put(number, this.latestSentTimestamp);
 	}
 
 	/** Sends the state of the stream, which needs no acknowledgment. */
-	void heartbeat(long via) {
+	void sendHeartbeat(long via) {
 		send(null, false, via);
 	}
 
 	private void send(@Nullable Segment segment, boolean reply, long via) {
 		Position oldest = this.stream.buffer.first();
-		Range range = new Range(this.startMessage, (oldest.segment() > this.first.segment()) ? oldest : this.first,
-				this.stream.stable(), this.stream.buffer.end());
-		this.latestStamp = this.peers.nextStamp();
-		this.peers
-			.send(new Data(this.peers.route(this.peer, via), this.stream.id, reply, this.latestStamp, range, segment));
+		Range range = new Range(this.startMessage,
+				(oldest.segment() > this.startPosition.segment()) ? oldest : this.startPosition,
+				this.stream.firstUnacknowledgedSegment(), this.stream.buffer.end());
+		this.latestSentTimestamp = this.peers.nextTimestampMicros();
+		this.peers.send(new Data(this.peers.routeTo(this.peer, via), this.stream.id, reply, this.latestSentTimestamp,
+				range, segment));
 	}
 
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A receiver retains segments until the sender reports them as stable. If that report
  * does not come and the sender does not respond, the receiver sends the segments to all
  * members itself. A random delay makes one receiver do so first, which silences the
- * others. To save packets, only the {@linkplain Peers#watches watchers} expect the
+ * others. To save packets, only the {@linkplain Peers#isWatcher watchers} expect the
  * report; the others become active when the sender is suspected or gone. Confined to the
  * event loop.
  */
@@ -25,17 +25,17 @@ final class StreamRelay {
 	/**
 	 * Silence before a watcher asks the source, and the upper bound of the random delay.
 	 */
-	private static final long QUIET_NANOS = Duration.ofMillis(400).toNanos();
+	private static final long SILENCE_TIMEOUT_NANOS = Duration.ofMillis(400).toNanos();
 
 	private static final long RETRY_NANOS = Duration.ofMillis(100).toNanos();
 
-	private static final int ATTEMPTS = 3;
+	private static final int MAX_HEARTBEAT_REQUESTS = 3;
 
 	/**
 	 * Time after a healed partition in which the senders that still run have returned,
 	 * too.
 	 */
-	static final long SETTLE_NANOS = Duration.ofSeconds(10).toNanos();
+	static final long SETTLE_AFTER_PARTITION_NANOS = Duration.ofSeconds(10).toNanos();
 
 	private final Peers peers;
 
@@ -43,7 +43,7 @@ final class StreamRelay {
 
 	private final MemoryBudget.Share memory;
 
-	private final SegmentBuffer retained;
+	private final SegmentBuffer retainedSegments;
 
 	private final Alarm alarm;
 
@@ -53,72 +53,72 @@ final class StreamRelay {
 	 */
 	private final long startMessage;
 
-	private final long started;
+	private final long startedAtNanos;
 
 	/** The member that is responsible for the retained segments. */
 	private Peer source;
 
-	private long heard;
+	private long lastPacketAtNanos;
 
-	private long due;
+	private long nextAttemptAtNanos;
 
-	private int attempts;
+	private int heartbeatRequests;
 
-	private @Nullable SendStream sending;
+	private @Nullable SendStream outgoingStream;
 
 	StreamRelay(Peers peers, ReceiveStream stream, long startMessage) {
 		this.peers = peers;
 		this.stream = stream;
 		this.memory = peers.memory.share(MemoryBudget.Use.TOPIC_RELAY);
-		this.retained = new SegmentBuffer(this.memory);
-		this.alarm = new Alarm(peers.runtime, this::check);
+		this.retainedSegments = new SegmentBuffer(this.memory);
+		this.alarm = new Alarm(peers.runtime, this::relayIfSourceIsSilent);
 		this.startMessage = startMessage;
-		this.started = peers.now();
+		this.startedAtNanos = peers.now();
 		this.source = stream.sender;
-		this.heard = this.started;
+		this.lastPacketAtNanos = this.startedAtNanos;
 	}
 
 	/** Retains a delivered segment. If memory is short, it replaces the oldest ones. */
-	void retain(Position position, byte[] payload, long created, int messages) {
-		if (!position.equals(this.retained.end())) {
-			stop();
-			this.retained.reset(position);
+	void retainSegment(Position position, byte[] payload, long created, int messages) {
+		if (!position.equals(this.retainedSegments.end())) {
+			stopRelaying();
+			this.retainedSegments.reset(position);
 		}
-		this.retained.add(payload, created, messages);
-		while (this.memory.used() > this.memory.limit() && !this.retained.isEmpty()) {
-			this.retained.removeBefore(this.retained.first().segment() + 1);
+		this.retainedSegments.add(payload, created, messages);
+		while (this.memory.used() > this.memory.limit() && !this.retainedSegments.isEmpty()) {
+			this.retainedSegments.removeBefore(this.retainedSegments.first().segment() + 1);
 		}
-		if (this.sending != null) {
-			this.sending.appended();
-			this.sending.schedule();
+		if (this.outgoingStream != null) {
+			this.outgoingStream.onSegmentsAppended();
+			this.outgoingStream.scheduleTransmit();
 		}
-		this.alarm.at(this.peers.now() + QUIET_NANOS);
+		this.alarm.fireNoLaterThan(this.peers.now() + SILENCE_TIMEOUT_NANOS);
 	}
 
-	void heard(Peer from, Range range) {
-		this.heard = this.peers.now();
-		boolean covers = range.end().segment() >= this.retained.end().segment();
+	void onPacket(Peer from, Range range) {
+		this.lastPacketAtNanos = this.peers.now();
+		boolean covers = range.end().segment() >= this.retainedSegments.end().segment();
 		if (from == this.stream.sender && covers) {
-			stop();
+			stopRelaying();
 		}
-		if (this.sending == null) {
-			this.retained.removeBefore(range.stable());
+		if (this.outgoingStream == null) {
+			this.retainedSegments.removeBefore(range.firstUnacknowledgedSegment());
 		}
 		if (covers) {
 			this.source = from;
-			delay(QUIET_NANOS);
+			postponeRelay(SILENCE_TIMEOUT_NANOS);
 		}
-		check();
+		relayIfSourceIsSilent();
 	}
 
-	void changed(Peer peer) {
-		if (peer == this.source && !this.retained.isEmpty()) {
+	void onPeerStatusChanged(Peer peer) {
+		if (peer == this.source && !this.retainedSegments.isEmpty()) {
 			// after a leave, the report that everything is stable is still on its way
-			delay(RETRY_NANOS);
-			check();
+			postponeRelay(RETRY_NANOS);
+			relayIfSourceIsSilent();
 		}
-		if (this.sending != null && !peer.status.isPresent()) {
-			this.sending.remove(peer);
+		if (this.outgoingStream != null && !peer.status.isPresent()) {
+			this.outgoingStream.removeReceiver(peer);
 		}
 	}
 
@@ -127,90 +127,98 @@ final class StreamRelay {
 	 * away, so that it can report its losses.
 	 * @param failed when that member was declared failed
 	 */
-	void reportEnd(Peer peer, long failed) {
-		boolean overlaps = failed - this.heard < ReceiveStream.EXPIRY_NANOS && peer.since - this.heard < 0;
-		if (overlaps && !this.stream.sender.status.isPresent() && this.sending == null
-				&& this.peers.now() - this.heard >= SETTLE_NANOS
-				&& this.peers.watches(this.peers.self, this.stream.id)) {
-			Position end = this.retained.end();
+	void sendStreamEnd(Peer peer, long failed) {
+		boolean overlaps = failed - this.lastPacketAtNanos < ReceiveStream.EXPIRY_NANOS
+				&& peer.knownSinceNanos - this.lastPacketAtNanos < 0;
+		if (overlaps && !this.stream.sender.status.isPresent() && this.outgoingStream == null
+				&& this.peers.now() - this.lastPacketAtNanos >= SETTLE_AFTER_PARTITION_NANOS
+				&& this.peers.isWatcher(this.peers.localId, this.stream.id)) {
+			Position end = this.retainedSegments.end();
 			// what a later arrival was meant to get is known only to the sender
-			Range range = new Range((peer.since - this.started < 0) ? this.startMessage : end.messages(), end, 0, end);
-			this.peers
-				.send(new Data(this.peers.route(peer, 0), this.stream.id, false, this.peers.nextStamp(), range, null));
+			Range range = new Range(
+					(peer.knownSinceNanos - this.startedAtNanos < 0) ? this.startMessage : end.messagesBefore(), end, 0,
+					end);
+			this.peers.send(new Data(this.peers.routeTo(peer, 0), this.stream.id, false,
+					this.peers.nextTimestampMicros(), range, null));
 		}
 	}
 
-	@Nullable SendStream sending() {
-		return this.sending;
+	@Nullable SendStream outgoingStream() {
+		return this.outgoingStream;
 	}
 
 	void close() {
-		stop();
-		this.retained.reset(this.retained.end());
+		stopRelaying();
+		this.retainedSegments.reset(this.retainedSegments.end());
 	}
 
-	private void delay(long nanos) {
-		this.attempts = 0;
-		this.due = this.peers.now() + nanos + this.peers.runtime.random().nextLong(QUIET_NANOS);
+	private void postponeRelay(long nanos) {
+		this.heartbeatRequests = 0;
+		this.nextAttemptAtNanos = this.peers.now() + nanos
+				+ this.peers.runtime.random().nextLong(SILENCE_TIMEOUT_NANOS);
 	}
 
-	private void check() {
+	private void relayIfSourceIsSilent() {
 		long now = this.peers.now();
-		if (now - this.heard >= ReceiveStream.EXPIRY_NANOS) {
+		if (now - this.lastPacketAtNanos >= ReceiveStream.EXPIRY_NANOS) {
 			close();
 		}
-		if (this.retained.isEmpty()) {
+		if (this.retainedSegments.isEmpty()) {
 			return;
 		}
-		this.alarm.at(this.heard + ReceiveStream.EXPIRY_NANOS);
+		this.alarm.fireNoLaterThan(this.lastPacketAtNanos + ReceiveStream.EXPIRY_NANOS);
 		boolean active = this.source.status != MemberStatus.ALIVE
-				|| this.peers.watches(this.peers.self, this.stream.id);
-		if (!active || this.sending != null) {
+				|| this.peers.isWatcher(this.peers.localId, this.stream.id);
+		if (!active || this.outgoingStream != null) {
 			return;
 		}
-		if (now - this.due >= 0 && (this.attempts == ATTEMPTS || !this.source.status.isPresent())) {
-			start();
+		if (now - this.nextAttemptAtNanos >= 0
+				&& (this.heartbeatRequests == MAX_HEARTBEAT_REQUESTS || !this.source.status.isPresent())) {
+			startRelaying();
 			return;
 		}
-		if (now - this.due >= 0) {
-			this.attempts++;
-			this.due = now + Math.max(RETRY_NANOS, this.source.probeTimeout());
-			this.stream.acknowledge(true);
+		if (now - this.nextAttemptAtNanos >= 0) {
+			this.heartbeatRequests++;
+			this.nextAttemptAtNanos = now + Math.max(RETRY_NANOS, this.source.probeTimeoutNanos());
+			this.stream.sendAck(true);
 		}
-		this.alarm.at(this.due);
+		this.alarm.fireNoLaterThan(this.nextAttemptAtNanos);
 	}
 
-	private void start() {
-		SendStream relay = new SendStream(this.peers, this.stream.id, this.retained, () -> {
+	private void startRelaying() {
+		SendStream relay = new SendStream(this.peers, this.stream.id, this.retainedSegments, () -> {
 		});
-		this.sending = relay;
+		this.outgoingStream = relay;
 		for (Peer peer : this.peers.all()) {
 			// The sender learned of a run at about the same time as this member.
-			Position first = this.retained.since(peer.since);
-			boolean meant = first.segment() < this.retained.end().segment();
+			Position first = this.retainedSegments.firstCreatedSince(peer.knownSinceNanos);
+			boolean meant = first.segment() < this.retainedSegments.end().segment();
 			if (meant && peer.status.isPresent() && !peer.name.equals(this.stream.sender.name)) {
-				relay.update(peer, (peer.since - this.started < 0 && first.equals(this.retained.first()))
-						? this.startMessage : first.messages(), first);
+				relay.updateReceiver(peer,
+						(peer.knownSinceNanos - this.startedAtNanos < 0 && first.equals(this.retainedSegments.first()))
+								? this.startMessage : first.messagesBefore(),
+						first);
 			}
 		}
-		awaitStable(relay);
+		closeWhenAcknowledged(relay);
 	}
 
-	private void awaitStable(SendStream relay) {
-		relay.whenStable(() -> {
-			if (this.sending == relay && relay.stable() < this.retained.end().segment()) {
-				awaitStable(relay);
+	private void closeWhenAcknowledged(SendStream relay) {
+		relay.whenAcknowledgedByAll(() -> {
+			if (this.outgoingStream == relay
+					&& relay.firstUnacknowledgedSegment() < this.retainedSegments.end().segment()) {
+				closeWhenAcknowledged(relay);
 			}
-			else if (this.sending == relay) {
+			else if (this.outgoingStream == relay) {
 				close();
 			}
 		});
 	}
 
-	private void stop() {
-		if (this.sending != null) {
-			this.sending.cancel();
-			this.sending = null;
+	private void stopRelaying() {
+		if (this.outgoingStream != null) {
+			this.outgoingStream.cancel();
+			this.outgoingStream = null;
 		}
 	}
 

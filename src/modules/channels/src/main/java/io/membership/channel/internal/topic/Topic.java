@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
  * topic does not delay another. Confined to the event loop.
  * <p>
  * While the sender and a receiver are members, the receiver gets each message once and in
- * order, or {@link Listener#lost} reports it. If the sender crashes, the receivers relay
- * its last messages to each other. A member that has not opened the topic discards its
- * messages.
+ * order, or {@link Listener#onMessagesLost} reports it. If the sender crashes, the
+ * receivers relay its last messages to each other. A member that has not opened the topic
+ * discards its messages.
  */
 public interface Topic {
 
@@ -79,7 +79,7 @@ public interface Topic {
 	/** Receives the messages of other members, on the event loop. */
 	interface Listener {
 
-		void message(Delivery message);
+		void onMessage(Delivery message);
 
 		/**
 		 * Called when messages can no longer be delivered, before the later messages of
@@ -87,7 +87,7 @@ public interface Topic {
 		 * @param sender the name of the sender
 		 * @param count the number of messages
 		 */
-		void lost(String sender, long count);
+		void onMessagesLost(String sender, long count);
 
 		/**
 		 * Returns whether the listener can take another message. While it cannot, it is

@@ -2,7 +2,7 @@ package io.membership.channel.internal.topic;
 
 import java.net.InetSocketAddress;
 
-import io.membership.internal.runtime.Backlog;
+import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.wire.Message;
 
 /**
@@ -20,12 +20,12 @@ public interface TopicNetwork {
 	 * Sends the alive message of the local member to a peer that may not know its run.
 	 * @param name the name of the peer
 	 */
-	void introduce(String name);
+	void sendAliveTo(String name);
 
 	/** Returns whether the other members are unable to reach the local member. */
-	boolean isUnreachable();
+	boolean isLocalMemberUnreachable();
 
 	/** Returns the counter of the messages that wait to be sent. Any thread. */
-	Backlog backlog();
+	BacklogCounter backlog();
 
 }

@@ -19,10 +19,10 @@ sealed interface TopicPacket {
 	long ACK_DELAY_NANOS = 5_000_000;
 
 	/** Maximum length of a topic's name in bytes. */
-	int MAX_TOPIC = 80;
+	int MAX_TOPIC_NAME_BYTES = 80;
 
 	/** Upper bound for a segment without its topic and payload, in bytes. */
-	int HEADER_BYTES = 128;
+	int MAX_HEADER_BYTES = 128;
 
 	/** Upper bound of all counts and times, which prevents overflow. */
 	long MAX_NUMBER = 1L << 53;
@@ -35,34 +35,36 @@ sealed interface TopicPacket {
 
 	static TopicPacket decode(Message.Extension message) throws WireException {
 		ByteReader in = new ByteReader(message.body(), 0);
-		Route route = new Route(in.number(), in.number(), in.number());
-		StreamId stream = new StreamId(in.number(), in.text(MAX_TOPIC), in.number());
+		Route route = new Route(in.varint(), in.varint(), in.varint());
+		StreamId stream = new StreamId(in.varint(), in.text(MAX_TOPIC_NAME_BYTES), in.varint());
 		boolean reply = (in.u8() & 1) != 0;
 		if (message.kind() == Message.Extension.Kind.STATUS) {
-			return new Status(route, stream, reply, number(in), number(in), in.number(), number(in));
+			return new Status(route, stream, reply, readBoundedNumber(in), readBoundedNumber(in), in.varint(),
+					readBoundedNumber(in));
 		}
-		long stamp = number(in);
-		Range range = new Range(number(in), position(in), number(in), position(in));
-		Segment segment = in.isAtEnd() ? null : new Segment(number(in), number(in), in.rest());
+		long stamp = readBoundedNumber(in);
+		Range range = new Range(readBoundedNumber(in), readPosition(in), readBoundedNumber(in), readPosition(in));
+		Segment segment = in.isAtEnd() ? null
+				: new Segment(readBoundedNumber(in), readBoundedNumber(in), in.readRemaining());
 		return new Data(route, stream, reply, stamp, range, segment);
 	}
 
-	private static ByteWriter header(Route route, StreamId stream, boolean reply) {
-		return new ByteWriter().number(route.from())
-			.number(route.to())
-			.number(route.via())
-			.number(stream.sender())
+	private static ByteWriter writeHeader(Route route, StreamId stream, boolean reply) {
+		return new ByteWriter().varint(route.from())
+			.varint(route.to())
+			.varint(route.via())
+			.varint(stream.sender())
 			.text(stream.topic())
-			.number(stream.nonce())
+			.varint(stream.nonce())
 			.u8(reply ? 1 : 0);
 	}
 
-	private static Position position(ByteReader in) throws WireException {
-		return new Position(number(in), number(in));
+	private static Position readPosition(ByteReader in) throws WireException {
+		return new Position(readBoundedNumber(in), readBoundedNumber(in));
 	}
 
-	private static long number(ByteReader in) throws WireException {
-		long number = in.number();
+	private static long readBoundedNumber(ByteReader in) throws WireException {
+		long number = in.varint();
 		if (number < 0 || number > MAX_NUMBER) {
 			throw new WireException(WireDrop.TOO_LARGE, "number " + Long.toUnsignedString(number) + " is out of range");
 		}
@@ -95,9 +97,9 @@ sealed interface TopicPacket {
 	 * The boundary before a segment.
 	 *
 	 * @param segment the number of the segment
-	 * @param messages the number of messages that begin before it
+	 * @param messagesBefore the number of messages that begin before it
 	 */
-	record Position(long segment, long messages) {
+	record Position(long segment, long messagesBefore) {
 
 		static final Position START = new Position(0, 0);
 
@@ -106,12 +108,13 @@ sealed interface TopicPacket {
 	/**
 	 * The part of a stream that concerns one receiver.
 	 *
-	 * @param start the number of the first message that is meant for the receiver
-	 * @param first the first segment that is meant for it and still available
-	 * @param stable all present members have acknowledged the segments before this one
+	 * @param startMessage the number of the first message that is meant for the receiver
+	 * @param firstAvailable the first segment that is meant for it and still available
+	 * @param firstUnacknowledgedSegment all present members have acknowledged the
+	 * segments before this one
 	 * @param end the position after the last segment
 	 */
-	record Range(long start, Position first, long stable, Position end) {
+	record Range(long startMessage, Position firstAvailable, long firstUnacknowledgedSegment, Position end) {
 	}
 
 	/**
@@ -129,25 +132,25 @@ sealed interface TopicPacket {
 	 *
 	 * @param route its ends
 	 * @param stream the stream
-	 * @param reply whether the receiver should send its status immediately
-	 * @param stamp the sender's clock in microseconds, which the status echoes
+	 * @param ackRequested whether the receiver should send its status immediately
+	 * @param timestampMicros the sender's clock in microseconds, which the status echoes
 	 * @param range the state of the stream
 	 * @param segment {@code null} in a heartbeat
 	 */
-	record Data(Route route, StreamId stream, boolean reply, long stamp, Range range,
+	record Data(Route route, StreamId stream, boolean ackRequested, long timestampMicros, Range range,
 			@Nullable Segment segment) implements TopicPacket {
 
 		@Override
 		public Message.Extension encode() {
-			ByteWriter out = header(this.route, this.stream, this.reply).number(this.stamp)
-				.number(this.range.start())
-				.number(this.range.first().segment())
-				.number(this.range.first().messages())
-				.number(this.range.stable())
-				.number(this.range.end().segment())
-				.number(this.range.end().messages());
+			ByteWriter out = writeHeader(this.route, this.stream, this.ackRequested).varint(this.timestampMicros)
+				.varint(this.range.startMessage())
+				.varint(this.range.firstAvailable().segment())
+				.varint(this.range.firstAvailable().messagesBefore())
+				.varint(this.range.firstUnacknowledgedSegment())
+				.varint(this.range.end().segment())
+				.varint(this.range.end().messagesBefore());
 			if (this.segment != null) {
-				out.number(this.segment.number()).number(this.segment.ageMillis()).raw(this.segment.payload());
+				out.varint(this.segment.number()).varint(this.segment.ageMillis()).raw(this.segment.payload());
 			}
 			return new Message.Extension(Message.Extension.Kind.SEGMENT, out.toByteArray());
 		}
@@ -159,23 +162,25 @@ sealed interface TopicPacket {
 	 *
 	 * @param route its ends
 	 * @param stream the stream
-	 * @param reply whether the receiver asks for a heartbeat
-	 * @param echo the stamp of the latest packet that arrived
-	 * @param next all segments before this one have been delivered or reported as lost
-	 * @param received bit {@code i} is set if segment {@code next + i} has arrived
-	 * @param messages the same progress in messages, which a slow listener advances
-	 * sooner
+	 * @param heartbeatRequested whether the receiver asks for a heartbeat
+	 * @param echoedTimestamp the stamp of the latest packet that arrived
+	 * @param nextSegment all segments before this one have been delivered or reported as
+	 * lost
+	 * @param selectiveAckBits bit {@code i} is set if segment {@code next + i} has
+	 * arrived
+	 * @param deliveredMessages the same progress in messages, which a slow listener
+	 * advances sooner
 	 */
-	record Status(Route route, StreamId stream, boolean reply, long echo, long next, long received,
-			long messages) implements TopicPacket {
+	record Status(Route route, StreamId stream, boolean heartbeatRequested, long echoedTimestamp, long nextSegment,
+			long selectiveAckBits, long deliveredMessages) implements TopicPacket {
 
 		@Override
 		public Message.Extension encode() {
 			return new Message.Extension(Message.Extension.Kind.STATUS,
-					header(this.route, this.stream, this.reply).number(this.echo)
-						.number(this.next)
-						.number(this.received)
-						.number(this.messages)
+					writeHeader(this.route, this.stream, this.heartbeatRequested).varint(this.echoedTimestamp)
+						.varint(this.nextSegment)
+						.varint(this.selectiveAckBits)
+						.varint(this.deliveredMessages)
 						.toByteArray());
 		}
 

@@ -13,7 +13,7 @@ import io.membership.channel.internal.topic.TopicPacket.Data;
 import io.membership.channel.internal.topic.TopicPacket.Route;
 import io.membership.channel.internal.topic.TopicPacket.Status;
 import io.membership.channel.internal.topic.TopicPacket.StreamId;
-import io.membership.internal.runtime.Backlog;
+import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.wire.Message;
@@ -34,21 +34,21 @@ public final class Topics {
 	 * Maximum number of streams of one run. Each topic has one, unless packets are
 	 * forged.
 	 */
-	private static final int MAX_STREAMS = 128;
+	private static final int MAX_STREAMS_PER_SENDER = 128;
 
-	private final long run;
+	private final long localRunId;
 
 	private final Peers peers;
 
 	private final Map<String, LocalTopic> topics = new LinkedHashMap<>();
 
 	/** The incoming streams of each run, least recently used first. */
-	private final Map<Long, Map<StreamId, ReceiveStream>> incoming = new LinkedHashMap<>();
+	private final Map<Long, Map<StreamId, ReceiveStream>> incomingStreamsBySender = new LinkedHashMap<>();
 
-	public Topics(String name, long run, NodeRuntime runtime, TopicNetwork network, MemoryBudget memory,
+	public Topics(String name, long localRunId, NodeRuntime runtime, TopicNetwork network, MemoryBudget memory,
 			TopicMetrics metrics) {
-		this.run = run;
-		this.peers = new Peers(Peer.idOf(name, run), runtime, network, memory, metrics);
+		this.localRunId = localRunId;
+		this.peers = new Peers(Peer.idOf(name, localRunId), runtime, network, memory, metrics);
 	}
 
 	/**
@@ -59,9 +59,10 @@ public final class Topics {
 	 * @throws IllegalStateException if the topic is open
 	 */
 	public Topic open(String name, Topic.Kind kind, Topic.Listener listener) {
-		if (name.length() > TopicPacket.MAX_TOPIC || !StandardCharsets.US_ASCII.newEncoder().canEncode(name)) {
+		if (name.length() > TopicPacket.MAX_TOPIC_NAME_BYTES
+				|| !StandardCharsets.US_ASCII.newEncoder().canEncode(name)) {
 			throw new IllegalArgumentException(
-					"Topic '" + name + "' must have at most " + TopicPacket.MAX_TOPIC + " ASCII characters");
+					"Topic '" + name + "' must have at most " + TopicPacket.MAX_TOPIC_NAME_BYTES + " ASCII characters");
 		}
 		LocalTopic topic = this.topics.computeIfAbsent(name, (key) -> new LocalTopic(this.peers, name, kind));
 		if (topic.listener != null) {
@@ -92,60 +93,60 @@ public final class Topics {
 	 * Logs and counts the messages that a present member has not acknowledged when this
 	 * one stops.
 	 */
-	public void stop() {
-		this.topics.values().forEach(LocalTopic::stop);
+	public void reportAbandonedMessages() {
+		this.topics.values().forEach(LocalTopic::reportAbandonedMessages);
 	}
 
 	/**
 	 * Applies a change of another member.
 	 * @param state its state; without a run, it is treated as unreachable
 	 */
-	public void update(Message.NodeState state, InetSocketAddress address, MemberStatus status) {
-		Peer known = this.peers.latest(state.name());
-		if (!state.hasRunId() || (state.extensions() & Message.Alive.CHANNELS) == 0) {
+	public void updatePeer(Message.NodeState state, InetSocketAddress address, MemberStatus status) {
+		Peer known = this.peers.latestRunOf(state.name());
+		if (!state.hasRunId() || (state.extensions() & Message.Alive.CAPABILITY_CHANNELS) == 0) {
 			if (known != null && known.status.isPresent()) {
-				change(known, MemberStatus.FAILED);
+				changePeerStatus(known, MemberStatus.FAILED);
 			}
 			return;
 		}
 		long id = Peer.idOf(state.name(), state.run());
 		if (known != null && known.id != id) {
-			change(known, MemberStatus.LEFT);
+			changePeerStatus(known, MemberStatus.LEFT);
 		}
 		if (status.isPresent() || (known != null && known.id == id)) {
 			Peer peer = this.peers.add(state.name(), id, address);
 			peer.address = address;
-			peer.older = state.run() < this.run;
-			change(peer, status);
+			peer.startedBeforeLocalMember = state.run() < this.localRunId;
+			changePeerStatus(peer, status);
 		}
 	}
 
-	private void change(Peer peer, MemberStatus status) {
+	private void changePeerStatus(Peer peer, MemberStatus status) {
 		if (peer.status == status) {
 			return;
 		}
 		if (peer.status == MemberStatus.FAILED && status.isPresent()) {
-			long failed = peer.changed;
-			this.peers.runtime.schedule(StreamRelay.SETTLE_NANOS,
-					() -> forEachRelay((relay) -> relay.reportEnd(peer, failed)));
+			long failed = peer.statusChangedAtNanos;
+			this.peers.runtime.schedule(StreamRelay.SETTLE_AFTER_PARTITION_NANOS,
+					() -> forEachRelay((relay) -> relay.sendStreamEnd(peer, failed)));
 		}
 		this.peers.setStatus(peer, status);
-		this.topics.values().forEach((topic) -> topic.update(peer));
+		this.topics.values().forEach((topic) -> topic.updateReceiver(peer));
 		if (status != MemberStatus.ALIVE) {
 			// listeners must not run while the member table changes
-			this.peers.runtime.execute(() -> lostContact(peer));
+			this.peers.runtime.execute(() -> onContactLost(peer));
 		}
 	}
 
-	private void lostContact(Peer peer) {
-		forEachRelay((relay) -> relay.changed(peer));
-		streamsOf(peer.id).values().forEach(ReceiveStream::advance);
-		Peer evicted = this.peers.evict();
+	private void onContactLost(Peer peer) {
+		forEachRelay((relay) -> relay.onPeerStatusChanged(peer));
+		streamsOf(peer.id).values().forEach(ReceiveStream::deliverAndAcknowledge);
+		Peer evicted = this.peers.evictLongestAbsent();
 		if (evicted != null) {
 			evicted.status = MemberStatus.LEFT;
-			this.topics.values().forEach((topic) -> topic.update(evicted));
+			this.topics.values().forEach((topic) -> topic.updateReceiver(evicted));
 			streamsOf(evicted.id).values().forEach(ReceiveStream::close);
-			this.incoming.remove(evicted.id);
+			this.incomingStreamsBySender.remove(evicted.id);
 		}
 	}
 
@@ -158,8 +159,8 @@ public final class Topics {
 		TopicPacket message = TopicPacket.decode(packet);
 		Route route = message.route();
 		Peer from = this.peers.get(route.from());
-		if (from != null && route.to() == this.peers.self) {
-			from.knowsUs = true;
+		if (from != null && route.to() == this.peers.localId) {
+			from.knowsLocalRun = true;
 			if (message instanceof Data data) {
 				receive(from, data);
 			}
@@ -167,7 +168,7 @@ public final class Topics {
 				receive(from, status);
 			}
 		}
-		else if (from != null && route.via() == this.peers.self) {
+		else if (from != null && route.via() == this.peers.localId) {
 			this.peers.send(message);
 		}
 	}
@@ -177,14 +178,14 @@ public final class Topics {
 		if (sender == null) {
 			return;
 		}
-		Map<StreamId, ReceiveStream> streams = this.incoming.computeIfAbsent(sender.id,
+		Map<StreamId, ReceiveStream> streams = this.incomingStreamsBySender.computeIfAbsent(sender.id,
 				(id) -> new LinkedHashMap<>(2, 0.75f, true));
 		ReceiveStream stream = streams.get(data.stream());
 		if (stream == null) {
-			if (streams.size() >= MAX_STREAMS) {
+			if (streams.size() >= MAX_STREAMS_PER_SENDER) {
 				ReceiveStream oldest = streams.values()
 					.stream()
-					.filter((each) -> !each.isEstablished())
+					.filter((each) -> !each.isFirstStreamOfKnownTopic())
 					.findFirst()
 					.orElse(streams.values().iterator().next());
 				streams.remove(oldest.id);
@@ -202,25 +203,26 @@ public final class Topics {
 	private void receive(Peer from, Status status) {
 		LocalTopic topic = this.topics.get(status.stream().topic());
 		ReceiveStream relayed = streamsOf(status.stream().sender()).get(status.stream());
-		SendStream stream = (topic != null) ? topic.streamOf(status.stream()) : null;
-		stream = (relayed != null) ? relayed.relay.sending() : stream;
+		SendStream stream = (topic != null) ? topic.findStream(status.stream()) : null;
+		stream = (relayed != null) ? relayed.relay.outgoingStream() : stream;
 		if (stream != null) {
 			stream.receive(from, status);
 		}
 	}
 
 	private Map<StreamId, ReceiveStream> streamsOf(long sender) {
-		return this.incoming.getOrDefault(sender, Map.of());
+		return this.incomingStreamsBySender.getOrDefault(sender, Map.of());
 	}
 
 	private void forEachRelay(Consumer<StreamRelay> action) {
-		this.incoming.values().forEach((streams) -> streams.values().forEach((stream) -> action.accept(stream.relay)));
+		this.incomingStreamsBySender.values()
+			.forEach((streams) -> streams.values().forEach((stream) -> action.accept(stream.relay)));
 	}
 
 	/**
 	 * Returns the counter of messages that wait before they enter a topic. Any thread.
 	 */
-	public Backlog backlog() {
+	public BacklogCounter backlog() {
 		return this.peers.network.backlog();
 	}
 

@@ -109,7 +109,7 @@ class TopicMetersTests {
 		WatchedSeries series = new WatchedSeries(
 				(what, condition) -> this.cluster.await(what, condition, Duration.ofMinutes(5)));
 		for (MeterDefinition meter : TopicMeters.DEFINITIONS) {
-			for (Tags tags : meter.series()) {
+			for (Tags tags : meter.tagCombinations()) {
 				series.add(meter.name(), tags.stream().map(Tag::getValue),
 						() -> value(this.sender, meter.name(), tags) + value(this.receiver, meter.name(), tags));
 			}

@@ -19,7 +19,7 @@ import io.membership.channel.internal.topic.TopicPacket.Segment;
 import io.membership.channel.internal.topic.TopicPacket.Status;
 import io.membership.channel.internal.topic.TopicPacket.StreamId;
 import io.membership.internal.SafeText;
-import io.membership.internal.runtime.Backlog;
+import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.TransportOptions;
@@ -104,7 +104,7 @@ class TopicFuzzTests {
 		World world = new World();
 		world.sendReal(2);
 		// many empty messages, and the beginning of a large one
-		byte[] payload = new ByteWriter().raw(new byte[10_000]).number(1 << 20).toByteArray();
+		byte[] payload = new ByteWriter().raw(new byte[10_000]).varint(1 << 20).toByteArray();
 		for (int nonce = 0; nonce < 1280; nonce++) {
 			world.forgeSegment(TOPIC, nonce, payload);
 		}
@@ -121,8 +121,9 @@ class TopicFuzzTests {
 				.encode();
 		}
 		Range range = new Range(number(draw), position(draw), number(draw), position(draw));
-		return new Data(route, stream, draw.bool(), number(draw), range, draw.orNull(
-				() -> new Segment(draw.bool() ? range.first().segment() : number(draw), number(draw), payload(draw))))
+		return new Data(route, stream, draw.bool(), number(draw), range,
+				draw.orNull(() -> new Segment(draw.bool() ? range.firstAvailable().segment() : number(draw),
+						number(draw), payload(draw))))
 			.encode();
 	}
 
@@ -130,7 +131,7 @@ class TopicFuzzTests {
 		ByteWriter out = new ByteWriter().bytes(new byte[draw.between(0, 3)]);
 		draw.list(3, () -> new byte[draw.between(0, 3)]).forEach(out::bytes);
 		if (draw.bool()) {
-			out.number(draw.oneOf(List.of(1, 4, 100_000, Topic.MAX_MESSAGE_BYTES, Integer.MAX_VALUE)));
+			out.varint(draw.oneOf(List.of(1, 4, 100_000, Topic.MAX_MESSAGE_BYTES, Integer.MAX_VALUE)));
 		}
 		return out.toByteArray();
 	}
@@ -260,8 +261,8 @@ class TopicFuzzTests {
 		void sees(Node other, MemberStatus status) {
 			if (other != this) {
 				Message.NodeState state = new Message.NodeState(other.name, null, 0, null, 1, 0, null,
-						Message.Alive.CHANNELS, 1, false);
-				this.world.runtime.execute(() -> this.broadcast.update(state, other.address, status));
+						Message.Alive.CAPABILITY_CHANNELS, 1, false);
+				this.world.runtime.execute(() -> this.broadcast.updatePeer(state, other.address, status));
 			}
 		}
 
@@ -275,13 +276,13 @@ class TopicFuzzTests {
 		}
 
 		@Override
-		public boolean isUnreachable() {
+		public boolean isLocalMemberUnreachable() {
 			return false;
 		}
 
 		@Override
-		public Backlog backlog() {
-			return new Backlog();
+		public BacklogCounter backlog() {
+			return new BacklogCounter();
 		}
 
 		@Override
@@ -297,18 +298,18 @@ class TopicFuzzTests {
 		}
 
 		@Override
-		public void introduce(String member) {
+		public void sendAliveTo(String member) {
 		}
 
 		@Override
-		public void message(Topic.Delivery message) {
+		public void onMessage(Topic.Delivery message) {
 			if (message.payload().length > 1 && message.payload()[0] == REAL) {
 				this.received.add((int) message.payload()[1]);
 			}
 		}
 
 		@Override
-		public void lost(String sender, long count) {
+		public void onMessagesLost(String sender, long count) {
 			this.lost += count;
 		}
 

@@ -65,13 +65,13 @@ class TopicPacketVectorTests {
 
 	@Test
 	void aPayloadHasAContinuationWholeMessagesAndAFirstFragment() throws WireException {
-		Reassembler.Content content = Reassembler.parse(PAYLOAD);
-		List<byte[]> parts = new ArrayList<>(content.messages());
+		Reassembler.Content content = Reassembler.parseSegment(PAYLOAD);
+		List<byte[]> parts = new ArrayList<>(content.wholeMessages());
 		parts.add(0, content.continuation());
-		parts.add(content.head());
+		parts.add(content.firstFragment());
 		assertThat(parts).map((part) -> new String(part, StandardCharsets.UTF_8))
 			.containsExactly("end", "one", "", "head");
-		assertThat(content.length()).isEqualTo(300);
+		assertThat(content.fragmentedMessageLength()).isEqualTo(300);
 	}
 
 }

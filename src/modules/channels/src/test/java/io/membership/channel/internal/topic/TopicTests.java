@@ -328,9 +328,9 @@ class TopicTests {
 		try (RecordedLog log = new RecordedLog(SendWindow.class.getName())) {
 			get(0).send(1, 3000);
 			this.cluster.advance(Duration.ofSeconds(25));
-			assertThat(log.at(Level.WARN)).isEmpty();
+			assertThat(log.messagesAt(Level.WARN)).isEmpty();
 			this.cluster.advance(Duration.ofMinutes(2));
-			assertThat(log.at(Level.WARN)).singleElement()
+			assertThat(log.messagesAt(Level.WARN)).singleElement()
 				.asString()
 				.contains("member-2 is alive", "topic test", "udp-buffer-size");
 		}
@@ -429,7 +429,7 @@ class TopicTests {
 		}
 
 		@Override
-		public void message(Topic.Delivery message) {
+		public void onMessage(Topic.Delivery message) {
 			int sender = TopicTests.this.cluster.members().indexOf(TopicTests.this.cluster.member(message.sender()));
 			List<byte[]> candidates = get(sender).sent;
 			int expected = (int) (from(sender).size() + this.lost);
@@ -441,7 +441,7 @@ class TopicTests {
 		}
 
 		@Override
-		public void lost(String sender, long count) {
+		public void onMessagesLost(String sender, long count) {
 			this.lost += count;
 		}
 

@@ -26,7 +26,7 @@ import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 @WebEndpoint(id = "clusterconsole", defaultAccess = Access.NONE)
 public final class ClusterConsoleEndpoint implements AopInfrastructureBean {
 
-	private static final String PREFIX = "cluster";
+	private static final String ENDPOINT_ID_PREFIX = "cluster";
 
 	private static final EndpointId ID = EndpointId.of("clusterconsole");
 
@@ -52,7 +52,7 @@ public final class ClusterConsoleEndpoint implements AopInfrastructureBean {
 			if (endpoint.getEndpointId().equals(ID)) {
 				path = endpoint.getRootPath();
 			}
-			else if (endpoint.getEndpointId().toString().startsWith(PREFIX)) {
+			else if (endpoint.getEndpointId().toString().startsWith(ENDPOINT_ID_PREFIX)) {
 				usable.put(endpoint.getEndpointId().toString(), EndpointDescriptor.of(endpoint));
 			}
 		}

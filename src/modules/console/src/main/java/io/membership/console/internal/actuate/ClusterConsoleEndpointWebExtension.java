@@ -5,8 +5,8 @@ import java.util.function.Supplier;
 
 import io.membership.console.internal.history.ClusterHistory;
 import io.membership.console.internal.history.HistoryEntry;
-import io.membership.console.internal.overview.Overviews;
-import io.membership.console.internal.overview.Overviews.Overview;
+import io.membership.console.internal.overview.OverviewProvider;
+import io.membership.console.internal.overview.OverviewProvider.Overview;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -26,16 +26,16 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 @EndpointWebExtension(endpoint = ClusterConsoleEndpoint.class)
 public final class ClusterConsoleEndpointWebExtension implements AopInfrastructureBean {
 
-	private final Overviews overviews;
+	private final OverviewProvider overviewProvider;
 
 	private final @Nullable ClusterHistory history;
 
 	private final Supplier<PathMappedEndpoints> endpoints;
 
 	/** The history is {@code null} if events are not recorded. */
-	public ClusterConsoleEndpointWebExtension(Overviews overviews, @Nullable ClusterHistory history,
+	public ClusterConsoleEndpointWebExtension(OverviewProvider overviewProvider, @Nullable ClusterHistory history,
 			Supplier<PathMappedEndpoints> endpoints) {
-		this.overviews = overviews;
+		this.overviewProvider = overviewProvider;
 		this.history = history;
 		this.endpoints = endpoints;
 	}
@@ -54,9 +54,9 @@ public final class ClusterConsoleEndpointWebExtension implements AopInfrastructu
 			return null;
 		}
 		if (part.equals("events") && this.history != null) {
-			return new EventsDescriptor(this.history.after((after != null) ? after : 0));
+			return new EventsDescriptor(this.history.entriesAfter((after != null) ? after : 0));
 		}
-		return part.equals("overview") ? this.overviews.get() : null;
+		return part.equals("overview") ? this.overviewProvider.get() : null;
 	}
 
 	/**

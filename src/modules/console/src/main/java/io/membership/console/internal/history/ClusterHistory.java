@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterHistory {
 
-	public static final int KEPT = 1000;
+	public static final int MAX_ENTRIES_PER_KIND = 1000;
 
 	/** Limits the number of connections that streams can hold open. */
 	static final int MAX_STREAMS = 50;
@@ -50,16 +50,16 @@ public final class ClusterHistory {
 			this.entries.put(this.nextId, new HistoryEntry(this.nextId, Instant.now(), kind, member, name, text));
 			Deque<Long> ids = this.idsByKind.computeIfAbsent(kind, (key) -> new ArrayDeque<>());
 			ids.addLast(this.nextId);
-			if (ids.size() > KEPT) {
+			if (ids.size() > MAX_ENTRIES_PER_KIND) {
 				this.entries.remove(ids.removeFirst());
 			}
 			this.nextId++;
 		}
-		this.streams.forEach(HistoryStream::proceed);
+		this.streams.forEach(HistoryStream::writePendingEntries);
 	}
 
 	/** Returns a copy of the entries after the given ID, oldest first. */
-	public synchronized List<HistoryEntry> after(long id) {
+	public synchronized List<HistoryEntry> entriesAfter(long id) {
 		return List.copyOf(this.entries.tailMap(id, false).values());
 	}
 
@@ -70,7 +70,7 @@ public final class ClusterHistory {
 	 * @return the stream, or {@code null} if too many are open or the application is
 	 * shutting down
 	 */
-	public synchronized @Nullable HistoryStream open(long after, HistoryStream.Output output) {
+	public synchronized @Nullable HistoryStream openStream(long after, HistoryStream.Output output) {
 		if (this.closed || this.streams.size() >= MAX_STREAMS) {
 			return null;
 		}
@@ -79,18 +79,18 @@ public final class ClusterHistory {
 		return stream;
 	}
 
-	synchronized @Nullable HistoryEntry next(long id) {
+	synchronized @Nullable HistoryEntry nextEntryAfter(long id) {
 		Map.Entry<Long, HistoryEntry> next = this.entries.higherEntry(id);
 		return (next != null) ? next.getValue() : null;
 	}
 
-	void remove(HistoryStream stream) {
+	void removeStream(HistoryStream stream) {
 		this.streams.remove(stream);
 	}
 
 	/** Writes a comment to each stream to detect disconnected clients. */
-	void keepAlive() {
-		this.streams.forEach(HistoryStream::keepAlive);
+	void sendKeepAlives() {
+		this.streams.forEach(HistoryStream::sendKeepAlive);
 	}
 
 	/** Closes all streams, which would otherwise delay a graceful shutdown. */

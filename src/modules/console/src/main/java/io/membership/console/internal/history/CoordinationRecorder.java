@@ -18,7 +18,7 @@ import org.springframework.context.ApplicationListener;
 public final class CoordinationRecorder
 		implements ApplicationListener<CoordinationApplicationEvent>, AopInfrastructureBean {
 
-	private static final int NAMES_SHOWN = 10;
+	private static final int MAX_NAMES_SHOWN = 10;
 
 	private final ClusterHistory history;
 
@@ -29,26 +29,30 @@ public final class CoordinationRecorder
 	@Override
 	public void onApplicationEvent(CoordinationApplicationEvent event) {
 		if (event instanceof QuorumRestoredEvent restored) {
-			this.history.add("quorum", null, null, describe(restored.getStatus()));
+			this.history.add("quorum", null, null, describeQuorum(restored.getStatus()));
 		}
 		else if (event instanceof QuorumLostEvent lost) {
-			this.history.add("quorum-lost", null, null, describe(lost.getStatus()));
+			this.history.add("quorum-lost", null, null, describeQuorum(lost.getStatus()));
 		}
 		else if (event instanceof ClusterSplitEvent split) {
-			this.history.add("split", null, null, "Lost at the same time: " + names(split.getMembers()));
+			this.history.add("split", null, null, "Lost at the same time: " + formatNames(split.getMembers()));
 		}
 		else if (event instanceof ClusterMergedEvent merged) {
-			this.history.add("merged", null, null, "Returned: " + names(merged.getMembers()));
+			this.history.add("merged", null, null, "Returned: " + formatNames(merged.getMembers()));
 		}
 	}
 
-	private static String describe(QuorumStatus status) {
+	private static String describeQuorum(QuorumStatus status) {
 		return status.answering() + " reachable, " + status.required() + " required";
 	}
 
-	private static String names(List<ClusterMember> members) {
-		String names = members.stream().limit(NAMES_SHOWN).map(ClusterMember::name).collect(Collectors.joining(", "));
-		return (members.size() > NAMES_SHOWN) ? names + " and " + (members.size() - NAMES_SHOWN) + " more" : names;
+	private static String formatNames(List<ClusterMember> members) {
+		String names = members.stream()
+			.limit(MAX_NAMES_SHOWN)
+			.map(ClusterMember::name)
+			.collect(Collectors.joining(", "));
+		return (members.size() > MAX_NAMES_SHOWN) ? names + " and " + (members.size() - MAX_NAMES_SHOWN) + " more"
+				: names;
 	}
 
 }

@@ -18,17 +18,18 @@ import org.jspecify.annotations.Nullable;
 public record HistoryEntry(long id, Instant time, String kind, @Nullable String member, @Nullable String name,
 		@Nullable String text) {
 
-	private static final int LONGEST = 500;
+	private static final int MAX_TEXT_LENGTH = 500;
 
 	/** Truncates the texts, so that the size of a history is bounded. */
 	public HistoryEntry {
-		member = shortened(member);
-		name = shortened(name);
-		text = shortened(text);
+		member = truncateText(member);
+		name = truncateText(name);
+		text = truncateText(text);
 	}
 
-	private static @Nullable String shortened(@Nullable String text) {
-		return (text == null || text.length() <= LONGEST) ? text : text.substring(0, LONGEST - 1) + "\u2026";
+	private static @Nullable String truncateText(@Nullable String text) {
+		return (text == null || text.length() <= MAX_TEXT_LENGTH) ? text
+				: text.substring(0, MAX_TEXT_LENGTH - 1) + "\u2026";
 	}
 
 }

@@ -32,7 +32,7 @@ public final class HistoryLifecycle
 
 	private final HistoryRecorder recorder;
 
-	private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor((task) -> {
+	private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor((task) -> {
 		Thread thread = new Thread(task, "cluster-history");
 		thread.setDaemon(true);
 		return thread;
@@ -42,8 +42,8 @@ public final class HistoryLifecycle
 	public HistoryLifecycle(ApplicationContext context, LocalNode node) {
 		this.context = context;
 		this.recorder = new HistoryRecorder(this.history, node, node.cluster().orElseThrow());
-		this.clock.scheduleWithFixedDelay(this::check, 1, 1, TimeUnit.SECONDS);
-		this.clock.scheduleWithFixedDelay(this.history::keepAlive, KEEP_ALIVE_SECONDS, KEEP_ALIVE_SECONDS,
+		this.scheduler.scheduleWithFixedDelay(this::pollForChanges, 1, 1, TimeUnit.SECONDS);
+		this.scheduler.scheduleWithFixedDelay(this.history::sendKeepAlives, KEEP_ALIVE_SECONDS, KEEP_ALIVE_SECONDS,
 				TimeUnit.SECONDS);
 	}
 
@@ -60,14 +60,14 @@ public final class HistoryLifecycle
 
 	@Override
 	public void destroy() {
-		this.clock.shutdownNow();
+		this.scheduler.shutdownNow();
 		this.recorder.close();
 		this.history.close();
 	}
 
-	private void check() {
+	private void pollForChanges() {
 		try {
-			this.recorder.check();
+			this.recorder.recordStallsAndKeyChanges();
 		}
 		catch (RuntimeException ex) {
 			logger.debug("Failed to record pauses and key changes in the event history", ex);

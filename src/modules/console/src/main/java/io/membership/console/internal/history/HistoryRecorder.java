@@ -24,49 +24,49 @@ final class HistoryRecorder {
 
 	private final Subscription subscription;
 
-	private long stalls;
+	private long lastStallCount;
 
-	private @Nullable String key;
+	private @Nullable String lastKeyFingerprint;
 
 	HistoryRecorder(ClusterHistory history, LocalNode node, Cluster cluster) {
 		this.history = history;
 		this.node = node;
-		this.key = primaryKey();
-		this.subscription = cluster.subscribe(this::record);
+		this.lastKeyFingerprint = primaryKeyFingerprint();
+		this.subscription = cluster.subscribe(this::recordEvent);
 	}
 
 	/** Polls for changes that raise no event: local pauses and a new primary key. */
-	void check() {
+	void recordStallsAndKeyChanges() {
 		MemberlistMetrics metrics = this.node.memberlist().metrics();
 		long count = metrics.count(Counter.STALLS);
-		if (count > this.stalls) {
+		if (count > this.lastStallCount) {
 			this.history.add("stalled", this.node.memberlist().config().name(), null,
 					"This member was stalled for " + Duration.ofNanos(metrics.lastStallNanos()).toMillis() + " ms");
 		}
-		this.stalls = count;
-		String fingerprint = primaryKey();
-		if (fingerprint != null && !fingerprint.equals(this.key)) {
+		this.lastStallCount = count;
+		String fingerprint = primaryKeyFingerprint();
+		if (fingerprint != null && !fingerprint.equals(this.lastKeyFingerprint)) {
 			this.history.add("key", this.node.memberlist().config().name(), null,
 					"This member encrypts with the key " + fingerprint);
 		}
-		this.key = fingerprint;
+		this.lastKeyFingerprint = fingerprint;
 	}
 
 	void close() {
 		this.subscription.close();
 	}
 
-	private @Nullable String primaryKey() {
+	private @Nullable String primaryKeyFingerprint() {
 		byte[] primary = this.node.memberlist().keyring().primary();
 		return (primary != null) ? Keyring.fingerprint(primary) : null;
 	}
 
-	private void record(SerfEvent event) {
+	private void recordEvent(SerfEvent event) {
 		if (event instanceof SerfEvent.MembersChanged change) {
-			change.members().forEach((member) -> add(kind(change, member), member));
+			change.members().forEach((member) -> addMemberEntry(entryKindOf(change, member), member));
 		}
 		else if (event instanceof SerfEvent.User user) {
-			this.history.add("event", null, user.name(), text(user.payload()));
+			this.history.add("event", null, user.name(), decodePayload(user.payload()));
 		}
 		else if (event instanceof SerfEvent.Query query) {
 			// the argument of a query is business data
@@ -79,11 +79,11 @@ final class HistoryRecorder {
 		}
 	}
 
-	private void add(String kind, ClusterMember member) {
+	private void addMemberEntry(String kind, ClusterMember member) {
 		this.history.add(kind, member.name(), null, Addresses.format(member.address()));
 	}
 
-	private static String kind(SerfEvent.MembersChanged change, ClusterMember member) {
+	private static String entryKindOf(SerfEvent.MembersChanged change, ClusterMember member) {
 		return switch (change.type()) {
 			case JOINED -> "joined";
 			case UPDATED -> (change.statusOnly() && member.status() == MemberStatus.LEAVING) ? "leaving" : "updated";
@@ -95,7 +95,7 @@ final class HistoryRecorder {
 		};
 	}
 
-	private static @Nullable String text(byte[] payload) {
+	private static @Nullable String decodePayload(byte[] payload) {
 		return (payload.length > 0) ? new String(payload, StandardCharsets.UTF_8) : null;
 	}
 

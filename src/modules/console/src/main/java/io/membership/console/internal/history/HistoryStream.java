@@ -12,27 +12,27 @@ import tools.jackson.databind.json.JsonMapper;
 public final class HistoryStream {
 
 	/** Sets the browser's reconnection delay, in milliseconds. */
-	private static final String START = "retry: 2000\n\n";
+	private static final String RETRY_DIRECTIVE = "retry: 2000\n\n";
 
-	private static final String COMMENT = ":\n\n";
+	private static final String KEEP_ALIVE_COMMENT = ":\n\n";
 
 	private final ClusterHistory history;
 
 	private final Output output;
 
-	private long position;
+	private long lastSentId;
 
-	private boolean started;
+	private boolean retryDirectiveSent;
 
 	private boolean writing;
 
-	private boolean waiting;
+	private boolean blockedAtLastKeepAlive;
 
 	private boolean closed;
 
-	HistoryStream(ClusterHistory history, long position, Output output) {
+	HistoryStream(ClusterHistory history, long lastSentId, Output output) {
 		this.history = history;
-		this.position = position;
+		this.lastSentId = lastSentId;
 		this.output = output;
 	}
 
@@ -42,7 +42,7 @@ public final class HistoryStream {
 		/**
 		 * Returns whether the client can accept more data.
 		 * @return whether to write; after returning {@code false}, the output must call
-		 * {@link HistoryStream#proceed} when it becomes ready
+		 * {@link HistoryStream#writePendingEntries} when it becomes ready
 		 */
 		boolean isReady();
 
@@ -59,14 +59,14 @@ public final class HistoryStream {
 	}
 
 	/** Writes as many entries as the client can accept. */
-	public synchronized void proceed() {
+	public synchronized void writePendingEntries() {
 		if (this.writing) {
 			// reentrant call from the output; the outer call continues writing
 			return;
 		}
 		this.writing = true;
 		try {
-			write();
+			writeWhileReady();
 		}
 		catch (IOException | RuntimeException ex) {
 			close();
@@ -76,19 +76,19 @@ public final class HistoryStream {
 		}
 	}
 
-	private void write() throws IOException {
+	private void writeWhileReady() throws IOException {
 		while (!this.closed && this.output.isReady()) {
-			this.waiting = false;
-			if (!this.started) {
-				this.started = true;
-				this.output.write(START);
+			this.blockedAtLastKeepAlive = false;
+			if (!this.retryDirectiveSent) {
+				this.retryDirectiveSent = true;
+				this.output.write(RETRY_DIRECTIVE);
 				continue;
 			}
-			HistoryEntry entry = this.history.next(this.position);
+			HistoryEntry entry = this.history.nextEntryAfter(this.lastSentId);
 			if (entry == null) {
 				return;
 			}
-			this.position = entry.id();
+			this.lastSentId = entry.id();
 			this.output
 				.write("id: " + entry.id() + "\ndata: " + JsonMapper.shared().writeValueAsString(entry) + "\n\n");
 		}
@@ -98,20 +98,20 @@ public final class HistoryStream {
 	 * Sends a keep-alive, or closes the stream if it has been blocked since the last
 	 * call.
 	 */
-	synchronized void keepAlive() {
+	synchronized void sendKeepAlive() {
 		try {
 			if (this.closed) {
 				return;
 			}
 			if (this.output.isReady()) {
-				this.waiting = false;
-				this.output.write(COMMENT);
+				this.blockedAtLastKeepAlive = false;
+				this.output.write(KEEP_ALIVE_COMMENT);
 			}
-			else if (this.waiting) {
+			else if (this.blockedAtLastKeepAlive) {
 				close();
 			}
 			else {
-				this.waiting = true;
+				this.blockedAtLastKeepAlive = true;
 			}
 		}
 		catch (IOException | RuntimeException ex) {
@@ -123,7 +123,7 @@ public final class HistoryStream {
 	public synchronized void close() {
 		if (!this.closed) {
 			this.closed = true;
-			this.history.remove(this);
+			this.history.removeStream(this);
 			this.output.close();
 		}
 	}

@@ -35,28 +35,28 @@ final class AgreementCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(AgreementCheck.class);
 
-	private static final Duration INTERVAL = Duration.ofSeconds(5);
+	private static final Duration QUERY_INTERVAL = Duration.ofSeconds(5);
 
 	/** Lists differ briefly after every change, and a single answer may be lost. */
-	private static final Duration TOLERANCE = Duration.ofSeconds(10);
+	private static final Duration DEVIATION_GRACE_PERIOD = Duration.ofSeconds(10);
 
 	/** Older results are discarded as outdated. */
-	private static final Duration EXPIRY = Duration.ofSeconds(30);
+	private static final Duration MAX_RESULT_AGE = Duration.ofSeconds(30);
 
 	private final InternalCluster cluster;
 
 	/** Since when each member has differed or been silent in every comparison. */
-	private Map<String, Long> deviating = Map.of();
+	private Map<String, Long> deviatingSinceNanos = Map.of();
 
-	private @Nullable Agreement latest;
+	private @Nullable Agreement latestResult;
 
-	private long startedAt;
+	private long queryStartNanos;
 
-	private long endedAt;
+	private long queryEndNanos;
 
-	private boolean started;
+	private boolean everQueried;
 
-	private boolean running;
+	private boolean queryInProgress;
 
 	AgreementCheck(Cluster cluster) {
 		this.cluster = InternalCluster.of(cluster);
@@ -66,25 +66,25 @@ final class AgreementCheck {
 	 * Returns the latest result without waiting, and starts a comparison if one is due.
 	 * @return the result, or {@code null} if there is no recent one
 	 */
-	synchronized @Nullable Agreement read() {
+	synchronized @Nullable Agreement getLatestAndRefresh() {
 		if (!this.cluster.isActive()) {
 			return null;
 		}
 		long now = this.cluster.runtime().nanoTime();
-		if (!this.running && now - this.endedAt > EXPIRY.toNanos()) {
-			this.latest = null;
-			this.deviating = Map.of();
+		if (!this.queryInProgress && now - this.queryEndNanos > MAX_RESULT_AGE.toNanos()) {
+			this.latestResult = null;
+			this.deviatingSinceNanos = Map.of();
 		}
-		if (!this.running && (!this.started || now - this.startedAt >= INTERVAL.toNanos())) {
-			this.started = true;
-			this.running = true;
-			this.startedAt = now;
-			ask();
+		if (!this.queryInProgress && (!this.everQueried || now - this.queryStartNanos >= QUERY_INTERVAL.toNanos())) {
+			this.everQueried = true;
+			this.queryInProgress = true;
+			this.queryStartNanos = now;
+			queryMemberLists();
 		}
-		return this.latest;
+		return this.latestResult;
 	}
 
-	private void ask() {
+	private void queryMemberLists() {
 		Set<String> missing = ConcurrentHashMap.newKeySet();
 		this.cluster.allMembers()
 			.stream()
@@ -102,28 +102,28 @@ final class AgreementCheck {
 
 		});
 		complete.thenRun(query::cancel);
-		query.result().whenComplete(this::ended);
+		query.result().whenComplete(this::onQueryCompleted);
 	}
 
-	private synchronized void ended(@Nullable QueryResult result, @Nullable Throwable failure) {
-		this.running = false;
-		this.latest = null;
+	private synchronized void onQueryCompleted(@Nullable QueryResult result, @Nullable Throwable failure) {
+		this.queryInProgress = false;
+		this.latestResult = null;
 		if (result == null) {
 			logger.warn("Failed to ask the members for their member lists", failure);
 		}
 		else if (this.cluster.isActive()) {
-			this.endedAt = this.cluster.runtime().nanoTime();
-			this.latest = compare(result, this.cluster.runtime().wallClock());
+			this.queryEndNanos = this.cluster.runtime().nanoTime();
+			this.latestResult = compareMemberLists(result, this.cluster.runtime().wallClock());
 		}
 	}
 
-	private Agreement compare(QueryResult result, Instant now) {
+	private Agreement compareMemberLists(QueryResult result, Instant now) {
 		List<ClusterMember> present = this.cluster.allMembers().stream().filter(ClusterMember::isPresent).toList();
 		Map<String, ViewReport> reports = new HashMap<>();
 		result.answers()
 			.forEach((answer) -> ViewReport.decode(answer.payload()).ifPresent((it) -> reports.put(answer.from(), it)));
 		Set<String> acknowledged = new HashSet<>(result.acks());
-		ViewReport common = mostCommon(present, reports);
+		ViewReport common = mostCommonReport(present, reports);
 		Map<String, Long> stillDeviating = new HashMap<>();
 		List<Agreement.View> views = new ArrayList<>();
 		for (ClusterMember member : present) {
@@ -133,26 +133,26 @@ final class AgreementCheck {
 			if (report != null && report.hash() == common.hash()) {
 				state = "agrees";
 			}
-			else if (report == null && acknowledged.contains(name) && !MemberDetails.of(member).channels()) {
+			else if (report == null && acknowledged.contains(name) && !MemberDetails.of(member).supportsChannels()) {
 				state = "unsupported";
 			}
 			else {
-				long since = this.deviating.getOrDefault(name, this.endedAt);
+				long since = this.deviatingSinceNanos.getOrDefault(name, this.queryEndNanos);
 				stillDeviating.put(name, since);
 				String lasting = (report != null) ? "differs" : "silent";
-				state = (this.endedAt - since >= TOLERANCE.toNanos()) ? lasting : "pending";
+				state = (this.queryEndNanos - since >= DEVIATION_GRACE_PERIOD.toNanos()) ? lasting : "pending";
 			}
 			views.add((report != null)
 					? new Agreement.View(name, state, HexFormat.of().toHexDigits(report.hash()), report.members(),
 							ConsoleLocation.toUrl(report.console(), member.address().getAddress()))
 					: new Agreement.View(name, state, null, null, null));
 		}
-		this.deviating = stillDeviating;
+		this.deviatingSinceNanos = stillDeviating;
 		return new Agreement(now, common.members(), List.copyOf(views));
 	}
 
 	/** The local member breaks a tie. Answers of unknown peers do not count. */
-	private ViewReport mostCommon(List<ClusterMember> present, Map<String, ViewReport> reports) {
+	private ViewReport mostCommonReport(List<ClusterMember> present, Map<String, ViewReport> reports) {
 		ViewReport own = reports.getOrDefault(this.cluster.name(), ViewReport.of(present, ""));
 		List<ViewReport> known = new ArrayList<>();
 		Map<Long, Integer> votes = new HashMap<>();

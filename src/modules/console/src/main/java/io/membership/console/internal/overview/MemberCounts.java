@@ -16,7 +16,7 @@ public final class MemberCounts {
 
 	private final Deque<Sample> samples = new ArrayDeque<>();
 
-	synchronized void record(Instant now, int alive, int failed) {
+	synchronized void recordSample(Instant now, int alive, int failed) {
 		Sample last = this.samples.peekLast();
 		if (last == null || last.alive() != alive || last.failed() != failed) {
 			long second = now.getEpochSecond();

@@ -18,7 +18,7 @@ record ConsoleFile(Map<String, String> headers, byte[] body) {
 	 * page already inserts names and payloads from the network as text; this policy is a
 	 * second line of defense.
 	 */
-	private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
+	private static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
 			+ "img-src 'self' data:; form-action 'none'; base-uri 'none'; frame-ancestors 'none'; "
 			+ "require-trusted-types-for 'script'; trusted-types 'none'";
 
@@ -26,7 +26,7 @@ record ConsoleFile(Map<String, String> headers, byte[] body) {
 		Map<String, String> headers = new LinkedHashMap<>();
 		headers.put("Content-Type", type);
 		headers.put("Cache-Control", caching);
-		headers.put("Content-Security-Policy", POLICY);
+		headers.put("Content-Security-Policy", CONTENT_SECURITY_POLICY);
 		headers.put("X-Content-Type-Options", "nosniff");
 		headers.put("X-Frame-Options", "DENY");
 		headers.put("Referrer-Policy", "no-referrer");
@@ -35,7 +35,7 @@ record ConsoleFile(Map<String, String> headers, byte[] body) {
 	}
 
 	/** Returns whether an {@code If-None-Match} header matches this version. */
-	boolean isKnown(@Nullable String ifNoneMatch) {
+	boolean matchesETag(@Nullable String ifNoneMatch) {
 		String etag = this.headers.get("ETag");
 		return ifNoneMatch != null && etag != null && ifNoneMatch.contains(etag);
 	}

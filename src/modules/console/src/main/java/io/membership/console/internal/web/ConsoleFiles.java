@@ -18,21 +18,21 @@ import org.springframework.web.util.HtmlUtils;
 final class ConsoleFiles {
 
 	/** Restricts lookups, so that a request cannot read other class path resources. */
-	private static final Pattern NAME = Pattern.compile("[a-z-]{1,40}\\.(css|js|svg)");
+	private static final Pattern ALLOWED_FILE_NAME = Pattern.compile("[a-z-]{1,40}\\.(css|js|svg)");
 
-	private static final Map<String, String> TYPES = Map.of("css", "text/css;charset=UTF-8", "js",
+	private static final Map<String, String> CONTENT_TYPES_BY_EXTENSION = Map.of("css", "text/css;charset=UTF-8", "js",
 			"text/javascript;charset=UTF-8", "svg", "image/svg+xml");
 
-	private static final String TOKEN = "<!-- token -->";
+	private static final String CSRF_TOKEN_PLACEHOLDER = "<!-- token -->";
 
-	private final Map<String, ConsoleFile> files = new ConcurrentHashMap<>();
+	private final Map<String, ConsoleFile> cachedFiles = new ConcurrentHashMap<>();
 
 	/**
 	 * Returns the page.
 	 * @param token the CSRF token, or {@code null} without Spring Security
 	 */
-	ConsoleFile page(@Nullable CsrfHeader token) {
-		byte[] page = read("index.html");
+	ConsoleFile renderIndexPage(@Nullable CsrfHeader token) {
+		byte[] page = readResource("index.html");
 		if (page == null) {
 			throw new IllegalStateException("The console's index.html is missing from the class path");
 		}
@@ -40,7 +40,7 @@ final class ConsoleFiles {
 				? "<meta name=\"_csrf\" content=\"" + HtmlUtils.htmlEscape(token.token())
 						+ "\">\n  <meta name=\"_csrf_header\" content=\"" + HtmlUtils.htmlEscape(token.header()) + "\">"
 				: "";
-		String html = new String(page, StandardCharsets.UTF_8).replace(TOKEN, meta);
+		String html = new String(page, StandardCharsets.UTF_8).replace(CSRF_TOKEN_PLACEHOLDER, meta);
 		return ConsoleFile.of("text/html;charset=UTF-8", "no-store", html.getBytes(StandardCharsets.UTF_8));
 	}
 
@@ -51,21 +51,22 @@ final class ConsoleFiles {
 	 * @return the file, or {@code null} if there is none
 	 */
 	@Nullable ConsoleFile find(String name) {
-		Matcher matcher = NAME.matcher(name);
+		Matcher matcher = ALLOWED_FILE_NAME.matcher(name);
 		if (!matcher.matches()) {
 			return null;
 		}
-		ConsoleFile known = this.files.get(name);
+		ConsoleFile known = this.cachedFiles.get(name);
 		if (known != null) {
 			return known;
 		}
-		byte[] body = read(name);
+		byte[] body = readResource(name);
 		if (body == null) {
 			return null;
 		}
-		ConsoleFile file = ConsoleFile.of(TYPES.getOrDefault(matcher.group(1), ""), "no-cache", body);
+		ConsoleFile file = ConsoleFile.of(CONTENT_TYPES_BY_EXTENSION.getOrDefault(matcher.group(1), ""), "no-cache",
+				body);
 		file.headers().put("ETag", "\"" + DigestUtils.md5DigestAsHex(body) + "\"");
-		this.files.put(name, file);
+		this.cachedFiles.put(name, file);
 		return file;
 	}
 
@@ -74,11 +75,11 @@ final class ConsoleFiles {
 	 * relative links require. The target is relative, because a reverse proxy may have
 	 * rewritten the host.
 	 */
-	static String withSlash(String path) {
+	static String trailingSlashRedirect(String path) {
 		return path.substring(path.lastIndexOf('/') + 1) + "/";
 	}
 
-	private static byte @Nullable [] read(String name) {
+	private static byte @Nullable [] readResource(String name) {
 		try (InputStream content = ConsoleFiles.class.getResourceAsStream(name)) {
 			return (content != null) ? content.readAllBytes() : null;
 		}

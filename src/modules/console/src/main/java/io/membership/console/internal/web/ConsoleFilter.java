@@ -22,8 +22,8 @@ import org.springframework.util.ClassUtils;
  */
 public final class ConsoleFilter implements Filter, AopInfrastructureBean {
 
-	private static final boolean SECURITY = ClassUtils.isPresent("org.springframework.security.web.csrf.CsrfToken",
-			ConsoleFilter.class.getClassLoader());
+	private static final boolean SPRING_SECURITY_PRESENT = ClassUtils
+		.isPresent("org.springframework.security.web.csrf.CsrfToken", ConsoleFilter.class.getClassLoader());
 
 	private final ConsoleFiles files = new ConsoleFiles();
 
@@ -36,29 +36,31 @@ public final class ConsoleFilter implements Filter, AopInfrastructureBean {
 	@Override
 	public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
 			throws IOException, ServletException {
-		String rest = ServletRequests.rest(request, this.path);
-		if (rest == null || !answer((HttpServletRequest) request, (HttpServletResponse) response, rest)) {
+		String rest = ServletRequests.pathWithinEndpoint(request, this.path);
+		if (rest == null || !tryServeConsole((HttpServletRequest) request, (HttpServletResponse) response, rest)) {
 			chain.doFilter(request, response);
 		}
 	}
 
-	private boolean answer(HttpServletRequest request, HttpServletResponse response, String rest) throws IOException {
+	private boolean tryServeConsole(HttpServletRequest request, HttpServletResponse response, String rest)
+			throws IOException {
 		if (rest.isEmpty()) {
-			if (!ServletRequests.accepts(request, "text/html")) {
+			if (!ServletRequests.acceptsMediaType(request, "text/html")) {
 				return false;
 			}
 			response.setStatus(HttpServletResponse.SC_FOUND);
-			response.setHeader("Location", ConsoleFiles.withSlash(request.getRequestURI()));
+			response.setHeader("Location", ConsoleFiles.trailingSlashRedirect(request.getRequestURI()));
 			response.setHeader("Cache-Control", "no-store");
 			return true;
 		}
-		ConsoleFile file = rest.equals("/") ? this.files.page(SECURITY ? Csrf.header(request) : null)
+		ConsoleFile file = rest.equals("/")
+				? this.files.renderIndexPage(SPRING_SECURITY_PRESENT ? Csrf.header(request) : null)
 				: this.files.find(rest.substring(1));
 		if (file == null) {
 			return false;
 		}
 		file.headers().forEach(response::setHeader);
-		if (file.isKnown(request.getHeader("If-None-Match"))) {
+		if (file.matchesETag(request.getHeader("If-None-Match"))) {
 			response.setStatus(HttpServletResponse.SC_NOT_MODIFIED);
 			return true;
 		}

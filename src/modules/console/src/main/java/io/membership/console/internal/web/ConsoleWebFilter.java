@@ -17,7 +17,7 @@ import org.springframework.web.server.WebFilterChain;
 /** WebFlux counterpart of {@link ConsoleFilter}. */
 public final class ConsoleWebFilter implements WebFilter, AopInfrastructureBean {
 
-	private static final boolean SECURITY = ClassUtils
+	private static final boolean SPRING_SECURITY_PRESENT = ClassUtils
 		.isPresent("org.springframework.security.web.server.csrf.CsrfToken", ConsoleWebFilter.class.getClassLoader());
 
 	private final ConsoleFiles files = new ConsoleFiles();
@@ -31,33 +31,35 @@ public final class ConsoleWebFilter implements WebFilter, AopInfrastructureBean 
 	@Override
 	public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
 		ServerHttpRequest request = exchange.getRequest();
-		String rest = ExchangeRequests.rest(request, this.path);
+		String rest = ExchangeRequests.pathWithinEndpoint(request, this.path);
 		if (rest == null) {
 			return chain.filter(exchange);
 		}
 		if (rest.isEmpty()) {
-			if (!ExchangeRequests.accepts(request, "text/html")) {
+			if (!ExchangeRequests.acceptsMediaType(request, "text/html")) {
 				return chain.filter(exchange);
 			}
 			ServerHttpResponse response = exchange.getResponse();
 			response.setStatusCode(HttpStatus.FOUND);
-			response.getHeaders().setLocation(URI.create(ConsoleFiles.withSlash(request.getURI().getRawPath())));
+			response.getHeaders()
+				.setLocation(URI.create(ConsoleFiles.trailingSlashRedirect(request.getURI().getRawPath())));
 			response.getHeaders().set("Cache-Control", "no-store");
 			return response.setComplete();
 		}
 		if (rest.equals("/")) {
-			return (SECURITY ? Csrf.header(exchange) : Mono.<CsrfHeader>empty()).map(this.files::page)
-				.switchIfEmpty(Mono.fromSupplier(() -> this.files.page(null)))
-				.flatMap((page) -> write(exchange, page));
+			return (SPRING_SECURITY_PRESENT ? Csrf.header(exchange) : Mono.<CsrfHeader>empty())
+				.map(this.files::renderIndexPage)
+				.switchIfEmpty(Mono.fromSupplier(() -> this.files.renderIndexPage(null)))
+				.flatMap((page) -> writeResponse(exchange, page));
 		}
 		ConsoleFile file = this.files.find(rest.substring(1));
-		return (file != null) ? write(exchange, file) : chain.filter(exchange);
+		return (file != null) ? writeResponse(exchange, file) : chain.filter(exchange);
 	}
 
-	private static Mono<Void> write(ServerWebExchange exchange, ConsoleFile file) {
+	private static Mono<Void> writeResponse(ServerWebExchange exchange, ConsoleFile file) {
 		ServerHttpResponse response = exchange.getResponse();
 		file.headers().forEach(response.getHeaders()::set);
-		if (file.isKnown(exchange.getRequest().getHeaders().getFirst("If-None-Match"))) {
+		if (file.matchesETag(exchange.getRequest().getHeaders().getFirst("If-None-Match"))) {
 			response.setStatusCode(HttpStatus.NOT_MODIFIED);
 			return response.setComplete();
 		}

@@ -17,13 +17,13 @@ public final class EndpointPath {
 
 	private final Supplier<PathMappedEndpoints> endpoints;
 
-	private final String prefix;
+	private final String servletPrefix;
 
-	private volatile @Nullable String path;
+	private volatile @Nullable String resolvedPath;
 
 	/** The prefix is the path of the dispatcher servlet, or empty if there is none. */
-	public EndpointPath(String prefix, String endpoint, Supplier<PathMappedEndpoints> endpoints) {
-		this.prefix = prefix;
+	public EndpointPath(String servletPrefix, String endpoint, Supplier<PathMappedEndpoints> endpoints) {
+		this.servletPrefix = servletPrefix;
 		this.endpoint = EndpointId.of(endpoint);
 		this.endpoints = endpoints;
 	}
@@ -34,12 +34,12 @@ public final class EndpointPath {
 	 * @return the remainder, which is empty or starts with a slash, or {@code null} if
 	 * the request is not for this endpoint or the endpoint is not exposed
 	 */
-	@Nullable String rest(String request) {
-		String known = this.path;
+	@Nullable String pathWithinEndpoint(String request) {
+		String known = this.resolvedPath;
 		if (known == null) {
 			known = this.endpoints.get().getPath(this.endpoint);
-			known = (known != null) ? this.prefix + known : "";
-			this.path = known;
+			known = (known != null) ? this.servletPrefix + known : "";
+			this.resolvedPath = known;
 		}
 		if (known.isEmpty() || !request.startsWith(known)) {
 			return null;

@@ -41,66 +41,67 @@ public final class EventStreamFilter implements Filter, AopInfrastructureBean {
 	@Override
 	public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
 			throws IOException, ServletException {
-		String rest = ServletRequests.rest(request, this.path);
+		String rest = ServletRequests.pathWithinEndpoint(request, this.path);
 		if (!EventStreams.PATH.equals(rest) || !(request instanceof HttpServletRequest http)
-				|| !ServletRequests.accepts(http, EventStreams.TYPE)) {
+				|| !ServletRequests.acceptsMediaType(http, EventStreams.MEDIA_TYPE)) {
 			chain.doFilter(request, response);
 			return;
 		}
 
 		ClusterHistory history = this.history.get();
 
-		open(http, (HttpServletResponse) response, history);
+		openStream(http, (HttpServletResponse) response, history);
 	}
 
-	private static void open(HttpServletRequest request, HttpServletResponse response, ClusterHistory history)
+	private static void openStream(HttpServletRequest request, HttpServletResponse response, ClusterHistory history)
 			throws IOException {
-		EventStreams.HEADERS.forEach(response::setHeader);
+		EventStreams.RESPONSE_HEADERS.forEach(response::setHeader);
 		AsyncContext async = request.startAsync();
 		async.setTimeout(0);
 		Connection connection = new Connection(async, response.getOutputStream());
-		HistoryStream stream = history.open(EventStreams.position(request.getHeader("Last-Event-ID")), connection);
+		HistoryStream stream = history.openStream(EventStreams.parseLastEventId(request.getHeader("Last-Event-ID")),
+				connection);
 		if (stream == null) {
 			response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
 			async.complete();
 			return;
 		}
-		connection.listen(stream);
+		connection.attachStream(stream);
 	}
 
 	/** A client connection that is written to whenever the container reports it ready. */
 	private static final class Connection implements HistoryStream.Output, WriteListener, AsyncListener {
 
-		private final AsyncContext async;
+		private final AsyncContext asyncContext;
 
 		private final ServletOutputStream output;
 
 		private volatile @Nullable HistoryStream stream;
 
-		private volatile boolean open;
+		private volatile boolean initialized;
 
-		private volatile boolean ended;
+		private volatile boolean responseCompleted;
 
-		private boolean unsent;
+		private boolean flushPending;
 
-		Connection(AsyncContext async, ServletOutputStream output) {
-			this.async = async;
+		Connection(AsyncContext asyncContext, ServletOutputStream output) {
+			this.asyncContext = asyncContext;
 			this.output = output;
 		}
 
-		void listen(HistoryStream source) {
+		void attachStream(HistoryStream source) {
 			this.stream = source;
-			this.async.addListener(this);
+			this.asyncContext.addListener(this);
 			this.output.setWriteListener(this);
 		}
 
 		@Override
 		public boolean isReady() {
-			if (!this.open || this.ended || !this.output.isReady()) {
+			if (!this.initialized || this.responseCompleted || !this.output.isReady()) {
 				return false;
 			}
-			if (this.unsent) {
-				this.unsent = false;
+			if (this.flushPending) {
+				this.flushPending = false;
 				try {
 					this.output.flush();
 				}
@@ -114,46 +115,46 @@ public final class EventStreamFilter implements Filter, AopInfrastructureBean {
 
 		@Override
 		public void write(String text) throws IOException {
-			this.unsent = true;
+			this.flushPending = true;
 			this.output.write(text.getBytes(StandardCharsets.UTF_8));
 		}
 
 		@Override
 		public void close() {
-			if (!this.ended) {
-				this.ended = true;
-				this.async.complete();
+			if (!this.responseCompleted) {
+				this.responseCompleted = true;
+				this.asyncContext.complete();
 			}
 		}
 
 		@Override
 		public void onWritePossible() {
-			this.open = true;
+			this.initialized = true;
 			HistoryStream source = this.stream;
 			if (source != null) {
-				source.proceed();
+				source.writePendingEntries();
 			}
 		}
 
 		@Override
 		public void onError(Throwable problem) {
-			end();
+			closeStream();
 		}
 
 		@Override
 		public void onError(AsyncEvent event) {
-			end();
+			closeStream();
 		}
 
 		@Override
 		public void onTimeout(AsyncEvent event) {
-			end();
+			closeStream();
 		}
 
 		@Override
 		public void onComplete(AsyncEvent event) {
-			this.ended = true;
-			end();
+			this.responseCompleted = true;
+			closeStream();
 		}
 
 		@Override
@@ -161,7 +162,7 @@ public final class EventStreamFilter implements Filter, AopInfrastructureBean {
 			// nothing to do
 		}
 
-		private void end() {
+		private void closeStream() {
 			HistoryStream source = this.stream;
 			if (source != null) {
 				source.close();

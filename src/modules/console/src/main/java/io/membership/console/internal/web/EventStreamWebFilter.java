@@ -31,35 +31,35 @@ public final class EventStreamWebFilter implements WebFilter, AopInfrastructureB
 	@Override
 	public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
 		ServerHttpRequest request = exchange.getRequest();
-		String rest = ExchangeRequests.rest(request, this.path);
-		if (!EventStreams.PATH.equals(rest) || !ExchangeRequests.accepts(request, EventStreams.TYPE)) {
+		String rest = ExchangeRequests.pathWithinEndpoint(request, this.path);
+		if (!EventStreams.PATH.equals(rest) || !ExchangeRequests.acceptsMediaType(request, EventStreams.MEDIA_TYPE)) {
 			return chain.filter(exchange);
 		}
 
 		ClusterHistory history = this.history.get();
 		ServerHttpResponse response = exchange.getResponse();
 
-		EventStreams.HEADERS.forEach(response.getHeaders()::set);
-		long position = EventStreams.position(request.getHeaders().getFirst("Last-Event-ID"));
-		return response.writeAndFlushWith(events(history, position)
+		EventStreams.RESPONSE_HEADERS.forEach(response.getHeaders()::set);
+		long position = EventStreams.parseLastEventId(request.getHeaders().getFirst("Last-Event-ID"));
+		return response.writeAndFlushWith(streamEvents(history, position)
 			.map((text) -> Mono.just(response.bufferFactory().wrap(text.getBytes(StandardCharsets.UTF_8)))));
 	}
 
 	/** Completes immediately if no stream is available; the browser then retries. */
-	private static Flux<String> events(ClusterHistory history, long position) {
+	private static Flux<String> streamEvents(ClusterHistory history, long position) {
 		return Flux.create((sink) -> {
-			HistoryStream stream = history.open(position, new Reader(sink));
+			HistoryStream stream = history.openStream(position, new FluxSinkOutput(sink));
 			if (stream == null) {
 				sink.complete();
 				return;
 			}
 			sink.onDispose(stream::close);
-			sink.onRequest((count) -> stream.proceed());
+			sink.onRequest((count) -> stream.writePendingEntries());
 		}, FluxSink.OverflowStrategy.BUFFER);
 	}
 
 	/** Respects the back pressure of the connection. */
-	private record Reader(FluxSink<String> sink) implements HistoryStream.Output {
+	private record FluxSinkOutput(FluxSink<String> sink) implements HistoryStream.Output {
 
 		@Override
 		public boolean isReady() {

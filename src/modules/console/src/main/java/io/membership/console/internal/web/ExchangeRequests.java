@@ -10,7 +10,7 @@ import org.springframework.http.server.reactive.ServerHttpRequest;
 /** Request matching for the WebFlux filters. */
 final class ExchangeRequests {
 
-	private static final Set<HttpMethod> READS = Set.of(HttpMethod.GET, HttpMethod.HEAD);
+	private static final Set<HttpMethod> READ_METHODS = Set.of(HttpMethod.GET, HttpMethod.HEAD);
 
 	private ExchangeRequests() {
 	}
@@ -20,12 +20,12 @@ final class ExchangeRequests {
 	 * @return the remainder, or {@code null} unless this is a GET or HEAD request for the
 	 * endpoint
 	 */
-	static @Nullable String rest(ServerHttpRequest request, EndpointPath path) {
-		return READS.contains(request.getMethod()) ? path.rest(request.getPath().pathWithinApplication().value())
-				: null;
+	static @Nullable String pathWithinEndpoint(ServerHttpRequest request, EndpointPath path) {
+		return READ_METHODS.contains(request.getMethod())
+				? path.pathWithinEndpoint(request.getPath().pathWithinApplication().value()) : null;
 	}
 
-	static boolean accepts(ServerHttpRequest request, String type) {
+	static boolean acceptsMediaType(ServerHttpRequest request, String type) {
 		return request.getHeaders().getOrEmpty("Accept").stream().anyMatch((accepted) -> accepted.contains(type));
 	}
 

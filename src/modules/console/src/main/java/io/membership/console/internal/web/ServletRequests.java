@@ -15,7 +15,7 @@ final class ServletRequests {
 	 * @return the remainder, or {@code null} unless this is a GET or HEAD request for the
 	 * endpoint
 	 */
-	static @Nullable String rest(ServletRequest request, EndpointPath path) {
+	static @Nullable String pathWithinEndpoint(ServletRequest request, EndpointPath path) {
 		if (!(request instanceof HttpServletRequest http)
 				|| !(http.getMethod().equals("GET") || http.getMethod().equals("HEAD"))) {
 			return null;
@@ -23,10 +23,11 @@ final class ServletRequests {
 		// Spring Security matches this URI. The servlet path and the path info are
 		// normalized, and relative to whichever servlet the container has selected.
 		String uri = http.getRequestURI();
-		return uri.startsWith(http.getContextPath()) ? path.rest(uri.substring(http.getContextPath().length())) : null;
+		return uri.startsWith(http.getContextPath())
+				? path.pathWithinEndpoint(uri.substring(http.getContextPath().length())) : null;
 	}
 
-	static boolean accepts(HttpServletRequest request, String type) {
+	static boolean acceptsMediaType(HttpServletRequest request, String type) {
 		String accepted = request.getHeader("Accept");
 		return accepted != null && accepted.contains(type);
 	}

@@ -10,16 +10,16 @@ class HistoryRecorderTests {
 	void frequentEventsDoNotEvictRareOnes() {
 		ClusterHistory history = new ClusterHistory();
 		history.add("failed", "member-2", null, null);
-		for (int i = 0; i < 10 * ClusterHistory.KEPT; i++) {
+		for (int i = 0; i < 10 * ClusterHistory.MAX_ENTRIES_PER_KIND; i++) {
 			history.add("event", null, "tick", null);
 			history.add("updated", "member-3", null, null);
 		}
-		assertThat(history.after(0)).hasSize(2 * ClusterHistory.KEPT + 1)
+		assertThat(history.entriesAfter(0)).hasSize(2 * ClusterHistory.MAX_ENTRIES_PER_KIND + 1)
 			.first()
 			.extracting(HistoryEntry::kind)
 			.isEqualTo("failed");
-		long failure = history.after(0).get(0).id();
-		assertThat(history.next(failure)).isEqualTo(history.after(failure).get(0));
+		long failure = history.entriesAfter(0).get(0).id();
+		assertThat(history.nextEntryAfter(failure)).isEqualTo(history.entriesAfter(failure).get(0));
 	}
 
 }

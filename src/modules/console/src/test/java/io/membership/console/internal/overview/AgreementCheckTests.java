@@ -49,22 +49,22 @@ class AgreementCheckTests {
 	void readersShareOneQueryAndNoneIsSentWithoutThem() {
 		long before = InternalCluster.of(this.other.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES);
 		for (int i = 0; i < 100; i++) {
-			this.check.read();
+			this.check.getLatestAndRefresh();
 		}
 		this.cluster.advance(Duration.ofMinutes(1));
 		assertThat(InternalCluster.of(this.other.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES))
 			.isEqualTo(before + 1);
-		assertThat(this.check.read()).as("an expired result").isNull();
+		assertThat(this.check.getLatestAndRefresh()).as("an expired result").isNull();
 	}
 
 	@Test
 	void aFailedMemberDoesNotCountAsADisagreementAndHasNoRoundTripTime() {
 		LocalNode node = new LocalNode(this.self.cluster());
-		this.cluster.await(() -> node.roundTrip(this.other.name()).isPresent(), Duration.ofMinutes(1));
+		this.cluster.await(() -> node.estimateRoundTripTime(this.other.name()).isPresent(), Duration.ofMinutes(1));
 		this.other.crash();
 		this.cluster.awaitAgreement(Duration.ofMinutes(2));
 		assertThat(watch(6).views()).hasSize(4).allMatch((view) -> view.state().equals("agrees"));
-		assertThat(node.roundTrip(this.other.name())).isEmpty();
+		assertThat(node.estimateRoundTripTime(this.other.name())).isEmpty();
 	}
 
 	@Test
@@ -130,10 +130,10 @@ class AgreementCheckTests {
 
 	private Agreement watch(int seconds) {
 		for (int i = 0; i < seconds; i++) {
-			this.check.read();
+			this.check.getLatestAndRefresh();
 			this.cluster.advance(Duration.ofSeconds(1));
 		}
-		return this.check.read();
+		return this.check.getLatestAndRefresh();
 	}
 
 	private Agreement.View viewOfOther(Agreement agreement) {

@@ -14,10 +14,10 @@ class MemberCountsTests {
 	@Test
 	void onlyTheChangesOfTheLastHourAreKept() {
 		for (int i = 0; i < 72_000; i++) {
-			this.counts.record(Instant.ofEpochMilli(500L * i), i, 0);
+			this.counts.recordSample(Instant.ofEpochMilli(500L * i), i, 0);
 		}
 		assertThat(this.counts.samples()).hasSize(3601);
-		this.counts.record(Instant.ofEpochSecond(100_000), 71_999, 0);
+		this.counts.recordSample(Instant.ofEpochSecond(100_000), 71_999, 0);
 		assertThat(this.counts.samples()).containsExactly(new Sample(35_999, 71_999, 0));
 	}
 

@@ -26,7 +26,7 @@ import io.membership.console.internal.history.ClusterHistory;
 import io.membership.console.internal.history.HistoryStream;
 import io.membership.console.internal.overview.Agreement;
 import io.membership.console.internal.overview.MemberCounts.Sample;
-import io.membership.console.internal.overview.Overviews.Overview;
+import io.membership.console.internal.overview.OverviewProvider.Overview;
 import io.membership.jobs.internal.actuate.JobsEndpointContributor.JobDescriptor;
 import io.membership.jobs.internal.actuate.JobsEndpointContributor.QuorumDescriptor;
 import io.membership.spring.internal.actuate.ClusterDescriptor;
@@ -34,7 +34,7 @@ import io.membership.spring.internal.actuate.ClusterDescriptor.BroadcastQueue;
 import io.membership.spring.internal.actuate.ClusterDescriptor.Counts;
 import io.membership.spring.internal.actuate.ClusterDescriptor.Self;
 import io.membership.spring.internal.actuate.ClusterEndpointWebExtension.Answer;
-import io.membership.spring.internal.actuate.ClusterEndpointWebExtension.Answered;
+import io.membership.spring.internal.actuate.ClusterEndpointWebExtension.QueryResultDescriptor;
 import io.membership.spring.internal.actuate.ClusterKeysEndpoint.Key;
 import io.membership.spring.internal.actuate.ClusterKeysEndpoint.Keys;
 import io.membership.spring.internal.actuate.MemberDescriptor;
@@ -154,7 +154,7 @@ final class ConsoleStub implements AutoCloseable {
 					JsonMapper.shared().writeValueAsBytes(answer(path))));
 		}
 		else if (path.equals("clusterconsole/")) {
-			send(exchange, this.files.page(null));
+			send(exchange, this.files.renderIndexPage(null));
 		}
 		else if (path.startsWith("clusterconsole/") && path.contains(".")) {
 			send(exchange, this.files.find(path.substring("clusterconsole/".length())));
@@ -204,7 +204,7 @@ final class ConsoleStub implements AutoCloseable {
 					"fingerprints": {"keys": ["5f3a9c01"], "clusterName": null}}
 					""");
 			case "cluster/queries" ->
-				new Answered(List.of(SELF, "shop-2"), List.of(new Answer(SELF, "0.4", "text")), Map.of());
+				new QueryResultDescriptor(List.of(SELF, "shop-2"), List.of(new Answer(SELF, "0.4", "text")), Map.of());
 			case "clusterleadership" -> leadership(all);
 			default -> Map.of();
 		};
@@ -270,10 +270,10 @@ final class ConsoleStub implements AutoCloseable {
 	}
 
 	private void stream(HttpExchange exchange) throws IOException {
-		EventStreams.HEADERS.forEach(exchange.getResponseHeaders()::set);
+		EventStreams.RESPONSE_HEADERS.forEach(exchange.getResponseHeaders()::set);
 		exchange.sendResponseHeaders(200, 0);
 		OutputStream body = exchange.getResponseBody();
-		this.history.open(0, new HistoryStream.Output() {
+		this.history.openStream(0, new HistoryStream.Output() {
 
 			@Override
 			public boolean isReady() {
@@ -291,7 +291,7 @@ final class ConsoleStub implements AutoCloseable {
 				exchange.close();
 			}
 
-		}).proceed();
+		}).writePendingEntries();
 	}
 
 }

@@ -58,9 +58,9 @@ class ConsoleWebTests {
 			ClusterTemplate cluster = application.getBean(ClusterTemplate.class);
 			cluster.ask(cluster.self().name(), "charge")
 				.payload("card number")
-				.timeout(Eventually.LIMIT)
+				.timeout(Eventually.TIMEOUT)
 				.answerAsync(String.class);
-			cluster.query("locate").payload("session id").timeout(Eventually.LIMIT).answersAsync(String.class);
+			cluster.query("locate").payload("session id").timeout(Eventually.TIMEOUT).answersAsync(String.class);
 			URI events = root(application, "local.server.port", "/actuator/clusterconsole/events");
 			eventually(() -> assertThat(get(events, "application/json").body()).contains("charge", "locate"));
 			assertThat(get(events, "application/json").body()).doesNotContain("card number", "session id");

@@ -140,7 +140,7 @@ class OverviewPageTests {
 		show(3, 2);
 		try (BrowserTab page = open("#members/shop-3")) {
 			awaitText(page, ".detail .events", "Failed");
-			for (int i = 0; i < ClusterHistory.KEPT + 50; i++) {
+			for (int i = 0; i < ClusterHistory.MAX_ENTRIES_PER_KIND + 50; i++) {
 				this.stub.history.add("query", "shop-3", "load", null);
 			}
 			this.stub.history.add("forgotten", "shop-3", null, null);

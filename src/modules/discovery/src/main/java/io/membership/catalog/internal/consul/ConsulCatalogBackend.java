@@ -20,7 +20,7 @@ import io.membership.catalog.CatalogBackend;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceEntry;
-import io.membership.catalog.internal.local.BodyPrefix;
+import io.membership.catalog.internal.local.TruncatingBodySubscriber;
 import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,16 +43,16 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 	/** Enough for thousands of services on one agent. */
 	private static final int MAX_RESPONSE_BYTES = 8 * 1024 * 1024;
 
-	private final Supplier<String> member;
+	private final Supplier<String> memberName;
 
 	private final ConsulConfig config;
 
 	private final HttpClient client;
 
-	private final Map<String, ConsulService> registered = new ConcurrentHashMap<>();
+	private final Map<String, ConsulService> registrationsByLocalId = new ConcurrentHashMap<>();
 
-	private ConsulCatalogBackend(Supplier<String> member, ConsulConfig config) {
-		this.member = member;
+	private ConsulCatalogBackend(Supplier<String> memberName, ConsulConfig config) {
+		this.memberName = memberName;
 		this.config = config;
 		this.client = HttpClient.newBuilder()
 			.followRedirects(HttpClient.Redirect.NEVER)
@@ -73,14 +73,14 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 
 	@Override
 	public CompletableFuture<Collection<ServiceEntry>> list() {
-		return call("GET", "/v1/agent/services", null).thenCombine(call("GET", "/v1/agent/checks", null),
+		return sendForBody("GET", "/v1/agent/services", null).thenCombine(sendForBody("GET", "/v1/agent/checks", null),
 				(services, checks) -> {
 					Object allChecks = Json.parse(checks);
 					Collection<ServiceEntry> entries = new ArrayList<>();
-					Json.members(Json.parse(services)).forEach((consulId, service) -> {
-						String id = ConsulService.localId(this.member.get(), service);
+					Json.asMap(Json.parse(services)).forEach((consulId, service) -> {
+						String id = ConsulService.localId(this.memberName.get(), service);
 						if (id != null) {
-							entries.add(entry(id, service, Json.field(allChecks, checkId(consulId))));
+							entries.add(toServiceEntry(id, service, Json.field(allChecks, checkId(consulId))));
 						}
 					});
 					return entries;
@@ -92,10 +92,10 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 	 * listed as its original, and any other as a placeholder that equals no entry with an
 	 * address.
 	 */
-	private ServiceEntry entry(String id, @Nullable Object service, @Nullable Object check) {
-		ConsulService sent = this.registered.get(id);
-		return new ServiceEntry((sent != null && sent.matches(service)) ? sent.original() : ServiceDefinition.of(id, 0),
-				switch (Json.text(check, "Status")) {
+	private ServiceEntry toServiceEntry(String id, @Nullable Object service, @Nullable Object check) {
+		ConsulService sent = this.registrationsByLocalId.get(id);
+		return new ServiceEntry((sent != null && sent.matchesListedService(service)) ? sent.originalDefinition()
+				: ServiceDefinition.of(id, 0), switch (Json.textField(check, "Status")) {
 					case "passing" -> HealthStatus.PASSING;
 					case "warning" -> HealthStatus.WARNING;
 					default -> HealthStatus.CRITICAL;
@@ -108,8 +108,8 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 			return CompletableFuture.failedFuture(
 					new IllegalArgumentException("The service name 'consul' is reserved for Consul's servers"));
 		}
-		ConsulService service = new ConsulService(this.member.get(), entry.service());
-		logDifferences(service, this.registered.put(entry.service().id(), service));
+		ConsulService service = new ConsulService(this.memberName.get(), entry.service());
+		logTranslationProblems(service, this.registrationsByLocalId.put(entry.service().id(), service));
 		Map<String, Object> check = new LinkedHashMap<>();
 		check.put("CheckID", checkId(service.id()));
 		check.put("Name", "Health reported by the member");
@@ -119,30 +119,33 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 			check.put("DeregisterCriticalServiceAfter", this.config.deregisterAfter().toMillis() + "ms");
 		}
 		// Consul keeps the status of a check that is registered again
-		return call("PUT", "/v1/agent/service/register", Json.write(service.registration(check)))
+		return sendForBody("PUT", "/v1/agent/service/register", Json.write(service.registrationBody(check)))
 			.thenCompose((done) -> updateCheck(entry))
-			.thenAccept(this::body);
+			.thenAccept(this::requireSuccessfulBody);
 	}
 
-	private static void logDifferences(ConsulService service, @Nullable ConsulService before) {
-		String id = SafeText.of(service.original().id());
-		if (!service.renamed().isEmpty() && (before == null || !service.renamed().equals(before.renamed()))) {
-			logger.info("Metadata keys of service '{}' that are renamed in Consul: {}", id, service.renamed());
+	private static void logTranslationProblems(ConsulService service, @Nullable ConsulService before) {
+		String id = SafeText.of(service.originalDefinition().id());
+		if (!service.renamedKeys().isEmpty()
+				&& (before == null || !service.renamedKeys().equals(before.renamedKeys()))) {
+			logger.info("Metadata keys of service '{}' that are renamed in Consul: {}", id, service.renamedKeys());
 		}
-		if (!service.problems().isEmpty() && (before == null || !service.problems().equals(before.problems()))) {
+		if (!service.translationProblems().isEmpty()
+				&& (before == null || !service.translationProblems().equals(before.translationProblems()))) {
 			logger.warn("Service '{}' is registered in Consul with limitations: {}", id,
-					String.join("; ", service.problems()));
+					String.join("; ", service.translationProblems()));
 		}
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> deregister(String id) {
-		this.registered.remove(id);
-		return send("PUT", "/v1/agent/service/deregister/" + ConsulService.id(this.member.get(), id), null)
+		this.registrationsByLocalId.remove(id);
+		return sendRequest("PUT", "/v1/agent/service/deregister/" + ConsulService.toConsulId(this.memberName.get(), id),
+				null)
 			.thenAccept((response) -> {
 				// With ACLs, Consul 1.7 responds with 500 if the service is already gone
 				if (response.statusCode() != NOT_FOUND && !response.body().startsWith("Unknown service")) {
-					body(response);
+					requireSuccessfulBody(response);
 				}
 			});
 	}
@@ -168,8 +171,9 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 	}
 
 	private CompletableFuture<HttpResponse<String>> updateCheck(ServiceEntry entry) {
-		return send("PUT",
-				"/v1/agent/check/update/" + checkId(ConsulService.id(this.member.get(), entry.service().id())),
+		return sendRequest("PUT",
+				"/v1/agent/check/update/"
+						+ checkId(ConsulService.toConsulId(this.memberName.get(), entry.service().id())),
 				Json.write(Map.of("Status", entry.health().text())));
 	}
 
@@ -177,12 +181,12 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 		return "membership:" + consulId;
 	}
 
-	private CompletableFuture<String> call(String method, String path, @Nullable String body) {
-		return send(method, path, body).thenApply(this::body);
+	private CompletableFuture<String> sendForBody(String method, String path, @Nullable String body) {
+		return sendRequest(method, path, body).thenApply(this::requireSuccessfulBody);
 	}
 
-	private CompletableFuture<HttpResponse<String>> send(String method, String path, @Nullable String body) {
-		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base() + path))
+	private CompletableFuture<HttpResponse<String>> sendRequest(String method, String path, @Nullable String body) {
+		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(baseUrl() + path))
 			.timeout(this.config.timeout())
 			.method(method,
 					(body != null) ? HttpRequest.BodyPublishers.ofString(body) : HttpRequest.BodyPublishers.noBody());
@@ -194,17 +198,17 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 			request.header("X-Consul-Token", token);
 		}
 		return this.client.sendAsync(request.build(), (info) -> HttpResponse.BodySubscribers
-			.mapping(new BodyPrefix(MAX_RESPONSE_BYTES), ConsulCatalogBackend::whole));
+			.mapping(new TruncatingBodySubscriber(MAX_RESPONSE_BYTES), ConsulCatalogBackend::requireCompleteBody));
 	}
 
-	private static String whole(String body) {
+	private static String requireCompleteBody(String body) {
 		if (body.getBytes(StandardCharsets.UTF_8).length >= MAX_RESPONSE_BYTES) {
 			throw new IllegalStateException("The response of Consul exceeds " + MAX_RESPONSE_BYTES + " bytes");
 		}
 		return body;
 	}
 
-	private String base() {
+	private String baseUrl() {
 		String url = this.config.url().toString();
 		return url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
 	}
@@ -213,7 +217,7 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 		return response.statusCode() / 100 == 2;
 	}
 
-	private String body(HttpResponse<String> response) {
+	private String requireSuccessfulBody(HttpResponse<String> response) {
 		if (!isSuccess(response)) {
 			// a proxy may quote the request
 			String token = this.config.token();

@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsulService {
 
-	private static final String MEMBER = "membership-member";
+	private static final String MEMBER_METADATA_KEY = "membership-member";
 
-	private static final String WEIGHT = "weight";
+	private static final String WEIGHT_METADATA_KEY = "weight";
 
 	/** Keys that are kept first if there are too many, because clients act on them. */
-	private static final Set<String> ESSENTIAL = Set.of("secure", WEIGHT, "zone", "management.port",
-			"management.context-path", CatalogInstance.REASON);
+	private static final Set<String> ESSENTIAL_METADATA_KEYS = Set.of("secure", WEIGHT_METADATA_KEY, "zone",
+			"management.port", "management.context-path", CatalogInstance.REASON);
 
-	private static final int MAX_KEYS = 64;
+	private static final int MAX_METADATA_KEYS = 64;
 
 	private static final int MAX_KEY_LENGTH = 128;
 
@@ -41,13 +41,13 @@ final class ConsulService {
 
 	private static final int MAX_LOGGED_KEYS = 10;
 
-	private static final Pattern INVALID_IN_KEY = Pattern.compile("[^A-Za-z0-9_-]");
+	private static final Pattern INVALID_KEY_CHARACTER = Pattern.compile("[^A-Za-z0-9_-]");
 
 	private static final Pattern DNS_LABEL = Pattern.compile("[A-Za-z0-9-]{1,63}");
 
-	private static final Pattern ESCAPE = Pattern.compile("~([0-9a-f]{4})|~~.*");
+	private static final Pattern ID_ESCAPE_SEQUENCE = Pattern.compile("~([0-9a-f]{4})|~~.*");
 
-	private final ServiceDefinition original;
+	private final ServiceDefinition originalDefinition;
 
 	private final String id;
 
@@ -57,23 +57,24 @@ final class ConsulService {
 
 	private final Map<String, Integer> weights;
 
-	private final List<String> renamed = new ArrayList<>();
+	private final List<String> renamedKeys = new ArrayList<>();
 
-	private final List<String> problems = new ArrayList<>();
+	private final List<String> translationProblems = new ArrayList<>();
 
 	ConsulService(String member, ServiceDefinition service) {
-		this.original = service;
-		this.id = id(member, service.id());
+		this.originalDefinition = service;
+		this.id = toConsulId(member, service.id());
 		// clients of Consul add the brackets of an IPv6 address themselves
 		this.address = service.address().replaceFirst("^\\[(.*)]$", "$1");
-		this.weights = Map.of("Passing", weight(service.metadata().getOrDefault(WEIGHT, "1")), "Warning", 1);
-		this.metadata.put(MEMBER, SafeText.of(member));
+		this.weights = Map.of("Passing", parseWeight(service.metadata().getOrDefault(WEIGHT_METADATA_KEY, "1")),
+				"Warning", 1);
+		this.metadata.put(MEMBER_METADATA_KEY, SafeText.of(member));
 		translateMetadata(service.metadata());
 		if (this.address.isEmpty()) {
-			this.problems.add("it has no address, so Consul returns that of its agent");
+			this.translationProblems.add("it has no address, so Consul returns that of its agent");
 		}
 		if (!DNS_LABEL.matcher(service.name()).matches()) {
-			this.problems.add("its name is not a DNS label, so DNS queries may not find it");
+			this.translationProblems.add("its name is not a DNS label, so DNS queries may not find it");
 		}
 	}
 
@@ -81,13 +82,13 @@ final class ConsulService {
 	 * Returns an ID that is unique within an agent, which may serve several members. It
 	 * is safe in a URL path, which Consul normalizes even if it is percent-encoded.
 	 */
-	static String id(String member, String localId) {
-		String id = escape(member, "._-") + ":" + escape(localId, "._-:");
+	static String toConsulId(String member, String localId) {
+		String id = escapeIdPart(member, "._-") + ":" + escapeIdPart(localId, "._-:");
 		// Consul's servers ignore the case of an ID
 		return id.equals(id.toLowerCase(Locale.ROOT)) ? id : id + "~~" + Integer.toHexString(id.hashCode());
 	}
 
-	private static String escape(String text, String allowed) {
+	private static String escapeIdPart(String text, String allowed) {
 		StringBuilder escaped = new StringBuilder();
 		for (int i = 0; i < text.length(); i++) {
 			char next = text.charAt(i);
@@ -106,15 +107,15 @@ final class ConsulService {
 	 * it.
 	 */
 	static @Nullable String localId(String member, @Nullable Object listed) {
-		String id = Json.text(listed, "ID");
-		String localId = ESCAPE.matcher(id.substring(id.indexOf(':') + 1))
+		String id = Json.textField(listed, "ID");
+		String localId = ID_ESCAPE_SEQUENCE.matcher(id.substring(id.indexOf(':') + 1))
 			.replaceAll((escape) -> (escape.group(1) != null)
 					? Matcher.quoteReplacement(String.valueOf((char) HexFormat.fromHexDigits(escape.group(1)))) : "");
-		boolean marked = Json.field(Json.field(listed, "Meta"), MEMBER) != null;
-		return (marked && !localId.isEmpty() && id(member, localId).equals(id)) ? localId : null;
+		boolean marked = Json.field(Json.field(listed, "Meta"), MEMBER_METADATA_KEY) != null;
+		return (marked && !localId.isEmpty() && toConsulId(member, localId).equals(id)) ? localId : null;
 	}
 
-	private int weight(String text) {
+	private int parseWeight(String text) {
 		long weight;
 		try {
 			weight = Long.parseLong(text);
@@ -124,18 +125,18 @@ final class ConsulService {
 		}
 		int limited = (int) Math.max(1, Math.min(MAX_WEIGHT, weight));
 		if (limited != weight) {
-			this.problems.add("its weight is " + limited + " instead of '" + SafeText.of(text) + "'");
+			this.translationProblems.add("its weight is " + limited + " instead of '" + SafeText.of(text) + "'");
 		}
 		return limited;
 	}
 
 	private void translateMetadata(Map<String, String> source) {
 		List<String> keys = new ArrayList<>(source.keySet());
-		keys.sort(Comparator.comparing((String key) -> !ESSENTIAL.contains(key))
-			.thenComparing((key) -> INVALID_IN_KEY.matcher(key).find()));
+		keys.sort(Comparator.comparing((String key) -> !ESSENTIAL_METADATA_KEYS.contains(key))
+			.thenComparing((key) -> INVALID_KEY_CHARACTER.matcher(key).find()));
 		Map<String, List<String>> omitted = new TreeMap<>();
 		for (String key : keys) {
-			String valid = INVALID_IN_KEY.matcher(key).replaceAll("-");
+			String valid = INVALID_KEY_CHARACTER.matcher(key).replaceAll("-");
 			String value = source.getOrDefault(key, "");
 			String reason = reasonToOmit(valid, value);
 			if (reason != null) {
@@ -144,13 +145,13 @@ final class ConsulService {
 			}
 			this.metadata.put(valid, value);
 			if (!valid.equals(key)) {
-				this.renamed.add(SafeText.of(key) + " to " + valid);
+				this.renamedKeys.add(SafeText.of(key) + " to " + valid);
 			}
 		}
-		omitted.forEach((reason,
-				all) -> this.problems.add("the metadata " + all.subList(0, Math.min(MAX_LOGGED_KEYS, all.size()))
-						+ ((all.size() > MAX_LOGGED_KEYS) ? " and " + (all.size() - MAX_LOGGED_KEYS) + " more" : "")
-						+ " is omitted, because " + reason));
+		omitted.forEach((reason, all) -> this.translationProblems
+			.add("the metadata " + all.subList(0, Math.min(MAX_LOGGED_KEYS, all.size()))
+					+ ((all.size() > MAX_LOGGED_KEYS) ? " and " + (all.size() - MAX_LOGGED_KEYS) + " more" : "")
+					+ " is omitted, because " + reason));
 	}
 
 	private @Nullable String reasonToOmit(String key, String value) {
@@ -166,39 +167,40 @@ final class ConsulService {
 		if (this.metadata.containsKey(key)) {
 			return "another key has the same name in Consul";
 		}
-		return (this.metadata.size() == MAX_KEYS) ? "a service is limited to " + MAX_KEYS + " keys" : null;
+		return (this.metadata.size() == MAX_METADATA_KEYS) ? "a service is limited to " + MAX_METADATA_KEYS + " keys"
+				: null;
 	}
 
-	Map<String, Object> registration(Map<String, Object> check) {
-		return Map.of("ID", this.id, "Name", this.original.name(), "Address", this.address, "Port",
-				this.original.port(), "Tags", this.original.tags(), "Meta", this.metadata, "Weights", this.weights,
-				"Check", check);
+	Map<String, Object> registrationBody(Map<String, Object> check) {
+		return Map.of("ID", this.id, "Name", this.originalDefinition.name(), "Address", this.address, "Port",
+				this.originalDefinition.port(), "Tags", this.originalDefinition.tags(), "Meta", this.metadata,
+				"Weights", this.weights, "Check", check);
 	}
 
 	/** Returns whether a listed service is what this registration creates. */
-	boolean matches(@Nullable Object listed) {
+	boolean matchesListedService(@Nullable Object listed) {
 		int port = (Json.field(listed, "Port") instanceof Number number) ? number.intValue() : 0;
-		return this.original.name().equals(Json.text(listed, "Service"))
-				&& this.address.equals(Json.text(listed, "Address")) && this.original.port() == port
-				&& this.original.tags().equals(Json.elements(Json.field(listed, "Tags")))
+		return this.originalDefinition.name().equals(Json.textField(listed, "Service"))
+				&& this.address.equals(Json.textField(listed, "Address")) && this.originalDefinition.port() == port
+				&& this.originalDefinition.tags().equals(Json.asList(Json.field(listed, "Tags")))
 				&& this.metadata.equals(Json.field(listed, "Meta"))
 				&& this.weights.equals(Json.field(listed, "Weights"));
 	}
 
-	ServiceDefinition original() {
-		return this.original;
+	ServiceDefinition originalDefinition() {
+		return this.originalDefinition;
 	}
 
 	String id() {
 		return this.id;
 	}
 
-	List<String> renamed() {
-		return this.renamed;
+	List<String> renamedKeys() {
+		return this.renamedKeys;
 	}
 
-	List<String> problems() {
-		return this.problems;
+	List<String> translationProblems() {
+		return this.translationProblems;
 	}
 
 }

@@ -46,19 +46,19 @@ final class Json {
 	}
 
 	@SuppressWarnings("unchecked") // only the parser makes maps, and their keys are text
-	static Map<String, @Nullable Object> members(@Nullable Object value) {
+	static Map<String, @Nullable Object> asMap(@Nullable Object value) {
 		return (value instanceof Map<?, ?> map) ? (Map<String, @Nullable Object>) map : Map.of();
 	}
 
-	static List<?> elements(@Nullable Object value) {
+	static List<?> asList(@Nullable Object value) {
 		return (value instanceof List<?> list) ? list : List.of();
 	}
 
 	static @Nullable Object field(@Nullable Object object, String name) {
-		return members(object).get(name);
+		return asMap(object).get(name);
 	}
 
-	static String text(@Nullable Object object, String name) {
+	static String textField(@Nullable Object object, String name) {
 		return (field(object, name) instanceof String found) ? found : "";
 	}
 

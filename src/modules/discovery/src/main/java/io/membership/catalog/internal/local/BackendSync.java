@@ -37,13 +37,13 @@ public final class BackendSync implements SyncTarget {
 	private static final int HEARTBEATS_PER_TTL = 3;
 
 	/** The revision of a service that is not registered. */
-	private static final long ABSENT = -1;
+	private static final long NO_REVISION = -1;
 
 	private static final Logger logger = LoggerFactory.getLogger(BackendSync.class);
 
 	private final CatalogBackend backend;
 
-	private final String name;
+	private final String backendName;
 
 	private final LocalServiceState services;
 
@@ -51,40 +51,40 @@ public final class BackendSync implements SyncTarget {
 
 	private final long timeoutNanos;
 
-	private final long heartbeatNanos;
+	private final long heartbeatIntervalNanos;
 
 	/** Runs calls to external backends, which may block. */
-	private final Executor calls;
+	private final Executor callExecutor;
 
-	private final int maxCalls;
+	private final int maxConcurrentCalls;
 
 	/** Supplies the address of services that have none. */
 	private final Supplier<String> defaultAddress;
 
 	/** The revision of each service in the catalog. */
-	private final Map<String, Long> held = new HashMap<>();
+	private final Map<String, Long> syncedRevisions = new HashMap<>();
 
 	/** Services that the catalog may hold but should not. */
-	private final TreeSet<String> deletes = new TreeSet<>();
+	private final TreeSet<String> pendingDeletes = new TreeSet<>();
 
 	/** The revision of each service whose last call has failed. */
-	private final Map<String, Long> failed = new HashMap<>();
+	private final Map<String, Long> failedRevisions = new HashMap<>();
 
 	/** Services with a new change that wait for their call. */
-	private final Map<String, CompletableFuture<@Nullable Void>> urgent = new LinkedHashMap<>();
+	private final Map<String, CompletableFuture<@Nullable Void>> changeQueue = new LinkedHashMap<>();
 
 	/** Services that wait for a retry, a repair or a heartbeat. */
-	private final Map<String, CompletableFuture<@Nullable Void>> background = new LinkedHashMap<>();
+	private final Map<String, CompletableFuture<@Nullable Void>> backgroundQueue = new LinkedHashMap<>();
 
-	private final Set<String> busy = new HashSet<>();
+	private final Set<String> inFlightServiceIds = new HashSet<>();
 
 	public BackendSync(CatalogBackend backend, LocalServiceState services, NodeRuntime runtime,
-			CatalogConfig.Sync config, Executor calls, int maxCalls, Supplier<String> defaultAddress) {
-		this.maxCalls = maxCalls;
+			CatalogConfig.Sync config, Executor callExecutor, int maxConcurrentCalls, Supplier<String> defaultAddress) {
+		this.maxConcurrentCalls = maxConcurrentCalls;
 		this.defaultAddress = defaultAddress;
-		this.name = backend.name();
-		this.heartbeatNanos = backend.timeToLive().toNanos() / HEARTBEATS_PER_TTL;
-		this.calls = calls;
+		this.backendName = backend.name();
+		this.heartbeatIntervalNanos = backend.timeToLive().toNanos() / HEARTBEATS_PER_TTL;
+		this.callExecutor = callExecutor;
 		this.backend = backend;
 		this.services = services;
 		this.runtime = runtime;
@@ -92,165 +92,168 @@ public final class BackendSync implements SyncTarget {
 	}
 
 	/** Marks a deregistered service for deletion. */
-	void deregistered(String id) {
-		this.held.remove(id);
-		this.failed.remove(id);
-		this.deletes.add(id);
+	void onDeregistered(String id) {
+		this.syncedRevisions.remove(id);
+		this.failedRevisions.remove(id);
+		this.pendingDeletes.add(id);
 	}
 
 	/** Cancels the deletion of a service that was registered again. */
-	void registered(String id) {
+	void onRegistered(String id) {
 		// the new registration replaces the old one in the catalog
-		this.deletes.remove(id);
+		this.pendingDeletes.remove(id);
 	}
 
 	boolean isInSync(String id, long revision) {
-		Long known = this.held.get(id);
+		Long known = this.syncedRevisions.get(id);
 		return known != null && known == revision;
 	}
 
-	int pendingDeletes() {
-		return this.deletes.size();
+	int pendingDeleteCount() {
+		return this.pendingDeletes.size();
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> syncFull() {
-		Map<String, Long> before = Map.copyOf(this.held);
-		CompletableFuture<@Nullable Void> compared = limited(this.backend::list)
-			.thenAcceptAsync((remote) -> compare(before, remote), this.runtime::execute);
+		Map<String, Long> before = Map.copyOf(this.syncedRevisions);
+		CompletableFuture<@Nullable Void> compared = callWithTimeout(this.backend::list)
+			.thenAcceptAsync((remote) -> markDifferencesForSync(before, remote), this.runtime::execute);
 		return compared.handleAsync((ok, failure) -> {
 			if (failure != null) {
-				warn("the services", failure);
+				logSyncFailure("the services", failure);
 			}
-			return CompletableFuture.allOf(compared,
-					enqueue(this.background, (id) -> isPending(id) && !this.busy.contains(id)));
+			return CompletableFuture.allOf(compared, enqueueCalls(this.backgroundQueue,
+					(id) -> isOutOfSync(id) && !this.inFlightServiceIds.contains(id)));
 		}, this.runtime::execute).thenCompose((all) -> all);
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> syncChanges() {
-		return enqueue(this.urgent, (id) -> isPending(id) && !Objects.equals(this.failed.get(id), revision(id)));
+		return enqueueCalls(this.changeQueue,
+				(id) -> isOutOfSync(id) && !Objects.equals(this.failedRevisions.get(id), localRevision(id)));
 	}
 
 	@Override
-	public CompletableFuture<@Nullable Void> heartbeat(boolean retry) {
-		return enqueue(this.background, (id) -> retry || !isPending(id));
+	public CompletableFuture<@Nullable Void> sendHeartbeats(boolean retry) {
+		return enqueueCalls(this.backgroundQueue, (id) -> retry || !isOutOfSync(id));
 	}
 
 	@Override
-	public long heartbeatNanos() {
-		return this.heartbeatNanos;
+	public long heartbeatIntervalNanos() {
+		return this.heartbeatIntervalNanos;
 	}
 
 	/**
 	 * Compares the local services with the catalog, in both directions. Services that
 	 * were sent in the meantime are skipped, because the list may be older.
 	 */
-	private void compare(Map<String, Long> before, Collection<ServiceEntry> remote) {
+	private void markDifferencesForSync(Map<String, Long> before, Collection<ServiceEntry> remote) {
 		Map<String, ServiceEntry> remoteById = new HashMap<>();
 		remote.forEach((entry) -> remoteById.put(entry.service().id(), entry));
-		remoteById.keySet().stream().filter((id) -> revision(id) == ABSENT).forEach(this.deletes::add);
-		for (LocalServiceState.Local local : this.services.all()) {
-			if (!entry(local).equals(remoteById.get(local.id()))) {
-				this.held.remove(local.id(), before.get(local.id()));
+		remoteById.keySet().stream().filter((id) -> localRevision(id) == NO_REVISION).forEach(this.pendingDeletes::add);
+		for (LocalServiceState.RegisteredService local : this.services.allServices()) {
+			if (!entryWithAddress(local).equals(remoteById.get(local.id()))) {
+				this.syncedRevisions.remove(local.id(), before.get(local.id()));
 			}
 		}
-		this.services.publish();
+		this.services.publishSnapshot();
 	}
 
-	private long revision(String id) {
-		LocalServiceState.Local local = this.services.find(id);
-		return (local != null) ? local.revision() : ABSENT;
+	private long localRevision(String id) {
+		LocalServiceState.RegisteredService local = this.services.find(id);
+		return (local != null) ? local.revision() : NO_REVISION;
 	}
 
-	private boolean isPending(String id) {
-		long revision = revision(id);
-		return (revision != ABSENT) ? !isInSync(id, revision) : this.deletes.contains(id);
+	private boolean isOutOfSync(String id) {
+		long revision = localRevision(id);
+		return (revision != NO_REVISION) ? !isInSync(id, revision) : this.pendingDeletes.contains(id);
 	}
 
-	private ServiceEntry entry(LocalServiceState.Local local) {
+	private ServiceEntry entryWithAddress(LocalServiceState.RegisteredService local) {
 		ServiceEntry entry = local.entry();
 		return entry.service().address().isEmpty()
 				? new ServiceEntry(entry.service().withAddress(this.defaultAddress.get()), entry.health()) : entry;
 	}
 
 	/** Queues a call for each selected service, deregistrations first. */
-	private CompletableFuture<@Nullable Void> enqueue(Map<String, CompletableFuture<@Nullable Void>> queue,
+	private CompletableFuture<@Nullable Void> enqueueCalls(Map<String, CompletableFuture<@Nullable Void>> queue,
 			Predicate<String> selected) {
-		List<String> ids = new ArrayList<>(this.deletes);
-		this.services.all().forEach((local) -> ids.add(local.id()));
+		List<String> ids = new ArrayList<>(this.pendingDeletes);
+		this.services.allServices().forEach((local) -> ids.add(local.id()));
 		CompletableFuture<?>[] results = ids.stream()
 			.filter(selected)
 			.map((id) -> queue.computeIfAbsent(id, (key) -> new CompletableFuture<>()))
 			.toArray(CompletableFuture<?>[]::new);
-		startCalls();
+		startQueuedCalls();
 		return CompletableFuture.allOf(results);
 	}
 
-	private void startCalls() {
-		for (Map<String, CompletableFuture<@Nullable Void>> queue : List.of(this.urgent, this.background)) {
+	private void startQueuedCalls() {
+		for (Map<String, CompletableFuture<@Nullable Void>> queue : List.of(this.changeQueue, this.backgroundQueue)) {
 			var waiting = queue.entrySet().iterator();
-			while (this.busy.size() < this.maxCalls && waiting.hasNext()) {
+			while (this.inFlightServiceIds.size() < this.maxConcurrentCalls && waiting.hasNext()) {
 				var next = waiting.next();
-				if (this.busy.add(next.getKey())) {
-					call(next.getKey(), next.getValue());
+				if (this.inFlightServiceIds.add(next.getKey())) {
+					syncService(next.getKey(), next.getValue());
 					waiting.remove();
 				}
 			}
 		}
 	}
 
-	private void call(String id, CompletableFuture<@Nullable Void> result) {
-		long revision = revision(id);
-		send(id).whenComplete((ok, failure) -> this.runtime.execute(() -> {
-			this.busy.remove(id);
+	private void syncService(String id, CompletableFuture<@Nullable Void> result) {
+		long revision = localRevision(id);
+		sendLatestState(id).whenComplete((ok, failure) -> this.runtime.execute(() -> {
+			this.inFlightServiceIds.remove(id);
 			if (failure == null) {
-				succeeded(id, revision);
+				onCallSucceeded(id, revision);
 				result.complete(null);
 			}
 			else {
 				// the state of the service in the catalog is unknown now
-				this.held.remove(id);
-				if (!Objects.equals(this.failed.put(id, revision), revision)) {
-					warn("service '" + SafeText.of(id) + "'", failure);
+				this.syncedRevisions.remove(id);
+				if (!Objects.equals(this.failedRevisions.put(id, revision), revision)) {
+					logSyncFailure("service '" + SafeText.of(id) + "'", failure);
 				}
 				result.completeExceptionally(failure);
 			}
-			this.services.publish();
-			startCalls();
+			this.services.publishSnapshot();
+			startQueuedCalls();
 		}));
 	}
 
-	private CompletableFuture<@Nullable Void> send(String id) {
-		LocalServiceState.Local local = this.services.find(id);
+	private CompletableFuture<@Nullable Void> sendLatestState(String id) {
+		LocalServiceState.RegisteredService local = this.services.find(id);
 		if (local == null) {
-			return isPending(id) ? limited(() -> this.backend.deregister(id)) : CompletableFuture.completedFuture(null);
+			return isOutOfSync(id) ? callWithTimeout(() -> this.backend.deregister(id))
+					: CompletableFuture.completedFuture(null);
 		}
-		ServiceEntry entry = entry(local);
-		return isPending(id) ? limited(() -> this.backend.register(entry)) : limited(() -> this.backend.confirm(entry));
+		ServiceEntry entry = entryWithAddress(local);
+		return isOutOfSync(id) ? callWithTimeout(() -> this.backend.register(entry))
+				: callWithTimeout(() -> this.backend.confirm(entry));
 	}
 
-	private void succeeded(String id, long revision) {
-		if (revision(id) != ABSENT) {
-			this.held.put(id, revision);
+	private void onCallSucceeded(String id, long revision) {
+		if (localRevision(id) != NO_REVISION) {
+			this.syncedRevisions.put(id, revision);
 		}
-		else if (revision == ABSENT) {
-			this.deletes.remove(id);
+		else if (revision == NO_REVISION) {
+			this.pendingDeletes.remove(id);
 		}
-		if (this.failed.remove(id) != null) {
-			logger.info("Service '{}' is in sync with catalog '{}' again", SafeText.of(id), this.name);
+		if (this.failedRevisions.remove(id) != null) {
+			logger.info("Service '{}' is in sync with catalog '{}' again", SafeText.of(id), this.backendName);
 		}
 	}
 
-	private void warn(String what, Throwable failure) {
+	private void logSyncFailure(String what, Throwable failure) {
 		Throwable reason = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
 				: failure;
-		logger.warn("Could not sync {} to catalog '{}', retrying later: {}", what, this.name, reason.toString());
+		logger.warn("Could not sync {} to catalog '{}', retrying later: {}", what, this.backendName, reason.toString());
 	}
 
-	private <T> CompletableFuture<T> limited(Supplier<CompletableFuture<T>> call) {
+	private <T> CompletableFuture<T> callWithTimeout(Supplier<CompletableFuture<T>> call) {
 		CompletableFuture<T> limited = new CompletableFuture<>();
-		this.calls.execute(() -> {
+		this.callExecutor.execute(() -> {
 			CompletableFuture.completedFuture(call).thenCompose(Supplier::get).whenComplete((value, failure) -> {
 				if (failure != null) {
 					limited.completeExceptionally(failure);
@@ -261,8 +264,8 @@ public final class BackendSync implements SyncTarget {
 			});
 		});
 		if (!limited.isDone()) {
-			this.runtime.schedule(this.timeoutNanos, () -> limited
-				.completeExceptionally(new TimeoutException("Catalog '" + this.name + "' did not respond in time")));
+			this.runtime.schedule(this.timeoutNanos, () -> limited.completeExceptionally(
+					new TimeoutException("Catalog '" + this.backendName + "' did not respond in time")));
 		}
 		return limited;
 	}

@@ -12,7 +12,7 @@ import io.membership.catalog.HealthStatus;
 public interface CheckProbe {
 
 	/** Result of a check. */
-	record Finding(HealthStatus status, String output) {
+	record Result(HealthStatus status, String output) {
 	}
 
 	/**
@@ -20,6 +20,6 @@ public interface CheckProbe {
 	 * @param check an HTTP or a TCP check
 	 * @param found called once, on any thread
 	 */
-	void probe(CheckDefinition check, Consumer<Finding> found);
+	void probe(CheckDefinition check, Consumer<Result> found);
 
 }

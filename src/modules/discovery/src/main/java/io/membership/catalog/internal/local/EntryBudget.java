@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 final class EntryBudget {
 
 	/** Published if the actual reason does not fit. */
-	private static final String SHORT_REASON = "out of rotation";
+	private static final String FALLBACK_REASON = "out of rotation";
 
 	private final CatalogConfig.Limits limits;
 
 	/** Bytes reserved for each service, including the short reason. */
-	private final Map<String, Integer> taken = new HashMap<>();
+	private final Map<String, Integer> reservedBytesById = new HashMap<>();
 
 	EntryBudget(CatalogConfig.Limits limits) {
 		this.limits = limits;
@@ -36,13 +36,13 @@ final class EntryBudget {
 	 * Checks that a service can be registered.
 	 * @throws IllegalArgumentException if other members would reject it
 	 */
-	void check(ServiceDefinition service) {
-		check(entryWith(SHORT_REASON, service, HealthStatus.CRITICAL));
+	void checkWithinLimits(ServiceDefinition service) {
+		checkWithinLimits(entryWithReason(FALLBACK_REASON, service, HealthStatus.CRITICAL));
 	}
 
-	private void check(ServiceEntry entry) {
+	private void checkWithinLimits(ServiceEntry entry) {
 		int sum = EntryCodec.encodeChecked(entry, this.limits).length;
-		for (Map.Entry<String, Integer> other : this.taken.entrySet()) {
+		for (Map.Entry<String, Integer> other : this.reservedBytesById.entrySet()) {
 			sum += other.getKey().equals(entry.service().id()) ? 0 : other.getValue();
 		}
 		if (sum > this.limits.memberBytes()) {
@@ -57,18 +57,20 @@ final class EntryBudget {
 	 * @param health its health
 	 * @param reason why it is out of rotation; {@code null} if it is not
 	 */
-	ServiceEntry entry(ServiceDefinition service, HealthStatus health, @Nullable String reason) {
-		ServiceEntry brief = entryWith(SHORT_REASON, service, health);
-		ServiceEntry entry = (reason != null) ? explained(service, health, reason, brief)
+	ServiceEntry reserveEntry(ServiceDefinition service, HealthStatus health, @Nullable String reason) {
+		ServiceEntry brief = entryWithReason(FALLBACK_REASON, service, health);
+		ServiceEntry entry = (reason != null) ? entryWithReasonOrFallback(service, health, reason, brief)
 				: new ServiceEntry(service, health);
-		this.taken.put(service.id(), Math.max(EntryCodec.encode(entry).length, EntryCodec.encode(brief).length));
+		this.reservedBytesById.put(service.id(),
+				Math.max(EntryCodec.encode(entry).length, EntryCodec.encode(brief).length));
 		return entry;
 	}
 
-	private ServiceEntry explained(ServiceDefinition service, HealthStatus health, String reason, ServiceEntry brief) {
-		ServiceEntry entry = entryWith(reason, service, health);
+	private ServiceEntry entryWithReasonOrFallback(ServiceDefinition service, HealthStatus health, String reason,
+			ServiceEntry brief) {
+		ServiceEntry entry = entryWithReason(reason, service, health);
 		try {
-			check(entry);
+			checkWithinLimits(entry);
 			return entry;
 		}
 		catch (IllegalArgumentException ex) {
@@ -76,14 +78,14 @@ final class EntryBudget {
 		}
 	}
 
-	private static ServiceEntry entryWith(String reason, ServiceDefinition service, HealthStatus health) {
+	private static ServiceEntry entryWithReason(String reason, ServiceDefinition service, HealthStatus health) {
 		Map<String, String> metadata = new TreeMap<>(service.metadata());
 		metadata.put(CatalogInstance.REASON, reason);
 		return new ServiceEntry(service.withMetadata(metadata), health);
 	}
 
-	void free(String id) {
-		this.taken.remove(id);
+	void releaseReservation(String id) {
+		this.reservedBytesById.remove(id);
 	}
 
 }

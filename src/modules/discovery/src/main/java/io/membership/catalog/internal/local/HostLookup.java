@@ -26,53 +26,54 @@ public final class HostLookup {
 
 	}
 
-	private static final int THREADS_FOR_FOUND = 2;
+	private static final int RESOLVED_HOST_THREADS = 2;
 
-	private static final int THREADS_FOR_OTHERS = 4;
+	private static final int UNRESOLVED_HOST_THREADS = 4;
 
 	private final Resolver resolver;
 
-	private final Executor forFound;
+	private final Executor resolvedHostExecutor;
 
-	private final Executor forOthers;
+	private final Executor unresolvedHostExecutor;
 
-	private final Map<String, CompletableFuture<InetAddress>> running = new ConcurrentHashMap<>();
+	private final Map<String, CompletableFuture<InetAddress>> pendingLookups = new ConcurrentHashMap<>();
 
 	/** Names whose latest lookup succeeded. */
-	private final Set<String> found = ConcurrentHashMap.newKeySet();
+	private final Set<String> resolvedHosts = ConcurrentHashMap.newKeySet();
 
 	HostLookup(Resolver resolver, Executor blocking) {
 		this.resolver = resolver;
-		this.forFound = new LimitedExecutor(blocking, THREADS_FOR_FOUND);
-		this.forOthers = new LimitedExecutor(blocking, THREADS_FOR_OTHERS);
+		this.resolvedHostExecutor = new LimitedExecutor(blocking, RESOLVED_HOST_THREADS);
+		this.unresolvedHostExecutor = new LimitedExecutor(blocking, UNRESOLVED_HOST_THREADS);
 	}
 
 	/** Resolves a host, sharing any lookup of the same name that is in progress. */
-	CompletableFuture<InetAddress> find(String host) {
+	CompletableFuture<InetAddress> resolveAsync(String host) {
 		// a URL has IPv6 addresses in brackets
 		InetAddress literal = Addresses.literal(host.startsWith("[") ? host.substring(1, host.length() - 1) : host);
 		if (literal != null) {
 			return CompletableFuture.completedFuture(literal);
 		}
 		CompletableFuture<InetAddress> created = new CompletableFuture<>();
-		CompletableFuture<InetAddress> known = this.running.putIfAbsent(host, created);
+		CompletableFuture<InetAddress> known = this.pendingLookups.putIfAbsent(host, created);
 		if (known != null) {
 			return known;
 		}
-		(this.found.contains(host) ? this.forFound : this.forOthers).execute(() -> resolve(host, created));
+		(this.resolvedHosts.contains(host) ? this.resolvedHostExecutor : this.unresolvedHostExecutor)
+			.execute(() -> resolveBlocking(host, created));
 		return created;
 	}
 
-	private void resolve(String host, CompletableFuture<InetAddress> result) {
+	private void resolveBlocking(String host, CompletableFuture<InetAddress> result) {
 		try {
 			InetAddress address = this.resolver.resolve(host);
-			this.found.add(host);
-			this.running.remove(host);
+			this.resolvedHosts.add(host);
+			this.pendingLookups.remove(host);
 			result.complete(address);
 		}
 		catch (UnknownHostException | RuntimeException ex) {
-			this.found.remove(host);
-			this.running.remove(host);
+			this.resolvedHosts.remove(host);
+			this.pendingLookups.remove(host);
 			result.completeExceptionally(ex);
 		}
 	}

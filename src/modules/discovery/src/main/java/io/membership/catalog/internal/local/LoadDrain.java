@@ -31,32 +31,32 @@ import org.slf4j.LoggerFactory;
  * simultaneous drains. A service becomes critical only after a period in warning, during
  * which callers can still use it. Confined to the event loop.
  */
-public final class LoadDrain implements ImposedChecks {
+public final class LoadDrain implements SyntheticChecks {
 
-	private static final long TICK_NANOS = Duration.ofSeconds(2).toNanos();
+	private static final long TICK_INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
 
 	/** Maximum contribution of a single pause. */
-	private static final long LONGEST_NANOS = 2 * TICK_NANOS;
+	private static final long MAX_COUNTED_NANOS_PER_TICK = 2 * TICK_INTERVAL_NANOS;
 
 	/**
 	 * Time spent in warning before a service becomes critical, and the range of the
 	 * random delay that staggers overloaded members.
 	 */
-	private static final long WARNING_NANOS = 5 * TICK_NANOS;
+	private static final long WARNING_PERIOD_NANOS = 5 * TICK_INTERVAL_NANOS;
 
 	private static final long NEVER_NANOS = Long.MAX_VALUE / 2;
 
 	private static final class DrainState {
 
-		private long next;
+		private long nextTransitionNanos;
 
 		/** The status currently applied to the service, if any. */
 		private @Nullable HealthStatus status;
 
-		private Instant since = Instant.EPOCH;
+		private Instant statusChangedAt = Instant.EPOCH;
 
-		private DrainState(long next) {
-			this.next = next;
+		private DrainState(long nextTransitionNanos) {
+			this.nextTransitionNanos = nextTransitionNanos;
 		}
 
 	}
@@ -72,105 +72,106 @@ public final class LoadDrain implements ImposedChecks {
 	/**
 	 * Returns the instances of a service on members that have neither failed nor left.
 	 */
-	private final Function<String, List<CatalogInstance>> catalog;
+	private final Function<String, List<CatalogInstance>> instanceLookup;
 
-	private final String self;
+	private final String localMemberName;
 
 	private final IntSupplier healthScore;
 
-	private final LongSupplier stalls;
+	private final LongSupplier totalStallNanos;
 
 	/** Progress of each of this member's services while it is overloaded. */
-	private final Map<String, DrainState> states = new HashMap<>();
+	private final Map<String, DrainState> drainStatesById = new HashMap<>();
 
-	private long last;
+	private long lastTickNanos;
 
-	private long lastStalls;
+	private long stallNanosAtLastTick;
 
 	/** Overloaded time minus healthy time. */
-	private long strain;
+	private long netOverloadNanos;
 
 	private boolean overloaded;
 
 	private boolean stopped;
 
 	public LoadDrain(Drain config, NodeRuntime runtime, LocalServiceState services,
-			Function<String, List<CatalogInstance>> catalog, String self, IntSupplier healthScore,
-			LongSupplier stalls) {
+			Function<String, List<CatalogInstance>> instanceLookup, String localMemberName, IntSupplier healthScore,
+			LongSupplier totalStallNanos) {
 		this.config = config;
 		this.runtime = runtime;
 		this.services = services;
-		this.catalog = catalog;
-		this.self = self;
+		this.instanceLookup = instanceLookup;
+		this.localMemberName = localMemberName;
 		this.healthScore = healthScore;
-		this.stalls = stalls;
+		this.totalStallNanos = totalStallNanos;
 	}
 
 	public void start() {
-		this.last = this.runtime.nanoTime();
-		this.lastStalls = this.stalls.getAsLong();
-		this.runtime.schedule(TICK_NANOS, this::tick);
+		this.lastTickNanos = this.runtime.nanoTime();
+		this.stallNanosAtLastTick = this.totalStallNanos.getAsLong();
+		this.runtime.schedule(TICK_INTERVAL_NANOS, this::onTick);
 	}
 
 	public void stop() {
 		this.stopped = true;
 	}
 
-	private void tick() {
+	private void onTick() {
 		if (this.stopped) {
 			return;
 		}
-		this.runtime.schedule(TICK_NANOS, this::tick);
+		this.runtime.schedule(TICK_INTERVAL_NANOS, this::onTick);
 		long now = this.runtime.nanoTime();
 		if (this.config.enabled()) {
-			measure(now);
+			updateOverloadState(now);
 		}
 		if (this.overloaded) {
-			decide(now);
+			updateDrainStates(now);
 		}
 	}
 
-	private void measure(long now) {
-		long elapsed = now - this.last;
-		long stalled = this.stalls.getAsLong() - this.lastStalls;
-		this.last = now;
-		this.lastStalls += stalled;
+	private void updateOverloadState(long now) {
+		long elapsed = now - this.lastTickNanos;
+		long stalled = this.totalStallNanos.getAsLong() - this.stallNanosAtLastTick;
+		this.lastTickNanos = now;
+		this.stallNanosAtLastTick += stalled;
 		boolean unhealthy = stalled > this.config.stalled() * elapsed
 				|| this.healthScore.getAsInt() >= this.config.healthScore();
-		long counted = Math.min(elapsed, LONGEST_NANOS);
+		long counted = Math.min(elapsed, MAX_COUNTED_NANOS_PER_TICK);
 		long after = this.config.after().toNanos();
-		this.strain = Math.max(0, Math.min(after, this.strain + (unhealthy ? counted : -counted)));
-		if (!this.overloaded && this.strain == after) {
+		this.netOverloadNanos = Math.max(0, Math.min(after, this.netOverloadNanos + (unhealthy ? counted : -counted)));
+		if (!this.overloaded && this.netOverloadNanos == after) {
 			this.overloaded = true;
 			logger.warn("This member is overloaded: traffic is shifted to other instances of its services until it "
 					+ "recovers");
 		}
-		else if (this.overloaded && this.strain == 0) {
+		else if (this.overloaded && this.netOverloadNanos == 0) {
 			this.overloaded = false;
-			this.states.clear();
+			this.drainStatesById.clear();
 			this.services.recomputeHealth();
 			logger.info("This member is no longer overloaded: its services are back in rotation");
 		}
 	}
 
-	private void decide(long now) {
+	private void updateDrainStates(long now) {
 		boolean changed = false;
-		this.states.keySet().removeIf((id) -> this.services.find(id) == null);
-		for (LocalServiceState.Local service : this.services.all()) {
-			DrainState state = this.states.computeIfAbsent(service.id(),
-					(id) -> new DrainState(now + random(WARNING_NANOS)));
-			if (!othersSuffice(service.entry().service().name())) {
+		this.drainStatesById.keySet().removeIf((id) -> this.services.find(id) == null);
+		for (LocalServiceState.RegisteredService service : this.services.allServices()) {
+			DrainState state = this.drainStatesById.computeIfAbsent(service.id(),
+					(id) -> new DrainState(now + randomDelayNanos(WARNING_PERIOD_NANOS)));
+			if (!canOthersTakeOver(service.entry().service().name())) {
 				if (state.status != null) {
 					state.status = null;
-					state.next = now + random(2 * this.config.after().toNanos());
+					state.nextTransitionNanos = now + randomDelayNanos(2 * this.config.after().toNanos());
 					changed = true;
 				}
 			}
-			else if (now - state.next >= 0) {
+			else if (now - state.nextTransitionNanos >= 0) {
 				HealthStatus status = (state.status != null) ? this.config.status() : HealthStatus.WARNING;
 				state.status = status;
-				state.since = this.runtime.wallClock();
-				state.next = (status == this.config.status()) ? now + NEVER_NANOS : now + WARNING_NANOS;
+				state.statusChangedAt = this.runtime.wallClock();
+				state.nextTransitionNanos = (status == this.config.status()) ? now + NEVER_NANOS
+						: now + WARNING_PERIOD_NANOS;
 				changed = true;
 			}
 		}
@@ -179,7 +180,7 @@ public final class LoadDrain implements ImposedChecks {
 		}
 	}
 
-	private long random(long nanos) {
+	private long randomDelayNanos(long nanos) {
 		return this.runtime.random().nextLong(nanos);
 	}
 
@@ -187,12 +188,12 @@ public final class LoadDrain implements ImposedChecks {
 	 * Returns whether the other members can take over: one of them has a healthy
 	 * instance, and no more than a share of all instances is out of rotation.
 	 */
-	private boolean othersSuffice(String name) {
+	private boolean canOthersTakeOver(String name) {
 		int own = 0;
 		int healthy = 0;
 		int unhealthy = 0;
-		for (CatalogInstance instance : this.catalog.apply(name)) {
-			if (instance.member().equals(this.self)) {
+		for (CatalogInstance instance : this.instanceLookup.apply(name)) {
+			if (instance.member().equals(this.localMemberName)) {
 				own++;
 			}
 			else if (instance.isPassing()) {
@@ -207,12 +208,12 @@ public final class LoadDrain implements ImposedChecks {
 	}
 
 	@Override
-	public List<CheckResult> of(String id) {
-		DrainState state = this.states.get(id);
+	public List<CheckResult> resultsFor(String id) {
+		DrainState state = this.drainStatesById.get(id);
 		if (state == null || state.status == null) {
 			return List.of();
 		}
-		return List.of(new CheckResult("_load", state.status, "overloaded member", state.since));
+		return List.of(new CheckResult("_load", state.status, "overloaded member", state.statusChangedAt));
 	}
 
 }

@@ -20,13 +20,13 @@ final class LocalCheck {
 
 	private boolean started;
 
-	private long reports;
+	private long latestReportNumber;
 
-	private int voidResults;
+	private int discardedResults;
 
-	private boolean good;
+	private boolean lastResultSuccessful;
 
-	private int consecutive;
+	private int consecutiveResults;
 
 	LocalCheck(CheckDefinition definition, Instant now) {
 		this.definition = definition;
@@ -41,41 +41,42 @@ final class LocalCheck {
 		return this.result;
 	}
 
-	void result(HealthStatus status, String output, Instant now) {
+	void recordResult(HealthStatus status, String output, Instant now) {
 		Instant since = (this.result.status() == status) ? this.result.since() : now;
 		this.result = new CheckResult(this.definition.id(), status, output, since);
-		this.voidResults = 0;
+		this.discardedResults = 0;
 	}
 
 	/**
 	 * Counts a result and returns whether the threshold of consecutive results is
 	 * reached.
 	 */
-	boolean isConfirmed(HealthStatus status, CheckRules rules) {
+	boolean countTowardThreshold(HealthStatus status, CheckRules rules) {
 		boolean now = status != HealthStatus.CRITICAL;
-		this.consecutive = (now == this.good) ? Math.min(this.consecutive, Integer.MAX_VALUE - 1) + 1 : 1;
-		this.good = now;
-		return this.consecutive >= (now ? rules.successes() : rules.failures());
+		this.consecutiveResults = (now == this.lastResultSuccessful)
+				? Math.min(this.consecutiveResults, Integer.MAX_VALUE - 1) + 1 : 1;
+		this.lastResultSuccessful = now;
+		return this.consecutiveResults >= (now ? rules.successes() : rules.failures());
 	}
 
 	/** Returns whether the check has to be started; only the first call returns true. */
-	boolean start() {
+	boolean markStarted() {
 		boolean first = !this.started;
 		this.started = true;
 		return first;
 	}
 
-	long newReport() {
-		return ++this.reports;
+	long nextReportNumber() {
+		return ++this.latestReportNumber;
 	}
 
 	boolean isLatestReport(long number) {
-		return this.reports == number;
+		return this.latestReportNumber == number;
 	}
 
 	/** Counts a result that was discarded because the local member was paused. */
-	int countVoidResult() {
-		return ++this.voidResults;
+	int countDiscardedResult() {
+		return ++this.discardedResults;
 	}
 
 }

@@ -28,28 +28,28 @@ import org.jspecify.annotations.Nullable;
 public final class LocalServiceState {
 
 	/** A registered service. */
-	public static final class Local {
+	public static final class RegisteredService {
 
 		private ServiceRegistration registration;
 
 		/** The health set by the application. */
-		private HealthStatus reported;
+		private HealthStatus reportedHealth;
 
 		/** The reason that the application gave for that health. */
-		private @Nullable String reason;
+		private @Nullable String reportedReason;
 
 		private final Map<String, LocalCheck> checks = new LinkedHashMap<>();
 
-		private List<CheckResult> imposed = List.of();
+		private List<CheckResult> syntheticResults = List.of();
 
 		private ServiceEntry entry;
 
 		/** Increases with every change of the entry. */
 		private long revision;
 
-		private Local(ServiceRegistration registration) {
+		private RegisteredService(ServiceRegistration registration) {
 			this.registration = registration;
-			this.reported = registration.health();
+			this.reportedHealth = registration.health();
 			this.entry = new ServiceEntry(registration.service(), registration.health());
 		}
 
@@ -73,13 +73,13 @@ public final class LocalServiceState {
 			return this.registration.rules();
 		}
 
-		@Nullable LocalCheck check(String checkId) {
+		@Nullable LocalCheck findCheck(String checkId) {
 			return this.checks.get(checkId);
 		}
 
 		/** Returns the registration with the latest health set by the application. */
-		public ServiceRegistration current() {
-			return this.registration.withHealth(this.reported);
+		public ServiceRegistration currentRegistration() {
+			return this.registration.withHealth(this.reportedHealth);
 		}
 
 	}
@@ -88,52 +88,52 @@ public final class LocalServiceState {
 	 * Changes within this window are batched, because applications typically register
 	 * several services in a row.
 	 */
-	private static final long BATCH_NANOS = Duration.ofMillis(5).toNanos();
+	private static final long BATCH_WINDOW_NANOS = Duration.ofMillis(5).toNanos();
 
 	private final NodeRuntime runtime;
 
 	private final CatalogConfig.Limits limits;
 
-	private final EntryBudget room;
+	private final EntryBudget entryBudget;
 
-	private final Map<String, Local> services = new TreeMap<>();
+	private final Map<String, RegisteredService> services = new TreeMap<>();
 
 	private final List<BackendSync> backends = new ArrayList<>();
 
 	private final List<Runnable> syncTriggers = new ArrayList<>();
 
-	private final List<ImposedChecks> imposed = new ArrayList<>();
+	private final List<SyntheticChecks> syntheticChecks = new ArrayList<>();
 
-	private final List<Runnable> waitingForSync = new ArrayList<>();
+	private final List<Runnable> inSyncCallbacks = new ArrayList<>();
 
-	private long revisions;
+	private long lastRevision;
 
 	/** Whether a batch of changes is being collected. */
 	private boolean batching;
 
-	private volatile Map<String, LocalService> view = Map.of();
+	private volatile Map<String, LocalService> snapshot = Map.of();
 
-	private volatile int outOfSync;
+	private volatile int outOfSyncCount;
 
 	public LocalServiceState(NodeRuntime runtime, CatalogConfig.Limits limits) {
 		this.runtime = runtime;
 		this.limits = limits;
-		this.room = new EntryBudget(limits);
+		this.entryBudget = new EntryBudget(limits);
 	}
 
-	public void add(BackendSync backend, Runnable syncTrigger) {
+	public void addBackend(BackendSync backend, Runnable syncTrigger) {
 		this.backends.add(backend);
 		this.syncTriggers.add(syncTrigger);
 	}
 
 	/** Adds checks that apply to all services. */
-	public void impose(ImposedChecks checks) {
-		this.imposed.add(checks);
+	public void addSyntheticChecks(SyntheticChecks checks) {
+		this.syntheticChecks.add(checks);
 	}
 
 	/** Recomputes the health of all services after a synthetic check has changed. */
 	void recomputeHealth() {
-		all().forEach((local) -> update(local, false));
+		allServices().forEach((local) -> recomputeEntry(local, false));
 	}
 
 	/**
@@ -142,42 +142,42 @@ public final class LocalServiceState {
 	 * registration has changed.
 	 * @throws IllegalArgumentException if there are too many services, or it is too large
 	 */
-	public Local register(ServiceRegistration registration) {
+	public RegisteredService register(ServiceRegistration registration) {
 		String id = registration.service().id();
-		Local before = this.services.get(id);
+		RegisteredService before = this.services.get(id);
 		if (before == null && this.services.size() >= this.limits.services()) {
 			throw new IllegalArgumentException("The limit of " + this.limits.services() + " services has been reached");
 		}
-		this.room.check(registration.service());
-		Local local = new Local(registration);
+		this.entryBudget.checkWithinLimits(registration.service());
+		RegisteredService local = new RegisteredService(registration);
 		for (CheckDefinition definition : registration.checks()) {
-			LocalCheck known = (before != null) ? before.check(definition.id()) : null;
+			LocalCheck known = (before != null) ? before.findCheck(definition.id()) : null;
 			local.checks.put(definition.id(), (known != null && known.definition().equals(definition)) ? known
 					: new LocalCheck(definition, this.runtime.wallClock()));
 		}
 		this.services.put(id, local);
-		this.backends.forEach((backend) -> backend.registered(id));
+		this.backends.forEach((backend) -> backend.onRegistered(id));
 		local.revision = (before != null) ? before.revision : 0;
 		if (before != null) {
 			// an unchanged entry stays in sync
 			local.entry = before.entry;
 			if (registration.health() == before.registration.health()) {
-				local.reported = before.reported;
+				local.reportedHealth = before.reportedHealth;
 			}
-			local.reason = (local.reported == before.reported) ? before.reason : null;
+			local.reportedReason = (local.reportedHealth == before.reportedHealth) ? before.reportedReason : null;
 		}
-		update(local, before == null);
+		recomputeEntry(local, before == null);
 		return local;
 	}
 
 	/** Replaces the definition of a service, if it is registered. */
-	public void redefine(ServiceDefinition service) {
-		Local local = this.services.get(service.id());
+	public void updateDefinition(ServiceDefinition service) {
+		RegisteredService local = this.services.get(service.id());
 		if (local != null) {
-			this.room.check(service);
+			this.entryBudget.checkWithinLimits(service);
 			ServiceRegistration before = local.registration;
 			local.registration = new ServiceRegistration(service, before.checks(), before.health(), before.rules());
-			update(local, false);
+			recomputeEntry(local, false);
 		}
 	}
 
@@ -185,89 +185,91 @@ public final class LocalServiceState {
 		if (this.services.remove(id) == null) {
 			return false;
 		}
-		this.room.free(id);
-		this.backends.forEach((backend) -> backend.deregistered(id));
-		this.imposed.forEach((checks) -> checks.deregistered(id));
-		changed();
+		this.entryBudget.releaseReservation(id);
+		this.backends.forEach((backend) -> backend.onDeregistered(id));
+		this.syntheticChecks.forEach((checks) -> checks.onDeregistered(id));
+		publishAndScheduleSync();
 		return true;
 	}
 
 	/** Sets the health of a service on behalf of the application. */
-	public void setHealth(Local local, HealthStatus health, @Nullable String reason) {
-		local.reported = health;
-		local.reason = reason;
-		update(local, false);
+	public void setHealth(RegisteredService local, HealthStatus health, @Nullable String reason) {
+		local.reportedHealth = health;
+		local.reportedReason = reason;
+		recomputeEntry(local, false);
 	}
 
-	public void report(Local local, LocalCheck check, HealthStatus status, String output) {
-		check.result(status, output, this.runtime.wallClock());
-		update(local, false);
+	public void recordCheckResult(RegisteredService local, LocalCheck check, HealthStatus status, String output) {
+		check.recordResult(status, output, this.runtime.wallClock());
+		recomputeEntry(local, false);
 	}
 
-	public @Nullable Local find(String id) {
+	public @Nullable RegisteredService find(String id) {
 		return this.services.get(id);
 	}
 
-	public Collection<Local> all() {
+	public Collection<RegisteredService> allServices() {
 		return List.copyOf(this.services.values());
 	}
 
 	/** Runs a callback once all catalogs are in sync. */
 	public void whenInSync(Runnable then) {
-		if (this.outOfSync == 0) {
+		if (this.outOfSyncCount == 0) {
 			then.run();
 		}
 		else {
-			this.waitingForSync.add(then);
+			this.inSyncCallbacks.add(then);
 		}
 	}
 
-	void publish() {
+	void publishSnapshot() {
 		Map<String, LocalService> byId = new TreeMap<>();
-		int unsynced = this.backends.stream().mapToInt(BackendSync::pendingDeletes).sum();
-		for (Local local : this.services.values()) {
+		int unsynced = this.backends.stream().mapToInt(BackendSync::pendingDeleteCount).sum();
+		for (RegisteredService local : this.services.values()) {
 			boolean inSync = this.backends.stream().allMatch((backend) -> backend.isInSync(local.id(), local.revision));
 			unsynced += inSync ? 0 : 1;
-			List<CheckResult> checks = new ArrayList<>(local.imposed);
+			List<CheckResult> checks = new ArrayList<>(local.syntheticResults);
 			local.checks.values().forEach((check) -> checks.add(check.result()));
 			byId.put(local.id(), new LocalService(local.entry.service(), local.entry.health(), checks, inSync));
 		}
-		this.view = byId;
-		this.outOfSync = unsynced;
-		if (unsynced == 0 && !this.waitingForSync.isEmpty()) {
-			List<Runnable> waiting = List.copyOf(this.waitingForSync);
-			this.waitingForSync.clear();
+		this.snapshot = byId;
+		this.outOfSyncCount = unsynced;
+		if (unsynced == 0 && !this.inSyncCallbacks.isEmpty()) {
+			List<Runnable> waiting = List.copyOf(this.inSyncCallbacks);
+			this.inSyncCallbacks.clear();
 			waiting.forEach(Runnable::run);
 		}
 	}
 
-	private void update(Local local, boolean isNew) {
-		HealthStatus health = local.reported;
+	private void recomputeEntry(RegisteredService local, boolean isNew) {
+		HealthStatus health = local.reportedHealth;
 		for (LocalCheck check : local.checks.values()) {
 			health = health.worse(check.result().status());
 		}
 		String id = local.registration.service().id();
-		local.imposed = this.imposed.stream().flatMap((checks) -> checks.of(id).stream()).toList();
-		for (CheckResult check : local.imposed) {
+		local.syntheticResults = this.syntheticChecks.stream()
+			.flatMap((checks) -> checks.resultsFor(id).stream())
+			.toList();
+		for (CheckResult check : local.syntheticResults) {
 			health = health.worse(check.status());
 		}
-		ServiceEntry entry = this.room.entry(local.registration.service(), health,
-				local.imposed.isEmpty() ? local.reason : local.imposed.get(0).output());
+		ServiceEntry entry = this.entryBudget.reserveEntry(local.registration.service(), health,
+				local.syntheticResults.isEmpty() ? local.reportedReason : local.syntheticResults.get(0).output());
 		if (isNew || !entry.equals(local.entry)) {
 			local.entry = entry;
-			local.revision = ++this.revisions;
-			changed();
+			local.revision = ++this.lastRevision;
+			publishAndScheduleSync();
 		}
 		else {
-			publish();
+			publishSnapshot();
 		}
 	}
 
-	private void changed() {
-		publish();
+	private void publishAndScheduleSync() {
+		publishSnapshot();
 		if (!this.batching) {
 			this.batching = true;
-			this.runtime.schedule(BATCH_NANOS, this::syncNow);
+			this.runtime.schedule(BATCH_WINDOW_NANOS, this::syncNow);
 		}
 	}
 
@@ -281,12 +283,12 @@ public final class LocalServiceState {
 
 	// any thread
 
-	public Map<String, LocalService> view() {
-		return this.view;
+	public Map<String, LocalService> snapshot() {
+		return this.snapshot;
 	}
 
-	public int outOfSync() {
-		return this.outOfSync;
+	public int outOfSyncCount() {
+		return this.outOfSyncCount;
 	}
 
 }

@@ -32,7 +32,7 @@ public final class MaintenanceFile {
 
 	private static final long MAX_BYTES = 1024 * 1024;
 
-	private static final int FIELDS = 3;
+	private static final int FIELDS_PER_ENTRY = 3;
 
 	private final Path path;
 
@@ -48,14 +48,14 @@ public final class MaintenanceFile {
 				return found;
 			}
 			if (Files.size(this.path) > MAX_BYTES) {
-				unusable("it has more than " + MAX_BYTES + " bytes");
+				logUnreadableFile("it has more than " + MAX_BYTES + " bytes");
 			}
 			else {
 				Properties properties = new Properties();
 				properties.load(new StringReader(Files.readString(this.path)));
 				for (String scope : properties.stringPropertyNames()) {
 					try {
-						found.put(scope, parse(properties.getProperty(scope)));
+						found.put(scope, parseEntry(properties.getProperty(scope)));
 					}
 					catch (IllegalArgumentException | ArrayIndexOutOfBoundsException ex) {
 						logger.warn(
@@ -66,23 +66,23 @@ public final class MaintenanceFile {
 			}
 		}
 		catch (IOException ex) {
-			unusable(FileProblem.of(ex));
+			logUnreadableFile(FileProblem.of(ex));
 		}
 		catch (IllegalArgumentException ex) {
-			unusable("it is damaged");
+			logUnreadableFile("it is damaged");
 		}
 		return found;
 	}
 
-	private static Maintenances.Active parse(String entry) {
-		String[] fields = entry.split(",", FIELDS);
+	private static Maintenances.Active parseEntry(String entry) {
+		String[] fields = entry.split(",", FIELDS_PER_ENTRY);
 		long timeToLive = Long.parseLong(fields[1]);
 		return new Maintenances.Active(
 				new Maintenance(fields[2], (timeToLive > 0) ? Duration.ofMillis(timeToLive) : null, true),
 				Instant.ofEpochMilli(Long.parseLong(fields[0])));
 	}
 
-	private void unusable(String reason) {
+	private void logUnreadableFile(String reason) {
 		logger.warn("Services may be back in rotation too early: the maintenance file {} cannot be read, because {}",
 				this, reason);
 	}
@@ -97,7 +97,8 @@ public final class MaintenanceFile {
 		});
 		StringWriter out = new StringWriter();
 		properties.store(out, null);
-		DurableFile.replace(this.path, ".new", out.toString().getBytes(StandardCharsets.UTF_8), DurableFile.PRIVATE);
+		DurableFile.replace(this.path, ".new", out.toString().getBytes(StandardCharsets.UTF_8),
+				DurableFile.OWNER_ONLY_PERMISSIONS);
 	}
 
 	@Override

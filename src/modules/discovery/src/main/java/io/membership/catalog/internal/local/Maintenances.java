@@ -25,21 +25,21 @@ import org.jspecify.annotations.Nullable;
  * scopes are independent. Confined to the event loop; other threads read the last
  * published snapshot.
  */
-public final class Maintenances implements ImposedChecks {
+public final class Maintenances implements SyntheticChecks {
 
 	/** The scope of a maintenance of all services; no service has this id. */
-	public static final String MEMBER = "";
+	public static final String MEMBER_SCOPE = "";
 
 	/** A maintenance that has begun. */
 	public record Active(Maintenance maintenance, Instant since) {
 
 		/** Returns the time of its end, or {@code null} if it has no time to live. */
-		@Nullable Instant until() {
+		@Nullable Instant expiresAt() {
 			return (this.maintenance.timeToLive() != null) ? this.since.plus(this.maintenance.timeToLive()) : null;
 		}
 
-		private CheckResult check(String id) {
-			Instant until = until();
+		private CheckResult toCheckResult(String id) {
+			Instant until = expiresAt();
 			return new CheckResult(id, HealthStatus.CRITICAL,
 					"maintenance" + ((until != null) ? " until " + until.truncatedTo(ChronoUnit.SECONDS) : "") + ": "
 							+ SafeText.of(this.maintenance.reason()),
@@ -54,21 +54,21 @@ public final class Maintenances implements ImposedChecks {
 
 	private final @Nullable MaintenanceFile file;
 
-	private final Executor writes;
+	private final Executor writeExecutor;
 
-	private final Map<String, Active> active = new TreeMap<>();
+	private final Map<String, Active> activeByScope = new TreeMap<>();
 
-	private volatile Map<String, Active> view = Map.of();
+	private volatile Map<String, Active> snapshot = Map.of();
 
 	public Maintenances(NodeRuntime runtime, LocalServiceState services, @Nullable MaintenanceFile file) {
 		this.runtime = runtime;
 		this.services = services;
 		this.file = file;
-		this.writes = new LimitedExecutor(runtime.blocking(), 1);
+		this.writeExecutor = new LimitedExecutor(runtime.blockingExecutor(), 1);
 	}
 
-	public void resume(Map<String, Active> before) {
-		before.forEach(this::begin);
+	public void restoreAfterRestart(Map<String, Active> before) {
+		before.forEach(this::activateMaintenance);
 	}
 
 	/**
@@ -81,43 +81,43 @@ public final class Maintenances implements ImposedChecks {
 			throw new IllegalArgumentException(
 					"Persistent maintenance is stored next to the snapshot file; configure a snapshot path");
 		}
-		Active before = this.active.get(scope);
-		begin(scope, new Active(maintenance, this.runtime.wallClock()));
-		return save(maintenance.persistent() || isPersistent(before));
+		Active before = this.activeByScope.get(scope);
+		activateMaintenance(scope, new Active(maintenance, this.runtime.wallClock()));
+		return saveIfNeeded(maintenance.persistent() || isPersistent(before));
 	}
 
-	private void begin(String scope, Active begun) {
-		this.active.put(scope, begun);
-		Instant until = begun.until();
+	private void activateMaintenance(String scope, Active begun) {
+		this.activeByScope.put(scope, begun);
+		Instant until = begun.expiresAt();
 		if (until != null) {
 			long left = Math.max(0, until.toEpochMilli() - this.runtime.wallClock().toEpochMilli());
 			this.runtime.schedule(left * 1_000_000, () -> {
-				if (begun.equals(this.active.get(scope))) {
+				if (begun.equals(this.activeByScope.get(scope))) {
 					end(scope);
 				}
 			});
 		}
-		changed();
+		onMaintenanceChanged();
 	}
 
 	/** Ends the maintenance of a scope, if there is one. */
 	public CompletableFuture<@Nullable Void> end(String scope) {
-		Active ended = this.active.remove(scope);
-		changed();
-		return save(isPersistent(ended));
+		Active ended = this.activeByScope.remove(scope);
+		onMaintenanceChanged();
+		return saveIfNeeded(isPersistent(ended));
 	}
 
 	/** Ends the maintenance of the service, unless it is persistent. */
 	@Override
-	public void deregistered(String id) {
-		Active known = this.active.get(id);
+	public void onDeregistered(String id) {
+		Active known = this.activeByScope.get(id);
 		if (known != null && !known.maintenance().persistent()) {
 			end(id);
 		}
 	}
 
-	private void changed() {
-		this.view = Map.copyOf(this.active);
+	private void onMaintenanceChanged() {
+		this.snapshot = Map.copyOf(this.activeByScope);
 		this.services.recomputeHealth();
 	}
 
@@ -125,15 +125,15 @@ public final class Maintenances implements ImposedChecks {
 		return known != null && known.maintenance().persistent();
 	}
 
-	private CompletableFuture<@Nullable Void> save(boolean needed) {
+	private CompletableFuture<@Nullable Void> saveIfNeeded(boolean needed) {
 		MaintenanceFile target = this.file;
 		if (!needed || target == null) {
 			return CompletableFuture.completedFuture(null);
 		}
-		Map<String, Active> kept = new TreeMap<>(this.active);
+		Map<String, Active> kept = new TreeMap<>(this.activeByScope);
 		kept.values().removeIf((each) -> !each.maintenance().persistent());
 		CompletableFuture<@Nullable Void> saved = new CompletableFuture<>();
-		this.writes.execute(() -> {
+		this.writeExecutor.execute(() -> {
 			try {
 				target.save(kept);
 				this.runtime.execute(() -> saved.complete(null));
@@ -148,23 +148,23 @@ public final class Maintenances implements ImposedChecks {
 	}
 
 	@Override
-	public List<CheckResult> of(String id) {
+	public List<CheckResult> resultsFor(String id) {
 		List<CheckResult> checks = new ArrayList<>();
-		Active member = this.active.get(MEMBER);
+		Active member = this.activeByScope.get(MEMBER_SCOPE);
 		if (member != null) {
-			checks.add(member.check("_node_maintenance"));
+			checks.add(member.toCheckResult("_node_maintenance"));
 		}
-		Active service = this.active.get(id);
+		Active service = this.activeByScope.get(id);
 		if (service != null) {
-			checks.add(service.check("_service_maintenance:" + id));
+			checks.add(service.toCheckResult("_service_maintenance:" + id));
 		}
 		return checks;
 	}
 
 	// any thread
 
-	public Map<String, Active> view() {
-		return this.view;
+	public Map<String, Active> snapshot() {
+		return this.snapshot;
 	}
 
 }

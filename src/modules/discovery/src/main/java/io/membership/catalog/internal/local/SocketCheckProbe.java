@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SocketCheckProbe implements CheckProbe {
 
-	private static final int THREADS = 2;
+	private static final int MAX_THREADS = 2;
 
 	private static final int MAX_BODY_BYTES = 4096;
 
@@ -39,43 +39,45 @@ public final class SocketCheckProbe implements CheckProbe {
 
 	private final Executor executor;
 
-	private final BiConsumer<Duration, Runnable> timer;
+	private final BiConsumer<Duration, Runnable> scheduler;
 
-	private final HostLookup hosts;
+	private final HostLookup hostLookup;
 
 	private volatile @Nullable HttpClient client;
 
-	public SocketCheckProbe(Executor blocking, BiConsumer<Duration, Runnable> timer) {
-		this(blocking, timer, InetAddress::getByName);
+	public SocketCheckProbe(Executor blocking, BiConsumer<Duration, Runnable> scheduler) {
+		this(blocking, scheduler, InetAddress::getByName);
 	}
 
-	public SocketCheckProbe(Executor blocking, BiConsumer<Duration, Runnable> timer, HostLookup.Resolver resolver) {
-		this.executor = new LimitedExecutor(blocking, THREADS);
-		this.timer = timer;
-		this.hosts = new HostLookup(resolver, blocking);
+	public SocketCheckProbe(Executor blocking, BiConsumer<Duration, Runnable> scheduler, HostLookup.Resolver resolver) {
+		this.executor = new LimitedExecutor(blocking, MAX_THREADS);
+		this.scheduler = scheduler;
+		this.hostLookup = new HostLookup(resolver, blocking);
 	}
 
 	@Override
-	public void probe(CheckDefinition check, Consumer<Finding> found) {
+	public void probe(CheckDefinition check, Consumer<Result> found) {
 		if (check instanceof CheckDefinition.Http http) {
 			// The client then finds the address in the JVM's DNS cache
-			probe(http.url().getHost(), http.timeout(), found, (address, result) -> get(http, result));
+			resolveAndProbe(http.url().getHost(), http.timeout(), found, (address, result) -> probeHttp(http, result));
 		}
 		else if (check instanceof CheckDefinition.Tcp tcp) {
-			probe(tcp.host(), tcp.timeout(), found,
-					(address, result) -> connect(new InetSocketAddress(address, tcp.port()), result));
+			resolveAndProbe(tcp.host(), tcp.timeout(), found,
+					(address, result) -> probeTcp(new InetSocketAddress(address, tcp.port()), result));
 		}
 	}
 
-	private void probe(String host, Duration timeout, Consumer<Finding> found,
-			BiConsumer<InetAddress, CompletableFuture<Finding>> attempt) {
-		CompletableFuture<Finding> result = new CompletableFuture<>();
-		result.whenCompleteAsync(
-				(finding, failure) -> found
-					.accept((failure == null) ? finding : new Finding(HealthStatus.CRITICAL, text(failure, timeout))),
-				this.executor);
-		this.timer.accept(timeout, () -> result.completeExceptionally(new TimeoutException()));
-		this.hosts.find(host).whenCompleteAsync((address, failure) -> {
+	private void resolveAndProbe(String host, Duration timeout, Consumer<Result> found,
+			BiConsumer<InetAddress, CompletableFuture<Result>> attempt) {
+		CompletableFuture<Result> result = new CompletableFuture<>();
+		result
+			.whenCompleteAsync(
+					(finding,
+							failure) -> found.accept((failure == null) ? finding
+									: new Result(HealthStatus.CRITICAL, describeFailure(failure, timeout))),
+					this.executor);
+		this.scheduler.accept(timeout, () -> result.completeExceptionally(new TimeoutException()));
+		this.hostLookup.resolveAsync(host).whenCompleteAsync((address, failure) -> {
 			if (failure != null) {
 				result.completeExceptionally(failure);
 			}
@@ -85,14 +87,14 @@ public final class SocketCheckProbe implements CheckProbe {
 		}, this.executor);
 	}
 
-	private void get(CheckDefinition.Http check, CompletableFuture<Finding> result) {
+	private void probeHttp(CheckDefinition.Http check, CompletableFuture<Result> result) {
 		HttpRequest request = HttpRequest.newBuilder(check.url())
 			.timeout(check.timeout())
 			.header("User-Agent", "membership-health-check")
 			.GET()
 			.build();
-		CompletableFuture<HttpResponse<String>> sent = client().sendAsync(request,
-				(info) -> new BodyPrefix(MAX_BODY_BYTES));
+		CompletableFuture<HttpResponse<String>> sent = getOrCreateClient().sendAsync(request,
+				(info) -> new TruncatingBodySubscriber(MAX_BODY_BYTES));
 		// The request timeout covers only the response headers
 		result.whenComplete((finding, failure) -> sent.cancel(true));
 		sent.whenComplete((response, failure) -> {
@@ -100,26 +102,26 @@ public final class SocketCheckProbe implements CheckProbe {
 				result.completeExceptionally(failure);
 			}
 			else {
-				result.complete(new Finding(verdict(response.statusCode()),
+				result.complete(new Result(healthForStatusCode(response.statusCode()),
 						"HTTP " + response.statusCode() + ": " + SafeText.of(response.body())));
 			}
 		});
 	}
 
-	private static HealthStatus verdict(int code) {
+	private static HealthStatus healthForStatusCode(int code) {
 		if (code >= 200 && code < 300) {
 			return HealthStatus.PASSING;
 		}
 		return (code == TOO_MANY_REQUESTS) ? HealthStatus.WARNING : HealthStatus.CRITICAL;
 	}
 
-	private void connect(InetSocketAddress address, CompletableFuture<Finding> result) {
+	private void probeTcp(InetSocketAddress address, CompletableFuture<Result> result) {
 		try {
 			SocketChannel channel = SocketChannel.open();
-			result.whenComplete((finding, failure) -> close(channel));
+			result.whenComplete((finding, failure) -> closeQuietly(channel));
 			channel.configureBlocking(false);
 			channel.connect(address);
-			poll(channel, result, Duration.ofMillis(1));
+			pollConnection(channel, result, Duration.ofMillis(1));
 		}
 		catch (IOException | RuntimeException ex) {
 			result.completeExceptionally(ex);
@@ -129,24 +131,24 @@ public final class SocketCheckProbe implements CheckProbe {
 	/**
 	 * Polls a pending connection, which avoids a dedicated thread or selector.
 	 */
-	private void poll(SocketChannel channel, CompletableFuture<Finding> result, Duration next) {
+	private void pollConnection(SocketChannel channel, CompletableFuture<Result> result, Duration next) {
 		if (result.isDone()) {
 			return;
 		}
 		try {
 			if (channel.finishConnect()) {
-				result.complete(new Finding(HealthStatus.PASSING, "connected"));
+				result.complete(new Result(HealthStatus.PASSING, "connected"));
 				return;
 			}
 			Duration later = (next.compareTo(MAX_POLL_INTERVAL) < 0) ? next.multipliedBy(2) : next;
-			this.timer.accept(next, () -> this.executor.execute(() -> poll(channel, result, later)));
+			this.scheduler.accept(next, () -> this.executor.execute(() -> pollConnection(channel, result, later)));
 		}
 		catch (IOException ex) {
 			result.completeExceptionally(ex);
 		}
 	}
 
-	private static void close(SocketChannel channel) {
+	private static void closeQuietly(SocketChannel channel) {
 		try {
 			channel.close();
 		}
@@ -155,7 +157,7 @@ public final class SocketCheckProbe implements CheckProbe {
 		}
 	}
 
-	private static String text(Throwable failure, Duration timeout) {
+	private static String describeFailure(Throwable failure, Duration timeout) {
 		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
 				: failure;
 		if (cause instanceof TimeoutException) {
@@ -164,7 +166,7 @@ public final class SocketCheckProbe implements CheckProbe {
 		return SafeText.of(cause.getClass().getSimpleName() + ": " + cause.getMessage());
 	}
 
-	private HttpClient client() {
+	private HttpClient getOrCreateClient() {
 		HttpClient current = this.client;
 		if (current == null) {
 			current = HttpClient.newBuilder()

@@ -18,9 +18,9 @@ public interface SyncTarget {
 	 * Renews the entries in the catalog.
 	 * @param retry whether to also send the changes that the catalog does not hold
 	 */
-	CompletableFuture<@Nullable Void> heartbeat(boolean retry);
+	CompletableFuture<@Nullable Void> sendHeartbeats(boolean retry);
 
 	/** Returns the time between two heartbeats, or zero if entries do not expire. */
-	long heartbeatNanos();
+	long heartbeatIntervalNanos();
 
 }

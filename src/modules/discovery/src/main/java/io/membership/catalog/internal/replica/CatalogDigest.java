@@ -17,30 +17,30 @@ import io.membership.internal.wire.WireException;
  */
 final class CatalogDigest {
 
-	private static final int VERSION = 2;
+	private static final int FORMAT_VERSION = 2;
 
-	private static final int MAX_NAME = 4096;
+	private static final int MAX_OWNER_NAME_LENGTH = 4096;
 
 	private CatalogDigest() {
 	}
 
 	static byte[] encode(Collection<OwnerRecord> records) {
-		ByteWriter out = new ByteWriter().u8(VERSION);
+		ByteWriter out = new ByteWriter().u8(FORMAT_VERSION);
 		for (OwnerRecord record : records) {
 			Version version = record.version();
-			out.text(record.owner()).number(version.epoch()).number(version.complete()).number(version.hash());
+			out.text(record.owner()).varint(version.epoch()).varint(version.completeSequence()).varint(version.hash());
 		}
 		return out.toByteArray();
 	}
 
 	static Map<String, Version> decode(byte[] digest) throws WireException {
 		ByteReader in = new ByteReader(digest, 0);
-		if (in.u8() != VERSION) {
+		if (in.u8() != FORMAT_VERSION) {
 			throw new WireException(WireDrop.VERSION_INVALID, "unsupported digest version");
 		}
 		Map<String, Version> versions = new HashMap<>();
 		while (!in.isAtEnd()) {
-			versions.put(in.text(MAX_NAME), new Version(in.number(), in.number(), in.number()));
+			versions.put(in.text(MAX_OWNER_NAME_LENGTH), new Version(in.varint(), in.varint(), in.varint()));
 		}
 		return versions;
 	}

@@ -24,65 +24,67 @@ final class CatalogOverflow {
 
 	private static final Logger logger = LoggerFactory.getLogger(CatalogOverflow.class);
 
-	private static final long REFILL_NANOS = Duration.ofSeconds(10).toNanos();
+	private static final long REFETCH_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
-	private static final int MAX_ASKED = 8;
+	private static final int MAX_OWNERS_PER_REFETCH = 8;
 
-	private final RateLimit warnings = new RateLimit(Duration.ofMinutes(5));
+	private final RateLimit warningRateLimit = new RateLimit(Duration.ofMinutes(5));
 
 	/** The owners to ask directly, because other members may have had no room either. */
-	private final Set<String> wanted = new LinkedHashSet<>();
+	private final Set<String> ownersToRefetch = new LinkedHashSet<>();
 
 	private final NodeRuntime runtime;
 
 	private final OwnerRecords records;
 
-	private final Predicate<String> present;
+	private final Predicate<String> isMemberPresent;
 
 	private final Consumer<Counter> counters;
 
-	private boolean scheduled;
+	private boolean refetchScheduled;
 
-	CatalogOverflow(NodeRuntime runtime, OwnerRecords records, Predicate<String> present, Consumer<Counter> counters) {
+	CatalogOverflow(NodeRuntime runtime, OwnerRecords records, Predicate<String> isMemberPresent,
+			Consumer<Counter> counters) {
 		this.runtime = runtime;
 		this.records = records;
-		this.present = present;
+		this.isMemberPresent = isMemberPresent;
 		this.counters = counters;
 	}
 
 	/** Counts and logs an update that exceeded a limit. */
-	void report(String problem) {
+	void reportLimitExceeded(String problem) {
 		this.counters.accept(Counter.UPDATES_OVER_LIMIT);
-		if (this.warnings.tryAcquire(this.runtime.nanoTime())) {
+		if (this.warningRateLimit.tryAcquire(this.runtime.nanoTime())) {
 			logger.warn("Services are missing in this member's catalog: {}. Publish fewer services, or raise that "
 					+ "limit on all members", problem);
 		}
 	}
 
 	/** Schedules a refetch if instances are missing. */
-	void watch(@Nullable StateChannel channel) {
-		if (channel != null && !this.scheduled && (this.records.omitted() > 0 || !this.wanted.isEmpty())) {
-			this.scheduled = true;
-			this.runtime.schedule(REFILL_NANOS, () -> refill(channel));
+	void scheduleRefetchIfNeeded(@Nullable StateChannel channel) {
+		if (channel != null && !this.refetchScheduled
+				&& (this.records.omittedInstanceCount() > 0 || !this.ownersToRefetch.isEmpty())) {
+			this.refetchScheduled = true;
+			this.runtime.schedule(REFETCH_INTERVAL_NANOS, () -> refetchOmittedInstances(channel));
 		}
 	}
 
-	private void refill(StateChannel channel) {
-		this.scheduled = false;
-		this.wanted.removeIf((owner) -> {
+	private void refetchOmittedInstances(StateChannel channel) {
+		this.refetchScheduled = false;
+		this.ownersToRefetch.removeIf((owner) -> {
 			OwnerRecord record = this.records.get(owner);
 			return record == null || record.isComplete();
 		});
-		Iterator<String> owners = this.wanted.iterator();
-		for (int i = 0; i < MAX_ASKED && owners.hasNext(); i++) {
+		Iterator<String> owners = this.ownersToRefetch.iterator();
+		for (int i = 0; i < MAX_OWNERS_PER_REFETCH && owners.hasNext(); i++) {
 			channel.exchangeSoon(owners.next());
 			owners.remove();
 		}
-		List<String> reopened = this.records.refill(this.present);
-		if (this.wanted.addAll(reopened)) {
+		List<String> reopened = this.records.markOmittedForRefetch(this.isMemberPresent);
+		if (this.ownersToRefetch.addAll(reopened)) {
 			channel.exchangeSoon();
 		}
-		watch(channel);
+		scheduleRefetchIfNeeded(channel);
 	}
 
 }

@@ -52,22 +52,22 @@ public final class CatalogReplica implements ReplicatedState {
 	 * An epoch consists of the start time and a random number, which distinguishes starts
 	 * within one millisecond.
 	 */
-	private static final int EPOCH_SHIFT = 16;
+	private static final int EPOCH_RANDOM_BITS = 16;
 
 	/**
 	 * How far an owner's clock may be ahead of the local one. The highest accepted epoch
 	 * advances faster than an owner raises its epoch, so a forged update can always be
 	 * superseded.
 	 */
-	private static final long MAX_AHEAD_MILLIS = Duration.ofDays(36_500).toMillis();
+	private static final long MAX_CLOCK_AHEAD_MILLIS = Duration.ofDays(36_500).toMillis();
 
 	/** Lower than the epoch of any owner. */
 	private static final long NO_EPOCH = -1;
 
 	/** The size of the parts of a difference that the event loop merges in one task. */
-	private static final int PART_BYTES = 32 * 1024;
+	private static final int MERGE_CHUNK_BYTES = 32 * 1024;
 
-	private final String self;
+	private final String localMemberName;
 
 	private final NodeRuntime runtime;
 
@@ -75,9 +75,9 @@ public final class CatalogReplica implements ReplicatedState {
 
 	private final Consumer<Counter> counters;
 
-	private final Consumer<DropReason> drops;
+	private final Consumer<DropReason> dropCounter;
 
-	private OwnerRecord own;
+	private OwnerRecord localRecord;
 
 	private final OwnerRecords records;
 
@@ -92,17 +92,17 @@ public final class CatalogReplica implements ReplicatedState {
 
 	private @Nullable StateChannel channel;
 
-	public CatalogReplica(String self, NodeRuntime runtime, CatalogConfig.Limits limits, MemoryBudget.Share memory,
-			Consumer<Counter> counters, Consumer<DropReason> drops, CatalogView view) {
+	public CatalogReplica(String localMemberName, NodeRuntime runtime, CatalogConfig.Limits limits,
+			MemoryBudget.Share memory, Consumer<Counter> counters, Consumer<DropReason> dropCounter, CatalogView view) {
 		this.view = view;
-		this.self = self;
+		this.localMemberName = localMemberName;
 		this.runtime = runtime;
 		this.limits = limits;
-		this.records = new OwnerRecords(self, memory, view);
+		this.records = new OwnerRecords(localMemberName, memory, view);
 		this.overflow = new CatalogOverflow(runtime, this.records, this.peers::contains, counters);
 		this.counters = counters;
-		this.drops = drops;
-		this.own = new OwnerRecord(self, NO_EPOCH);
+		this.dropCounter = dropCounter;
+		this.localRecord = new OwnerRecord(localMemberName, NO_EPOCH);
 	}
 
 	/**
@@ -110,79 +110,79 @@ public final class CatalogReplica implements ReplicatedState {
 	 * @param before the replica of the previous run, if any, whose records are carried
 	 * over
 	 */
-	public void begin(@Nullable CatalogReplica before) {
+	public void startEpoch(@Nullable CatalogReplica before) {
 		// Higher than any earlier epoch unless the clock was set back; refutation handles
 		// that
-		long epoch = (this.runtime.wallClock().toEpochMilli() << EPOCH_SHIFT)
-				| this.runtime.random().nextInt(1 << EPOCH_SHIFT);
+		long epoch = (this.runtime.wallClock().toEpochMilli() << EPOCH_RANDOM_BITS)
+				| this.runtime.random().nextInt(1 << EPOCH_RANDOM_BITS);
 		if (before != null) {
-			this.records.takeOver(before.records);
+			this.records.moveRecordsFrom(before.records);
 		}
-		if (before != null && before.own.owner().equals(this.self)) {
-			this.own = before.own;
-			this.own.supersede(Math.max(epoch, this.own.epoch()));
+		if (before != null && before.localRecord.owner().equals(this.localMemberName)) {
+			this.localRecord = before.localRecord;
+			this.localRecord.supersedeEpoch(Math.max(epoch, this.localRecord.epoch()));
 		}
 		else {
-			this.own = new OwnerRecord(this.self, epoch);
+			this.localRecord = new OwnerRecord(this.localMemberName, epoch);
 		}
-		this.records.put(this.own);
+		this.records.put(this.localRecord);
 	}
 
-	public void channel(StateChannel opened) {
+	public void attachChannel(StateChannel opened) {
 		this.channel = opened;
 		if (!isAlone()) {
-			broadcast(this.own.whole());
+			broadcastUpdate(this.localRecord.toFullUpdate());
 		}
 	}
 
-	public OwnerRecord own() {
-		return this.own;
+	public OwnerRecord localRecord() {
+		return this.localRecord;
 	}
 
-	public @Nullable OwnerRecord record(String owner) {
+	public @Nullable OwnerRecord recordOf(String owner) {
 		return this.records.get(owner);
 	}
 
-	void publish(ServiceEntry entry) {
-		changeOwn(() -> this.own.put(entry, EntryCodec.encode(entry)));
+	void publishService(ServiceEntry entry) {
+		changeLocalRecord(() -> this.localRecord.put(entry, EntryCodec.encode(entry)));
 	}
 
-	void withdraw(String id) {
-		changeOwn(() -> this.own.remove(id));
+	void withdrawService(String id) {
+		changeLocalRecord(() -> this.localRecord.remove(id));
 	}
 
-	private void changeOwn(Supplier<OwnerUpdate> work) {
-		broadcast(this.records.change(this.own, work));
-		grown(this.self);
+	private void changeLocalRecord(Supplier<OwnerUpdate> work) {
+		broadcastUpdate(this.records.modifyRecord(this.localRecord, work));
+		updateViewAndEnforceBudget(this.localMemberName);
 	}
 
 	@Override
 	public void merge(byte[] change) {
-		List<OwnerUpdate> updates = OwnerUpdate.decode(change, this.limits, this::refused);
-		updates.forEach((update) -> merge(update, updates.size() == 1));
+		List<OwnerUpdate> updates = OwnerUpdate.decode(change, this.limits, this::onUpdateRejected);
+		updates.forEach((update) -> mergeUpdate(update, updates.size() == 1));
 	}
 
 	@Override
 	public List<byte[]> split(byte[] difference) {
-		return OwnerUpdate.split(difference, PART_BYTES);
+		return OwnerUpdate.split(difference, MERGE_CHUNK_BYTES);
 	}
 
-	private void refused(WireException problem) {
+	private void onUpdateRejected(WireException problem) {
 		if (problem.reason() == WireDrop.TOO_LARGE) {
-			this.overflow.report(String.valueOf(problem.getMessage()));
+			this.overflow.reportLimitExceeded(String.valueOf(problem.getMessage()));
 			return;
 		}
-		this.drops.accept(GossipDrop.CATALOG_UPDATE_INVALID);
+		this.dropCounter.accept(GossipDrop.CATALOG_UPDATE_INVALID);
 		logger.debug("Rejected a catalog update: {}", problem.getMessage());
 	}
 
-	private void merge(OwnerUpdate update, boolean single) {
-		if (update.epoch() > (this.runtime.wallClock().toEpochMilli() + MAX_AHEAD_MILLIS) << EPOCH_SHIFT) {
-			refused(new WireException(WireDrop.MALFORMED, "epoch too far in the future"));
+	private void mergeUpdate(OwnerUpdate update, boolean single) {
+		if (update.epoch() > (this.runtime.wallClock().toEpochMilli() + MAX_CLOCK_AHEAD_MILLIS) << EPOCH_RANDOM_BITS) {
+			onUpdateRejected(new WireException(WireDrop.MALFORMED, "epoch too far in the future"));
 			return;
 		}
-		if (update.owner().equals(this.self)) {
-			mergeOwn(update);
+		if (update.owner().equals(this.localMemberName)) {
+			refuteIfConflicting(update);
 			return;
 		}
 		ClusterMember owner = this.members.get(update.owner());
@@ -195,16 +195,16 @@ public final class CatalogReplica implements ReplicatedState {
 		}
 		OwnerRecord record = Objects.requireNonNullElseGet(this.records.get(update.owner()),
 				() -> this.records.put(new OwnerRecord(update.owner(), NO_EPOCH)));
-		int omitted = this.records.omitted();
-		if (!this.records.change(record, () -> record.merge(update, this.limits.memberBytes()))) {
+		int omitted = this.records.omittedInstanceCount();
+		if (!this.records.modifyRecord(record, () -> record.merge(update, this.limits.memberBytes()))) {
 			return;
 		}
 		this.counters.accept(Counter.UPDATES_APPLIED);
-		if (this.records.omitted() > omitted) {
-			this.overflow.report("the services of " + SafeText.of(update.owner()) + " are over the limit of "
-					+ this.limits.memberBytes() + " bytes");
+		if (this.records.omittedInstanceCount() > omitted) {
+			this.overflow.reportLimitExceeded("the services of " + SafeText.of(update.owner())
+					+ " are over the limit of " + this.limits.memberBytes() + " bytes");
 		}
-		grown(update.owner());
+		updateViewAndEnforceBudget(update.owner());
 		if (!record.isComplete() && this.channel != null && single) {
 			// other members may lack the same entries
 			this.channel.exchangeSoon(update.owner());
@@ -214,26 +214,27 @@ public final class CatalogReplica implements ReplicatedState {
 		}
 	}
 
-	private void grown(String owner) {
-		changed(owner);
-		int omitted = this.records.omitted();
-		this.records.trim(owner, this::changed);
-		if (this.records.omitted() > omitted) {
-			this.overflow.report("the catalog has reached limits.memory, by default a quarter of the heap");
+	private void updateViewAndEnforceBudget(String owner) {
+		updateView(owner);
+		int omitted = this.records.omittedInstanceCount();
+		this.records.evictUntilWithinBudget(owner, this::updateView);
+		if (this.records.omittedInstanceCount() > omitted) {
+			this.overflow
+				.reportLimitExceeded("the catalog has reached limits.memory, by default a quarter of the heap");
 		}
-		this.overflow.watch(this.channel);
+		this.overflow.scheduleRefetchIfNeeded(this.channel);
 	}
 
 	/**
 	 * Returns the number of instances that are missing because of a limit. Any thread.
 	 */
-	public int omitted() {
-		return this.records.omitted();
+	public int omittedInstanceCount() {
+		return this.records.omittedInstanceCount();
 	}
 
 	/** Returns whether an epoch began before the current run of its owner. */
 	private static boolean isFromEarlierRun(long epoch, ClusterMember owner) {
-		return epoch >>> EPOCH_SHIFT < MemberDetails.of(owner).runId();
+		return epoch >>> EPOCH_RANDOM_BITS < MemberDetails.of(owner).runId();
 	}
 
 	/**
@@ -241,25 +242,25 @@ public final class CatalogReplica implements ReplicatedState {
 	 * the local record and is not older comes from an earlier run or from a fault, and is
 	 * superseded in either case.
 	 */
-	private void mergeOwn(OwnerUpdate update) {
-		if (!this.own.isContradictedBy(update)) {
+	private void refuteIfConflicting(OwnerUpdate update) {
+		if (!this.localRecord.isContradictedBy(update)) {
 			return;
 		}
 		logger.info("Other members hold services from an earlier run of this member; publishing the current ones");
-		this.own.supersede(update.epoch());
-		broadcast(this.own.whole());
+		this.localRecord.supersedeEpoch(update.epoch());
+		broadcastUpdate(this.localRecord.toFullUpdate());
 	}
 
 	@Override
 	public byte[] snapshot() {
 		List<OwnerUpdate> updates = new ArrayList<>();
-		compared().forEach((record) -> updates.add(record.whole()));
+		recordsOfPresentMembers().forEach((record) -> updates.add(record.toFullUpdate()));
 		return OwnerUpdate.encode(updates);
 	}
 
 	@Override
 	public byte[] digest() {
-		return CatalogDigest.encode(compared());
+		return CatalogDigest.encode(recordsOfPresentMembers());
 	}
 
 	@Override
@@ -269,19 +270,19 @@ public final class CatalogReplica implements ReplicatedState {
 			remote = CatalogDigest.decode(remoteDigest);
 		}
 		catch (WireException ex) {
-			refused(ex);
+			onUpdateRejected(ex);
 			return null;
 		}
 		List<OwnerUpdate> updates = new ArrayList<>();
-		List<OwnerRecord> compared = compared();
+		List<OwnerRecord> compared = recordsOfPresentMembers();
 		// each peer starts elsewhere, so that full catalogs keep different instances
 		Collections.rotate(compared, Arrays.hashCode(remoteDigest));
 		long bytes = 0;
 		for (OwnerRecord record : compared) {
-			OwnerUpdate unknown = record.since(remote.getOrDefault(record.owner(), OwnerRecord.Version.NONE));
+			OwnerUpdate unknown = record.updateSince(remote.getOrDefault(record.owner(), OwnerRecord.Version.NONE));
 			if (unknown != null && bytes < PAGE_BYTES) {
 				updates.add(unknown);
-				bytes += unknown.size();
+				bytes += unknown.minEncodedSize();
 			}
 		}
 		return updates.isEmpty() ? null : OwnerUpdate.encode(updates);
@@ -292,7 +293,7 @@ public final class CatalogReplica implements ReplicatedState {
 		String name = member.name();
 		boolean wasAlone = isAlone();
 		ClusterMember before = known ? this.members.put(name, member) : this.members.remove(name);
-		if (known && member.isPresent() && MemberDetails.of(member).runId() > 0 && !name.equals(this.self)) {
+		if (known && member.isPresent() && MemberDetails.of(member).runId() > 0 && !name.equals(this.localMemberName)) {
 			this.peers.add(name);
 		}
 		else {
@@ -300,39 +301,39 @@ public final class CatalogReplica implements ReplicatedState {
 		}
 		if (wasAlone && !isAlone()) {
 			// what was published in isolation has reached no other member
-			broadcast(this.own.whole());
+			broadcastUpdate(this.localRecord.toFullUpdate());
 		}
-		if (name.equals(this.self)) {
-			selfChanged(member);
+		if (name.equals(this.localMemberName)) {
+			onLocalMemberChanged(member);
 		}
 		else if (!known || member.hasLeft()) {
 			this.records.remove(name);
 		}
 		else if (!MemberDetails.of(member).hasRunId() || hasRestarted(before, member)) {
-			this.records.suspend(name, (before != null) ? MemberDetails.of(before).runId() : 0);
+			this.records.suspendRecord(name, (before != null) ? MemberDetails.of(before).runId() : 0);
 		}
 		else {
-			this.records.resume(name, MemberDetails.of(member).runId());
+			this.records.restoreSuspendedRecord(name, MemberDetails.of(member).runId());
 		}
-		changed(name);
+		updateView(name);
 	}
 
 	private boolean isAlone() {
 		return this.peers.isEmpty();
 	}
 
-	private void changed(String owner) {
+	private void updateView(String owner) {
 		ClusterMember member = this.members.get(owner);
 		OwnerRecord record = this.records.get(owner);
-		boolean visible = member != null || owner.equals(this.self);
-		this.view.changed(owner, member, (record != null && visible) ? record.entries() : List.of());
+		boolean visible = member != null || owner.equals(this.localMemberName);
+		this.view.onOwnerChanged(owner, member, (record != null && visible) ? record.entries() : List.of());
 	}
 
-	private void selfChanged(ClusterMember member) {
-		if (!member.hasLeft() && isFromEarlierRun(this.own.epoch(), member)) {
+	private void onLocalMemberChanged(ClusterMember member) {
+		if (!member.hasLeft() && isFromEarlierRun(this.localRecord.epoch(), member)) {
 			// the clock was set back after the start
-			this.own.supersede(MemberDetails.of(member).runId() << EPOCH_SHIFT);
-			broadcast(this.own.whole());
+			this.localRecord.supersedeEpoch(MemberDetails.of(member).runId() << EPOCH_RANDOM_BITS);
+			broadcastUpdate(this.localRecord.toFullUpdate());
 		}
 	}
 
@@ -344,26 +345,26 @@ public final class CatalogReplica implements ReplicatedState {
 	}
 
 	/** Returns the records of present members, sorted by name. */
-	private List<OwnerRecord> compared() {
+	private List<OwnerRecord> recordsOfPresentMembers() {
 		List<OwnerRecord> present = new ArrayList<>();
 		for (OwnerRecord record : this.records.all()) {
 			ClusterMember owner = this.members.get(record.owner());
-			if (record == this.own || (owner != null && owner.isPresent())) {
+			if (record == this.localRecord || (owner != null && owner.isPresent())) {
 				present.add(record);
 			}
 		}
 		return present;
 	}
 
-	private void broadcast(OwnerUpdate update) {
+	private void broadcastUpdate(OwnerUpdate update) {
 		if (this.channel != null) {
 			this.channel.broadcast(OwnerUpdate.encode(List.of(update)));
 		}
 	}
 
 	/** Runs a callback, on any thread, when all members have acknowledged the changes. */
-	public void whenSpread(Runnable then) {
-		ClusterMember member = this.members.get(this.self);
+	public void whenAcknowledged(Runnable then) {
+		ClusterMember member = this.members.get(this.localMemberName);
 		if (this.channel == null || (member != null && member.hasLeft())) {
 			// the leave reaches all members and removes the services too
 			then.run();

@@ -22,7 +22,7 @@ import io.membership.internal.runtime.MailboxMetrics;
 public final class CatalogSubscription implements Consumer<Key> {
 
 	/** The event is computed at delivery, so one entry per key is enough. */
-	private static final class Once implements Mailbox.Rule<Key> {
+	private static final class CoalesceByKey implements Mailbox.OverflowPolicy<Key> {
 
 		@Override
 		public Object key(Key changed) {
@@ -43,34 +43,34 @@ public final class CatalogSubscription implements Consumer<Key> {
 	private final Mailbox<Key> mailbox;
 
 	/** The last delivered state; used by one delivery at a time. */
-	private final Map<Key, CatalogInstance> delivered = new HashMap<>();
+	private final Map<Key, CatalogInstance> lastDelivered = new HashMap<>();
 
 	public CatalogSubscription(CatalogView view, CatalogListener listener, Executor executor,
 			MailboxMetrics mailboxMetrics, LongSupplier clock) {
 		this.view = view;
 		this.listener = listener;
 		this.mailbox = new Mailbox<>(listener.getClass().getName(), this, executor, new Mailbox.Limits(0, 0),
-				new Once(), mailboxMetrics, clock);
+				new CoalesceByKey(), mailboxMetrics, clock);
 	}
 
 	/**
 	 * Schedules the delivery of a changed instance. While paused, it waits for
 	 * {@link #resume()}.
 	 */
-	public void changed(Key key) {
+	public void onInstanceChanged(Key key) {
 		this.mailbox.put(key);
 	}
 
 	/** Switches to the view of the member's next run. */
-	public void follow(CatalogView next) {
+	public void switchToView(CatalogView next) {
 		CatalogView former = this.view;
 		if (former == next) {
 			return;
 		}
 		this.view = next;
-		next.add(this);
-		former.keys().forEach(this::changed);
-		next.keys().forEach(this::changed);
+		next.addSubscription(this);
+		former.instanceKeys().forEach(this::onInstanceChanged);
+		next.instanceKeys().forEach(this::onInstanceChanged);
 	}
 
 	public void pause() {
@@ -82,14 +82,14 @@ public final class CatalogSubscription implements Consumer<Key> {
 	}
 
 	public void close() {
-		this.view.remove(this);
+		this.view.removeSubscription(this);
 		this.mailbox.close();
 	}
 
 	@Override
 	public void accept(Key key) {
 		CatalogInstance now = this.view.get(key);
-		CatalogInstance before = (now != null) ? this.delivered.put(key, now) : this.delivered.remove(key);
+		CatalogInstance before = (now != null) ? this.lastDelivered.put(key, now) : this.lastDelivered.remove(key);
 		if (now == null) {
 			if (before != null) {
 				this.listener.catalogEvent(new CatalogEvent.ServiceDeregistered(before));

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CatalogView {
 
-	private static final long HELD_CHECK_NANOS = 1_000_000_000L;
+	private static final long PRESERVATION_CHECK_INTERVAL_NANOS = 1_000_000_000L;
 
 	/**
 	 * Identifies an instance.
@@ -61,45 +61,45 @@ public final class CatalogView {
 
 	private final SelfPreservation preservation;
 
-	private final BooleanSupplier stalled;
+	private final BooleanSupplier recentlyStalled;
 
-	private final SilentInstances silent = new SilentInstances();
+	private final UnreachableInstances unreachableInstances = new UnreachableInstances();
 
-	private final Set<String> present = new HashSet<>();
+	private final Set<String> presentPeers = new HashSet<>();
 
 	/** The failed members that have instances, the longest failed first. */
 	private final Set<String> failedOwners = new LinkedHashSet<>();
 
-	private final Map<String, List<Key>> byOwner = new HashMap<>();
+	private final Map<String, List<Key>> keysByOwner = new HashMap<>();
 
 	/** The services, starting with the one that has the most instances. */
-	private final Set<ServiceInstances> bySize = new TreeSet<>(
+	private final Set<ServiceInstances> servicesBySize = new TreeSet<>(
 			Comparator.comparingInt(ServiceInstances::size).reversed().thenComparing(ServiceInstances::name));
 
 	private final Map<String, ServiceInstances> services = new ConcurrentHashMap<>();
 
 	private final Map<Key, CatalogInstance> instances = new ConcurrentHashMap<>();
 
-	private final AtomicIntegerArray counts = new AtomicIntegerArray(HealthStatus.values().length);
+	private final AtomicIntegerArray instanceCountsByHealth = new AtomicIntegerArray(HealthStatus.values().length);
 
 	/** Increases with each change, including across process restarts. */
 	private final AtomicLong version;
 
 	private final List<CatalogSubscription> listeners = new CopyOnWriteArrayList<>();
 
-	private final String self;
+	private final String localMemberName;
 
-	private volatile boolean anythingHeld;
+	private volatile boolean anyServicePreserved;
 
-	private boolean checking;
+	private boolean preservationCheckScheduled;
 
-	public CatalogView(NodeRuntime runtime, CatalogConfig.Preservation preservation, String self,
-			BooleanSupplier stalled) {
+	public CatalogView(NodeRuntime runtime, CatalogConfig.Preservation preservation, String localMemberName,
+			BooleanSupplier recentlyStalled) {
 		this.runtime = runtime;
 		this.version = new AtomicLong(runtime.wallClock().toEpochMilli());
 		this.preservation = new SelfPreservation(preservation);
-		this.self = self;
-		this.stalled = stalled;
+		this.localMemberName = localMemberName;
+		this.recentlyStalled = recentlyStalled;
 	}
 
 	/**
@@ -108,19 +108,20 @@ public final class CatalogView {
 	 * @param member the owner; {@code null} if it is unknown
 	 * @param entries its entries, by number
 	 */
-	void changed(String owner, @Nullable ClusterMember member, Collection<StoredEntry> entries) {
-		boolean isFailed = member != null && member.hasFailed() && !entries.isEmpty() && !owner.equals(this.self);
+	void onOwnerChanged(String owner, @Nullable ClusterMember member, Collection<StoredEntry> entries) {
+		boolean isFailed = member != null && member.hasFailed() && !entries.isEmpty()
+				&& !owner.equals(this.localMemberName);
 		boolean exited = member != null && member.failureConfirmed();
 		boolean wasFailed = isFailed ? !this.failedOwners.add(owner) : this.failedOwners.remove(owner);
-		if (member != null && member.isPresent() && !owner.equals(this.self)) {
-			this.present.add(owner);
+		if (member != null && member.isPresent() && !owner.equals(this.localMemberName)) {
+			this.presentPeers.add(owner);
 		}
 		else {
-			this.present.remove(owner);
+			this.presentPeers.remove(owner);
 		}
-		Map<Key, CatalogInstance> after = instances(owner, member, entries);
+		Map<Key, CatalogInstance> after = buildInstances(owner, member, entries);
 		Set<Key> keys = new TreeSet<>(after.keySet());
-		keys.addAll(this.byOwner.getOrDefault(owner, List.of()));
+		keys.addAll(this.keysByOwner.getOrDefault(owner, List.of()));
 		if (!wasFailed && !isFailed) {
 			keys.removeIf((key) -> Objects.equals(this.instances.get(key), after.get(key)));
 		}
@@ -131,10 +132,10 @@ public final class CatalogView {
 			if (old != null) {
 				affected.add(old.service().name());
 				if (!wasFailed) {
-					this.silent.removePresent(old.service());
+					this.unreachableInstances.removePresent(old.service());
 				}
 				else if (!isFailed || exited || now == null || !now.service().equals(old.service())) {
-					this.silent.remove(key, old.service());
+					this.unreachableInstances.remove(key, old.service());
 				}
 			}
 		}
@@ -143,27 +144,27 @@ public final class CatalogView {
 			if (keys.contains(key)) {
 				affected.add(now.service().name());
 				if (!isFailed) {
-					displaced.addAll(this.silent.addPresent(now.service()));
+					displaced.addAll(this.unreachableInstances.addPresent(now.service()));
 				}
 				else if (!wasFailed && !exited) {
-					this.silent.add(key, now.service(), this.runtime.nanoTime());
+					this.unreachableInstances.add(key, now.service(), this.runtime.nanoTime());
 				}
 			}
 		});
 		for (Key key : displaced) {
 			CatalogInstance instance = Objects.requireNonNull(this.instances.get(key));
-			this.silent.remove(key, instance.service());
+			this.unreachableInstances.remove(key, instance.service());
 			affected.add(instance.service().name());
-			set(key, instance);
+			putOrRemoveInstance(key, instance);
 		}
 		// Decide first, so that readers never see a failed instance before it is marked
-		affected.removeIf((service) -> !evaluate(service));
-		keys.forEach((key) -> set(key, after.get(key)));
-		affected.forEach(this::markStale);
-		this.byOwner.compute(owner, (name, old) -> after.isEmpty() ? null : List.copyOf(after.keySet()));
+		affected.removeIf((service) -> !reevaluatePreservation(service));
+		keys.forEach((key) -> putOrRemoveInstance(key, after.get(key)));
+		affected.forEach(this::updateStaleFlags);
+		this.keysByOwner.compute(owner, (name, old) -> after.isEmpty() ? null : List.copyOf(after.keySet()));
 	}
 
-	private Map<Key, CatalogInstance> instances(String owner, @Nullable ClusterMember member,
+	private Map<Key, CatalogInstance> buildInstances(String owner, @Nullable ClusterMember member,
 			Collection<StoredEntry> entries) {
 		Map<Key, CatalogInstance> result = new TreeMap<>();
 		if (member != null && member.status() == MemberStatus.LEAVING) {
@@ -184,8 +185,8 @@ public final class CatalogView {
 	/**
 	 * Shows an instance to readers, marked as stale if it is preserved, or removes it.
 	 */
-	private void set(Key key, @Nullable CatalogInstance instance) {
-		CatalogInstance now = (instance != null) ? marked(key, instance) : null;
+	private void putOrRemoveInstance(Key key, @Nullable CatalogInstance instance) {
+		CatalogInstance now = (instance != null) ? withStaleFlag(key, instance) : null;
 		CatalogInstance before = this.instances.get(key);
 		if (Objects.equals(before, now)) {
 			return;
@@ -193,36 +194,36 @@ public final class CatalogView {
 		long next = this.version.get() + 1;
 		if (now != null) {
 			this.instances.put(key, now);
-			this.counts.incrementAndGet(now.health().ordinal());
-			index(now.service().name(), key, now, next);
+			this.instanceCountsByHealth.incrementAndGet(now.health().ordinal());
+			updateServiceIndex(now.service().name(), key, now, next);
 		}
 		else {
 			this.instances.remove(key);
 		}
 		if (before != null) {
-			this.counts.decrementAndGet(before.health().ordinal());
+			this.instanceCountsByHealth.decrementAndGet(before.health().ordinal());
 			if (now == null || !now.service().name().equals(before.service().name())) {
-				index(before.service().name(), key, null, next);
+				updateServiceIndex(before.service().name(), key, null, next);
 			}
 		}
 		this.version.set(next);
-		this.listeners.forEach((listener) -> listener.changed(key));
+		this.listeners.forEach((listener) -> listener.onInstanceChanged(key));
 	}
 
-	private CatalogInstance marked(Key key, CatalogInstance instance) {
-		Long failedAt = this.silent.of(instance.service().name()).get(key);
-		boolean stale = failedAt != null && this.preservation.keeps(instance.service().name(), failedAt);
+	private CatalogInstance withStaleFlag(Key key, CatalogInstance instance) {
+		Long failedAt = this.unreachableInstances.failureTimesOf(instance.service().name()).get(key);
+		boolean stale = failedAt != null && this.preservation.isInstancePreserved(instance.service().name(), failedAt);
 		return (stale == instance.stale()) ? instance : new CatalogInstance(instance.member(), instance.service(),
 				instance.health(), stale, instance.published());
 	}
 
-	private void index(String name, Key key, @Nullable CatalogInstance instance, long changedIn) {
+	private void updateServiceIndex(String name, Key key, @Nullable CatalogInstance instance, long changedIn) {
 		ServiceInstances service = Objects.requireNonNullElseGet(this.services.get(name),
 				() -> new ServiceInstances(name));
-		this.bySize.remove(service);
-		service.set(key, instance, this.preservation.isHeld(name), changedIn);
+		this.servicesBySize.remove(service);
+		service.putOrRemoveInstance(key, instance, this.preservation.isServicePreserved(name), changedIn);
 		if (service.size() > 0) {
-			this.bySize.add(service);
+			this.servicesBySize.add(service);
 			this.services.put(name, service);
 		}
 		else {
@@ -233,33 +234,38 @@ public final class CatalogView {
 	/**
 	 * Reevaluates self-preservation for a service and returns whether the result changed.
 	 */
-	private boolean evaluate(String service) {
-		boolean before = this.preservation.isHeld(service);
-		long[] failures = this.silent.of(service).values().stream().mapToLong(Long::longValue).toArray();
-		this.preservation.evaluate(service, this.silent.present(service), failures, this.present.isEmpty(),
-				this.stalled.getAsBoolean(), this.runtime.nanoTime());
-		this.anythingHeld = this.preservation.isAnythingHeld();
-		if (this.anythingHeld && !this.checking) {
-			this.checking = true;
-			this.runtime.schedule(HELD_CHECK_NANOS, this::checkHeld);
+	private boolean reevaluatePreservation(String service) {
+		boolean before = this.preservation.isServicePreserved(service);
+		long[] failures = this.unreachableInstances.failureTimesOf(service)
+			.values()
+			.stream()
+			.mapToLong(Long::longValue)
+			.toArray();
+		this.preservation.evaluateService(service, this.unreachableInstances.presentInstanceCount(service), failures,
+				this.presentPeers.isEmpty(), this.recentlyStalled.getAsBoolean(), this.runtime.nanoTime());
+		this.anyServicePreserved = this.preservation.isAnyServicePreserved();
+		if (this.anyServicePreserved && !this.preservationCheckScheduled) {
+			this.preservationCheckScheduled = true;
+			this.runtime.schedule(PRESERVATION_CHECK_INTERVAL_NANOS, this::recheckPreservedServices);
 		}
-		return before != this.preservation.isHeld(service);
+		return before != this.preservation.isServicePreserved(service);
 	}
 
-	private void checkHeld() {
-		this.checking = false;
-		for (String service : this.preservation.services()) {
-			if (evaluate(service)) {
-				markStale(service);
+	private void recheckPreservedServices() {
+		this.preservationCheckScheduled = false;
+		for (String service : this.preservation.preservedServices()) {
+			if (reevaluatePreservation(service)) {
+				updateStaleFlags(service);
 			}
 		}
 	}
 
-	private void markStale(String name) {
-		new TreeSet<>(this.silent.of(name).keySet()).forEach((key) -> set(key, this.instances.get(key)));
+	private void updateStaleFlags(String name) {
+		new TreeSet<>(this.unreachableInstances.failureTimesOf(name).keySet())
+			.forEach((key) -> putOrRemoveInstance(key, this.instances.get(key)));
 		ServiceInstances service = this.services.get(name);
 		if (service != null) {
-			service.hold(this.preservation.isHeld(name), this.version.get() + 1);
+			service.startRevision(this.preservation.isServicePreserved(name), this.version.get() + 1);
 		}
 		this.version.incrementAndGet();
 	}
@@ -270,15 +276,15 @@ public final class CatalogView {
 	}
 
 	/** Returns the largest service that has an instance on another member. */
-	@Nullable ServiceInstances largest() {
-		return this.bySize.stream()
-			.filter((service) -> service.anyExceptOn(this.self, "") != null)
+	@Nullable ServiceInstances largestRemoteService() {
+		return this.servicesBySize.stream()
+			.filter((service) -> service.findInstanceNotOn(this.localMemberName, "") != null)
 			.findFirst()
 			.orElse(null);
 	}
 
-	int present(String service) {
-		return this.silent.present(service);
+	int presentInstanceCount(String service) {
+		return this.unreachableInstances.presentInstanceCount(service);
 	}
 
 	// any thread
@@ -287,19 +293,19 @@ public final class CatalogView {
 		return this.instances.get(key);
 	}
 
-	public List<Key> keys() {
+	public List<Key> instanceKeys() {
 		return this.instances.keySet().stream().sorted().toList();
 	}
 
 	/** Returns a live view of the service names. */
-	public Set<String> names() {
+	public Set<String> serviceNames() {
 		return Collections.unmodifiableSet(this.services.keySet());
 	}
 
 	/** Returns the snapshot of a service; {@code null} if it has no instances. */
 	public @Nullable CatalogService service(String name) {
 		ServiceInstances service = this.services.get(name);
-		return (service != null) ? service.snapshot(this.stalled.getAsBoolean()) : null;
+		return (service != null) ? service.snapshot(this.recentlyStalled.getAsBoolean()) : null;
 	}
 
 	/** Returns a number that changes whenever the catalog changes. */
@@ -313,19 +319,19 @@ public final class CatalogView {
 		return (service != null) ? service.version() : this.version.get();
 	}
 
-	public boolean isAnythingHeld() {
-		return this.anythingHeld;
+	public boolean isAnyServicePreserved() {
+		return this.anyServicePreserved;
 	}
 
 	public int count(HealthStatus status) {
-		return this.counts.get(status.ordinal());
+		return this.instanceCountsByHealth.get(status.ordinal());
 	}
 
-	public void add(CatalogSubscription listener) {
+	public void addSubscription(CatalogSubscription listener) {
 		this.listeners.add(listener);
 	}
 
-	public void remove(CatalogSubscription listener) {
+	public void removeSubscription(CatalogSubscription listener) {
 		this.listeners.remove(listener);
 	}
 

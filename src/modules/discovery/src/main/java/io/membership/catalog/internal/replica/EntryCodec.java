@@ -22,13 +22,13 @@ import io.membership.internal.wire.WireException;
  */
 public final class EntryCodec {
 
-	private static final int MAX_TEXT = 4096;
+	private static final int MAX_TEXT_BYTES = 4096;
 
-	private static final int MAX_ITEMS = 1024;
+	private static final int MAX_COLLECTION_SIZE = 1024;
 
 	private static final int MAX_PORT = 65535;
 
-	private static final HealthStatus[] STATUS = HealthStatus.values();
+	private static final HealthStatus[] STATUSES_BY_ORDINAL = HealthStatus.values();
 
 	private EntryCodec() {
 	}
@@ -38,44 +38,44 @@ public final class EntryCodec {
 		ByteWriter out = new ByteWriter().text(service.id())
 			.text(service.name())
 			.text(service.address())
-			.number(service.port())
+			.varint(service.port())
 			.u8(entry.health().ordinal())
-			.number(service.tags().size());
+			.varint(service.tags().size());
 		service.tags().forEach(out::text);
-		out.number(service.metadata().size());
+		out.varint(service.metadata().size());
 		service.metadata().forEach((key, value) -> out.text(key).text(value));
 		return out.toByteArray();
 	}
 
 	public static ServiceEntry decode(byte[] bytes) throws WireException {
 		ByteReader in = new ByteReader(bytes, 0);
-		String id = in.text(MAX_TEXT);
-		String name = shared(in);
-		String address = shared(in);
-		int port = in.count(MAX_PORT);
+		String id = in.text(MAX_TEXT_BYTES);
+		String name = readInternedText(in);
+		String address = readInternedText(in);
+		int port = in.boundedVarint(MAX_PORT);
 		int health = in.u8();
-		int tagCount = in.count(MAX_ITEMS);
+		int tagCount = in.boundedVarint(MAX_COLLECTION_SIZE);
 		List<String> tags = new ArrayList<>();
 		for (int i = 0; i < tagCount; i++) {
-			tags.add(shared(in));
+			tags.add(readInternedText(in));
 		}
-		int metadataCount = in.count(MAX_ITEMS);
+		int metadataCount = in.boundedVarint(MAX_COLLECTION_SIZE);
 		Map<String, String> metadata = new TreeMap<>();
 		for (int i = 0; i < metadataCount; i++) {
-			String key = shared(in);
-			metadata.put(key, shared(in));
+			String key = readInternedText(in);
+			metadata.put(key, readInternedText(in));
 		}
 		if (id.isEmpty() || name.isEmpty()) {
 			throw new WireException(WireDrop.MALFORMED, "service without id or name");
 		}
 		// a later version may define a status worse than critical; treat it as critical
-		HealthStatus status = STATUS[Math.min(health, STATUS.length - 1)];
+		HealthStatus status = STATUSES_BY_ORDINAL[Math.min(health, STATUSES_BY_ORDINAL.length - 1)];
 		return new ServiceEntry(new ServiceDefinition(id, name, address, port, tags, metadata), status);
 	}
 
 	/** Reads text that many instances have in common. */
-	private static String shared(ByteReader in) throws WireException {
-		return in.text(MAX_TEXT).intern();
+	private static String readInternedText(ByteReader in) throws WireException {
+		return in.text(MAX_TEXT_BYTES).intern();
 	}
 
 	/**

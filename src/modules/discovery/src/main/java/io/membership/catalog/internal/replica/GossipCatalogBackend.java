@@ -26,20 +26,20 @@ public final class GossipCatalogBackend implements CatalogBackend {
 	@Override
 	public CompletableFuture<Collection<ServiceEntry>> list() {
 		List<ServiceEntry> entries = new ArrayList<>();
-		this.replica.own().entries().forEach((stored) -> entries.add(stored.entry()));
+		this.replica.localRecord().entries().forEach((stored) -> entries.add(stored.entry()));
 		return CompletableFuture.completedFuture(entries);
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> register(ServiceEntry entry) {
-		this.replica.publish(entry);
+		this.replica.publishService(entry);
 		return CompletableFuture.completedFuture(null);
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> deregister(String id) {
-		if (this.replica.own().find(id) != null) {
-			this.replica.withdraw(id);
+		if (this.replica.localRecord().find(id) != null) {
+			this.replica.withdrawService(id);
 		}
 		return CompletableFuture.completedFuture(null);
 	}

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * event loop.
  * <p>
  * An entry for which there is no room is <em>omitted</em>. It counts as known, so
- * anti-entropy does not fetch it again until {@link #forgetOmitted()} is called.
+ * anti-entropy does not fetch it again until {@link #markOmittedAsMissing()} is called.
  */
 public final class OwnerRecord {
 
@@ -28,10 +28,10 @@ public final class OwnerRecord {
 	 * The version of a record, which members compare to detect differences.
 	 *
 	 * @param epoch identifies the run of the owner
-	 * @param complete the latest sequence that is completely known
+	 * @param completeSequence the latest sequence that is completely known
 	 * @param hash hash of the whole record
 	 */
-	public record Version(long epoch, long complete, long hash) {
+	public record Version(long epoch, long completeSequence, long hash) {
 
 		/** The version of a record that a member does not have. */
 		static final Version NONE = new Version(-1, 0, -1);
@@ -39,15 +39,15 @@ public final class OwnerRecord {
 		/**
 		 * Replaces the hash of a record with omitted entries, which is not comparable.
 		 */
-		static final long PARTIAL = 0;
+		static final long PARTIAL_RECORD_HASH = 0;
 
 	}
 
 	/** Estimated size of an empty record, excluding the name. */
-	private static final int OBJECTS = 500;
+	private static final int OVERHEAD_BYTES = 500;
 
 	/** Marks an entry that exceeds the limit of its owner, regardless of free memory. */
-	private static final int TOO_LARGE = Integer.MAX_VALUE;
+	private static final int TOO_LARGE_MARKER = Integer.MAX_VALUE;
 
 	private final String owner;
 
@@ -57,15 +57,15 @@ public final class OwnerRecord {
 	private long[] manifest = {};
 
 	/** For each number of the manifest, the memory of its entry if omitted, or 0. */
-	private int[] omitted = {};
+	private int[] omittedEntryBytes = {};
 
 	private long epoch;
 
 	private long sequence;
 
-	private long memory;
+	private long entryMemoryBytes;
 
-	private @Nullable Version version;
+	private @Nullable Version cachedVersion;
 
 	public OwnerRecord(String owner, long epoch) {
 		this.owner = owner;
@@ -97,81 +97,82 @@ public final class OwnerRecord {
 		}
 		int bytes = this.entries.values().stream().mapToInt((entry) -> entry.encoded().length).sum();
 		for (StoredEntry entry : update.entries()) {
-			int index = indexOf(entry.number());
-			StoredEntry known = this.entries.get(entry.number());
-			if (index < 0 || this.omitted[index] > 0
+			int index = manifestIndexOf(entry.sequenceNumber());
+			StoredEntry known = this.entries.get(entry.sequenceNumber());
+			if (index < 0 || this.omittedEntryBytes[index] > 0
 					|| (known != null && Arrays.compareUnsigned(entry.encoded(), known.encoded()) <= 0)) {
 				continue;
 			}
 			int more = entry.encoded().length - ((known != null) ? known.encoded().length : 0);
 			if (bytes + more <= maxBytes) {
 				bytes += more;
-				this.entries.put(entry.number(), entry);
+				this.entries.put(entry.sequenceNumber(), entry);
 				changed = true;
 			}
 			else if (known == null) {
-				this.omitted[index] = TOO_LARGE;
+				this.omittedEntryBytes[index] = TOO_LARGE_MARKER;
 				changed = true;
 			}
 		}
-		return changed && touched();
+		return changed && markChanged();
 	}
 
 	private void setManifest(long[] numbers) {
 		int[] kept = new int[numbers.length];
 		for (int i = 0; i < numbers.length; i++) {
-			int index = indexOf(numbers[i]);
+			int index = manifestIndexOf(numbers[i]);
 			// an entry that was too large may fit now
-			kept[i] = (index >= 0 && this.omitted[index] != TOO_LARGE) ? this.omitted[index] : 0;
+			kept[i] = (index >= 0 && this.omittedEntryBytes[index] != TOO_LARGE_MARKER) ? this.omittedEntryBytes[index]
+					: 0;
 		}
 		this.manifest = numbers;
-		this.omitted = kept;
-		this.entries.keySet().removeIf((number) -> indexOf(number) < 0);
+		this.omittedEntryBytes = kept;
+		this.entries.keySet().removeIf((number) -> manifestIndexOf(number) < 0);
 	}
 
 	/** Updates the derived values after a change, and returns {@code true}. */
-	private boolean touched() {
-		this.version = null;
-		this.memory = this.entries.values().stream().mapToLong(StoredEntry::memory).sum();
+	private boolean markChanged() {
+		this.cachedVersion = null;
+		this.entryMemoryBytes = this.entries.values().stream().mapToLong(StoredEntry::estimatedMemoryBytes).sum();
 		return true;
 	}
 
 	/** Evicts the entry of a service; returns whether there was one. */
-	boolean omit(String id) {
+	boolean evictEntry(String id) {
 		for (StoredEntry stored : this.entries.values()) {
 			if (stored.entry().service().id().equals(id)) {
-				this.omitted[indexOf(stored.number())] = stored.memory();
+				this.omittedEntryBytes[manifestIndexOf(stored.sequenceNumber())] = stored.estimatedMemoryBytes();
 			}
 		}
-		return removeId(id) && touched();
+		return removeByServiceId(id) && markChanged();
 	}
 
 	/** Makes the omitted entries count as missing, so that they are fetched again. */
-	boolean forgetOmitted() {
-		Arrays.fill(this.omitted, 0);
-		return touched();
+	boolean markOmittedAsMissing() {
+		Arrays.fill(this.omittedEntryBytes, 0);
+		return markChanged();
 	}
 
 	/** Publishes an entry. Called only on the owner. Returns the update to broadcast. */
 	public OwnerUpdate put(ServiceEntry entry, byte[] encoded) {
-		removeId(entry.service().id());
+		removeByServiceId(entry.service().id());
 		this.sequence++;
 		StoredEntry stored = new StoredEntry(this.sequence, encoded, entry);
-		this.entries.put(stored.number(), stored);
-		return changed(List.of(stored));
+		this.entries.put(stored.sequenceNumber(), stored);
+		return commitLocalChange(List.of(stored));
 	}
 
 	/** Withdraws an entry. Called only on the owner. */
 	OwnerUpdate remove(String id) {
-		removeId(id);
+		removeByServiceId(id);
 		this.sequence++;
-		return changed(List.of());
+		return commitLocalChange(List.of());
 	}
 
 	/** Starts a new epoch with the same entries. Called only on the owner. */
-	public void supersede(long seenEpoch) {
+	public void supersedeEpoch(long seenEpoch) {
 		this.epoch = seenEpoch + 1;
-		this.version = null;
+		this.cachedVersion = null;
 	}
 
 	/**
@@ -184,26 +185,26 @@ public final class OwnerRecord {
 		}
 		return (update.sequence() == this.sequence && !Arrays.equals(update.manifest(), this.manifest))
 				|| update.entries().stream().anyMatch((entry) -> {
-					StoredEntry published = this.entries.get(entry.number());
+					StoredEntry published = this.entries.get(entry.sequenceNumber());
 					return published != null && !Arrays.equals(published.encoded(), entry.encoded());
 				});
 	}
 
-	private OwnerUpdate changed(List<StoredEntry> updated) {
+	private OwnerUpdate commitLocalChange(List<StoredEntry> updated) {
 		setManifest(this.entries.keySet().stream().mapToLong(Long::longValue).toArray());
-		touched();
+		markChanged();
 		return new OwnerUpdate(this.owner, this.epoch, this.sequence, this.manifest, updated);
 	}
 
-	private boolean removeId(String id) {
+	private boolean removeByServiceId(String id) {
 		return this.entries.values().removeIf((stored) -> stored.entry().service().id().equals(id));
 	}
 
-	public OwnerUpdate whole() {
-		return since(0);
+	public OwnerUpdate toFullUpdate() {
+		return updateSince(0);
 	}
 
-	private OwnerUpdate since(long complete) {
+	private OwnerUpdate updateSince(long complete) {
 		return new OwnerUpdate(this.owner, this.epoch, this.sequence, this.manifest,
 				new ArrayList<>(this.entries.tailMap(complete, false).values()));
 	}
@@ -214,17 +215,18 @@ public final class OwnerRecord {
 	 * sequence but differ, one of them holds data that the owner did not publish. Sending
 	 * the whole record makes them converge, and lets the owner detect the conflict.
 	 */
-	public @Nullable OwnerUpdate since(Version remote) {
+	public @Nullable OwnerUpdate updateSince(Version remote) {
 		if (remote.epoch() < this.epoch) {
-			return whole();
+			return toFullUpdate();
 		}
-		if (remote.epoch() > this.epoch || remote.complete() > this.sequence || remote.equals(version())) {
+		if (remote.epoch() > this.epoch || remote.completeSequence() > this.sequence || remote.equals(version())) {
 			return null;
 		}
-		if (remote.hash() == Version.PARTIAL || version().hash() == Version.PARTIAL) {
-			return (remote.complete() < this.sequence) ? since(remote.complete()) : null;
+		if (remote.hash() == Version.PARTIAL_RECORD_HASH || version().hash() == Version.PARTIAL_RECORD_HASH) {
+			return (remote.completeSequence() < this.sequence) ? updateSince(remote.completeSequence()) : null;
 		}
-		return (remote.complete() == version().complete()) ? whole() : since(remote.complete());
+		return (remote.completeSequence() == version().completeSequence()) ? toFullUpdate()
+				: updateSince(remote.completeSequence());
 	}
 
 	public @Nullable ServiceEntry find(String id) {
@@ -240,7 +242,7 @@ public final class OwnerRecord {
 		return this.entries.values();
 	}
 
-	StoredEntry newest() {
+	StoredEntry newestEntry() {
 		return this.entries.lastEntry().getValue();
 	}
 
@@ -257,23 +259,24 @@ public final class OwnerRecord {
 	}
 
 	public Version version() {
-		Version current = this.version;
+		Version current = this.cachedVersion;
 		if (current == null) {
-			current = new Version(this.epoch, complete(), (omitted() > 0) ? Version.PARTIAL : hash());
-			this.version = current;
+			current = new Version(this.epoch, highestCompleteSequence(),
+					(omittedEntryCount() > 0) ? Version.PARTIAL_RECORD_HASH : computeHash());
+			this.cachedVersion = current;
 		}
 		return current;
 	}
 
-	private long hash() {
+	private long computeHash() {
 		// Dropping a byte keeps the digest small
-		return ByteBuffer.wrap(Sha256.of(OwnerUpdate.encode(List.of(whole())))).getLong() >>> Byte.SIZE;
+		return ByteBuffer.wrap(Sha256.of(OwnerUpdate.encode(List.of(toFullUpdate())))).getLong() >>> Byte.SIZE;
 	}
 
 	/** Returns the sequence up to which every valid entry is known or omitted. */
-	private long complete() {
+	private long highestCompleteSequence() {
 		for (int i = 0; i < this.manifest.length; i++) {
-			if (this.omitted[i] == 0 && !this.entries.containsKey(this.manifest[i])) {
+			if (this.omittedEntryBytes[i] == 0 && !this.entries.containsKey(this.manifest[i])) {
 				return this.manifest[i] - 1;
 			}
 		}
@@ -281,23 +284,23 @@ public final class OwnerRecord {
 	}
 
 	boolean isComplete() {
-		return this.entries.size() + omitted() == this.manifest.length;
+		return this.entries.size() + omittedEntryCount() == this.manifest.length;
 	}
 
-	int omitted() {
-		return (int) Arrays.stream(this.omitted).filter((bytes) -> bytes > 0).count();
+	int omittedEntryCount() {
+		return (int) Arrays.stream(this.omittedEntryBytes).filter((bytes) -> bytes > 0).count();
 	}
 
-	long omittedMemory() {
-		return Arrays.stream(this.omitted).asLongStream().sum();
+	long omittedMemoryBytes() {
+		return Arrays.stream(this.omittedEntryBytes).asLongStream().sum();
 	}
 
-	public long memory() {
-		return OBJECTS + 2L * this.owner.length() + (long) (Long.BYTES + Integer.BYTES) * this.manifest.length
-				+ this.memory;
+	public long estimatedMemoryBytes() {
+		return OVERHEAD_BYTES + 2L * this.owner.length() + (long) (Long.BYTES + Integer.BYTES) * this.manifest.length
+				+ this.entryMemoryBytes;
 	}
 
-	private int indexOf(long number) {
+	private int manifestIndexOf(long number) {
 		return Arrays.binarySearch(this.manifest, number);
 	}
 

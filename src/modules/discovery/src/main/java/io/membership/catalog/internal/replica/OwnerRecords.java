@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The records of all owners, within a memory budget. Every update is merged, and
- * {@link #trim} then evicts what is least needed, in this order:
+ * {@link #evictUntilWithinBudget} then evicts what is least needed, in this order:
  * <ol>
  * <li>the records of restarted and failed members, which are only kept in case they
  * return;
@@ -31,34 +31,34 @@ import org.jspecify.annotations.Nullable;
  */
 final class OwnerRecords {
 
-	private record Suspended(OwnerRecord record, long run) {
+	private record Suspended(OwnerRecord record, long runId) {
 	}
 
 	private final TreeMap<String, OwnerRecord> records = new TreeMap<>();
 
 	/** The visible records, starting with the one that takes the most memory. */
-	private final Set<OwnerRecord> bySize = new TreeSet<>(
-			Comparator.comparingLong(OwnerRecord::memory).reversed().thenComparing(OwnerRecord::owner));
+	private final Set<OwnerRecord> recordsBySize = new TreeSet<>(
+			Comparator.comparingLong(OwnerRecord::estimatedMemoryBytes).reversed().thenComparing(OwnerRecord::owner));
 
-	private final Map<String, Suspended> suspended = new HashMap<>();
+	private final Map<String, Suspended> suspendedRecords = new HashMap<>();
 
 	/** The services that have lost some of their instances. */
-	private final Set<String> reduced = new TreeSet<>();
+	private final Set<String> partlyEvictedServices = new TreeSet<>();
 
-	private final String self;
+	private final String localMemberName;
 
-	private final MemoryBudget.Share memory;
+	private final MemoryBudget.Share memoryBudget;
 
 	private final CatalogView view;
 
 	/** Whether a service has lost its last instance. */
-	private boolean emptied;
+	private boolean anyServiceFullyEvicted;
 
-	private volatile int omitted;
+	private volatile int omittedInstanceCount;
 
-	OwnerRecords(String self, MemoryBudget.Share memory, CatalogView view) {
-		this.self = self;
-		this.memory = memory;
+	OwnerRecords(String localMemberName, MemoryBudget.Share memoryBudget, CatalogView view) {
+		this.localMemberName = localMemberName;
+		this.memoryBudget = memoryBudget;
 		this.view = view;
 	}
 
@@ -72,36 +72,36 @@ final class OwnerRecords {
 	}
 
 	/** Returns the number of instances for which there is no room. Any thread. */
-	int omitted() {
-		return this.omitted;
+	int omittedInstanceCount() {
+		return this.omittedInstanceCount;
 	}
 
 	/** Takes over the records of an earlier run, with their memory. */
-	void takeOver(OwnerRecords before) {
+	void moveRecordsFrom(OwnerRecords before) {
 		List.copyOf(before.all()).forEach((record) -> {
 			before.remove(record.owner());
-			record.forgetOmitted();
+			record.markOmittedAsMissing();
 			put(record);
 		});
-		List.copyOf(before.suspended.keySet()).forEach(before::remove);
+		List.copyOf(before.suspendedRecords.keySet()).forEach(before::remove);
 	}
 
 	/** Adds a record, or replaces the one of its owner. */
 	OwnerRecord put(OwnerRecord record) {
 		remove(record.owner());
 		this.records.put(record.owner(), record);
-		account(record, 1);
+		updateAccounting(record, 1);
 		return record;
 	}
 
 	void remove(String owner) {
 		OwnerRecord removed = this.records.remove(owner);
 		if (removed != null) {
-			account(removed, -1);
+			updateAccounting(removed, -1);
 		}
-		Suspended hidden = this.suspended.remove(owner);
+		Suspended hidden = this.suspendedRecords.remove(owner);
 		if (hidden != null) {
-			this.memory.add(-hidden.record().memory());
+			this.memoryBudget.adjustUsed(-hidden.record().estimatedMemoryBytes());
 		}
 	}
 
@@ -111,50 +111,50 @@ final class OwnerRecords {
 	 * @param owner the name of the owner
 	 * @param run the run of the owner to which the record belongs
 	 */
-	void suspend(String owner, long run) {
+	void suspendRecord(String owner, long run) {
 		OwnerRecord record = this.records.get(owner);
 		if (record != null) {
 			remove(owner);
-			record.forgetOmitted();
-			this.suspended.put(owner, new Suspended(record, run));
-			this.memory.add(record.memory());
+			record.markOmittedAsMissing();
+			this.suspendedRecords.put(owner, new Suspended(record, run));
+			this.memoryBudget.adjustUsed(record.estimatedMemoryBytes());
 		}
 	}
 
 	/** Restores the hidden record of an owner if it belongs to the given run. */
-	void resume(String owner, long run) {
-		Suspended hidden = this.suspended.get(owner);
-		if (hidden != null && hidden.run() == run) {
+	void restoreSuspendedRecord(String owner, long run) {
+		Suspended hidden = this.suspendedRecords.get(owner);
+		if (hidden != null && hidden.runId() == run) {
 			put(hidden.record());
 		}
 	}
 
 	/** Changes a record and updates the accounting. */
-	<T> T change(OwnerRecord record, Supplier<T> work) {
-		long before = record.memory();
-		int omittedBefore = record.omitted();
-		this.bySize.remove(record);
+	<T> T modifyRecord(OwnerRecord record, Supplier<T> work) {
+		long before = record.estimatedMemoryBytes();
+		int omittedBefore = record.omittedEntryCount();
+		this.recordsBySize.remove(record);
 		T result = work.get();
-		this.bySize.add(record);
-		this.memory.add(record.memory() - before);
-		addOmitted(record.omitted() - omittedBefore);
+		this.recordsBySize.add(record);
+		this.memoryBudget.adjustUsed(record.estimatedMemoryBytes() - before);
+		adjustOmittedCount(record.omittedEntryCount() - omittedBefore);
 		return result;
 	}
 
-	private void account(OwnerRecord record, int sign) {
+	private void updateAccounting(OwnerRecord record, int sign) {
 		if (sign > 0) {
-			this.bySize.add(record);
+			this.recordsBySize.add(record);
 		}
 		else {
-			this.bySize.remove(record);
+			this.recordsBySize.remove(record);
 		}
-		this.memory.add(sign * record.memory());
-		addOmitted(sign * record.omitted());
+		this.memoryBudget.adjustUsed(sign * record.estimatedMemoryBytes());
+		adjustOmittedCount(sign * record.omittedEntryCount());
 	}
 
-	private void addOmitted(int count) {
-		int total = this.omitted + count;
-		this.omitted = total;
+	private void adjustOmittedCount(int count) {
+		int total = this.omittedInstanceCount + count;
+		this.omittedInstanceCount = total;
 	}
 
 	/**
@@ -162,10 +162,10 @@ final class OwnerRecords {
 	 * @param grown the owner whose record has just grown, and who loses a tie
 	 * @param shrunk updates the view for an owner that has lost instances
 	 */
-	void trim(String grown, Consumer<String> shrunk) {
-		while (this.memory.used() > this.memory.limit()) {
-			String owner = evictAbsent();
-			owner = (owner != null) ? owner : evictPresent(grown);
+	void evictUntilWithinBudget(String grown, Consumer<String> shrunk) {
+		while (this.memoryBudget.used() > this.memoryBudget.limit()) {
+			String owner = evictAbsentOwner();
+			owner = (owner != null) ? owner : evictInstanceOfPresentOwner(grown);
 			if (owner == null) {
 				return;
 			}
@@ -173,34 +173,35 @@ final class OwnerRecords {
 		}
 	}
 
-	private @Nullable String evictAbsent() {
-		String owner = this.suspended.isEmpty() ? this.view.anyFailedOwner()
-				: this.suspended.keySet().iterator().next();
+	private @Nullable String evictAbsentOwner() {
+		String owner = this.suspendedRecords.isEmpty() ? this.view.anyFailedOwner()
+				: this.suspendedRecords.keySet().iterator().next();
 		if (owner != null) {
 			remove(owner);
 		}
 		return owner;
 	}
 
-	private @Nullable String evictPresent(String grown) {
-		ServiceInstances largest = this.view.largest();
-		Key key = (largest != null && largest.size() > 1) ? largest.anyExceptOn(this.self, grown) : null;
+	private @Nullable String evictInstanceOfPresentOwner(String grown) {
+		ServiceInstances largest = this.view.largestRemoteService();
+		Key key = (largest != null && largest.size() > 1) ? largest.findInstanceNotOn(this.localMemberName, grown)
+				: null;
 		OwnerRecord record = (key != null) ? this.records.get(key.member()) : null;
 		if (largest != null && key != null && record != null) {
-			this.reduced.add(largest.name());
-			return evict(record, key.id());
+			this.partlyEvictedServices.add(largest.name());
+			return evictInstance(record, key.id());
 		}
-		for (OwnerRecord other : this.bySize) {
-			if (!other.owner().equals(this.self) && !other.entries().isEmpty()) {
-				this.emptied = true;
-				return evict(other, other.newest().entry().service().id());
+		for (OwnerRecord other : this.recordsBySize) {
+			if (!other.owner().equals(this.localMemberName) && !other.entries().isEmpty()) {
+				this.anyServiceFullyEvicted = true;
+				return evictInstance(other, other.newestEntry().entry().service().id());
 			}
 		}
 		return null;
 	}
 
-	private @Nullable String evict(OwnerRecord record, String id) {
-		return change(record, () -> record.omit(id)) ? record.owner() : null;
+	private @Nullable String evictInstance(OwnerRecord record, String id) {
+		return modifyRecord(record, () -> record.evictEntry(id)) ? record.owner() : null;
 	}
 
 	/**
@@ -210,29 +211,30 @@ final class OwnerRecords {
 	 * @param present whether the member of a name is present
 	 * @return the present owners whose instances are wanted again
 	 */
-	List<String> refill(Predicate<String> present) {
-		ServiceInstances largest = this.view.largest();
+	List<String> markOmittedForRefetch(Predicate<String> present) {
+		ServiceInstances largest = this.view.largestRemoteService();
 		int largestSize = (largest != null) ? largest.size() : 0;
-		boolean unfair = (this.emptied && largestSize > 1)
-				|| this.reduced.stream().anyMatch((name) -> largestSize > 2 * this.view.present(name) + 1);
-		long freeBytes = this.memory.limit() - this.memory.used();
+		boolean unfair = (this.anyServiceFullyEvicted && largestSize > 1) || this.partlyEvictedServices.stream()
+			.anyMatch((name) -> largestSize > 2 * this.view.presentInstanceCount(name) + 1);
+		long freeBytes = this.memoryBudget.limit() - this.memoryBudget.used();
 		List<String> owners = new ArrayList<>();
 		for (OwnerRecord record : this.records.values()) {
 			boolean wanted = present.test(record.owner());
-			long needed = (wanted && !unfair) ? record.omittedMemory() : 0;
-			if (record.omitted() > 0 && (needed == 0 || needed <= freeBytes)) {
+			long needed = (wanted && !unfair) ? record.omittedMemoryBytes() : 0;
+			if (record.omittedEntryCount() > 0 && (needed == 0 || needed <= freeBytes)) {
 				freeBytes -= needed;
-				change(record, record::forgetOmitted);
+				modifyRecord(record, record::markOmittedAsMissing);
 				if (wanted) {
 					owners.add(record.owner());
 				}
 			}
 		}
-		if (this.omitted == 0) {
-			this.reduced.clear();
-			this.emptied = false;
+		if (this.omittedInstanceCount == 0) {
+			this.partlyEvictedServices.clear();
+			this.anyServiceFullyEvicted = false;
 		}
-		this.emptied |= this.reduced.removeIf((name) -> this.view.present(name) == 0);
+		this.anyServiceFullyEvicted |= this.partlyEvictedServices
+			.removeIf((name) -> this.view.presentInstanceCount(name) == 0);
 		return owners;
 	}
 

@@ -31,21 +31,21 @@ import io.membership.internal.wire.WireException;
  */
 public record OwnerUpdate(String owner, long epoch, long sequence, long[] manifest, List<StoredEntry> entries) {
 
-	private static final int VERSION = 1;
+	private static final int FORMAT_VERSION = 1;
 
-	private static final int MAX_NAME = 4096;
+	private static final int MAX_OWNER_NAME_LENGTH = 4096;
 
 	public static byte[] encode(List<OwnerUpdate> updates) {
-		ByteWriter out = new ByteWriter().u8(VERSION);
+		ByteWriter out = new ByteWriter().u8(FORMAT_VERSION);
 		for (OwnerUpdate update : updates) {
-			out.text(update.owner).number(update.epoch).number(update.sequence).number(update.manifest.length);
+			out.text(update.owner).varint(update.epoch).varint(update.sequence).varint(update.manifest.length);
 			long last = 0;
 			for (long number : update.manifest) {
-				out.number(number - last);
+				out.varint(number - last);
 				last = number;
 			}
-			out.number(update.entries.size());
-			update.entries.forEach((entry) -> out.number(entry.number()).bytes(entry.encoded()));
+			out.varint(update.entries.size());
+			update.entries.forEach((entry) -> out.varint(entry.sequenceNumber()).bytes(entry.encoded()));
 		}
 		return out.toByteArray();
 	}
@@ -59,17 +59,17 @@ public record OwnerUpdate(String owner, long epoch, long sequence, long[] manife
 		ByteReader in = new ByteReader(bytes, 1);
 		int start = 1;
 		while (start < bytes.length) {
-			int end = endOfPart(in, bytes.length, start + size);
+			int end = skipToEndOfPart(in, bytes.length, start + size);
 			parts.add(new ByteWriter().u8(bytes[0]).raw(Arrays.copyOfRange(bytes, start, end)).toByteArray());
 			start = end;
 		}
 		return parts;
 	}
 
-	private static int endOfPart(ByteReader in, int length, int atLeast) {
+	private static int skipToEndOfPart(ByteReader in, int length, int atLeast) {
 		try {
 			while (!in.isAtEnd() && length - in.remaining() < atLeast) {
-				Raw.next(in);
+				Raw.readFrom(in);
 			}
 			return length - in.remaining();
 		}
@@ -79,7 +79,7 @@ public record OwnerUpdate(String owner, long epoch, long sequence, long[] manife
 		}
 	}
 
-	int size() {
+	int minEncodedSize() {
 		return this.owner.length() + this.manifest.length
 				+ this.entries.stream().mapToInt((entry) -> entry.encoded().length).sum();
 	}
@@ -93,13 +93,13 @@ public record OwnerUpdate(String owner, long epoch, long sequence, long[] manife
 		List<OwnerUpdate> updates = new ArrayList<>();
 		try {
 			ByteReader in = new ByteReader(bytes, 0);
-			if (in.u8() != VERSION) {
+			if (in.u8() != FORMAT_VERSION) {
 				throw new WireException(WireDrop.VERSION_INVALID, "unsupported catalog version");
 			}
 			while (!in.isAtEnd()) {
-				Raw raw = Raw.next(in);
+				Raw raw = Raw.readFrom(in);
 				try {
-					updates.add(raw.check(limits));
+					updates.add(raw.toValidatedUpdate(limits));
 				}
 				catch (WireException ex) {
 					refused.accept(ex);
@@ -116,52 +116,55 @@ public record OwnerUpdate(String owner, long epoch, long sequence, long[] manife
 	/**
 	 * An update that has been parsed but not validated.
 	 *
-	 * @param steps differences between the numbers of the manifest
-	 * @param numbers numbers of the entries
+	 * @param manifestDeltas differences between the numbers of the manifest
+	 * @param entryNumbers numbers of the entries
 	 * @param entries bytes of the entries
 	 */
-	private record Raw(String owner, long epoch, long sequence, long[] steps, long[] numbers, List<byte[]> entries) {
+	private record Raw(String owner, long epoch, long sequence, long[] manifestDeltas, long[] entryNumbers,
+			List<byte[]> entries) {
 
-		static Raw next(ByteReader in) throws WireException {
+		static Raw readFrom(ByteReader in) throws WireException {
 			String owner = in.text(in.remaining());
-			long epoch = in.number();
-			long sequence = in.number();
+			long epoch = in.varint();
+			long sequence = in.varint();
 			// each element has at least one byte
-			long[] steps = new long[in.count(in.remaining())];
+			long[] steps = new long[in.boundedVarint(in.remaining())];
 			for (int i = 0; i < steps.length; i++) {
-				steps[i] = in.number();
+				steps[i] = in.varint();
 			}
-			long[] numbers = new long[in.count(in.remaining())];
+			long[] numbers = new long[in.boundedVarint(in.remaining())];
 			List<byte[]> entries = new ArrayList<>();
 			for (int i = 0; i < numbers.length; i++) {
-				numbers[i] = in.number();
+				numbers[i] = in.varint();
 				entries.add(in.bytes(in.remaining()));
 			}
 			return new Raw(owner, epoch, sequence, steps, numbers, entries);
 		}
 
-		OwnerUpdate check(CatalogConfig.Limits limits) throws WireException {
-			if (this.epoch < 0 || this.sequence < 0 || this.owner.isEmpty() || this.owner.length() > MAX_NAME) {
+		OwnerUpdate toValidatedUpdate(CatalogConfig.Limits limits) throws WireException {
+			if (this.epoch < 0 || this.sequence < 0 || this.owner.isEmpty()
+					|| this.owner.length() > MAX_OWNER_NAME_LENGTH) {
 				throw new WireException(WireDrop.MALFORMED, "owner, epoch or sequence out of range");
 			}
-			if (this.steps.length > limits.services() || this.numbers.length > this.steps.length) {
-				throw new WireException(WireDrop.TOO_LARGE, this.steps.length + " services of "
+			if (this.manifestDeltas.length > limits.services()
+					|| this.entryNumbers.length > this.manifestDeltas.length) {
+				throw new WireException(WireDrop.TOO_LARGE, this.manifestDeltas.length + " services of "
 						+ SafeText.of(this.owner) + " are over the limit of " + limits.services());
 			}
-			long[] manifest = new long[this.steps.length];
+			long[] manifest = new long[this.manifestDeltas.length];
 			long last = 0;
 			for (int i = 0; i < manifest.length; i++) {
-				if (this.steps[i] <= 0 || this.steps[i] > this.sequence - last) {
+				if (this.manifestDeltas[i] <= 0 || this.manifestDeltas[i] > this.sequence - last) {
 					throw new WireException(WireDrop.MALFORMED, "manifest is not ascending");
 				}
-				last += this.steps[i];
+				last += this.manifestDeltas[i];
 				manifest[i] = last;
 			}
 			long bytes = 0;
 			List<StoredEntry> stored = new ArrayList<>();
-			for (int i = 0; i < this.numbers.length; i++) {
+			for (int i = 0; i < this.entryNumbers.length; i++) {
 				byte[] encoded = this.entries.get(i);
-				if (Arrays.binarySearch(manifest, this.numbers[i]) < 0) {
+				if (Arrays.binarySearch(manifest, this.entryNumbers[i]) < 0) {
 					throw new WireException(WireDrop.MALFORMED, "an entry is missing in the manifest");
 				}
 				bytes += encoded.length;
@@ -170,7 +173,7 @@ public record OwnerUpdate(String owner, long epoch, long sequence, long[] manife
 							"the services of " + SafeText.of(this.owner) + " are over the limit of "
 									+ limits.memberBytes() + " bytes, or one is over " + limits.entryBytes());
 				}
-				stored.add(new StoredEntry(this.numbers[i], encoded, EntryCodec.decode(encoded)));
+				stored.add(new StoredEntry(this.entryNumbers[i], encoded, EntryCodec.decode(encoded)));
 			}
 			return new OwnerUpdate(this.owner, this.epoch, this.sequence, manifest, stored);
 		}

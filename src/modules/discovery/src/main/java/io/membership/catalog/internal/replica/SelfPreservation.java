@@ -15,52 +15,53 @@ import io.membership.catalog.CatalogConfig.Preservation;
  */
 public final class SelfPreservation {
 
-	private record Held(long since, long until) {
+	private record PreservationPeriod(long startNanos, long endNanos) {
 	}
 
 	private final Preservation config;
 
-	private final Map<String, Held> held = new HashMap<>();
+	private final Map<String, PreservationPeriod> periodsByService = new HashMap<>();
 
 	public SelfPreservation(Preservation config) {
 		this.config = config;
 	}
 
-	public boolean isHeld(String service) {
-		return this.held.containsKey(service);
+	public boolean isServicePreserved(String service) {
+		return this.periodsByService.containsKey(service);
 	}
 
-	boolean isAnythingHeld() {
-		return !this.held.isEmpty();
+	boolean isAnyServicePreserved() {
+		return !this.periodsByService.isEmpty();
 	}
 
 	/**
 	 * Returns whether an instance is preserved. One whose member failed long before the
 	 * others is not.
 	 */
-	boolean keeps(String service, long failedAt) {
-		Held period = this.held.get(service);
-		return period != null
-				&& period.since() - failedAt <= Math.max(this.config.limit().toNanos(), this.config.window().toNanos());
+	boolean isInstancePreserved(String service, long failedAt) {
+		PreservationPeriod period = this.periodsByService.get(service);
+		return period != null && period.startNanos() - failedAt <= Math.max(this.config.limit().toNanos(),
+				this.config.window().toNanos());
 	}
 
-	public Set<String> services() {
-		return Set.copyOf(this.held.keySet());
+	public Set<String> preservedServices() {
+		return Set.copyOf(this.periodsByService.keySet());
 	}
 
 	/**
 	 * Reevaluates a service.
 	 * @param service the service name
 	 * @param present number of instances on present members
-	 * @param failedAt for each {@linkplain SilentInstances unreachable instance} the
+	 * @param failedAt for each {@linkplain UnreachableInstances unreachable instance} the
 	 * failure time of its member, by the monotonic clock
 	 * @param alone whether no other member is present
 	 * @param stalled whether the local member was paused recently
 	 * @param now the monotonic clock
 	 */
-	public void evaluate(String service, int present, long[] failedAt, boolean alone, boolean stalled, long now) {
+	public void evaluateService(String service, int present, long[] failedAt, boolean alone, boolean stalled,
+			long now) {
 		if (!this.config.enabled() || failedAt.length == 0) {
-			this.held.remove(service);
+			this.periodsByService.remove(service);
 			return;
 		}
 		long window = this.config.window().toNanos();
@@ -69,30 +70,31 @@ public final class SelfPreservation {
 			recent += (now - failed <= window) ? 1 : 0;
 		}
 		boolean tooMany = recent >= this.config.minimum() && recent > this.config.share() * (present + recent);
-		Held before = this.held.get(service);
+		PreservationPeriod before = this.periodsByService.get(service);
 		if (before == null) {
 			if (recent > 0 && (tooMany || alone || stalled)) {
-				this.held.put(service, new Held(now, now + (tooMany ? this.config.limit().toNanos() : window)));
+				this.periodsByService.put(service,
+						new PreservationPeriod(now, now + (tooMany ? this.config.limit().toNanos() : window)));
 			}
 			return;
 		}
-		long until = before.until();
+		long until = before.endNanos();
 		if (tooMany) {
-			until = later(until, before.since() + this.config.limit().toNanos());
+			until = laterOf(until, before.startNanos() + this.config.limit().toNanos());
 		}
 		if (alone) {
 			// An isolated member preserves its services until it has contact again
-			until = later(until, now + window);
+			until = laterOf(until, now + window);
 		}
 		if (now - until >= 0) {
-			this.held.remove(service);
+			this.periodsByService.remove(service);
 		}
 		else {
-			this.held.put(service, new Held(before.since(), until));
+			this.periodsByService.put(service, new PreservationPeriod(before.startNanos(), until));
 		}
 	}
 
-	private static long later(long one, long other) {
+	private static long laterOf(long one, long other) {
 		return (one - other >= 0) ? one : other;
 	}
 

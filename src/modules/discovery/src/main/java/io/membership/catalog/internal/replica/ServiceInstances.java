@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 final class ServiceInstances {
 
 	/** One version of the service, with the snapshots that readers have built of it. */
-	private record Revision(long version, boolean held, AtomicReference<@Nullable CatalogService> current,
-			AtomicReference<@Nullable CatalogService> stale) {
+	private record Revision(long version, boolean preserved, AtomicReference<@Nullable CatalogService> freshSnapshot,
+			AtomicReference<@Nullable CatalogService> staleSnapshot) {
 
-		Revision(long version, boolean held) {
-			this(version, held, new AtomicReference<>(), new AtomicReference<>());
+		Revision(long version, boolean preserved) {
+			this(version, preserved, new AtomicReference<>(), new AtomicReference<>());
 		}
 
 	}
@@ -50,22 +50,22 @@ final class ServiceInstances {
 		return this.instances.size();
 	}
 
-	void set(Key key, @Nullable CatalogInstance instance, boolean held, long version) {
+	void putOrRemoveInstance(Key key, @Nullable CatalogInstance instance, boolean held, long version) {
 		if (instance != null) {
 			this.instances.put(key, instance);
 		}
 		else {
 			this.instances.remove(key);
 		}
-		hold(held, version);
+		startRevision(held, version);
 	}
 
-	void hold(boolean held, long version) {
+	void startRevision(boolean held, long version) {
 		this.revision = new Revision(version, held);
 	}
 
 	/** Returns an instance that is not on {@code member}, preferably on {@code owner}. */
-	@Nullable Key anyExceptOn(String member, String owner) {
+	@Nullable Key findInstanceNotOn(String member, String owner) {
 		Key preferred = this.instances.ceilingKey(new Key(owner, ""));
 		if (preferred != null && !preferred.member().equals(member)) {
 			return preferred;
@@ -76,8 +76,8 @@ final class ServiceInstances {
 	CatalogService snapshot(boolean stalled) {
 		// A change during the copy replaces the revision, so its result is not kept
 		Revision read = this.revision;
-		boolean stale = stalled || read.held();
-		AtomicReference<@Nullable CatalogService> cached = stale ? read.stale() : read.current();
+		boolean stale = stalled || read.preserved();
+		AtomicReference<@Nullable CatalogService> cached = stale ? read.staleSnapshot() : read.freshSnapshot();
 		if (cached.get() == null) {
 			cached.compareAndSet(null, new CatalogService(this.name, new ArrayList<>(this.instances.values()), stale));
 		}

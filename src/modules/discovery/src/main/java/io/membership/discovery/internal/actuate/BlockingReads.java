@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class BlockingReads {
 
-	private static final Duration USUAL = Duration.ofSeconds(30);
+	private static final Duration DEFAULT_WAIT = Duration.ofSeconds(30);
 
-	private static final Duration LONGEST = Duration.ofSeconds(60);
+	private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
-	private static final int MOST = 16;
+	private static final int MAX_WAITING_REQUESTS = 16;
 
-	private final Semaphore room = new Semaphore(MOST);
+	private final Semaphore waitPermits = new Semaphore(MAX_WAITING_REQUESTS);
 
-	private final Set<CountDownLatch> waiting = ConcurrentHashMap.newKeySet();
+	private final Set<CountDownLatch> waitingRequests = ConcurrentHashMap.newKeySet();
 
 	private volatile boolean closed;
 
@@ -41,22 +41,22 @@ final class BlockingReads {
 	 * @return {@code false} if too many requests are already waiting
 	 * @throws BadRequestException if the time is invalid
 	 */
-	boolean await(ServiceCatalog catalog, LongSupplier current, long index, @Nullable Duration wait) {
-		Duration limit = (wait != null) ? wait : USUAL;
-		if (limit.isNegative() || limit.compareTo(LONGEST) > 0) {
-			throw new BadRequestException("wait must be 0s to " + LONGEST.toSeconds() + "s.", List.of());
+	boolean tryAwaitChange(ServiceCatalog catalog, LongSupplier current, long index, @Nullable Duration wait) {
+		Duration limit = (wait != null) ? wait : DEFAULT_WAIT;
+		if (limit.isNegative() || limit.compareTo(MAX_WAIT) > 0) {
+			throw new BadRequestException("wait must be 0s to " + MAX_WAIT.toSeconds() + "s.", List.of());
 		}
 		if (current.getAsLong() != index) {
 			return true;
 		}
-		if (!this.room.tryAcquire()) {
+		if (!this.waitPermits.tryAcquire()) {
 			return false;
 		}
 		try {
 			awaitChange(catalog, current, index, limit);
 		}
 		finally {
-			this.room.release();
+			this.waitPermits.release();
 		}
 		return true;
 	}
@@ -68,7 +68,7 @@ final class BlockingReads {
 				changed.countDown();
 			}
 		});
-		this.waiting.add(changed);
+		this.waitingRequests.add(changed);
 		try {
 			if (!this.closed && current.getAsLong() == index) {
 				changed.await(limit.toMillis(), TimeUnit.MILLISECONDS);
@@ -79,7 +79,7 @@ final class BlockingReads {
 		}
 		finally {
 			subscription.close();
-			this.waiting.remove(changed);
+			this.waitingRequests.remove(changed);
 		}
 	}
 
@@ -88,7 +88,7 @@ final class BlockingReads {
 	 */
 	void close() {
 		this.closed = true;
-		this.waiting.forEach(CountDownLatch::countDown);
+		this.waitingRequests.forEach(CountDownLatch::countDown);
 	}
 
 }

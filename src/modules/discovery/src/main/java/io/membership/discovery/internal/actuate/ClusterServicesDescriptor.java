@@ -51,7 +51,7 @@ public record ClusterServicesDescriptor(Local local, Catalog catalog) implements
 						.filter((service) -> !passing || service.health() == HealthStatus.PASSING)
 						.map(LocalServiceDescriptor::of)
 						.toList(),
-					services.metrics().outOfSync(), services.metrics().lastFullSyncAge(),
+					services.metrics().outOfSyncCount(), services.metrics().lastFullSyncAge(),
 					services.syncers().stream().map(SyncerDescriptor::of).toList());
 		}
 
@@ -110,7 +110,7 @@ public record ClusterServicesDescriptor(Local local, Catalog catalog) implements
 	public record SyncerDescriptor(String catalog, String state, boolean paused) {
 
 		static SyncerDescriptor of(StateSyncer syncer) {
-			return new SyncerDescriptor(syncer.backend(), syncer.state().name().toLowerCase(Locale.ROOT),
+			return new SyncerDescriptor(syncer.backendName(), syncer.state().name().toLowerCase(Locale.ROOT),
 					syncer.isPaused());
 		}
 

@@ -16,7 +16,7 @@ import io.membership.discovery.internal.actuate.ClusterServicesDescriptor.Servic
 import io.membership.discovery.internal.registration.UriHost;
 import io.membership.internal.SafeText;
 import io.membership.spring.internal.actuate.BadRequestException;
-import io.membership.spring.internal.actuate.Waiting;
+import io.membership.spring.internal.actuate.EndpointFutures;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -40,21 +40,21 @@ import org.springframework.util.StringUtils;
 @Endpoint(id = "clusterservices", defaultAccess = Access.READ_ONLY)
 public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 
-	static final String LOCAL = "local";
+	static final String LOCAL_VIEW = "local";
 
-	static final String CATALOG = "catalog";
+	static final String CATALOG_VIEW = "catalog";
 
 	/** The view for Prometheus' HTTP service discovery. */
-	private static final String PROMETHEUS = "prometheus";
+	private static final String PROMETHEUS_VIEW = "prometheus";
 
-	private static final Duration LIMIT = Duration.ofSeconds(5);
+	private static final Duration OPERATION_TIMEOUT = Duration.ofSeconds(5);
 
-	private static final String PROBLEM = "The service could not be changed";
+	private static final String FAILURE_MESSAGE = "The service could not be changed";
 
-	private final ServiceDiscovery services;
+	private final ServiceDiscovery discovery;
 
-	public ClusterServicesEndpoint(ServiceDiscovery services) {
-		this.services = services;
+	public ClusterServicesEndpoint(ServiceDiscovery discovery) {
+		this.discovery = discovery;
 	}
 
 	/**
@@ -64,7 +64,7 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 	 */
 	@ReadOperation
 	public ClusterServicesDescriptor services(@Nullable Boolean passing) {
-		return ClusterServicesDescriptor.of(this.services, isTrue(passing));
+		return ClusterServicesDescriptor.of(this.discovery, isTrue(passing));
 	}
 
 	/**
@@ -76,10 +76,10 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 	@ReadOperation
 	public @Nullable OperationResponseBody view(@Selector String view, @Nullable Boolean passing) {
 		return switch (view) {
-			case LOCAL -> ClusterServicesDescriptor.Local.of(this.services, isTrue(passing));
-			case CATALOG -> ClusterServicesDescriptor.Catalog.of(this.services.catalog(), isTrue(passing));
-			case PROMETHEUS ->
-				new PrometheusTargets(this.services.catalog(), this.services.catalog().services(), isTrue(passing));
+			case LOCAL_VIEW -> ClusterServicesDescriptor.Local.of(this.discovery, isTrue(passing));
+			case CATALOG_VIEW -> ClusterServicesDescriptor.Catalog.of(this.discovery.catalog(), isTrue(passing));
+			case PROMETHEUS_VIEW ->
+				new PrometheusTargets(this.discovery.catalog(), this.discovery.catalog().services(), isTrue(passing));
 			default -> null;
 		};
 	}
@@ -95,12 +95,12 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 	public @Nullable OperationResponseBody service(@Selector String view, @Selector String name,
 			@Nullable Boolean passing) {
 		return switch (view) {
-			case LOCAL -> this.services.local().service(name).map(LocalServiceDescriptor::of).orElse(null);
-			case CATALOG -> {
-				ServiceCatalog catalog = this.services.catalog();
+			case LOCAL_VIEW -> this.discovery.local().service(name).map(LocalServiceDescriptor::of).orElse(null);
+			case CATALOG_VIEW -> {
+				ServiceCatalog catalog = this.discovery.catalog();
 				yield catalog.instances(name).isEmpty() ? null : ServiceDescriptor.of(catalog, name, isTrue(passing));
 			}
-			case PROMETHEUS -> new PrometheusTargets(this.services.catalog(), List.of(name), isTrue(passing));
+			case PROMETHEUS_VIEW -> new PrometheusTargets(this.discovery.catalog(), List.of(name), isTrue(passing));
 			default -> null;
 		};
 	}
@@ -120,18 +120,19 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 	@WriteOperation
 	public boolean maintain(boolean maintenance, @Nullable String id, @Nullable String reason,
 			@Nullable Duration timeToLive, @Nullable Boolean persistent) {
-		LocalServices local = this.services.local();
+		LocalServices local = this.discovery.local();
 		if (id != null && local.service(id).isEmpty() && local.maintenance(id).isEmpty()) {
 			return false;
 		}
 		try {
 			if (maintenance) {
 				Maintenance begun = new Maintenance((reason != null) ? reason : "", timeToLive, isTrue(persistent));
-				Waiting.of((id != null) ? local.startMaintenance(id, begun) : local.startMaintenance(begun), LIMIT,
-						PROBLEM);
+				EndpointFutures.await((id != null) ? local.startMaintenance(id, begun) : local.startMaintenance(begun),
+						OPERATION_TIMEOUT, FAILURE_MESSAGE);
 			}
 			else {
-				Waiting.of((id != null) ? local.endMaintenance(id) : local.endMaintenance(), LIMIT, PROBLEM);
+				EndpointFutures.await((id != null) ? local.endMaintenance(id) : local.endMaintenance(),
+						OPERATION_TIMEOUT, FAILURE_MESSAGE);
 			}
 			return true;
 		}
@@ -155,14 +156,15 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 	@WriteOperation
 	public boolean register(@Selector String view, @Selector String id, @Nullable String name, @Nullable String address,
 			int port, @Nullable List<String> tags, @Nullable List<String> metadata) {
-		if (!view.equals(LOCAL)) {
+		if (!view.equals(LOCAL_VIEW)) {
 			return false;
 		}
 		try {
 			ServiceDefinition service = new ServiceDefinition(id, (name != null) ? name : id,
-					StringUtils.hasText(address) ? UriHost.check(address.strip()) : "", port,
-					(tags != null) ? tags : List.of(), map(metadata));
-			Waiting.of(this.services.local().register(ServiceRegistration.of(service)), LIMIT, PROBLEM);
+					StringUtils.hasText(address) ? UriHost.requireValidHost(address.strip()) : "", port,
+					(tags != null) ? tags : List.of(), parseMetadata(metadata));
+			EndpointFutures.await(this.discovery.local().register(ServiceRegistration.of(service)), OPERATION_TIMEOUT,
+					FAILURE_MESSAGE);
 			return true;
 		}
 		catch (IllegalArgumentException ex) {
@@ -178,22 +180,22 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 	 */
 	@DeleteOperation
 	public boolean deregister(@Selector String view, @Selector String id) {
-		if (!view.equals(LOCAL) || this.services.local().service(id).isEmpty()) {
+		if (!view.equals(LOCAL_VIEW) || this.discovery.local().service(id).isEmpty()) {
 			return false;
 		}
-		Waiting.of(this.services.local().deregister(id), LIMIT, PROBLEM);
+		EndpointFutures.await(this.discovery.local().deregister(id), OPERATION_TIMEOUT, FAILURE_MESSAGE);
 		return true;
 	}
 
 	ServiceCatalog catalog() {
-		return this.services.catalog();
+		return this.discovery.catalog();
 	}
 
 	private static boolean isTrue(@Nullable Boolean value) {
 		return Boolean.TRUE.equals(value);
 	}
 
-	private static Map<String, String> map(@Nullable List<String> metadata) {
+	private static Map<String, String> parseMetadata(@Nullable List<String> metadata) {
 		Map<String, String> map = new TreeMap<>();
 		for (String entry : (metadata != null) ? metadata : List.<String>of()) {
 			int equals = entry.indexOf('=');

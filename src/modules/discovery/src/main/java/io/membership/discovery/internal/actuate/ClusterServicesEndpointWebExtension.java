@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 
 import io.membership.catalog.ServiceCatalog;
 import io.membership.discovery.internal.actuate.ClusterServicesDescriptor.ServiceDescriptor;
-import io.membership.spring.internal.actuate.Answers;
+import io.membership.spring.internal.actuate.EndpointResponses;
 import io.membership.spring.internal.actuate.ErrorDescriptor;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,7 @@ public final class ClusterServicesEndpointWebExtension
 
 	private final ClusterServicesEndpoint endpoint;
 
-	private final BlockingReads reads = new BlockingReads();
+	private final BlockingReads blockingReads = new BlockingReads();
 
 	private @Nullable ApplicationContext context;
 
@@ -48,7 +48,7 @@ public final class ClusterServicesEndpointWebExtension
 	 */
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> services(@Nullable Boolean passing) {
-		return Answers.orNotFound(() -> this.endpoint.services(passing));
+		return EndpointResponses.okOrNotFound(() -> this.endpoint.services(passing));
 	}
 
 	/**
@@ -68,12 +68,12 @@ public final class ClusterServicesEndpointWebExtension
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> view(@Selector String view, @Nullable String name,
 			@Nullable Boolean passing, @Nullable Long index, @Nullable Duration wait) {
-		if (index != null && view.equals(ClusterServicesEndpoint.CATALOG)) {
-			return whenChanged(name, index, wait,
+		if (index != null && view.equals(ClusterServicesEndpoint.CATALOG_VIEW)) {
+			return respondAfterChange(name, index, wait,
 					(catalog) -> (name != null) ? ServiceDescriptor.of(catalog, name, Boolean.TRUE.equals(passing))
 							: ClusterServicesDescriptor.Catalog.of(catalog, Boolean.TRUE.equals(passing)));
 		}
-		return Answers.orNotFound(
+		return EndpointResponses.okOrNotFound(
 				() -> (name != null) ? this.endpoint.service(view, name, passing) : this.endpoint.view(view, passing));
 	}
 
@@ -99,13 +99,13 @@ public final class ClusterServicesEndpointWebExtension
 	 * Waits for a change. The index is returned even for a service without instances, so
 	 * that a client can wait for the first one.
 	 */
-	private WebEndpointResponse<OperationResponseBody> whenChanged(@Nullable String name, long index,
+	private WebEndpointResponse<OperationResponseBody> respondAfterChange(@Nullable String name, long index,
 			@Nullable Duration wait, Function<ServiceCatalog, OperationResponseBody> read) {
-		return Answers.respond(() -> {
+		return EndpointResponses.respondOrBadRequest(() -> {
 			ServiceCatalog catalog = this.endpoint.catalog();
 			LongSupplier current = (name != null) ? () -> catalog.index(name) : catalog::index;
-			return this.reads
-				.await(catalog, current, index, wait)
+			return this.blockingReads
+				.tryAwaitChange(catalog, current, index, wait)
 						? new WebEndpointResponse<>(read.apply(catalog))
 						: new WebEndpointResponse<>(new ErrorDescriptor(
 								"Too many requests are waiting for a catalog change. Try again later.", List.of()),
@@ -117,7 +117,7 @@ public final class ClusterServicesEndpointWebExtension
 	@Override
 	public void onApplicationEvent(ContextClosedEvent event) {
 		if (event.getApplicationContext() == this.context) {
-			this.reads.close();
+			this.blockingReads.close();
 		}
 	}
 
@@ -141,7 +141,8 @@ public final class ClusterServicesEndpointWebExtension
 	@WriteOperation
 	public WebEndpointResponse<OperationResponseBody> maintain(boolean maintenance, @Nullable String id,
 			@Nullable String reason, @Nullable Duration timeToLive, @Nullable Boolean persistent) {
-		return Answers.respond(() -> found(this.endpoint.maintain(maintenance, id, reason, timeToLive, persistent)));
+		return EndpointResponses.respondOrBadRequest(
+				() -> noContentOrNotFound(this.endpoint.maintain(maintenance, id, reason, timeToLive, persistent)));
 	}
 
 	/**
@@ -189,7 +190,8 @@ public final class ClusterServicesEndpointWebExtension
 	public WebEndpointResponse<OperationResponseBody> register(@Selector String view, @Selector String id,
 			@Nullable String name, @Nullable String address, int port, @Nullable List<String> tags,
 			@Nullable List<String> metadata) {
-		return Answers.respond(() -> found(this.endpoint.register(view, id, name, address, port, tags, metadata)));
+		return EndpointResponses.respondOrBadRequest(
+				() -> noContentOrNotFound(this.endpoint.register(view, id, name, address, port, tags, metadata)));
 	}
 
 	/**
@@ -200,10 +202,10 @@ public final class ClusterServicesEndpointWebExtension
 	 */
 	@DeleteOperation
 	public WebEndpointResponse<OperationResponseBody> deregister(@Selector String view, @Selector String id) {
-		return Answers.respond(() -> found(this.endpoint.deregister(view, id)));
+		return EndpointResponses.respondOrBadRequest(() -> noContentOrNotFound(this.endpoint.deregister(view, id)));
 	}
 
-	private static WebEndpointResponse<OperationResponseBody> found(boolean found) {
+	private static WebEndpointResponse<OperationResponseBody> noContentOrNotFound(boolean found) {
 		return new WebEndpointResponse<>(
 				found ? WebEndpointResponse.STATUS_NO_CONTENT : WebEndpointResponse.STATUS_NOT_FOUND);
 	}

@@ -23,75 +23,76 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  */
 final class PrometheusTargets extends AbstractList<Map<String, Object>> implements OperationResponseBody {
 
-	private static final String META = "__meta_membership_";
+	private static final String META_LABEL_PREFIX = "__meta_membership_";
 
-	private static final Pattern PATH = Pattern.compile("/[\\w./~-]*");
+	private static final Pattern VALID_PATH = Pattern.compile("/[\\w./~-]*");
 
-	private static final Pattern PORT = Pattern.compile("[1-9]\\d{0,4}");
+	private static final Pattern VALID_PORT = Pattern.compile("[1-9]\\d{0,4}");
 
-	private static final Pattern NOT_IN_A_LABEL_NAME = Pattern.compile("\\W");
+	private static final Pattern INVALID_LABEL_CHARACTER = Pattern.compile("\\W");
 
-	private final List<Map<String, Object>> groups;
+	private final List<Map<String, Object>> targetGroups;
 
 	PrometheusTargets(ServiceCatalog catalog, Collection<String> services, boolean passing) {
 		Map<String, CatalogInstance> byUrl = new TreeMap<>();
 		for (String service : services) {
 			for (CatalogInstance instance : passing ? catalog.passing(service) : catalog.instances(service)) {
-				String target = target(instance.service());
-				String path = instance.service().metadata().getOrDefault(ApplicationService.PROMETHEUS_PATH, "");
-				if (!target.isEmpty() && PATH.matcher(path).matches() && !hasFailed(instance)) {
+				String target = scrapeAddressOf(instance.service());
+				String path = instance.service().metadata().getOrDefault(ApplicationService.PROMETHEUS_PATH_KEY, "");
+				if (!target.isEmpty() && VALID_PATH.matcher(path).matches() && !isOnFailedMember(instance)) {
 					// scraping one process twice would count its metrics twice
 					byUrl.merge(target + path, instance,
 							(first, second) -> (second.isPassing() && !first.isPassing()) ? second : first);
 				}
 			}
 		}
-		this.groups = byUrl.values()
+		this.targetGroups = byUrl.values()
 			.stream()
-			.map((instance) -> Map.of("targets", List.of(target(instance.service())), "labels", labels(instance)))
+			.map((instance) -> Map.of("targets", List.of(scrapeAddressOf(instance.service())), "labels",
+					labelsOf(instance)))
 			.toList();
 	}
 
 	/** Keeps stale instances, because this member may be the one that is cut off. */
-	private static boolean hasFailed(CatalogInstance instance) {
+	private static boolean isOnFailedMember(CatalogInstance instance) {
 		return !instance.stale() && instance.health() == HealthStatus.CRITICAL
 				&& instance.published() != HealthStatus.CRITICAL;
 	}
 
 	/** Returns host and port of the actuator; empty if either is invalid. */
-	private static String target(ServiceDefinition service) {
+	private static String scrapeAddressOf(ServiceDefinition service) {
 		String host = UriHost.of(service.address());
 		String port = service.metadata()
-			.getOrDefault(ApplicationService.MANAGEMENT_PORT, Integer.toString(service.port()));
-		return (!host.isEmpty() && PORT.matcher(port).matches()) ? host + ":" + port : "";
+			.getOrDefault(ApplicationService.MANAGEMENT_PORT_KEY, Integer.toString(service.port()));
+		return (!host.isEmpty() && VALID_PORT.matcher(port).matches()) ? host + ":" + port : "";
 	}
 
-	private static Map<String, String> labels(CatalogInstance instance) {
+	private static Map<String, String> labelsOf(CatalogInstance instance) {
 		ServiceDefinition service = instance.service();
 		Map<String, String> metadata = service.metadata();
-		boolean secure = metadata.containsKey(ApplicationService.MANAGEMENT_SCHEME)
-				? "https".equals(metadata.get(ApplicationService.MANAGEMENT_SCHEME))
-				: Boolean.parseBoolean(metadata.get(ApplicationService.SECURE));
+		boolean secure = metadata.containsKey(ApplicationService.MANAGEMENT_SCHEME_KEY)
+				? "https".equals(metadata.get(ApplicationService.MANAGEMENT_SCHEME_KEY))
+				: Boolean.parseBoolean(metadata.get(ApplicationService.SECURE_KEY));
 		Map<String, String> labels = new TreeMap<>();
 		labels.put("__scheme__", secure ? "https" : "http");
-		labels.put("__metrics_path__", metadata.getOrDefault(ApplicationService.PROMETHEUS_PATH, ""));
+		labels.put("__metrics_path__", metadata.getOrDefault(ApplicationService.PROMETHEUS_PATH_KEY, ""));
 		labels.put("service", service.name());
 		labels.put("member", instance.member());
-		labels.put(META + "health", instance.health().text());
-		labels.put(META + "tags", "," + String.join(",", service.tags()) + ",");
+		labels.put(META_LABEL_PREFIX + "health", instance.health().text());
+		labels.put(META_LABEL_PREFIX + "tags", "," + String.join(",", service.tags()) + ",");
 		metadata.forEach((key, value) -> labels
-			.put(META + "metadata_" + NOT_IN_A_LABEL_NAME.matcher(key).replaceAll("_"), value));
+			.put(META_LABEL_PREFIX + "metadata_" + INVALID_LABEL_CHARACTER.matcher(key).replaceAll("_"), value));
 		return labels;
 	}
 
 	@Override
 	public Map<String, Object> get(int index) {
-		return this.groups.get(index);
+		return this.targetGroups.get(index);
 	}
 
 	@Override
 	public int size() {
-		return this.groups.size();
+		return this.targetGroups.size();
 	}
 
 }

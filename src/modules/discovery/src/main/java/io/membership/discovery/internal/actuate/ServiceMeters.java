@@ -36,12 +36,12 @@ public final class ServiceMeters implements MeterBinder, AopInfrastructureBean {
 			"Services of this member whose current state a catalog does not hold yet, or that it still holds after "
 					+ "they were deregistered.");
 
-	private static final MeterDefinition OMITTED = MeterDefinition.gauge("membership.services.omitted", null,
+	private static final MeterDefinition OMITTED_INSTANCES = MeterDefinition.gauge("membership.services.omitted", null,
 			"Instances that are missing from this member's catalog because it is full.");
 
 	/** The meters that this class binds. */
 	public static final List<MeterDefinition> DEFINITIONS = List.of(INSTANCES, SYNC_FAILURES, FULL_SYNC_AGE,
-			OUT_OF_SYNC, OMITTED);
+			OUT_OF_SYNC, OMITTED_INSTANCES);
 
 	private static final double NANOS_PER_SECOND = 1e9;
 
@@ -59,17 +59,17 @@ public final class ServiceMeters implements MeterBinder, AopInfrastructureBean {
 		MeterRegistrar registry = new MeterRegistrar(meterRegistry, this.commonTags);
 		for (HealthStatus status : HealthStatus.values()) {
 			registry.gauge(INSTANCES, Tags.of("status", MeterTag.valueOf(status)), this.metrics,
-					(now) -> now.instances(status));
+					(now) -> now.instanceCount(status));
 		}
-		registry.gauge(FULL_SYNC_AGE, Tags.empty(), this.metrics, ServiceMeters::fullSyncAge);
-		registry.gauge(OUT_OF_SYNC, Tags.empty(), this.metrics, CatalogMetrics::outOfSync);
-		registry.gauge(OMITTED, Tags.empty(), this.metrics, CatalogMetrics::omitted);
+		registry.gauge(FULL_SYNC_AGE, Tags.empty(), this.metrics, ServiceMeters::fullSyncAgeSeconds);
+		registry.gauge(OUT_OF_SYNC, Tags.empty(), this.metrics, CatalogMetrics::outOfSyncCount);
+		registry.gauge(OMITTED_INSTANCES, Tags.empty(), this.metrics, CatalogMetrics::omittedInstanceCount);
 		registry.counter(SYNC_FAILURES, Tags.empty(), this.metrics,
-				(now) -> now.syncs(SyncKind.FULL, SyncOutcome.FAILURE)
-						+ now.syncs(SyncKind.PARTIAL, SyncOutcome.FAILURE));
+				(now) -> now.syncCount(SyncKind.FULL, SyncOutcome.FAILURE)
+						+ now.syncCount(SyncKind.PARTIAL, SyncOutcome.FAILURE));
 	}
 
-	private static double fullSyncAge(CatalogMetrics metrics) {
+	private static double fullSyncAgeSeconds(CatalogMetrics metrics) {
 		Duration age = metrics.lastFullSyncAge();
 		return (age != null) ? age.toNanos() / NANOS_PER_SECOND : Double.NaN;
 	}

@@ -24,43 +24,43 @@ public final class CatalogHeartbeat
 		implements ApplicationListener<ServiceEvent>, DisposableBean, AopInfrastructureBean {
 
 	/** Time in which further changes join the batch. */
-	private static final long BATCH_MILLIS = 100;
+	private static final long BATCH_WINDOW_MILLIS = 100;
 
 	/** Pause after the listeners of an event have returned. */
-	private static final long PAUSE_MILLIS = 1000;
+	private static final long MIN_INTERVAL_MILLIS = 1000;
 
 	private static final Logger logger = LoggerFactory.getLogger(CatalogHeartbeat.class);
 
-	private final ApplicationEventPublisher events;
+	private final ApplicationEventPublisher eventPublisher;
 
 	private final ScheduledExecutorService timer;
 
-	private long changes;
+	private long changeCount;
 
-	private long published;
+	private long publishedChangeCount;
 
 	/** Whether a batch is being collected or published, or the pause is not over. */
-	private boolean busy;
+	private boolean publishScheduled;
 
-	public CatalogHeartbeat(ApplicationEventPublisher events) {
-		this(events, new ScheduledThreadPoolExecutor(1, (task) -> {
+	public CatalogHeartbeat(ApplicationEventPublisher eventPublisher) {
+		this(eventPublisher, new ScheduledThreadPoolExecutor(1, (task) -> {
 			Thread thread = new Thread(task, "membership-heartbeat");
 			thread.setDaemon(true);
 			return thread;
 		}));
 	}
 
-	CatalogHeartbeat(ApplicationEventPublisher events, ScheduledExecutorService timer) {
-		this.events = events;
+	CatalogHeartbeat(ApplicationEventPublisher eventPublisher, ScheduledExecutorService timer) {
+		this.eventPublisher = eventPublisher;
 		this.timer = timer;
 	}
 
 	@Override
 	public synchronized void onApplicationEvent(ServiceEvent event) {
-		this.changes++;
-		if (!this.busy) {
-			this.busy = true;
-			schedule(BATCH_MILLIS);
+		this.changeCount++;
+		if (!this.publishScheduled) {
+			this.publishScheduled = true;
+			schedulePublish(BATCH_WINDOW_MILLIS);
 		}
 	}
 
@@ -69,18 +69,18 @@ public final class CatalogHeartbeat
 		this.timer.shutdownNow();
 	}
 
-	private void publish() {
+	private void publishIfChanged() {
 		long value;
 		synchronized (this) {
-			this.busy = this.changes != this.published;
-			if (!this.busy) {
+			this.publishScheduled = this.changeCount != this.publishedChangeCount;
+			if (!this.publishScheduled) {
 				return;
 			}
-			value = this.changes;
-			this.published = value;
+			value = this.changeCount;
+			this.publishedChangeCount = value;
 		}
 		try {
-			this.events.publishEvent(new HeartbeatEvent(this, value));
+			this.eventPublisher.publishEvent(new HeartbeatEvent(this, value));
 		}
 		catch (RuntimeException ex) {
 			if (!this.timer.isShutdown()) {
@@ -88,14 +88,14 @@ public final class CatalogHeartbeat
 			}
 		}
 		finally {
-			schedule(PAUSE_MILLIS);
+			schedulePublish(MIN_INTERVAL_MILLIS);
 		}
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
-	private void schedule(long millis) {
+	private void schedulePublish(long millis) {
 		try {
-			this.timer.schedule(this::publish, millis, TimeUnit.MILLISECONDS);
+			this.timer.schedule(this::publishIfChanged, millis, TimeUnit.MILLISECONDS);
 		}
 		catch (RejectedExecutionException ex) {
 			logger.debug("No HeartbeatEvent is published, because the context is closed");

@@ -19,7 +19,7 @@ public final class DefaultMembershipRegistration implements MembershipRegistrati
 
 	private final Supplier<ServiceRegistration> registration;
 
-	private final MetadataOverrides overrides;
+	private final MetadataOverrides metadataOverrides;
 
 	private final LocalNode node;
 
@@ -30,69 +30,70 @@ public final class DefaultMembershipRegistration implements MembershipRegistrati
 	/**
 	 * Creates a registration that shares its changes of the metadata.
 	 * @param registration supplies the current registration
-	 * @param overrides receives the changes of the metadata
+	 * @param metadataOverrides receives the changes of the metadata
 	 * @param node the local member, whose address is used for a service without one
 	 */
-	public DefaultMembershipRegistration(Supplier<ServiceRegistration> registration, MetadataOverrides overrides,
-			LocalNode node) {
+	public DefaultMembershipRegistration(Supplier<ServiceRegistration> registration,
+			MetadataOverrides metadataOverrides, LocalNode node) {
 		this.registration = registration;
-		this.overrides = overrides;
+		this.metadataOverrides = metadataOverrides;
 		this.node = node;
 	}
 
 	@Override
 	public ServiceRegistration serviceRegistration() {
 		ServiceRegistration now = this.registration.get();
-		return new ServiceRegistration(now.service().withMetadata(this.overrides.applyTo(now.service().metadata())),
-				now.checks(), now.health(), now.rules());
+		return new ServiceRegistration(
+				now.service().withMetadata(this.metadataOverrides.applyTo(now.service().metadata())), now.checks(),
+				now.health(), now.rules());
 	}
 
-	public MetadataOverrides overrides() {
-		return this.overrides;
+	public MetadataOverrides metadataOverrides() {
+		return this.metadataOverrides;
 	}
 
 	@Override
 	public String getInstanceId() {
-		return instance().getInstanceId();
+		return toServiceInstance().getInstanceId();
 	}
 
 	@Override
 	public String getServiceId() {
-		return instance().getServiceId();
+		return toServiceInstance().getServiceId();
 	}
 
 	@Override
 	public String getHost() {
-		return instance().getHost();
+		return toServiceInstance().getHost();
 	}
 
 	@Override
 	public int getPort() {
-		return instance().getPort();
+		return toServiceInstance().getPort();
 	}
 
 	@Override
 	public boolean isSecure() {
-		return instance().isSecure();
+		return toServiceInstance().isSecure();
 	}
 
 	@Override
 	public String getScheme() {
-		return instance().getScheme();
+		return toServiceInstance().getScheme();
 	}
 
 	@Override
 	public URI getUri() {
-		return instance().getUri();
+		return toServiceInstance().getUri();
 	}
 
 	@Override
 	public Map<String, String> getMetadata() {
-		return this.overrides.view(() -> instance().getMetadata());
+		return this.metadataOverrides.mutableView(() -> toServiceInstance().getMetadata());
 	}
 
 	/** Returns the same instance that the discovery clients of all members see. */
-	private MembershipServiceInstance instance() {
+	private MembershipServiceInstance toServiceInstance() {
 		ServiceRegistration now = serviceRegistration();
 		ServiceDefinition service = now.service();
 		if (service.address().isEmpty()) {

@@ -23,45 +23,45 @@ public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
 
 	private final OtherRegistries registries;
 
-	private final List<String> services;
+	private final List<String> serviceIds;
 
-	private final String key;
+	private final String addressMetadataKey;
 
 	/** The key under which Spring Cloud Kubernetes lists a named port of a Service. */
-	private final String portKey;
+	private final String portMetadataKey;
 
-	private @Nullable SeedProvider clients;
+	private @Nullable SeedProvider combinedProvider;
 
-	private volatile @Nullable String address;
+	private volatile @Nullable String announcedAddress;
 
-	public DiscoveryClientSeeds(OtherRegistries registries, List<String> services) {
+	public DiscoveryClientSeeds(OtherRegistries registries, List<String> serviceIds) {
 		this.registries = registries;
-		this.services = services;
-		this.key = "membership-address";
-		this.portKey = "port.gossip";
+		this.serviceIds = serviceIds;
+		this.addressMetadataKey = "membership-address";
+		this.portMetadataKey = "port.gossip";
 	}
 
 	@Override
 	public synchronized List<String> seeds() throws Exception {
-		if (!this.registries.isUsable()) {
+		if (!this.registries.isServerPortKnown()) {
 			return List.of();
 		}
-		String own = this.address;
+		String own = this.announcedAddress;
 		if (own != null) {
 			// a refresh of the configuration may have replaced the registration
-			this.registries.publish(this.key, own);
+			this.registries.publishMetadata(this.addressMetadataKey, own);
 		}
-		if (this.clients == null) {
-			List<Client> all = this.registries.clients().stream().map(Client::new).toList();
-			this.clients = (all.size() == 1) ? all.get(0) : new CompositeSeedProvider(all);
+		if (this.combinedProvider == null) {
+			List<Client> all = this.registries.discoveryClients().stream().map(Client::new).toList();
+			this.combinedProvider = (all.size() == 1) ? all.get(0) : new CompositeSeedProvider(all);
 		}
-		return this.clients.seeds();
+		return this.combinedProvider.seeds();
 	}
 
-	private @Nullable String addressOf(ServiceInstance instance) {
+	private @Nullable String gossipAddressOf(ServiceInstance instance) {
 		Map<String, String> metadata = instance.getMetadata();
-		String published = (metadata != null) ? metadata.get(this.key) : null;
-		String port = (metadata != null) ? metadata.get(this.portKey) : null;
+		String published = (metadata != null) ? metadata.get(this.addressMetadataKey) : null;
+		String port = (metadata != null) ? metadata.get(this.portMetadataKey) : null;
 		String host = instance.getHost();
 		if (published != null || host == null) {
 			return published;
@@ -72,25 +72,25 @@ public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
 
 	@Override
 	public String description() {
-		return "discovery client for " + String.join(", ", this.services);
+		return "discovery client for " + String.join(", ", this.serviceIds);
 	}
 
 	@Override
 	public void announce(String name, InetSocketAddress advertised) {
 		String own = Addresses.formatWithoutScope(advertised);
-		this.address = own;
-		this.registries.publish(this.key, own);
+		this.announcedAddress = own;
+		this.registries.publishMetadata(this.addressMetadataKey, own);
 	}
 
 	@Override
 	public long backgroundFailures() {
-		return this.registries.failures();
+		return this.registries.publishFailureCount();
 	}
 
 	/** The other registry withdraws the whole registration. */
 	@Override
 	public void close() {
-		this.address = null;
+		this.announcedAddress = null;
 	}
 
 	/** The seeds of one registry. */
@@ -105,9 +105,9 @@ public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
 		@Override
 		public List<String> seeds() {
 			List<String> seeds = new ArrayList<>();
-			for (String service : DiscoveryClientSeeds.this.services) {
+			for (String service : DiscoveryClientSeeds.this.serviceIds) {
 				for (ServiceInstance instance : this.client.getInstances(service)) {
-					String seed = addressOf(instance);
+					String seed = gossipAddressOf(instance);
 					if (seed != null) {
 						seeds.add(seed);
 					}

@@ -26,20 +26,20 @@ public final class InstanceListSupplierPostProcessor implements BeanFactoryPostP
 		Arrays.stream(names)
 			.filter((name) -> beans.containsBeanDefinition(name) && beans.getBeanDefinition(name).isPrimary())
 			.findFirst()
-			.ifPresentOrElse((primary) -> wrap(primary, beans), () -> {
-				if (names.length > 0 && (names.length == 1 || isOnlyLocal(names, beans))) {
-					addPrimary(names[0], (BeanDefinitionRegistry) beans);
+			.ifPresentOrElse((primary) -> wrapPrimarySupplier(primary, beans), () -> {
+				if (names.length > 0 && (names.length == 1 || hasSingleLocalBean(names, beans))) {
+					registerPrimarySupplier(names[0], (BeanDefinitionRegistry) beans);
 				}
 			});
 	}
 
 	/** Local names come first, and a local bean takes precedence over a parent's. */
-	private static boolean isOnlyLocal(String[] names, ConfigurableListableBeanFactory beans) {
+	private static boolean hasSingleLocalBean(String[] names, ConfigurableListableBeanFactory beans) {
 		return beans.containsLocalBean(names[0]) && !beans.containsLocalBean(names[1]);
 	}
 
 	/** Leaves the supplier itself injectable by its class. */
-	private static void addPrimary(String delegate, BeanDefinitionRegistry registry) {
+	private static void registerPrimarySupplier(String delegate, BeanDefinitionRegistry registry) {
 		RootBeanDefinition definition = new RootBeanDefinition(MembershipInstanceListSupplier.class);
 		definition.getConstructorArgumentValues().addIndexedArgumentValue(0, new RuntimeBeanReference(delegate));
 		definition.setAutowireMode(AbstractBeanDefinition.AUTOWIRE_CONSTRUCTOR);
@@ -48,7 +48,7 @@ public final class InstanceListSupplierPostProcessor implements BeanFactoryPostP
 	}
 
 	/** There cannot be a second primary bean, and Spring Cloud's for retries is one. */
-	private static void wrap(String primary, ConfigurableListableBeanFactory beans) {
+	private static void wrapPrimarySupplier(String primary, ConfigurableListableBeanFactory beans) {
 		beans.addBeanPostProcessor(new BeanPostProcessor() {
 			@Override
 			public Object postProcessAfterInitialization(Object bean, String name) {

@@ -20,16 +20,17 @@ final class InstanceSelector implements Predicate<ServiceInstance> {
 
 	InstanceSelector(String text) {
 		for (String term : StringUtils.tokenizeToStringArray(text, ",")) {
-			this.terms.add(term.startsWith("!") ? parse(term.substring(1).strip()).negate() : parse(term));
+			this.terms.add(term.startsWith("!") ? parseTerm(term.substring(1).strip()).negate() : parseTerm(term));
 		}
 	}
 
-	private static Predicate<Map<String, String>> parse(String term) {
+	private static Predicate<Map<String, String>> parseTerm(String term) {
 		int equals = term.indexOf('=');
 		if (equals < 0) {
 			String tag = "," + term + ",";
 			return (metadata) -> term.equals(metadata.get("hint"))
-					|| ("," + metadata.getOrDefault(MembershipServiceInstance.TAGS, "") + ",").contains(tag);
+					|| ("," + metadata.getOrDefault(MembershipServiceInstance.TAGS_METADATA_KEY, "") + ",")
+						.contains(tag);
 		}
 		boolean negated = term.startsWith("!=", equals - 1);
 		String key = term.substring(0, negated ? equals - 1 : equals).strip();

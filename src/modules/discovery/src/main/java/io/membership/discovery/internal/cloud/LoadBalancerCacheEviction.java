@@ -19,10 +19,10 @@ import org.springframework.context.ApplicationListener;
  */
 public final class LoadBalancerCacheEviction implements ApplicationListener<ApplicationEvent>, AopInfrastructureBean {
 
-	private final ObjectProvider<LoadBalancerCacheManager> managers;
+	private final ObjectProvider<LoadBalancerCacheManager> cacheManagers;
 
-	public LoadBalancerCacheEviction(ObjectProvider<LoadBalancerCacheManager> managers) {
-		this.managers = managers;
+	public LoadBalancerCacheEviction(ObjectProvider<LoadBalancerCacheManager> cacheManagers) {
+		this.cacheManagers = cacheManagers;
 	}
 
 	@Override
@@ -31,7 +31,7 @@ public final class LoadBalancerCacheEviction implements ApplicationListener<Appl
 		if (!(event instanceof ServiceEvent || event instanceof HeartbeatEvent)) {
 			return;
 		}
-		this.managers.stream(ObjectProvider.UNFILTERED, true)
+		this.cacheManagers.stream(ObjectProvider.UNFILTERED, true)
 			.map((manager) -> manager.getCache(CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME))
 			.filter(Objects::nonNull)
 			.forEach(Cache::clear);

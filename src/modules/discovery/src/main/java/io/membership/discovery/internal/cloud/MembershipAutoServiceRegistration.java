@@ -27,24 +27,24 @@ public final class MembershipAutoServiceRegistration
 
 	private final List<RegistrationLifecycle<MembershipRegistration>> lifecycles;
 
-	private final ApplicationEventPublisher events;
+	private final ApplicationEventPublisher eventPublisher;
 
 	public MembershipAutoServiceRegistration(ServiceRegistry<MembershipRegistration> registry,
 			MembershipRegistration registration, List<RegistrationLifecycle<MembershipRegistration>> lifecycles,
-			ApplicationEventPublisher events) {
+			ApplicationEventPublisher eventPublisher) {
 		this.registry = registry;
 		this.registration = registration;
 		this.lifecycles = List.copyOf(lifecycles);
-		this.events = events;
+		this.eventPublisher = eventPublisher;
 	}
 
 	@Override
 	public void register(ApplicationService service) {
-		this.events.publishEvent(new InstancePreRegisteredEvent(this, this.registration));
+		this.eventPublisher.publishEvent(new InstancePreRegisteredEvent(this, this.registration));
 		this.lifecycles.forEach((lifecycle) -> lifecycle.postProcessBeforeStartRegister(this.registration));
 		this.registry.register(this.registration);
 		this.lifecycles.forEach((lifecycle) -> lifecycle.postProcessAfterStartRegister(this.registration));
-		this.events.publishEvent(new InstanceRegisteredEvent<>(this, service.settings()));
+		this.eventPublisher.publishEvent(new InstanceRegisteredEvent<>(this, service.settings()));
 	}
 
 	@Override

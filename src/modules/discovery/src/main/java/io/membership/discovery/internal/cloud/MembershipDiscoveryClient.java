@@ -30,22 +30,22 @@ import org.springframework.util.Assert;
  */
 public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfrastructureBean {
 
-	private static final int FULL_WEIGHT = 100;
+	private static final int SLOW_START_WEIGHT_SCALE = 100;
 
-	private static final int MIN_PURGE_SIZE = 64;
+	private static final int MIN_PURGE_THRESHOLD = 64;
 
 	private static final Logger logger = LoggerFactory.getLogger(MembershipDiscoveryClient.class);
 
 	private final Map<String, Snapshot> snapshots = new ConcurrentHashMap<>();
 
-	private final Map<String, String> selectors;
+	private final Map<String, String> selectorsByService;
 
 	private final ServiceCatalog catalog;
 
 	private final int order;
 
 	/** Number of snapshots above which the outdated ones are removed. */
-	private volatile int purgeSize = MIN_PURGE_SIZE;
+	private volatile int snapshotPurgeThreshold = MIN_PURGE_THRESHOLD;
 
 	public MembershipDiscoveryClient(ServiceCatalog catalog, int order) {
 		this(catalog, order, Map.of());
@@ -55,11 +55,11 @@ public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfr
 	 * Creates a client that finds only some instances.
 	 * @param catalog the catalog of this member
 	 * @param order its place among several discovery clients
-	 * @param selectors the tags and metadata that instances must have, by the name of the
-	 * service, or {@code default}
+	 * @param selectorsByService the tags and metadata that instances must have, by the
+	 * name of the service, or {@code default}
 	 */
-	public MembershipDiscoveryClient(ServiceCatalog catalog, int order, Map<String, String> selectors) {
-		this.selectors = Map.copyOf(selectors);
+	public MembershipDiscoveryClient(ServiceCatalog catalog, int order, Map<String, String> selectorsByService) {
+		this.selectorsByService = Map.copyOf(selectorsByService);
 		this.catalog = catalog;
 		this.order = order;
 	}
@@ -78,57 +78,62 @@ public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfr
 		Assert.notNull(serviceId, "'serviceId' must not be null: it is the name of a service");
 		CatalogService service = this.catalog.service(serviceId);
 		Snapshot snapshot = this.snapshots.get(serviceId);
-		return (snapshot != null && snapshot.isOf(service)) ? snapshot.instances() : update(serviceId, service);
+		return (snapshot != null && snapshot.isBuiltFrom(service)) ? snapshot.instances()
+				: refreshSnapshot(serviceId, service);
 	}
 
-	private List<ServiceInstance> update(String name, CatalogService service) {
+	private List<ServiceInstance> refreshSnapshot(String name, CatalogService service) {
 		if (service.instances().isEmpty()) {
 			this.snapshots.remove(name);
 			return List.of();
 		}
-		if (this.snapshots.size() > this.purgeSize) {
-			this.snapshots.entrySet().removeIf((entry) -> !entry.getValue().isOf(this.catalog.service(entry.getKey())));
-			this.purgeSize = Math.max(MIN_PURGE_SIZE, 2 * this.snapshots.size());
+		if (this.snapshots.size() > this.snapshotPurgeThreshold) {
+			this.snapshots.entrySet()
+				.removeIf((entry) -> !entry.getValue().isBuiltFrom(this.catalog.service(entry.getKey())));
+			this.snapshotPurgeThreshold = Math.max(MIN_PURGE_THRESHOLD, 2 * this.snapshots.size());
 		}
 		return this.snapshots
-			.compute(name, (key, last) -> (last != null && last.isOf(service)) ? last : snapshot(service, last))
+			.compute(name,
+					(key, last) -> (last != null && last.isBuiltFrom(service)) ? last : buildSnapshot(service, last))
 			.instances();
 	}
 
-	private Snapshot snapshot(CatalogService service, @Nullable Snapshot last) {
-		String selector = this.selectors.getOrDefault(service.name(), this.selectors.getOrDefault("default", ""));
+	private Snapshot buildSnapshot(CatalogService service, @Nullable Snapshot last) {
+		String selector = this.selectorsByService.getOrDefault(service.name(),
+				this.selectorsByService.getOrDefault("default", ""));
 		InstanceSelector required = new InstanceSelector(selector);
 		IdentityHashMap<CatalogInstance, MembershipServiceInstance> views = new IdentityHashMap<>(
 				service.instances().size());
 		List<CatalogInstance> matching = new ArrayList<>();
 		for (CatalogInstance instance : service.instances()) {
-			MembershipServiceInstance known = (last != null) ? last.views().get(instance) : null;
+			MembershipServiceInstance known = (last != null) ? last.convertedInstances().get(instance) : null;
 			MembershipServiceInstance view = (known != null) ? known : MembershipServiceInstance.of(instance);
 			if (view.isCallable() && required.test(view)) {
 				views.put(instance, view);
 				matching.add(instance);
 			}
 		}
-		if (matching.isEmpty() && (last == null || !last.views().isEmpty())) {
+		if (matching.isEmpty() && (last == null || !last.convertedInstances().isEmpty())) {
 			logger.warn("No instance of a service has a usable address and matches membership.services.selector. "
 					+ "name={} selector={}", SafeText.of(service.name()), selector);
 		}
 		CatalogService visible = new CatalogService(service.name(), matching, service.stale());
-		List<CatalogInstance> selected = InstanceSelection.callable(visible);
+		List<CatalogInstance> selected = InstanceSelection.selectCallable(visible);
 		// weights become percentages as soon as one of them may be a fraction
 		int full = selected.stream()
-			.anyMatch((instance) -> instance.service().metadata().containsKey(ApplicationService.SLOW_START))
-					? FULL_WEIGHT : 1;
+			.anyMatch((instance) -> instance.service().metadata().containsKey(ApplicationService.SLOW_START_KEY))
+					? SLOW_START_WEIGHT_SCALE : 1;
 		return new Snapshot(service, views,
 				selected.stream()
-					.<ServiceInstance>map((instance) -> Objects.requireNonNull(views.get(instance)).withWeight(full))
+					.<ServiceInstance>map(
+							(instance) -> Objects.requireNonNull(views.get(instance)).withScaledWeight(full))
 					.toList());
 	}
 
 	@Override
 	public List<String> getServices() {
 		// Gateway loses all its routes if one name cannot be part of a URI
-		return this.catalog.services().stream().filter(UriHost::isName).toList();
+		return this.catalog.services().stream().filter(UriHost::isValidServiceName).toList();
 	}
 
 	@Override
@@ -144,14 +149,16 @@ public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfr
 	 * The instances to call for one state of a service.
 	 *
 	 * @param service the state
-	 * @param views the matching instances of any health, which the next snapshot reuses
+	 * @param convertedInstances the matching instances of any health, which the next
+	 * snapshot reuses
 	 * @param instances the instances to call
 	 */
-	private record Snapshot(CatalogService service, IdentityHashMap<CatalogInstance, MembershipServiceInstance> views,
+	private record Snapshot(CatalogService service,
+			IdentityHashMap<CatalogInstance, MembershipServiceInstance> convertedInstances,
 			List<ServiceInstance> instances) {
 
 		@SuppressWarnings("ReferenceEquality") // the catalog replaces it at each change
-		boolean isOf(CatalogService current) {
+		boolean isBuiltFrom(CatalogService current) {
 			return this.service == current;
 		}
 

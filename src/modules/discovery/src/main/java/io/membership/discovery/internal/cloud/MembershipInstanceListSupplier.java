@@ -43,67 +43,69 @@ public final class MembershipInstanceListSupplier extends DelegatingServiceInsta
 		implements AopInfrastructureBean {
 
 	/** The hint that Spring Cloud sends if none is configured, and its property key. */
-	private static final String DEFAULT = "default";
+	private static final String DEFAULT_HINT = "default";
 
 	/**
 	 * Suppliers that only prefer some instances. They are bypassed if none of those
 	 * matches a hint. Any other supplier may have excluded instances for a reason.
 	 */
-	private static final Set<Class<?>> PREFERENCES = Set.of(ZonePreferenceServiceInstanceListSupplier.class,
-			SubsetServiceInstanceListSupplier.class, SameInstancePreferenceServiceInstanceListSupplier.class,
+	private static final Set<Class<?>> BYPASSABLE_SUPPLIER_TYPES = Set.of(
+			ZonePreferenceServiceInstanceListSupplier.class, SubsetServiceInstanceListSupplier.class,
+			SameInstancePreferenceServiceInstanceListSupplier.class,
 			RequestBasedStickySessionServiceInstanceListSupplier.class, RetryAwareServiceInstanceListSupplier.class,
 			WeightedServiceInstanceListSupplier.class);
 
-	private final LoadBalancerClientFactory clients;
+	private final LoadBalancerClientFactory clientFactory;
 
 	private final @Nullable RoundTrips roundTrips;
 
 	/** Present if health checks keep a list that may be older than the catalog. */
-	private final @Nullable MembershipDiscoveryClient catalog;
+	private final @Nullable MembershipDiscoveryClient discoveryClient;
 
-	private final boolean avoidsPrevious;
+	private final boolean avoidsPreviousInstanceOnRetry;
 
 	public MembershipInstanceListSupplier(ServiceInstanceListSupplier delegate, BeanFactory beans) {
 		super(delegate);
-		this.clients = beans.getBean(LoadBalancerClientFactory.class);
+		this.clientFactory = beans.getBean(LoadBalancerClientFactory.class);
 		this.roundTrips = beans.getBeanProvider(RoundTrips.class).getIfAvailable();
-		this.catalog = contains(delegate, HealthCheckServiceInstanceListSupplier.class) ? catalog(beans) : null;
-		this.avoidsPrevious = contains(delegate, RetryAwareServiceInstanceListSupplier.class);
+		this.discoveryClient = hasSupplierOfType(delegate, HealthCheckServiceInstanceListSupplier.class)
+				? findDiscoveryClient(beans) : null;
+		this.avoidsPreviousInstanceOnRetry = hasSupplierOfType(delegate, RetryAwareServiceInstanceListSupplier.class);
 	}
 
-	private static boolean contains(ServiceInstanceListSupplier chain, Class<?> type) {
-		return type.isInstance(chain)
-				|| (chain instanceof DelegatingServiceInstanceListSupplier link && contains(link.getDelegate(), type));
+	private static boolean hasSupplierOfType(ServiceInstanceListSupplier chain, Class<?> type) {
+		return type.isInstance(chain) || (chain instanceof DelegatingServiceInstanceListSupplier link
+				&& hasSupplierOfType(link.getDelegate(), type));
 	}
 
-	private static @Nullable MembershipDiscoveryClient catalog(BeanFactory beans) {
+	private static @Nullable MembershipDiscoveryClient findDiscoveryClient(BeanFactory beans) {
 		MembershipReactiveDiscoveryClient reactive = beans.getBeanProvider(MembershipReactiveDiscoveryClient.class)
 			.getIfUnique();
-		return (reactive != null) ? reactive.blocking()
+		return (reactive != null) ? reactive.blockingClient()
 				: beans.getBeanProvider(MembershipDiscoveryClient.class).getIfUnique();
 	}
 
 	@Override
 	public Flux<List<ServiceInstance>> get() {
-		return select(ServiceInstanceListSupplier::get, null);
+		return selectInstances(ServiceInstanceListSupplier::get, null);
 	}
 
 	@Override
 	@SuppressWarnings("rawtypes") // Spring Cloud's
 	public Flux<List<ServiceInstance>> get(@Nullable Request request) {
-		return (request != null) ? select((supplier) -> supplier.get(request), request.getContext()) : get();
+		return (request != null) ? selectInstances((supplier) -> supplier.get(request), request.getContext()) : get();
 	}
 
-	private Flux<List<ServiceInstance>> select(Source source, @Nullable Object context) {
-		return hinted(source, hints(context)).map((instances) -> {
-			List<ServiceInstance> others = withoutPrevious(instances, context);
-			return WeightedInstances.of((this.roundTrips != null) ? this.roundTrips.nearest(others) : others);
+	private Flux<List<ServiceInstance>> selectInstances(SupplierQuery source, @Nullable Object context) {
+		return filterByFirstMatchingHint(source, collectHints(context)).map((instances) -> {
+			List<ServiceInstance> others = withoutPreviouslyTriedInstance(instances, context);
+			return WeightedInstances.of((this.roundTrips != null) ? this.roundTrips.selectNearest(others) : others);
 		});
 	}
 
 	/** Returns the hint of the header, that of the request and the configured one. */
-	private List<String> hints(@Nullable Object context) {
-		LoadBalancerProperties properties = this.clients.getProperties(getServiceId());
+	private List<String> collectHints(@Nullable Object context) {
+		LoadBalancerProperties properties = this.clientFactory.getProperties(getServiceId());
 		if (properties == null) {
 			return List.of();
 		}
@@ -113,44 +115,44 @@ public final class MembershipInstanceListSupplier extends DelegatingServiceInsta
 			.of((request != null && request.getHeaders() != null)
 					? request.getHeaders().getFirst(properties.getHintHeaderName()) : null,
 					(context instanceof HintRequestContext hinted) ? hinted.getHint() : null,
-					configured.getOrDefault(getServiceId(), configured.get(DEFAULT)))
-			.filter((hint) -> StringUtils.hasText(hint) && !DEFAULT.equals(hint))
+					configured.getOrDefault(getServiceId(), configured.get(DEFAULT_HINT)))
+			.filter((hint) -> StringUtils.hasText(hint) && !DEFAULT_HINT.equals(hint))
 			.distinct()
 			.toList();
 	}
 
 	/** Returns the instances of the first hint that matches any, or else all. */
-	private Flux<List<ServiceInstance>> hinted(Source source, List<String> hints) {
+	private Flux<List<ServiceInstance>> filterByFirstMatchingHint(SupplierQuery source, List<String> hints) {
 		if (hints.isEmpty()) {
-			return matching(source, getDelegate(), null);
+			return findMatchingInstances(source, getDelegate(), null);
 		}
-		return matching(source, getDelegate(), new InstanceSelector(hints.get(0)))
-			.switchMap((found) -> found.isEmpty() ? hinted(source, hints.subList(1, hints.size())) : Flux.just(found));
+		return findMatchingInstances(source, getDelegate(), new InstanceSelector(hints.get(0)))
+			.switchMap((found) -> found.isEmpty() ? filterByFirstMatchingHint(source, hints.subList(1, hints.size()))
+					: Flux.just(found));
 	}
 
-	private Flux<List<ServiceInstance>> matching(Source source, ServiceInstanceListSupplier supplier,
-			@Nullable Predicate<ServiceInstance> hint) {
-		if (hint == null && this.catalog == null) {
+	private Flux<List<ServiceInstance>> findMatchingInstances(SupplierQuery source,
+			ServiceInstanceListSupplier supplier, @Nullable Predicate<ServiceInstance> hint) {
+		if (hint == null && this.discoveryClient == null) {
 			return source.apply(supplier);
 		}
 		return source.apply(supplier).switchMap((supplied) -> {
-			List<ServiceInstance> current = current(supplied);
+			List<ServiceInstance> current = refreshFromCatalog(supplied);
 			List<ServiceInstance> found = (hint != null) ? current.stream().filter(hint).toList() : current;
 			// all checked instances may have been replaced since the last check
-			boolean bypass = PREFERENCES.contains(supplier.getClass())
+			boolean bypass = BYPASSABLE_SUPPLIER_TYPES.contains(supplier.getClass())
 					|| (supplier instanceof HealthCheckServiceInstanceListSupplier && current.isEmpty());
-			return (found.isEmpty() && !supplied.isEmpty() && bypass)
-					? matching(source, ((DelegatingServiceInstanceListSupplier) supplier).getDelegate(), hint)
-					: Flux.just(found);
+			return (found.isEmpty() && !supplied.isEmpty() && bypass) ? findMatchingInstances(source,
+					((DelegatingServiceInstanceListSupplier) supplier).getDelegate(), hint) : Flux.just(found);
 		});
 	}
 
 	/** Updates health-checked instances, and drops those that are out of rotation. */
-	private List<ServiceInstance> current(List<ServiceInstance> instances) {
-		if (this.catalog == null) {
+	private List<ServiceInstance> refreshFromCatalog(List<ServiceInstance> instances) {
+		if (this.discoveryClient == null) {
 			return instances;
 		}
-		Map<String, ServiceInstance> latest = this.catalog.getInstances(getServiceId())
+		Map<String, ServiceInstance> latest = this.discoveryClient.getInstances(getServiceId())
 			.stream()
 			.collect(Collectors.toMap(ServiceInstance::getInstanceId, Function.identity(), (first, second) -> first));
 		return instances.stream()
@@ -164,8 +166,9 @@ public final class MembershipInstanceListSupplier extends DelegatingServiceInsta
 	 * Supplements Spring Cloud's retry, which removes only one repetition of the failed
 	 * instance, and none if its metadata has changed.
 	 */
-	private List<ServiceInstance> withoutPrevious(List<ServiceInstance> instances, @Nullable Object context) {
-		if (this.avoidsPrevious && context instanceof RetryableRequestContext retry
+	private List<ServiceInstance> withoutPreviouslyTriedInstance(List<ServiceInstance> instances,
+			@Nullable Object context) {
+		if (this.avoidsPreviousInstanceOnRetry && context instanceof RetryableRequestContext retry
 				&& retry.getPreviousServiceInstance() instanceof MembershipServiceInstance previous) {
 			List<ServiceInstance> others = new ArrayList<>(instances);
 			others.removeIf((instance) -> previous.instanceId().equals(instance.getInstanceId()));
@@ -185,7 +188,7 @@ public final class MembershipInstanceListSupplier extends DelegatingServiceInsta
 	}
 
 	/** Queries a supplier, with or without a request. */
-	private interface Source extends Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> {
+	private interface SupplierQuery extends Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> {
 
 	}
 

@@ -35,7 +35,7 @@ public final class MembershipReactiveDiscoveryClient implements ReactiveDiscover
 		return this.client.getOrder();
 	}
 
-	MembershipDiscoveryClient blocking() {
+	MembershipDiscoveryClient blockingClient() {
 		return this.client;
 	}
 

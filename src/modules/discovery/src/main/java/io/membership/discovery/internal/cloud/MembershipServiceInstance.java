@@ -26,10 +26,10 @@ import org.springframework.cloud.client.ServiceInstance;
 record MembershipServiceInstance(String member, String instanceId, String serviceId, String host, int port,
 		boolean secure, Map<String, String> metadata) implements ServiceInstance {
 
-	static final String TAGS = "tags";
+	static final String TAGS_METADATA_KEY = "tags";
 
 	/** The key that Spring Cloud's weighted load balancing reads. */
-	private static final String WEIGHT = "weight";
+	private static final String WEIGHT_METADATA_KEY = "weight";
 
 	private static final int MAX_WEIGHT = 1000;
 
@@ -44,11 +44,11 @@ record MembershipServiceInstance(String member, String instanceId, String servic
 		ServiceDefinition service = instance.service();
 		Map<String, String> metadata = new TreeMap<>(service.metadata());
 		if (!service.tags().isEmpty()) {
-			metadata.putIfAbsent(TAGS, String.join(",", service.tags()));
+			metadata.putIfAbsent(TAGS_METADATA_KEY, String.join(",", service.tags()));
 		}
-		return new MembershipServiceInstance(instance.member(), idOf(instance), service.name(),
+		return new MembershipServiceInstance(instance.member(), clusterWideIdOf(instance), service.name(),
 				UriHost.of(service.address()), service.port(),
-				Boolean.parseBoolean(metadata.get(ApplicationService.SECURE)), Map.copyOf(metadata));
+				Boolean.parseBoolean(metadata.get(ApplicationService.SECURE_KEY)), Map.copyOf(metadata));
 	}
 
 	/**
@@ -57,23 +57,23 @@ record MembershipServiceInstance(String member, String instanceId, String servic
 	 * @param scale factor for the weight that the service declares; slow start reduces it
 	 * @return a copy, or this instance if the weight stays the same
 	 */
-	MembershipServiceInstance withWeight(int scale) {
-		int weight = Math.max(1, number(WEIGHT, 1, MAX_WEIGHT) * scale
-				* number(ApplicationService.SLOW_START, PERCENT, PERCENT) / PERCENT);
-		if (Integer.toString(weight).equals(this.metadata.getOrDefault(WEIGHT, "1"))) {
+	MembershipServiceInstance withScaledWeight(int scale) {
+		int weight = Math.max(1, readIntMetadata(WEIGHT_METADATA_KEY, 1, MAX_WEIGHT) * scale
+				* readIntMetadata(ApplicationService.SLOW_START_KEY, PERCENT, PERCENT) / PERCENT);
+		if (Integer.toString(weight).equals(this.metadata.getOrDefault(WEIGHT_METADATA_KEY, "1"))) {
 			return this;
 		}
 		Map<String, String> weighted = new TreeMap<>(this.metadata);
-		weighted.put(WEIGHT, Integer.toString(weight));
+		weighted.put(WEIGHT_METADATA_KEY, Integer.toString(weight));
 		return new MembershipServiceInstance(this.member, this.instanceId, this.serviceId, this.host, this.port,
 				this.secure, Map.copyOf(weighted));
 	}
 
 	int weight() {
-		return number(WEIGHT, 1, MAX_WEIGHT * PERCENT);
+		return readIntMetadata(WEIGHT_METADATA_KEY, 1, MAX_WEIGHT * PERCENT);
 	}
 
-	private int number(String key, int otherwise, int max) {
+	private int readIntMetadata(String key, int otherwise, int max) {
 		String text = this.metadata.get(key);
 		try {
 			return (text != null) ? Math.max(1, Math.min(max, Integer.parseInt(text))) : otherwise;
@@ -93,7 +93,7 @@ record MembershipServiceInstance(String member, String instanceId, String servic
 	}
 
 	/** Returns an id that is unique among all members, unlike the id within a member. */
-	private static String idOf(CatalogInstance instance) {
+	private static String clusterWideIdOf(CatalogInstance instance) {
 		String id = instance.service().id();
 		return id.contains(instance.member()) ? id : instance.member() + ":" + id;
 	}

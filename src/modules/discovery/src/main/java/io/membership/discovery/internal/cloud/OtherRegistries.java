@@ -22,15 +22,15 @@ public final class OtherRegistries {
 
 	private static final Logger logger = LoggerFactory.getLogger(OtherRegistries.class);
 
-	private static final String EUREKA = "com.netflix.appinfo.ApplicationInfoManager";
+	private static final String EUREKA_INFO_MANAGER_CLASS = "com.netflix.appinfo.ApplicationInfoManager";
 
 	private final ApplicationContext context;
 
-	private final Map<String, String> sentToEureka = new ConcurrentHashMap<>();
+	private final Map<String, String> metadataSentToEureka = new ConcurrentHashMap<>();
 
-	private final AtomicLong failures = new AtomicLong();
+	private final AtomicLong publishFailureCount = new AtomicLong();
 
-	private volatile boolean started;
+	private volatile boolean contextRefreshed;
 
 	/** Does not look up any beans yet. */
 	public OtherRegistries(ApplicationContext context) {
@@ -38,21 +38,21 @@ public final class OtherRegistries {
 	}
 
 	/** Notes that the web server, if there is one, has its port. */
-	public void started() {
-		this.started = true;
+	public void onContextRefreshed() {
+		this.contextRefreshed = true;
 	}
 
 	/** Eureka's client registers when it is first used, with the port known by then. */
-	boolean isUsable() {
-		return this.started || !"0".equals(this.context.getEnvironment().getProperty("server.port"));
+	boolean isServerPortKnown() {
+		return this.contextRefreshed || !"0".equals(this.context.getEnvironment().getProperty("server.port"));
 	}
 
 	/** Returns {@code false} if the catalog is the only registry. */
 	public boolean hasClient() {
-		return !clients().isEmpty();
+		return !discoveryClients().isEmpty();
 	}
 
-	List<DiscoveryClient> clients() {
+	List<DiscoveryClient> discoveryClients() {
 		return this.context.getBeanProvider(DiscoveryClient.class)
 			.orderedStream()
 			.filter((client) -> !(client instanceof MembershipDiscoveryClient
@@ -63,22 +63,22 @@ public final class OtherRegistries {
 	}
 
 	/** Adds an entry to the metadata of the registrations, without network access. */
-	void publish(String key, String value) {
+	void publishMetadata(String key, String value) {
 		try {
 			for (Registration registration : this.context.getBeanProvider(Registration.class)) {
 				Map<String, String> metadata = (registration instanceof MembershipRegistration) ? null
 						: registration.getMetadata();
 				if (metadata != null && !value.equals(metadata.get(key))) {
 					metadata.put(key, value);
-					this.sentToEureka.remove(key);
+					this.metadataSentToEureka.remove(key);
 				}
 			}
-			if (isUsable() && !Objects.equals(this.sentToEureka.put(key, value), value)) {
-				updateEureka(key, value);
+			if (isServerPortKnown() && !Objects.equals(this.metadataSentToEureka.put(key, value), value)) {
+				updateEurekaMetadata(key, value);
 			}
 		}
 		catch (ReflectiveOperationException | RuntimeException ex) {
-			if (this.failures.getAndIncrement() == 0) {
+			if (this.publishFailureCount.getAndIncrement() == 0) {
 				logger.warn("Cannot add {} to the metadata of this instance in another registry. "
 						+ "Other members will assume that its gossip port is the same as theirs", key, ex);
 			}
@@ -86,9 +86,9 @@ public final class OtherRegistries {
 	}
 
 	/** Eureka copies the metadata before the member starts. */
-	private void updateEureka(String key, String value) throws ReflectiveOperationException {
-		if (ClassUtils.isPresent(EUREKA, this.context.getClassLoader())) {
-			Class<?> type = ClassUtils.forName(EUREKA, this.context.getClassLoader());
+	private void updateEurekaMetadata(String key, String value) throws ReflectiveOperationException {
+		if (ClassUtils.isPresent(EUREKA_INFO_MANAGER_CLASS, this.context.getClassLoader())) {
+			Class<?> type = ClassUtils.forName(EUREKA_INFO_MANAGER_CLASS, this.context.getClassLoader());
 			Object manager = this.context.getBeanProvider(type).getIfAvailable();
 			if (manager != null) {
 				type.getMethod("registerAppMetadata", Map.class).invoke(manager, Map.of(key, value));
@@ -96,8 +96,8 @@ public final class OtherRegistries {
 		}
 	}
 
-	long failures() {
-		return this.failures.get();
+	long publishFailureCount() {
+		return this.publishFailureCount.get();
 	}
 
 }

@@ -17,7 +17,7 @@ import org.springframework.cloud.client.ServiceInstance;
 public final class RoundTrips implements AopInfrastructureBean {
 
 	/** Differences below this are noise on a local network. */
-	private static final Duration NEGLIGIBLE = Duration.ofMillis(2);
+	private static final Duration NEGLIGIBLE_DIFFERENCE = Duration.ofMillis(2);
 
 	private final Cluster cluster;
 
@@ -26,7 +26,7 @@ public final class RoundTrips implements AopInfrastructureBean {
 	}
 
 	/** Returns an empty result until the coordinates of both members are known. */
-	public Optional<Duration> to(String member) {
+	public Optional<Duration> estimateToMember(String member) {
 		return this.cluster.roundTripTime(this.cluster.name(), member);
 	}
 
@@ -35,14 +35,15 @@ public final class RoundTrips implements AopInfrastructureBean {
 	 * close, because estimates are imprecise and calls should not all go to one instance.
 	 * Instances without an estimate are dropped if any other has one.
 	 */
-	List<ServiceInstance> nearest(List<ServiceInstance> all) {
-		List<Optional<Duration>> distances = all.stream().map(this::distance).toList();
+	List<ServiceInstance> selectNearest(List<ServiceInstance> all) {
+		List<Optional<Duration>> distances = all.stream().map(this::estimateToInstance).toList();
 		Optional<Duration> shortest = distances.stream().flatMap(Optional::stream).min(Duration::compareTo);
 		if (shortest.isEmpty()) {
 			return all;
 		}
 		Duration half = shortest.get().dividedBy(2);
-		Duration limit = shortest.get().plus((half.compareTo(NEGLIGIBLE) > 0) ? half : NEGLIGIBLE);
+		Duration limit = shortest.get()
+			.plus((half.compareTo(NEGLIGIBLE_DIFFERENCE) > 0) ? half : NEGLIGIBLE_DIFFERENCE);
 		List<ServiceInstance> near = new ArrayList<>();
 		for (int i = 0; i < all.size(); i++) {
 			if (distances.get(i).filter((distance) -> distance.compareTo(limit) <= 0).isPresent()) {
@@ -52,8 +53,8 @@ public final class RoundTrips implements AopInfrastructureBean {
 		return near;
 	}
 
-	private Optional<Duration> distance(ServiceInstance instance) {
-		return (instance instanceof MembershipServiceInstance own) ? to(own.member()) : Optional.empty();
+	private Optional<Duration> estimateToInstance(ServiceInstance instance) {
+		return (instance instanceof MembershipServiceInstance own) ? estimateToMember(own.member()) : Optional.empty();
 	}
 
 }

@@ -24,7 +24,7 @@ public final class UnusableInstances implements ApplicationListener<ServiceEvent
 
 	private static final Logger logger = LoggerFactory.getLogger(UnusableInstances.class);
 
-	private final RateLimit warnings = new RateLimit(Duration.ofSeconds(30));
+	private final RateLimit warningRateLimit = new RateLimit(Duration.ofSeconds(30));
 
 	@Override
 	public void onApplicationEvent(ServiceEvent event) {
@@ -33,19 +33,19 @@ public final class UnusableInstances implements ApplicationListener<ServiceEvent
 		}
 		CatalogInstance instance = event.getInstance();
 		ServiceDefinition service = instance.service();
-		if (!UriHost.isName(service.name())) {
-			report(instance, "name");
+		if (!UriHost.isValidServiceName(service.name())) {
+			logUnusableInstance(instance, "name");
 		}
 		else if (UriHost.of(service.address()).isEmpty()) {
-			report(instance, "address");
+			logUnusableInstance(instance, "address");
 		}
 		else if (service.port() == 0) {
-			report(instance, "port");
+			logUnusableInstance(instance, "port");
 		}
 	}
 
-	private synchronized void report(CatalogInstance instance, String part) {
-		if (this.warnings.tryAcquire(System.nanoTime())) {
+	private synchronized void logUnusableInstance(CatalogInstance instance, String part) {
+		if (this.warningRateLimit.tryAcquire(System.nanoTime())) {
 			ServiceDefinition service = instance.service();
 			logger.warn(
 					"An instance is hidden from Spring Cloud, because its {} cannot be part of a URI. "

@@ -19,7 +19,7 @@ import org.springframework.cloud.client.ServiceInstance;
 final class WeightedInstances extends AbstractList<ServiceInstance> implements RandomAccess {
 
 	/** Larger totals are scaled down, for load balancers that iterate over the list. */
-	private static final int MAX_TOTAL = 1 << 20;
+	private static final int MAX_TOTAL_WEIGHT = 1 << 20;
 
 	/** A stride of this fraction of the size spreads consecutive indexes most evenly. */
 	private static final double GOLDEN_RATIO = 0.6180339887;
@@ -27,7 +27,7 @@ final class WeightedInstances extends AbstractList<ServiceInstance> implements R
 	private final List<ServiceInstance> instances;
 
 	/** For each instance, the sum of the weights up to and including its own. */
-	private final int[] sums;
+	private final int[] cumulativeWeights;
 
 	private final int size;
 
@@ -35,13 +35,14 @@ final class WeightedInstances extends AbstractList<ServiceInstance> implements R
 
 	private WeightedInstances(List<ServiceInstance> instances) {
 		this.instances = instances;
-		this.sums = instances.stream().mapToInt(WeightedInstances::weight).toArray();
-		long total = Arrays.stream(this.sums).asLongStream().sum();
-		int divisor = Math.max(Arrays.stream(this.sums).reduce(0, WeightedInstances::gcd), (int) (total / MAX_TOTAL));
+		this.cumulativeWeights = instances.stream().mapToInt(WeightedInstances::weightOf).toArray();
+		long total = Arrays.stream(this.cumulativeWeights).asLongStream().sum();
+		int divisor = Math.max(Arrays.stream(this.cumulativeWeights).reduce(0, WeightedInstances::gcd),
+				(int) (total / MAX_TOTAL_WEIGHT));
 		int sum = 0;
-		for (int i = 0; i < this.sums.length; i++) {
-			sum += Math.max(1, this.sums[i] / divisor);
-			this.sums[i] = sum;
+		for (int i = 0; i < this.cumulativeWeights.length; i++) {
+			sum += Math.max(1, this.cumulativeWeights[i] / divisor);
+			this.cumulativeWeights[i] = sum;
 		}
 		this.size = sum;
 		int step = (int) (sum * GOLDEN_RATIO);
@@ -56,9 +57,9 @@ final class WeightedInstances extends AbstractList<ServiceInstance> implements R
 	 * repeated instances.
 	 */
 	static List<ServiceInstance> of(List<ServiceInstance> instances) {
-		int first = instances.isEmpty() ? 0 : weight(instances.get(0));
+		int first = instances.isEmpty() ? 0 : weightOf(instances.get(0));
 		for (ServiceInstance instance : instances) {
-			if (weight(instance) != first) {
+			if (weightOf(instance) != first) {
 				return hasRepetitions(instances) ? instances : new WeightedInstances(instances);
 			}
 		}
@@ -71,7 +72,7 @@ final class WeightedInstances extends AbstractList<ServiceInstance> implements R
 	}
 
 	/** Ignores the weights of other registries, which have their own conventions. */
-	private static int weight(ServiceInstance instance) {
+	private static int weightOf(ServiceInstance instance) {
 		return (instance instanceof MembershipServiceInstance own) ? own.weight() : 1;
 	}
 
@@ -82,7 +83,7 @@ final class WeightedInstances extends AbstractList<ServiceInstance> implements R
 	@Override
 	public ServiceInstance get(int index) {
 		int position = (int) (Objects.checkIndex(index, this.size) * this.stride % this.size);
-		int found = Arrays.binarySearch(this.sums, position + 1);
+		int found = Arrays.binarySearch(this.cumulativeWeights, position + 1);
 		return this.instances.get((found >= 0) ? found : -found - 1);
 	}
 

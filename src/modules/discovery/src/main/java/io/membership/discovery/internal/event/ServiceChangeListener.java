@@ -9,9 +9,9 @@ import io.membership.cluster.Cluster;
 import io.membership.discovery.OnServiceChange;
 import io.membership.discovery.ServiceEvent;
 import io.membership.internal.SafeText;
+import io.membership.spring.internal.handler.HandlerLoggingScope;
 import io.membership.spring.internal.handler.HandlerMethod;
 import io.membership.spring.internal.handler.HandlerMethods;
-import io.membership.spring.internal.handler.HandlerScope;
 import io.membership.spring.internal.observation.MessageObserver;
 import io.membership.spring.observation.ObservedMessageType;
 import org.slf4j.Logger;
@@ -37,7 +37,7 @@ public final class ServiceChangeListener
 
 	private final MessageObserver observer;
 
-	private volatile List<HandlerMethod> methods = List.of();
+	private volatile List<HandlerMethod> handlerMethods = List.of();
 
 	/** The cluster supplier is not called until an event arrives. */
 	public ServiceChangeListener(ConfigurableApplicationContext context, Supplier<Cluster> cluster,
@@ -52,7 +52,7 @@ public final class ServiceChangeListener
 		List<HandlerMethod> found = new HandlerMethods(this.context.getBeanFactory(), List.of(OnServiceChange.class))
 			.find();
 		found.forEach(ServiceChangeListener::checkParameters);
-		this.methods = found;
+		this.handlerMethods = found;
 		if (!found.isEmpty() && this.context.getBeanProvider(ServiceEventPublisher.class).getIfAvailable() == null) {
 			logger.warn(
 					"These @OnServiceChange methods are never called, because this application has no service catalog: {}. "
@@ -62,34 +62,34 @@ public final class ServiceChangeListener
 	}
 
 	private static void checkParameters(HandlerMethod method) {
-		for (ResolvableType type : method.parameters()) {
-			if (!isService(type) && !type.toClass().isAssignableFrom(ServiceEvent.class)) {
-				throw method.invalid(
+		for (ResolvableType type : method.parameterTypes()) {
+			if (!isCatalogServiceType(type) && !type.toClass().isAssignableFrom(ServiceEvent.class)) {
+				throw method.invalidMethodException(
 						"takes a " + type.toClass().getName() + ", which is not a ServiceEvent or CatalogService.",
 						"Declare a ServiceEvent, a CatalogService, or both.");
 			}
 		}
 	}
 
-	private static boolean isService(ResolvableType type) {
+	private static boolean isCatalogServiceType(ResolvableType type) {
 		return type.toClass() == CatalogService.class;
 	}
 
 	@Override
 	public void onApplicationEvent(ServiceEvent event) {
-		for (HandlerMethod method : this.methods) {
-			if (method.takes(event.getServiceName())) {
-				new HandlerScope(this.cluster.get()).run(() -> call(method, event));
+		for (HandlerMethod method : this.handlerMethods) {
+			if (method.handlesName(event.getServiceName())) {
+				new HandlerLoggingScope(this.cluster.get()).run(() -> invokeHandler(method, event));
 			}
 		}
 	}
 
-	private void call(HandlerMethod method, ServiceEvent event) {
+	private void invokeHandler(HandlerMethod method, ServiceEvent event) {
 		String name = event.getServiceName();
 		try {
-			this.observer.process(method.message(ObservedMessageType.SERVICE_CHANGE, name, null),
-					() -> CompletableFuture.completedFuture(
-							method.call((type) -> isService(type) ? event.getCatalog().service(name) : event)));
+			this.observer.observeHandler(method.toHandledMessage(ObservedMessageType.SERVICE_CHANGE, name, null),
+					() -> CompletableFuture.completedFuture(method
+						.invoke((type) -> isCatalogServiceType(type) ? event.getCatalog().service(name) : event)));
 		}
 		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
 			logger.warn("{} failed to handle a change of service '{}'", method, SafeText.of(name), ex);

@@ -19,13 +19,13 @@ import org.springframework.context.ApplicationEventPublisher;
  */
 public final class ServiceEventPublisher extends ContextSubscriber {
 
-	private final ApplicationEventPublisher target;
+	private final ApplicationEventPublisher eventPublisher;
 
-	private volatile boolean closing;
+	private volatile boolean contextClosing;
 
 	public ServiceEventPublisher(ApplicationContext context) {
 		super(context);
-		this.target = context;
+		this.eventPublisher = context;
 	}
 
 	/**
@@ -34,25 +34,26 @@ public final class ServiceEventPublisher extends ContextSubscriber {
 	 * @return a subscription that stops publishing when it is closed
 	 */
 	public Subscription subscribe(ServiceCatalog catalog) {
-		return add(catalog.subscribePaused((event) -> this.target.publishEvent(convert(catalog, event))));
+		return addSubscription(catalog
+			.subscribePaused((event) -> this.eventPublisher.publishEvent(toApplicationEvent(catalog, event))));
 	}
 
 	/** Keeps publishing, because requests in progress may depend on the events. */
 	@Override
-	protected void closing() {
-		this.closing = true;
+	protected void onContextClosing() {
+		this.contextClosing = true;
 	}
 
 	/**
 	 * Ends the publication if service discovery has stopped because the context closes.
 	 */
-	public void stopped() {
-		if (this.closing) {
+	public void onDiscoveryStopped() {
+		if (this.contextClosing) {
 			destroy();
 		}
 	}
 
-	private static ServiceEvent convert(ServiceCatalog source, CatalogEvent event) {
+	private static ServiceEvent toApplicationEvent(ServiceCatalog source, CatalogEvent event) {
 		if (event instanceof CatalogEvent.ServiceRegistered) {
 			return new ServiceRegisteredEvent(source, event.instance());
 		}

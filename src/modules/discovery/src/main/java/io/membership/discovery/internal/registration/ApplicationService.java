@@ -28,37 +28,37 @@ public final class ApplicationService
 		implements ApplicationListener<AvailabilityChangeEvent<?>>, AopInfrastructureBean {
 
 	/** Metadata key: port of the actuator, if it differs from the service's. */
-	public static final String MANAGEMENT_PORT = "management.port";
+	public static final String MANAGEMENT_PORT_KEY = "management.port";
 
 	/** Metadata key: path of the actuator, if it is not {@code /actuator}. */
-	public static final String MANAGEMENT_PATH = "management.context-path";
+	public static final String MANAGEMENT_PATH_KEY = "management.context-path";
 
 	/** Metadata key: {@code true} if callers must use HTTPS. */
-	public static final String SECURE = "secure";
+	public static final String SECURE_KEY = "secure";
 
 	/** Metadata key: percentage of its weight that an instance has during slow start. */
-	public static final String SLOW_START = "slow-start";
+	public static final String SLOW_START_KEY = "slow-start";
 
 	/** Metadata key: scheme of the actuator, if it has its own TLS settings. */
-	public static final String MANAGEMENT_SCHEME = "management.scheme";
+	public static final String MANAGEMENT_SCHEME_KEY = "management.scheme";
 
 	/** Metadata key: path at which Prometheus scrapes the instance. */
-	public static final String PROMETHEUS_PATH = "prometheus-path";
+	public static final String PROMETHEUS_PATH_KEY = "prometheus-path";
 
 	private static final Logger logger = LoggerFactory.getLogger(ApplicationService.class);
 
-	private static final String UNCHECKED = "";
+	private static final String HEALTH_GROUP_UNCHECKED = "";
 
 	private final RegistrationSettings settings;
 
-	private final Supplier<RegistrationSettings> source;
+	private final Supplier<RegistrationSettings> settingsLoader;
 
-	private final MetadataOverrides overrides = new MetadataOverrides();
+	private final MetadataOverrides metadataOverrides = new MetadataOverrides();
 
 	private final SlowStart slowStart;
 
 	/** The settings as of the last refresh; only their node, tags and metadata apply. */
-	private volatile RegistrationSettings refreshed;
+	private volatile RegistrationSettings refreshedSettings;
 
 	private volatile int serverPort;
 
@@ -68,14 +68,14 @@ public final class ApplicationService
 
 	private volatile boolean wasReady;
 
-	private volatile boolean broken;
+	private volatile boolean livenessBroken;
 
-	private volatile boolean monitored;
+	private volatile boolean healthGroupMonitored;
 
 	/** The result of the health group: {@code null} if it is up. */
-	private volatile @Nullable String groupProblem = UNCHECKED;
+	private volatile @Nullable String healthGroupProblem = HEALTH_GROUP_UNCHECKED;
 
-	private volatile @Nullable ApplicationContext serving;
+	private volatile @Nullable ApplicationContext webServerContext;
 
 	private volatile @Nullable Listener listener;
 
@@ -86,21 +86,21 @@ public final class ApplicationService
 	/**
 	 * Creates a service that can be refreshed.
 	 * @param settings the configured settings
-	 * @param source reads the settings again
+	 * @param settingsLoader reads the settings again
 	 */
-	public ApplicationService(RegistrationSettings settings, Supplier<RegistrationSettings> source) {
+	public ApplicationService(RegistrationSettings settings, Supplier<RegistrationSettings> settingsLoader) {
 		this.settings = settings;
-		this.refreshed = settings;
-		this.source = source;
-		this.slowStart = new SlowStart(settings.slowStart(), this.overrides);
+		this.refreshedSettings = settings;
+		this.settingsLoader = settingsLoader;
+		this.slowStart = new SlowStart(settings.slowStart(), this.metadataOverrides);
 	}
 
 	/** Reads the tags and the metadata again, and publishes them. */
 	public synchronized void refresh() {
 		try {
-			RegistrationSettings before = this.refreshed;
-			this.refreshed = this.source.get();
-			this.overrides.reconfigured(before.metadata(), this.refreshed.metadata());
+			RegistrationSettings before = this.refreshedSettings;
+			this.refreshedSettings = this.settingsLoader.get();
+			this.metadataOverrides.onConfigurationChanged(before.metadata(), this.refreshedSettings.metadata());
 		}
 		catch (RuntimeException ex) {
 			logger.warn("Could not refresh the tags and metadata of the application. cause={}", ex.toString());
@@ -111,11 +111,11 @@ public final class ApplicationService
 	 * Returns the changes of the metadata at run time.
 	 * @return the overrides, which {@link #registration()} includes
 	 */
-	public MetadataOverrides overrides() {
-		return this.overrides;
+	public MetadataOverrides metadataOverrides() {
+		return this.metadataOverrides;
 	}
 
-	void warmUp() {
+	void beginSlowStartIfPassing() {
 		if (health() == HealthStatus.PASSING) {
 			this.slowStart.begin();
 		}
@@ -139,11 +139,11 @@ public final class ApplicationService
 	 */
 	public String id() {
 		String configured = this.settings.id();
-		return (configured != null) ? configured : this.settings.name() + "-" + port() + "-" + node();
+		return (configured != null) ? configured : this.settings.name() + "-" + port() + "-" + memberName();
 	}
 
-	String node() {
-		return this.refreshed.node();
+	String memberName() {
+		return this.refreshedSettings.node();
 	}
 
 	/**
@@ -152,61 +152,61 @@ public final class ApplicationService
 	 * readiness is ignored
 	 */
 	public HealthStatus health() {
-		boolean healthy = isAvailable() && (!this.monitored || this.groupProblem == null);
+		boolean healthy = isAvailable() && (!this.healthGroupMonitored || this.healthGroupProblem == null);
 		return (healthy || !this.settings.followReadiness()) ? HealthStatus.PASSING : HealthStatus.CRITICAL;
 	}
 
 	/** Returns whether readiness and liveness allow calls. */
 	boolean isAvailable() {
-		return this.ready && !this.broken;
+		return this.ready && !this.livenessBroken;
 	}
 
 	/** Returns whether only the first check of the health group is missing. */
-	boolean awaitsGroup() {
-		return isAvailable() && UNCHECKED.equals(this.groupProblem);
+	boolean isAwaitingFirstHealthCheck() {
+		return isAvailable() && HEALTH_GROUP_UNCHECKED.equals(this.healthGroupProblem);
 	}
 
 	/**
 	 * Returns why the service is critical, or {@code null} if it is not, or is broken or
 	 * still starting.
 	 */
-	@Nullable String reason() {
-		if (this.wasReady && !this.ready && !this.broken && this.settings.followReadiness()) {
+	@Nullable String criticalReason() {
+		if (this.wasReady && !this.ready && !this.livenessBroken && this.settings.followReadiness()) {
 			return "refusing traffic";
 		}
-		String problem = this.groupProblem;
-		return (isAvailable() && !UNCHECKED.equals(problem)) ? problem : null;
+		String problem = this.healthGroupProblem;
+		return (isAvailable() && !HEALTH_GROUP_UNCHECKED.equals(problem)) ? problem : null;
 	}
 
 	/** Sets whether the service needs results of a health group to be passing. */
-	synchronized void monitored(boolean value) {
-		this.monitored = value;
-		this.groupProblem = UNCHECKED;
+	synchronized void setHealthGroupMonitored(boolean value) {
+		this.healthGroupMonitored = value;
+		this.healthGroupProblem = HEALTH_GROUP_UNCHECKED;
 	}
 
 	/** Sets the result of the health group, and returns whether it has changed. */
-	boolean groupChecked(@Nullable String problem) {
+	boolean recordHealthGroupResult(@Nullable String problem) {
 		synchronized (this) {
-			if (!isAvailable() || Objects.equals(problem, this.groupProblem)) {
+			if (!isAvailable() || Objects.equals(problem, this.healthGroupProblem)) {
 				return false;
 			}
-			this.groupProblem = problem;
+			this.healthGroupProblem = problem;
 		}
-		notify(Listener::healthChanged);
+		notifyListener(Listener::onHealthChanged);
 		return true;
 	}
 
-	@Nullable ApplicationContext serving() {
-		return this.serving;
+	@Nullable ApplicationContext webServerContext() {
+		return this.webServerContext;
 	}
 
-	void serving(@Nullable ApplicationContext context) {
-		this.serving = context;
+	void setWebServerContext(@Nullable ApplicationContext context) {
+		this.webServerContext = context;
 	}
 
 	public ServiceRegistration registration() {
 		ServiceDefinition service = new ServiceDefinition(id(), this.settings.name(), this.settings.address(), port(),
-				this.refreshed.tags(), metadata());
+				this.refreshedSettings.tags(), buildMetadata());
 		return ServiceRegistration.of(service).withHealth(health());
 	}
 
@@ -218,73 +218,74 @@ public final class ApplicationService
 	@Override
 	public void onApplicationEvent(AvailabilityChangeEvent<?> event) {
 		if (event.getState() instanceof ReadinessState state) {
-			change(() -> this.ready = state == ReadinessState.ACCEPTING_TRAFFIC);
+			updateAvailability(() -> this.ready = state == ReadinessState.ACCEPTING_TRAFFIC);
 		}
-		else if (event.getState() instanceof LivenessState state && this.broken != (state == LivenessState.BROKEN)) {
-			change(() -> this.broken = state == LivenessState.BROKEN);
+		else if (event.getState() instanceof LivenessState state
+				&& this.livenessBroken != (state == LivenessState.BROKEN)) {
+			updateAvailability(() -> this.livenessBroken = state == LivenessState.BROKEN);
 		}
 	}
 
-	private void change(Runnable availability) {
+	private void updateAvailability(Runnable availability) {
 		synchronized (this) {
 			availability.run();
 			this.wasReady = this.wasReady || this.ready;
 			if (!isAvailable()) {
-				this.groupProblem = UNCHECKED;
+				this.healthGroupProblem = HEALTH_GROUP_UNCHECKED;
 			}
 		}
-		notify(Listener::healthChanged);
+		notifyListener(Listener::onHealthChanged);
 	}
 
-	void serverStarted(int port) {
+	void onServerStarted(int port) {
 		this.serverPort = port;
-		notify(Listener::portKnown);
+		notifyListener(Listener::onPortAvailable);
 	}
 
 	/**
 	 * Forgets the port of the web server, which is about to stop. The listener still sees
 	 * the port, unlike later callers.
 	 */
-	void serverStopping() {
-		notify(Listener::portLost);
+	void onServerStopping() {
+		notifyListener(Listener::onPortClosing);
 		this.serverPort = 0;
 	}
 
-	void managementPort(int port) {
+	void setManagementPort(int port) {
 		this.managementPort = port;
 	}
 
-	void listener(Listener listener) {
+	void setListener(Listener listener) {
 		this.listener = listener;
 	}
 
-	private void notify(Consumer<Listener> call) {
+	private void notifyListener(Consumer<Listener> call) {
 		Listener current = this.listener;
 		if (current != null) {
 			call.accept(current);
 		}
 	}
 
-	private Map<String, String> metadata() {
+	private Map<String, String> buildMetadata() {
 		Map<String, String> metadata = new TreeMap<>();
 		if (this.managementPort > 0) {
-			metadata.put(MANAGEMENT_PORT, Integer.toString(this.managementPort));
+			metadata.put(MANAGEMENT_PORT_KEY, Integer.toString(this.managementPort));
 		}
 		if (this.settings.secure()) {
-			metadata.put(SECURE, "true");
+			metadata.put(SECURE_KEY, "true");
 		}
-		metadata.putAll(this.refreshed.metadata());
-		return this.overrides.applyTo(metadata);
+		metadata.putAll(this.refreshedSettings.metadata());
+		return this.metadataOverrides.applyTo(metadata);
 	}
 
 	/** Reacts to changes; called by the threads that publish application events. */
 	interface Listener {
 
-		void portKnown();
+		void onPortAvailable();
 
-		void portLost();
+		void onPortClosing();
 
-		void healthChanged();
+		void onHealthChanged();
 
 	}
 

@@ -17,7 +17,7 @@ import org.springframework.context.ApplicationContext;
  */
 final class HealthGroupCheck {
 
-	private static final int FIRST_FAILURE_STATUS = 400;
+	private static final int LOWEST_HTTP_ERROR_STATUS = 400;
 
 	private HealthGroupCheck() {
 	}
@@ -27,7 +27,7 @@ final class HealthGroupCheck {
 	 * @return a check that returns the problem, if there is one; {@code null} if the
 	 * health endpoint or the group does not exist
 	 */
-	static @Nullable Callable<Optional<String>> find(ApplicationContext context, String name) {
+	static @Nullable Callable<Optional<String>> forGroup(ApplicationContext context, String name) {
 		HealthEndpoint endpoint = context.getBeanProvider(HealthEndpoint.class).getIfUnique();
 		HealthEndpointGroups groups = context.getBeanProvider(HealthEndpointGroups.class).getIfUnique();
 		HealthEndpointGroup group = (groups != null) ? groups.get(name) : null;
@@ -36,7 +36,7 @@ final class HealthGroupCheck {
 		}
 		return () -> Optional.ofNullable(endpoint.healthForPath(name))
 			.map(HealthDescriptor::getStatus)
-			.filter((status) -> group.getHttpCodeStatusMapper().getStatusCode(status) >= FIRST_FAILURE_STATUS)
+			.filter((status) -> group.getHttpCodeStatusMapper().getStatusCode(status) >= LOWEST_HTTP_ERROR_STATUS)
 			.map((status) -> "is " + status.getCode());
 	}
 

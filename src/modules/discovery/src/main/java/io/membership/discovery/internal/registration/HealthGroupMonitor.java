@@ -33,41 +33,43 @@ final class HealthGroupMonitor implements AutoCloseable {
 	private static final Duration MIN_TIMEOUT = Duration.ofSeconds(3);
 
 	/** The group may see the readiness event a moment after this monitor does. */
-	private static final Duration FIRST_RETRY = Duration.ofMillis(100);
+	private static final Duration FIRST_RETRY_DELAY = Duration.ofMillis(100);
 
 	/** Consecutive failures that take the instance out of rotation. */
-	private static final int FAILURES = 2;
+	private static final int FAILURE_THRESHOLD = 2;
 
 	/**
 	 * One for the monitor; the others may be stuck in indicators that ignore interrupts.
 	 */
 	private static final int MAX_THREADS = 9;
 
-	private static final boolean ACTUATOR = isPresent("org.springframework.boot.actuate.endpoint.EndpointId")
-			&& isPresent("org.springframework.boot.health.actuate.endpoint.HealthEndpoint");
+	private static final boolean ACTUATOR_PRESENT = isClassPresent(
+			"org.springframework.boot.actuate.endpoint.EndpointId")
+			&& isClassPresent("org.springframework.boot.health.actuate.endpoint.HealthEndpoint");
 
 	private static final Logger logger = LoggerFactory.getLogger(HealthGroupMonitor.class);
 
 	private final ApplicationService service;
 
-	private final String group;
+	private final String groupName;
 
 	private final Callable<Optional<String>> check;
 
 	private final Duration timeout;
 
-	private final Semaphore wakeUps = new Semaphore(0);
+	private final Semaphore wakeUpSignal = new Semaphore(0);
 
-	private final ThreadPoolExecutor threads = new ThreadPoolExecutor(0, MAX_THREADS, 1, TimeUnit.MINUTES,
+	private final ThreadPoolExecutor executor = new ThreadPoolExecutor(0, MAX_THREADS, 1, TimeUnit.MINUTES,
 			new SynchronousQueue<>(), (task) -> {
 				Thread thread = new Thread(task, "membership-health-check");
 				thread.setDaemon(true);
 				return thread;
 			});
 
-	HealthGroupMonitor(ApplicationService service, String group, Callable<Optional<String>> check, Duration timeout) {
+	HealthGroupMonitor(ApplicationService service, String groupName, Callable<Optional<String>> check,
+			Duration timeout) {
 		this.service = service;
-		this.group = group;
+		this.groupName = groupName;
 		this.check = check;
 		this.timeout = timeout;
 	}
@@ -83,7 +85,7 @@ final class HealthGroupMonitor implements AutoCloseable {
 			return null;
 		}
 		String group = Objects.requireNonNullElse(settings.healthGroup(), DEFAULT_GROUP);
-		Callable<Optional<String>> check = ACTUATOR ? HealthGroupCheck.find(context, group) : null;
+		Callable<Optional<String>> check = ACTUATOR_PRESENT ? HealthGroupCheck.forGroup(context, group) : null;
 		if (check == null && settings.healthGroup() != null) {
 			throw new ConfigException("services.registration.health-group",
 					"the health endpoint is not exposed, or has no group '" + group + "'.",
@@ -95,14 +97,14 @@ final class HealthGroupMonitor implements AutoCloseable {
 		return (check != null) ? new HealthGroupMonitor(service, group, check, timeout) : null;
 	}
 
-	private static boolean isPresent(String className) {
+	private static boolean isClassPresent(String className) {
 		return ClassUtils.isPresent(className, HealthGroupMonitor.class.getClassLoader());
 	}
 
 	void start() {
-		this.threads.execute(() -> {
+		this.executor.execute(() -> {
 			try {
-				monitor();
+				runCheckLoop();
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();
@@ -111,44 +113,44 @@ final class HealthGroupMonitor implements AutoCloseable {
 	}
 
 	/** Checks immediately if the application has just become ready. */
-	void availabilityChanged() {
-		if (this.service.awaitsGroup()) {
-			this.wakeUps.release();
+	void onAvailabilityChanged() {
+		if (this.service.isAwaitingFirstHealthCheck()) {
+			this.wakeUpSignal.release();
 		}
 	}
 
 	@Override
 	public void close() {
-		this.threads.shutdownNow();
+		this.executor.shutdownNow();
 	}
 
-	private void monitor() throws InterruptedException {
+	private void runCheckLoop() throws InterruptedException {
 		int failures = 0;
-		while (!this.threads.isShutdown()) {
+		while (!this.executor.isShutdown()) {
 			Duration delay = this.service.settings().healthInterval();
 			if (this.service.isAvailable()) {
-				Optional<String> problem = check();
-				failures = problem.isPresent() ? Math.min(failures + 1, FAILURES) : 0;
-				if (failures == 0 || failures == FAILURES) {
-					report(problem);
+				Optional<String> problem = runCheckWithTimeout();
+				failures = problem.isPresent() ? Math.min(failures + 1, FAILURE_THRESHOLD) : 0;
+				if (failures == 0 || failures == FAILURE_THRESHOLD) {
+					reportResult(problem);
 				}
-				else if (this.service.awaitsGroup()) {
-					delay = FIRST_RETRY;
+				else if (this.service.isAwaitingFirstHealthCheck()) {
+					delay = FIRST_RETRY_DELAY;
 				}
 			}
 			else {
 				failures = 0;
 			}
-			if (this.wakeUps.tryAcquire(delay.toNanos(), TimeUnit.NANOSECONDS)) {
-				this.wakeUps.drainPermits();
+			if (this.wakeUpSignal.tryAcquire(delay.toNanos(), TimeUnit.NANOSECONDS)) {
+				this.wakeUpSignal.drainPermits();
 			}
 		}
 	}
 
-	private void report(Optional<String> problem) {
-		boolean first = this.service.awaitsGroup();
-		String reason = problem.map((text) -> "health group " + this.group + " " + text).orElse(null);
-		if (this.threads.isShutdown() || !this.service.groupChecked(reason)) {
+	private void reportResult(Optional<String> problem) {
+		boolean first = this.service.isAwaitingFirstHealthCheck();
+		String reason = problem.map((text) -> "health group " + this.groupName + " " + text).orElse(null);
+		if (this.executor.isShutdown() || !this.service.recordHealthGroupResult(reason)) {
 			return;
 		}
 		if (reason != null) {
@@ -156,21 +158,21 @@ final class HealthGroupMonitor implements AutoCloseable {
 		}
 		else if (!first) {
 			logger.info("This instance is back in rotation. name={} group={}", this.service.settings().name(),
-					this.group);
+					this.groupName);
 		}
 	}
 
-	private Optional<String> check() throws InterruptedException {
+	private Optional<String> runCheckWithTimeout() throws InterruptedException {
 		FutureTask<Optional<String>> task = new FutureTask<>(this.check);
 		try {
-			this.threads.execute(task);
+			this.executor.execute(task);
 			return task.get(this.timeout.toNanos(), TimeUnit.NANOSECONDS);
 		}
 		catch (TimeoutException | RejectedExecutionException ex) {
 			return Optional.of("does not respond");
 		}
 		catch (ExecutionException ex) {
-			logger.debug("The check of health group {} has failed", this.group, ex);
+			logger.debug("The check of health group {} has failed", this.groupName, ex);
 			// the message may contain secrets, and all members see the reason
 			return Optional.of("has failed with " + Objects.requireNonNullElse(ex.getCause(), ex).getClass().getName());
 		}

@@ -24,20 +24,19 @@ public final class InstanceSelection {
 	 * @return the best available ones, in the order of the catalog; empty if none may be
 	 * called
 	 */
-	public static List<CatalogInstance> callable(CatalogService service) {
-		List<CatalogInstance> passing = select(service,
+	public static List<CatalogInstance> selectCallable(CatalogService service) {
+		List<CatalogInstance> passing = filterInstances(service,
 				(instance) -> !instance.stale() && instance.health() == HealthStatus.PASSING);
 		if (!passing.isEmpty()) {
 			return passing;
 		}
-		List<CatalogInstance> warning = select(service,
+		List<CatalogInstance> warning = filterInstances(service,
 				(instance) -> !instance.stale() && instance.health() == HealthStatus.WARNING);
-		return warning.isEmpty()
-				? select(service, (instance) -> instance.stale() && instance.published() != HealthStatus.CRITICAL)
-				: warning;
+		return warning.isEmpty() ? filterInstances(service,
+				(instance) -> instance.stale() && instance.published() != HealthStatus.CRITICAL) : warning;
 	}
 
-	private static List<CatalogInstance> select(CatalogService service, Predicate<CatalogInstance> wanted) {
+	private static List<CatalogInstance> filterInstances(CatalogService service, Predicate<CatalogInstance> wanted) {
 		return service.instances().stream().filter(wanted).toList();
 	}
 

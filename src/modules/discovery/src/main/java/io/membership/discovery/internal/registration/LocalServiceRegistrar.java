@@ -20,15 +20,16 @@ public final class LocalServiceRegistrar implements ServiceRegistrar {
 
 	@Override
 	public void register(ApplicationService service) {
-		warn("register", service, this.services.register(service.registration()));
+		logOnFailure("register", service, this.services.register(service.registration()));
 	}
 
 	@Override
 	public void deregister(ApplicationService service) {
-		warn("deregister", service, this.services.deregister(service.id()));
+		logOnFailure("deregister", service, this.services.deregister(service.id()));
 	}
 
-	private static void warn(String what, ApplicationService service, CompletableFuture<@Nullable Void> result) {
+	private static void logOnFailure(String what, ApplicationService service,
+			CompletableFuture<@Nullable Void> result) {
 		result.whenComplete((nothing, failure) -> {
 			if (failure != null) {
 				logger.warn("Could not {} the application. name={} cause={}", what, service.settings().name(),

@@ -32,7 +32,7 @@ public final class MetadataOverrides {
 
 	private volatile @Nullable Runnable publisher;
 
-	private volatile boolean changed;
+	private volatile boolean everChanged;
 
 	/**
 	 * Publishes all later changes, as long as the service is registered. Call it after
@@ -49,14 +49,14 @@ public final class MetadataOverrides {
 						+ "until the cause is removed. cause={}", failure.toString());
 			}
 		});
-		if (this.changed) {
-			publish();
+		if (this.everChanged) {
+			publishChanges();
 		}
 	}
 
 	/** Synchronized, so that an older state cannot overtake a newer one. */
-	private synchronized void publish() {
-		this.changed = true;
+	private synchronized void publishChanges() {
+		this.everChanged = true;
 		Runnable current = this.publisher;
 		if (current != null) {
 			current.run();
@@ -74,28 +74,28 @@ public final class MetadataOverrides {
 	 * @param current supplies the metadata, with the overrides applied
 	 * @return the view
 	 */
-	public Map<String, String> view(Supplier<Map<String, String>> current) {
+	public Map<String, String> mutableView(Supplier<Map<String, String>> current) {
 		return new View(current);
 	}
 
 	/** Overrides an entry; {@code null} removes it. */
 	void set(String key, @Nullable String value) {
 		this.entries.put(key, Optional.ofNullable(value));
-		publish();
+		publishChanges();
 	}
 
 	/** Drops the overrides of entries whose configuration has changed since. */
-	void reconfigured(Map<String, String> before, Map<String, String> after) {
+	void onConfigurationChanged(Map<String, String> before, Map<String, String> after) {
 		this.entries.keySet().removeIf((key) -> !Objects.equals(before.get(key), after.get(key)));
-		publish();
+		publishChanges();
 	}
 
 	private final class View extends AbstractMap<String, String> {
 
-		private final Supplier<Map<String, String>> current;
+		private final Supplier<Map<String, String>> currentMetadata;
 
-		View(Supplier<Map<String, String>> current) {
-			this.current = current;
+		View(Supplier<Map<String, String>> currentMetadata) {
+			this.currentMetadata = currentMetadata;
 		}
 
 		@Override
@@ -110,25 +110,25 @@ public final class MetadataOverrides {
 			return new AbstractSet<>() {
 				@Override
 				public Iterator<Entry<String, String>> iterator() {
-					return new Entries(View.this.current.get().entrySet().iterator());
+					return new EntryIterator(View.this.currentMetadata.get().entrySet().iterator());
 				}
 
 				@Override
 				public int size() {
-					return View.this.current.get().size();
+					return View.this.currentMetadata.get().size();
 				}
 			};
 		}
 
 	}
 
-	private final class Entries implements Iterator<Map.Entry<String, String>> {
+	private final class EntryIterator implements Iterator<Map.Entry<String, String>> {
 
 		private final Iterator<Map.Entry<String, String>> snapshot;
 
-		private @Nullable String key;
+		private @Nullable String lastReturnedKey;
 
-		Entries(Iterator<Map.Entry<String, String>> snapshot) {
+		EntryIterator(Iterator<Map.Entry<String, String>> snapshot) {
 			this.snapshot = snapshot;
 		}
 
@@ -140,7 +140,7 @@ public final class MetadataOverrides {
 		@Override
 		public Map.Entry<String, String> next() {
 			Map.Entry<String, String> entry = this.snapshot.next();
-			this.key = entry.getKey();
+			this.lastReturnedKey = entry.getKey();
 			return new AbstractMap.SimpleEntry<>(entry) {
 				@Override
 				public String setValue(String value) {
@@ -152,11 +152,11 @@ public final class MetadataOverrides {
 
 		@Override
 		public void remove() {
-			if (this.key == null) {
+			if (this.lastReturnedKey == null) {
 				throw new IllegalStateException("There is no current entry");
 			}
-			set(this.key, null);
-			this.key = null;
+			set(this.lastReturnedKey, null);
+			this.lastReturnedKey = null;
 		}
 
 	}

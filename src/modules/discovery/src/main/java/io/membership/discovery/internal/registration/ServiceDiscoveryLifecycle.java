@@ -24,17 +24,17 @@ public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
 	/** Directly above the phase of the member. */
 	public static final int PHASE = MembershipTransportLifecycle.PHASE + 1;
 
-	private static final Duration DEFAULT_WAIT = Duration.ofSeconds(10);
+	private static final Duration DEFAULT_CATALOG_TIMEOUT = Duration.ofSeconds(10);
 
 	private static final Logger logger = LoggerFactory.getLogger(ServiceDiscoveryLifecycle.class);
 
-	private final ServiceDiscovery services;
+	private final ServiceDiscovery discovery;
 
-	private final ServiceEventPublisher events;
+	private final ServiceEventPublisher eventPublisher;
 
 	private final LocalNode node;
 
-	private final @Nullable Duration waitForJoin;
+	private final @Nullable Duration catalogTimeout;
 
 	/** The subscription survives a restart. */
 	private boolean subscribed;
@@ -42,24 +42,24 @@ public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
 	private volatile boolean running;
 
 	/** A {@code null} timeout selects the default, and zero disables the wait. */
-	public ServiceDiscoveryLifecycle(ServiceDiscovery services, ServiceEventPublisher events, LocalNode node,
-			@Nullable Duration waitForJoin) {
+	public ServiceDiscoveryLifecycle(ServiceDiscovery discovery, ServiceEventPublisher eventPublisher, LocalNode node,
+			@Nullable Duration catalogTimeout) {
 		super(PHASE);
-		this.services = services;
-		this.events = events;
+		this.discovery = discovery;
+		this.eventPublisher = eventPublisher;
 		this.node = node;
-		this.waitForJoin = waitForJoin;
+		this.catalogTimeout = catalogTimeout;
 	}
 
 	@Override
 	public void start() {
-		this.services.start();
+		this.discovery.start();
 		this.running = true;
 		if (!this.subscribed) {
 			this.subscribed = true;
-			this.events.subscribe(this.services.catalog());
+			this.eventPublisher.subscribe(this.discovery.catalog());
 		}
-		Duration limit = (this.waitForJoin != null) ? this.waitForJoin : DEFAULT_WAIT;
+		Duration limit = (this.catalogTimeout != null) ? this.catalogTimeout : DEFAULT_CATALOG_TIMEOUT;
 		if (!limit.isZero()) {
 			awaitCatalog(limit);
 		}
@@ -69,8 +69,8 @@ public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
 	private void awaitCatalog(Duration limit) {
 		try {
 			// the member has already waited for its seeds
-			boolean alone = this.node.counts().present() <= 1;
-			if ((alone || !this.services.catchUp(limit).get()) && !this.node.memberlist().config().seeds().isEmpty()) {
+			boolean alone = this.node.memberCounts().present() <= 1;
+			if ((alone || !this.discovery.catchUp(limit).get()) && !this.node.memberlist().config().seeds().isEmpty()) {
 				logger.info("Starting without the services of other members, because {}",
 						alone ? "no other member was reached through the seeds" : "none of them has a catalog yet");
 			}
@@ -88,10 +88,10 @@ public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
 	}
 
 	@Override
-	protected CompletableFuture<?> end() {
+	protected CompletableFuture<?> stopAsync() {
 		this.running = false;
-		this.services.close();
-		this.events.stopped();
+		this.discovery.close();
+		this.eventPublisher.onDiscoveryStopped();
 		return CompletableFuture.completedFuture(null);
 	}
 

@@ -39,7 +39,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	 * Limits the wait, because an unreachable catalog must not delay the shutdown
 	 * indefinitely.
 	 */
-	private static final Duration NOTIFY_TIMEOUT = Duration.ofSeconds(3);
+	private static final Duration DEREGISTRATION_TIMEOUT = Duration.ofSeconds(3);
 
 	private static final Logger logger = LoggerFactory.getLogger(ServiceRegistrationLifecycle.class);
 
@@ -47,12 +47,12 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 
 	private final ServiceRegistrar registrar;
 
-	private final LocalServices services;
+	private final LocalServices localServices;
 
 	private final Memberlist memberlist;
 
 	/** Whether the application has been registered since it was last drained. */
-	private volatile boolean published;
+	private volatile boolean drainRequired;
 
 	private volatile boolean running;
 
@@ -60,16 +60,16 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 
 	private @Nullable ApplicationContext context;
 
-	private @Nullable HealthGroupMonitor monitor;
+	private @Nullable HealthGroupMonitor healthGroupMonitor;
 
-	public ServiceRegistrationLifecycle(ApplicationService service, ServiceRegistrar registrar, LocalServices services,
-			Memberlist memberlist) {
+	public ServiceRegistrationLifecycle(ApplicationService service, ServiceRegistrar registrar,
+			LocalServices localServices, Memberlist memberlist) {
 		super(PHASE);
 		this.service = service;
 		this.registrar = registrar;
-		this.services = services;
+		this.localServices = localServices;
 		this.memberlist = memberlist;
-		service.listener(this);
+		service.setListener(this);
 	}
 
 	@Override
@@ -84,7 +84,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 		this.service.refresh();
 		this.running = true;
 		if (this.service.hasPort()) {
-			register();
+			registerApplication();
 		}
 		else {
 			logger.debug("Not registered as a service yet: no web server runs and "
@@ -96,9 +96,9 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	 * Registers the application if this lifecycle is running; otherwise, start() does.
 	 */
 	@Override
-	public void portKnown() {
+	public void onPortAvailable() {
 		if (this.running) {
-			register();
+			registerApplication();
 		}
 	}
 
@@ -107,51 +107,52 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	 * Blocks, because that context stops the server next.
 	 */
 	@Override
-	public void portLost() {
-		withdraw().join();
+	public void onPortClosing() {
+		deregisterAndDrain().join();
 	}
 
 	/** Deregisters the application as the first step of closing its context. */
 	@Override
 	public void onApplicationEvent(ContextClosedEvent event) {
 		if (event.getApplicationContext() == this.context) {
-			deregister();
+			deregisterApplication();
 		}
 	}
 
 	@Override
-	protected CompletableFuture<?> end() {
+	protected CompletableFuture<?> stopAsync() {
 		this.running = false;
-		return withdraw();
+		return deregisterAndDrain();
 	}
 
 	/** Deregisters, and completes when callers have had time for their last calls. */
-	private CompletableFuture<?> withdraw() {
-		deregister();
-		if (!this.published) {
+	private CompletableFuture<?> deregisterAndDrain() {
+		deregisterApplication();
+		if (!this.drainRequired) {
 			return CompletableFuture.completedFuture(null);
 		}
-		this.published = false;
+		this.drainRequired = false;
 		Duration delay = this.service.settings().deregisterDelay();
-		return (delay.isZero() || isAlone()) ? deregistered() : deregistered().thenCompose((nothing) -> after(delay));
+		return (delay.isZero() || isAlone()) ? whenAcknowledgedOrTimedOut()
+				: whenAcknowledgedOrTimedOut().thenCompose((nothing) -> completeAfter(delay));
 	}
 
 	private boolean isAlone() {
-		String self = this.service.node();
+		String self = this.service.memberName();
 		return this.memberlist.gossipMembers().stream().allMatch((member) -> member.name().equals(self));
 	}
 
-	private static CompletableFuture<?> after(Duration delay) {
-		return Futures.within(new CompletableFuture<@Nullable Void>(), delay).exceptionally((timeout) -> null);
+	private static CompletableFuture<?> completeAfter(Duration delay) {
+		return Futures.withTimeout(new CompletableFuture<@Nullable Void>(), delay).exceptionally((timeout) -> null);
 	}
 
 	/** Completes when all members and catalogs have been notified, or after a limit. */
-	private CompletableFuture<?> deregistered() {
+	private CompletableFuture<?> whenAcknowledgedOrTimedOut() {
 		try {
-			return Futures.within(acknowledged(), NOTIFY_TIMEOUT).exceptionally((failure) -> {
+			return Futures.withTimeout(whenChangesAcknowledged(), DEREGISTRATION_TIMEOUT).exceptionally((failure) -> {
 				logger.warn(
 						"Could not notify all members and catalogs in time that this application is out of service. limit={}",
-						NOTIFY_TIMEOUT);
+						DEREGISTRATION_TIMEOUT);
 				return null;
 			});
 		}
@@ -161,9 +162,9 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 		}
 	}
 
-	private CompletableFuture<?> acknowledged() {
+	private CompletableFuture<?> whenChangesAcknowledged() {
 		// in this order, because only a published deregistration can be acknowledged
-		return this.services.whenInSync().thenCompose((nothing) -> this.services.whenSpread());
+		return this.localServices.whenInSync().thenCompose((nothing) -> this.localServices.whenSpread());
 	}
 
 	@Override
@@ -176,24 +177,25 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 		return HIGHEST_PRECEDENCE;
 	}
 
-	private synchronized void register() {
+	private synchronized void registerApplication() {
 		if (this.registered || !this.running) {
 			return;
 		}
-		ApplicationContext serving = (this.service.serving() != null) ? this.service.serving() : this.context;
+		ApplicationContext serving = (this.service.webServerContext() != null) ? this.service.webServerContext()
+				: this.context;
 		HealthGroupMonitor created = (serving != null) ? HealthGroupMonitor.of(this.service, serving) : null;
-		this.service.monitored(created != null);
+		this.service.setHealthGroupMonitored(created != null);
 		this.registrar.register(this.service);
-		this.service.overrides().publishTo(this.services, this.service::registration);
+		this.service.metadataOverrides().publishTo(this.localServices, this.service::registration);
 		this.registered = true;
-		this.monitor = created;
+		this.healthGroupMonitor = created;
 		if (created != null) {
 			created.start();
 		}
-		this.published = true;
+		this.drainRequired = true;
 		// the application may have become ready in between
-		healthChanged();
-		if (!UriHost.isName(this.service.settings().name())) {
+		onHealthChanged();
+		if (!UriHost.isValidServiceName(this.service.settings().name())) {
 			logger.warn("Spring Cloud cannot call this application, because its name '{}' cannot be the host of a URL. "
 					+ "Set spring.application.name or membership.services.registration.name to a name of letters, "
 					+ "digits and hyphens.", this.service.settings().name());
@@ -202,13 +204,13 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 				this.service.port());
 	}
 
-	private synchronized void deregister() {
+	private synchronized void deregisterApplication() {
 		if (!this.registered) {
 			return;
 		}
 		this.registered = false;
-		if (this.monitor != null) {
-			this.monitor.close();
+		if (this.healthGroupMonitor != null) {
+			this.healthGroupMonitor.close();
 		}
 		try {
 			this.registrar.deregister(this.service);
@@ -221,18 +223,18 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	}
 
 	@Override
-	public synchronized void healthChanged() {
+	public synchronized void onHealthChanged() {
 		if (!this.registered) {
 			return;
 		}
-		this.service.warmUp();
-		if (this.monitor != null) {
-			this.monitor.availabilityChanged();
+		this.service.beginSlowStartIfPassing();
+		if (this.healthGroupMonitor != null) {
+			this.healthGroupMonitor.onAvailabilityChanged();
 		}
-		String reason = this.service.reason();
+		String reason = this.service.criticalReason();
 		CompletableFuture<?> set = (reason != null)
-				? this.services.setHealth(this.service.id(), HealthStatus.CRITICAL, reason)
-				: this.services.setHealth(this.service.id(), this.service.health());
+				? this.localServices.setHealth(this.service.id(), HealthStatus.CRITICAL, reason)
+				: this.localServices.setHealth(this.service.id(), this.service.health());
 		set.whenComplete((nothing, failure) -> {
 			if (failure != null) {
 				logger.warn("Could not publish the changed readiness of the application. cause={}", failure.toString());

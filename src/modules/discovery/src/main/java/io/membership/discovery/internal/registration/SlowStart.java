@@ -14,50 +14,50 @@ import io.membership.internal.runtime.Futures;
 final class SlowStart {
 
 	/** Few, because each step is sent to all members. */
-	private static final int[] PERCENTAGES = { 10, 30, 50, 70, 90 };
+	private static final int[] WEIGHT_PERCENTAGES = { 10, 30, 50, 70, 90 };
 
-	private final AtomicBoolean pending = new AtomicBoolean();
+	private final AtomicBoolean awaitingStart = new AtomicBoolean();
 
-	private final Duration step;
+	private final Duration stepDuration;
 
 	private final MetadataOverrides metadata;
 
 	private final BiConsumer<Duration, Runnable> scheduler;
 
 	SlowStart(Duration duration, MetadataOverrides metadata) {
-		this(duration, metadata, (delay, task) -> Futures.within(new CompletableFuture<Boolean>(), delay)
+		this(duration, metadata, (delay, task) -> Futures.withTimeout(new CompletableFuture<Boolean>(), delay)
 			.whenComplete((never, timeout) -> task.run()));
 	}
 
 	SlowStart(Duration duration, MetadataOverrides metadata, BiConsumer<Duration, Runnable> scheduler) {
-		this.step = duration.dividedBy(PERCENTAGES.length);
+		this.stepDuration = duration.dividedBy(WEIGHT_PERCENTAGES.length);
 		this.metadata = metadata;
 		this.scheduler = scheduler;
 		if (!duration.isZero()) {
-			this.pending.set(true);
-			publish(0);
+			this.awaitingStart.set(true);
+			publishWeightStep(0);
 		}
 	}
 
 	/** Starts raising the weight; only the first call has an effect. */
 	void begin() {
-		if (this.pending.getAndSet(false)) {
-			schedule(1);
+		if (this.awaitingStart.getAndSet(false)) {
+			scheduleStep(1);
 		}
 	}
 
-	private void schedule(int index) {
-		this.scheduler.accept(this.step, () -> {
-			publish(index);
-			if (index < PERCENTAGES.length) {
-				schedule(index + 1);
+	private void scheduleStep(int index) {
+		this.scheduler.accept(this.stepDuration, () -> {
+			publishWeightStep(index);
+			if (index < WEIGHT_PERCENTAGES.length) {
+				scheduleStep(index + 1);
 			}
 		});
 	}
 
-	private void publish(int index) {
-		this.metadata.set(ApplicationService.SLOW_START,
-				(index < PERCENTAGES.length) ? Integer.toString(PERCENTAGES[index]) : null);
+	private void publishWeightStep(int index) {
+		this.metadata.set(ApplicationService.SLOW_START_KEY,
+				(index < WEIGHT_PERCENTAGES.length) ? Integer.toString(WEIGHT_PERCENTAGES[index]) : null);
 	}
 
 }

@@ -17,7 +17,7 @@ public final class UriHost {
 	 * @return the address as a catalog has it, without brackets
 	 * @throws IllegalArgumentException if it cannot be the host of a URL
 	 */
-	public static String check(String address) {
+	public static String requireValidHost(String address) {
 		String bare = address.matches("\\[.+]") ? address.substring(1, address.length() - 1) : address;
 		if (of(bare).isEmpty()) {
 			throw new IllegalArgumentException(
@@ -32,7 +32,7 @@ public final class UriHost {
 	 * @param name the name
 	 * @return whether Spring Cloud can call the service by its name
 	 */
-	public static boolean isName(String name) {
+	public static boolean isValidServiceName(String name) {
 		return name.indexOf(':') < 0 && !of(name).isEmpty();
 	}
 

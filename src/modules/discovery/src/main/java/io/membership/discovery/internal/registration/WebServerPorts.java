@@ -23,9 +23,9 @@ import org.springframework.core.Ordered;
 public final class WebServerPorts
 		implements ApplicationListener<ApplicationEvent>, ApplicationContextAware, Ordered, AopInfrastructureBean {
 
-	private static final String MANAGEMENT = "management";
+	private static final String MANAGEMENT_NAMESPACE = "management";
 
-	private static final String SERVLET_CONTEXT = "servletContext";
+	private static final String SERVLET_CONTEXT_BEAN_NAME = "servletContext";
 
 	private static final Logger logger = LoggerFactory.getLogger(WebServerPorts.class);
 
@@ -49,14 +49,14 @@ public final class WebServerPorts
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
 		if (event instanceof WebServerInitializedEvent initialized) {
-			started(initialized);
+			onWebServerInitialized(initialized);
 		}
 		else if (event instanceof ContextClosedEvent closed) {
-			closed(closed.getApplicationContext());
+			onContextClosed(closed.getApplicationContext());
 		}
 		else if (event instanceof ContextRefreshedEvent refreshed
 				&& refreshed.getApplicationContext() == this.context) {
-			warnOfContainer(this.context);
+			warnIfServletContainerPortUnknown(this.context);
 		}
 	}
 
@@ -65,31 +65,32 @@ public final class WebServerPorts
 		return HIGHEST_PRECEDENCE;
 	}
 
-	private synchronized void started(WebServerInitializedEvent event) {
+	private synchronized void onWebServerInitialized(WebServerInitializedEvent event) {
 		int port = event.getWebServer().getPort();
-		if (WebServerApplicationContext.hasServerNamespace(event.getApplicationContext(), MANAGEMENT)) {
-			this.service.managementPort(port);
+		if (WebServerApplicationContext.hasServerNamespace(event.getApplicationContext(), MANAGEMENT_NAMESPACE)) {
+			this.service.setManagementPort(port);
 			return;
 		}
-		if (this.service.serving() != null && this.service.serving() != event.getApplicationContext()) {
+		if (this.service.webServerContext() != null
+				&& this.service.webServerContext() != event.getApplicationContext()) {
 			logger.info("The application is registered with the port of its first web server; port {} of another one "
 					+ "is not registered", port);
 			return;
 		}
-		this.service.serving(event.getApplicationContext());
-		this.service.serverStarted(port);
+		this.service.setWebServerContext(event.getApplicationContext());
+		this.service.onServerStarted(port);
 	}
 
 	/** Handles child contexts only; the lifecycle deregisters when this one closes. */
-	private synchronized void closed(ApplicationContext closed) {
-		if (closed == this.service.serving() && closed != this.context) {
-			this.service.serverStopping();
-			this.service.serving(null);
+	private synchronized void onContextClosed(ApplicationContext closed) {
+		if (closed == this.service.webServerContext() && closed != this.context) {
+			this.service.onServerStopping();
+			this.service.setWebServerContext(null);
 		}
 	}
 
-	private void warnOfContainer(ApplicationContext refreshed) {
-		if (!this.service.hasPort() && !startsWebServer(refreshed) && runsInContainer(refreshed)) {
+	private void warnIfServletContainerPortUnknown(ApplicationContext refreshed) {
+		if (!this.service.hasPort() && !hasEmbeddedWebServer(refreshed) && isInServletContainer(refreshed)) {
 			logger.warn("Not registered as a service: the application runs in a servlet container, whose port is "
 					+ "unknown to it. Set membership.services.registration.port to that port, or "
 					+ "membership.services.registration.enabled=false.");
@@ -97,13 +98,14 @@ public final class WebServerPorts
 	}
 
 	/** An asynchronous multicaster may not have reported a running server yet. */
-	private static boolean startsWebServer(ApplicationContext refreshed) {
+	private static boolean hasEmbeddedWebServer(ApplicationContext refreshed) {
 		return refreshed instanceof WebServerApplicationContext web && web.getWebServer() != null;
 	}
 
 	/** Looks for the context by its name, because the servlet API may be absent. */
-	private static boolean runsInContainer(ApplicationContext refreshed) {
-		return refreshed.containsLocalBean(SERVLET_CONTEXT) && !isMock(refreshed.getBean(SERVLET_CONTEXT).getClass());
+	private static boolean isInServletContainer(ApplicationContext refreshed) {
+		return refreshed.containsLocalBean(SERVLET_CONTEXT_BEAN_NAME)
+				&& !isMock(refreshed.getBean(SERVLET_CONTEXT_BEAN_NAME).getClass());
 	}
 
 	/** Checks superclasses too, because Spring Boot extends Spring's mock. */

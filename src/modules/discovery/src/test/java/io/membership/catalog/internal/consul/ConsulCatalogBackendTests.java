@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-import static io.membership.testing.Eventually.LIMIT;
+import static io.membership.testing.Eventually.TIMEOUT;
 import static io.membership.testing.Eventually.eventually;
 import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -53,9 +53,9 @@ class ConsulCatalogBackendTests {
 	static void start(@TempDir Path folder) {
 		consul = ConsulCluster.startWithAcls(folder);
 		// the agent rejects new tokens until it has learned the ACL version of the server
-		eventually(() -> config = new ConsulConfig(URI.create(consul.agent().url()), null, LIMIT, Duration.ofHours(1),
+		eventually(() -> config = new ConsulConfig(URI.create(consul.agent().url()), null, TIMEOUT, Duration.ofHours(1),
 				Duration.ZERO)
-			.withToken(consul.token("service_prefix \"web\" { policy = \"write\" }") + "\n"));
+			.withToken(consul.createToken("service_prefix \"web\" { policy = \"write\" }") + "\n"));
 	}
 
 	@AfterAll
@@ -81,7 +81,7 @@ class ConsulCatalogBackendTests {
 			assertThat(found.at("/Service/Address").asString("")).isEqualTo("192.0.2.1");
 			assertThat(found.path("Checks").findValuesAsString("Status")).contains("warning");
 		});
-		assertThat(this.log.at(Level.WARN)).isEmpty();
+		assertThat(this.log.messagesAt(Level.WARN)).isEmpty();
 	}
 
 	@Test
@@ -121,8 +121,10 @@ class ConsulCatalogBackendTests {
 		assertThat(Json.parse(registered().path("Meta").toString())).isEqualTo(Map.of("management-port", "81", "a-b",
 				"valid", "k".repeat(128), "\u00e9".repeat(256), "membership-member", "one"));
 		assertThat(await(this.backend.list())).extracting(ServiceEntry::service).containsExactly(service);
-		assertThat(this.log.at(Level.INFO)).singleElement().asString().contains("management.port to management-port");
-		assertThat(this.log.at(Level.WARN)).singleElement()
+		assertThat(this.log.messagesAt(Level.INFO)).singleElement()
+			.asString()
+			.contains("management.port to management-port");
+		assertThat(this.log.messagesAt(Level.WARN)).singleElement()
 			.asString()
 			.contains("a.b", "consul.version", "[long]", "128 characters", "membership-member");
 	}
@@ -133,7 +135,7 @@ class ConsulCatalogBackendTests {
 		IntStream.range(0, 640).forEach((i) -> metadata.put("a" + i, "v"));
 		register(WEB.withMetadata(metadata));
 		assertThat(registered().path("Meta").propertyNames()).hasSize(64).contains("secure", "management-port");
-		assertThat(this.log.at(Level.WARN)).singleElement().asString().contains("569 more", "64 keys");
+		assertThat(this.log.messagesAt(Level.WARN)).singleElement().asString().contains("569 more", "64 keys");
 	}
 
 	@ParameterizedTest
@@ -141,7 +143,7 @@ class ConsulCatalogBackendTests {
 	void theWeightIsMappedToConsulsWeight(String weight, int expected, int warnings) {
 		register(WEB.withMetadata(Map.of("weight", weight)));
 		assertThat(registered().at("/Weights/Passing").asInt()).isEqualTo(expected);
-		assertThat(this.log.at(Level.WARN)).hasSize(warnings);
+		assertThat(this.log.messagesAt(Level.WARN)).hasSize(warnings);
 	}
 
 	@Test
@@ -153,7 +155,7 @@ class ConsulCatalogBackendTests {
 	@Test
 	void aNameOrAddressThatMeansSomethingElseInConsulIsReported() {
 		register(ServiceDefinition.of("web app", 80));
-		assertThat(this.log.at(Level.WARN)).singleElement().asString().contains("DNS label", "no address");
+		assertThat(this.log.messagesAt(Level.WARN)).singleElement().asString().contains("DNS label", "no address");
 		assertThatThrownBy(() -> register(ServiceDefinition.of("Consul", 80))).hasMessageContaining("reserved");
 		assertThatThrownBy(() -> register(WEB.withAddress("0.0.0.0"))).hasMessageContaining("Invalid service address");
 	}

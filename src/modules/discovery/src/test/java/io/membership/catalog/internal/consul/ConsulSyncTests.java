@@ -97,7 +97,7 @@ class ConsulSyncTests {
 		consul.agent().kill();
 		this.services.local().deregister("dropped");
 		register("added", HealthStatus.PASSING);
-		consul.agent().forgetData();
+		consul.agent().useEmptyDataFolder();
 		consul.agent().start();
 		result(this.services.local().whenInSync(), "the sync");
 		eventually(

@@ -48,7 +48,7 @@ class CatalogCodecTests {
 		put(record, "a", 1);
 		put(record, "b", 2);
 		put(record, "a", 3);
-		OwnerUpdate read = decode(OwnerUpdate.encode(List.of(record.whole()))).get(0);
+		OwnerUpdate read = decode(OwnerUpdate.encode(List.of(record.toFullUpdate()))).get(0);
 		assertThat(read.owner()).isEqualTo("ownér");
 		assertThat(read.epoch()).isEqualTo(77);
 		assertThat(read.sequence()).isEqualTo(3);
@@ -70,7 +70,7 @@ class CatalogCodecTests {
 		for (int i = 0; i < 3; i++) {
 			put(record, "s" + i, i);
 		}
-		byte[] encoded = OwnerUpdate.encode(List.of(record.whole()));
+		byte[] encoded = OwnerUpdate.encode(List.of(record.toFullUpdate()));
 		for (CatalogConfig.Limits limits : List.of(new CatalogConfig.Limits(2, 1000, 1000),
 				new CatalogConfig.Limits(9, 5, 1000), new CatalogConfig.Limits(9, 20, 20))) {
 			List<WireException> refused = new ArrayList<>();
@@ -93,7 +93,7 @@ class CatalogCodecTests {
 				List.of(new StoredEntry(1, new byte[] { 9 }, good.find("a"))));
 		List<WireException> refused = new ArrayList<>();
 		List<OwnerUpdate> updates = OwnerUpdate.decode(
-				OwnerUpdate.encode(List.of(nameless, large.whole(), disordered, odd, good.whole())),
+				OwnerUpdate.encode(List.of(nameless, large.toFullUpdate(), disordered, odd, good.toFullUpdate())),
 				new CatalogConfig.Limits(2, 1000, 1000), refused::add);
 		assertThat(updates).extracting(OwnerUpdate::owner).containsExactly("good");
 		assertThat(refused).hasSize(4);
@@ -113,11 +113,11 @@ class CatalogCodecTests {
 				told.add(put(owner, id, i));
 			}
 			if (random.nextInt(10) == 0) {
-				owner.supersede(owner.epoch());
-				told.add(owner.whole());
+				owner.supersedeEpoch(owner.epoch());
+				told.add(owner.toFullUpdate());
 			}
 			if (random.nextInt(4) == 0) {
-				told.add(owner.whole());
+				told.add(owner.toFullUpdate());
 			}
 		}
 		List<OwnerUpdate> arriving = new ArrayList<>(told);
@@ -133,14 +133,14 @@ class CatalogCodecTests {
 					.isFalse();
 			}
 		}
-		OwnerUpdate missing = owner.since(reader.version());
+		OwnerUpdate missing = owner.updateSince(reader.version());
 		if (missing != null) {
 			merge(reader, missing);
 		}
 		assertThat(holds(reader)).isEqualTo(holds(owner));
 		assertThat(reader.version()).isEqualTo(owner.version());
-		assertThat(owner.since(reader.version())).isNull();
-		assertThat(reader.since(owner.version())).isNull();
+		assertThat(owner.updateSince(reader.version())).isNull();
+		assertThat(reader.updateSince(owner.version())).isNull();
 	}
 
 	private static void merge(OwnerRecord record, OwnerUpdate update) throws WireException {
@@ -160,7 +160,7 @@ class CatalogCodecTests {
 
 	private static Map<Long, ServiceEntry> holds(OwnerRecord record) {
 		Map<Long, ServiceEntry> held = new TreeMap<>();
-		record.entries().forEach((stored) -> held.put(stored.number(), stored.entry()));
+		record.entries().forEach((stored) -> held.put(stored.sequenceNumber(), stored.entry()));
 		return held;
 	}
 

@@ -33,7 +33,7 @@ class CatalogFuzzTests {
 	}
 
 	static Stream<byte[]> updates() {
-		return Stream.of(OwnerUpdate.encode(List.of(owner("one").whole(), owner("other").whole())),
+		return Stream.of(OwnerUpdate.encode(List.of(owner("one").toFullUpdate(), owner("other").toFullUpdate())),
 				OwnerUpdate.encode(List.of()));
 	}
 

@@ -20,7 +20,7 @@ public class OwnerRecordTests {
 		assertThat(this.record.merge(this.update, bytes)).isTrue();
 		assertThat(this.record.merge(this.update, bytes)).isFalse();
 		assertThat(this.record.entries()).hasSize(3);
-		assertThat(this.record.omitted()).isEqualTo(2);
+		assertThat(this.record.omittedEntryCount()).isEqualTo(2);
 		assertThat(this.record.merge(update("owner", 0, 1), bytes)).isFalse();
 	}
 
@@ -29,14 +29,15 @@ public class OwnerRecordTests {
 		OwnerRecord owner = new OwnerRecord("owner", 1);
 		owner.merge(this.update, 1000);
 		this.record.merge(this.update, 1000);
-		this.record.omit("s1");
-		assertThat(owner.since(this.record.version())).isNull();
-		assertThat(this.record.since(owner.version())).isNull();
+		this.record.evictEntry("s1");
+		assertThat(owner.updateSince(this.record.version())).isNull();
+		assertThat(this.record.updateSince(owner.version())).isNull();
 		ServiceEntry entry = new ServiceEntry(ServiceDefinition.of("new", 80), HealthStatus.PASSING);
 		owner.put(entry, EntryCodec.encode(entry));
-		assertThat(owner.since(this.record.version()).entries()).extracting(StoredEntry::entry).containsExactly(entry);
-		this.record.forgetOmitted();
-		this.record.merge(owner.since(this.record.version()), 1000);
+		assertThat(owner.updateSince(this.record.version()).entries()).extracting(StoredEntry::entry)
+			.containsExactly(entry);
+		this.record.markOmittedAsMissing();
+		this.record.merge(owner.updateSince(this.record.version()), 1000);
 		assertThat(this.record.version()).isEqualTo(owner.version());
 	}
 
@@ -47,7 +48,7 @@ public class OwnerRecordTests {
 			ServiceEntry entry = new ServiceEntry(ServiceDefinition.of("s" + i, 80), HealthStatus.PASSING);
 			record.put(entry, EntryCodec.encode(entry));
 		}
-		return record.whole();
+		return record.toFullUpdate();
 	}
 
 }

@@ -55,7 +55,7 @@ class BlockingReadsTests {
 
 	@Test
 	void aClientThatMissedAChangeGetsItImmediately() {
-		assertThat(this.reads.await(this.catalog, this.index::get, 6, LONG)).isTrue();
+		assertThat(this.reads.tryAwaitChange(this.catalog, this.index::get, 6, LONG)).isTrue();
 		assertThat(this.listeners).isEmpty();
 	}
 
@@ -72,9 +72,9 @@ class BlockingReadsTests {
 
 	@Test
 	void aReadEndsAtItsTimeout() {
-		assertThat(this.reads.await(this.catalog, this.index::get, 7, Duration.ofMillis(20))).isTrue();
+		assertThat(this.reads.tryAwaitChange(this.catalog, this.index::get, 7, Duration.ofMillis(20))).isTrue();
 		assertThatExceptionOfType(BadRequestException.class)
-			.isThrownBy(() -> this.reads.await(this.catalog, this.index::get, 7, LONG.plusMillis(1)));
+			.isThrownBy(() -> this.reads.tryAwaitChange(this.catalog, this.index::get, 7, LONG.plusMillis(1)));
 	}
 
 	@Test
@@ -84,7 +84,7 @@ class BlockingReadsTests {
 			waiting.add(read());
 		}
 		await("the reads").until(() -> this.listeners.size() == 16);
-		assertThat(this.reads.await(this.catalog, this.index::get, 7, LONG)).isFalse();
+		assertThat(this.reads.tryAwaitChange(this.catalog, this.index::get, 7, LONG)).isFalse();
 		this.reads.close();
 		waiting.forEach((each) -> assertThat(result(each, "the end")).isTrue());
 	}
@@ -94,12 +94,12 @@ class BlockingReadsTests {
 		given(this.catalog.subscribe(any())).willThrow(new IllegalStateException("not started"));
 		for (int i = 0; i < 17; i++) {
 			assertThatIllegalStateException()
-				.isThrownBy(() -> this.reads.await(this.catalog, this.index::get, 7, LONG));
+				.isThrownBy(() -> this.reads.tryAwaitChange(this.catalog, this.index::get, 7, LONG));
 		}
 	}
 
 	private CompletableFuture<Boolean> read() {
-		return CompletableFuture.supplyAsync(() -> this.reads.await(this.catalog, this.index::get, 7, LONG),
+		return CompletableFuture.supplyAsync(() -> this.reads.tryAwaitChange(this.catalog, this.index::get, 7, LONG),
 				this.threads);
 	}
 

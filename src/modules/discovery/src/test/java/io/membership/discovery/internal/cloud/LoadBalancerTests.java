@@ -193,7 +193,7 @@ class LoadBalancerTests {
 		RoundTrips roundTrips = spy(new RoundTrips(mock(InternalCluster.class)));
 		willAnswer((call) -> Optional.of(Duration.ofMillis("far".equals(call.getArgument(0)) ? 80 : 1)))
 			.given(roundTrips)
-			.to(anyString());
+			.estimateToMember(anyString());
 		MembershipDiscoveryClient client = new MembershipDiscoveryClient(catalog, 0);
 		// an empty path passes without a request
 		this.properties.getHealthCheck().getPath().put("stock", "");

@@ -33,13 +33,13 @@ class RoundTripsTests {
 		for (int i = 0; i < distances.length; i++) {
 			Optional<Duration> distance = distances[i].equals("-") ? Optional.empty()
 					: Optional.of(Duration.ofMillis(Long.parseLong(distances[i])));
-			willReturn(distance).given(this.roundTrips).to("" + i);
+			willReturn(distance).given(this.roundTrips).estimateToMember("" + i);
 		}
 		List<ServiceInstance> instances = Stream.iterate(0, (i) -> i < distances.length, (i) -> i + 1)
 			.<ServiceInstance>map((i) -> MembershipServiceInstance.of(new CatalogInstance("" + i,
 					ServiceDefinition.of("stock", 80).withAddress("10.0.0.1"), HealthStatus.PASSING, false)))
 			.toList();
-		assertThat(this.roundTrips.nearest(instances)).extracting(ServiceInstance::getInstanceId)
+		assertThat(this.roundTrips.selectNearest(instances)).extracting(ServiceInstance::getInstanceId)
 			.containsExactly(Stream.of(called.split(" ")).map((i) -> i + ":stock").toArray(String[]::new));
 	}
 
@@ -47,7 +47,7 @@ class RoundTripsTests {
 	void instancesOfAnotherRegistryAreCalledIfThereAreNoOthers() {
 		List<ServiceInstance> other = List
 			.of(new DefaultServiceInstance("x", "stock", "10.0.0.9", 80, false, Map.of()));
-		assertThat(this.roundTrips.nearest(other)).isEqualTo(other);
+		assertThat(this.roundTrips.selectNearest(other)).isEqualTo(other);
 	}
 
 }

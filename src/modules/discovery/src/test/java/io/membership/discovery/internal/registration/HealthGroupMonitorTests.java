@@ -27,7 +27,7 @@ class HealthGroupMonitorTests {
 
 	@BeforeEach
 	void becomeReady() {
-		this.service.monitored(true);
+		this.service.setHealthGroupMonitored(true);
 		this.service.onApplicationEvent(new AvailabilityChangeEvent<>(this, ReadinessState.ACCEPTING_TRAFFIC));
 	}
 
@@ -56,7 +56,7 @@ class HealthGroupMonitorTests {
 		})) {
 			monitor.start();
 			await("all threads").until(() -> calls.get() == 8);
-			assertThat(this.service.reason()).isEqualTo("health group readiness does not respond");
+			assertThat(this.service.criticalReason()).isEqualTo("health group readiness does not respond");
 			answer.complete(Optional.empty());
 			await("the recovery").until(() -> this.service.health() == HealthStatus.PASSING);
 		}
@@ -68,8 +68,8 @@ class HealthGroupMonitorTests {
 			throw new NoClassDefFoundError("secret");
 		})) {
 			monitor.start();
-			await("the failure").until(() -> this.service.reason() != null);
-			assertThat(this.service.reason()).endsWith("NoClassDefFoundError");
+			await("the failure").until(() -> this.service.criticalReason() != null);
+			assertThat(this.service.criticalReason()).endsWith("NoClassDefFoundError");
 		}
 	}
 

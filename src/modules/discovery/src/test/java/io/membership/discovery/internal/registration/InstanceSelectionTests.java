@@ -44,7 +44,7 @@ class InstanceSelectionTests {
 	}
 
 	private static List<CatalogInstance> callable(CatalogInstance... instances) {
-		return InstanceSelection.callable(new CatalogService("stock", List.of(instances), true));
+		return InstanceSelection.selectCallable(new CatalogService("stock", List.of(instances), true));
 	}
 
 	private static CatalogInstance instance(String member, HealthStatus health, boolean stale) {

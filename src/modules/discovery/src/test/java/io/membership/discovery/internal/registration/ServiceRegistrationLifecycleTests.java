@@ -70,7 +70,7 @@ class ServiceRegistrationLifecycleTests {
 	void theApplicationIsRegisteredWithTheRealPortOfItsWebServerAndItsHealthFollowsReadiness() {
 		ApplicationService service = service(true, Duration.ZERO);
 		ServiceRegistrationLifecycle lifecycle = lifecycle(service);
-		service.serverStarted(4711);
+		service.onServerStarted(4711);
 		lifecycle.start();
 		ready(service, ReadinessState.ACCEPTING_TRAFFIC);
 		ready(service, ReadinessState.REFUSING_TRAFFIC);
@@ -83,7 +83,7 @@ class ServiceRegistrationLifecycleTests {
 	@Test
 	void readinessCanBeIgnored() {
 		ApplicationService service = service(false, Duration.ZERO);
-		service.serverStarted(4711);
+		service.onServerStarted(4711);
 		lifecycle(service).start();
 		assertThat(this.said).startsWith("register orders-4711-node passing").doesNotContain("critical");
 	}
@@ -103,8 +103,8 @@ class ServiceRegistrationLifecycleTests {
 		ApplicationService service = new ApplicationService(
 				new RegistrationSettings("orders", "mine", "node", "", 443, true, List.of("blue"), Map.of("zone", "a"),
 						true, null, Duration.ofSeconds(2), Duration.ZERO, Duration.ZERO));
-		service.serverStarted(8443);
-		service.managementPort(8444);
+		service.onServerStarted(8443);
+		service.setManagementPort(8444);
 		assertThat(service.registration().service().metadata())
 			.isEqualTo(Map.of("zone", "a", "secure", "true", "management.port", "8444"));
 		assertThat(service.registration().service().port()).isEqualTo(443);
@@ -114,7 +114,7 @@ class ServiceRegistrationLifecycleTests {
 	@Test
 	void deregistrationHappensFirstAndOnlyOnceWhenTheContextCloses() {
 		ApplicationService service = service(true, Duration.ZERO);
-		service.serverStarted(4711);
+		service.onServerStarted(4711);
 		ServiceRegistrationLifecycle lifecycle = lifecycle(service);
 		lifecycle.start();
 		this.said.clear();
@@ -130,7 +130,7 @@ class ServiceRegistrationLifecycleTests {
 	@Test
 	void theDelayBeginsWhenTheOthersHaveReceivedTheDeregistration() {
 		ApplicationService service = service(true, Duration.ofMillis(200));
-		service.serverStarted(4711);
+		service.onServerStarted(4711);
 		this.spread = new CompletableFuture<>();
 		ServiceRegistrationLifecycle lifecycle = lifecycle(service);
 		lifecycle.start();
@@ -146,10 +146,10 @@ class ServiceRegistrationLifecycleTests {
 	@Test
 	void theWebServerOfAChildContextStopsOnlyAfterTheDelay() {
 		ApplicationService service = service(true, Duration.ofMillis(200));
-		service.serverStarted(4711);
+		service.onServerStarted(4711);
 		lifecycle(service).start();
 		long start = System.nanoTime();
-		service.serverStopping();
+		service.onServerStopping();
 		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofMillis(190));
 		assertThat(this.said).endsWith("deregister orders-4711-node");
 	}
@@ -162,7 +162,7 @@ class ServiceRegistrationLifecycleTests {
 		}
 		try {
 			ApplicationService service = service(true, Duration.ofMillis(50));
-			service.serverStarted(4711);
+			service.onServerStarted(4711);
 			ServiceRegistrationLifecycle lifecycle = lifecycle(service);
 			lifecycle.start();
 			CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -177,7 +177,7 @@ class ServiceRegistrationLifecycleTests {
 	@Test
 	void aLoneMemberStopsWithoutDelay() {
 		ApplicationService service = service(true, Duration.ofMinutes(1));
-		service.serverStarted(4711);
+		service.onServerStarted(4711);
 		given(this.memberlist.gossipMembers()).willReturn(List.of(Members.alive("node", "10.0.0.1")));
 		ServiceRegistrationLifecycle lifecycle = lifecycle(service);
 		lifecycle.start();
@@ -189,7 +189,7 @@ class ServiceRegistrationLifecycleTests {
 	@Test
 	void anUnreachableCatalogDoesNotBlockShutdown() {
 		ApplicationService service = service(true, Duration.ZERO);
-		service.serverStarted(4711);
+		service.onServerStarted(4711);
 		given(this.services.whenInSync()).willReturn(new CompletableFuture<>());
 		ServiceRegistrationLifecycle lifecycle = lifecycle(service);
 		lifecycle.start();
@@ -201,7 +201,7 @@ class ServiceRegistrationLifecycleTests {
 	@Test
 	void aMemberThatIsNoLongerRunningDoesNotBlockShutdown() {
 		ApplicationService service = service(true, Duration.ZERO);
-		service.serverStarted(4711);
+		service.onServerStarted(4711);
 		willThrow(new IllegalStateException("not running")).given(this.services).whenSpread();
 		given(this.services.deregister(anyString()))
 			.willReturn(CompletableFuture.failedFuture(new IllegalStateException("not running")));
@@ -214,7 +214,7 @@ class ServiceRegistrationLifecycleTests {
 	@Test
 	void itCanBeStartedAgainAndIsNotPaused() {
 		ApplicationService service = service(true, Duration.ZERO);
-		service.serverStarted(4711);
+		service.onServerStarted(4711);
 		ServiceRegistrationLifecycle lifecycle = lifecycle(service);
 		lifecycle.start();
 		lifecycle.stop();

@@ -20,17 +20,17 @@ public final class JobMeters implements MeterBinder, AopInfrastructureBean {
 	/**
 	 * Has a prefix because Prometheus reserves {@code job}, and setups add {@code name}.
 	 */
-	private static final String JOB = "membership.job";
+	private static final String JOB_TAG = "membership.job";
 
 	private static final MeterDefinition QUORUM = MeterDefinition.gauge("membership.quorum", null,
 			"1 if this member has a quorum, 0 if it has lost it or has had none since its start.");
 
 	private static final MeterDefinition OWNER = MeterDefinition.gauge("membership.job.owner", null,
-			"1 if this member owns the job or holds the role, otherwise 0.", MeterTag.of(JOB));
+			"1 if this member owns the job or holds the role, otherwise 0.", MeterTag.of(JOB_TAG));
 
 	private static final MeterDefinition RUNS = MeterDefinition.counter("membership.job.runs", null,
 			"Runs of the job's methods: started on time, started late, skipped by all members, or interrupted.",
-			MeterTag.of(JOB), MeterTag.of("outcome", GuardedJob.Outcome.class));
+			MeterTag.of(JOB_TAG), MeterTag.of("outcome", GuardedJob.Outcome.class));
 
 	/** The reference documentation is generated from this list. */
 	public static final List<MeterDefinition> DEFINITIONS = List.of(QUORUM, OWNER, RUNS);
@@ -51,17 +51,17 @@ public final class JobMeters implements MeterBinder, AopInfrastructureBean {
 	public void bindTo(MeterRegistry registry) {
 		new MeterRegistrar(registry, this.commonTags).gauge(QUORUM, Tags.empty(), this.quorum,
 				(source) -> source.isPresent() ? 1 : 0);
-		this.guards.forEach((guard) -> guard.observe((job) -> {
+		this.guards.forEach((guard) -> guard.addJobObserver((job) -> {
 
-			bind(new MeterRegistrar(registry, this.commonTags.and(JOB, job.lease().name())), job);
+			bindJobMeters(new MeterRegistrar(registry, this.commonTags.and(JOB_TAG, job.lease().name())), job);
 		}));
 	}
 
-	private static void bind(MeterRegistrar registry, GuardedJob job) {
+	private static void bindJobMeters(MeterRegistrar registry, GuardedJob job) {
 		registry.gauge(OWNER, Tags.empty(), job, (source) -> source.lease().isHeld() ? 1 : 0);
 		for (GuardedJob.Outcome outcome : GuardedJob.Outcome.values()) {
 			registry.counter(RUNS, Tags.of("outcome", MeterTag.valueOf(outcome)), job,
-					(source) -> source.count(outcome));
+					(source) -> source.runCount(outcome));
 		}
 	}
 

@@ -20,10 +20,10 @@ public final class CoordinationEventPublisher extends ContextSubscriber {
 	/** Starts buffering events immediately. */
 	public CoordinationEventPublisher(ApplicationContext context, LocalNode node, Coordination coordination) {
 		super(context);
-		add(coordination.subscribePaused((event) -> publish(node, convert(event))));
+		addSubscription(coordination.subscribePaused((event) -> publish(node, toApplicationEvent(event))));
 	}
 
-	private static CoordinationApplicationEvent convert(CoordinationEvent event) {
+	private static CoordinationApplicationEvent toApplicationEvent(CoordinationEvent event) {
 		if (event instanceof CoordinationEvent.QuorumChanged changed) {
 			return (changed.status().state() == QuorumState.PRESENT) ? new QuorumRestoredEvent(changed.status())
 					: new QuorumLostEvent(changed.status());

@@ -44,42 +44,42 @@ final class Guard implements MethodInterceptor {
 
 	private final Class<? extends Annotation> annotation;
 
-	private final Function<Method, Lease> leases;
+	private final Function<Method, Lease> leaseFactory;
 
-	private final Map<Method, GuardedJob> byMethod = new ConcurrentHashMap<>();
+	private final Map<Method, GuardedJob> jobsByMethod = new ConcurrentHashMap<>();
 
-	private final Map<String, GuardedJob> jobs = new ConcurrentHashMap<>();
+	private final Map<String, GuardedJob> jobsByName = new ConcurrentHashMap<>();
 
-	private final List<Consumer<GuardedJob>> observers = new CopyOnWriteArrayList<>();
+	private final List<Consumer<GuardedJob>> jobObservers = new CopyOnWriteArrayList<>();
 
-	private final Map<String, TriggerInterceptor> triggers = new ConcurrentHashMap<>();
+	private final Map<String, TriggerInterceptor> triggerInterceptorsByBean = new ConcurrentHashMap<>();
 
 	private volatile @Nullable ScheduledTaskRegistrar registrar;
 
-	private @Nullable Thread watcher;
+	private @Nullable Thread leaseWatcher;
 
 	private boolean draining;
 
 	private volatile boolean closed;
 
-	Guard(Class<? extends Annotation> annotation, Function<Method, Lease> leases) {
+	Guard(Class<? extends Annotation> annotation, Function<Method, Lease> leaseFactory) {
 		this.annotation = annotation;
-		this.leases = leases;
+		this.leaseFactory = leaseFactory;
 	}
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-		Method method = method(invocation);
-		GuardedJob job = job(method);
-		TriggerInterceptor.Trigger trigger = TriggerInterceptor.trigger(invocation);
-		if (job.isEntered()) {
+		Method method = targetMethodOf(invocation);
+		GuardedJob job = getOrRegisterJob(method);
+		TriggerInterceptor.Trigger trigger = TriggerInterceptor.triggerOf(invocation);
+		if (job.isCurrentThreadInCall()) {
 			return invocation.proceed();
 		}
 		if (KotlinDetector.isSuspendingFunction(method)) {
-			return GuardedCoroutine.defer((ProxyMethodInvocation) invocation, job, () -> begin(trigger, job, method),
-					trigger == null);
+			return GuardedCoroutine.createGuardedMono((ProxyMethodInvocation) invocation, job,
+					() -> tryBeginCall(trigger, job, method), trigger == null);
 		}
-		Runnable end = begin(trigger, job, method);
+		Runnable end = tryBeginCall(trigger, job, method);
 		if (end == null) {
 			return null;
 		}
@@ -91,97 +91,99 @@ final class Guard implements MethodInterceptor {
 		}
 	}
 
-	private static @Nullable Runnable begin(TriggerInterceptor.@Nullable Trigger trigger, GuardedJob job,
+	private static @Nullable Runnable tryBeginCall(TriggerInterceptor.@Nullable Trigger trigger, GuardedJob job,
 			Method method) {
-		Runnable end = (trigger != null) ? trigger.begin() : beginDirect(job, method);
+		Runnable end = (trigger != null) ? trigger.tryBeginRun() : tryBeginDirectCall(job, method);
 		if (end == null) {
 			logger.debug("{} of job '{}' does not run on this member", method, job.name());
 		}
 		return end;
 	}
 
-	private static @Nullable Runnable beginDirect(GuardedJob job, Method method) {
-		Call call = job.tryEnter(method.getDeclaringClass().getSimpleName() + "." + method.getName());
+	private static @Nullable Runnable tryBeginDirectCall(GuardedJob job, Method method) {
+		Call call = job.tryBeginCall(method.getDeclaringClass().getSimpleName() + "." + method.getName());
 		if (call == null) {
 			return null;
 		}
-		job.add(Outcome.STARTED, 1);
+		job.recordRuns(Outcome.STARTED, 1);
 		return call::close;
 	}
 
-	private static Method method(MethodInvocation invocation) {
+	private static Method targetMethodOf(MethodInvocation invocation) {
 		Object target = invocation.getThis();
 		return AopUtils.getMostSpecificMethod(invocation.getMethod(), (target != null) ? target.getClass() : null);
 	}
 
 	/** Returns the job of a method, and makes this member a candidate for it. */
-	GuardedJob job(Method method) {
-		GuardedJob job = this.byMethod.get(method);
-		return (job != null) ? job : register(method, this.leases.apply(method));
+	GuardedJob getOrRegisterJob(Method method) {
+		GuardedJob job = this.jobsByMethod.get(method);
+		return (job != null) ? job : registerJob(method, this.leaseFactory.apply(method));
 	}
 
-	private synchronized GuardedJob register(Method method, Lease lease) {
+	private synchronized GuardedJob registerJob(Method method, Lease lease) {
 
-		GuardedJob job = this.jobs.get(lease.name());
+		GuardedJob job = this.jobsByName.get(lease.name());
 		if (job == null) {
 			job = new GuardedJob(lease);
 			if (this.draining) {
 				job.drain().join();
 			}
-			this.jobs.put(lease.name(), job);
-			for (Consumer<GuardedJob> observer : this.observers) {
+			this.jobsByName.put(lease.name(), job);
+			for (Consumer<GuardedJob> observer : this.jobObservers) {
 				observer.accept(job);
 			}
 		}
-		this.byMethod.put(method, job);
-		if (this.watcher == null) {
-			this.watcher = new Thread(this::watch, "membership-guard");
-			this.watcher.setDaemon(true);
-			this.watcher.start();
+		this.jobsByMethod.put(method, job);
+		if (this.leaseWatcher == null) {
+			this.leaseWatcher = new Thread(this::watchLeasesAndLateRuns, "membership-guard");
+			this.leaseWatcher.setDaemon(true);
+			this.leaseWatcher.start();
 		}
 		return job;
 	}
 
-	synchronized void observe(Consumer<GuardedJob> observer) {
-		this.observers.add(observer);
-		this.jobs.values().forEach(observer);
+	synchronized void addJobObserver(Consumer<GuardedJob> observer) {
+		this.jobObservers.add(observer);
+		this.jobsByName.values().forEach(observer);
 	}
 
-	void scheduleWith(ScheduledTaskRegistrar registrar) {
+	void setTaskRegistrar(ScheduledTaskRegistrar registrar) {
 		this.registrar = registrar;
 	}
 
 	/** Creates the advice that recognizes the scheduler's calls of a bean. */
-	TriggerInterceptor triggers(String bean, Class<?> type, Supplier<List<Task>> tasks) {
+	TriggerInterceptor createTriggerInterceptor(String bean, Class<?> type, Supplier<List<Task>> tasks) {
 		TriggerInterceptor interceptor = new TriggerInterceptor(tasks, (invoked, schedules) -> {
 			Method method = AopUtils.getMostSpecificMethod(invoked, type);
 			boolean skip = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
 				.get(this.annotation)
 				.getBoolean("skipIfMissed");
-			return new ScheduledRuns(job(method), bean + "." + method.getName(), skip, schedules, clock());
+			return new ScheduledRuns(getOrRegisterJob(method), bean + "." + method.getName(), skip, schedules,
+					schedulerClock());
 		});
-		this.triggers.put(bean, interceptor);
+		this.triggerInterceptorsByBean.put(bean, interceptor);
 		return interceptor;
 	}
 
-	private Clock clock() {
+	private Clock schedulerClock() {
 		ScheduledTaskRegistrar current = this.registrar;
 		TaskScheduler scheduler = (current != null) ? current.getScheduler() : null;
 		return (scheduler != null) ? scheduler.getClock() : Clock.system(ZoneId.systemDefault());
 	}
 
-	private void watch() {
+	private void watchLeasesAndLateRuns() {
 		while (!this.closed) {
-			this.jobs.values().forEach((job) -> attempt(() -> job.interrupt(false)));
+			this.jobsByName.values().forEach((job) -> runAndLogFailure(() -> job.interruptCalls(false)));
 			ScheduledTaskRegistrar current = this.registrar;
 			if (current != null) {
-				this.triggers.values().forEach((bean) -> attempt(() -> bean.submitLateRuns(current)));
+				this.triggerInterceptorsByBean.values()
+					.forEach((bean) -> runAndLogFailure(() -> bean.submitLateRuns(current)));
 			}
 			LockSupport.parkNanos(POLL_NANOS);
 		}
 	}
 
-	private static void attempt(Runnable step) {
+	private static void runAndLogFailure(Runnable step) {
 		try {
 			step.run();
 		}
@@ -190,23 +192,23 @@ final class Guard implements MethodInterceptor {
 		}
 	}
 
-	synchronized void open() {
+	synchronized void acceptCalls() {
 		this.draining = false;
-		this.jobs.values().forEach(GuardedJob::open);
+		this.jobsByName.values().forEach(GuardedJob::acceptCalls);
 	}
 
 	/** Rejects new calls; the result completes when the running ones have returned. */
 	synchronized CompletableFuture<?> drain() {
 		this.draining = true;
 		return CompletableFuture
-			.allOf(this.jobs.values().stream().map(GuardedJob::drain).toArray(CompletableFuture<?>[]::new));
+			.allOf(this.jobsByName.values().stream().map(GuardedJob::drain).toArray(CompletableFuture<?>[]::new));
 	}
 
 	/** Interrupts the calls that have outlasted the shutdown timeout. */
 	synchronized void close() {
 		this.closed = true;
-		this.jobs.values().forEach((job) -> job.interrupt(true));
-		LockSupport.unpark(this.watcher);
+		this.jobsByName.values().forEach((job) -> job.interruptCalls(true));
+		LockSupport.unpark(this.leaseWatcher);
 	}
 
 }

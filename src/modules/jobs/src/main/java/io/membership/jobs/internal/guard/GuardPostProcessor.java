@@ -52,9 +52,9 @@ import org.springframework.util.ReflectionUtils;
 public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
 		implements SmartInitializingSingleton, SchedulingConfigurer, SmartLifecycle, DisposableBean {
 
-	private static final int UNGUARDED = Modifier.FINAL | Modifier.PRIVATE | Modifier.STATIC;
+	private static final int UNPROXYABLE_MODIFIERS = Modifier.FINAL | Modifier.PRIVATE | Modifier.STATIC;
 
-	private static final String OPEN = "Declare the class and the function open, and not private.";
+	private static final String KOTLIN_OPEN_HINT = "Declare the class and the function open, and not private.";
 
 	private final Class<? extends Annotation> annotation;
 
@@ -62,16 +62,16 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 
 	private final AnnotatedTypes annotated;
 
-	private final Set<Method> found = ConcurrentHashMap.newKeySet();
+	private final Set<Method> guardedMethods = ConcurrentHashMap.newKeySet();
 
 	/** What remains to be done for each singleton when scheduling starts. */
-	private final Set<Runnable> beforeScheduling = ConcurrentHashMap.newKeySet();
+	private final Set<Runnable> actionsBeforeScheduling = ConcurrentHashMap.newKeySet();
 
 	private final Guard guard;
 
 	private final Advisor guardAdvisor;
 
-	private volatile boolean complete;
+	private volatile boolean singletonsInstantiated;
 
 	private volatile boolean running;
 
@@ -102,16 +102,16 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	 * Passes all current and future jobs to an observer.
 	 * @param observer is called once for each job
 	 */
-	public void observe(Consumer<GuardedJob> observer) {
-		this.guard.observe(observer);
+	public void addJobObserver(Consumer<GuardedJob> observer) {
+		this.guard.addJobObserver(observer);
 	}
 
 	@Override
 	protected boolean isEligible(Class<?> targetClass) {
-		return this.annotated.includes(targetClass) && !methods(targetClass).isEmpty();
+		return this.annotated.hasAnnotatedMethod(targetClass) && !findGuardedMethods(targetClass).isEmpty();
 	}
 
-	private Set<Method> methods(Class<?> type) {
+	private Set<Method> findGuardedMethods(Class<?> type) {
 		return MethodIntrospector.selectMethods(type, (ReflectionUtils.MethodFilter) this::isGuarded);
 	}
 
@@ -127,69 +127,73 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 		if (!isEligible(type)) {
 			return bean;
 		}
-		Set<Method> methods = methods(type);
-		methods.forEach((method) -> check(method, type, bean));
+		Set<Method> methods = findGuardedMethods(type);
+		methods.forEach((method) -> validateGuardedMethod(method, type, bean));
 		Object proxy = super.postProcessAfterInitialization(bean, beanName);
 		if (!(proxy instanceof Advised advised) || advised.indexOf(this.guardAdvisor) < 0) {
 			// a scoped proxy, whose target is guarded
 			return proxy;
 		}
-		methods.forEach((method) -> checkExposed(method, proxy));
-		moveInsideAsync(advised);
+		methods.forEach((method) -> requireExposedByProxy(method, proxy));
+		moveGuardInsideAsync(advised);
 		List<Method> scheduled = methods.stream().filter(GuardPostProcessor::isScheduled).toList();
 		if (!scheduled.isEmpty()) {
-			addTriggers(advised, scheduled, this.guard.triggers(beanName, type, this::tasks));
+			addTriggerAdvisor(advised, scheduled,
+					this.guard.createTriggerInterceptor(beanName, type, this::scheduledTasks));
 		}
-		this.found.addAll(methods);
-		if (this.complete) {
-			methods.forEach(this.guard::job);
+		this.guardedMethods.addAll(methods);
+		if (this.singletonsInstantiated) {
+			methods.forEach(this.guard::getOrRegisterJob);
 		}
 		return proxy;
 	}
 
-	private void addTriggers(Advised proxy, List<Method> methods, TriggerInterceptor interceptor) {
+	private void addTriggerAdvisor(Advised proxy, List<Method> methods, TriggerInterceptor interceptor) {
 		Advisor triggers = new DefaultPointcutAdvisor(new GuardedMethods(true), interceptor);
 		proxy.addAdvisor(0, triggers);
 		if (!this.running) {
-			this.beforeScheduling.add(() -> {
+			this.actionsBeforeScheduling.add(() -> {
 				proxy.removeAdvisor(triggers);
 				proxy.addAdvisor(0, triggers);
 				// another member's missed run can be due before the first trigger
-				methods.forEach(
-						(method) -> interceptor.track(proxy, AopUtils.selectInvocableMethod(method, proxy.getClass())));
+				methods.forEach((method) -> interceptor.trackMethod(proxy,
+						AopUtils.selectInvocableMethod(method, proxy.getClass())));
 			});
 		}
 	}
 
-	private void check(Method method, Class<?> type, Object bean) {
+	private void validateGuardedMethod(Method method, Class<?> type, Object bean) {
 		SuspendingFunctions.requireLibraries(method, this.annotation);
 		if (!SuspendingFunctions.returnsNothing(method)) {
-			throw invalid(method, "returns a value, which only one member would have.", "Let it return void.");
+			throw invalidMethodException(method, "returns a value, which only one member would have.",
+					"Let it return void.");
 		}
 		int modifiers = method.getModifiers();
-		if ((modifiers & UNGUARDED) != 0) {
-			throw invalid(method, "is final, private or static, so that no proxy can guard it.",
-					KotlinDetector.isKotlinType(type) ? OPEN : "Remove these modifiers from the method.");
+		if ((modifiers & UNPROXYABLE_MODIFIERS) != 0) {
+			throw invalidMethodException(method, "is final, private or static, so that no proxy can guard it.",
+					KotlinDetector.isKotlinType(type) ? KOTLIN_OPEN_HINT : "Remove these modifiers from the method.");
 		}
 		if (!Modifier.isPublic(modifiers) && !Modifier.isProtected(modifiers)
 				&& !method.getDeclaringClass().getPackageName().equals(type.getPackageName())) {
-			throw invalid(method, "is not visible to " + type.getName() + ", so that no proxy can guard it.",
+			throw invalidMethodException(method,
+					"is not visible to " + type.getName() + ", so that no proxy can guard it.",
 					"Make the method protected or public.");
 		}
 		if (Modifier.isFinal(type.getModifiers()) && !AopUtils.isAopProxy(bean)
 				&& (isProxyTargetClass() || !isDeclaredByInterface(method, type))) {
-			throw invalid(method, "belongs to a final class, so that no proxy can guard it.",
-					KotlinDetector.isKotlinType(type) ? OPEN
+			throw invalidMethodException(method, "belongs to a final class, so that no proxy can guard it.",
+					KotlinDetector.isKotlinType(type) ? KOTLIN_OPEN_HINT
 							: "Remove the modifier final from " + type.getName() + ".");
 		}
 		if (this.annotation != OnOwner.class && AnnotatedElementUtils.hasAnnotation(method, OnOwner.class)) {
-			throw invalid(method, "with @OnOwner, which can select different members.", "Remove one of them.");
+			throw invalidMethodException(method, "with @OnOwner, which can select different members.",
+					"Remove one of them.");
 		}
 	}
 
-	private void checkExposed(Method method, Object proxy) {
+	private void requireExposedByProxy(Method method, Object proxy) {
 		if (AopUtils.isJdkDynamicProxy(proxy) && !isDeclaredByInterface(method, proxy.getClass())) {
-			throw invalid(method, "is hidden by an interface-based proxy.",
+			throw invalidMethodException(method, "is hidden by an interface-based proxy.",
 					"Declare the method in an interface of the bean, or set spring.aop.proxy-target-class=true.");
 		}
 	}
@@ -201,12 +205,12 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 					&& declared.getParameterCount() == method.getParameterCount());
 	}
 
-	private InvalidHandlerMethodException invalid(Method method, String problem, String action) {
+	private InvalidHandlerMethodException invalidMethodException(Method method, String problem, String action) {
 		return new InvalidHandlerMethodException(method, this.annotation, problem, action);
 	}
 
 	/** Required if the application has given {@code @EnableAsync} a higher precedence. */
-	private void moveInsideAsync(Advised advised) {
+	private void moveGuardInsideAsync(Advised advised) {
 		Advisor[] advisors = advised.getAdvisors();
 		for (int i = advised.indexOf(this.guardAdvisor) + 1; i < advisors.length; i++) {
 			if (advisors[i] instanceof AsyncAnnotationAdvisor) {
@@ -220,7 +224,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(Scheduled.class);
 	}
 
-	private List<Task> tasks() {
+	private List<Task> scheduledTasks() {
 		return this.context.getBeansOfType(ScheduledTaskHolder.class, false, false)
 			.values()
 			.stream()
@@ -232,21 +236,21 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	/** Registers the local member as a candidate before it starts. */
 	@Override
 	public void afterSingletonsInstantiated() {
-		this.complete = true;
-		this.found.forEach(this.guard::job);
+		this.singletonsInstantiated = true;
+		this.guardedMethods.forEach(this.guard::getOrRegisterJob);
 	}
 
 	/** Called before the first trigger, when all other advice has been added. */
 	@Override
 	public void configureTasks(ScheduledTaskRegistrar registrar) {
-		this.guard.scheduleWith(registrar);
-		this.beforeScheduling.forEach(Runnable::run);
-		this.beforeScheduling.clear();
+		this.guard.setTaskRegistrar(registrar);
+		this.actionsBeforeScheduling.forEach(Runnable::run);
+		this.actionsBeforeScheduling.clear();
 	}
 
 	@Override
 	public void start() {
-		this.guard.open();
+		this.guard.acceptCalls();
 		this.running = true;
 	}
 

@@ -25,15 +25,15 @@ import org.springframework.aop.ProxyMethodInvocation;
  */
 final class GuardedCoroutine extends AbstractCoroutineContextElement implements ThreadContextElement<Boolean> {
 
-	private final CompletableFuture<Job> coroutine;
+	private final CompletableFuture<Job> coroutineJob;
 
 	private final Call call;
 
-	private GuardedCoroutine(CompletableFuture<Job> coroutine, Call call) {
+	private GuardedCoroutine(CompletableFuture<Job> coroutineJob, Call call) {
 		// a separate key, so that the element of a nested job does not replace this one
 		super(new CoroutineContext.Key<GuardedCoroutine>() {
 		});
-		this.coroutine = coroutine;
+		this.coroutineJob = coroutineJob;
 		this.call = call;
 	}
 
@@ -45,8 +45,8 @@ final class GuardedCoroutine extends AbstractCoroutineContextElement implements 
 	 * @param cancelable whether the caller can cancel it. The scheduler cannot, because
 	 * it would do so at shutdown, which waits for running jobs
 	 */
-	static Object defer(ProxyMethodInvocation invocation, GuardedJob job, Supplier<@Nullable Runnable> begin,
-			boolean cancelable) {
+	static Object createGuardedMono(ProxyMethodInvocation invocation, GuardedJob job,
+			Supplier<@Nullable Runnable> begin, boolean cancelable) {
 		return Mono.create((sink) -> {
 			Runnable end = begin.get();
 			if (end == null) {
@@ -55,11 +55,11 @@ final class GuardedCoroutine extends AbstractCoroutineContextElement implements 
 			}
 			CompletableFuture<Job> coroutine = new CompletableFuture<>();
 			Runnable cancel = () -> cancel(coroutine);
-			GuardedCoroutine element = new GuardedCoroutine(coroutine, job.detach(cancel));
+			GuardedCoroutine element = new GuardedCoroutine(coroutine, job.detachCallFromThread(cancel));
 			if (cancelable) {
 				sink.onCancel(cancel::run);
 			}
-			element.run(invocation, sink, end);
+			element.startCoroutine(invocation, sink, end);
 		});
 	}
 
@@ -73,13 +73,13 @@ final class GuardedCoroutine extends AbstractCoroutineContextElement implements 
 		});
 	}
 
-	private void run(ProxyMethodInvocation invocation, MonoSink<Object> sink, Runnable end) {
-		proceed(invocation).doOnTerminate(end)
+	private void startCoroutine(ProxyMethodInvocation invocation, MonoSink<Object> sink, Runnable end) {
+		proceedInContext(invocation).doOnTerminate(end)
 			.contextWrite(sink.contextView())
 			.subscribe(null, sink::error, sink::success);
 	}
 
-	private Mono<Void> proceed(ProxyMethodInvocation invocation) {
+	private Mono<Void> proceedInContext(ProxyMethodInvocation invocation) {
 		try {
 			@Nullable Object[] arguments = invocation.getArguments().clone();
 			if (arguments[arguments.length - 1] instanceof Continuation<?> caller) {
@@ -98,15 +98,15 @@ final class GuardedCoroutine extends AbstractCoroutineContextElement implements 
 		Job job = context.get(Job.Key);
 		if (job != null) {
 			// the first job is the parent of all later ones
-			this.coroutine.complete(job);
+			this.coroutineJob.complete(job);
 		}
-		this.call.resumed();
+		this.call.onCoroutineResumed();
 		return true;
 	}
 
 	@Override
 	public void restoreThreadContext(CoroutineContext context, Boolean state) {
-		this.call.suspended();
+		this.call.onCoroutineSuspended();
 	}
 
 	/** Passes a context to Spring, which starts a new coroutine with it. */

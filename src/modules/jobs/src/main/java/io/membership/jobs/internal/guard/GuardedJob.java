@@ -21,12 +21,12 @@ public final class GuardedJob {
 
 	private final Lease lease;
 
-	private final AtomicLongArray counts = new AtomicLongArray(Outcome.values().length);
+	private final AtomicLongArray runCountsByOutcome = new AtomicLongArray(Outcome.values().length);
 
-	private final List<Call> calls = new ArrayList<>();
+	private final List<Call> runningCalls = new ArrayList<>();
 
 	/** Set while no call may start; completes when the last one has returned. */
-	private @Nullable CompletableFuture<Boolean> drained;
+	private @Nullable CompletableFuture<Boolean> drainCompleted;
 
 	GuardedJob(Lease lease) {
 		this.lease = lease;
@@ -37,30 +37,30 @@ public final class GuardedJob {
 	}
 
 	/** Returns the number of runs on this member since startup. */
-	public long count(Outcome outcome) {
-		return this.counts.get(outcome.ordinal());
+	public long runCount(Outcome outcome) {
+		return this.runCountsByOutcome.get(outcome.ordinal());
 	}
 
-	void add(Outcome outcome, long runs) {
-		this.counts.addAndGet(outcome.ordinal(), runs);
+	void recordRuns(Outcome outcome, long runs) {
+		this.runCountsByOutcome.addAndGet(outcome.ordinal(), runs);
 	}
 
 	/** Whether the current thread is inside a call, which covers nested ones. */
-	synchronized boolean isEntered() {
-		return this.calls.stream().anyMatch((call) -> call.threads.contains(Thread.currentThread()));
+	synchronized boolean isCurrentThreadInCall() {
+		return this.runningCalls.stream().anyMatch((call) -> call.threads.contains(Thread.currentThread()));
 	}
 
 	/**
 	 * Hands the call that the current thread has just started to a coroutine.
 	 * @param cancel replaces the interrupt of the thread; must not block
 	 */
-	synchronized Call detach(Runnable cancel) {
-		Call call = this.calls.stream()
+	synchronized Call detachCallFromThread(Runnable cancel) {
+		Call call = this.runningCalls.stream()
 			.filter((each) -> each.threads.contains(Thread.currentThread()))
 			.reduce((earlier, later) -> later)
 			.orElseThrow();
 		call.threads.clear();
-		call.cancel = cancel;
+		call.cancelCoroutine = cancel;
 		if (call.interrupted) {
 			Thread.interrupted();
 			cancel.run();
@@ -68,56 +68,57 @@ public final class GuardedJob {
 		return call;
 	}
 
-	synchronized boolean isAvailable() {
-		Optional<Lease.Permit> permit = acquire();
+	synchronized boolean canStartCall() {
+		Optional<Lease.Permit> permit = tryAcquirePermit();
 		permit.ifPresent(Lease.Permit::close);
 		return permit.isPresent();
 	}
 
-	private synchronized Optional<Lease.Permit> acquire() {
-		return (this.drained != null) ? Optional.empty() : this.lease.tryAcquire();
+	private synchronized Optional<Lease.Permit> tryAcquirePermit() {
+		return (this.drainCompleted != null) ? Optional.empty() : this.lease.tryAcquire();
 	}
 
 	/** Starts a call on the current thread, if this member may. */
-	synchronized @Nullable Call tryEnter(String method) {
-		Optional<Lease.Permit> permit = acquire();
+	synchronized @Nullable Call tryBeginCall(String method) {
+		Optional<Lease.Permit> permit = tryAcquirePermit();
 		if (permit.isEmpty()) {
 			return null;
 		}
 		Call call = new Call(method, permit.get());
-		this.calls.add(call);
+		this.runningCalls.add(call);
 		return call;
 	}
 
-	synchronized void open() {
-		this.drained = null;
+	synchronized void acceptCalls() {
+		this.drainCompleted = null;
 	}
 
 	/** Rejects new calls; the result completes when the running ones have returned. */
 	synchronized CompletableFuture<?> drain() {
-		if (this.drained == null) {
-			this.drained = new CompletableFuture<>();
+		if (this.drainCompleted == null) {
+			this.drainCompleted = new CompletableFuture<>();
 		}
-		if (this.calls.isEmpty()) {
-			this.drained.complete(true);
+		if (this.runningCalls.isEmpty()) {
+			this.drainCompleted.complete(true);
 		}
-		this.calls.forEach((call) -> logger.info("The shutdown waits for {} of job '{}'", call.method, name()));
-		return this.drained;
+		this.runningCalls
+			.forEach((call) -> logger.info("The shutdown waits for {} of job '{}'", call.methodName, name()));
+		return this.drainCompleted;
 	}
 
 	/** Interrupts the calls that have lost their lease, or all of them. */
-	synchronized void interrupt(boolean all) {
-		for (Call call : this.calls) {
+	synchronized void interruptCalls(boolean all) {
+		for (Call call : this.runningCalls) {
 			if (!call.interrupted && (all || !call.permit.isValid())) {
 				call.interrupted = true;
-				add(Outcome.INTERRUPTED, 1);
-				if (call.cancel != null) {
-					call.cancel.run();
+				recordRuns(Outcome.INTERRUPTED, 1);
+				if (call.cancelCoroutine != null) {
+					call.cancelCoroutine.run();
 				}
 				else {
 					call.threads.forEach(Thread::interrupt);
 				}
-				logger.warn("Interrupted {}, because this member may no longer run job '{}'", call.method, name());
+				logger.warn("Interrupted {}, because this member may no longer run job '{}'", call.methodName, name());
 			}
 		}
 	}
@@ -126,9 +127,9 @@ public final class GuardedJob {
 		return this.lease.name();
 	}
 
-	private synchronized void exit(Call call) {
-		this.calls.remove(call);
-		if (call.interrupted && call.cancel == null) {
+	private synchronized void endCall(Call call) {
+		this.runningCalls.remove(call);
+		if (call.interrupted && call.cancelCoroutine == null) {
 			// the interrupt was meant for the call, not for its caller
 			Thread.interrupted();
 		}
@@ -136,8 +137,8 @@ public final class GuardedJob {
 			call.permit.close();
 		}
 		finally {
-			if (this.drained != null && this.calls.isEmpty()) {
-				this.drained.complete(true);
+			if (this.drainCompleted != null && this.runningCalls.isEmpty()) {
+				this.drainCompleted.complete(true);
 			}
 		}
 	}
@@ -165,29 +166,29 @@ public final class GuardedJob {
 		/** The calling thread, or those on which a coroutine is currently running. */
 		private final List<Thread> threads = new CopyOnWriteArrayList<>(List.of(Thread.currentThread()));
 
-		private final String method;
+		private final String methodName;
 
 		private final Lease.Permit permit;
 
 		private boolean interrupted;
 
-		private @Nullable Runnable cancel;
+		private @Nullable Runnable cancelCoroutine;
 
-		private Call(String method, Lease.Permit permit) {
-			this.method = method;
+		private Call(String methodName, Lease.Permit permit) {
+			this.methodName = methodName;
 			this.permit = permit;
 		}
 
-		void resumed() {
+		void onCoroutineResumed() {
 			this.threads.add(Thread.currentThread());
 		}
 
-		void suspended() {
+		void onCoroutineSuspended() {
 			this.threads.remove(Thread.currentThread());
 		}
 
 		void close() {
-			exit(this);
+			endCall(this);
 		}
 
 	}

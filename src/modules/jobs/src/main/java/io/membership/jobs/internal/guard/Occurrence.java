@@ -18,17 +18,17 @@ import org.springframework.scheduling.support.SimpleTriggerContext;
  * One firing of a schedule.
  *
  * @param time the nominal time for a cron expression, and otherwise the actual time
- * @param coveredFrom a run at or after this time makes this one redundant
+ * @param redundantIfRunSince a run at or after this time makes this one redundant
  */
-record Occurrence(Instant time, Instant coveredFrom) {
+record Occurrence(Instant time, Instant redundantIfRunSince) {
 
 	/** How long a run covers the one-time tasks of members that start after it. */
-	private static final Duration ONE_TIME = Duration.ofMinutes(1);
+	private static final Duration ONE_TIME_TASK_WINDOW = Duration.ofMinutes(1);
 
 	/** Schedulers use the monotonic clock, so they can fire early by the wall clock. */
-	private static final Duration EARLY = Duration.ofSeconds(1);
+	private static final Duration EARLY_FIRING_TOLERANCE = Duration.ofSeconds(1);
 
-	private static final Duration LONGEST_DELAY = Duration.ofDays(400);
+	private static final Duration MAX_LOOKBACK = Duration.ofDays(400);
 
 	/**
 	 * Returns the occurrence that fires now. It is unknown which of several schedules has
@@ -38,27 +38,27 @@ record Occurrence(Instant time, Instant coveredFrom) {
 		Instant now = clock.instant();
 		return schedules.stream()
 			.map((task) -> of(task, now, clock.getZone()))
-			.reduce((one, other) -> new Occurrence(latest(one.time, other.time),
-					latest(one.coveredFrom, other.coveredFrom)))
+			.reduce((one, other) -> new Occurrence(laterOf(one.time, other.time),
+					laterOf(one.redundantIfRunSince, other.redundantIfRunSince)))
 			.orElseGet(() -> new Occurrence(now, now));
 	}
 
 	private static Occurrence of(Task task, Instant now, ZoneId zone) {
 		if (task instanceof TriggerTask cron) {
-			Instant nominal = nominal(cron.getTrigger(), now, zone);
+			Instant nominal = nominalFireTime(cron.getTrigger(), now, zone);
 			return new Occurrence(nominal, nominal);
 		}
-		return new Occurrence(now, now
-			.minus((task instanceof IntervalTask interval) ? interval.getIntervalDuration().dividedBy(2) : ONE_TIME));
+		return new Occurrence(now, now.minus((task instanceof IntervalTask interval)
+				? interval.getIntervalDuration().dividedBy(2) : ONE_TIME_TASK_WINDOW));
 	}
 
-	private static Instant nominal(Trigger cron, Instant now, ZoneId zone) {
+	private static Instant nominalFireTime(Trigger cron, Instant now, ZoneId zone) {
 		Instant previous = Instant.EPOCH;
 		Instant next = null;
-		for (Duration back = EARLY; previous.equals(Instant.EPOCH)
-				&& back.compareTo(LONGEST_DELAY) < 0; back = back.multipliedBy(2)) {
-			for (next = next(cron, now.minus(back), zone); next != null
-					&& !next.isAfter(now); next = next(cron, next, zone)) {
+		for (Duration back = EARLY_FIRING_TOLERANCE; previous.equals(Instant.EPOCH)
+				&& back.compareTo(MAX_LOOKBACK) < 0; back = back.multipliedBy(2)) {
+			for (next = nextFireTime(cron, now.minus(back), zone); next != null
+					&& !next.isAfter(now); next = nextFireTime(cron, next, zone)) {
 				previous = next;
 			}
 		}
@@ -66,21 +66,21 @@ record Occurrence(Instant time, Instant coveredFrom) {
 			return previous;
 		}
 		Duration ahead = Duration.between(now, next);
-		boolean early = ahead.compareTo(EARLY) < 0
+		boolean early = ahead.compareTo(EARLY_FIRING_TOLERANCE) < 0
 				&& ahead.compareTo(Duration.between(previous, next).dividedBy(10)) < 0;
 		return early ? next : previous;
 	}
 
-	private static @Nullable Instant next(Trigger cron, Instant after, ZoneId zone) {
+	private static @Nullable Instant nextFireTime(Trigger cron, Instant after, ZoneId zone) {
 		return cron.nextExecution(new SimpleTriggerContext(Clock.fixed(after, zone)));
 	}
 
-	private static Instant latest(Instant one, Instant other) {
+	private static Instant laterOf(Instant one, Instant other) {
 		return one.isAfter(other) ? one : other;
 	}
 
 	boolean isCoveredBy(@Nullable Instant run) {
-		return run != null && !run.isBefore(this.coveredFrom);
+		return run != null && !run.isBefore(this.redundantIfRunSince);
 	}
 
 }

@@ -27,7 +27,7 @@ import org.springframework.scheduling.config.TriggerTask;
 final class ScheduledRuns {
 
 	/** How long the owner has to report a run before the trigger is shared. */
-	private static final Duration OVERDUE = Duration.ofSeconds(1);
+	private static final Duration OVERDUE_THRESHOLD = Duration.ofSeconds(1);
 
 	private static final Logger logger = LoggerFactory.getLogger(ScheduledRuns.class);
 
@@ -38,12 +38,12 @@ final class ScheduledRuns {
 
 	private final GuardedJob job;
 
-	private final String method;
+	private final String methodName;
 
-	private final String task;
+	private final String lastRunKey;
 
 	/** The name under which the latest overdue trigger is shared. */
-	private final String overdueTask;
+	private final String overdueTriggerKey;
 
 	private final boolean skipIfMissed;
 
@@ -51,44 +51,44 @@ final class ScheduledRuns {
 
 	private final Clock clock;
 
-	private final Instant created;
+	private final Instant createdAt;
 
 	/** Shared triggers up to this time need no attention. */
-	private Instant seen = Instant.MIN;
+	private Instant overdueHandledUntil = Instant.MIN;
 
-	private @Nullable Occurrence pending;
+	private @Nullable Occurrence pendingOccurrence;
 
 	/** The number of triggers that the pending one stands for. */
-	private long missed;
+	private long missedTriggers;
 
 	/** Whether this member held the lease at its previous trigger. */
-	private boolean steady;
+	private boolean heldLeaseAtLastTrigger;
 
 	/** The latest run that was known after the previous trigger. */
-	private @Nullable Instant known;
+	private @Nullable Instant lastKnownRun;
 
-	private int running;
+	private int activeRuns;
 
 	private boolean lateRunSubmitted;
 
 	private boolean lateRunActive;
 
-	ScheduledRuns(GuardedJob job, String method, boolean skipIfMissed, List<Task> schedules, Clock clock) {
+	ScheduledRuns(GuardedJob job, String methodName, boolean skipIfMissed, List<Task> schedules, Clock clock) {
 		this.job = job;
-		this.method = method;
-		this.task = job.name() + "/" + method;
-		this.overdueTask = this.task + "/overdue";
+		this.methodName = methodName;
+		this.lastRunKey = job.name() + "/" + methodName;
+		this.overdueTriggerKey = this.lastRunKey + "/overdue";
 		this.skipIfMissed = skipIfMissed;
 		this.schedules = schedules;
 		this.clock = clock;
-		this.created = clock.instant();
+		this.createdAt = clock.instant();
 	}
 
 	/**
 	 * Handles a trigger.
 	 * @return ends the run; {@code null} if the method must not run
 	 */
-	@Nullable Runnable begin() {
+	@Nullable Runnable tryBeginRun() {
 		Occurrence occurrence = Occurrence.of(this.schedules, this.clock);
 		this.lock.lock();
 		try {
@@ -96,38 +96,38 @@ final class ScheduledRuns {
 				this.lateRunEnded.awaitUninterruptibly();
 			}
 			this.lateRunSubmitted = false;
-			this.seen = this.created;
-			Call call = this.job.tryEnter(this.method);
+			this.overdueHandledUntil = this.createdAt;
+			Call call = this.job.tryBeginCall(this.methodName);
 			Instant last = lastRun();
-			dropIfCovered(last);
+			clearPendingIfAlreadyRun(last);
 			if (call == null) {
-				defer(occurrence);
+				deferOccurrence(occurrence);
 				return null;
 			}
-			boolean takesOver = !this.steady || !Objects.equals(last, this.known);
-			this.steady = true;
-			this.known = last;
+			boolean takesOver = !this.heldLeaseAtLastTrigger || !Objects.equals(last, this.lastKnownRun);
+			this.heldLeaseAtLastTrigger = true;
+			this.lastKnownRun = last;
 			if (takesOver && occurrence.isCoveredBy(last)) {
-				logger.info("{} of job '{}' does not run, because it already ran at {}", this.method, this.job.name(),
-						last);
+				logger.info("{} of job '{}' does not run, because it already ran at {}", this.methodName,
+						this.job.name(), last);
 				call.close();
 				return null;
 			}
-			skip(hasFixedDelay() ? 0 : this.missed);
-			return start(call, occurrence.time(), Outcome.STARTED);
+			clearPendingAndReportSkipped(hasFixedDelay() ? 0 : this.missedTriggers);
+			return startRun(call, occurrence.time(), Outcome.STARTED);
 		}
 		finally {
 			this.lock.unlock();
 		}
 	}
 
-	private void defer(Occurrence occurrence) {
-		if (this.pending == null && this.job.lease().isVacant()) {
-			logger.info("{} cannot run now, because job '{}' has no owner", this.method, this.job.name());
+	private void deferOccurrence(Occurrence occurrence) {
+		if (this.pendingOccurrence == null && this.job.lease().isVacant()) {
+			logger.info("{} cannot run now, because job '{}' has no owner", this.methodName, this.job.name());
 		}
-		this.steady = false;
-		this.pending = occurrence;
-		this.missed = hasFixedDelay() ? 1 : this.missed + 1;
+		this.heldLeaseAtLastTrigger = false;
+		this.pendingOccurrence = occurrence;
+		this.missedTriggers = hasFixedDelay() ? 1 : this.missedTriggers + 1;
 	}
 
 	/** Such a schedule has no fixed times, so a later run makes up for all triggers. */
@@ -137,22 +137,24 @@ final class ScheduledRuns {
 
 	/**
 	 * Checks the pending trigger.
-	 * @return whether the caller must submit a late run, which calls {@link #beginLate()}
+	 * @return whether the caller must submit a late run, which calls
+	 * {@link #tryBeginLateRun()}
 	 */
-	boolean poll() {
+	boolean tryClaimLateRun() {
 		this.lock.lock();
 		try {
-			adoptOverdue();
-			if (this.pending == null) {
+			adoptOverdueTrigger();
+			if (this.pendingOccurrence == null) {
 				return false;
 			}
-			dropIfCovered(lastRun());
-			shareOverdue();
-			if (this.pending == null || this.lateRunSubmitted || this.running > 0 || !this.job.isAvailable()) {
+			clearPendingIfAlreadyRun(lastRun());
+			publishOverdueTrigger();
+			if (this.pendingOccurrence == null || this.lateRunSubmitted || this.activeRuns > 0
+					|| !this.job.canStartCall()) {
 				return false;
 			}
 			if (this.skipIfMissed) {
-				skip(this.missed);
+				clearPendingAndReportSkipped(this.missedTriggers);
 				return false;
 			}
 			this.lateRunSubmitted = true;
@@ -164,25 +166,26 @@ final class ScheduledRuns {
 	}
 
 	/** Takes on a trigger that fired on other members before this one started. */
-	private void adoptOverdue() {
-		Instant due = (this.seen.isBefore(this.created) && isCron()) ? overdue() : Instant.MIN;
-		if (due.isAfter(this.seen) && due.isBefore(this.created)) {
-			this.seen = due;
-			this.pending = new Occurrence(due, due);
-			this.missed = 1;
+	private void adoptOverdueTrigger() {
+		Instant due = (this.overdueHandledUntil.isBefore(this.createdAt) && isCron()) ? latestOverdueTrigger()
+				: Instant.MIN;
+		if (due.isAfter(this.overdueHandledUntil) && due.isBefore(this.createdAt)) {
+			this.overdueHandledUntil = due;
+			this.pendingOccurrence = new Occurrence(due, due);
+			this.missedTriggers = 1;
 		}
 	}
 
-	private void shareOverdue() {
-		Occurrence due = this.pending;
-		if (due != null && isCron() && due.time().plus(OVERDUE).isBefore(this.clock.instant())
-				&& due.time().isAfter(overdue())) {
-			this.job.lease().recordRun(this.overdueTask, due.time());
+	private void publishOverdueTrigger() {
+		Occurrence due = this.pendingOccurrence;
+		if (due != null && isCron() && due.time().plus(OVERDUE_THRESHOLD).isBefore(this.clock.instant())
+				&& due.time().isAfter(latestOverdueTrigger())) {
+			this.job.lease().recordRun(this.overdueTriggerKey, due.time());
 		}
 	}
 
-	private Instant overdue() {
-		return this.job.lease().lastRun(this.overdueTask).orElse(Instant.MIN);
+	private Instant latestOverdueTrigger() {
+		return this.job.lease().lastRun(this.overdueTriggerKey).orElse(Instant.MIN);
 	}
 
 	private boolean isCron() {
@@ -193,48 +196,49 @@ final class ScheduledRuns {
 	 * Handles a late run, whose reason may have disappeared since it was submitted.
 	 * @return ends the run; {@code null} if the method must not run
 	 */
-	@Nullable Runnable beginLate() {
+	@Nullable Runnable tryBeginLateRun() {
 		this.lock.lock();
 		try {
 			this.lateRunSubmitted = false;
-			Call call = (this.pending != null && this.running == 0) ? this.job.tryEnter(this.method) : null;
+			Call call = (this.pendingOccurrence != null && this.activeRuns == 0)
+					? this.job.tryBeginCall(this.methodName) : null;
 			if (call == null) {
 				return null;
 			}
-			dropIfCovered(lastRun());
-			Occurrence due = this.pending;
+			clearPendingIfAlreadyRun(lastRun());
+			Occurrence due = this.pendingOccurrence;
 			if (due == null) {
 				call.close();
 				return null;
 			}
-			logger.info("{} of job '{}' runs late; it was due at {}", this.method, this.job.name(), due.time());
-			skip(this.missed - 1);
-			return start(call, isCron() ? due.time() : this.clock.instant(), Outcome.LATE);
+			logger.info("{} of job '{}' runs late; it was due at {}", this.methodName, this.job.name(), due.time());
+			clearPendingAndReportSkipped(this.missedTriggers - 1);
+			return startRun(call, isCron() ? due.time() : this.clock.instant(), Outcome.LATE);
 		}
 		finally {
 			this.lock.unlock();
 		}
 	}
 
-	private Runnable start(Call call, Instant time, Outcome outcome) {
+	private Runnable startRun(Call call, Instant time, Outcome outcome) {
 		try {
-			this.job.lease().recordRun(this.task, time);
+			this.job.lease().recordRun(this.lastRunKey, time);
 		}
 		catch (RuntimeException ex) {
-			logger.warn("Could not record the run of {} of job '{}'; the next owner may repeat it", this.method,
+			logger.warn("Could not record the run of {} of job '{}'; the next owner may repeat it", this.methodName,
 					this.job.name(), ex);
 		}
-		this.known = lastRun();
-		this.job.add(outcome, 1);
-		this.running++;
+		this.lastKnownRun = lastRun();
+		this.job.recordRuns(outcome, 1);
+		this.activeRuns++;
 		this.lateRunActive = outcome == Outcome.LATE;
-		return () -> end(call);
+		return () -> endRun(call);
 	}
 
-	private void end(Call call) {
+	private void endRun(Call call) {
 		this.lock.lock();
 		try {
-			this.running--;
+			this.activeRuns--;
 			this.lateRunActive = false;
 			this.lateRunEnded.signalAll();
 			call.close();
@@ -244,25 +248,25 @@ final class ScheduledRuns {
 		}
 	}
 
-	private void dropIfCovered(@Nullable Instant last) {
-		if (this.pending != null && this.pending.isCoveredBy(last)) {
-			skip(0);
+	private void clearPendingIfAlreadyRun(@Nullable Instant last) {
+		if (this.pendingOccurrence != null && this.pendingOccurrence.isCoveredBy(last)) {
+			clearPendingAndReportSkipped(0);
 		}
 	}
 
 	/** Clears the pending trigger, and reports the runs that no member has started. */
-	private void skip(long runs) {
+	private void clearPendingAndReportSkipped(long runs) {
 		if (runs > 0) {
-			this.job.add(Outcome.SKIPPED, runs);
+			this.job.recordRuns(Outcome.SKIPPED, runs);
 			logger.warn("Skipped {} scheduled run(s) of {}, because no member could run job '{}' at the time", runs,
-					this.method, this.job.name());
+					this.methodName, this.job.name());
 		}
-		this.pending = null;
-		this.missed = 0;
+		this.pendingOccurrence = null;
+		this.missedTriggers = 0;
 	}
 
 	private @Nullable Instant lastRun() {
-		return this.job.lease().lastRun(this.task).orElse(null);
+		return this.job.lease().lastRun(this.lastRunKey).orElse(null);
 	}
 
 }

@@ -35,80 +35,81 @@ import org.springframework.scheduling.support.ScheduledMethodRunnable;
  */
 final class TriggerInterceptor implements MethodInterceptor {
 
-	private static final String ATTRIBUTE = TriggerInterceptor.class.getName();
+	private static final String TRIGGER_ATTRIBUTE = TriggerInterceptor.class.getName();
 
 	/** The method whose late run the current thread is about to call. */
-	private static final ThreadLocal<@Nullable Triggered> LATE = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable TrackedMethod> CURRENT_LATE_RUN = new ThreadLocal<>();
 
 	/** By name, because scheduled methods have no parameters. */
-	private final Map<String, Triggered> methods = new ConcurrentHashMap<>();
+	private final Map<String, TrackedMethod> trackedMethods = new ConcurrentHashMap<>();
 
-	private final Supplier<List<Task>> tasks;
+	private final Supplier<List<Task>> scheduledTasks;
 
-	private final BiFunction<Method, List<Task>, ScheduledRuns> factory;
+	private final BiFunction<Method, List<Task>, ScheduledRuns> scheduledRunsFactory;
 
-	TriggerInterceptor(Supplier<List<Task>> tasks, BiFunction<Method, List<Task>, ScheduledRuns> factory) {
-		this.tasks = tasks;
-		this.factory = factory;
+	TriggerInterceptor(Supplier<List<Task>> scheduledTasks,
+			BiFunction<Method, List<Task>, ScheduledRuns> scheduledRunsFactory) {
+		this.scheduledTasks = scheduledTasks;
+		this.scheduledRunsFactory = scheduledRunsFactory;
 	}
 
 	/** Returns the trigger of a call, or {@code null} for a direct call. */
-	static @Nullable Trigger trigger(MethodInvocation invocation) {
-		return (Trigger) ((ProxyMethodInvocation) invocation).getUserAttribute(ATTRIBUTE);
+	static @Nullable Trigger triggerOf(MethodInvocation invocation) {
+		return (Trigger) ((ProxyMethodInvocation) invocation).getUserAttribute(TRIGGER_ATTRIBUTE);
 	}
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		ProxyMethodInvocation call = (ProxyMethodInvocation) invocation;
-		Triggered triggered = find(call.getProxy(), call.getMethod());
+		TrackedMethod triggered = findTrackedMethod(call.getProxy(), call.getMethod());
 		if (triggered != null) {
 			boolean started = triggered.claimExecution();
-			if (triggered.equals(LATE.get())) {
-				LATE.remove();
-				call.setUserAttribute(ATTRIBUTE, (Trigger) triggered.runs()::beginLate);
+			if (triggered.equals(CURRENT_LATE_RUN.get())) {
+				CURRENT_LATE_RUN.remove();
+				call.setUserAttribute(TRIGGER_ATTRIBUTE, (Trigger) triggered.runs()::tryBeginLateRun);
 			}
 			else if (started) {
-				call.setUserAttribute(ATTRIBUTE, (Trigger) triggered.runs()::begin);
+				call.setUserAttribute(TRIGGER_ATTRIBUTE, (Trigger) triggered.runs()::tryBeginRun);
 			}
 		}
 		return invocation.proceed();
 	}
 
 	/** Tracks the runs of a method, which can run late from now on. */
-	void track(Object proxy, Method method) {
-		this.methods.computeIfAbsent(method.getName(), (name) -> triggered(proxy, method));
+	void trackMethod(Object proxy, Method method) {
+		this.trackedMethods.computeIfAbsent(method.getName(), (name) -> createTrackedMethod(proxy, method));
 	}
 
 	/** A bean that is created after startup is tracked from its first execution on. */
-	private @Nullable Triggered find(Object proxy, Method method) {
-		if (!this.methods.containsKey(method.getName()) && schedules(proxy, method).stream()
+	private @Nullable TrackedMethod findTrackedMethod(Object proxy, Method method) {
+		if (!this.trackedMethods.containsKey(method.getName()) && findScheduledTasks(proxy, method).stream()
 			.anyMatch((task) -> task.getLastExecutionOutcome().status() == Status.STARTED)) {
-			track(proxy, method);
+			trackMethod(proxy, method);
 		}
-		return this.methods.get(method.getName());
+		return this.trackedMethods.get(method.getName());
 	}
 
 	/** A task reveals its method only through its description. */
-	private List<Task> schedules(Object proxy, Method method) {
+	private List<Task> findScheduledTasks(Object proxy, Method method) {
 		String description = KotlinDetector.isSuspendingFunction(method)
 				? proxy.getClass().getName() + "." + method.getName()
 				: new ScheduledMethodRunnable(proxy, method).toString();
-		return this.tasks.get().stream().filter((task) -> description.equals(task.toString())).toList();
+		return this.scheduledTasks.get().stream().filter((task) -> description.equals(task.toString())).toList();
 	}
 
-	private Triggered triggered(Object proxy, Method method) {
-		List<Task> schedules = schedules(proxy, method);
+	private TrackedMethod createTrackedMethod(Object proxy, Method method) {
+		List<Task> schedules = findScheduledTasks(proxy, method);
 		String qualifier = (!schedules.isEmpty()
 				&& schedules.get(0).getRunnable() instanceof SchedulingAwareRunnable runnable) ? runnable.getQualifier()
 						: null;
-		return new Triggered(proxy, method, qualifier, schedules, this.factory.apply(method, schedules),
-				new ConcurrentHashMap<>());
+		return new TrackedMethod(proxy, method, qualifier, schedules,
+				this.scheduledRunsFactory.apply(method, schedules), new ConcurrentHashMap<>());
 	}
 
 	void submitLateRuns(ScheduledTaskRegistrar registrar) {
 		TaskScheduler scheduler = registrar.getScheduler();
-		for (Triggered triggered : this.methods.values()) {
-			if (scheduler != null && triggered.runs().poll()) {
+		for (TrackedMethod triggered : this.trackedMethods.values()) {
+			if (scheduler != null && triggered.runs().tryClaimLateRun()) {
 				scheduler.schedule(new LateRun(triggered, registrar), scheduler.getClock().instant());
 			}
 		}
@@ -121,12 +122,12 @@ final class TriggerInterceptor implements MethodInterceptor {
 		 * Starts the run, if it is due on this member.
 		 * @return ends the run; {@code null} if the method must not run
 		 */
-		@Nullable Runnable begin();
+		@Nullable Runnable tryBeginRun();
 
 	}
 
-	private record Triggered(Object proxy, Method method, @Nullable String qualifier, List<Task> schedules,
-			ScheduledRuns runs, Map<Task, Instant> claimed) {
+	private record TrackedMethod(Object proxy, Method method, @Nullable String schedulerQualifier, List<Task> schedules,
+			ScheduledRuns runs, Map<Task, Instant> claimedExecutionTimes) {
 
 		/**
 		 * Returns {@code true} once for each execution that the scheduler has started.
@@ -136,7 +137,7 @@ final class TriggerInterceptor implements MethodInterceptor {
 				TaskExecutionOutcome outcome = task.getLastExecutionOutcome();
 				Instant start = outcome.executionTime();
 				if (outcome.status() == Status.STARTED && start != null
-						&& !start.equals(this.claimed.put(task, start))) {
+						&& !start.equals(this.claimedExecutionTimes.put(task, start))) {
 					return true;
 				}
 			}
@@ -148,27 +149,27 @@ final class TriggerInterceptor implements MethodInterceptor {
 	/** Has the scheduler, the advice and the observation of a regular run. */
 	private static final class LateRun extends ScheduledMethodRunnable {
 
-		private final Triggered triggered;
+		private final TrackedMethod trackedMethod;
 
-		LateRun(Triggered triggered, ScheduledTaskRegistrar registrar) {
-			super(triggered.proxy(), triggered.method(), triggered.qualifier(),
+		LateRun(TrackedMethod trackedMethod, ScheduledTaskRegistrar registrar) {
+			super(trackedMethod.proxy(), trackedMethod.method(), trackedMethod.schedulerQualifier(),
 					() -> Objects.requireNonNullElse(registrar.getObservationRegistry(), ObservationRegistry.NOOP));
-			this.triggered = triggered;
+			this.trackedMethod = trackedMethod;
 		}
 
 		@Override
 		public void run() {
-			LATE.set(this.triggered);
+			CURRENT_LATE_RUN.set(this.trackedMethod);
 			try {
 				if (KotlinDetector.isSuspendingFunction(getMethod())) {
-					this.triggered.schedules().get(0).getRunnable().run();
+					this.trackedMethod.schedules().get(0).getRunnable().run();
 				}
 				else {
 					super.run();
 				}
 			}
 			finally {
-				LATE.remove();
+				CURRENT_LATE_RUN.remove();
 			}
 		}
 

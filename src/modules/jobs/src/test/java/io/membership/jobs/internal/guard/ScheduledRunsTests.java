@@ -50,8 +50,8 @@ class ScheduledRunsTests {
 		assertThat(member.catchUp("10:00:02")).isTrue();
 		assertThat(member.catchUp("10:00:03")).isFalse();
 		assertThat(member.trigger("11:00:00")).isTrue();
-		assertThat(member.job.count(Outcome.LATE)).isOne();
-		assertThat(member.job.count(Outcome.SKIPPED)).isZero();
+		assertThat(member.job.runCount(Outcome.LATE)).isOne();
+		assertThat(member.job.runCount(Outcome.SKIPPED)).isZero();
 		assertThat(member.lease.permits).hasValue(0);
 		assertThat(output).contains("job 'billing' has no owner").contains("work.run of job 'billing' runs late");
 	}
@@ -79,8 +79,8 @@ class ScheduledRunsTests {
 		replacement.lease.held = true;
 		assertThat(replacement.catchUp("10:05:02")).isEqualTo(!skip);
 		assertThat(replacement.catchUp("10:05:03")).isFalse();
-		assertThat(replacement.job.count(Outcome.LATE)).isEqualTo(late);
-		assertThat(replacement.job.count(Outcome.SKIPPED)).isEqualTo(skipped);
+		assertThat(replacement.job.runCount(Outcome.LATE)).isEqualTo(late);
+		assertThat(replacement.job.runCount(Outcome.SKIPPED)).isEqualTo(skipped);
 		assertThat(replacement.trigger("11:00:00")).isTrue();
 	}
 
@@ -96,7 +96,7 @@ class ScheduledRunsTests {
 		Member replacement = new Member(ON_THE_HOUR, false, time("10:05:00"));
 		replacement.lease.held = true;
 		assertThat(replacement.catchUp("10:05:02")).isFalse();
-		assertThat(replacement.job.count(Outcome.SKIPPED)).isZero();
+		assertThat(replacement.job.runCount(Outcome.SKIPPED)).isZero();
 	}
 
 	@Test
@@ -146,7 +146,7 @@ class ScheduledRunsTests {
 		assertThat(member.catchUp("19:59:59")).isTrue();
 		assertThat(member.catchUp("19:59:59")).isFalse();
 		assertThat(member.trigger("20:00:00")).isTrue();
-		assertThat(member.job.count(Outcome.SKIPPED)).isEqualTo(9);
+		assertThat(member.job.runCount(Outcome.SKIPPED)).isEqualTo(9);
 		assertThat(output).contains("Skipped 9 scheduled run(s) of work.run");
 	}
 
@@ -156,7 +156,7 @@ class ScheduledRunsTests {
 		member.trigger("10:00:00");
 		member.lease.held = true;
 		assertThat(member.catchUp("10:00:05")).isFalse();
-		assertThat(member.job.count(Outcome.SKIPPED)).isOne();
+		assertThat(member.job.runCount(Outcome.SKIPPED)).isOne();
 		assertThat(member.trigger("11:00:00")).isTrue();
 	}
 
@@ -165,7 +165,7 @@ class ScheduledRunsTests {
 		Member member = new Member(ON_THE_HOUR, false);
 		member.trigger("10:00:00");
 		member.lease.held = true;
-		Runnable end = Objects.requireNonNull(member.runs.beginLate());
+		Runnable end = Objects.requireNonNull(member.runs.tryBeginLateRun());
 		AtomicBoolean ran = new AtomicBoolean();
 		Thread scheduler = new Thread(() -> ran.set(member.trigger("11:00:00")));
 		scheduler.start();
@@ -210,12 +210,12 @@ class ScheduledRunsTests {
 
 		boolean trigger(String time) {
 			this.now = time(time);
-			return finish(this.runs.begin());
+			return finish(this.runs.tryBeginRun());
 		}
 
 		boolean catchUp(String time) {
 			this.now = time(time);
-			return this.runs.poll() && finish(this.runs.beginLate());
+			return this.runs.tryClaimLateRun() && finish(this.runs.tryBeginLateRun());
 		}
 
 		private boolean finish(@Nullable Runnable end) {

@@ -62,13 +62,13 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 		try {
 			Consistency wanted = (consistency != null) ? Consistency.valueOf(consistency.toUpperCase(Locale.ROOT))
 					: Consistency.STALE;
-			return new WebEndpointResponse<>(describe(this.connection.read(wanted)));
+			return new WebEndpointResponse<>(describeTable(this.connection.read(wanted)));
 		}
 		catch (IllegalArgumentException ex) {
-			return refused("Unknown consistency.", "consistent", "leased", "stale");
+			return badRequest("Unknown consistency.", "consistent", "leased", "stale");
 		}
 		catch (IOException ex) {
-			return unavailable("No voter can answer: " + ex.getMessage());
+			return serviceUnavailable("No voter can answer: " + ex.getMessage());
 		}
 	}
 
@@ -85,40 +85,43 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 		try {
 			switch (operation) {
 				case "yield" -> this.candidacies.yield(name);
-				case "transfer" -> voter().transferLead(name);
+				case "transfer" -> requireVoter().transferLead(name);
 				default -> {
-					return refused("Unknown operation.", "yield", "transfer");
+					return badRequest("Unknown operation.", "yield", "transfer");
 				}
 			}
 			return leadership(null);
 		}
 		catch (IllegalArgumentException ex) {
-			return refused(String.valueOf(ex.getMessage()));
+			return badRequest(String.valueOf(ex.getMessage()));
 		}
 		catch (IOException ex) {
-			return unavailable("The voters did not confirm the operation: " + ex.getMessage());
+			return serviceUnavailable("The voters did not confirm the operation: " + ex.getMessage());
 		}
 	}
 
-	private VoterRunner voter() {
+	private VoterRunner requireVoter() {
 		return this.voter.orElseThrow(() -> new IllegalArgumentException("This member is not a voter."));
 	}
 
-	private static WebEndpointResponse<OperationResponseBody> refused(String error, String... known) {
+	private static WebEndpointResponse<OperationResponseBody> badRequest(String error, String... known) {
 		return new WebEndpointResponse<>(new ErrorDescriptor(error, List.of(known)),
 				WebEndpointResponse.STATUS_BAD_REQUEST);
 	}
 
-	private static WebEndpointResponse<OperationResponseBody> unavailable(String error) {
+	private static WebEndpointResponse<OperationResponseBody> serviceUnavailable(String error) {
 		return new WebEndpointResponse<>(new ErrorDescriptor(error, List.of()),
 				WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE);
 	}
 
-	private Description describe(LockTable table) {
+	private Description describeTable(LockTable table) {
 		Map<Long, Session> sessions = table.sessions()
 			.stream()
 			.collect(Collectors.toMap(Session::id, Function.identity()));
-		List<Held> roles = table.locks().stream().map((lock) -> Held.of(lock, sessions.get(lock.session()))).toList();
+		List<HeldRole> roles = table.locks()
+			.stream()
+			.map((lock) -> HeldRole.of(lock, sessions.get(lock.session())))
+			.toList();
 		List<String> members = table.sessions().stream().map(Session::member).sorted().toList();
 		return new Description(this.voter.map(VoterState::of).orElse(null), members, roles);
 	}
@@ -131,7 +134,7 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 	 * @param roles the roles that are not free
 	 */
 	public record Description(@Nullable VoterState voter, List<String> sessions,
-			List<Held> roles) implements OperationResponseBody {
+			List<HeldRole> roles) implements OperationResponseBody {
 
 	}
 
@@ -152,7 +155,7 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 		static VoterState of(VoterRunner runner) {
 			ConsensusVoter.Status status = runner.status();
 			return new VoterState(runner.id(), runner.problem(), status.leading(), status.leader(), status.term(),
-					status.applied(), status.voters());
+					status.lastAppliedIndex(), status.voters());
 		}
 
 	}
@@ -164,10 +167,10 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 	 * @param member name of the member that holds it; {@code null} during the lock delay
 	 * @param token fencing token of the latest holder
 	 */
-	public record Held(String name, @Nullable String member, long token) {
+	public record HeldRole(String name, @Nullable String member, long token) {
 
-		static Held of(Lock lock, @Nullable Session session) {
-			return new Held(lock.name(), (session != null) ? session.member() : null, lock.token());
+		static HeldRole of(Lock lock, @Nullable Session session) {
+			return new HeldRole(lock.name(), (session != null) ? session.member() : null, lock.token());
 		}
 
 	}

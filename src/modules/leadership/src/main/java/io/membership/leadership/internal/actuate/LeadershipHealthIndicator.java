@@ -35,7 +35,7 @@ public final class LeadershipHealthIndicator extends AbstractHealthIndicator imp
 	@Override
 	protected void doHealthCheck(Health.Builder builder) {
 		TreeMap<String, Boolean> roles = new TreeMap<>();
-		this.candidacies.roles().forEach((role, token) -> roles.put(role, token.isPresent()));
+		this.candidacies.tokensByRole().forEach((role, token) -> roles.put(role, token.isPresent()));
 		builder.up().withDetail("roles", roles);
 		String problem = this.monitor.problem();
 		if (this.monitor.isStandalone()) {

@@ -8,30 +8,31 @@ import io.micrometer.core.instrument.Meter.Type;
 /** The definitions of the meters that {@link LeadershipMeters} binds. */
 final class LeadershipMeterDefinitions {
 
-	static final MeterDefinition ROLES = define("roles", Type.GAUGE, "Roles that this member leads.");
+	static final MeterDefinition ROLES_HELD = defineMeter("roles", Type.GAUGE, "Roles that this member leads.");
 
-	static final MeterDefinition LOST = define("lost", Type.COUNTER,
+	static final MeterDefinition ROLES_LOST = defineMeter("lost", Type.COUNTER,
 			"Roles that this member has lost because the voters did not renew its lease.");
 
-	static final MeterDefinition RUNNING = define("voter.running", Type.GAUGE,
+	static final MeterDefinition VOTER_RUNNING = defineMeter("voter.running", Type.GAUGE,
 			"1 while the voter of this member is the leading voter or has caught up with it, otherwise 0.");
 
-	static final MeterDefinition LEADING = define("voter.leading", Type.GAUGE,
+	static final MeterDefinition VOTER_LEADING = defineMeter("voter.leading", Type.GAUGE,
 			"1 while the voter of this member leads the voters, otherwise 0.");
 
-	static final MeterDefinition TERM = define("voter.term", Type.GAUGE,
+	static final MeterDefinition VOTER_TERM = defineMeter("voter.term", Type.GAUGE,
 			"Number of the latest election, which rises with each one. Frequent elections indicate a fault.");
 
-	static final MeterDefinition EXPECTED = define("voter.expected", Type.GAUGE,
+	static final MeterDefinition VOTERS_EXPECTED = defineMeter("voter.expected", Type.GAUGE,
 			"Number of voters that the group should have, as the threshold for alerts. Like all voter meters, it exists only on voters.");
 
 	/** The reference documentation is generated from this list. */
-	static final List<MeterDefinition> ALL = List.of(ROLES, LOST, RUNNING, LEADING, TERM, EXPECTED);
+	static final List<MeterDefinition> ALL = List.of(ROLES_HELD, ROLES_LOST, VOTER_RUNNING, VOTER_LEADING, VOTER_TERM,
+			VOTERS_EXPECTED);
 
 	private LeadershipMeterDefinitions() {
 	}
 
-	private static MeterDefinition define(String name, Type type, String description) {
+	private static MeterDefinition defineMeter(String name, Type type, String description) {
 		return new MeterDefinition(LeadershipMeters.PREFIX + name, type, null, description, List.of());
 	}
 

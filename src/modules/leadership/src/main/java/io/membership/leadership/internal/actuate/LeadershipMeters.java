@@ -36,18 +36,21 @@ public final class LeadershipMeters implements MeterBinder, AopInfrastructureBea
 	@Override
 	public void bindTo(MeterRegistry registry) {
 		MeterRegistrar meters = new MeterRegistrar(registry, this.tags);
-		meters.gauge(LeadershipMeterDefinitions.ROLES, Tags.empty(), this.candidacies,
-				(now) -> (double) now.roles().values().stream().filter(OptionalLong::isPresent).count());
-		meters.counter(LeadershipMeterDefinitions.LOST, Tags.empty(), this.candidacies, Candidacies::lost);
+		meters.gauge(LeadershipMeterDefinitions.ROLES_HELD, Tags.empty(), this.candidacies,
+				(now) -> (double) now.tokensByRole().values().stream().filter(OptionalLong::isPresent).count());
+		meters.counter(LeadershipMeterDefinitions.ROLES_LOST, Tags.empty(), this.candidacies,
+				Candidacies::lostRoleCount);
 		this.voter.ifPresent((runner) -> {
-			gauge(meters, runner, LeadershipMeterDefinitions.RUNNING, (status) -> runner.problem().isEmpty() ? 1 : 0);
-			gauge(meters, runner, LeadershipMeterDefinitions.LEADING, (status) -> status.leading() ? 1 : 0);
-			gauge(meters, runner, LeadershipMeterDefinitions.TERM, ConsensusVoter.Status::term);
-			meters.gauge(LeadershipMeterDefinitions.EXPECTED, Tags.empty(), runner, VoterRunner::groupSize);
+			registerVoterGauge(meters, runner, LeadershipMeterDefinitions.VOTER_RUNNING,
+					(status) -> runner.problem().isEmpty() ? 1 : 0);
+			registerVoterGauge(meters, runner, LeadershipMeterDefinitions.VOTER_LEADING,
+					(status) -> status.leading() ? 1 : 0);
+			registerVoterGauge(meters, runner, LeadershipMeterDefinitions.VOTER_TERM, ConsensusVoter.Status::term);
+			meters.gauge(LeadershipMeterDefinitions.VOTERS_EXPECTED, Tags.empty(), runner, VoterRunner::groupSize);
 		});
 	}
 
-	private static void gauge(MeterRegistrar meters, VoterRunner runner, MeterDefinition meter,
+	private static void registerVoterGauge(MeterRegistrar meters, VoterRunner runner, MeterDefinition meter,
 			ToDoubleFunction<ConsensusVoter.Status> value) {
 		meters.gauge(meter, Tags.empty(), runner, (now) -> value.applyAsDouble(now.status()));
 	}

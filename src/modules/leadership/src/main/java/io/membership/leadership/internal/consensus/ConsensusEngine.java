@@ -39,10 +39,11 @@ public interface ConsensusEngine extends AutoCloseable {
 	 * @param bindHost address to bind to
 	 * @param port port to bind to
 	 * @param storage directory of the log
-	 * @param fresh whether to create the log if it is missing. If the voter has run
-	 * before, and its log is gone, the start fails
+	 * @param createLogIfMissing whether to create the log if it is missing. If the voter
+	 * has run before, and its log is gone, the start fails
 	 */
-	record VoterStart(String id, VoterGroup group, String bindHost, int port, Path storage, boolean fresh) {
+	record VoterStart(String id, VoterGroup group, String bindHost, int port, Path storage,
+			boolean createLogIfMissing) {
 	}
 
 }

@@ -60,10 +60,10 @@ public interface ConsensusVoter extends AutoCloseable {
 	 * @param leading whether it leads and accepts commands
 	 * @param leader id of the leader, or {@code null} if it knows none
 	 * @param term the election term
-	 * @param applied index of the latest entry that it has applied
+	 * @param lastAppliedIndex index of the latest entry that it has applied
 	 * @param voters ids of the voters of the group
 	 */
-	record Status(boolean running, boolean leading, @Nullable String leader, long term, long applied,
+	record Status(boolean running, boolean leading, @Nullable String leader, long term, long lastAppliedIndex,
 			List<String> voters) {
 
 		/** The status of a voter that does not run. */

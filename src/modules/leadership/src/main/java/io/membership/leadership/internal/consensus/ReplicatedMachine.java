@@ -12,17 +12,17 @@ import java.io.IOException;
 public interface ReplicatedMachine {
 
 	/** Called when this voter has become the leader and knows the whole log. */
-	void leading();
+	void onBecameLeader();
 
-	void following();
+	void onSteppedDown();
 
 	/**
 	 * Converts a command to a log entry. Called on the leader only.
 	 * @param command the command, which may come from any peer
 	 * @throws IOException if the command is invalid, or this voter is not
-	 * {@link #leading}
+	 * {@link #onBecameLeader}
 	 */
-	byte[] prepare(byte[] command) throws IOException;
+	byte[] toLogEntry(byte[] command) throws IOException;
 
 	/**
 	 * Applies an entry. The result depends on the state and the entry alone.

@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
  * Trusts each certificate that the bundle's authorities have issued, regardless of its
  * host name, because members discover each other by gossip at changing addresses.
  * <p>
- * TLS verifies a certificate only in a handshake, so {@link #recheck()} repeats that for
- * open connections. Thread-safe.
+ * TLS verifies a certificate only in a handshake, so {@link #closeUntrustedConnections()}
+ * repeats that for open connections. Thread-safe.
  */
 final class AnyNameTrustManager extends X509ExtendedTrustManager {
 
@@ -43,7 +43,7 @@ final class AnyNameTrustManager extends X509ExtendedTrustManager {
 	}
 
 	/** Ends the connections of peers whose certificates are no longer trusted. */
-	void recheck() {
+	void closeUntrustedConnections() {
 		Map<SSLEngine, Peer> open;
 		synchronized (this.connections) {
 			this.connections.keySet().removeIf(SSLEngine::isOutboundDone);
@@ -51,7 +51,7 @@ final class AnyNameTrustManager extends X509ExtendedTrustManager {
 		}
 		open.forEach((engine, peer) -> {
 			try {
-				verify(peer);
+				verifyCertificates(peer);
 			}
 			catch (CertificateException | RuntimeException ex) {
 				logger.warn("Closing a connection to or from a voter: the certificate of {} is no longer trusted ({})",
@@ -64,12 +64,12 @@ final class AnyNameTrustManager extends X509ExtendedTrustManager {
 		});
 	}
 
-	private void admit(SSLEngine engine, Peer peer) throws CertificateException {
-		verify(peer);
+	private void verifyAndTrackConnection(SSLEngine engine, Peer peer) throws CertificateException {
+		verifyCertificates(peer);
 		this.connections.put(engine, peer);
 	}
 
-	private void verify(Peer peer) throws CertificateException {
+	private void verifyCertificates(Peer peer) throws CertificateException {
 		X509Certificate[] chain = peer.chain.toArray(X509Certificate[]::new);
 		if (peer.client) {
 			checkClientTrusted(chain, peer.authType);
@@ -110,14 +110,14 @@ final class AnyNameTrustManager extends X509ExtendedTrustManager {
 	@Override
 	public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
 			throws CertificateException {
-		admit(engine, new Peer(List.of(chain), authType, true));
+		verifyAndTrackConnection(engine, new Peer(List.of(chain), authType, true));
 	}
 
 	@Override
 	public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
 			throws CertificateException {
-		FullHandshakes.forClient(engine);
-		admit(engine, new Peer(List.of(chain), authType, false));
+		FullHandshakes.disableClientResumption(engine);
+		verifyAndTrackConnection(engine, new Peer(List.of(chain), authType, false));
 	}
 
 	/**

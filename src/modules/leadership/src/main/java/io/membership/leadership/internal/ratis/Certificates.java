@@ -35,24 +35,24 @@ final class Certificates extends X509ExtendedKeyManager {
 
 	private final AnyNameTrustManager trustManager;
 
-	private final ScheduledExecutorService rechecks = Executors.newSingleThreadScheduledExecutor((task) -> {
+	private final ScheduledExecutorService recheckExecutor = Executors.newSingleThreadScheduledExecutor((task) -> {
 		Thread thread = new Thread(task, "membership-voter-certificates");
 		thread.setDaemon(true);
 		return thread;
 	});
 
-	private final Future<?> recheck;
+	private final Future<?> recheckTask;
 
 	Certificates(SslBundle bundle, Clock clock, Duration recheckInterval) {
 		this.managers = Managers.of(bundle);
-		this.trustManager = new AnyNameTrustManager(() -> this.managers.trust(), clock);
-		this.recheck = this.rechecks.scheduleWithFixedDelay(this.trustManager::recheck, recheckInterval.toNanos(),
-				recheckInterval.toNanos(), TimeUnit.NANOSECONDS);
+		this.trustManager = new AnyNameTrustManager(() -> this.managers.trustManager(), clock);
+		this.recheckTask = this.recheckExecutor.scheduleWithFixedDelay(this.trustManager::closeUntrustedConnections,
+				recheckInterval.toNanos(), recheckInterval.toNanos(), TimeUnit.NANOSECONDS);
 	}
 
 	void close() {
-		this.recheck.cancel(false);
-		this.rechecks.shutdown();
+		this.recheckTask.cancel(false);
+		this.recheckExecutor.shutdown();
 	}
 
 	void reload(SslBundle bundle) {
@@ -71,45 +71,45 @@ final class Certificates extends X509ExtendedKeyManager {
 
 	@Override
 	public String[] getClientAliases(String keyType, Principal[] issuers) {
-		return this.managers.keys().getClientAliases(keyType, issuers);
+		return this.managers.keyManager().getClientAliases(keyType, issuers);
 	}
 
 	@Override
 	public String[] getServerAliases(String keyType, Principal[] issuers) {
-		return this.managers.keys().getServerAliases(keyType, issuers);
+		return this.managers.keyManager().getServerAliases(keyType, issuers);
 	}
 
 	@Override
 	public String chooseClientAlias(String[] keyTypes, Principal[] issuers, Socket socket) {
-		return this.managers.keys().chooseClientAlias(keyTypes, issuers, socket);
+		return this.managers.keyManager().chooseClientAlias(keyTypes, issuers, socket);
 	}
 
 	@Override
 	public String chooseServerAlias(String keyType, Principal[] issuers, Socket socket) {
-		return this.managers.keys().chooseServerAlias(keyType, issuers, socket);
+		return this.managers.keyManager().chooseServerAlias(keyType, issuers, socket);
 	}
 
 	@Override
 	public String chooseEngineClientAlias(String[] keyTypes, Principal[] issuers, SSLEngine engine) {
-		return this.managers.keys().chooseEngineClientAlias(keyTypes, issuers, engine);
+		return this.managers.keyManager().chooseEngineClientAlias(keyTypes, issuers, engine);
 	}
 
 	@Override
 	public String chooseEngineServerAlias(String keyType, Principal[] issuers, SSLEngine engine) {
-		return this.managers.keys().chooseEngineServerAlias(keyType, issuers, engine);
+		return this.managers.keyManager().chooseEngineServerAlias(keyType, issuers, engine);
 	}
 
 	@Override
 	public X509Certificate[] getCertificateChain(String alias) {
-		return this.managers.keys().getCertificateChain(alias);
+		return this.managers.keyManager().getCertificateChain(alias);
 	}
 
 	@Override
 	public PrivateKey getPrivateKey(String alias) {
-		return this.managers.keys().getPrivateKey(alias);
+		return this.managers.keyManager().getPrivateKey(alias);
 	}
 
-	private record Managers(X509ExtendedKeyManager keys, X509TrustManager trust) {
+	private record Managers(X509ExtendedKeyManager keyManager, X509TrustManager trustManager) {
 
 		static Managers of(SslBundle bundle) {
 			if (bundle.getStores() != SslStoreBundle.NONE && bundle.getStores().getTrustStore() == null) {
@@ -117,11 +117,11 @@ final class Certificates extends X509ExtendedKeyManager {
 						"the bundle has no truststore, so any certificate of a public authority would be accepted.",
 						"Add a truststore with the authority of this cluster.");
 			}
-			return new Managers(first(bundle.getManagers().getKeyManagers(), X509ExtendedKeyManager.class),
-					first(bundle.getManagers().getTrustManagers(), X509TrustManager.class));
+			return new Managers(firstOfType(bundle.getManagers().getKeyManagers(), X509ExtendedKeyManager.class),
+					firstOfType(bundle.getManagers().getTrustManagers(), X509TrustManager.class));
 		}
 
-		private static <T> T first(Object[] managers, Class<T> type) {
+		private static <T> T firstOfType(Object[] managers, Class<T> type) {
 			return Arrays.stream(managers)
 				.filter(type::isInstance)
 				.map(type::cast)

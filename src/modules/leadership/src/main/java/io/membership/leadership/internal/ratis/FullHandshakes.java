@@ -26,12 +26,12 @@ final class FullHandshakes extends DelegatingSslContext {
 	/**
 	 * Returns a customizer that makes a server neither cache sessions nor issue tickets.
 	 */
-	static GrpcServices.Customizer forServer(GrpcTlsConfig tls) {
+	static GrpcServices.Customizer serverCustomizer(GrpcTlsConfig tls) {
 		return (server, types) -> server.sslContext(new FullHandshakes(GrpcUtil.buildSslContextForServer(tls)));
 	}
 
 	/** Called during a handshake, since Ratis does not expose the context of a client. */
-	static void forClient(SSLEngine engine) {
+	static void disableClientResumption(SSLEngine engine) {
 		disableCache(engine.getSession().getSessionContext());
 	}
 

@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
 /** Follows the leader: Ratis' client asks the next voter when one does not lead. */
 final class RatisClient implements ConsensusClient {
 
-	private static final int ATTEMPTS = 5;
+	private static final int MAX_ATTEMPTS = 5;
 
-	private static final TimeDuration PAUSE = TimeDuration.valueOf(100, TimeUnit.MILLISECONDS);
+	private static final TimeDuration RETRY_DELAY = TimeDuration.valueOf(100, TimeUnit.MILLISECONDS);
 
 	private static final Logger logger = LoggerFactory.getLogger(RatisClient.class);
 
@@ -36,14 +36,14 @@ final class RatisClient implements ConsensusClient {
 	private final List<RaftPeerId> voters;
 
 	/** The voter that has answered the latest stale read. */
-	private final AtomicInteger preferred = new AtomicInteger();
+	private final AtomicInteger preferredVoterIndex = new AtomicInteger();
 
 	RatisClient(RaftGroup group, RaftProperties properties, Parameters parameters) {
 		this.client = RaftClient.newBuilder()
 			.setRaftGroup(group)
 			.setProperties(properties)
 			.setParameters(parameters)
-			.setRetryPolicy(RetryPolicies.retryUpToMaximumCountWithFixedSleep(ATTEMPTS, PAUSE))
+			.setRetryPolicy(RetryPolicies.retryUpToMaximumCountWithFixedSleep(MAX_ATTEMPTS, RETRY_DELAY))
 			.build();
 		this.voters = group.getPeers().stream().map((peer) -> peer.getId()).toList();
 	}
@@ -52,14 +52,14 @@ final class RatisClient implements ConsensusClient {
 	public byte[] submit(byte[] command) throws IOException {
 		for (int attempt = 1;; attempt++) {
 			try {
-				return content(this.client.io().send(Message.valueOf(ByteString.copyFrom(command))));
+				return contentOrThrow(this.client.io().send(Message.valueOf(ByteString.copyFrom(command))));
 			}
 			catch (LeaderSteppingDownException ex) {
 				// Ratis does not retry this, although a transfer takes only milliseconds
-				if (attempt == ATTEMPTS) {
+				if (attempt == MAX_ATTEMPTS) {
 					throw ex;
 				}
-				LockSupport.parkNanos(PAUSE.toLong(TimeUnit.NANOSECONDS));
+				LockSupport.parkNanos(RETRY_DELAY.toLong(TimeUnit.NANOSECONDS));
 			}
 		}
 	}
@@ -68,20 +68,20 @@ final class RatisClient implements ConsensusClient {
 	public byte[] read(byte[] question, Consistency consistency) throws IOException {
 		Message message = Message.valueOf(ByteString.copyFrom(question));
 		return switch (consistency) {
-			case CONSISTENT -> content(this.client.io().sendReadOnly(message));
-			case LEASED -> content(this.client.io().sendReadOnlyNonLinearizable(message));
+			case CONSISTENT -> contentOrThrow(this.client.io().sendReadOnly(message));
+			case LEASED -> contentOrThrow(this.client.io().sendReadOnlyNonLinearizable(message));
 			case STALE -> readStale(message);
 		};
 	}
 
 	private byte[] readStale(Message message) throws IOException {
 		IOException failure = new IOException("No voters are known");
-		int first = this.preferred.get();
+		int first = this.preferredVoterIndex.get();
 		for (int i = 0; i < this.voters.size(); i++) {
 			int next = (first + i) % this.voters.size();
 			try {
-				byte[] state = content(this.client.io().sendStaleRead(message, 0, this.voters.get(next)));
-				this.preferred.set(next);
+				byte[] state = contentOrThrow(this.client.io().sendStaleRead(message, 0, this.voters.get(next)));
+				this.preferredVoterIndex.set(next);
 				return state;
 			}
 			catch (IOException ex) {
@@ -91,7 +91,7 @@ final class RatisClient implements ConsensusClient {
 		throw failure;
 	}
 
-	private static byte[] content(RaftClientReply reply) throws IOException {
+	private static byte[] contentOrThrow(RaftClientReply reply) throws IOException {
 		if (!reply.isSuccess()) {
 			throw new IOException("The voters refused the request: " + reply.getException(), reply.getException());
 		}

@@ -32,24 +32,24 @@ import org.springframework.boot.ssl.SslBundle;
 public final class RatisEngine implements ConsensusEngine {
 
 	static {
-		keepTheProcess();
+		disableSystemExit();
 	}
 
 	/** How often the certificates of open connections are verified again. */
-	private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
+	private static final Duration CERTIFICATE_RECHECK_INTERVAL = Duration.ofSeconds(10);
 
 	private final RatisSettings settings;
 
 	private final @Nullable Certificates certificates;
 
 	public RatisEngine(RatisSettings settings) {
-		this(settings, Clock.systemUTC(), RECHECK_INTERVAL);
+		this(settings, Clock.systemUTC(), CERTIFICATE_RECHECK_INTERVAL);
 	}
 
 	RatisEngine(RatisSettings settings, Clock clock, Duration recheckInterval) {
 		this.settings = settings;
 		this.certificates = (settings.ssl() != null) ? new Certificates(settings.ssl(), clock, recheckInterval) : null;
-		VoterResolvers.add(settings.addresses());
+		VoterResolvers.addAddressBook(settings.addresses());
 	}
 
 	/**
@@ -57,7 +57,7 @@ public final class RatisEngine implements ConsensusEngine {
 	 * peers are no longer trusted.
 	 * @param bundle the new certificates
 	 */
-	public void reload(SslBundle bundle) {
+	public void reloadCertificates(SslBundle bundle) {
 		if (this.certificates != null) {
 			this.certificates.reload(bundle);
 		}
@@ -67,7 +67,7 @@ public final class RatisEngine implements ConsensusEngine {
 	 * Ratis installs a handler that exits the process when any thread fails, and also
 	 * exits on some server faults. That decision belongs to the application.
 	 */
-	private static void keepTheProcess() {
+	private static void disableSystemExit() {
 		Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
 		ExitUtils.disableSystemExit();
 		ExitUtils.setTerminateOnUncaughtException(false);
@@ -76,9 +76,9 @@ public final class RatisEngine implements ConsensusEngine {
 
 	@Override
 	public ConsensusVoter startVoter(VoterStart start, ReplicatedMachine machine) throws IOException {
-		RaftGroup group = group(start.group());
+		RaftGroup group = toRaftGroup(start.group());
 		boolean exists = hasLog(start.storage().resolve(start.group().id().toString()));
-		if (!exists && !start.fresh()) {
+		if (!exists && !start.createLogIfMissing()) {
 			// Ratis would begin again with an empty log
 			throw new IOException("The log of this voter is missing in " + start.storage());
 		}
@@ -91,14 +91,14 @@ public final class RatisEngine implements ConsensusEngine {
 			.setOption(exists ? StartupOption.RECOVER : StartupOption.FORMAT)
 			.setStateMachine(stateMachine)
 			.setProperties(properties)
-			.setParameters(parameters())
+			.setParameters(tlsParameters())
 			.build();
 		try {
 			server.start();
 		}
 		catch (IOException | RuntimeException ex) {
 			server.close();
-			throw unwrapped(start.id(), ex);
+			throw toStartFailure(start.id(), ex);
 		}
 		return new RatisVoter(server, group.getGroupId(), stateMachine);
 	}
@@ -108,7 +108,7 @@ public final class RatisEngine implements ConsensusEngine {
 	}
 
 	/** Ratis wraps the exception of a port that is in use several times. */
-	private static IOException unwrapped(String id, Exception failure) {
+	private static IOException toStartFailure(String id, Exception failure) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
 			if (cause instanceof BindException bind) {
 				return bind;
@@ -119,27 +119,27 @@ public final class RatisEngine implements ConsensusEngine {
 
 	@Override
 	public ConsensusClient connect(VoterGroup group) {
-		return new RatisClient(group(group), RatisProperties.forClient(this.settings), parameters());
+		return new RatisClient(toRaftGroup(group), RatisProperties.forClient(this.settings), tlsParameters());
 	}
 
-	private Parameters parameters() {
+	private Parameters tlsParameters() {
 		Parameters parameters = new Parameters();
 		Certificates current = this.certificates;
 		if (current != null) {
 			GrpcTlsConfig tls = new GrpcTlsConfig(current, current.trustManager(), true);
 			GrpcConfigKeys.TLS.setConf(parameters, tls);
-			GrpcConfigKeys.Server.setServicesCustomizer(parameters, FullHandshakes.forServer(tls));
+			GrpcConfigKeys.Server.setServicesCustomizer(parameters, FullHandshakes.serverCustomizer(tls));
 		}
 		return parameters;
 	}
 
-	static RaftGroup group(VoterGroup group) {
-		return RaftGroup.valueOf(RaftGroupId.valueOf(group.id()), peers(group.voters()));
+	static RaftGroup toRaftGroup(VoterGroup group) {
+		return RaftGroup.valueOf(RaftGroupId.valueOf(group.id()), toRaftPeers(group.voters()));
 	}
 
-	static List<RaftPeer> peers(List<String> voters) {
+	static List<RaftPeer> toRaftPeers(List<String> voters) {
 		return voters.stream()
-			.map((id) -> RaftPeer.newBuilder().setId(id).setAddress(VoterResolvers.target(id)).build())
+			.map((id) -> RaftPeer.newBuilder().setId(id).setAddress(VoterResolvers.targetUriOf(id)).build())
 			.toList();
 	}
 
@@ -148,7 +148,7 @@ public final class RatisEngine implements ConsensusEngine {
 		if (this.certificates != null) {
 			this.certificates.close();
 		}
-		VoterResolvers.remove(this.settings.addresses());
+		VoterResolvers.removeAddressBook(this.settings.addresses());
 	}
 
 }

@@ -16,26 +16,26 @@ import org.apache.ratis.util.TimeDuration;
 final class RatisProperties {
 
 	/** Entries between two snapshots. Each has about a hundred bytes. */
-	private static final long SNAPSHOT_ENTRIES = 10_000;
+	private static final long ENTRIES_BETWEEN_SNAPSHOTS = 10_000;
 
-	private static final SizeInBytes SEGMENT = SizeInBytes.valueOf("4MB");
+	private static final SizeInBytes LOG_SEGMENT_SIZE = SizeInBytes.valueOf("4MB");
 
-	private static final SizeInBytes BUFFER = SizeInBytes.valueOf("1MB");
+	private static final SizeInBytes APPENDER_BUFFER_SIZE = SizeInBytes.valueOf("1MB");
 
-	private static final SizeInBytes PREALLOCATED = SizeInBytes.valueOf("64KB");
+	private static final SizeInBytes LOG_PREALLOCATED_SIZE = SizeInBytes.valueOf("64KB");
 
 	/**
 	 * Ratis would shut down a voter that was paused for a minute, although it can simply
 	 * continue.
 	 */
-	private static final TimeDuration NEVER = TimeDuration.valueOf(36500, TimeUnit.DAYS);
+	private static final TimeDuration UNLIMITED_DURATION = TimeDuration.valueOf(36500, TimeUnit.DAYS);
 
 	private RatisProperties() {
 	}
 
 	static RaftProperties forClient(RatisSettings settings) {
 		RaftProperties properties = new RaftProperties();
-		RaftClientConfigKeys.Rpc.setRequestTimeout(properties, time(settings.requestTimeout()));
+		RaftClientConfigKeys.Rpc.setRequestTimeout(properties, toTimeDuration(settings.requestTimeout()));
 		settings.customizer().accept(properties);
 		return properties;
 	}
@@ -44,11 +44,11 @@ final class RatisProperties {
 		RaftProperties properties = new RaftProperties();
 		RaftServerConfigKeys.setStorageDir(properties, List.of(storage.toFile()));
 		RaftServerConfigKeys.setRemovedGroupsDir(properties, storage.resolve("removed").toFile());
-		RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
+		RaftServerConfigKeys.setCloseThreshold(properties, UNLIMITED_DURATION);
 		GrpcConfigKeys.Server.setHost(properties, bindHost);
 		GrpcConfigKeys.Server.setPort(properties, port);
-		elections(properties, settings.electionTimeout());
-		log(properties);
+		configureElections(properties, settings.electionTimeout());
+		configureLog(properties);
 		settings.customizer().accept(properties);
 		return properties;
 	}
@@ -58,31 +58,32 @@ final class RatisProperties {
 	 * refuse while they hear from the leader. A starved voter therefore cannot unseat a
 	 * healthy leader.
 	 */
-	private static void elections(RaftProperties properties, Duration timeout) {
+	private static void configureElections(RaftProperties properties, Duration timeout) {
 		RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
-		RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, time(timeout.multipliedBy(2)));
-		RaftServerConfigKeys.Rpc.setTimeoutMin(properties, time(timeout));
-		RaftServerConfigKeys.Rpc.setTimeoutMax(properties, time(timeout.multipliedBy(2)));
-		RaftServerConfigKeys.Rpc.setRequestTimeout(properties, time(timeout));
+		RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties,
+				toTimeDuration(timeout.multipliedBy(2)));
+		RaftServerConfigKeys.Rpc.setTimeoutMin(properties, toTimeDuration(timeout));
+		RaftServerConfigKeys.Rpc.setTimeoutMax(properties, toTimeDuration(timeout.multipliedBy(2)));
+		RaftServerConfigKeys.Rpc.setRequestTimeout(properties, toTimeDuration(timeout));
 		RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
 		RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, true);
-		RaftServerConfigKeys.Read.setTimeout(properties, time(timeout));
+		RaftServerConfigKeys.Read.setTimeout(properties, toTimeDuration(timeout));
 	}
 
-	private static void log(RaftProperties properties) {
-		RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SEGMENT);
-		RaftServerConfigKeys.Log.setPreallocatedSize(properties, PREALLOCATED);
-		RaftServerConfigKeys.Log.setWriteBufferSize(properties, SEGMENT);
-		RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, BUFFER);
+	private static void configureLog(RaftProperties properties) {
+		RaftServerConfigKeys.Log.setSegmentSizeMax(properties, LOG_SEGMENT_SIZE);
+		RaftServerConfigKeys.Log.setPreallocatedSize(properties, LOG_PREALLOCATED_SIZE);
+		RaftServerConfigKeys.Log.setWriteBufferSize(properties, LOG_SEGMENT_SIZE);
+		RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, APPENDER_BUFFER_SIZE);
 		// by default, the leader backs off for longer than a returning voter waits for it
 		RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,10, 200ms,1000000000");
 		RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
 		RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
-		RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, SNAPSHOT_ENTRIES);
+		RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, ENTRIES_BETWEEN_SNAPSHOTS);
 		RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, 2);
 	}
 
-	static TimeDuration time(Duration duration) {
+	static TimeDuration toTimeDuration(Duration duration) {
 		return TimeDuration.valueOf(duration.toMillis(), TimeUnit.MILLISECONDS);
 	}
 

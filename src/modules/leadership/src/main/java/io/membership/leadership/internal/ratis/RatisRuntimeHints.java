@@ -16,21 +16,22 @@ import org.springframework.aot.hint.TypeReference;
  */
 public final class RatisRuntimeHints implements RuntimeHintsRegistrar {
 
-	private static final String ROOT = "org.apache.ratis.";
+	private static final String RATIS_PACKAGE = "org.apache.ratis.";
 
-	private static final String EPOLL = "thirdparty.io.netty.channel.epoll.";
+	private static final String EPOLL_PACKAGE = "thirdparty.io.netty.channel.epoll.";
 
 	/** Created by reflection. */
-	private static final List<String> CREATED = List.of("grpc.GrpcFactory", "client.DisabledDataStreamClientFactory",
-			"server.DisabledDataStreamServerFactory", "statemachine.impl.TransactionContextImpl",
-			"metrics.impl.MetricRegistriesImpl", EPOLL + "EpollEventLoopGroup", EPOLL + "EpollServerSocketChannel",
-			EPOLL + "EpollSocketChannel");
+	private static final List<String> INSTANTIATED_TYPES = List.of("grpc.GrpcFactory",
+			"client.DisabledDataStreamClientFactory", "server.DisabledDataStreamServerFactory",
+			"statemachine.impl.TransactionContextImpl", "metrics.impl.MetricRegistriesImpl",
+			EPOLL_PACKAGE + "EpollEventLoopGroup", EPOLL_PACKAGE + "EpollServerSocketChannel",
+			EPOLL_PACKAGE + "EpollSocketChannel");
 
 	/** Their static methods are called by reflection. */
-	private static final List<String> CALLED = List.of("server.impl.ServerImplUtils", EPOLL + "Epoll");
+	private static final List<String> INVOKED_TYPES = List.of("server.impl.ServerImplUtils", EPOLL_PACKAGE + "Epoll");
 
 	/** An answer names the class of its exception. */
-	private static final List<String> EXCEPTIONS = List.of("AlreadyClosedException", "AlreadyExistsException",
+	private static final List<String> EXCEPTION_TYPES = List.of("AlreadyClosedException", "AlreadyExistsException",
 			"GroupMismatchException", "LeaderNotReadyException", "LeaderSteppingDownException", "NotLeaderException",
 			"RaftException", "ReadException", "ReadIndexException", "ReconfigurationInProgressException",
 			"ReconfigurationTimeoutException", "ResourceUnavailableException", "ServerNotReadyException",
@@ -39,13 +40,15 @@ public final class RatisRuntimeHints implements RuntimeHintsRegistrar {
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classes) {
-		for (String type : CREATED) {
-			hints.reflection().registerType(TypeReference.of(ROOT + type), MemberCategory.INVOKE_DECLARED_CONSTRUCTORS);
+		for (String type : INSTANTIATED_TYPES) {
+			hints.reflection()
+				.registerType(TypeReference.of(RATIS_PACKAGE + type), MemberCategory.INVOKE_DECLARED_CONSTRUCTORS);
 		}
-		for (String type : CALLED) {
-			hints.reflection().registerType(TypeReference.of(ROOT + type), MemberCategory.INVOKE_PUBLIC_METHODS);
+		for (String type : INVOKED_TYPES) {
+			hints.reflection()
+				.registerType(TypeReference.of(RATIS_PACKAGE + type), MemberCategory.INVOKE_PUBLIC_METHODS);
 		}
-		for (String type : EXCEPTIONS) {
+		for (String type : EXCEPTION_TYPES) {
 			hints.reflection()
 				.registerType(TypeReference.of(RaftException.class.getPackageName() + "." + type),
 						MemberCategory.INVOKE_DECLARED_CONSTRUCTORS);

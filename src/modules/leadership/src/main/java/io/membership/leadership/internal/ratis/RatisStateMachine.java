@@ -58,7 +58,7 @@ final class RatisStateMachine extends BaseStateMachine {
 			requireNoSnapshot(raftStorage.getStorageDir().getStateMachineDir().toPath());
 		}
 		// Ratis installs the leader's snapshot only in a machine that it can pause
-		getLifeCycle().startAndTransition(() -> load(snapshot), IOException.class);
+		getLifeCycle().startAndTransition(() -> loadSnapshot(snapshot), IOException.class);
 	}
 
 	/** Ratis ignores all snapshots if it cannot read a checksum file. */
@@ -73,7 +73,7 @@ final class RatisStateMachine extends BaseStateMachine {
 	/** Called after the leader has sent a snapshot. */
 	@Override
 	public void reinitialize() throws IOException {
-		load(this.storage.loadLatestSnapshot());
+		loadSnapshot(this.storage.loadLatestSnapshot());
 		if (getLifeCycleState() == LifeCycle.State.PAUSED) {
 			getLifeCycle().transition(LifeCycle.State.STARTING);
 			getLifeCycle().transition(LifeCycle.State.RUNNING);
@@ -88,13 +88,13 @@ final class RatisStateMachine extends BaseStateMachine {
 		}
 	}
 
-	private void load(@Nullable SingleFileSnapshotInfo snapshot) throws IOException {
+	private void loadSnapshot(@Nullable SingleFileSnapshotInfo snapshot) throws IOException {
 		if (snapshot == null) {
 			return;
 		}
 		File file = snapshot.getFile().getPath().toFile();
 		if (snapshot.getFile().getFileDigest() != null) {
-			MD5FileUtil.verifySavedMD5(file, digest(file.toPath()));
+			MD5FileUtil.verifySavedMD5(file, computeMd5(file.toPath()));
 		}
 		try (DataInputStream in = new DataInputStream(Files.newInputStream(file.toPath()))) {
 			this.machine.load(in);
@@ -115,14 +115,14 @@ final class RatisStateMachine extends BaseStateMachine {
 			bytes.getFD().sync();
 		}
 		Files.move(unfinished, file.toPath(), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-		MD5Hash digest = digest(file.toPath());
+		MD5Hash digest = computeMd5(file.toPath());
 		MD5FileUtil.saveMD5File(file, digest);
 		this.storage.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(file.toPath(), digest), last));
 		return last.getIndex();
 	}
 
 	/** Ratis would map the file into memory, and Windows cannot replace a mapped file. */
-	private static MD5Hash digest(Path file) throws IOException {
+	private static MD5Hash computeMd5(Path file) throws IOException {
 		try {
 			return MD5Hash.newInstance(MessageDigest.getInstance("MD5").digest(Files.readAllBytes(file)));
 		}
@@ -138,12 +138,12 @@ final class RatisStateMachine extends BaseStateMachine {
 
 	@Override
 	public void notifyLeaderReady() {
-		this.machine.leading();
+		this.machine.onBecameLeader();
 	}
 
 	@Override
 	public void notifyNotLeader(Collection<TransactionContext> pending) {
-		this.machine.following();
+		this.machine.onSteppedDown();
 	}
 
 	/** Ratis closes the log, but keeps the server running. */
@@ -162,7 +162,7 @@ final class RatisStateMachine extends BaseStateMachine {
 			.setStateMachine(this)
 			.setClientRequest(request);
 		try {
-			byte[] entry = this.machine.prepare(request.getMessage().getContent().toByteArray());
+			byte[] entry = this.machine.toLogEntry(request.getMessage().getContent().toByteArray());
 			return builder.setLogData(ByteString.copyFrom(entry)).build();
 		}
 		catch (IOException ex) {
@@ -177,15 +177,15 @@ final class RatisStateMachine extends BaseStateMachine {
 		LogEntryProto entry = transaction.getLogEntry();
 		byte[] answer = this.machine.apply(entry.getTerm(), entry.getStateMachineLogEntry().getLogData().toByteArray());
 		updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
-		return CompletableFuture.completedFuture(message(answer));
+		return CompletableFuture.completedFuture(toMessage(answer));
 	}
 
 	@Override
 	public CompletableFuture<Message> query(Message request) {
-		return CompletableFuture.completedFuture(message(this.machine.read(request.getContent().toByteArray())));
+		return CompletableFuture.completedFuture(toMessage(this.machine.read(request.getContent().toByteArray())));
 	}
 
-	private static Message message(byte[] bytes) {
+	private static Message toMessage(byte[] bytes) {
 		return Message.valueOf(ByteString.copyFrom(bytes));
 	}
 

@@ -32,22 +32,22 @@ final class RatisVoter implements ConsensusVoter {
 
 	private final RaftServer server;
 
-	private final RaftGroupId group;
+	private final RaftGroupId groupId;
 
-	private final ClientId client = ClientId.randomId();
+	private final ClientId clientId = ClientId.randomId();
 
 	private final RatisStateMachine machine;
 
-	RatisVoter(RaftServer server, RaftGroupId group, RatisStateMachine machine) {
+	RatisVoter(RaftServer server, RaftGroupId groupId, RatisStateMachine machine) {
 		this.machine = machine;
 		this.server = server;
-		this.group = group;
+		this.groupId = groupId;
 	}
 
 	@Override
 	public Status status() {
 		try {
-			RaftServer.Division division = this.server.getDivision(this.group);
+			RaftServer.Division division = this.server.getDivision(this.groupId);
 			DivisionInfo info = division.getInfo();
 			List<String> voters = division.getRaftConf()
 				.getCurrentPeers()
@@ -56,7 +56,7 @@ final class RatisVoter implements ConsensusVoter {
 				.sorted()
 				.toList();
 			return new Status(info.isAlive() && failure() == null, info.isLeader() && info.isLeaderReady(),
-					text(info.getLeaderId()), info.getCurrentTerm(), info.getLastAppliedIndex(), voters);
+					toStringOrNull(info.getLeaderId()), info.getCurrentTerm(), info.getLastAppliedIndex(), voters);
 		}
 		catch (IOException ex) {
 			logger.debug("Could not read the status of the voter; treating it as stopped", ex);
@@ -64,22 +64,22 @@ final class RatisVoter implements ConsensusVoter {
 		}
 	}
 
-	private static @Nullable String text(@Nullable Object value) {
+	private static @Nullable String toStringOrNull(@Nullable Object value) {
 		return (value != null) ? value.toString() : null;
 	}
 
 	@Override
 	public void changeVoters(List<String> voters) throws IOException {
-		check(this.server.setConfiguration(
-				new SetConfigurationRequest(this.client, this.server.getId(), this.group, CallId.getAndIncrement(),
+		requireSuccess(this.server.setConfiguration(
+				new SetConfigurationRequest(this.clientId, this.server.getId(), this.groupId, CallId.getAndIncrement(),
 						SetConfigurationRequest.Arguments.newBuilder()
-							.setServersInNewConf(RatisEngine.peers(voters))
+							.setServersInNewConf(RatisEngine.toRaftPeers(voters))
 							.build())));
 	}
 
 	@Override
 	public void transferLead(List<String> candidates, Duration timeout) throws IOException {
-		String id = this.server.getDivision(this.group)
+		String id = this.server.getDivision(this.groupId)
 			.getCommitInfos()
 			.stream()
 			.sorted(Comparator.comparingLong((commit) -> -commit.getCommitIndex()))
@@ -87,8 +87,8 @@ final class RatisVoter implements ConsensusVoter {
 			.filter(candidates::contains)
 			.findFirst()
 			.orElse(candidates.get(0));
-		check(this.server.transferLeadership(new TransferLeadershipRequest(this.client, this.server.getId(), this.group,
-				CallId.getAndIncrement(), RaftPeerId.valueOf(id), timeout.toMillis())));
+		requireSuccess(this.server.transferLeadership(new TransferLeadershipRequest(this.clientId, this.server.getId(),
+				this.groupId, CallId.getAndIncrement(), RaftPeerId.valueOf(id), timeout.toMillis())));
 	}
 
 	/** In-flight requests are answered before their connection is closed. */
@@ -106,9 +106,9 @@ final class RatisVoter implements ConsensusVoter {
 	@Override
 	public boolean awaitCaughtUp() {
 		RaftClientRequest read = RaftClientRequest.newBuilder()
-			.setClientId(this.client)
+			.setClientId(this.clientId)
 			.setServerId(this.server.getId())
-			.setGroupId(this.group)
+			.setGroupId(this.groupId)
 			.setCallId(CallId.getAndIncrement())
 			.setMessage(Message.valueOf("any role"))
 			.setType(RaftClientRequest.readRequestType())
@@ -129,7 +129,7 @@ final class RatisVoter implements ConsensusVoter {
 		return this.machine.logFailure();
 	}
 
-	private static void check(RaftClientReply reply) throws IOException {
+	private static void requireSuccess(RaftClientReply reply) throws IOException {
 		if (!reply.isSuccess()) {
 			throw new IOException("The voters refused the change: " + reply.getException(), reply.getException());
 		}

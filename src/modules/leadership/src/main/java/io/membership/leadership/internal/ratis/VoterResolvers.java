@@ -28,7 +28,7 @@ final class VoterResolvers extends NameResolverProvider {
 	private static final int PRIORITY = 5;
 
 	/** The address books of all engines in this process. IDs are unique. */
-	private static final List<AddressBook> books = new CopyOnWriteArrayList<>();
+	private static final List<AddressBook> addressBooks = new CopyOnWriteArrayList<>();
 
 	static {
 		NameResolverRegistry.getDefaultRegistry().register(new VoterResolvers());
@@ -37,20 +37,20 @@ final class VoterResolvers extends NameResolverProvider {
 	private VoterResolvers() {
 	}
 
-	static void add(AddressBook book) {
-		books.add(book);
+	static void addAddressBook(AddressBook book) {
+		addressBooks.add(book);
 	}
 
-	static void remove(AddressBook book) {
-		books.remove(book);
+	static void removeAddressBook(AddressBook book) {
+		addressBooks.remove(book);
 	}
 
-	static String target(String voter) {
+	static String targetUriOf(String voter) {
 		return SCHEME + ":///" + URLEncoder.encode(voter, StandardCharsets.UTF_8).replace("+", "%20");
 	}
 
-	private static @Nullable InetSocketAddress find(String voter) {
-		return books.stream().map((book) -> book.find(voter)).filter(Objects::nonNull).findFirst().orElse(null);
+	private static @Nullable InetSocketAddress findAddress(String voter) {
+		return addressBooks.stream().map((book) -> book.find(voter)).filter(Objects::nonNull).findFirst().orElse(null);
 	}
 
 	@Override
@@ -101,7 +101,7 @@ final class VoterResolvers extends NameResolverProvider {
 			if (this.listener == null) {
 				return;
 			}
-			InetSocketAddress address = find(this.voter);
+			InetSocketAddress address = findAddress(this.voter);
 			if (address == null) {
 				this.listener
 					.onError(Status.UNAVAILABLE.withDescription("No address is known for the voter " + this.voter));

@@ -19,35 +19,36 @@ import org.jspecify.annotations.Nullable;
 /** The roles for which this member is a candidate. Each role is a lock. */
 public final class Candidacies implements Leadership {
 
-	private final SessionKeeper sessions;
+	private final SessionKeeper sessionKeeper;
 
-	private final VoterConnection voters;
+	private final VoterConnection voterConnection;
 
 	private final RoleListener listener;
 
 	private final Duration lease;
 
-	private final Map<String, Candidate> roles = new TreeMap<>();
+	private final Map<String, Candidate> candidatesByRole = new TreeMap<>();
 
 	private Duration drainTimeout = Duration.ofSeconds(30);
 
 	private boolean running;
 
-	public Candidacies(SessionKeeper sessions, VoterConnection voters, RoleListener listener, Duration lease) {
-		this.sessions = sessions;
-		this.voters = voters;
+	public Candidacies(SessionKeeper sessionKeeper, VoterConnection voterConnection, RoleListener listener,
+			Duration lease) {
+		this.sessionKeeper = sessionKeeper;
+		this.voterConnection = voterConnection;
 		this.listener = listener;
 		this.lease = lease;
 	}
 
 	@Override
 	public synchronized void stand(String role) {
-		if (role.isBlank() || role.length() > CommandCodec.MAX_NAME) {
-			throw new IllegalArgumentException("The name of a role must have 1 to " + CommandCodec.MAX_NAME
+		if (role.isBlank() || role.length() > CommandCodec.MAX_NAME_LENGTH) {
+			throw new IllegalArgumentException("The name of a role must have 1 to " + CommandCodec.MAX_NAME_LENGTH
 					+ " characters, but '" + role + "' has " + role.length());
 		}
-		Candidate candidate = this.roles.computeIfAbsent(role,
-				(name) -> new Candidate(name, this.sessions, this.listener, this.lease));
+		Candidate candidate = this.candidatesByRole.computeIfAbsent(role,
+				(name) -> new Candidate(name, this.sessionKeeper, this.listener, this.lease));
 		if (this.running) {
 			start(candidate);
 		}
@@ -56,7 +57,7 @@ public final class Candidacies implements Leadership {
 	/** Starts competing for the roles. */
 	public synchronized void start() {
 		this.running = true;
-		this.roles.values().forEach(this::start);
+		this.candidatesByRole.values().forEach(this::start);
 	}
 
 	private synchronized void start(Candidate candidate) {
@@ -78,9 +79,9 @@ public final class Candidacies implements Leadership {
 	 * @param role name of the role
 	 * @return the permit; empty unless this member leads and intends to continue
 	 */
-	public Optional<Lease.Permit> tryEnter(String role) {
-		Candidate candidate = candidate(role);
-		return (candidate != null) ? candidate.tryEnter() : Optional.empty();
+	public Optional<Lease.Permit> tryBeginCall(String role) {
+		Candidate candidate = findCandidate(role);
+		return (candidate != null) ? candidate.tryBeginCall() : Optional.empty();
 	}
 
 	/** Relinquishes all roles and waits until they are released. */
@@ -88,7 +89,7 @@ public final class Candidacies implements Leadership {
 		List<Runnable> ends;
 		synchronized (this) {
 			this.running = false;
-			ends = this.roles.values().stream().map(Candidate::stop).toList();
+			ends = this.candidatesByRole.values().stream().map(Candidate::requestStop).toList();
 		}
 		ends.forEach(Runnable::run);
 	}
@@ -97,17 +98,17 @@ public final class Candidacies implements Leadership {
 	 * Counts the roles that this member has lost because its lease expired.
 	 * @return the number since the start of the process
 	 */
-	public synchronized long lost() {
-		return this.roles.values().stream().mapToLong(Candidate::lost).sum();
+	public synchronized long lostRoleCount() {
+		return this.candidatesByRole.values().stream().mapToLong(Candidate::expiredLeaseCount).sum();
 	}
 
 	/**
 	 * Returns the roles for which this member is a candidate.
 	 * @return for each role the token of this member, or empty if it does not lead
 	 */
-	public synchronized Map<String, OptionalLong> roles() {
+	public synchronized Map<String, OptionalLong> tokensByRole() {
 		Map<String, OptionalLong> tokens = new TreeMap<>();
-		this.roles.forEach((role, candidate) -> tokens.put(role, token(candidate)));
+		this.candidatesByRole.forEach((role, candidate) -> tokens.put(role, token(candidate)));
 		return tokens;
 	}
 
@@ -118,30 +119,30 @@ public final class Candidacies implements Leadership {
 
 	@Override
 	public OptionalLong token(String role) {
-		return token(candidate(role));
+		return token(findCandidate(role));
 	}
 
-	private synchronized @Nullable Candidate candidate(String role) {
-		return this.roles.get(role);
+	private synchronized @Nullable Candidate findCandidate(String role) {
+		return this.candidatesByRole.get(role);
 	}
 
 	private static OptionalLong token(@Nullable Candidate candidate) {
-		HeldLock held = (candidate != null) ? candidate.held() : null;
+		HeldLock held = (candidate != null) ? candidate.heldLock() : null;
 		return (held != null) ? OptionalLong.of(held.token()) : OptionalLong.empty();
 	}
 
 	@Override
 	public void yield(String role) {
-		Candidate candidate = candidate(role);
+		Candidate candidate = findCandidate(role);
 		if (candidate != null) {
-			candidate.giveUp();
+			candidate.yieldRole();
 		}
 	}
 
 	@Override
 	public Optional<String> leader(String role, Consistency consistency) {
 		try {
-			return this.voters.read(role, consistency).sessions().stream().map(Session::member).findFirst();
+			return this.voterConnection.read(role, consistency).sessions().stream().map(Session::member).findFirst();
 		}
 		catch (IOException ex) {
 			throw new VotersUnavailableException("Could not ask the voters which member leads '" + role

@@ -25,7 +25,7 @@ import org.slf4j.event.Level;
  */
 final class Candidate {
 
-	private static final Duration RETRY = Duration.ofMillis(500);
+	private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
 	private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
@@ -33,38 +33,38 @@ final class Candidate {
 
 	private final String role;
 
-	private final SessionKeeper sessions;
+	private final SessionKeeper sessionKeeper;
 
 	private final RoleListener listener;
 
-	private final Duration restAfterYield;
+	private final Duration lease;
 
 	private final Worker worker;
 
-	private final Executor work;
+	private final Executor workExecutor;
 
-	private final Executor events;
+	private final Executor eventExecutor;
 
 	private volatile @Nullable Term term;
 
 	private volatile Duration drainTimeout = Duration.ofSeconds(30);
 
-	private final AtomicLong lost = new AtomicLong();
+	private final AtomicLong expiredLeaseCount = new AtomicLong();
 
-	private boolean reachable = true;
+	private boolean votersReachable = true;
 
-	Candidate(String role, SessionKeeper sessions, RoleListener listener, Duration restAfterYield) {
+	Candidate(String role, SessionKeeper sessionKeeper, RoleListener listener, Duration lease) {
 		this.role = role;
-		this.sessions = sessions;
+		this.sessionKeeper = sessionKeeper;
 		this.listener = listener;
-		this.restAfterYield = restAfterYield;
-		this.worker = new Worker("membership-leader-" + role, this::stand);
-		this.work = serial("membership-leader-work-" + role);
-		this.events = serial("membership-leader-events-" + role);
+		this.lease = lease;
+		this.worker = new Worker("membership-leader-" + role, this::competeForRole);
+		this.workExecutor = createSerialExecutor("membership-leader-work-" + role);
+		this.eventExecutor = createSerialExecutor("membership-leader-events-" + role);
 	}
 
 	/** Returns an executor whose only thread ends when it is idle. */
-	private static Executor serial(String name) {
+	private static Executor createSerialExecutor(String name) {
 		return new ThreadPoolExecutor(0, 1, 100, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), (task) -> {
 			Thread thread = new Thread(task, name);
 			thread.setDaemon(true);
@@ -84,20 +84,20 @@ final class Candidate {
 	 * Relinquishes the role if this member holds it.
 	 * @return waits until the role is released
 	 */
-	Runnable stop() {
-		Runnable ended = this.worker.end();
-		giveUp();
+	Runnable requestStop() {
+		Runnable ended = this.worker.requestStop();
+		yieldRole();
 		return () -> {
 			ended.run();
 			Term last = this.term;
 			if (last != null) {
-				last.released().join();
+				last.whenReleased().join();
 			}
 		};
 	}
 
 	/** Lets another member lead once the running calls have returned. Never blocks. */
-	void giveUp() {
+	void yieldRole() {
 		Term current = this.term;
 		if (current != null) {
 			current.resign();
@@ -105,31 +105,31 @@ final class Candidate {
 	}
 
 	/** Permits a guarded call, which delays a voluntary handover. */
-	Optional<Lease.Permit> tryEnter() {
+	Optional<Lease.Permit> tryBeginCall() {
 		Term current = this.term;
-		return (current != null) ? current.tryEnter() : Optional.empty();
+		return (current != null) ? current.tryBeginCall() : Optional.empty();
 	}
 
-	long lost() {
-		return this.lost.get();
+	long expiredLeaseCount() {
+		return this.expiredLeaseCount.get();
 	}
 
 	/** Returns the lock while this member leads. */
-	@Nullable HeldLock held() {
+	@Nullable HeldLock heldLock() {
 		Term current = this.term;
 		return (current != null && current.isLeading()) ? current.lock() : null;
 	}
 
-	private Duration stand() {
+	private Duration competeForRole() {
 		Optional<HeldLock> won = tryLock();
 		if (won.isEmpty()) {
-			return RETRY;
+			return RETRY_DELAY;
 		}
 		Term current = new Term(won.get());
 		this.term = current;
 		try {
 			if (this.worker.isRunning()) {
-				lead(current);
+				leadUntilTermEnds(current);
 			}
 			else {
 				current.end();
@@ -137,64 +137,64 @@ final class Candidate {
 			}
 		}
 		finally {
-			current.released().complete(true);
+			current.whenReleased().complete(true);
 		}
-		return current.isResigning() ? this.restAfterYield : Duration.ZERO;
+		return current.isResigning() ? this.lease : Duration.ZERO;
 	}
 
 	private Optional<HeldLock> tryLock() {
 		try {
-			Optional<HeldLock> won = this.sessions.tryLock(this.role);
-			this.reachable = true;
+			Optional<HeldLock> won = this.sessionKeeper.tryLock(this.role);
+			this.votersReachable = true;
 			return won;
 		}
 		catch (IOException ex) {
-			if (this.reachable) {
+			if (this.votersReachable) {
 				logger.info("No leading voter answers, so no member can take over the role '{}': {}", this.role,
 						ex.getMessage());
 			}
-			this.reachable = false;
+			this.votersReachable = false;
 			return Optional.empty();
 		}
 	}
 
-	private void lead(Term current) {
+	private void leadUntilTermEnds(Term current) {
 		long token = current.lock().token();
 		logger.info("This member leads '{}' with fencing token {}", this.role, token);
 		CompletableFuture<Boolean> started = new CompletableFuture<>();
-		Future<?> starting = submit(this.work, current, () -> {
-			this.listener.start(this.role);
+		Future<?> starting = submitListenerTask(this.workExecutor, current, () -> {
+			this.listener.startWork(this.role);
 			started.complete(true);
 		});
-		this.work.execute(() -> started.complete(false));
-		Future<?> granting = submit(this.events, current, () -> {
+		this.workExecutor.execute(() -> started.complete(false));
+		Future<?> granting = submitListenerTask(this.eventExecutor, current, () -> {
 			if (started.join()) {
-				this.listener.granted(this.role, token);
+				this.listener.onGranted(this.role, token);
 			}
 		});
-		current.await(current::isResigning, FOREVER);
+		current.awaitCondition(current::isResigning, FOREVER);
 		Duration timeout = this.drainTimeout;
-		current.await(() -> current.isIdle() && starting.isDone(), timeout);
+		current.awaitCondition(() -> current.isIdle() && starting.isDone(), timeout);
 		current.end();
-		logEnd(current, timeout);
+		reportEndOfTerm(current, timeout);
 		starting.cancel(true);
-		CompletableFuture<?> stopped = CompletableFuture.runAsync(task(current, () -> this.listener.stop(this.role)),
-				this.work);
-		Future<?> revoking = submit(this.events, current, () -> {
+		CompletableFuture<?> stopped = CompletableFuture
+			.runAsync(createListenerTask(current, () -> this.listener.stopWork(this.role)), this.workExecutor);
+		Future<?> revoking = submitListenerTask(this.eventExecutor, current, () -> {
 			stopped.join();
-			this.listener.revoked(this.role, token);
+			this.listener.onRevoked(this.role, token);
 		});
 		// calls that have timed out get one lease period to react to their interrupt
-		current.await(current::isIdle, this.restAfterYield);
-		current.await(revoking::isDone, timeout);
+		current.awaitCondition(current::isIdle, this.lease);
+		current.awaitCondition(revoking::isDone, timeout);
 		granting.cancel(true);
 		current.lock().close();
 		stopped.join();
 	}
 
-	private void logEnd(Term current, Duration timeout) {
+	private void reportEndOfTerm(Term current, Duration timeout) {
 		boolean lost = !current.lock().isValid();
-		this.lost.addAndGet(lost ? 1 : 0);
+		this.expiredLeaseCount.addAndGet(lost ? 1 : 0);
 		if (!lost && !current.isIdle()) {
 			logger.warn(
 					"Calls of @LeaderElected methods for the role '{}' have not returned within {}, so they are interrupted",
@@ -205,13 +205,13 @@ final class Candidate {
 					: "This member gives up the role '{}'", this.role);
 	}
 
-	private Future<?> submit(Executor executor, Term current, Runnable action) {
-		FutureTask<Boolean> task = task(current, action);
+	private Future<?> submitListenerTask(Executor executor, Term current, Runnable action) {
+		FutureTask<Boolean> task = createListenerTask(current, action);
 		executor.execute(task);
 		return task;
 	}
 
-	private FutureTask<Boolean> task(Term current, Runnable action) {
+	private FutureTask<Boolean> createListenerTask(Term current, Runnable action) {
 		return new FutureTask<>(() -> {
 			try {
 				action.run();
@@ -225,7 +225,7 @@ final class Candidate {
 
 			@Override
 			protected void done() {
-				current.wake();
+				current.wakeWaiters();
 			}
 
 		};

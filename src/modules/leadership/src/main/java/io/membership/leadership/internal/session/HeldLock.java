@@ -39,7 +39,7 @@ public final class HeldLock implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		this.keeper.release(new Release(this.session.id(), this.name, this.token));
+		this.keeper.releaseLock(new Release(this.session.id(), this.name, this.token));
 	}
 
 	/**

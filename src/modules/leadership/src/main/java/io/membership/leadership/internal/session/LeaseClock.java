@@ -11,9 +11,9 @@ import java.util.function.LongSupplier;
 public final class LeaseClock {
 
 	/** Smaller wall clock adjustments are ignored. */
-	static final long SUSPENSION_NANOS = 1_000_000_000L;
+	static final long SUSPENSION_THRESHOLD_NANOS = 1_000_000_000L;
 
-	private static final long NANOS = 1_000_000L;
+	private static final long NANOS_PER_MILLI = 1_000_000L;
 
 	private final LongSupplier nanoTime;
 
@@ -23,7 +23,7 @@ public final class LeaseClock {
 
 	private long lastNanos;
 
-	private long lastWall;
+	private long lastWallMillis;
 
 	private long suspendedNanos;
 
@@ -32,19 +32,19 @@ public final class LeaseClock {
 		this.wallMillis = wallMillis;
 		this.stalledNanos = stalledNanos;
 		this.lastNanos = nanoTime.getAsLong();
-		this.lastWall = wallMillis.getAsLong();
+		this.lastWallMillis = wallMillis.getAsLong();
 	}
 
 	/** Returns the nanoseconds since an arbitrary origin. */
 	public synchronized long nanos() {
 		long now = this.nanoTime.getAsLong();
 		long wall = this.wallMillis.getAsLong();
-		long ahead = (wall - this.lastWall) * NANOS - (now - this.lastNanos);
-		if (ahead > SUSPENSION_NANOS) {
+		long ahead = (wall - this.lastWallMillis) * NANOS_PER_MILLI - (now - this.lastNanos);
+		if (ahead > SUSPENSION_THRESHOLD_NANOS) {
 			this.suspendedNanos += ahead;
 		}
 		this.lastNanos = now;
-		this.lastWall = wall;
+		this.lastWallMillis = wall;
 		return now + this.suspendedNanos + this.stalledNanos.getAsLong();
 	}
 

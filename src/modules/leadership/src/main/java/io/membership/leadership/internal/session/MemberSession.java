@@ -9,7 +9,7 @@ import java.time.Duration;
 final class MemberSession {
 
 	/** The lease divided by this is reserved for clock drift. */
-	private static final long MARGIN = 100;
+	private static final long DRIFT_MARGIN_DIVISOR = 100;
 
 	private final long id;
 
@@ -17,15 +17,15 @@ final class MemberSession {
 
 	private final long leaseNanos;
 
-	private volatile long until;
+	private volatile long validUntilNanos;
 
-	private volatile boolean over;
+	private volatile boolean expired;
 
 	MemberSession(long id, Duration lease, LeaseClock clock, long sent) {
 		this.id = id;
 		this.clock = clock;
-		this.leaseNanos = lease.toNanos() - lease.toNanos() / MARGIN;
-		this.until = sent + this.leaseNanos;
+		this.leaseNanos = lease.toNanos() - lease.toNanos() / DRIFT_MARGIN_DIVISOR;
+		this.validUntilNanos = sent + this.leaseNanos;
 	}
 
 	long id() {
@@ -36,20 +36,20 @@ final class MemberSession {
 	 * Records a renewal.
 	 * @param sent time of the clock before the request that renewed the session
 	 */
-	void renewed(long sent) {
-		this.until = sent + this.leaseNanos;
+	void recordRenewal(long sent) {
+		this.validUntilNanos = sent + this.leaseNanos;
 	}
 
-	void end() {
-		this.over = true;
+	void invalidate() {
+		this.expired = true;
 	}
 
 	/** Whether no other member can have a lock of this session. */
 	boolean isValid() {
-		if (!this.over && this.clock.nanos() - this.until >= 0) {
-			this.over = true;
+		if (!this.expired && this.clock.nanos() - this.validUntilNanos >= 0) {
+			this.expired = true;
 		}
-		return !this.over;
+		return !this.expired;
 	}
 
 }

@@ -26,56 +26,56 @@ import org.slf4j.LoggerFactory;
 public final class SessionKeeper implements AutoCloseable {
 
 	/** Renewals within a lease, so that some may fail. */
-	private static final int RENEWALS = 4;
+	private static final int RENEWALS_PER_LEASE = 4;
 
-	private static final long CLOSE_LIMIT_MILLIS = 2000;
+	private static final long CLOSE_TIMEOUT_MILLIS = 2000;
 
-	private static final Duration RETRY = Duration.ofMillis(250);
+	private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
 	private static final Logger logger = LoggerFactory.getLogger(SessionKeeper.class);
 
-	private final VoterConnection voters;
+	private final VoterConnection voterConnection;
 
 	/** Separate, because a request that times out resets its whole connection. */
-	private final VoterConnection renewals;
+	private final VoterConnection renewalConnection;
 
 	private final LeaseClock clock;
 
-	private final Supplier<String> member;
+	private final Supplier<String> memberName;
 
 	private final Duration lease;
 
 	private final Duration lockDelay;
 
 	/** Locks that this process holds, is acquiring or is releasing. */
-	private final Set<String> busy = ConcurrentHashMap.newKeySet();
+	private final Set<String> locksInUse = ConcurrentHashMap.newKeySet();
 
 	/** Releases that no voter has confirmed yet. */
-	private final Queue<Release> unconfirmed = new LinkedBlockingQueue<>();
+	private final Queue<Release> unconfirmedReleases = new LinkedBlockingQueue<>();
 
-	private final Worker worker = new Worker("membership-session", this::keepAlive);
+	private final Worker renewalWorker = new Worker("membership-session", this::keepAlive);
 
-	private final Worker releaser = new Worker("membership-lock-release", this::repeatReleases);
+	private final Worker releaseWorker = new Worker("membership-lock-release", this::retryUnconfirmedReleases);
 
 	private volatile @Nullable MemberSession session;
 
 	/** Renewals since there was a lock; confined to the worker. */
-	private int idle;
+	private int renewalsWithoutLock;
 
-	public SessionKeeper(VoterConnection voters, LeaseClock clock, Supplier<String> member, Duration lease,
+	public SessionKeeper(VoterConnection voterConnection, LeaseClock clock, Supplier<String> memberName, Duration lease,
 			Duration lockDelay) {
-		this.voters = voters;
-		this.renewals = voters.separate();
+		this.voterConnection = voterConnection;
+		this.renewalConnection = voterConnection.createSeparateConnection();
 		this.clock = clock;
-		this.member = member;
+		this.memberName = memberName;
 		this.lease = lease;
 		this.lockDelay = lockDelay;
 	}
 
 	/** Starts renewing the session. */
 	public void start() {
-		this.worker.start();
-		this.releaser.start();
+		this.renewalWorker.start();
+		this.releaseWorker.start();
 	}
 
 	/**
@@ -85,35 +85,35 @@ public final class SessionKeeper implements AutoCloseable {
 	 * @throws IOException if no leader has answered in time
 	 */
 	public Optional<HeldLock> tryLock(String name) throws IOException {
-		if (!this.busy.add(name)) {
+		if (!this.locksInUse.add(name)) {
 			return Optional.empty();
 		}
 		MemberSession current = null;
 		try {
 			// most attempts end here, without an entry in the log
-			if (this.voters.read(name, Consistency.LEASED).locks().isEmpty()) {
-				current = open();
+			if (this.voterConnection.read(name, Consistency.LEASED).locks().isEmpty()) {
+				current = getOrOpenSession();
 			}
 		}
 		finally {
 			if (current == null) {
-				this.busy.remove(name);
+				this.locksInUse.remove(name);
 			}
 		}
-		return (current != null) ? acquire(current, name) : Optional.empty();
+		return (current != null) ? acquireLock(current, name) : Optional.empty();
 	}
 
-	private Optional<HeldLock> acquire(MemberSession current, String name) throws IOException {
+	private Optional<HeldLock> acquireLock(MemberSession current, String name) throws IOException {
 		Answer answer;
 		try {
-			answer = this.voters.send(new Command.Acquire(current.id(), name));
+			answer = this.voterConnection.send(new Command.Acquire(current.id(), name));
 		}
 		catch (IOException ex) {
 			// this member may have it without knowing
-			this.unconfirmed.add(new Release(current.id(), name, 0));
+			this.unconfirmedReleases.add(new Release(current.id(), name, 0));
 			throw ex;
 		}
-		if (answer.done()) {
+		if (answer.isSuccess()) {
 			HeldLock lock = new HeldLock(this, current, name, answer.value());
 			if (lock.isValid()) {
 				return Optional.of(lock);
@@ -122,9 +122,9 @@ public final class SessionKeeper implements AutoCloseable {
 			lock.close();
 			return Optional.empty();
 		}
-		this.busy.remove(name);
+		this.locksInUse.remove(name);
 		if (answer.status() == Answer.Status.NO_SESSION) {
-			current.end();
+			current.invalidate();
 		}
 		if (answer.status() == Answer.Status.FULL) {
 			throw new IOException("The voters have reached their limit of roles");
@@ -132,15 +132,15 @@ public final class SessionKeeper implements AutoCloseable {
 		return Optional.empty();
 	}
 
-	private synchronized MemberSession open() throws IOException {
+	private synchronized MemberSession getOrOpenSession() throws IOException {
 		MemberSession current = this.session;
 		if (current != null && current.isValid()) {
 			return current;
 		}
 		long sent = this.clock.nanos();
-		Answer answer = this.renewals
-			.send(new Command.Open(this.member.get(), this.lease.toMillis(), this.lockDelay.toMillis()));
-		if (!answer.done()) {
+		Answer answer = this.renewalConnection
+			.send(new Command.Open(this.memberName.get(), this.lease.toMillis(), this.lockDelay.toMillis()));
+		if (!answer.isSuccess()) {
 			throw new IOException("The voters have reached their limit of sessions");
 		}
 		MemberSession opened = new MemberSession(answer.value(), this.lease, this.clock, sent);
@@ -148,13 +148,13 @@ public final class SessionKeeper implements AutoCloseable {
 		return opened;
 	}
 
-	void release(Release release) {
+	void releaseLock(Release release) {
 		try {
-			finish(release);
+			sendRelease(release);
 		}
 		catch (IOException ex) {
 			logger.debug("Could not release a role at the voters; retrying", ex);
-			this.unconfirmed.add(release);
+			this.unconfirmedReleases.add(release);
 		}
 	}
 
@@ -163,69 +163,72 @@ public final class SessionKeeper implements AutoCloseable {
 	 * alive for a few more seconds, during which another member could already use the
 	 * lock.
 	 */
-	private void finish(Release release) throws IOException {
+	private void sendRelease(Release release) throws IOException {
 		long id = release.session();
 		long token = release.token();
 		if (token == 0) {
-			Answer answer = this.voters.send(new Command.Acquire(id, release.lock()));
-			token = answer.done() ? answer.value() : 0;
+			Answer answer = this.voterConnection.send(new Command.Acquire(id, release.lock()));
+			token = answer.isSuccess() ? answer.value() : 0;
 		}
 		if (token != 0) {
-			this.voters.send(new Command.Release(id, release.lock(), token));
+			this.voterConnection.send(new Command.Release(id, release.lock(), token));
 		}
-		this.busy.remove(release.lock());
+		this.locksInUse.remove(release.lock());
 	}
 
-	private Duration repeatReleases() {
+	private Duration retryUnconfirmedReleases() {
 		try {
-			for (Release next = this.unconfirmed.peek(); next != null; next = this.unconfirmed.peek()) {
-				finish(next);
-				this.unconfirmed.remove(next);
+			for (Release next = this.unconfirmedReleases.peek(); next != null; next = this.unconfirmedReleases.peek()) {
+				sendRelease(next);
+				this.unconfirmedReleases.remove(next);
 			}
 		}
 		catch (IOException ex) {
 			logger.debug("Could not release a role at the voters; retrying", ex);
 		}
-		return this.lease.dividedBy(RENEWALS);
+		return this.lease.dividedBy(RENEWALS_PER_LEASE);
 	}
 
 	private Duration keepAlive() {
 		MemberSession current = this.session;
 		try {
 			if (current != null && current.isValid()) {
-				renew(current);
+				renewOrCloseIdleSession(current);
 			}
-			return this.lease.dividedBy(RENEWALS);
+			return this.lease.dividedBy(RENEWALS_PER_LEASE);
 		}
 		catch (IOException ex) {
 			logger.debug("Could not renew the session with the voters; retrying", ex);
-			return RETRY;
+			return RETRY_DELAY;
 		}
 	}
 
 	/** Lets a session expire if it has held no lock for a whole lease. */
-	private void renew(MemberSession current) throws IOException {
-		this.idle = this.busy.isEmpty() ? this.idle + 1 : 0;
-		if (this.idle > RENEWALS && endIfUnused(current)) {
-			this.renewals.send(new Command.Close(current.id()));
+	private void renewOrCloseIdleSession(MemberSession current) throws IOException {
+		this.renewalsWithoutLock = this.locksInUse.isEmpty() ? this.renewalsWithoutLock + 1 : 0;
+		if (this.renewalsWithoutLock > RENEWALS_PER_LEASE && invalidateIfUnused(current)) {
+			this.renewalConnection.send(new Command.Close(current.id()));
 			return;
 		}
 		long sent = this.clock.nanos();
-		if (this.renewals.send(new Command.Renew(current.id())).done()) {
-			current.renewed(sent);
+		if (this.renewalConnection.send(new Command.Renew(current.id())).isSuccess()) {
+			current.recordRenewal(sent);
 		}
 		else {
-			current.end();
+			current.invalidate();
 			logger.warn("The voters have ended the session of this member, which loses its roles");
 		}
 	}
 
-	/** Excludes {@link #open()}, so that a new lock never gets a closing session. */
-	private synchronized boolean endIfUnused(MemberSession current) {
-		if (!this.busy.isEmpty()) {
+	/**
+	 * Excludes {@link #getOrOpenSession()}, so that a new lock never gets a closing
+	 * session.
+	 */
+	private synchronized boolean invalidateIfUnused(MemberSession current) {
+		if (!this.locksInUse.isEmpty()) {
 			return false;
 		}
-		current.end();
+		current.invalidate();
 		return true;
 	}
 
@@ -235,25 +238,25 @@ public final class SessionKeeper implements AutoCloseable {
 	public void invalidate() {
 		MemberSession current = this.session;
 		if (current != null) {
-			current.end();
+			current.invalidate();
 		}
 	}
 
-	private void endInTime(MemberSession current) {
-		Thread closing = new Thread(() -> end(current), "membership-session-end");
+	private void sendCloseWithTimeout(MemberSession current) {
+		Thread closing = new Thread(() -> sendClose(current), "membership-session-end");
 		closing.setDaemon(true);
 		closing.start();
 		try {
-			closing.join(CLOSE_LIMIT_MILLIS);
+			closing.join(CLOSE_TIMEOUT_MILLIS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
 	}
 
-	private void end(MemberSession current) {
+	private void sendClose(MemberSession current) {
 		try {
-			this.voters.send(new Command.Close(current.id()));
+			this.voterConnection.send(new Command.Close(current.id()));
 		}
 		catch (IOException ex) {
 			logger.debug("Could not close the session with the voters; it expires with its lease", ex);
@@ -267,23 +270,23 @@ public final class SessionKeeper implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		this.releaser.end();
-		this.worker.stop();
+		this.releaseWorker.requestStop();
+		this.renewalWorker.stop();
 		MemberSession current = this.session;
 		if (current != null && current.isValid()) {
-			current.end();
-			if (this.busy.isEmpty()) {
-				endInTime(current);
+			current.invalidate();
+			if (this.locksInUse.isEmpty()) {
+				sendCloseWithTimeout(current);
 			}
 			else {
 				logger.info(
 						"Stopping with {} roles still in use; other members can acquire them when the lease expires",
-						this.busy.size());
+						this.locksInUse.size());
 			}
 		}
-		this.renewals.close();
-		this.busy.clear();
-		this.unconfirmed.clear();
+		this.renewalConnection.close();
+		this.locksInUse.clear();
+		this.unconfirmedReleases.clear();
 	}
 
 }

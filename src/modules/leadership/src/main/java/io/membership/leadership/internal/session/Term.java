@@ -18,13 +18,13 @@ final class Term {
 
 	private final HeldLock lock;
 
-	private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+	private final CompletableFuture<Boolean> roleReleased = new CompletableFuture<>();
 
-	private int calls;
+	private int runningCalls;
 
 	private boolean resigning;
 
-	private volatile boolean over;
+	private volatile boolean ended;
 
 	Term(HeldLock lock) {
 		this.lock = lock;
@@ -35,19 +35,19 @@ final class Term {
 	}
 
 	/** Completes when the role is released and its beans have stopped. */
-	CompletableFuture<Boolean> released() {
-		return this.released;
+	CompletableFuture<Boolean> whenReleased() {
+		return this.roleReleased;
 	}
 
 	boolean isLeading() {
-		return !this.over && this.lock.isValid();
+		return !this.ended && this.lock.isValid();
 	}
 
-	synchronized Optional<Lease.Permit> tryEnter() {
+	synchronized Optional<Lease.Permit> tryBeginCall() {
 		if (this.resigning || !isLeading()) {
 			return Optional.empty();
 		}
-		this.calls++;
+		this.runningCalls++;
 		return Optional.of(new Lease.Permit() {
 
 			@Override
@@ -57,21 +57,21 @@ final class Term {
 
 			@Override
 			public void close() {
-				exit();
+				endCall();
 			}
 
 		});
 	}
 
-	private synchronized void exit() {
-		this.calls--;
+	private synchronized void endCall() {
+		this.runningCalls--;
 		if (this.resigning) {
 			notifyAll();
 		}
 	}
 
 	synchronized boolean isIdle() {
-		return this.calls == 0;
+		return this.runningCalls == 0;
 	}
 
 	/** Rejects new calls. */
@@ -86,15 +86,15 @@ final class Term {
 
 	/** Invalidates the permits of the calls that still run. */
 	void end() {
-		this.over = true;
+		this.ended = true;
 	}
 
-	synchronized void wake() {
+	synchronized void wakeWaiters() {
 		notifyAll();
 	}
 
 	/** Waits for a condition, but not beyond the timeout or the lease. */
-	synchronized void await(BooleanSupplier condition, Duration timeout) {
+	synchronized void awaitCondition(BooleanSupplier condition, Duration timeout) {
 		long start = System.nanoTime();
 		try {
 			while (!condition.getAsBoolean() && this.lock.isValid()

@@ -28,42 +28,45 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VoterConnection implements AutoCloseable {
 
-	private final Function<VoterGroup, ConsensusClient> clients;
+	private final Function<VoterGroup, ConsensusClient> clientFactory;
 
-	private final Supplier<Optional<VoterGroup>> voters;
+	private final Supplier<Optional<VoterGroup>> groupSupplier;
 
 	/** The highest token that this member has seen, in any group. */
-	private final AtomicLong highest;
+	private final AtomicLong highestSeenToken;
 
-	/** The group that has received {@link #highest}. */
-	private volatile @Nullable UUID informed;
+	/** The group that has received {@link #highestSeenToken}. */
+	private volatile @Nullable UUID tokenFloorSentToGroup;
 
 	/** Whether a request has failed since the latest check. */
-	private final AtomicBoolean failed;
+	private final AtomicBoolean failedSinceLastCheck;
 
-	private @Nullable VoterGroup group;
+	private @Nullable VoterGroup connectedGroup;
 
 	private @Nullable ConsensusClient client;
 
-	public VoterConnection(ConsensusEngine engine, Supplier<Optional<VoterGroup>> voters) {
-		this(engine::connect, voters);
+	public VoterConnection(ConsensusEngine engine, Supplier<Optional<VoterGroup>> groupSupplier) {
+		this(engine::connect, groupSupplier);
 	}
 
-	public VoterConnection(Function<VoterGroup, ConsensusClient> clients, Supplier<Optional<VoterGroup>> voters) {
-		this(clients, voters, new AtomicLong(), new AtomicBoolean());
+	public VoterConnection(Function<VoterGroup, ConsensusClient> clientFactory,
+			Supplier<Optional<VoterGroup>> groupSupplier) {
+		this(clientFactory, groupSupplier, new AtomicLong(), new AtomicBoolean());
 	}
 
-	private VoterConnection(Function<VoterGroup, ConsensusClient> clients, Supplier<Optional<VoterGroup>> voters,
-			AtomicLong highest, AtomicBoolean failed) {
-		this.clients = clients;
-		this.voters = voters;
-		this.highest = highest;
-		this.failed = failed;
+	private VoterConnection(Function<VoterGroup, ConsensusClient> clientFactory,
+			Supplier<Optional<VoterGroup>> groupSupplier, AtomicLong highestSeenToken,
+			AtomicBoolean failedSinceLastCheck) {
+		this.clientFactory = clientFactory;
+		this.groupSupplier = groupSupplier;
+		this.highestSeenToken = highestSeenToken;
+		this.failedSinceLastCheck = failedSinceLastCheck;
 	}
 
 	/** Returns a separate connection to the same voters, which the caller must close. */
-	VoterConnection separate() {
-		return new VoterConnection(this.clients, this.voters, this.highest, this.failed);
+	VoterConnection createSeparateConnection() {
+		return new VoterConnection(this.clientFactory, this.groupSupplier, this.highestSeenToken,
+				this.failedSinceLastCheck);
 	}
 
 	/**
@@ -73,14 +76,14 @@ public final class VoterConnection implements AutoCloseable {
 	 * applied
 	 */
 	public Answer send(Command command) throws IOException {
-		VoterGroup current = group();
+		VoterGroup current = requireGroup();
 		boolean issues = command instanceof Command.Open || command instanceof Command.Acquire;
-		if (issues && this.highest.get() > 0 && !current.id().equals(this.informed)) {
-			inform(current);
+		if (issues && this.highestSeenToken.get() > 0 && !current.id().equals(this.tokenFloorSentToGroup)) {
+			sendTokenFloor(current);
 		}
-		Answer answer = submit(current, command);
-		if (issues && answer.done()) {
-			this.highest.accumulateAndGet(answer.value(), Math::max);
+		Answer answer = submitCommand(current, command);
+		if (issues && answer.isSuccess()) {
+			this.highestSeenToken.accumulateAndGet(answer.value(), Math::max);
 		}
 		return answer;
 	}
@@ -91,25 +94,25 @@ public final class VoterConnection implements AutoCloseable {
 	 * idle.
 	 * @throws IOException if no leader has answered in time
 	 */
-	public void check() throws IOException {
-		VoterGroup current = group();
-		if (this.failed.get() || !current.id().equals(this.informed)) {
-			inform(current);
+	public void checkLeaderReachable() throws IOException {
+		VoterGroup current = requireGroup();
+		if (this.failedSinceLastCheck.get() || !current.id().equals(this.tokenFloorSentToGroup)) {
+			sendTokenFloor(current);
 		}
 	}
 
-	private void inform(VoterGroup current) throws IOException {
-		submit(current, new Command.Floor(this.highest.get()));
-		this.informed = current.id();
-		this.failed.set(false);
+	private void sendTokenFloor(VoterGroup current) throws IOException {
+		submitCommand(current, new Command.Floor(this.highestSeenToken.get()));
+		this.tokenFloorSentToGroup = current.id();
+		this.failedSinceLastCheck.set(false);
 	}
 
-	private Answer submit(VoterGroup current, Command command) throws IOException {
+	private Answer submitCommand(VoterGroup current, Command command) throws IOException {
 		try {
-			return CommandCodec.decodeAnswer(client(current).submit(CommandCodec.encode(command)));
+			return CommandCodec.decodeAnswer(clientFor(current).submit(CommandCodec.encode(command)));
 		}
 		catch (IOException | RuntimeException ex) {
-			throw failure(ex);
+			throw recordFailure(ex);
 		}
 	}
 
@@ -131,34 +134,35 @@ public final class VoterConnection implements AutoCloseable {
 	 */
 	public LockTable read(String lock, Consistency consistency) throws IOException {
 		try {
-			byte[] answer = client(group()).read(lock.getBytes(StandardCharsets.UTF_8), consistency);
+			byte[] answer = clientFor(requireGroup()).read(lock.getBytes(StandardCharsets.UTF_8), consistency);
 			LockTable table = TableCodec.read(new DataInputStream(new ByteArrayInputStream(answer)));
-			this.highest.accumulateAndGet(table.lastNumber(), Math::max);
+			this.highestSeenToken.accumulateAndGet(table.lastIssuedNumber(), Math::max);
 			return table;
 		}
 		catch (IOException | RuntimeException ex) {
-			throw failure(ex);
+			throw recordFailure(ex);
 		}
 	}
 
 	/** Callers must clean up after an unchecked exception of the client, too. */
-	private IOException failure(Exception cause) {
-		this.failed.set(true);
+	private IOException recordFailure(Exception cause) {
+		this.failedSinceLastCheck.set(true);
 		return (cause instanceof IOException checked) ? checked : new IOException(cause);
 	}
 
-	private VoterGroup group() throws IOException {
-		return this.voters.get().orElseThrow(() -> new IOException("This member has not discovered a group of voters"));
+	private VoterGroup requireGroup() throws IOException {
+		return this.groupSupplier.get()
+			.orElseThrow(() -> new IOException("This member has not discovered a group of voters"));
 	}
 
-	private synchronized ConsensusClient client(VoterGroup current) {
+	private synchronized ConsensusClient clientFor(VoterGroup current) {
 		ConsensusClient existing = this.client;
-		if (existing != null && current.equals(this.group)) {
+		if (existing != null && current.equals(this.connectedGroup)) {
 			return existing;
 		}
 		close();
-		ConsensusClient created = this.clients.apply(current);
-		this.group = current;
+		ConsensusClient created = this.clientFactory.apply(current);
+		this.connectedGroup = current;
 		this.client = created;
 		return created;
 	}

@@ -10,9 +10,9 @@ import org.slf4j.LoggerFactory;
 /** A thread that repeats one task. Can be restarted after it has stopped. */
 public final class Worker {
 
-	private static final Duration AFTER_ERROR = Duration.ofSeconds(1);
+	private static final Duration DELAY_AFTER_ERROR = Duration.ofSeconds(1);
 
-	private static final long JOIN_MILLIS = 10_000;
+	private static final long JOIN_TIMEOUT_MILLIS = 10_000;
 
 	private static final Logger logger = LoggerFactory.getLogger(Worker.class);
 
@@ -35,7 +35,7 @@ public final class Worker {
 	/** Starts the thread, unless it runs. */
 	public synchronized void start() {
 		if (this.thread == null) {
-			Thread started = new Thread(this::run, this.name);
+			Thread started = new Thread(this::runLoop, this.name);
 			started.setDaemon(true);
 			this.thread = started;
 			started.start();
@@ -51,22 +51,22 @@ public final class Worker {
 	 * Stops the thread after the current step.
 	 * @return waits for the end, ten seconds at most
 	 */
-	public synchronized Runnable end() {
+	public synchronized Runnable requestStop() {
 		Thread stopped = this.thread;
 		this.thread = null;
 		notifyAll();
-		return () -> join(stopped);
+		return () -> joinThread(stopped);
 	}
 
 	/** Stops the thread after the current step, and waits at most ten seconds. */
 	public void stop() {
-		end().run();
+		requestStop().run();
 	}
 
-	private static void join(@Nullable Thread stopped) {
+	private static void joinThread(@Nullable Thread stopped) {
 		if (stopped != null && stopped != Thread.currentThread()) {
 			try {
-				stopped.join(JOIN_MILLIS);
+				stopped.join(JOIN_TIMEOUT_MILLIS);
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();
@@ -89,9 +89,9 @@ public final class Worker {
 		}
 	}
 
-	private void run() {
-		while (isCurrent()) {
-			Duration pause = AFTER_ERROR;
+	private void runLoop() {
+		while (isWorkerThread()) {
+			Duration pause = DELAY_AFTER_ERROR;
 			try {
 				pause = this.step.get();
 			}
@@ -102,7 +102,7 @@ public final class Worker {
 		}
 	}
 
-	private synchronized boolean isCurrent() {
+	private synchronized boolean isWorkerThread() {
 		return this.thread == Thread.currentThread();
 	}
 

@@ -31,7 +31,7 @@ public final class CandidacyLifecycle extends MembershipLifecycle {
 	}
 
 	@Override
-	protected CompletableFuture<?> end() {
+	protected CompletableFuture<?> stopAsync() {
 		this.running = false;
 		// asynchronously, so that Spring's shutdown timeout applies
 		return CompletableFuture.runAsync(this.candidacies::stop, (task) -> {

@@ -36,13 +36,13 @@ public final class ElectedBeanPostProcessor extends AbstractBeanFactoryAwareAdvi
 
 	private final ConfigurableApplicationContext context;
 
-	private final NameMatchMethodPointcutAdvisor manualStartup = new NameMatchMethodPointcutAdvisor(
+	private final NameMatchMethodPointcutAdvisor manualStartupAdvisor = new NameMatchMethodPointcutAdvisor(
 			(MethodInterceptor) (invocation) -> false);
 
 	public ElectedBeanPostProcessor(ConfigurableApplicationContext context) {
 		this.context = context;
-		this.manualStartup.setMappedName("isAutoStartup");
-		this.advisor = this.manualStartup;
+		this.manualStartupAdvisor.setMappedName("isAutoStartup");
+		this.advisor = this.manualStartupAdvisor;
 		setBeforeExistingAdvisors(true);
 		setProxyTargetClass(true);
 	}
@@ -57,7 +57,7 @@ public final class ElectedBeanPostProcessor extends AbstractBeanFactoryAwareAdvi
 
 	@Override
 	public Class<?> determineBeanType(Class<?> type, String beanName) {
-		return (SmartLifecycle.class.isAssignableFrom(type) && annotation(type, beanName) != null
+		return (SmartLifecycle.class.isAssignableFrom(type) && findAnnotation(type, beanName) != null
 				&& autoStartupSetter(type) == null && canSubclass(type)) ? super.determineBeanType(type, beanName)
 						: type;
 	}
@@ -65,7 +65,7 @@ public final class ElectedBeanPostProcessor extends AbstractBeanFactoryAwareAdvi
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
-		LeaderElected annotation = annotation(type, beanName);
+		LeaderElected annotation = findAnnotation(type, beanName);
 		if (annotation == null || bean instanceof ScopedObject
 				|| (bean instanceof FactoryBean && !(bean instanceof Lifecycle))) {
 			return bean;
@@ -92,7 +92,7 @@ public final class ElectedBeanPostProcessor extends AbstractBeanFactoryAwareAdvi
 		if (AopUtils.isJdkDynamicProxy(bean) || canSubclass(type)) {
 			return super.postProcessAfterInitialization(bean, beanName);
 		}
-		Method factory = factoryMethod(beanName);
+		Method factory = findFactoryMethod(beanName);
 		if (factory == null || !factory.getReturnType().isInterface()) {
 			throw new InvalidLeaderElectedException(
 					"The bean '" + beanName + "' is annotated with @LeaderElected, but would start on every member: "
@@ -100,7 +100,7 @@ public final class ElectedBeanPostProcessor extends AbstractBeanFactoryAwareAdvi
 					"Let isAutoStartup() return false, or declare an interface as the return type of the @Bean method.");
 		}
 		ProxyFactory proxy = new ProxyFactory(bean);
-		proxy.addAdvisor(this.manualStartup);
+		proxy.addAdvisor(this.manualStartupAdvisor);
 		return proxy.getProxy(this.context.getClassLoader());
 	}
 
@@ -115,14 +115,14 @@ public final class ElectedBeanPostProcessor extends AbstractBeanFactoryAwareAdvi
 			.noneMatch((each) -> Modifier.isFinal(each) && !Modifier.isStatic(each) && !Modifier.isPrivate(each));
 	}
 
-	private @Nullable LeaderElected annotation(Class<?> type, String beanName) {
-		Method factory = factoryMethod(beanName);
+	private @Nullable LeaderElected findAnnotation(Class<?> type, String beanName) {
+		Method factory = findFactoryMethod(beanName);
 		LeaderElected declared = (factory != null)
 				? AnnotatedElementUtils.findMergedAnnotation(factory, LeaderElected.class) : null;
 		return (declared != null) ? declared : AnnotatedElementUtils.findMergedAnnotation(type, LeaderElected.class);
 	}
 
-	private @Nullable Method factoryMethod(String beanName) {
+	private @Nullable Method findFactoryMethod(String beanName) {
 		ConfigurableListableBeanFactory factory = this.context.getBeanFactory();
 		return (factory.containsBeanDefinition(beanName)
 				&& factory.getMergedBeanDefinition(beanName) instanceof RootBeanDefinition definition)

@@ -14,21 +14,21 @@ import org.springframework.context.Phased;
 /** The annotated lifecycle beans by role. Thread-safe. */
 public final class ElectedBeans {
 
-	private final Map<String, Set<String>> byRole = new TreeMap<>();
+	private final Map<String, Set<String>> beanNamesByRole = new TreeMap<>();
 
 	synchronized void add(String role, String beanName) {
-		this.byRole.computeIfAbsent(role, (name) -> new TreeSet<>()).add(beanName);
+		this.beanNamesByRole.computeIfAbsent(role, (name) -> new TreeSet<>()).add(beanName);
 	}
 
 	synchronized Set<String> roles() {
-		return Set.copyOf(this.byRole.keySet());
+		return Set.copyOf(this.beanNamesByRole.keySet());
 	}
 
 	/** Returns the beans of a role in the order in which they start. */
-	List<Lifecycle> of(String role, Function<String, Lifecycle> beans) {
+	List<Lifecycle> beansInStartOrder(String role, Function<String, Lifecycle> beans) {
 		Set<String> names;
 		synchronized (this) {
-			names = Set.copyOf(this.byRole.getOrDefault(role, Set.of()));
+			names = Set.copyOf(this.beanNamesByRole.getOrDefault(role, Set.of()));
 		}
 		return names.stream()
 			.sorted()

@@ -33,8 +33,8 @@ public final class LeaderNotifier implements RoleListener {
 	}
 
 	@Override
-	public void start(String role) {
-		for (Lifecycle bean : beans(role)) {
+	public void startWork(String role) {
+		for (Lifecycle bean : beansOf(role)) {
 			if (!Thread.currentThread().isInterrupted()) {
 				bean.start();
 			}
@@ -43,11 +43,11 @@ public final class LeaderNotifier implements RoleListener {
 
 	/** Stops all beans, even if some of them fail. */
 	@Override
-	public void stop(String role) {
-		List<Lifecycle> stopping = new ArrayList<>(beans(role));
+	public void stopWork(String role) {
+		List<Lifecycle> stopping = new ArrayList<>(beansOf(role));
 		Collections.reverse(stopping);
 		for (Lifecycle bean : stopping) {
-			attempt(role, () -> {
+			runAndLogFailure(role, () -> {
 				if (bean.isRunning()) {
 					bean.stop();
 				}
@@ -56,20 +56,21 @@ public final class LeaderNotifier implements RoleListener {
 	}
 
 	@Override
-	public void granted(String role, long token) {
+	public void onGranted(String role, long token) {
 		this.context.publishEvent(new LeadershipGrantedEvent(this.leadership.get(), role, token));
 	}
 
 	@Override
-	public void revoked(String role, long token) {
-		attempt(role, () -> this.context.publishEvent(new LeadershipRevokedEvent(this.leadership.get(), role, token)));
+	public void onRevoked(String role, long token) {
+		runAndLogFailure(role,
+				() -> this.context.publishEvent(new LeadershipRevokedEvent(this.leadership.get(), role, token)));
 	}
 
-	private List<Lifecycle> beans(String role) {
-		return this.beans.of(role, (name) -> this.context.getBean(name, Lifecycle.class));
+	private List<Lifecycle> beansOf(String role) {
+		return this.beans.beansInStartOrder(role, (name) -> this.context.getBean(name, Lifecycle.class));
 	}
 
-	private static void attempt(String role, Runnable action) {
+	private static void runAndLogFailure(String role, Runnable action) {
 		try {
 			action.run();
 		}

@@ -14,15 +14,16 @@ import org.springframework.core.env.ConfigurableEnvironment;
  */
 final class QuietRatisEnvironmentPostProcessor implements EnvironmentPostProcessor {
 
-	private static final String LEVEL = "logging.level.org.apache.ratis";
+	private static final String RATIS_LOG_LEVEL_PROPERTY = "logging.level.org.apache.ratis";
 
 	/** Logs an error with its stack trace for each request that comes while it stops. */
-	private static final String DIVISION = "logging.level[org.apache.ratis.server.RaftServer$Division]";
+	private static final String DIVISION_LOG_LEVEL_PROPERTY = "logging.level[org.apache.ratis.server.RaftServer$Division]";
 
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-		if (!environment.containsProperty(LEVEL)) {
-			DefaultPropertiesPropertySource.addOrMerge(Map.of(LEVEL, "error", DIVISION, "off"),
+		if (!environment.containsProperty(RATIS_LOG_LEVEL_PROPERTY)) {
+			DefaultPropertiesPropertySource.addOrMerge(
+					Map.of(RATIS_LOG_LEVEL_PROPERTY, "error", DIVISION_LOG_LEVEL_PROPERTY, "off"),
 					environment.getPropertySources());
 		}
 	}

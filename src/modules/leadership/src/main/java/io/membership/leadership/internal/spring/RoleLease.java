@@ -14,21 +14,21 @@ public final class RoleLease implements Lease {
 
 	private final Candidacies candidacies;
 
-	private final Optional<Coordination> history;
+	private final Optional<Coordination> runHistory;
 
 	/**
 	 * Makes this member a candidate for a role.
 	 * @param role name of the role
 	 * @param candidacies the roles of this member
-	 * @param history replicates the times of runs; empty if there is no cluster
+	 * @param runHistory replicates the times of runs; empty if there is no cluster
 	 */
-	public RoleLease(String role, Candidacies candidacies, Optional<Coordination> history) {
+	public RoleLease(String role, Candidacies candidacies, Optional<Coordination> runHistory) {
 		this.role = role;
 		this.candidacies = candidacies;
-		this.history = history;
+		this.runHistory = runHistory;
 		candidacies.stand(role);
 		// the first lookup starts the replication, which must precede the first trigger
-		history.ifPresent((coordination) -> coordination.lastRun(role));
+		runHistory.ifPresent((coordination) -> coordination.lastRun(role));
 	}
 
 	@Override
@@ -49,17 +49,17 @@ public final class RoleLease implements Lease {
 
 	@Override
 	public Optional<Permit> tryAcquire() {
-		return this.candidacies.tryEnter(this.role);
+		return this.candidacies.tryBeginCall(this.role);
 	}
 
 	@Override
 	public void recordRun(String task, Instant time) {
-		this.history.ifPresent((coordination) -> coordination.recordRun(task, time));
+		this.runHistory.ifPresent((coordination) -> coordination.recordRun(task, time));
 	}
 
 	@Override
 	public Optional<Instant> lastRun(String task) {
-		return this.history.flatMap((coordination) -> coordination.lastRun(task));
+		return this.runHistory.flatMap((coordination) -> coordination.lastRun(task));
 	}
 
 }

@@ -48,7 +48,7 @@ public final class SessionLifecycle extends MembershipLifecycle {
 	}
 
 	@Override
-	protected CompletableFuture<?> end() {
+	protected CompletableFuture<?> stopAsync() {
 		this.running = false;
 		this.monitor.stop();
 		this.sessions.close();

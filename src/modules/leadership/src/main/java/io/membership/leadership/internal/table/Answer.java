@@ -14,7 +14,7 @@ public record Answer(Status status, long value) {
 		return new Answer(status, 0);
 	}
 
-	public boolean done() {
+	public boolean isSuccess() {
 		return this.status == Status.DONE;
 	}
 

@@ -10,18 +10,18 @@ import java.util.function.LongSupplier;
  */
 public final class ClockFloor {
 
-	private static final long NANOS = 1_000_000L;
+	private static final long NANOS_PER_MILLI = 1_000_000L;
 
 	/** One millisecond in this many is discounted to allow for clock drift. */
-	private static final long DRIFT = 1000;
+	private static final long DRIFT_MARGIN_DIVISOR = 1000;
 
 	private final LongSupplier nanoTime;
 
 	private long term = -1;
 
-	private long seenMillis;
+	private long observedLeaderMillis;
 
-	private long seenNanos;
+	private long observedAtNanos;
 
 	/**
 	 * Starts from a known lower bound.
@@ -30,7 +30,7 @@ public final class ClockFloor {
 	 */
 	public ClockFloor(LongSupplier nanoTime, long millis) {
 		this.nanoTime = nanoTime;
-		set(millis);
+		resetTo(millis);
 	}
 
 	/**
@@ -39,21 +39,21 @@ public final class ClockFloor {
 	 * @param leaderTerm the leader's term
 	 * @param millis time that the leader's clock had shown before now
 	 */
-	public void see(long leaderTerm, long millis) {
+	public void observeLeaderTime(long leaderTerm, long millis) {
 		if (leaderTerm != this.term || millis > millis()) {
 			this.term = leaderTerm;
-			set(millis);
+			resetTo(millis);
 		}
 	}
 
-	private void set(long millis) {
-		this.seenMillis = millis;
-		this.seenNanos = this.nanoTime.getAsLong();
+	private void resetTo(long millis) {
+		this.observedLeaderMillis = millis;
+		this.observedAtNanos = this.nanoTime.getAsLong();
 	}
 
 	public long millis() {
-		long since = (this.nanoTime.getAsLong() - this.seenNanos) / NANOS;
-		return this.seenMillis + since - since / DRIFT;
+		long since = (this.nanoTime.getAsLong() - this.observedAtNanos) / NANOS_PER_MILLI;
+		return this.observedLeaderMillis + since - since / DRIFT_MARGIN_DIVISOR;
 	}
 
 }

@@ -9,10 +9,11 @@ public sealed interface Command {
 	 * Opens a session. The answer's value is its id.
 	 *
 	 * @param member name of the member that opens it
-	 * @param lease how long the session lives after each renewal
-	 * @param lockDelay how long its locks stay taken after it has ended without a release
+	 * @param leaseMillis how long the session lives after each renewal
+	 * @param lockDelayMillis how long its locks stay taken after it has ended without a
+	 * release
 	 */
-	record Open(String member, long lease, long lockDelay) implements Command {
+	record Open(String member, long leaseMillis, long lockDelayMillis) implements Command {
 	}
 
 	/**
@@ -75,7 +76,7 @@ public sealed interface Command {
 	record Floor(long token) implements Command {
 
 		/** Highest floor, which leaves room for further tokens. */
-		public static final long MAX = Long.MAX_VALUE / 2;
+		public static final long MAX_TOKEN = Long.MAX_VALUE / 2;
 
 	}
 

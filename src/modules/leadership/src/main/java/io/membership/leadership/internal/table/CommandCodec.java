@@ -16,10 +16,10 @@ import java.util.List;
  */
 public final class CommandCodec {
 
-	public static final int MAX_NAME = 512;
+	public static final int MAX_NAME_LENGTH = 512;
 
 	/** Longest duration in a command: ten years. */
-	private static final long MAX_MILLIS = 10L * 365 * 24 * 3600 * 1000;
+	private static final long MAX_DURATION_MILLIS = 10L * 365 * 24 * 3600 * 1000;
 
 	private static final int OPEN = 1;
 
@@ -41,13 +41,13 @@ public final class CommandCodec {
 	}
 
 	public static byte[] encode(Command command) {
-		return bytes((out) -> write(command, out));
+		return toBytes((out) -> writeCommand(command, out));
 	}
 
 	/** Decodes and validates a command from an untrusted peer. */
 	public static Command decode(byte[] bytes) throws IOException {
 		DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
-		Command command = read(in);
+		Command command = readCommand(in);
 		if (in.read() != -1) {
 			throw new IOException("There are bytes after the command");
 		}
@@ -55,7 +55,7 @@ public final class CommandCodec {
 	}
 
 	public static byte[] encode(Answer answer) {
-		return bytes((out) -> {
+		return toBytes((out) -> {
 			out.writeByte(answer.status().ordinal());
 			out.writeLong(answer.value());
 		});
@@ -70,12 +70,12 @@ public final class CommandCodec {
 		return new Answer(Answer.Status.values()[status], in.readLong());
 	}
 
-	private static void write(Command command, DataOutputStream out) throws IOException {
+	private static void writeCommand(Command command, DataOutputStream out) throws IOException {
 		if (command instanceof Command.Open open) {
 			out.writeByte(OPEN);
 			out.writeUTF(open.member());
-			out.writeLong(open.lease());
-			out.writeLong(open.lockDelay());
+			out.writeLong(open.leaseMillis());
+			out.writeLong(open.lockDelayMillis());
 		}
 		else if (command instanceof Command.Renew renew) {
 			out.writeByte(RENEW);
@@ -112,38 +112,38 @@ public final class CommandCodec {
 		}
 	}
 
-	private static Command read(DataInputStream in) throws IOException {
+	private static Command readCommand(DataInputStream in) throws IOException {
 		int type = in.readUnsignedByte();
 		return switch (type) {
-			case OPEN -> new Command.Open(name(in), millis(in, 1), millis(in, 0));
+			case OPEN -> new Command.Open(readName(in), readMillis(in, 1), readMillis(in, 0));
 			case RENEW -> new Command.Renew(in.readLong());
 			case CLOSE -> new Command.Close(in.readLong());
-			case END -> new Command.End(sessions(in));
-			case ACQUIRE -> new Command.Acquire(in.readLong(), name(in));
-			case RELEASE -> new Command.Release(in.readLong(), name(in), in.readLong());
+			case END -> new Command.End(readSessionIds(in));
+			case ACQUIRE -> new Command.Acquire(in.readLong(), readName(in));
+			case RELEASE -> new Command.Release(in.readLong(), readName(in), in.readLong());
 			case FLOOR -> new Command.Floor(in.readLong());
 			case TICK -> new Command.Tick();
 			default -> throw new IOException("Unknown command " + type);
 		};
 	}
 
-	private static String name(DataInputStream in) throws IOException {
+	private static String readName(DataInputStream in) throws IOException {
 		String name = in.readUTF();
-		if (name.isEmpty() || name.length() > MAX_NAME) {
+		if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
 			throw new IOException("Invalid name length in a command: " + name.length());
 		}
 		return name;
 	}
 
-	private static long millis(DataInputStream in, long min) throws IOException {
+	private static long readMillis(DataInputStream in, long min) throws IOException {
 		long millis = in.readLong();
-		if (millis < min || millis > MAX_MILLIS) {
+		if (millis < min || millis > MAX_DURATION_MILLIS) {
 			throw new IOException("A duration of " + millis + " ms is out of range");
 		}
 		return millis;
 	}
 
-	private static List<Long> sessions(DataInputStream in) throws IOException {
+	private static List<Long> readSessionIds(DataInputStream in) throws IOException {
 		int count = in.readInt();
 		if (count < 0 || count > LockTable.MAX_SESSIONS) {
 			throw new IOException("Invalid session count in a command: " + count);
@@ -155,7 +155,7 @@ public final class CommandCodec {
 		return sessions;
 	}
 
-	private static byte[] bytes(Writer writer) {
+	private static byte[] toBytes(Writer writer) {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 		try {
 			writer.write(new DataOutputStream(bytes));

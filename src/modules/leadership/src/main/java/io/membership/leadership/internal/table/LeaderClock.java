@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
  */
 public final class LeaderClock {
 
-	private static final long NANOS = 1_000_000L;
+	private static final long NANOS_PER_MILLI = 1_000_000L;
 
 	private final LongSupplier nanoTime;
 
@@ -23,7 +23,7 @@ public final class LeaderClock {
 	}
 
 	public long millis() {
-		return this.beginMillis + (this.nanoTime.getAsLong() - this.beginNanos) / NANOS;
+		return this.beginMillis + (this.nanoTime.getAsLong() - this.beginNanos) / NANOS_PER_MILLI;
 	}
 
 }

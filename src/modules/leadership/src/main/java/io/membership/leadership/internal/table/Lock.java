@@ -6,24 +6,24 @@ package io.membership.leadership.internal.table;
  * @param name name of the lock, untrusted text
  * @param session id of the session that has it; 0 during the lock delay
  * @param token fencing token of the latest grant
- * @param freeAt when its delay ends, by the table's clock in milliseconds; 0 while a
- * session has the lock
+ * @param freeAtMillis when its delay ends, by the table's clock in milliseconds; 0 while
+ * a session has the lock
  */
-public record Lock(String name, long session, long token, long freeAt) {
+public record Lock(String name, long session, long token, long freeAtMillis) {
 
 	/**
 	 * Returns whether the lock has a holder.
 	 * @return {@code false} during the lock delay
 	 */
-	public boolean held() {
+	public boolean isHeld() {
 		return this.session != 0;
 	}
 
-	boolean isOverAt(long time) {
-		return this.session == 0 && this.freeAt <= time;
+	boolean isFreeAt(long time) {
+		return this.session == 0 && this.freeAtMillis <= time;
 	}
 
-	Lock keptUntil(long time) {
+	Lock withLockDelayUntil(long time) {
 		return new Lock(this.name, 0, this.token, time);
 	}
 

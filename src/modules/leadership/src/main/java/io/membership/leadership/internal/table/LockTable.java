@@ -29,20 +29,21 @@ public final class LockTable {
 
 	private final Map<String, Lock> locks = new TreeMap<>();
 
-	private long clock;
+	private long clockMillis;
 
-	private long lastNumber;
+	private long lastIssuedNumber;
 
 	/** Time of the first command; 0 before it. */
-	private long begin;
+	private long firstCommandAtMillis;
 
 	public LockTable() {
 	}
 
-	LockTable(long clock, long lastNumber, long begin, Collection<Session> sessions, Collection<Lock> locks) {
-		this.clock = clock;
-		this.lastNumber = lastNumber;
-		this.begin = begin;
+	LockTable(long clockMillis, long lastIssuedNumber, long firstCommandAtMillis, Collection<Session> sessions,
+			Collection<Lock> locks) {
+		this.clockMillis = clockMillis;
+		this.lastIssuedNumber = lastIssuedNumber;
+		this.firstCommandAtMillis = firstCommandAtMillis;
 		sessions.forEach((session) -> this.sessions.put(session.id(), session));
 		locks.forEach((lock) -> this.locks.put(lock.name(), lock));
 	}
@@ -54,29 +55,29 @@ public final class LockTable {
 	 * @return its result
 	 */
 	public Answer apply(long time, Command command) {
-		advance(time);
+		advanceClock(time);
 		if (command instanceof Command.Open open) {
-			return open(open);
+			return openSession(open);
 		}
 		if (command instanceof Command.Renew renew) {
 			Session renewed = this.sessions.computeIfPresent(renew.session(),
-					(id, session) -> session.renewed(this.clock));
+					(id, session) -> session.withRenewedLease(this.clockMillis));
 			return (renewed != null) ? Answer.DONE : Answer.of(Answer.Status.NO_SESSION);
 		}
 		if (command instanceof Command.Acquire acquire) {
-			return acquire(acquire);
+			return acquireLock(acquire);
 		}
 		if (command instanceof Command.Release release) {
-			return release(release);
+			return releaseLock(release);
 		}
 		if (command instanceof Command.Close close) {
-			return close(close.session());
+			return closeSession(close.session());
 		}
 		if (command instanceof Command.Floor floor) {
-			this.lastNumber = Math.max(this.lastNumber, Math.min(floor.token(), Command.Floor.MAX));
+			this.lastIssuedNumber = Math.max(this.lastIssuedNumber, Math.min(floor.token(), Command.Floor.MAX_TOKEN));
 		}
 		if (command instanceof Command.End end) {
-			end.sessions().forEach((id) -> end(id, this.clock));
+			end.sessions().forEach((id) -> expireSession(id, this.clockMillis));
 		}
 		return Answer.DONE;
 	}
@@ -86,14 +87,14 @@ public final class LockTable {
 	 * @param time the time in milliseconds
 	 * @return whether a {@link Command.Tick} changes more than the clock
 	 */
-	public boolean isDue(long time) {
-		return this.sessions.values().stream().anyMatch((session) -> session.deadline() <= time)
-				|| this.locks.values().stream().anyMatch((lock) -> lock.isOverAt(time));
+	public boolean hasExpiredEntries(long time) {
+		return this.sessions.values().stream().anyMatch((session) -> session.deadlineMillis() <= time)
+				|| this.locks.values().stream().anyMatch((lock) -> lock.isFreeAt(time));
 	}
 
 	/** Returns the time of the latest command. */
-	public long clock() {
-		return this.clock;
+	public long clockMillis() {
+		return this.clockMillis;
 	}
 
 	/**
@@ -117,63 +118,64 @@ public final class LockTable {
 	 * @param lock name of the lock
 	 * @return a table with this lock and the session that has it, unless the lock is free
 	 */
-	public LockTable only(String lock) {
+	public LockTable copyForLock(String lock) {
 		Lock found = this.locks.get(lock);
 		if (found == null) {
-			return new LockTable(this.clock, this.lastNumber, this.begin, List.of(), List.of());
+			return new LockTable(this.clockMillis, this.lastIssuedNumber, this.firstCommandAtMillis, List.of(),
+					List.of());
 		}
 		Session holder = this.sessions.get(found.session());
-		return new LockTable(this.clock, this.lastNumber, this.begin, (holder != null) ? List.of(holder) : List.of(),
-				List.of(found));
+		return new LockTable(this.clockMillis, this.lastIssuedNumber, this.firstCommandAtMillis,
+				(holder != null) ? List.of(holder) : List.of(), List.of(found));
 	}
 
 	/**
 	 * Returns the highest token or session id that was issued.
 	 */
-	public long lastNumber() {
-		return this.lastNumber;
+	public long lastIssuedNumber() {
+		return this.lastIssuedNumber;
 	}
 
-	long begin() {
-		return this.begin;
+	long firstCommandAtMillis() {
+		return this.firstCommandAtMillis;
 	}
 
-	private void advance(long time) {
-		this.begin = (this.begin != 0) ? this.begin : time;
-		this.clock = Math.max(this.clock, time);
+	private void advanceClock(long time) {
+		this.firstCommandAtMillis = (this.firstCommandAtMillis != 0) ? this.firstCommandAtMillis : time;
+		this.clockMillis = Math.max(this.clockMillis, time);
 		List<Session> over = new ArrayList<>();
 		for (Session session : this.sessions.values()) {
-			if (session.deadline() <= this.clock) {
+			if (session.deadlineMillis() <= this.clockMillis) {
 				over.add(session);
 			}
 		}
-		over.forEach((session) -> end(session.id(), session.deadline()));
-		this.locks.values().removeIf((lock) -> lock.isOverAt(this.clock));
+		over.forEach((session) -> expireSession(session.id(), session.deadlineMillis()));
+		this.locks.values().removeIf((lock) -> lock.isFreeAt(this.clockMillis));
 	}
 
-	private Answer open(Command.Open open) {
+	private Answer openSession(Command.Open open) {
 		if (this.sessions.size() >= MAX_SESSIONS) {
 			return Answer.of(Answer.Status.FULL);
 		}
-		long id = nextNumber();
-		this.sessions.put(id,
-				new Session(id, open.member(), open.lease(), open.lockDelay(), this.clock + open.lease()));
+		long id = nextTokenOrSessionId();
+		this.sessions.put(id, new Session(id, open.member(), open.leaseMillis(), open.lockDelayMillis(),
+				this.clockMillis + open.leaseMillis()));
 		return new Answer(Answer.Status.DONE, id);
 	}
 
-	private Answer acquire(Command.Acquire acquire) {
+	private Answer acquireLock(Command.Acquire acquire) {
 		Session session = this.sessions.get(acquire.session());
 		if (session == null) {
 			return Answer.of(Answer.Status.NO_SESSION);
 		}
-		if (this.clock < this.begin + session.lease() + session.lockDelay()) {
+		if (this.clockMillis < this.firstCommandAtMillis + session.leaseMillis() + session.lockDelayMillis()) {
 			// a holder that this table does not know has the same lease
 			return Answer.of(Answer.Status.TAKEN);
 		}
-		return grant(acquire.lock(), acquire.session());
+		return grantLock(acquire.lock(), acquire.session());
 	}
 
-	private Answer grant(String name, long holder) {
+	private Answer grantLock(String name, long holder) {
 		Lock lock = this.locks.get(name);
 		if (lock != null && lock.session() != holder) {
 			return Answer.of(Answer.Status.TAKEN);
@@ -181,12 +183,12 @@ public final class LockTable {
 		if (lock == null && this.locks.size() >= MAX_LOCKS) {
 			return Answer.of(Answer.Status.FULL);
 		}
-		long token = nextNumber();
+		long token = nextTokenOrSessionId();
 		this.locks.put(name, new Lock(name, holder, token, 0));
 		return new Answer(Answer.Status.DONE, token);
 	}
 
-	private Answer release(Command.Release release) {
+	private Answer releaseLock(Command.Release release) {
 		Lock lock = this.locks.get(release.lock());
 		if (lock == null || lock.session() != release.session() || lock.token() != release.token()) {
 			return Answer.of(Answer.Status.NO_SESSION);
@@ -195,33 +197,33 @@ public final class LockTable {
 		return Answer.DONE;
 	}
 
-	private Answer close(long id) {
+	private Answer closeSession(long id) {
 		if (this.sessions.remove(id) == null) {
 			return Answer.of(Answer.Status.NO_SESSION);
 		}
-		held(id).forEach((lock) -> free(lock, this.clock));
+		locksHeldBy(id).forEach((lock) -> freeLockAt(lock, this.clockMillis));
 		return Answer.DONE;
 	}
 
 	/** Its member may rely on the lease until the session's deadline. */
-	private void end(long id, long time) {
+	private void expireSession(long id, long time) {
 		Session session = this.sessions.remove(id);
 		if (session != null) {
-			long delayed = time + session.lockDelay();
-			held(id).forEach((lock) -> free(lock, Math.max(session.deadline(), delayed)));
+			long delayed = time + session.lockDelayMillis();
+			locksHeldBy(id).forEach((lock) -> freeLockAt(lock, Math.max(session.deadlineMillis(), delayed)));
 		}
 	}
 
-	private List<Lock> held(long session) {
+	private List<Lock> locksHeldBy(long session) {
 		return this.locks.values().stream().filter((lock) -> lock.session() == session).toList();
 	}
 
-	private void free(Lock lock, long freeAt) {
-		if (freeAt <= this.clock) {
+	private void freeLockAt(Lock lock, long freeAt) {
+		if (freeAt <= this.clockMillis) {
 			this.locks.remove(lock.name());
 		}
 		else {
-			this.locks.put(lock.name(), lock.keptUntil(freeAt));
+			this.locks.put(lock.name(), lock.withLockDelayUntil(freeAt));
 		}
 	}
 
@@ -229,9 +231,9 @@ public final class LockTable {
 	 * IDs are derived from the time, so that they usually keep increasing even if no
 	 * member survives to send a {@link Command.Floor} to an empty table.
 	 */
-	private long nextNumber() {
-		this.lastNumber = Math.max(this.lastNumber + 1, this.clock);
-		return this.lastNumber;
+	private long nextTokenOrSessionId() {
+		this.lastIssuedNumber = Math.max(this.lastIssuedNumber + 1, this.clockMillis);
+		return this.lastIssuedNumber;
 	}
 
 }

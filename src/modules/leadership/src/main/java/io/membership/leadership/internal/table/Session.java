@@ -6,14 +6,15 @@ package io.membership.leadership.internal.table;
  *
  * @param id number of the session, never reused
  * @param member name of the member, untrusted text
- * @param lease how long the session lives after each renewal
- * @param lockDelay how long its locks stay taken after it has ended without a release
- * @param deadline when the session ends unless it is renewed
+ * @param leaseMillis how long the session lives after each renewal
+ * @param lockDelayMillis how long its locks stay taken after it has ended without a
+ * release
+ * @param deadlineMillis when the session ends unless it is renewed
  */
-public record Session(long id, String member, long lease, long lockDelay, long deadline) {
+public record Session(long id, String member, long leaseMillis, long lockDelayMillis, long deadlineMillis) {
 
-	Session renewed(long now) {
-		return new Session(this.id, this.member, this.lease, this.lockDelay, now + this.lease);
+	Session withRenewedLease(long now) {
+		return new Session(this.id, this.member, this.leaseMillis, this.lockDelayMillis, now + this.leaseMillis);
 	}
 
 }

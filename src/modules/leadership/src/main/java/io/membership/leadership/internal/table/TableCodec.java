@@ -16,17 +16,17 @@ public final class TableCodec {
 
 	public static void write(LockTable table, DataOutputStream out) throws IOException {
 		out.writeByte(VERSION);
-		out.writeLong(table.clock());
-		out.writeLong(table.lastNumber());
-		out.writeLong(table.begin());
+		out.writeLong(table.clockMillis());
+		out.writeLong(table.lastIssuedNumber());
+		out.writeLong(table.firstCommandAtMillis());
 		List<Session> sessions = table.sessions();
 		out.writeInt(sessions.size());
 		for (Session session : sessions) {
 			out.writeLong(session.id());
 			out.writeUTF(session.member());
-			out.writeLong(session.lease());
-			out.writeLong(session.lockDelay());
-			out.writeLong(session.deadline());
+			out.writeLong(session.leaseMillis());
+			out.writeLong(session.lockDelayMillis());
+			out.writeLong(session.deadlineMillis());
 		}
 		List<Lock> locks = table.locks();
 		out.writeInt(locks.size());
@@ -34,7 +34,7 @@ public final class TableCodec {
 			out.writeUTF(lock.name());
 			out.writeLong(lock.session());
 			out.writeLong(lock.token());
-			out.writeLong(lock.freeAt());
+			out.writeLong(lock.freeAtMillis());
 		}
 	}
 
@@ -48,17 +48,17 @@ public final class TableCodec {
 		long lastNumber = in.readLong();
 		long begin = in.readLong();
 		List<Session> sessions = new ArrayList<>();
-		for (int left = count(in, LockTable.MAX_SESSIONS); left > 0; left--) {
+		for (int left = readCount(in, LockTable.MAX_SESSIONS); left > 0; left--) {
 			sessions.add(new Session(in.readLong(), in.readUTF(), in.readLong(), in.readLong(), in.readLong()));
 		}
 		List<Lock> locks = new ArrayList<>();
-		for (int left = count(in, LockTable.MAX_LOCKS); left > 0; left--) {
+		for (int left = readCount(in, LockTable.MAX_LOCKS); left > 0; left--) {
 			locks.add(new Lock(in.readUTF(), in.readLong(), in.readLong(), in.readLong()));
 		}
 		return new LockTable(clock, lastNumber, begin, sessions, locks);
 	}
 
-	private static int count(DataInputStream in, int max) throws IOException {
+	private static int readCount(DataInputStream in, int max) throws IOException {
 		int count = in.readInt();
 		if (count < 0 || count > max) {
 			throw new IOException(

@@ -29,9 +29,9 @@ final class Bootstrap {
 	 * @param self the identity of the voter
 	 * @param present the voters that gossip lists as present
 	 */
-	static Decision decide(VoterFile self, List<Voter> present) {
+	static Decision chooseGroup(VoterFile self, List<Voter> present) {
 		List<Voter> others = present.stream().filter((voter) -> !voter.name().equals(self.member())).toList();
-		List<String> differing = namesOf(others, (voter) -> !voter.tag().listHash().equals(self.listHash()));
+		List<String> differing = namesOf(others, (voter) -> !voter.tag().voterListHash().equals(self.voterListHash()));
 		if (!differing.isEmpty()) {
 			return new Refuse("membership.leadership.voters is " + self.voters() + " here, but differs on " + differing
 					+ ". Use the same list on all voters");
@@ -49,7 +49,7 @@ final class Bootstrap {
 			}
 		}
 		List<String> missing = new ArrayList<>(self.voters());
-		ids.forEach((id) -> missing.remove(VoterFile.member(id)));
+		ids.forEach((id) -> missing.remove(VoterFile.memberNameOf(id)));
 		return !missing.isEmpty() ? new Wait("waiting for the voters " + missing)
 				: new Refuse(
 						"only " + namesOf(named, (voter) -> voter.tag().group() != null) + " still have a log, which "

@@ -31,17 +31,17 @@ public final class GossipedVoters implements AddressBook {
 
 	private final Supplier<List<ClusterMember>> members;
 
-	private final boolean tls;
+	private final boolean tlsEnabled;
 
-	private Set<UUID> reportedGroups = Set.of();
+	private Set<UUID> loggedGroups = Set.of();
 
-	public GossipedVoters(Supplier<List<ClusterMember>> members, boolean tls) {
-		this.tls = tls;
+	public GossipedVoters(Supplier<List<ClusterMember>> members, boolean tlsEnabled) {
+		this.tlsEnabled = tlsEnabled;
 		this.members = members;
 	}
 
 	/** Includes failed voters; sorted by ID. */
-	List<Voter> all() {
+	List<Voter> allVoters() {
 		return this.members.get()
 			.stream()
 			.flatMap((member) -> VoterTag.of(member).map((tag) -> new Voter(member, tag)).stream())
@@ -49,8 +49,8 @@ public final class GossipedVoters implements AddressBook {
 			.toList();
 	}
 
-	List<Voter> present() {
-		return all().stream().filter((voter) -> voter.member().isPresent()).toList();
+	List<Voter> presentVoters() {
+		return allVoters().stream().filter((voter) -> voter.member().isPresent()).toList();
 	}
 
 	/** Includes failed members. */
@@ -64,10 +64,10 @@ public final class GossipedVoters implements AddressBook {
 	 * voters. It includes failed voters, which this member may still reach.
 	 * @return empty if no group has formed
 	 */
-	public synchronized Optional<VoterGroup> group() {
-		Map<UUID, List<Voter>> present = byGroup(present().stream());
+	public synchronized Optional<VoterGroup> largestGroup() {
+		Map<UUID, List<Voter>> present = byGroup(presentVoters().stream());
 		reportSeveralGroups(present);
-		return byGroup(all().stream().filter((voter) -> !voter.member().hasLeft())).entrySet()
+		return byGroup(allVoters().stream().filter((voter) -> !voter.member().hasLeft())).entrySet()
 			.stream()
 			.max(Comparator.comparingInt((group) -> present.getOrDefault(group.getKey(), List.of()).size()))
 			.map((group) -> new VoterGroup(group.getKey(), group.getValue().stream().map(Voter::id).toList()));
@@ -83,13 +83,13 @@ public final class GossipedVoters implements AddressBook {
 	 * @param self name of this member
 	 * @return the reason; empty if there is none
 	 */
-	Optional<String> obstacle(String self) {
-		List<Voter> present = present();
+	Optional<String> findConfigurationProblem(String self) {
+		List<Voter> present = presentVoters();
 		if (present.isEmpty()) {
 			return Optional
 				.of("no voter is present; check that membership.leadership.voters lists the names of running members");
 		}
-		if (!present.stream().allMatch((voter) -> mayCall(voter.tag().address(voter.member())))) {
+		if (!present.stream().allMatch((voter) -> mayConnectTo(voter.tag().address(voter.member())))) {
 			return Optional.of("voters on non-loopback addresses are not contacted without TLS; "
 					+ "set membership.leadership.ssl.bundle on all members");
 		}
@@ -107,7 +107,7 @@ public final class GossipedVoters implements AddressBook {
 	}
 
 	private void reportSeveralGroups(Map<UUID, List<Voter>> groups) {
-		if (groups.size() > 1 && !groups.keySet().equals(this.reportedGroups)) {
+		if (groups.size() > 1 && !groups.keySet().equals(this.loggedGroups)) {
 			logger.error(
 					"There are several groups of voters, so several members can lead at the same time: {}. "
 							+ "Stop the voters of all groups but one, and empty their directories",
@@ -116,24 +116,24 @@ public final class GossipedVoters implements AddressBook {
 						.map((group) -> group.stream().map((voter) -> SafeText.of(voter.name())).toList())
 						.toList());
 		}
-		this.reportedGroups = Set.copyOf(groups.keySet());
+		this.loggedGroups = Set.copyOf(groups.keySet());
 	}
 
 	@Override
 	public @Nullable InetSocketAddress find(String voter) {
-		return all().stream()
+		return allVoters().stream()
 			.filter((known) -> known.id().equals(voter) && !known.member().hasLeft())
 			.findFirst()
 			.map((known) -> known.tag().address(known.member()))
-			.filter(this::mayCall)
+			.filter(this::mayConnectTo)
 			.orElse(null);
 	}
 
 	/**
 	 * Any member can announce a voter, and Ratis deserializes the errors that it returns.
 	 */
-	private boolean mayCall(InetSocketAddress address) {
-		return this.tls || address.getAddress().isLoopbackAddress();
+	private boolean mayConnectTo(InetSocketAddress address) {
+		return this.tlsEnabled || address.getAddress().isLoopbackAddress();
 	}
 
 	/**
@@ -145,7 +145,7 @@ public final class GossipedVoters implements AddressBook {
 	record Voter(ClusterMember member, VoterTag tag) {
 
 		String id() {
-			return VoterFile.id(this.member.name(), this.tag.storage());
+			return VoterFile.id(this.member.name(), this.tag.storageId());
 		}
 
 		String name() {

@@ -17,41 +17,41 @@ import org.slf4j.LoggerFactory;
  */
 public final class LeaderMonitor {
 
-	private static final Duration INTERVAL = Duration.ofMillis(250);
+	private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
-	private static final Duration REPEAT = Duration.ofMinutes(5);
+	private static final Duration WARNING_INTERVAL = Duration.ofMinutes(5);
 
 	private static final Logger logger = LoggerFactory.getLogger(LeaderMonitor.class);
 
 	private final VoterConnection connection;
 
-	private final GossipedVoters gossip;
+	private final GossipedVoters gossipedVoters;
 
-	private final StandaloneVoter standalone;
+	private final StandaloneVoter standaloneVoter;
 
 	private final Optional<VoterRunner> voter;
 
-	private final Supplier<String> self;
+	private final Supplier<String> localName;
 
-	private final Duration patience;
+	private final Duration firstWarningDelay;
 
-	private final Worker worker = new Worker("membership-leader-monitor", this::check);
+	private final Worker worker = new Worker("membership-leader-monitor", this::checkLeaderReachable);
 
 	private volatile String problem = "";
 
 	/** When to log the problem next; confined to the worker. */
-	private long logAt;
+	private long nextWarningAtNanos;
 
-	private boolean logged;
+	private boolean problemLogged;
 
-	public LeaderMonitor(VoterConnection connection, GossipedVoters gossip, StandaloneVoter standalone,
-			Optional<VoterRunner> voter, Supplier<String> self, Duration patience) {
+	public LeaderMonitor(VoterConnection connection, GossipedVoters gossipedVoters, StandaloneVoter standaloneVoter,
+			Optional<VoterRunner> voter, Supplier<String> localName, Duration firstWarningDelay) {
 		this.connection = connection;
-		this.gossip = gossip;
-		this.standalone = standalone;
+		this.gossipedVoters = gossipedVoters;
+		this.standaloneVoter = standaloneVoter;
 		this.voter = voter;
-		this.self = self;
-		this.patience = patience;
+		this.localName = localName;
+		this.firstWarningDelay = firstWarningDelay;
 	}
 
 	public void start() {
@@ -60,12 +60,12 @@ public final class LeaderMonitor {
 
 	/** Stops checking, without waiting for voters that do not answer. */
 	public void stop() {
-		this.worker.end();
+		this.worker.requestStop();
 	}
 
 	/** Returns whether this member leads as a single instance. */
 	public boolean isStandalone() {
-		return this.standalone.isActive();
+		return this.standaloneVoter.isActive();
 	}
 
 	/**
@@ -76,41 +76,41 @@ public final class LeaderMonitor {
 		return this.problem;
 	}
 
-	private Duration check() {
+	private Duration checkLeaderReachable() {
 		try {
-			this.connection.check();
-			if (this.logged) {
+			this.connection.checkLeaderReachable();
+			if (this.problemLogged) {
 				logger.info("A leading voter answers; roles are available");
 			}
-			this.logged = false;
+			this.problemLogged = false;
 			this.problem = "";
-			return INTERVAL;
+			return CHECK_INTERVAL;
 		}
 		catch (IOException ex) {
-			report(explain(ex));
-			return INTERVAL.multipliedBy(2);
+			reportProblem(explainFailure(ex));
+			return CHECK_INTERVAL.multipliedBy(2);
 		}
 	}
 
-	private String explain(IOException failure) {
-		return this.gossip.obstacle(this.self.get())
+	private String explainFailure(IOException failure) {
+		return this.gossipedVoters.findConfigurationProblem(this.localName.get())
 			.or(() -> this.voter.filter((runner) -> !runner.status().running()).map(VoterRunner::problem))
 			.filter((reason) -> !reason.isEmpty())
-			.orElseGet(() -> this.gossip.group().isEmpty()
+			.orElseGet(() -> this.gossipedVoters.largestGroup().isEmpty()
 					? "the voters have not formed a group; their logs and health details say why"
 					: "no leading voter answers; check that a majority of the voters runs, their port, and all certificates ("
 							+ failure.getClass().getSimpleName() + ")");
 	}
 
-	private void report(String reason) {
+	private void reportProblem(String reason) {
 		long now = System.nanoTime();
 		if (this.problem.isEmpty()) {
-			this.logAt = now + this.patience.toNanos();
+			this.nextWarningAtNanos = now + this.firstWarningDelay.toNanos();
 		}
 		this.problem = reason;
-		if (now - this.logAt >= 0 && this.worker.isRunning()) {
-			this.logAt = now + REPEAT.toNanos();
-			this.logged = true;
+		if (now - this.nextWarningAtNanos >= 0 && this.worker.isRunning()) {
+			this.nextWarningAtNanos = now + WARNING_INTERVAL.toNanos();
+			this.problemLogged = true;
 			logger.warn("This member cannot acquire any role: {}", reason);
 		}
 	}

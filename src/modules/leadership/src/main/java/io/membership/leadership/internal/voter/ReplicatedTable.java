@@ -33,17 +33,17 @@ public final class ReplicatedTable implements ReplicatedMachine {
 	private final LongSupplier wallMillis;
 
 	/** Only while this voter leads. */
-	private volatile @Nullable LeaderClock clock;
+	private volatile @Nullable LeaderClock leaderClock;
 
 	/** The lower bound of the previous leader's clock. */
-	private ClockFloor floor;
+	private ClockFloor clockFloor;
 
 	private LockTable table = new LockTable();
 
 	public ReplicatedTable(LongSupplier nanoTime, LongSupplier wallMillis) {
 		this.nanoTime = nanoTime;
 		this.wallMillis = wallMillis;
-		this.floor = new ClockFloor(nanoTime, 0);
+		this.clockFloor = new ClockFloor(nanoTime, 0);
 	}
 
 	/**
@@ -51,26 +51,26 @@ public final class ReplicatedTable implements ReplicatedMachine {
 	 * expires early.
 	 */
 	@Override
-	public synchronized void leading() {
-		this.clock = new LeaderClock(this.nanoTime,
-				(this.table.clock() == 0) ? this.wallMillis.getAsLong() : this.floor.millis());
+	public synchronized void onBecameLeader() {
+		this.leaderClock = new LeaderClock(this.nanoTime,
+				(this.table.clockMillis() == 0) ? this.wallMillis.getAsLong() : this.clockFloor.millis());
 	}
 
 	/** Leads a table that had no predecessor, and so need not wait for earlier leases. */
-	synchronized void leadAlone() {
-		leading();
+	synchronized void becomeStandaloneLeader() {
+		onBecameLeader();
 		this.table.apply(1, new Command.Tick());
 	}
 
 	@Override
-	public void following() {
-		this.clock = null;
+	public void onSteppedDown() {
+		this.leaderClock = null;
 	}
 
 	@Override
-	public byte[] prepare(byte[] command) throws IOException {
+	public byte[] toLogEntry(byte[] command) throws IOException {
 		CommandCodec.decode(command);
-		LeaderClock current = this.clock;
+		LeaderClock current = this.leaderClock;
 		if (current == null) {
 			throw new IOException("This voter does not lead");
 		}
@@ -83,7 +83,7 @@ public final class ReplicatedTable implements ReplicatedMachine {
 		byte[] command = Arrays.copyOfRange(entry, Long.BYTES, entry.length);
 		try {
 			Answer answer = this.table.apply(time, CommandCodec.decode(command));
-			this.floor.see(term, this.table.clock());
+			this.clockFloor.observeLeaderTime(term, this.table.clockMillis());
 			return CommandCodec.encode(answer);
 		}
 		catch (IOException ex) {
@@ -102,7 +102,7 @@ public final class ReplicatedTable implements ReplicatedMachine {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 		try {
 			LockTable asked = (question.length == 0) ? this.table
-					: this.table.only(new String(question, StandardCharsets.UTF_8));
+					: this.table.copyForLock(new String(question, StandardCharsets.UTF_8));
 			TableCodec.write(asked, new DataOutputStream(bytes));
 		}
 		catch (IOException ex) {
@@ -119,16 +119,16 @@ public final class ReplicatedTable implements ReplicatedMachine {
 	@Override
 	public synchronized void load(DataInputStream in) throws IOException {
 		this.table = TableCodec.read(in);
-		this.floor = new ClockFloor(this.nanoTime, this.table.clock());
+		this.clockFloor = new ClockFloor(this.nanoTime, this.table.clockMillis());
 	}
 
 	/**
 	 * Returns whether sessions or lock delays have expired since the latest command.
 	 * @return whether the leader should submit a tick
 	 */
-	public synchronized boolean isDue() {
-		LeaderClock current = this.clock;
-		return current != null && this.table.isDue(current.millis());
+	public synchronized boolean hasExpiredEntries() {
+		LeaderClock current = this.leaderClock;
+		return current != null && this.table.hasExpiredEntries(current.millis());
 	}
 
 	public synchronized List<Session> sessions() {
@@ -140,12 +140,12 @@ public final class ReplicatedTable implements ReplicatedMachine {
 	 * twice in that time.
 	 * @return a copy
 	 */
-	synchronized List<Session> silentSessions() {
-		LeaderClock current = this.clock;
-		long now = (current != null) ? current.millis() : this.table.clock();
+	synchronized List<Session> sessionsOverdueForRenewal() {
+		LeaderClock current = this.leaderClock;
+		long now = (current != null) ? current.millis() : this.table.clockMillis();
 		return this.table.sessions()
 			.stream()
-			.filter((session) -> session.deadline() - now < session.lease() / 2)
+			.filter((session) -> session.deadlineMillis() - now < session.leaseMillis() / 2)
 			.toList();
 	}
 

@@ -13,15 +13,19 @@ import org.slf4j.LoggerFactory;
  * Ends the sessions that have expired or whose members are gone. The table's clock
  * advances only with commands, so the leading voter calls this several times a second.
  */
-record SessionExpiry(GossipedVoters gossip, VoterConnection connection, ReplicatedTable table) {
+record SessionExpiry(GossipedVoters gossipedVoters, VoterConnection connection, ReplicatedTable table) {
 
 	private static final Logger logger = LoggerFactory.getLogger(SessionExpiry.class);
 
 	void endDueSessions() throws IOException {
-		if (this.table.isDue()) {
+		if (this.table.hasExpiredEntries()) {
 			this.connection.send(new Command.Tick());
 		}
-		List<Long> ended = this.table.silentSessions().stream().filter(this::isMemberGone).map(Session::id).toList();
+		List<Long> ended = this.table.sessionsOverdueForRenewal()
+			.stream()
+			.filter(this::isMemberGone)
+			.map(Session::id)
+			.toList();
 		if (!ended.isEmpty()) {
 			logger.info("Ending {} sessions, because their members have failed or left", ended.size());
 			this.connection.send(new Command.End(ended));
@@ -29,7 +33,7 @@ record SessionExpiry(GossipedVoters gossip, VoterConnection connection, Replicat
 	}
 
 	private boolean isMemberGone(Session session) {
-		return this.gossip.members()
+		return this.gossipedVoters.members()
 			.stream()
 			.anyMatch((member) -> member.name().equals(session.member()) && !member.isPresent());
 	}

@@ -33,16 +33,16 @@ public final class StandaloneVoter implements ConsensusClient {
 
 	private final AtomicBoolean active = new AtomicBoolean();
 
-	private final Supplier<String> self;
+	private final Supplier<String> localName;
 
 	private final Supplier<List<ClusterMember>> members;
 
-	private final Runnable revoke;
+	private final Runnable revokeRoles;
 
-	public StandaloneVoter(Supplier<String> self, Supplier<List<ClusterMember>> members, Runnable revoke) {
-		this.self = self;
+	public StandaloneVoter(Supplier<String> localName, Supplier<List<ClusterMember>> members, Runnable revokeRoles) {
+		this.localName = localName;
 		this.members = members;
-		this.revoke = revoke;
+		this.revokeRoles = revokeRoles;
 	}
 
 	/**
@@ -50,7 +50,7 @@ public final class StandaloneVoter implements ConsensusClient {
 	 * @param reason why the application is considered a single instance
 	 */
 	public void activate(String reason) {
-		this.table.leadAlone();
+		this.table.becomeStandaloneLeader();
 		this.active.set(true);
 		logger.info("This instance leads all roles, because {}. Other instances may lead them at the same time",
 				reason);
@@ -65,16 +65,16 @@ public final class StandaloneVoter implements ConsensusClient {
 		if (this.active.get()) {
 			this.members.get()
 				.stream()
-				.filter((member) -> !member.name().equals(this.self.get()))
+				.filter((member) -> !member.name().equals(this.localName.get()))
 				.findFirst()
-				.ifPresent(this::resign);
+				.ifPresent(this::deactivateAndRevokeRoles);
 		}
 		return this.active.get();
 	}
 
-	private void resign(ClusterMember other) {
+	private void deactivateAndRevokeRoles(ClusterMember other) {
 		if (this.active.compareAndSet(true, false)) {
-			this.revoke.run();
+			this.revokeRoles.run();
 			logger
 				.error("This member led as a single instance, but has discovered the member {}. It gives up its roles; "
 						+ "from now on only voters grant them. Set membership.leadership.voters and "
@@ -95,7 +95,7 @@ public final class StandaloneVoter implements ConsensusClient {
 		if (!this.active.get()) {
 			throw new IOException("This member is no longer a single instance");
 		}
-		return this.table.apply(0, this.table.prepare(command));
+		return this.table.apply(0, this.table.toLogEntry(command));
 	}
 
 	@Override

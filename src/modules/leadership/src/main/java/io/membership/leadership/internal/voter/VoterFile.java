@@ -27,21 +27,21 @@ import org.jspecify.annotations.Nullable;
  * storage directory.
  *
  * @param member name of the member that has created the directory
- * @param storage random number of the directory
+ * @param storageId random number of the directory
  * @param voters the configured names of all voters, sorted
  * @param group the group that the voter has entered, or {@code null}. It never changes
  * @param initialVoters IDs of the voters that formed the group; empty if it existed
  * before this voter
  * @param hasLog whether the log was created
  */
-record VoterFile(String member, String storage, List<String> voters, @Nullable UUID group, List<String> initialVoters,
+record VoterFile(String member, String storageId, List<String> voters, @Nullable UUID group, List<String> initialVoters,
 		boolean hasLog) {
 
-	private static final String NAME = "voter.properties";
+	private static final String FILE_NAME = "voter.properties";
 
-	private static final Pattern LOG = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+	private static final Pattern LOG_DIRECTORY_PATTERN = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
-	private static final int RANDOM_BYTES = 8;
+	private static final int STORAGE_ID_BYTES = 8;
 
 	/** Derives an ID from a sorted list of names or voter IDs. */
 	static UUID hashOf(List<String> voters) {
@@ -49,7 +49,7 @@ record VoterFile(String member, String storage, List<String> voters, @Nullable U
 	}
 
 	/** Returns a short hash by which voters compare their configured lists. */
-	String listHash() {
+	String voterListHash() {
 		return hashOf(this.voters).toString().substring(0, 8);
 	}
 
@@ -58,12 +58,12 @@ record VoterFile(String member, String storage, List<String> voters, @Nullable U
 		return member + "/" + storage;
 	}
 
-	static String member(String id) {
+	static String memberNameOf(String id) {
 		return id.substring(0, id.lastIndexOf('/'));
 	}
 
 	String id() {
-		return id(this.member, this.storage);
+		return id(this.member, this.storageId);
 	}
 
 	/**
@@ -74,7 +74,7 @@ record VoterFile(String member, String storage, List<String> voters, @Nullable U
 	 * @throws ConfigException if the directory cannot be used
 	 */
 	static VoterFile open(Path directory, String member, List<String> voters) {
-		Path file = directory.resolve(NAME);
+		Path file = directory.resolve(FILE_NAME);
 		try {
 			Files.createDirectories(directory);
 			if (Files.exists(file)) {
@@ -82,7 +82,7 @@ record VoterFile(String member, String storage, List<String> voters, @Nullable U
 			}
 			if (containsLog(directory)) {
 				throw new ConfigException("leadership.storage",
-						"the directory " + directory + " contains a log, but no file " + NAME + ".",
+						"the directory " + directory + " contains a log, but no file " + FILE_NAME + ".",
 						"Empty the directory of this one voter, or use another one. The other voters then send it their log.");
 			}
 			VoterFile created = create(member, voters);
@@ -99,12 +99,12 @@ record VoterFile(String member, String storage, List<String> voters, @Nullable U
 	/** A log is named after its group. Other entries, such as lost+found, are ignored. */
 	private static boolean containsLog(Path directory) throws IOException {
 		try (Stream<Path> entries = Files.list(directory)) {
-			return entries.anyMatch((entry) -> LOG.matcher(entry.getFileName().toString()).matches());
+			return entries.anyMatch((entry) -> LOG_DIRECTORY_PATTERN.matcher(entry.getFileName().toString()).matches());
 		}
 	}
 
 	private static VoterFile create(String member, List<String> voters) {
-		byte[] random = new byte[RANDOM_BYTES];
+		byte[] random = new byte[STORAGE_ID_BYTES];
 		new SecureRandom().nextBytes(random);
 		return new VoterFile(member, HexFormat.of().formatHex(random), voters, null, List.of(), false);
 	}
@@ -142,7 +142,7 @@ record VoterFile(String member, String storage, List<String> voters, @Nullable U
 	void write(Path directory) throws IOException {
 		Properties properties = new Properties();
 		properties.setProperty("member", this.member);
-		properties.setProperty("storage", this.storage);
+		properties.setProperty("storage", this.storageId);
 		properties.setProperty("group", (this.group != null) ? this.group.toString() : "");
 		properties.setProperty("voters", String.join("\n", this.voters));
 		properties.setProperty("initialVoters", String.join("\n", this.initialVoters));
@@ -150,7 +150,7 @@ record VoterFile(String member, String storage, List<String> voters, @Nullable U
 		StringWriter text = new StringWriter();
 		properties.store(text,
 				"Identity of this voter. Never restore this directory from a copy: the voter would forget its vote.");
-		Path unfinished = directory.resolve(NAME + ".tmp");
+		Path unfinished = directory.resolve(FILE_NAME + ".tmp");
 		try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
 				StandardOpenOption.TRUNCATE_EXISTING)) {
 			ByteBuffer bytes = StandardCharsets.UTF_8.encode(text.toString());
@@ -159,16 +159,16 @@ record VoterFile(String member, String storage, List<String> voters, @Nullable U
 			}
 			channel.force(true);
 		}
-		Files.move(unfinished, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE,
+		Files.move(unfinished, directory.resolve(FILE_NAME), StandardCopyOption.ATOMIC_MOVE,
 				StandardCopyOption.REPLACE_EXISTING);
 	}
 
 	VoterFile withGroup(VoterGroup entered) {
-		return new VoterFile(this.member, this.storage, this.voters, entered.id(), entered.voters(), false);
+		return new VoterFile(this.member, this.storageId, this.voters, entered.id(), entered.voters(), false);
 	}
 
 	VoterFile withLog() {
-		return new VoterFile(this.member, this.storage, this.voters, this.group, this.initialVoters, true);
+		return new VoterFile(this.member, this.storageId, this.voters, this.group, this.initialVoters, true);
 	}
 
 }

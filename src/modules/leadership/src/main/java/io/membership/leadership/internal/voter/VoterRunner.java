@@ -42,13 +42,13 @@ public final class VoterRunner implements AutoCloseable {
 
 	private static final int FAILED_CHECKS_BEFORE_WARNING = 10;
 
-	private static final String RECOVERY = "stop this member, empty its voter's directory, and start it again";
+	private static final String RECOVERY_HINT = "stop this member, empty its voter's directory, and start it again";
 
 	private static final Logger logger = LoggerFactory.getLogger(VoterRunner.class);
 
 	private final ConsensusEngine engine;
 
-	private final GossipedVoters gossip;
+	private final GossipedVoters gossipedVoters;
 
 	private final VoterConnection connection;
 
@@ -59,9 +59,9 @@ public final class VoterRunner implements AutoCloseable {
 	private final Worker poller = new Worker("membership-voter", this::poll);
 
 	/** A separate thread, because its checks can block for seconds. */
-	private final Worker checker = new Worker("membership-voter-check", this::checkGroup);
+	private final Worker groupChecker = new Worker("membership-voter-check", this::checkGroup);
 
-	private volatile VoterFile file;
+	private volatile VoterFile voterFile;
 
 	private volatile @Nullable ConsensusVoter voter;
 
@@ -81,14 +81,14 @@ public final class VoterRunner implements AutoCloseable {
 	 * @param announceTag receives the value of this member's {@link #TAG}, repeatedly
 	 * @throws ConfigException if the directory cannot be used
 	 */
-	public VoterRunner(ConsensusEngine engine, GossipedVoters gossip, VoterConnection connection,
+	public VoterRunner(ConsensusEngine engine, GossipedVoters gossipedVoters, VoterConnection connection,
 			VoterSettings settings, String member, Consumer<String> announceTag) {
 		this.engine = engine;
-		this.gossip = gossip;
+		this.gossipedVoters = gossipedVoters;
 		this.connection = connection;
 		this.settings = settings;
 		this.announceTag = announceTag;
-		this.file = VoterFile.open(settings.storage(), member, settings.voters());
+		this.voterFile = VoterFile.open(settings.storage(), member, settings.voters());
 	}
 
 	/**
@@ -98,15 +98,15 @@ public final class VoterRunner implements AutoCloseable {
 	 * the vote of another
 	 */
 	public void start(String member) {
-		if (!this.file.member().equals(member)) {
+		if (!this.voterFile.member().equals(member)) {
 			throw new ConfigException("leadership.voters",
-					"the voter belongs to the member '" + this.file.member() + "', which is now called '" + member
+					"the voter belongs to the member '" + this.voterFile.member() + "', which is now called '" + member
 							+ "'.",
 					"Do not restore a voter from a checkpoint, or set a membership.node-name that does not change.");
 		}
 		this.failed = false;
 		this.poller.start();
-		this.checker.start();
+		this.groupChecker.start();
 	}
 
 	/** Returns the engine's status, which is not running until there is a group. */
@@ -117,7 +117,7 @@ public final class VoterRunner implements AutoCloseable {
 
 	/** Returns the member's name and the random ID of its directory. */
 	public String id() {
-		return this.file.id();
+		return this.voterFile.id();
 	}
 
 	/** Returns the number of configured voters. */
@@ -131,9 +131,9 @@ public final class VoterRunner implements AutoCloseable {
 	}
 
 	private Duration poll() {
-		this.announceTag.accept(new VoterTag(this.settings.announcedHost(), this.settings.port(), this.file.storage(),
-				this.file.listHash(), this.file.group())
-			.text());
+		this.announceTag.accept(new VoterTag(this.settings.announcedHost(), this.settings.port(),
+				this.voterFile.storageId(), this.voterFile.voterListHash(), this.voterFile.group())
+			.toTagValue());
 		ConsensusVoter current = this.voter;
 		if (current != null) {
 			pollVoter(current);
@@ -150,14 +150,14 @@ public final class VoterRunner implements AutoCloseable {
 	}
 
 	private void startInGroup() throws IOException {
-		UUID group = this.file.group();
+		UUID group = this.voterFile.group();
 		if (group != null) {
-			startEngine(new VoterGroup(group, this.file.initialVoters()));
+			startEngine(new VoterGroup(group, this.voterFile.initialVoters()));
 			return;
 		}
-		Bootstrap.Decision decision = Bootstrap.decide(this.file, this.gossip.present());
+		Bootstrap.Decision decision = Bootstrap.chooseGroup(this.voterFile, this.gossipedVoters.presentVoters());
 		if (decision instanceof Bootstrap.Enter enter) {
-			saveFile(this.file.withGroup(enter.group()));
+			saveFile(this.voterFile.withGroup(enter.group()));
 		}
 		else if (decision instanceof Bootstrap.Wait wait) {
 			reportProblem(Level.INFO, wait.reason());
@@ -169,17 +169,17 @@ public final class VoterRunner implements AutoCloseable {
 
 	private void startEngine(VoterGroup group) throws IOException {
 		ReplicatedTable table = new ReplicatedTable(System::nanoTime, System::currentTimeMillis);
-		this.sessionExpiry = new SessionExpiry(this.gossip, this.connection, table);
+		this.sessionExpiry = new SessionExpiry(this.gossipedVoters, this.connection, table);
 		this.voter = this.engine.startVoter(new VoterStart(id(), group, this.settings.bindHost(), this.settings.port(),
-				this.settings.storage(), !this.file.hasLog()), table);
-		if (!this.file.hasLog()) {
-			saveFile(this.file.withLog());
+				this.settings.storage(), !this.voterFile.hasLog()), table);
+		if (!this.voterFile.hasLog()) {
+			saveFile(this.voterFile.withLog());
 		}
 	}
 
 	private void saveFile(VoterFile changed) throws IOException {
 		changed.write(this.settings.storage());
-		this.file = changed;
+		this.voterFile = changed;
 	}
 
 	private void pollVoter(ConsensusVoter current) {
@@ -212,11 +212,11 @@ public final class VoterRunner implements AutoCloseable {
 		}
 		boolean caughtUp = current.awaitCaughtUp();
 		ConsensusVoter.Status status = current.status();
-		reportCheck(status, caughtUp);
+		reportCheckResult(status, caughtUp);
 		if (status.leading()) {
 			readmitEmptyVoter(current, status.voters());
 		}
-		else if (!caughtUp && this.checker.isRunning()) {
+		else if (!caughtUp && this.groupChecker.isRunning()) {
 			current.reconnect();
 		}
 		return CHECK_INTERVAL;
@@ -224,11 +224,11 @@ public final class VoterRunner implements AutoCloseable {
 
 	/** Replaces the ID of a voter that has returned with an empty directory. */
 	private void readmitEmptyVoter(ConsensusVoter leader, List<String> ids) {
-		for (Voter other : this.gossip.present()) {
+		for (Voter other : this.gossipedVoters.presentVoters()) {
 			List<String> changed = ids.stream()
-				.map((id) -> VoterFile.member(id).equals(other.name()) ? other.id() : id)
+				.map((id) -> VoterFile.memberNameOf(id).equals(other.name()) ? other.id() : id)
 				.toList();
-			if (!changed.equals(ids) && Objects.equals(other.tag().group(), this.file.group())) {
+			if (!changed.equals(ids) && Objects.equals(other.tag().group(), this.voterFile.group())) {
 				try {
 					leader.changeVoters(changed);
 					logger.warn("A voter has lost its directory, and has returned as {}", SafeText.of(other.id()));
@@ -241,13 +241,13 @@ public final class VoterRunner implements AutoCloseable {
 		}
 	}
 
-	private synchronized void reportCheck(ConsensusVoter.Status status, boolean caughtUp) {
-		if (this.failed || !this.checker.isRunning()) {
+	private synchronized void reportCheckResult(ConsensusVoter.Status status, boolean caughtUp) {
+		if (this.failed || !this.groupChecker.isRunning()) {
 			return;
 		}
 		String found = problemOf(status, caughtUp);
 		if (found.isEmpty() && !this.problem.isEmpty()) {
-			logger.info("This member votes as {} in the group {}", id(), this.file.group());
+			logger.info("This member votes as {} in the group {}", id(), this.voterFile.group());
 		}
 		this.problem = found;
 		this.failedChecks = found.isEmpty() ? 0 : this.failedChecks + 1;
@@ -264,7 +264,7 @@ public final class VoterRunner implements AutoCloseable {
 			return "it reaches no majority of the voters";
 		}
 		return caughtUp ? "" : "it does not follow the leading voter. Check its network and CPU. "
-				+ "If this persists while the other voters are running, " + RECOVERY;
+				+ "If this persists while the other voters are running, " + RECOVERY_HINT;
 	}
 
 	private void reportProblem(Level level, String reason) {
@@ -277,7 +277,7 @@ public final class VoterRunner implements AutoCloseable {
 	private synchronized void reportFailure(String outcome, @Nullable Throwable cause) {
 		this.failed = true;
 		this.problem = outcome + ((cause instanceof BindException) ? ". Free its port, and restart this member"
-				: ". If its log is damaged or its disk was full, " + RECOVERY);
+				: ". If its log is damaged or its disk was full, " + RECOVERY_HINT);
 		logger.error("The voter of this member is not running: {}", this.problem, cause);
 	}
 
@@ -297,7 +297,7 @@ public final class VoterRunner implements AutoCloseable {
 	/** Stops the voter. The leading one first transfers its lead, to avoid a timeout. */
 	@Override
 	public void close() {
-		this.checker.end();
+		this.groupChecker.requestStop();
 		this.poller.stop();
 		ConsensusVoter current = this.voter;
 		this.voter = null;
@@ -305,7 +305,7 @@ public final class VoterRunner implements AutoCloseable {
 		if (current == null) {
 			return;
 		}
-		List<String> successors = this.gossip.present()
+		List<String> successors = this.gossipedVoters.presentVoters()
 			.stream()
 			.filter((other) -> other.member().status().isEligibleForWork() && !other.id().equals(id()))
 			.map(Voter::id)

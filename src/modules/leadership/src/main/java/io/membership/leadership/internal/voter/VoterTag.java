@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param host its address if it is not the address of the member; otherwise empty
  * @param port its port
- * @param storage random number of its storage directory
- * @param listHash hash of its configured list of voters
+ * @param storageId random number of its storage directory
+ * @param voterListHash hash of its configured list of voters
  * @param group the group that it has entered, or {@code null}
  */
-record VoterTag(String host, int port, String storage, String listHash, @Nullable UUID group) {
+record VoterTag(String host, int port, String storageId, String voterListHash, @Nullable UUID group) {
 
 	static final String NAME = "leadership";
 
@@ -51,8 +51,8 @@ record VoterTag(String host, int port, String storage, String listHash, @Nullabl
 		return new InetSocketAddress((literal != null) ? literal : member.address().getAddress(), this.port);
 	}
 
-	String text() {
-		return this.host + ":" + this.port + "/" + this.storage + "/" + this.listHash + "/"
+	String toTagValue() {
+		return this.host + ":" + this.port + "/" + this.storageId + "/" + this.voterListHash + "/"
 				+ ((this.group != null) ? this.group : "");
 	}
 

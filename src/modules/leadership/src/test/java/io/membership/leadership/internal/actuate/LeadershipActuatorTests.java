@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 import io.membership.leadership.internal.actuate.ClusterLeadershipEndpoint.Description;
-import io.membership.leadership.internal.actuate.ClusterLeadershipEndpoint.Held;
+import io.membership.leadership.internal.actuate.ClusterLeadershipEndpoint.HeldRole;
 import io.membership.leadership.internal.session.Candidacies;
 import io.membership.leadership.internal.session.LocalVoter;
 import io.membership.leadership.internal.session.RoleListener;
@@ -57,7 +57,7 @@ class LeadershipActuatorTests {
 		Description shown = (Description) body(this.endpoint.leadership(null), 200);
 		assertThat(shown.sessions()).containsExactly("one");
 		assertThat(shown.roles())
-			.containsExactly(new Held("reports", "one", this.candidacies.token("reports").orElseThrow()));
+			.containsExactly(new HeldRole("reports", "one", this.candidacies.token("reports").orElseThrow()));
 	}
 
 	@Test

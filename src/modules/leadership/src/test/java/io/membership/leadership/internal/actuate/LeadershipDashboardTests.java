@@ -39,12 +39,12 @@ class LeadershipDashboardTests {
 	void everyPanelAndRuleHasDataAndEveryMeterIsShown() throws Exception {
 		List<PrometheusQuery> panels = PrometheusQuery.ofDashboards()
 			.stream()
-			.filter(PrometheusQuery::isOfLeadership)
+			.filter(PrometheusQuery::usesLeadershipMeters)
 			.toList();
 		List<PrometheusQuery> rules = PrometheusQuery.ofAlertRules()
 			.stream()
-			.filter(PrometheusQuery::isOfLeadership)
-			.map(PrometheusQuery::whetherOrNotItFires)
+			.filter(PrometheusQuery::usesLeadershipMeters)
+			.map(PrometheusQuery::withBoolComparisons)
 			.toList();
 		assertThat(panels).isNotEmpty();
 		assertThat(rules).isNotEmpty();
@@ -59,9 +59,11 @@ class LeadershipDashboardTests {
 			assertThat(series(panels)).isEqualTo(meters(voter.getBean(MeterRegistry.class)));
 			prometheus.start();
 			for (PrometheusQuery query : Stream.concat(panels.stream(), rules.stream()).toList()) {
-				eventually(() -> assertThat(prometheus.values(query.expression())).as(query.toString()).isNotEmpty());
+				eventually(
+						() -> assertThat(prometheus.queryValues(query.expression())).as(query.toString()).isNotEmpty());
 			}
-			eventually(() -> assertThat(prometheus.values("sum(membership_leadership_roles)")).containsExactly(1.0));
+			eventually(
+					() -> assertThat(prometheus.queryValues("sum(membership_leadership_roles)")).containsExactly(1.0));
 		}
 	}
 

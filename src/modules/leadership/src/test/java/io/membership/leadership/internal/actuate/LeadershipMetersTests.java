@@ -73,7 +73,7 @@ class LeadershipMetersTests {
 	private WatchedSeries watch() {
 		WatchedSeries series = new WatchedSeries((what, condition) -> await(what).until(condition::getAsBoolean));
 		for (MeterDefinition meter : LeadershipMeterDefinitions.ALL) {
-			for (Tags tags : meter.series()) {
+			for (Tags tags : meter.tagCombinations()) {
 				series.add(meter.name(), tags.stream().map(Tag::getValue),
 						() -> this.applications.stream()
 							.filter(ConfigurableApplicationContext::isActive)

@@ -257,7 +257,7 @@ class RatisEngineTests {
 		voters.skip(lease);
 		long session = send(client, new Command.Open("one", lease.toMillis(), 0)).value();
 		Answer answer = send(client, new Command.Acquire(session, "reports"));
-		assertThat(answer.done()).isTrue();
+		assertThat(answer.isSuccess()).isTrue();
 		return answer.value();
 	}
 

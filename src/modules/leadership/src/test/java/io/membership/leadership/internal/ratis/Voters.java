@@ -70,7 +70,7 @@ final class Voters implements AutoCloseable {
 	}
 
 	void reload(SslBundle ssl) {
-		this.engine.reload(ssl);
+		this.engine.reloadCertificates(ssl);
 	}
 
 	VoterGroup group() {

@@ -29,8 +29,8 @@ class CandidateTests {
 
 	@AfterEach
 	void stop() {
-		this.one.stop().run();
-		this.two.stop().run();
+		this.one.requestStop().run();
+		this.two.requestStop().run();
 		this.sessionOne.close();
 		this.sessionTwo.close();
 	}
@@ -38,11 +38,11 @@ class CandidateTests {
 	@Test
 	void theNextCandidateLeadsWhenTheFirstStops() {
 		this.one.start();
-		await("the first").until(() -> this.one.held() != null);
+		await("the first").until(() -> this.one.heldLock() != null);
 		this.two.start();
-		this.one.stop().run();
-		await("the second").until(() -> this.two.held() != null);
-		assertThat(this.one.held()).isNull();
+		this.one.requestStop().run();
+		await("the second").until(() -> this.two.heldLock() != null);
+		assertThat(this.one.heldLock()).isNull();
 		await("the events").until(() -> this.heard.size() == 3);
 		assertThat(this.heard).containsExactly("one leads", "one does not", "two leads");
 	}
@@ -50,10 +50,10 @@ class CandidateTests {
 	@Test
 	void aLeaderCanYield() {
 		this.one.start();
-		await("the first").until(() -> this.one.held() != null);
+		await("the first").until(() -> this.one.heldLock() != null);
 		this.two.start();
-		this.one.giveUp();
-		await("the second").until(() -> this.two.held() != null);
+		this.one.yieldRole();
+		await("the second").until(() -> this.two.heldLock() != null);
 		assertThat(this.heard).startsWith("one leads", "one does not");
 	}
 
@@ -63,13 +63,13 @@ class CandidateTests {
 		hasty.set(new Candidate("reports", this.sessionOne, new RoleListener() {
 
 			@Override
-			public void granted(String role, long token) {
+			public void onGranted(String role, long token) {
 				CandidateTests.this.heard.add("hasty leads");
-				hasty.get().giveUp();
+				hasty.get().yieldRole();
 			}
 
 			@Override
-			public void revoked(String role, long token) {
+			public void onRevoked(String role, long token) {
 				CandidateTests.this.heard.add("hasty does not");
 			}
 
@@ -78,7 +78,7 @@ class CandidateTests {
 		await("its end").until(() -> this.heard.contains("hasty does not"));
 		this.two.start();
 		await("the second").until(() -> this.heard.contains("two leads"));
-		hasty.get().stop().run();
+		hasty.get().requestStop().run();
 		assertThat(this.heard).containsExactly("hasty leads", "hasty does not", "two leads");
 	}
 
@@ -86,14 +86,14 @@ class CandidateTests {
 	void aLeaderWhoseLeaseHasExpiredIsRevoked() throws IOException {
 		this.sessionOne.start();
 		this.one.start();
-		await("the first").until(() -> this.one.held() != null);
+		await("the first").until(() -> this.one.heldLock() != null);
 		this.voter.reachable = false;
 		this.voter.advance(LocalVoter.LEASE);
-		assertThat(this.one.held()).isNull();
+		assertThat(this.one.heldLock()).isNull();
 		await("the revocation").until(() -> this.heard.contains("one does not"));
 		this.voter.reachable = true;
 		this.voter.advance(LocalVoter.LEASE);
-		await("the first again").until(() -> this.one.held() != null);
+		await("the first again").until(() -> this.one.heldLock() != null);
 	}
 
 	@Test
@@ -102,12 +102,12 @@ class CandidateTests {
 		Candidate broken = new Candidate("reports", this.sessionOne, new RoleListener() {
 
 			@Override
-			public void granted(String role, long token) {
+			public void onGranted(String role, long token) {
 				throw new NoClassDefFoundError("on purpose");
 			}
 
 			@Override
-			public void revoked(String role, long token) {
+			public void onRevoked(String role, long token) {
 				CandidateTests.this.heard.add("broken does not");
 			}
 
@@ -115,20 +115,20 @@ class CandidateTests {
 		broken.start();
 		await("its end").until(() -> this.heard.contains("broken does not"));
 		this.two.start();
-		await("the second").until(() -> this.two.held() != null);
-		broken.stop().run();
+		await("the second").until(() -> this.two.heldLock() != null);
+		broken.requestStop().run();
 	}
 
 	private Candidate candidate(String name, SessionKeeper sessions) {
 		return new Candidate("reports", sessions, new RoleListener() {
 
 			@Override
-			public void granted(String role, long token) {
+			public void onGranted(String role, long token) {
 				CandidateTests.this.heard.add(name + " leads");
 			}
 
 			@Override
-			public void revoked(String role, long token) {
+			public void onRevoked(String role, long token) {
 				CandidateTests.this.heard.add(name + " does not");
 			}
 

@@ -32,7 +32,7 @@ class HandoverTests implements RoleListener {
 	@AfterEach
 	void close() {
 		this.listener.release(100);
-		this.candidate.stop().run();
+		this.candidate.requestStop().run();
 		this.sessions.close();
 		this.rival.close();
 	}
@@ -41,7 +41,7 @@ class HandoverTests implements RoleListener {
 	void aYieldFromInsideACallKeepsTheRoleUntilTheCallReturns() throws IOException {
 		this.listener.release();
 		Lease.Permit call = lead();
-		this.candidate.giveUp();
+		this.candidate.yieldRole();
 		assertHandoverAfter(call);
 	}
 
@@ -49,7 +49,7 @@ class HandoverTests implements RoleListener {
 	void aShutdownKeepsTheRoleUntilTheCallReturns() throws IOException {
 		this.listener.release();
 		Lease.Permit call = lead();
-		CompletableFuture<?> stopped = CompletableFuture.runAsync(this.candidate.stop());
+		CompletableFuture<?> stopped = CompletableFuture.runAsync(this.candidate.requestStop());
 		assertHandoverAfter(call);
 		assertThat(stopped).succeedsWithin(Duration.ofMinutes(1));
 	}
@@ -59,7 +59,7 @@ class HandoverTests implements RoleListener {
 		this.candidate.setDrainTimeout(Duration.ofMillis(1));
 		this.listener.release();
 		Lease.Permit call = lead();
-		this.candidate.giveUp();
+		this.candidate.yieldRole();
 		await("the timeout").until(() -> !call.isValid());
 		assertThat(this.rival.tryLock("reports")).isEmpty();
 		call.close();
@@ -81,11 +81,11 @@ class HandoverTests implements RoleListener {
 	private Lease.Permit lead() {
 		this.candidate.start();
 		await("the role").until(() -> this.events.contains("granted"));
-		return this.candidate.tryEnter().orElseThrow();
+		return this.candidate.tryBeginCall().orElseThrow();
 	}
 
 	private void assertHandoverAfter(Lease.Permit call) throws IOException {
-		assertThat(this.candidate.tryEnter()).isEmpty();
+		assertThat(this.candidate.tryBeginCall()).isEmpty();
 		await("no handover").during(Duration.ofMillis(250)).until(call::isValid);
 		assertThat(this.rival.tryLock("reports")).isEmpty();
 		call.close();
@@ -94,23 +94,23 @@ class HandoverTests implements RoleListener {
 	}
 
 	@Override
-	public void start(String role) {
+	public void startWork(String role) {
 		this.events.add("start");
 	}
 
 	@Override
-	public void stop(String role) {
+	public void stopWork(String role) {
 		this.events.add("stop");
 	}
 
 	@Override
-	public void granted(String role, long token) {
+	public void onGranted(String role, long token) {
 		this.events.add("granted");
 		this.listener.acquireUninterruptibly();
 	}
 
 	@Override
-	public void revoked(String role, long token) {
+	public void onRevoked(String role, long token) {
 		this.events.add("revoked");
 	}
 

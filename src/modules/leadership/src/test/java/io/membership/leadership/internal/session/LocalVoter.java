@@ -42,9 +42,9 @@ public final class LocalVoter implements ConsensusEngine {
 
 	/** A voter that began long ago. */
 	public LocalVoter() {
-		this.table.leading();
+		this.table.onBecameLeader();
 		try {
-			this.table.apply(1, this.table.prepare(CommandCodec.encode(new Command.Tick())));
+			this.table.apply(1, this.table.toLogEntry(CommandCodec.encode(new Command.Tick())));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
@@ -65,8 +65,8 @@ public final class LocalVoter implements ConsensusEngine {
 	public void advance(Duration time) throws IOException {
 		for (long left = time.toMillis(); left > 0; left -= 100) {
 			this.nanos.addAndGet(100_000_000);
-			if (this.table.isDue()) {
-				this.table.apply(1, this.table.prepare(CommandCodec.encode(new Command.Tick())));
+			if (this.table.hasExpiredEntries()) {
+				this.table.apply(1, this.table.toLogEntry(CommandCodec.encode(new Command.Tick())));
 			}
 		}
 	}
@@ -79,7 +79,7 @@ public final class LocalVoter implements ConsensusEngine {
 			public byte[] submit(byte[] command) throws IOException {
 				check(LocalVoter.this.reachable);
 				LocalVoter.this.beforeCommand.accept(CommandCodec.decode(command));
-				byte[] answer = LocalVoter.this.table.apply(1, LocalVoter.this.table.prepare(command));
+				byte[] answer = LocalVoter.this.table.apply(1, LocalVoter.this.table.toLogEntry(command));
 				LocalVoter.this.nanos.addAndGet(LocalVoter.this.answerTime.toNanos());
 				check(!LocalVoter.this.mute);
 				return answer;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.await;
-import static io.membership.testing.Eventually.open;
+import static io.membership.testing.Eventually.awaitLatch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -132,7 +132,7 @@ class SessionKeeperTests {
 		this.voter.reachable = true;
 		CountDownLatch hanging = hang(Command.Release.class);
 		this.one.start();
-		open(hanging, "the release");
+		awaitLatch(hanging, "the release");
 		for (int i = 0; i < 3; i++) {
 			long before = deadline();
 			this.voter.advance(Duration.ofMillis(100));
@@ -166,11 +166,11 @@ class SessionKeeperTests {
 	@Test
 	void renewalsHaveASeparateConnectionWhoseFailureIsNoticed() throws IOException {
 		VoterConnection connection = this.voter.connection();
-		VoterConnection separate = connection.separate();
-		connection.check();
+		VoterConnection separate = connection.createSeparateConnection();
+		connection.checkLeaderReachable();
 		this.voter.reachable = false;
 		assertThatIOException().isThrownBy(() -> separate.send(new Command.Renew(1)));
-		assertThatIOException().isThrownBy(connection::check);
+		assertThatIOException().isThrownBy(connection::checkLeaderReachable);
 	}
 
 	private CountDownLatch hang(Class<? extends Command> type) {
@@ -185,7 +185,7 @@ class SessionKeeperTests {
 	}
 
 	private long deadline() {
-		return this.voter.table.sessions().get(0).deadline();
+		return this.voter.table.sessions().get(0).deadlineMillis();
 	}
 
 }

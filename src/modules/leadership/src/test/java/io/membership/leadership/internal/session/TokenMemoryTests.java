@@ -38,7 +38,7 @@ class TokenMemoryTests {
 		long before = token(this.groups.get(0).connection());
 		this.member.read("reports", Consistency.LEASED);
 		this.current++;
-		this.member.check();
+		this.member.checkLeaderReachable();
 		assertThat(token(this.groups.get(1).connection())).isGreaterThan(before);
 	}
 

@@ -18,25 +18,25 @@ class ClockFloorTests {
 
 	@Test
 	void aLateEntryDoesNotTurnTheClockBack() {
-		this.clock.see(1, 5000);
+		this.clock.observeLeaderTime(1, 5000);
 		pass(400);
-		this.clock.see(1, 5100);
+		this.clock.observeLeaderTime(1, 5100);
 		assertThat(this.clock.millis()).isEqualTo(5400);
-		this.clock.see(1, 5500);
+		this.clock.observeLeaderTime(1, 5500);
 		assertThat(this.clock.millis()).isEqualTo(5500);
 	}
 
 	@Test
 	void theClockOfANewLeaderCanBeBehind() {
-		this.clock.see(1, 5000);
+		this.clock.observeLeaderTime(1, 5000);
 		pass(900);
-		this.clock.see(2, 5600);
+		this.clock.observeLeaderTime(2, 5600);
 		assertThat(this.clock.millis()).isEqualTo(5600);
 	}
 
 	@Test
 	void runsSlowerThanAnyOtherClock() {
-		this.clock.see(1, 5000);
+		this.clock.observeLeaderTime(1, 5000);
 		pass(100_000);
 		assertThat(this.clock.millis()).isEqualTo(5000 + 99_900);
 	}

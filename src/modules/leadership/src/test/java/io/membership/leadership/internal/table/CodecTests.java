@@ -51,7 +51,7 @@ class CodecTests {
 	void namesAndDurationsThatAreTooLongAreRefused() {
 		assertThatIOException()
 			.isThrownBy(() -> CommandCodec
-				.decode(CommandCodec.encode(new Command.Acquire(1, "x".repeat(CommandCodec.MAX_NAME + 1)))))
+				.decode(CommandCodec.encode(new Command.Acquire(1, "x".repeat(CommandCodec.MAX_NAME_LENGTH + 1)))))
 			.withMessageContaining("513 characters");
 		assertThatIOException()
 			.isThrownBy(() -> CommandCodec.decode(CommandCodec.encode(new Command.Open("one", Long.MAX_VALUE, 0))))

@@ -19,7 +19,7 @@ class LockTableTests {
 	void aFreeLockIsGrantedOnce() {
 		long one = open(0, "one");
 		long two = open(0, "two");
-		assertThat(acquire(1, one).done()).isTrue();
+		assertThat(acquire(1, one).isSuccess()).isTrue();
 		assertThat(acquire(2, two).status()).isEqualTo(Answer.Status.TAKEN);
 	}
 
@@ -28,7 +28,7 @@ class LockTableTests {
 		long one = open(0, "one");
 		long first = acquire(1, one).value();
 		assertThat(acquire(1, one).value()).isGreaterThan(first);
-		assertThat(this.table.apply(2, new Command.Release(one, "reports", first)).done()).isFalse();
+		assertThat(this.table.apply(2, new Command.Release(one, "reports", first)).isSuccess()).isFalse();
 		assertThat(acquire(3, open(3, "two")).status()).isEqualTo(Answer.Status.TAKEN);
 	}
 
@@ -37,7 +37,7 @@ class LockTableTests {
 		long one = open(0, "one");
 		long two = open(0, "two");
 		long first = acquire(1, one).value();
-		assertThat(this.table.apply(2, new Command.Release(one, "reports", first)).done()).isTrue();
+		assertThat(this.table.apply(2, new Command.Release(one, "reports", first)).isSuccess()).isTrue();
 		assertThat(acquire(2, two).value()).isGreaterThan(first);
 	}
 
@@ -46,7 +46,7 @@ class LockTableTests {
 		long one = open(0, "one");
 		long two = open(0, "two");
 		long token = acquire(1, one).value();
-		assertThat(this.table.apply(2, new Command.Release(two, "reports", token)).done()).isFalse();
+		assertThat(this.table.apply(2, new Command.Release(two, "reports", token)).isSuccess()).isFalse();
 		assertThat(acquire(3, two).status()).isEqualTo(Answer.Status.TAKEN);
 	}
 
@@ -56,14 +56,14 @@ class LockTableTests {
 		acquire(1, one);
 		long two = open(LEASE - 1, "two");
 		assertThat(acquire(LEASE + DELAY - 1, two).status()).isEqualTo(Answer.Status.TAKEN);
-		assertThat(acquire(LEASE + DELAY, two).done()).isTrue();
+		assertThat(acquire(LEASE + DELAY, two).isSuccess()).isTrue();
 	}
 
 	@Test
 	void aRenewalExtendsTheLease() {
 		long one = open(0, "one");
-		assertThat(this.table.apply(LEASE - 1, new Command.Renew(one)).done()).isTrue();
-		assertThat(this.table.apply(2 * LEASE - 2, new Command.Renew(one)).done()).isTrue();
+		assertThat(this.table.apply(LEASE - 1, new Command.Renew(one)).isSuccess()).isTrue();
+		assertThat(this.table.apply(2 * LEASE - 2, new Command.Renew(one)).isSuccess()).isTrue();
 		assertThat(this.table.apply(3 * LEASE - 2, new Command.Renew(one)).status())
 			.isEqualTo(Answer.Status.NO_SESSION);
 	}
@@ -73,8 +73,8 @@ class LockTableTests {
 		long one = open(0, "one");
 		long two = open(0, "two");
 		acquire(1, one);
-		assertThat(this.table.apply(2, new Command.Close(one)).done()).isTrue();
-		assertThat(acquire(2, two).done()).isTrue();
+		assertThat(this.table.apply(2, new Command.Close(one)).isSuccess()).isTrue();
+		assertThat(acquire(2, two).isSuccess()).isTrue();
 	}
 
 	@Test
@@ -82,32 +82,32 @@ class LockTableTests {
 		long one = open(0, "one");
 		acquire(1, one);
 		this.table.apply(2, new Command.End(List.of(one)));
-		assertThat(this.table.apply(3, new Command.Renew(one)).done()).isFalse();
+		assertThat(this.table.apply(3, new Command.Renew(one)).isSuccess()).isFalse();
 		long two = open(3, "two");
 		assertThat(acquire(LEASE - 1, two).status()).isEqualTo(Answer.Status.TAKEN);
-		assertThat(acquire(LEASE, two).done()).isTrue();
+		assertThat(acquire(LEASE, two).isSuccess()).isTrue();
 	}
 
 	@Test
 	void theClockNeverGoesBack() {
 		open(100, "one");
 		this.table.apply(50, new Command.Tick());
-		assertThat(this.table.clock()).isEqualTo(100);
+		assertThat(this.table.clockMillis()).isEqualTo(100);
 	}
 
 	@Test
 	void aTickIsDueWhenASessionOrADelayEnds() {
 		long one = open(0, "one");
 		acquire(0, one);
-		assertThat(this.table.isDue(LEASE - 1)).isFalse();
-		assertThat(this.table.isDue(LEASE)).isTrue();
+		assertThat(this.table.hasExpiredEntries(LEASE - 1)).isFalse();
+		assertThat(this.table.hasExpiredEntries(LEASE)).isTrue();
 		this.table.apply(LEASE, new Command.Tick());
 		assertThat(this.table.sessions()).isEmpty();
-		assertThat(this.table.locks()).singleElement().satisfies((lock) -> assertThat(lock.held()).isFalse());
-		assertThat(this.table.isDue(LEASE + DELAY - 1)).isFalse();
+		assertThat(this.table.locks()).singleElement().satisfies((lock) -> assertThat(lock.isHeld()).isFalse());
+		assertThat(this.table.hasExpiredEntries(LEASE + DELAY - 1)).isFalse();
 		this.table.apply(LEASE + DELAY, new Command.Tick());
 		assertThat(this.table.locks()).isEmpty();
-		assertThat(this.table.isDue(Long.MAX_VALUE)).isFalse();
+		assertThat(this.table.hasExpiredEntries(Long.MAX_VALUE)).isFalse();
 	}
 
 	@Test
@@ -128,7 +128,7 @@ class LockTableTests {
 		copy.apply(2000 + LEASE - 1, new Command.Renew(session));
 		Command.Acquire acquire = new Command.Acquire(session, "reports");
 		assertThat(copy.apply(2000 + LEASE + DELAY - 1, acquire).status()).isEqualTo(Answer.Status.TAKEN);
-		assertThat(copy.apply(2000 + LEASE + DELAY, acquire).done()).isTrue();
+		assertThat(copy.apply(2000 + LEASE + DELAY, acquire).isSuccess()).isTrue();
 	}
 
 	@Test

@@ -60,7 +60,7 @@ class BootstrapTests {
 
 	@Test
 	void aDifferentListIsRefusedEvenIfTheListsShareNoName() {
-		VoterFile other = new VoterFile("x", this.a.storage(), List.of("x"), null, List.of(), false);
+		VoterFile other = new VoterFile("x", this.a.storageId(), List.of("x"), null, List.of(), false);
 		assertThat(((Refuse) decide(this.a, this.b, this.c, other)).reason()).contains("is [a, b, c] here",
 				"differs on [x]");
 		assertThat(decide(other)).isInstanceOf(Refuse.class);
@@ -69,7 +69,7 @@ class BootstrapTests {
 	private Decision decide(VoterFile self, VoterFile... others) {
 		this.gossip.put(self);
 		List.of(others).forEach(this.gossip::put);
-		return Bootstrap.decide(self, this.gossip.voters().present());
+		return Bootstrap.chooseGroup(self, this.gossip.voters().presentVoters());
 	}
 
 }

@@ -35,7 +35,8 @@ final class GossipView {
 	}
 
 	void put(VoterFile voter, MemberStatus state) {
-		put(voter.member(), state, new VoterTag("", 7947, voter.storage(), voter.listHash(), voter.group()).text());
+		put(voter.member(), state,
+				new VoterTag("", 7947, voter.storageId(), voter.voterListHash(), voter.group()).toTagValue());
 	}
 
 	void put(String name, MemberStatus state, String tag) {

@@ -34,9 +34,10 @@ class GossipedVotersTests {
 	@Test
 	void aVoterOnAnotherHostRequiresTlsAndTheObstacleSaysSo() {
 		this.gossip.put("b", MemberStatus.ALIVE, "192.0.2.1:7947/0000000000000001/00000000/");
-		String voter = this.voters.all().get(0).id();
+		String voter = this.voters.allVoters().get(0).id();
 		assertThat(this.voters.find(voter)).isNull();
-		assertThat(this.voters.obstacle("a").orElseThrow()).contains("without TLS", "membership.leadership.ssl.bundle");
+		assertThat(this.voters.findConfigurationProblem("a").orElseThrow()).contains("without TLS",
+				"membership.leadership.ssl.bundle");
 		assertThat(this.gossip.voters(true).find(voter)).isEqualTo(new InetSocketAddress("192.0.2.1", 7947));
 	}
 
@@ -44,9 +45,10 @@ class GossipedVotersTests {
 	void aVoterThatListensOnTheLoopbackOfAnotherHostIsNamedAsTheObstacle() {
 		GossipedVoters view = new GossipedVoters(() -> List.of(onHost("a", "192.0.2.1"), onHost("b", "192.0.2.2")),
 				false);
-		assertThat(view.obstacle("a").orElseThrow()).contains("192.0.2.2", "membership.leadership.ssl.bundle");
+		assertThat(view.findConfigurationProblem("a").orElseThrow()).contains("192.0.2.2",
+				"membership.leadership.ssl.bundle");
 		assertThat(new GossipedVoters(() -> List.of(onHost("a", "192.0.2.1"), onHost("b", "192.0.2.1")), false)
-			.obstacle("a")).isEmpty();
+			.findConfigurationProblem("a")).isEmpty();
 	}
 
 	private static ClusterMember onHost(String name, String host) {
@@ -76,7 +78,7 @@ class GossipedVotersTests {
 	@Test
 	void aVoterWithoutAGroupIsIgnored() {
 		this.gossip.put(GossipView.voter("a", 0, null));
-		assertThat(this.voters.group()).isEmpty();
+		assertThat(this.voters.largestGroup()).isEmpty();
 	}
 
 	@Test
@@ -97,7 +99,7 @@ class GossipedVotersTests {
 	}
 
 	private UUID group() {
-		return this.voters.group().orElseThrow().id();
+		return this.voters.largestGroup().orElseThrow().id();
 	}
 
 }

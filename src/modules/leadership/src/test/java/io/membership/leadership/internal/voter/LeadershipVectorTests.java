@@ -68,8 +68,8 @@ class LeadershipVectorTests {
 
 	@Test
 	void aLogEntryMatchesItsVector() throws IOException {
-		this.table.leading();
-		assertThat(this.table.prepare(readVector("open"))).isEqualTo(readVector("log-entry"));
+		this.table.onBecameLeader();
+		assertThat(this.table.toLogEntry(readVector("open"))).isEqualTo(readVector("log-entry"));
 		long id = CommandCodec.decodeAnswer(this.table.apply(1, readVector("log-entry"))).value();
 		assertThat(this.table.sessions()).containsExactly(new Session(id, "one", 8000, 1000, 58_000));
 	}
@@ -78,7 +78,8 @@ class LeadershipVectorTests {
 	void aSnapshotMatchesItsVector() throws IOException {
 		byte[] vector = readVector("table");
 		LockTable decoded = TableCodec.read(new DataInputStream(new ByteArrayInputStream(vector)));
-		assertThat(decoded).extracting("clock", "lastNumber", "begin").containsExactly(50_000L, 9L, 100L);
+		assertThat(decoded).extracting("clockMillis", "lastIssuedNumber", "firstCommandAtMillis")
+			.containsExactly(50_000L, 9L, 100L);
 		assertThat(decoded.sessions()).containsExactly(new Session(7, "one", 8000, 1000, 58_000));
 		assertThat(decoded.locks()).containsExactly(new Lock("invoices", 0, 8, 51_000), new Lock("reports", 7, 9, 0));
 		this.table.load(new DataInputStream(new ByteArrayInputStream(vector)));
@@ -92,8 +93,8 @@ class LeadershipVectorTests {
 	@CsvSource({ "'', false, :7947/0123456789abcdef/c32b2057/",
 			"::1, true, ::1:7947/0123456789abcdef/c32b2057/ab6b3b04-095a-348b-90f7-7e7c9e2f159b" })
 	void aVoterTagMatchesItsVector(String host, boolean inGroup, String vector) {
-		VoterTag tag = new VoterTag(host, 7947, VOTER.storage(), VOTER.listHash(), inGroup ? GROUP : null);
-		assertThat(tag.text()).isEqualTo(vector);
+		VoterTag tag = new VoterTag(host, 7947, VOTER.storageId(), VOTER.voterListHash(), inGroup ? GROUP : null);
+		assertThat(tag.toTagValue()).isEqualTo(vector);
 		ClusterMember member = new MemberDetails("a", new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946),
 				Map.of("leadership", vector), MemberStatus.ALIVE, false, Instant.EPOCH, 1,
 				new ProtocolVersions(1, 5, 2, 2, 5, 5), null, false, 0, false);

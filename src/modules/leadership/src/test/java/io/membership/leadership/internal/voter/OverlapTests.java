@@ -62,15 +62,15 @@ class OverlapTests {
 
 		private Answer submit(Command command) throws IOException {
 			OverlapTests.this.log
-				.add(new Entry(OverlapTests.this.term, this.table.prepare(CommandCodec.encode(command))));
+				.add(new Entry(OverlapTests.this.term, this.table.toLogEntry(CommandCodec.encode(command))));
 			return CommandCodec.decodeAnswer(apply(OverlapTests.this.log.size()));
 		}
 
 		private void lead(Replica before) {
-			before.table.following();
+			before.table.onSteppedDown();
 			apply(OverlapTests.this.log.size());
 			OverlapTests.this.term++;
-			this.table.leading();
+			this.table.onBecameLeader();
 		}
 
 		private void restore() throws IOException {
@@ -192,7 +192,7 @@ class OverlapTests {
 			member.session = 0;
 			member.token = 0;
 		}
-		if (!answer.done()) {
+		if (!answer.isSuccess()) {
 			return 0;
 		}
 		if (request.command() instanceof Command.Open) {

@@ -26,18 +26,18 @@ class ReplicatedTableTests {
 	 */
 	@Test
 	void theLeaseOfACrashedHolderKeepsRunningDuringTheElection() throws IOException {
-		this.first.leading();
+		this.first.onBecameLeader();
 		replicate(new Command.Tick());
 		pass(2 * LEASE);
 		long holder = replicate(new Command.Open("one", LEASE, 0)).value();
-		assertThat(replicate(new Command.Acquire(holder, "reports")).done()).isTrue();
-		byte[] last = this.first.prepare(CommandCodec.encode(new Command.Renew(holder)));
+		assertThat(replicate(new Command.Acquire(holder, "reports")).isSuccess()).isTrue();
+		byte[] last = this.first.toLogEntry(CommandCodec.encode(new Command.Renew(holder)));
 		pass(LEASE - 1);
 		this.second.apply(1, last);
-		this.second.leading();
-		assertThat(this.second.isDue()).isFalse();
+		this.second.onBecameLeader();
+		assertThat(this.second.hasExpiredEntries()).isFalse();
 		pass(10);
-		assertThat(this.second.isDue()).isTrue();
+		assertThat(this.second.hasExpiredEntries()).isTrue();
 	}
 
 	private void pass(long millis) {
@@ -45,7 +45,7 @@ class ReplicatedTableTests {
 	}
 
 	private Answer replicate(Command command) throws IOException {
-		byte[] entry = this.first.prepare(CommandCodec.encode(command));
+		byte[] entry = this.first.toLogEntry(CommandCodec.encode(command));
 		this.second.apply(1, entry);
 		return CommandCodec.decodeAnswer(this.first.apply(1, entry));
 	}

@@ -18,13 +18,14 @@ class VoterTagTests {
 
 	@Test
 	void theMembersAddressIsUsedUnlessTheTagHasAnother() throws Exception {
-		this.gossip.put("one", MemberStatus.ALIVE, new VoterTag("", 7, "0123456789abcdef", "00000000", null).text());
+		this.gossip.put("one", MemberStatus.ALIVE,
+				new VoterTag("", 7, "0123456789abcdef", "00000000", null).toTagValue());
 		assertThat(this.gossip.voters().find(ID).getAddress()).isEqualTo(InetAddress.getLoopbackAddress());
 		assertThat(this.gossip.voters().find(ID).getPort()).isEqualTo(7);
 		this.gossip.put("one", MemberStatus.ALIVE,
-				new VoterTag("::1", 7, "0123456789abcdef", "00000000", new UUID(1, 2)).text());
+				new VoterTag("::1", 7, "0123456789abcdef", "00000000", new UUID(1, 2)).toTagValue());
 		assertThat(this.gossip.voters().find(ID).getAddress()).isEqualTo(InetAddress.getByName("::1"));
-		assertThat(this.gossip.voters().group().orElseThrow().id()).isEqualTo(new UUID(1, 2));
+		assertThat(this.gossip.voters().largestGroup().orElseThrow().id()).isEqualTo(new UUID(1, 2));
 	}
 
 	@ParameterizedTest
@@ -33,7 +34,7 @@ class VoterTagTests {
 			":1/0123456789abcdef/00000000/+" })
 	void aMemberWithAnInvalidTagIsNotAVoter(String tag) {
 		this.gossip.put("one", MemberStatus.ALIVE, tag);
-		assertThat(this.gossip.voters().all()).isEmpty();
+		assertThat(this.gossip.voters().allVoters()).isEmpty();
 	}
 
 	@Test

@@ -1,0 +1,70 @@
+package io.membership.cluster.internal.node;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+import io.membership.MemberChange;
+import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.query.IncomingQuery;
+import io.membership.gossip.internal.delegate.Notice;
+import io.membership.internal.runtime.Mailbox;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what happens to events when the mailbox of a listener is full. Coalesces
+ * changes of one member into their {@linkplain Notice#netEffect net effect}, keeps only
+ * the latest conflict about this member's name, and drops user events and queries.
+ */
+final class EventOverflowRule implements Mailbox.OverflowPolicy<SerfEvent> {
+
+	@Override
+	public @Nullable Object key(SerfEvent event) {
+		if (event instanceof SerfEvent.MembersChanged change && change.members().size() == 1) {
+			return change.members().get(0).name();
+		}
+		return (event instanceof SerfEvent.NameConflict) ? SerfEvent.NameConflict.class : null;
+	}
+
+	@Override
+	public long sizeInBytes(SerfEvent event) {
+		if (event instanceof SerfEvent.User user) {
+			return (long) user.payload().length + user.name().length();
+		}
+		if (event instanceof SerfEvent.Query query && query.query() instanceof IncomingQuery incoming) {
+			return incoming.size();
+		}
+		return 0;
+	}
+
+	/** Splits an event about several members into one for each member. */
+	@Override
+	public Collection<SerfEvent> splitByKey(SerfEvent event) {
+		if (!(event instanceof SerfEvent.MembersChanged change) || change.members().size() == 1) {
+			return List.of(event);
+		}
+		List<SerfEvent> parts = new ArrayList<>();
+		change.members()
+			.forEach((member) -> parts
+				.add(new SerfEvent.MembersChanged(change.type(), List.of(member), change.statusOnly())));
+		return parts;
+	}
+
+	@Override
+	public SerfEvent merge(SerfEvent first, SerfEvent last) {
+		if (first instanceof SerfEvent.MembersChanged before && last instanceof SerfEvent.MembersChanged after) {
+			return new SerfEvent.MembersChanged(Notice.netEffect(before.type(), after.type()), after.members());
+		}
+		return last;
+	}
+
+	/**
+	 * Returns whether the member was forgotten. The number of such events is limited, so
+	 * they cannot exhaust memory.
+	 */
+	@Override
+	public boolean isKeyGone(SerfEvent merged) {
+		return merged instanceof SerfEvent.MembersChanged change && change.type() == MemberChange.REAPED;
+	}
+
+}

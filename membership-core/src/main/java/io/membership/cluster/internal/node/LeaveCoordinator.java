@@ -1,0 +1,152 @@
+package io.membership.cluster.internal.node;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.membership.MemberStatus;
+import io.membership.cluster.Cluster;
+import io.membership.cluster.LifecycleState;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.base.Lifecycle;
+import io.membership.cluster.internal.events.OutgoingEvents;
+import io.membership.cluster.internal.members.Intents;
+import io.membership.gossip.internal.node.LayerContext;
+import io.membership.internal.runtime.LoopCalls;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles the application's requests to leave, or to force a failed member to leave.
+ * Thread-safe.
+ */
+final class LeaveCoordinator {
+
+	/**
+	 * A Serf agent processes queued messages newest first, and reports a failure if the
+	 * leave precedes its intent.
+	 */
+	private static final Duration DELAY_AFTER_LEAVE_INTENT = Duration.ofMillis(200);
+
+	private static final Duration INTENT_CHECK_INTERVAL = Duration.ofMillis(200);
+
+	private static final int CHECKS_PER_INTENT_REPEAT = 25;
+
+	private final ClusterContext context;
+
+	private final Lifecycle lifecycle;
+
+	private final LayerContext gossip;
+
+	private final Intents intents;
+
+	private final OutgoingEvents outgoingEvents;
+
+	private final LoopCalls loopCalls;
+
+	/** Whether the leave has been announced, but has not begun. */
+	private final AtomicBoolean leaveAnnounced = new AtomicBoolean();
+
+	LeaveCoordinator(ClusterContext context, Lifecycle lifecycle, LayerContext gossip, Intents intents,
+			OutgoingEvents outgoingEvents, LoopCalls loopCalls) {
+		this.context = context;
+		this.lifecycle = lifecycle;
+		this.gossip = gossip;
+		this.intents = intents;
+		this.outgoingEvents = outgoingEvents;
+		this.loopCalls = loopCalls;
+	}
+
+	/** Announces the leave in advance, see {@link InternalCluster#announceLeave()}. */
+	CompletableFuture<@Nullable Void> announceLeave() {
+		// set first, so that a concurrent leave does not mistake this for another leave
+		if (this.lifecycle.state() != LifecycleState.ALIVE || this.leaveAnnounced.getAndSet(true)) {
+			return CompletableFuture.completedFuture(null);
+		}
+		if (!this.lifecycle.tryTransition(LifecycleState.ALIVE, LifecycleState.LEAVING)) {
+			this.leaveAnnounced.set(false);
+			return CompletableFuture.completedFuture(null);
+		}
+		return this.loopCalls.call((result) -> {
+			repeatLeaveIntent(0, 0);
+			// the direct copies are sent first
+			this.context.runtime().execute(() -> result.complete(null));
+		});
+	}
+
+	/**
+	 * Repeats the intent before it times out on other members, and for new members, which
+	 * do not learn it by push/pull.
+	 */
+	private void repeatLeaveIntent(int ticks, int knownMembers) {
+		if (this.leaveAnnounced.get()) {
+			int members = this.gossip.memberlist().count(MemberStatus.ALIVE);
+			if (ticks % CHECKS_PER_INTENT_REPEAT == 0 || members > knownMembers) {
+				this.intents.broadcastLeave(this.context.name(), false, () -> {
+				});
+			}
+			this.context.schedule(INTENT_CHECK_INTERVAL, () -> repeatLeaveIntent(ticks + 1, members));
+		}
+	}
+
+	/** Leaves the cluster, see {@link Cluster#leave()}. */
+	CompletableFuture<@Nullable Void> leave() {
+		// the cluster associates this name with another node, which must not be reported
+		// as left
+		this.lifecycle.tryTransition(LifecycleState.NAME_LOST, LifecycleState.LEFT);
+		boolean first = this.lifecycle.tryTransition(LifecycleState.ALIVE, LifecycleState.LEAVING);
+		boolean announced = this.leaveAnnounced.getAndSet(false) && this.lifecycle.state() == LifecycleState.LEAVING;
+		if (!first && !announced) {
+			return switch (this.lifecycle.state()) {
+				case LEFT -> CompletableFuture.completedFuture(null);
+				case LEAVING -> CompletableFuture.failedFuture(new IllegalStateException("Leave already in progress"));
+				default -> CompletableFuture.failedFuture(new IllegalStateException("Leave called after Shutdown"));
+			};
+		}
+		Duration limit = this.context.config().leave().propagateDelay();
+		return this.loopCalls.call((result) -> {
+			Runnable left = () -> {
+				this.lifecycle.tryTransition(LifecycleState.LEAVING, LifecycleState.LEFT);
+				result.complete(null);
+			};
+			AtomicBoolean begun = new AtomicBoolean();
+			Runnable leave = () -> {
+				if (!begun.getAndSet(true)) {
+					this.gossip.leave(this::broadcastLeaveIntent, limit, left);
+					this.context.schedule(limit, left);
+				}
+			};
+			this.context.schedule(this.context.config().leave().broadcastTimeout(), leave);
+			this.outgoingEvents.whenAllSent(() -> this.gossip.flushExtension(leave));
+		});
+	}
+
+	/** Declares a failed member left, see {@link Cluster#forceLeave}. */
+	CompletableFuture<@Nullable Void> forceLeave(String name, boolean prune) {
+		if (name.equals(this.context.name())) {
+			return CompletableFuture.failedFuture(new IllegalArgumentException(
+					"A member cannot force itself to leave; use leave() on '" + name + "'"));
+		}
+		return this.loopCalls.call((result) -> {
+			this.intents.broadcastLeave(name, prune, () -> result.complete(null));
+			this.context.schedule(this.context.config().leave().broadcastTimeout(),
+					() -> result.fail(new TimeoutException("timed out broadcasting node removal")));
+		});
+	}
+
+	/**
+	 * Members of this library report a leave correctly even if it overtakes its intent.
+	 */
+	private void broadcastLeaveIntent(Runnable next) {
+		if (this.gossip.hasForeignMembers()) {
+			this.intents.broadcastLeave(() -> this.context.schedule(DELAY_AFTER_LEAVE_INTENT, next));
+		}
+		else {
+			this.intents.broadcastLeave(() -> {
+			});
+			next.run();
+		}
+	}
+
+}

@@ -1,0 +1,53 @@
+package io.membership.gossip.internal.delegate;
+
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.membership.gossip.internal.context.NodeContext;
+import io.membership.gossip.internal.node.ProtocolLayer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Calls the delegates that can veto. They may block, so they always run off the event
+ * loop, even for a {@link ProtocolLayer}, and the result is passed back to the loop.
+ */
+public final class VetoRunner {
+
+	private static final Logger logger = LoggerFactory.getLogger(VetoRunner.class);
+
+	private final NodeContext context;
+
+	private final Executor executor;
+
+	public VetoRunner(NodeContext context, Executor executor) {
+		this.context = context;
+		this.executor = executor;
+	}
+
+	/**
+	 * Calls a delegate. An exception counts as a veto.
+	 * @param delegateCall returns the reason for the veto, or {@code null} to agree
+	 * @param answer receives that result on the event loop
+	 */
+	public void callDelegateAsync(Supplier<@Nullable String> delegateCall, Consumer<@Nullable String> answer) {
+		this.executor.execute(() -> {
+			String veto = callDelegate(delegateCall);
+			this.context.runtime().execute(() -> answer.accept(veto));
+		});
+	}
+
+	private @Nullable String callDelegate(Supplier<@Nullable String> delegateCall) {
+		try {
+			return delegateCall.get();
+		}
+		catch (Exception | StackOverflowError | AssertionError | LinkageError ex) {
+			this.context.metrics().listenerMetrics().recordFailure(ex);
+			logger.warn("A merge or alive delegate has thrown an exception, which counts as a veto", ex);
+			return "the delegate failed: " + ex.getClass().getName();
+		}
+	}
+
+}

@@ -1,0 +1,92 @@
+package io.membership.spring.autoconfigure;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+
+import io.membership.TlsEngines;
+import io.membership.spring.internal.properties.SslProperties;
+import io.membership.testing.TestCertificates;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.ssl.SslManagerBundle;
+import org.springframework.boot.ssl.SslOptions;
+import org.springframework.boot.ssl.SslStoreBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreDetails;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Which reloads start a new generation, and so close all connections. */
+class SslBundleEnginesTests {
+
+	private final SslStoreBundle stores;
+
+	private final DefaultSslBundleRegistry bundles;
+
+	private final TlsEngines engines;
+
+	SslBundleEnginesTests() throws IOException {
+		this.stores = createStores(TestCertificates.MEMBER, TestCertificates.authority());
+		this.bundles = new DefaultSslBundleRegistry("members", SslBundle.of(this.stores));
+		this.engines = createEngines(this.bundles);
+	}
+
+	@Test
+	void aRenewedCertificateKeepsTheGeneration() throws IOException {
+		List<X509Certificate> old = this.engines.certificates();
+		this.bundles.updateBundle("members",
+				SslBundle.of(createStores(TestCertificates.RENEWED, TestCertificates.authority())));
+		assertThat(this.engines.certificates()).isNotEqualTo(old);
+		assertThat(this.engines.generation()).isZero();
+	}
+
+	@Test
+	void anotherAuthorityStartsANewGeneration() throws IOException {
+		this.bundles.updateBundle("members",
+				SslBundle.of(createStores(TestCertificates.MEMBER, TestCertificates.OTHER_AUTHORITY.certificate())));
+		assertThat(this.engines.generation()).isOne();
+	}
+
+	@Test
+	void otherProtocolsStartANewGeneration() {
+		this.bundles.updateBundle("members",
+				SslBundle.of(this.stores, null, SslOptions.of(null, new String[] { "TLSv1.3" })));
+		assertThat(this.engines.generation()).isOne();
+	}
+
+	@Test
+	void everyReloadWithCustomTrustManagersStartsANewGeneration() {
+		SslManagerBundle defaults = SslBundle.of(this.stores).getManagers();
+		SslBundle custom = SslBundle.of(this.stores, null, null, null,
+				SslManagerBundle.of(defaults.getKeyManagerFactory(), defaults.getTrustManagerFactory()));
+		this.bundles.updateBundle("members", custom);
+		this.bundles.updateBundle("members", custom);
+		assertThat(this.engines.generation()).isEqualTo(2);
+	}
+
+	static TlsEngines createEngines(SslBundles bundles) {
+		return SslBundleEngines.of(new SslProperties("members", null, false),
+				new StaticListableBeanFactory(Map.of("bundles", bundles)).getBeanProvider(SslBundles.class));
+	}
+
+	private static SslStoreBundle createStores(TestCertificates own, InputStream authority) throws IOException {
+		return new PemSslStoreBundle(
+				PemSslStoreDetails.forCertificate(readPem(own.certificate())).withPrivateKey(readPem(own.key())),
+				PemSslStoreDetails.forCertificate(readPem(authority)));
+	}
+
+	private static String readPem(InputStream pem) throws IOException {
+		try (pem) {
+			return new String(pem.readAllBytes(), StandardCharsets.US_ASCII);
+		}
+	}
+
+}

@@ -1,0 +1,128 @@
+package io.membership.test;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.runtime.HostNetwork;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.runtime.TransportHandler;
+import io.membership.internal.runtime.TransportOptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Real sockets with a switchable partition: a member neither sends nor connects to the
+ * other side.
+ */
+final class PartitionableTransportFactory implements TransportFactory, AutoCloseable {
+
+	private final NettyTransportFactory delegate = new NettyTransportFactory();
+
+	private volatile List<Set<InetSocketAddress>> partitionSides = List.of();
+
+	/** Separates addresses from all others. Replaces an earlier partition. */
+	void partition(Collection<InetSocketAddress> side) {
+		this.partitionSides = List.of(Set.copyOf(side));
+	}
+
+	/** Returns whether there was a partition. */
+	boolean heal() {
+		boolean separated = !this.partitionSides.isEmpty();
+		this.partitionSides = List.of();
+		return separated;
+	}
+
+	boolean isReachable(InetSocketAddress from, InetSocketAddress to) {
+		return this.partitionSides.stream().allMatch((side) -> side.contains(from) == side.contains(to));
+	}
+
+	@Override
+	public Transport bind(TransportOptions options) throws IOException {
+		return new PartitionableTransport(this.delegate.bind(options));
+	}
+
+	@Override
+	public void close() {
+		this.delegate.close();
+	}
+
+	private final class PartitionableTransport implements Transport {
+
+		private final Transport transport;
+
+		private PartitionableTransport(Transport transport) {
+			this.transport = transport;
+		}
+
+		private boolean canReach(InetSocketAddress to) {
+			return isReachable(boundAddress(), to);
+		}
+
+		@Override
+		public void sendPacket(InetSocketAddress to, byte[] packet, @Nullable FailureCallback onFailure) {
+			if (canReach(to)) {
+				this.transport.sendPacket(to, packet, onFailure);
+			}
+		}
+
+		@Override
+		public void sendFrame(InetSocketAddress to, byte[] frame, Duration timeout, ExchangeCallback callback) {
+			if (canReach(to)) {
+				this.transport.sendFrame(to, frame, timeout, callback);
+			}
+			else {
+				failAsUnreachable(to, callback);
+			}
+		}
+
+		@Override
+		public void exchange(InetSocketAddress to, byte[] request, Duration timeout, ExchangeCallback callback) {
+			if (canReach(to)) {
+				this.transport.exchange(to, request, timeout, callback);
+			}
+			else {
+				failAsUnreachable(to, callback);
+			}
+		}
+
+		private void failAsUnreachable(InetSocketAddress to, ExchangeCallback callback) {
+			runtime().execute(() -> callback
+				.failed(new NoRouteToHostException("The test's network partition blocks connections to " + to)));
+		}
+
+		@Override
+		public NodeRuntime runtime() {
+			return this.transport.runtime();
+		}
+
+		@Override
+		public InetSocketAddress boundAddress() {
+			return this.transport.boundAddress();
+		}
+
+		@Override
+		public HostNetwork hostNetwork() {
+			return this.transport.hostNetwork();
+		}
+
+		@Override
+		public void start(TransportHandler handler) {
+			this.transport.start(handler);
+		}
+
+		@Override
+		public CompletionStage<Void> close() {
+			return this.transport.close();
+		}
+
+	}
+
+}
