@@ -48,13 +48,7 @@ public final class SafeText {
 	}
 
 	private static boolean isPlainAscii(String text) {
-		for (int i = 0; i < text.length(); i++) {
-			char c = text.charAt(i);
-			if (c < ' ' || c > '~' || c == '\\') {
-				return false;
-			}
-		}
-		return true;
+		return text.chars().allMatch((c) -> c >= ' ' && c <= '~' && c != '\\');
 	}
 
 	private static String escape(int codePoint) {

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import io.membership.Addresses;
 import io.membership.gossip.SeedProvider;
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.DaemonThreads;
 import io.membership.seeds.internal.Lookups;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -161,11 +162,8 @@ public final class DnsSeeds implements SeedProvider {
 		List<DnsLookup.Service> services = new ArrayList<>(this.lookup.resolveServices(candidate));
 		services.sort(Comparator.comparingInt(DnsLookup.Service::priority));
 		AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
-		ExecutorService threads = Executors.newFixedThreadPool(MAX_CONCURRENT_LOOKUPS, (task) -> {
-			Thread thread = new Thread(task, "membership-dns");
-			thread.setDaemon(true);
-			return thread;
-		});
+		ExecutorService threads = Executors.newFixedThreadPool(MAX_CONCURRENT_LOOKUPS,
+				(task) -> DaemonThreads.create("membership-dns", task));
 		try {
 			List<CompletableFuture<List<String>>> lookups = services.stream()
 				.map((each) -> CompletableFuture.supplyAsync(() -> resolveAddresses(each, failure), threads))

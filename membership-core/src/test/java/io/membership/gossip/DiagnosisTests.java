@@ -13,6 +13,7 @@ import ch.qos.logback.classic.Level;
 import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.diagnosis.Diagnoser;
 import io.membership.gossip.internal.diagnosis.Findings;
+import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.gossip.internal.sync.Reconnector;
 import io.membership.internal.wire.Message;
@@ -281,7 +282,7 @@ class DiagnosisTests {
 		GossipCore core = new GossipCore(config, Delegates.none(), null,
 				InternalSimulation.of(this.cluster.simulation()).transportFactory(), resolver);
 		core.start();
-		return this.cluster.await(core.calls().diagnose())
+		return this.cluster.await(DefaultMemberlist.of(core).diagnose())
 			.findings()
 			.stream()
 			.map(Diagnosis.Finding::toString)

@@ -10,8 +10,8 @@ import java.util.Set;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
-import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.gossip.internal.send.BroadcastQueues;
 import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.internal.runtime.MemoryBudget;
@@ -250,7 +250,7 @@ class GossipTests {
 		MemberlistConfig config = MemberlistConfig.lan("a")
 			.withGossip((gossip) -> gossip.withUserBroadcastShare(userShare));
 		BroadcastQueues queues = new BroadcastQueues(config, () -> 1000, () -> 100_000,
-				new GossipCounters(0, new MailboxMetrics()), Runnable::run,
+				new MemberlistMetrics(0, new MailboxMetrics()), Runnable::run,
 				new MemoryBudget(1L << 30).share(MemoryBudget.Use.BROADCASTS));
 		for (int i = 0; i < 5000; i++) {
 			queues.membershipQueue()

@@ -25,7 +25,6 @@ import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
-import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.internal.runtime.MailboxFixture;
 import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.internal.runtime.NodeRuntime;
@@ -62,7 +61,7 @@ public final class MemberlistFixture {
 	public static InternalMemberlist memberlist(MemberlistConfig config, Member... members) {
 		InternalMemberlist memberlist = mock(InternalMemberlist.class);
 		List<Member> all = List.of(members);
-		GossipCounters metrics = new GossipCounters(System.nanoTime(), new MailboxMetrics());
+		MemberlistMetrics metrics = new MemberlistMetrics(System.nanoTime(), new MailboxMetrics());
 		// No event loop renews the heartbeat, so it must not expire during a slow test
 		metrics.recordHeartbeat(System.nanoTime() + Duration.ofDays(1).toNanos());
 		given(memberlist.isRunning()).willReturn(true);
@@ -99,30 +98,30 @@ public final class MemberlistFixture {
 	}
 
 	public static void loseAddress(InternalMemberlist memberlist) {
-		((GossipCounters) memberlist.metrics()).setAddressLost(true);
+		memberlist.metrics().setAddressLost(true);
 	}
 
 	public static void heartbeat(InternalMemberlist memberlist, long nanoTime) {
-		((GossipCounters) memberlist.metrics()).recordHeartbeat(nanoTime);
+		memberlist.metrics().recordHeartbeat(nanoTime);
 	}
 
 	public static void stalled(InternalMemberlist memberlist, long nanos) {
-		((GossipCounters) memberlist.metrics()).recordStall(nanos);
-		((GossipCounters) memberlist.metrics()).setStalled(true);
+		memberlist.metrics().recordStall(nanos);
+		memberlist.metrics().setStalled(true);
 	}
 
 	public static void healthScore(InternalMemberlist memberlist, int score) {
-		((GossipCounters) memberlist.metrics()).setHealthScore(score);
+		memberlist.metrics().setHealthScore(score);
 		given(memberlist.healthScore()).willReturn(score);
 	}
 
 	public static void queues(InternalMemberlist memberlist, int depth, long bytes) {
-		((GossipCounters) memberlist.metrics()).setBroadcastQueueSize(depth, bytes);
+		memberlist.metrics().setBroadcastQueueSize(depth, bytes);
 	}
 
 	/** Counts everything that can be counted once. */
 	public static void countEverything(InternalMemberlist memberlist) {
-		GossipCounters metrics = (GossipCounters) memberlist.metrics();
+		MemberlistMetrics metrics = memberlist.metrics();
 		Arrays.stream(Counter.values()).forEach(metrics::increment);
 		Arrays.stream(ProbeOutcome.values()).forEach(metrics::increment);
 		Arrays.stream(SuspicionOutcome.values()).forEach(metrics::increment);
@@ -130,8 +129,7 @@ public final class MemberlistFixture {
 		Arrays.stream(MessageType.values()).forEach(metrics::countReceivedMessage);
 		MailboxFixture.countEverything(metrics.listenerMetrics());
 		for (Direction direction : Direction.values()) {
-			metrics.addPacketBytes(direction, 1);
-			metrics.addStreamBytes(direction, 1);
+			metrics.addBytes(direction, 2);
 		}
 	}
 

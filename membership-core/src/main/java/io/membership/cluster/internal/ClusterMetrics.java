@@ -1,5 +1,11 @@
 package io.membership.cluster.internal;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
+
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.internal.runtime.MailboxMetrics;
@@ -7,10 +13,58 @@ import io.membership.internal.runtime.MailboxMetrics;
 /**
  * Counters and gauges of a {@link Cluster}. May be read on any thread at any time.
  */
-public interface ClusterMetrics {
+public final class ClusterMetrics {
+
+	private final AtomicLongArray counters = new AtomicLongArray(Counter.values().length);
+
+	private final Map<Gauge, LongSupplier> gauges = new ConcurrentHashMap<>();
+
+	private final ToIntFunction<MemberStatus> memberCountByStatus;
+
+	private final MailboxMetrics listenerMetrics = new MailboxMetrics();
+
+	public ClusterMetrics(ToIntFunction<MemberStatus> memberCountByStatus) {
+		this.memberCountByStatus = memberCountByStatus;
+	}
+
+	public long count(Counter counter) {
+		return this.counters.get(counter.ordinal());
+	}
+
+	/** Lamport times are unsigned. */
+	public long value(Gauge gauge) {
+		return this.gauges.getOrDefault(gauge, () -> 0).getAsLong();
+	}
+
+	/** As in Serf, suspected members count as alive. */
+	public int members(MemberStatus state) {
+		return this.memberCountByStatus.applyAsInt(state);
+	}
+
+	/**
+	 * Returns the mailbox metrics of all listeners of this member, including those of its
+	 * services.
+	 * @return a live view of the metrics
+	 */
+	public MailboxMetrics listeners() {
+		return this.listenerMetrics;
+	}
+
+	public void increment(Counter counter) {
+		add(counter, 1);
+	}
+
+	public void add(Counter counter, long count) {
+		this.counters.addAndGet(counter.ordinal(), count);
+	}
+
+	/** Sets the source of a gauge, which any thread may call. */
+	public void registerGauge(Gauge gauge, LongSupplier source) {
+		this.gauges.put(gauge, source);
+	}
 
 	/** The available counters. */
-	enum Counter {
+	public enum Counter {
 
 		/** Queries received for the first time. */
 		QUERIES,
@@ -34,7 +88,7 @@ public interface ClusterMetrics {
 	}
 
 	/** Values computed on each read. */
-	enum Gauge {
+	public enum Gauge {
 
 		/** Lamport time of the membership. */
 		MEMBER_TIME,
@@ -54,20 +108,5 @@ public interface ClusterMetrics {
 		COORDINATE_RESETS
 
 	}
-
-	long count(Counter counter);
-
-	/** Lamport times are unsigned. */
-	long value(Gauge gauge);
-
-	/** As in Serf, suspected members count as alive. */
-	int members(MemberStatus state);
-
-	/**
-	 * Returns the mailbox metrics of all listeners of this member, including those of its
-	 * services.
-	 * @return a live view of the metrics
-	 */
-	MailboxMetrics listeners();
 
 }

@@ -3,10 +3,10 @@ package io.membership.gossip.internal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.membership.Addresses;
 
@@ -132,11 +132,7 @@ public record JoinAddress(String host, int port) {
 
 	/** Resolves all addresses of the host; blocking. */
 	public List<InetSocketAddress> resolve(Resolver resolver) throws UnknownHostException {
-		List<InetSocketAddress> addresses = new ArrayList<>();
-		for (InetAddress address : resolver.resolve(this.host)) {
-			addresses.add(new InetSocketAddress(address, this.port));
-		}
-		return addresses;
+		return Stream.of(resolver.resolve(this.host)).map((ip) -> new InetSocketAddress(ip, this.port)).toList();
 	}
 
 }

@@ -4,30 +4,361 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.Stream;
 
+import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.MailboxMetrics;
+import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.wire.MessageType;
 import io.membership.internal.wire.WireDrop;
 
 /**
  * The counters and gauges of one member. Counters are monotonic; gauges are at most a
- * fraction of a second old. Every method is lock-free, takes constant time and may be
+ * fraction of a second old. Every getter is lock-free, takes constant time and may be
  * called from any thread. Most values are written by the event loop.
  */
-public interface MemberlistMetrics {
+public final class MemberlistMetrics {
+
+	private final AtomicLongArray counters = new AtomicLongArray(Counter.values().length);
+
+	private final AtomicLongArray probes = new AtomicLongArray(ProbeOutcome.values().length);
+
+	private final AtomicLongArray suspicions = new AtomicLongArray(SuspicionOutcome.values().length);
+
+	private final Map<String, AtomicLong> drops = new ConcurrentHashMap<>();
+
+	private final AtomicLongArray messagesIn = new AtomicLongArray(MessageType.values().length);
+
+	private final AtomicLongArray bytesByDirection = new AtomicLongArray(2);
+
+	private final List<Runnable> newDropReasonActions = new CopyOnWriteArrayList<>();
+
+	private final MailboxMetrics listenerMetrics;
+
+	private volatile int healthScore;
+
+	private volatile int queueDepth;
+
+	private volatile long queueBytes;
+
+	private volatile BacklogCounter backlog = new BacklogCounter();
+
+	private volatile long maxStallNanos;
+
+	private volatile long lastStallNanos;
+
+	private final AtomicLong totalStallNanos = new AtomicLong();
+
+	private volatile long heartbeatNanoTime;
+
+	private volatile long lastPushPullNanoTime;
+
+	private volatile boolean stalled;
+
+	private volatile boolean addressLost;
+
+	private volatile boolean unreachable;
+
+	private volatile MemoryBudget memoryBudget = new MemoryBudget(0);
+
+	public MemberlistMetrics(long nanoTime, MailboxMetrics listenerMetrics) {
+		this.listenerMetrics = listenerMetrics;
+		resetForNewRun(nanoTime);
+	}
+
+	public long count(Counter counter) {
+		return this.counters.get(counter.ordinal());
+	}
+
+	/**
+	 * Returns how many probes ended with an outcome.
+	 */
+	public long probes(ProbeOutcome outcome) {
+		return this.probes.get(outcome.ordinal());
+	}
+
+	/**
+	 * Returns how many suspicions had an outcome.
+	 */
+	public long suspicions(SuspicionOutcome outcome) {
+		return this.suspicions.get(outcome.ordinal());
+	}
+
+	/**
+	 * Returns how much inbound traffic was dropped for a reason.
+	 * @return how many packets, messages or streams
+	 */
+	public long drops(DropReason reason) {
+		AtomicLong count = this.drops.get(reason.name());
+		long counted = (count != null) ? count.get() : 0;
+		return (reason == GossipDrop.APPLICATION_QUEUE_FULL) ? counted + this.listenerMetrics.dropped() : counted;
+	}
+
+	/**
+	 * Registers an action that runs when traffic is dropped for a reason that has not
+	 * occurred before. It runs on the event loop or a transport thread, and must not
+	 * block.
+	 */
+	public void onNewDropReason(Runnable action) {
+		this.newDropReasonActions.add(action);
+	}
+
+	/**
+	 * Returns how many messages were received, in packets and on streams.
+	 */
+	public long messagesReceived(MessageType type) {
+		return this.messagesIn.get(type.ordinal());
+	}
+
+	/**
+	 * Returns the number of bytes in packets and stream frames, without IP, UDP and TCP
+	 * headers.
+	 */
+	public long bytes(Direction direction) {
+		return this.bytesByDirection.get(direction.ordinal());
+	}
+
+	/**
+	 * Returns the local health score of Lifeguard: 0 is healthy, and higher values
+	 * indicate local problems.
+	 */
+	public int healthScore() {
+		return this.healthScore;
+	}
+
+	/**
+	 * Returns the number of broadcasts that this member has accepted and not finished
+	 * sending. It includes membership updates, user events and queries that are being
+	 * gossiped, user events that are throttled, and the messages in the send queues of
+	 * optional modules, such as remote events.
+	 */
+	public int broadcastQueueDepth() {
+		return this.queueDepth + this.backlog.depth();
+	}
+
+	/**
+	 * Returns the total size of the broadcasts in {@link #broadcastQueueDepth()}.
+	 * @return the size in bytes
+	 */
+	public long broadcastQueueBytes() {
+		return this.queueBytes + this.backlog.bytes();
+	}
+
+	/**
+	 * Returns the metrics of the mailboxes of the application's listeners and delegates.
+	 * Underneath Serf's layer, these are the metrics of that layer.
+	 */
+	public MailboxMetrics listenerMetrics() {
+		return this.listenerMetrics;
+	}
+
+	/**
+	 * Returns the longest pause of the event loop so far.
+	 * @return nanoseconds
+	 */
+	public long maxStallNanos() {
+		return this.maxStallNanos;
+	}
+
+	/**
+	 * Returns the latest pause of the event loop.
+	 * @return nanoseconds; 0 if there was none
+	 */
+	public long lastStallNanos() {
+		return this.lastStallNanos;
+	}
+
+	/**
+	 * Returns the total duration of all pauses of the event loop.
+	 * @return nanoseconds since the creation of the member
+	 */
+	public long totalStallNanos() {
+		return this.totalStallNanos.get();
+	}
+
+	/**
+	 * Returns whether the event loop is still recovering from a pause.
+	 * @return {@code true} until it has recovered
+	 */
+	public boolean isStalled() {
+		return this.stalled;
+	}
+
+	/**
+	 * Returns whether this machine no longer has the address that the member advertises.
+	 * It is checked every few seconds, unless the advertise address was configured.
+	 * @return {@code true} until the address returns or the member is restarted
+	 */
+	public boolean isAddressLost() {
+		return this.addressLost;
+	}
+
+	/**
+	 * Returns whether this member stays out of its cluster because the other members
+	 * cannot reach its advertised address, which may be {@link #isAddressLost() lost}.
+	 * @return {@code false} for a member that had no peers when it lost its address
+	 */
+	public boolean isUnreachable() {
+		return this.unreachable;
+	}
+
+	/**
+	 * Returns the time of the event loop's latest heartbeat.
+	 * @return {@link System#nanoTime()} of that moment
+	 */
+	public long heartbeatNanoTime() {
+		return this.heartbeatNanoTime;
+	}
+
+	/**
+	 * Returns when a push/pull exchange last succeeded, in either direction; the start if
+	 * none did.
+	 * @return {@link System#nanoTime()} of that moment
+	 */
+	public long lastPushPullNanoTime() {
+		return this.lastPushPullNanoTime;
+	}
+
+	/**
+	 * Returns the memory used for data received from peers.
+	 * @return the estimated size in bytes
+	 */
+	public long memoryUsed() {
+		return this.memoryBudget.used();
+	}
+
+	/**
+	 * Returns the limit of {@link #memoryUsed()}.
+	 * @return the size in bytes; 0 before the start
+	 */
+	public long memoryLimit() {
+		return this.memoryBudget.limit();
+	}
+
+	public void setMemoryBudget(MemoryBudget budget) {
+		this.memoryBudget = budget;
+	}
+
+	public void increment(Counter counter) {
+		// also from the threads that run delegates
+		this.counters.incrementAndGet(counter.ordinal());
+	}
+
+	public void add(Counter counter, long amount) {
+		this.counters.addAndGet(counter.ordinal(), amount);
+	}
+
+	public void increment(ProbeOutcome outcome) {
+		add(this.probes, outcome.ordinal(), 1);
+	}
+
+	public void increment(SuspicionOutcome outcome) {
+		add(this.suspicions, outcome.ordinal(), 1);
+	}
+
+	/**
+	 * Counts inbound traffic that was dropped. May be called on any thread.
+	 */
+	public void increment(DropReason reason) {
+		// also from transport threads
+		if (this.drops.computeIfAbsent(reason.name(), (name) -> new AtomicLong()).incrementAndGet() == 1) {
+			this.newDropReasonActions.forEach(Runnable::run);
+		}
+	}
+
+	public void countReceivedMessage(MessageType type) {
+		add(this.messagesIn, type.ordinal(), 1);
+	}
+
+	public void addBytes(Direction direction, int bytes) {
+		add(this.bytesByDirection, direction.ordinal(), bytes);
+	}
+
+	public void setHealthScore(int value) {
+		this.healthScore = value;
+	}
+
+	/** Returns the backlog of the current run. */
+	public BacklogCounter backlog() {
+		return this.backlog;
+	}
+
+	public void setBroadcastQueueSize(int depth, long bytes) {
+		this.queueDepth = depth;
+		this.queueBytes = bytes;
+	}
+
+	/** Called on every start of the member; counters are not reset. */
+	public void resetForNewRun(long nanoTime) {
+		this.heartbeatNanoTime = nanoTime;
+		this.lastPushPullNanoTime = nanoTime;
+		this.backlog = new BacklogCounter();
+		this.stalled = false;
+		this.addressLost = false;
+		this.unreachable = false;
+		this.healthScore = 0;
+	}
+
+	public void recordHeartbeat(long nanoTime) {
+		this.heartbeatNanoTime = nanoTime;
+	}
+
+	public void recordStall(long nanos) {
+		increment(Counter.STALLS);
+		this.lastStallNanos = nanos;
+		this.totalStallNanos.addAndGet(nanos);
+		if (nanos > this.maxStallNanos) {
+			this.maxStallNanos = nanos;
+		}
+	}
+
+	public void setStalled(boolean value) {
+		this.stalled = value;
+	}
+
+	public void setAddressLost(boolean value) {
+		this.addressLost = value;
+	}
+
+	public void setUnreachable(boolean value) {
+		this.unreachable = value;
+	}
+
+	public void recordPushPullSuccess(long nanoTime) {
+		this.lastPushPullNanoTime = nanoTime;
+	}
+
+	/**
+	 * Returns the reasons of all layers, each name once.
+	 */
+	public static List<DropReason> dropReasons() {
+		Map<String, DropReason> reasons = new LinkedHashMap<>();
+		Stream.<DropReason[]>of(WireDrop.values(), TransportDrop.values(), GossipDrop.values())
+			.flatMap(Arrays::stream)
+			.forEach((reason) -> reasons.putIfAbsent(reason.name(), reason));
+		return List.copyOf(reasons.values());
+	}
+
+	private static void add(AtomicLongArray array, int index, long amount) {
+		// one writer, so no atomic read-modify-write is needed
+		array.setRelease(index, array.getPlain(index) + amount);
+	}
 
 	/** The direction of traffic. */
-	enum Direction {
+	public enum Direction {
 
 		IN, OUT
 
 	}
 
 	/** The outcome of a probe. */
-	enum ProbeOutcome {
+	public enum ProbeOutcome {
 
 		/** Direct ack in time. */
 		DIRECT,
@@ -45,7 +376,7 @@ public interface MemberlistMetrics {
 	}
 
 	/** The start or outcome of a suspicion. */
-	enum SuspicionOutcome {
+	public enum SuspicionOutcome {
 
 		STARTED,
 		/** The suspected member refuted. */
@@ -60,7 +391,7 @@ public interface MemberlistMetrics {
 	}
 
 	/** Counters without a dimension. */
-	enum Counter {
+	public enum Counter {
 
 		/** User broadcasts dropped because the queue was full. */
 		BROADCASTS_DROPPED,
@@ -85,146 +416,5 @@ public interface MemberlistMetrics {
 		NAME_CONFLICTS
 
 	}
-
-	long count(Counter counter);
-
-	/**
-	 * Returns how many probes ended with an outcome.
-	 */
-	long probes(ProbeOutcome outcome);
-
-	/**
-	 * Returns how many suspicions had an outcome.
-	 */
-	long suspicions(SuspicionOutcome outcome);
-
-	/**
-	 * Returns how much inbound traffic was dropped for a reason.
-	 * @return how many packets, messages or streams
-	 */
-	long drops(DropReason reason);
-
-	/**
-	 * Counts inbound traffic that was dropped. May be called on any thread.
-	 */
-	void increment(DropReason reason);
-
-	/**
-	 * Registers an action that runs when traffic is dropped for a reason that has not
-	 * occurred before. It runs on the event loop or a transport thread, and must not
-	 * block.
-	 */
-	void onNewDropReason(Runnable action);
-
-	/**
-	 * Returns the reasons of all layers, each name once.
-	 */
-	static List<DropReason> dropReasons() {
-		Map<String, DropReason> reasons = new LinkedHashMap<>();
-		Stream.<DropReason[]>of(WireDrop.values(), TransportDrop.values(), GossipDrop.values())
-			.flatMap(Arrays::stream)
-			.forEach((reason) -> reasons.putIfAbsent(reason.name(), reason));
-		return List.copyOf(reasons.values());
-	}
-
-	/**
-	 * Returns how many messages were received, in packets and on streams.
-	 */
-	long messagesReceived(MessageType type);
-
-	/**
-	 * Returns the number of bytes in packets and stream frames, without IP, UDP and TCP
-	 * headers.
-	 */
-	long bytes(Direction direction);
-
-	/**
-	 * Returns the local health score of Lifeguard: 0 is healthy, and higher values
-	 * indicate local problems.
-	 */
-	int healthScore();
-
-	/**
-	 * Returns the number of broadcasts that this member has accepted and not finished
-	 * sending. It includes membership updates, user events and queries that are being
-	 * gossiped, user events that are throttled, and the messages in the send queues of
-	 * optional modules, such as remote events.
-	 */
-	int broadcastQueueDepth();
-
-	/**
-	 * Returns the total size of the broadcasts in {@link #broadcastQueueDepth()}.
-	 * @return the size in bytes
-	 */
-	long broadcastQueueBytes();
-
-	/**
-	 * Returns the metrics of the mailboxes of the application's listeners and delegates.
-	 * Underneath Serf's layer, these are the metrics of that layer.
-	 */
-	MailboxMetrics listenerMetrics();
-
-	/**
-	 * Returns the longest pause of the event loop so far.
-	 * @return nanoseconds
-	 */
-	long maxStallNanos();
-
-	/**
-	 * Returns the latest pause of the event loop.
-	 * @return nanoseconds; 0 if there was none
-	 */
-	long lastStallNanos();
-
-	/**
-	 * Returns the total duration of all pauses of the event loop.
-	 * @return nanoseconds since the creation of the member
-	 */
-	long totalStallNanos();
-
-	/**
-	 * Returns whether the event loop is still recovering from a pause.
-	 * @return {@code true} until it has recovered
-	 */
-	boolean isStalled();
-
-	/**
-	 * Returns whether this machine no longer has the address that the member advertises.
-	 * It is checked every few seconds, unless the advertise address was configured.
-	 * @return {@code true} until the address returns or the member is restarted
-	 */
-	boolean isAddressLost();
-
-	/**
-	 * Returns whether this member stays out of its cluster because the other members
-	 * cannot reach its advertised address, which may be {@link #isAddressLost() lost}.
-	 * @return {@code false} for a member that had no peers when it lost its address
-	 */
-	boolean isUnreachable();
-
-	/**
-	 * Returns the time of the event loop's latest heartbeat.
-	 * @return {@link System#nanoTime()} of that moment
-	 */
-	long heartbeatNanoTime();
-
-	/**
-	 * Returns when a push/pull exchange last succeeded, in either direction; the start if
-	 * none did.
-	 * @return {@link System#nanoTime()} of that moment
-	 */
-	long lastPushPullNanoTime();
-
-	/**
-	 * Returns the memory used for data received from peers.
-	 * @return the estimated size in bytes
-	 */
-	long memoryUsed();
-
-	/**
-	 * Returns the limit of {@link #memoryUsed()}.
-	 * @return the size in bytes; 0 before the start
-	 */
-	long memoryLimit();
 
 }

@@ -10,8 +10,6 @@ import io.netty.channel.socket.SocketProtocolFamily;
 /** Distinguishes IPv4 from IPv6 addresses. */
 final class AddressFamilies {
 
-	private static final int IPV4_MAPPED_ZERO_BYTES = 10;
-
 	private AddressFamilies() {
 	}
 
@@ -23,26 +21,14 @@ final class AddressFamilies {
 		if (!(address.getAddress() instanceof Inet6Address)) {
 			return address;
 		}
-		byte[] bytes = address.getAddress().getAddress();
-		if (!isIpv4Mapped(bytes)) {
-			return address;
-		}
 		try {
-			byte[] ipv4 = { bytes[12], bytes[13], bytes[14], bytes[15] };
-			return new InetSocketAddress(InetAddress.getByAddress(ipv4), address.getPort());
+			// the JDK converts the bytes of an IPv4-mapped address to an IPv4 address
+			InetAddress converted = InetAddress.getByAddress(address.getAddress().getAddress());
+			return (converted instanceof Inet6Address) ? address : new InetSocketAddress(converted, address.getPort());
 		}
 		catch (UnknownHostException ex) {
-			throw new IllegalStateException("four bytes are always an IPv4 address", ex);
+			throw new IllegalStateException("16 bytes are always an address", ex);
 		}
-	}
-
-	private static boolean isIpv4Mapped(byte[] bytes) {
-		for (int i = 0; i < IPV4_MAPPED_ZERO_BYTES; i++) {
-			if (bytes[i] != 0) {
-				return false;
-			}
-		}
-		return bytes[10] == (byte) 0xff && bytes[11] == (byte) 0xff;
 	}
 
 	static SocketProtocolFamily familyOf(InetSocketAddress address) {

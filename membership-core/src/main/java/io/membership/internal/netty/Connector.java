@@ -17,23 +17,8 @@ import io.netty.channel.socket.SocketProtocolFamily;
 import org.jspecify.annotations.Nullable;
 
 /** Opens TCP connections to peers, with TLS if configured. Confined to the event loop. */
-final class Connector {
-
-	private final EventLoop loop;
-
-	private final Function<SocketProtocolFamily, ChannelFactory<Channel>> channelFactories;
-
-	private final StreamTls tls;
-
-	private final boolean packetsOverTcp;
-
-	Connector(EventLoop loop, Function<SocketProtocolFamily, ChannelFactory<Channel>> channelFactories, StreamTls tls,
-			boolean packetsOverTcp) {
-		this.loop = loop;
-		this.channelFactories = channelFactories;
-		this.tls = tls;
-		this.packetsOverTcp = packetsOverTcp;
-	}
+record Connector(EventLoop loop, Function<SocketProtocolFamily, ChannelFactory<Channel>> channelFactories,
+		StreamTls tls, boolean packetsOverTcp) {
 
 	/**
 	 * Opens a stream, leaving the timeout to the caller.

@@ -1,11 +1,12 @@
 package io.membership.internal.netty;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 
 import io.membership.internal.runtime.DropReason;
+import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler;
 import org.jspecify.annotations.Nullable;
@@ -23,21 +24,24 @@ final class ErrorBoundary {
 
 	private static final Logger logger = LoggerFactory.getLogger(NettyTransport.class);
 
-	private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
-
 	private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
 	private @Nullable TransportHandler handler;
 
-	private boolean hasLogged;
-
-	private long lastLoggedNanos;
-
-	private long suppressedLogCount;
+	private final RateLimit logLimit = new RateLimit(Duration.ofSeconds(1));
 
 	/** Sets the handler that counts drops; {@code null} stops the counting. */
 	void setHandler(@Nullable TransportHandler handler) {
 		this.handler = handler;
+	}
+
+	void runCatching(ErrorSource where, Runnable task) {
+		try {
+			task.run();
+		}
+		catch (Throwable ex) {
+			onException(where, ex);
+		}
 	}
 
 	/**
@@ -85,16 +89,10 @@ final class ErrorBoundary {
 	}
 
 	private void logRateLimited(ErrorSource where, Throwable thrown) {
-		long now = System.nanoTime();
-		if (this.hasLogged && now - this.lastLoggedNanos < LOG_INTERVAL_NANOS) {
-			this.suppressedLogCount++;
-			return;
+		if (this.logLimit.tryAcquire(System.nanoTime())) {
+			logger.error("Unexpected error on the event loop; the current packet, frame or task is dropped "
+					+ "(in {}, {} earlier errors not logged)", where, this.logLimit.takeSuppressed(), thrown);
 		}
-		logger.error("Unexpected error on the event loop; the current packet, frame or task is dropped "
-				+ "(in {}, {} earlier errors not logged)", where, this.suppressedLogCount, thrown);
-		this.hasLogged = true;
-		this.lastLoggedNanos = now;
-		this.suppressedLogCount = 0;
 	}
 
 	/** The code in which an error was caught. */

@@ -105,14 +105,8 @@ final class LoopRuntime implements NodeRuntime {
 	}
 
 	private void runUnlessClosed(Runnable task) {
-		if (this.closed) {
-			return;
-		}
-		try {
-			task.run();
-		}
-		catch (Throwable ex) {
-			this.boundary.onException(ErrorBoundary.ErrorSource.TASK, ex);
+		if (!this.closed) {
+			this.boundary.runCatching(ErrorBoundary.ErrorSource.TASK, task);
 		}
 	}
 

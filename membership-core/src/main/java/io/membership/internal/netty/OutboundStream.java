@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 import io.membership.Addresses;
+import io.membership.internal.netty.ErrorBoundary.ErrorSource;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.Transport.ExchangeCallback;
@@ -113,7 +114,7 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 			return this.callback.onConnected();
 		}
 		catch (Throwable ex) {
-			this.streamContext.boundary().onException(ErrorBoundary.ErrorSource.CALLBACK, ex);
+			this.streamContext.boundary().onException(ErrorSource.CALLBACK, ex);
 			return false;
 		}
 	}
@@ -144,7 +145,7 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		}
 		catch (Throwable ex) {
 			failExchange(new IOException("cannot read the reply of " + Addresses.format(this.remoteAddress), ex));
-			this.streamContext.boundary().onException(ErrorBoundary.ErrorSource.REPLY, ex);
+			this.streamContext.boundary().onException(ErrorSource.REPLY, ex);
 			return;
 		}
 		finally {
@@ -229,22 +230,14 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		boolean held = this.state == State.KEPT_OPEN;
 		closeAndRelease();
 		if (held) {
-			try {
-				// an idle connection has no socket error other than a reset
-				this.callback.onClosed(cause instanceof SocketException && cause.getCause() instanceof IOException);
-			}
-			catch (Throwable ex) {
-				this.streamContext.boundary().onException(ErrorBoundary.ErrorSource.CALLBACK, ex);
-			}
+			// an idle connection has no socket error other than a reset
+			this.streamContext.boundary()
+				.runCatching(ErrorSource.CALLBACK, () -> this.callback
+					.onClosed(cause instanceof SocketException && cause.getCause() instanceof IOException));
 		}
 		if (!this.callbackNotified) {
 			this.callbackNotified = true;
-			try {
-				this.callback.failed(cause);
-			}
-			catch (Throwable ex) {
-				this.streamContext.boundary().onException(ErrorBoundary.ErrorSource.CALLBACK, ex);
-			}
+			this.streamContext.boundary().runCatching(ErrorSource.CALLBACK, () -> this.callback.failed(cause));
 		}
 	}
 
@@ -252,12 +245,7 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		if (!this.callbackNotified) {
 			this.callbackNotified = true;
 			this.timeoutTimer.cancel();
-			try {
-				this.callback.completed(frame);
-			}
-			catch (Throwable ex) {
-				this.streamContext.boundary().onException(ErrorBoundary.ErrorSource.CALLBACK, ex);
-			}
+			this.streamContext.boundary().runCatching(ErrorSource.CALLBACK, () -> this.callback.completed(frame));
 		}
 	}
 

@@ -90,10 +90,9 @@ final class PauseClock {
 	}
 
 	private long readGcNanos() {
-		long millis = 0;
-		for (GarbageCollectorMXBean collector : this.collectors) {
-			millis += Math.max(0, collector.getCollectionTime());
-		}
+		long millis = this.collectors.stream()
+			.mapToLong((collector) -> Math.max(0, collector.getCollectionTime()))
+			.sum();
 		return TimeUnit.MILLISECONDS.toNanos(millis);
 	}
 

@@ -148,7 +148,7 @@ final class TimerQueue {
 			this.timers.poll();
 			if (task != null) {
 				first.task = null;
-				runCatching(task);
+				this.boundary.runCatching(ErrorBoundary.ErrorSource.TIMER, task);
 				if (startReadPassIfStale()) {
 					return;
 				}
@@ -156,15 +156,6 @@ final class TimerQueue {
 		}
 		this.readPassInProgress = false;
 		scheduleWakeup();
-	}
-
-	private void runCatching(Runnable task) {
-		try {
-			task.run();
-		}
-		catch (Throwable ex) {
-			this.boundary.onException(ErrorBoundary.ErrorSource.TIMER, ex);
-		}
 	}
 
 	/**
@@ -177,7 +168,7 @@ final class TimerQueue {
 			this.scheduledWakeup = this.loop.scheduleWithFixedDelay(() -> {
 				cancelWakeup();
 				// guarded, because Netty would hide an error in the future
-				runCatching(task);
+				this.boundary.runCatching(ErrorBoundary.ErrorSource.TIMER, task);
 			}, Math.max(0, delayNanos), MAX_DELAY_NANOS, TimeUnit.NANOSECONDS);
 		}
 		catch (RejectedExecutionException ex) {

@@ -80,13 +80,11 @@ public final class Futures {
 			Duration limit) {
 		CompletableFuture<T> limited = future.copy();
 		if (!future.isDone()) {
-			Thread watch = new Thread(() -> {
+			DaemonThreads.create("membership-time-limit", () -> {
 				if (!await(future, limit)) {
 					limited.completeExceptionally(new TimeoutException("Timed out after " + limit));
 				}
-			}, "membership-time-limit");
-			watch.setDaemon(true);
-			watch.start();
+			}).start();
 		}
 		return limited;
 	}

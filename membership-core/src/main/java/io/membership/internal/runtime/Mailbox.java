@@ -357,14 +357,10 @@ public final class Mailbox<E> {
 			this.receiver.accept(event);
 		}
 		catch (Throwable ex) {
-			onReceiverException(ex);
+			this.metrics.recordFailure(ex);
+			logger.warn("The listener {} has thrown an exception", this.name, ex);
 		}
 		this.metrics.recordDelivered(1);
-	}
-
-	private void onReceiverException(Throwable thrown) {
-		this.metrics.recordFailure(thrown);
-		logger.warn("The listener {} has thrown an exception", this.name, thrown);
 	}
 
 }

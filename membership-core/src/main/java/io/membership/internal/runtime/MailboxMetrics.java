@@ -23,9 +23,6 @@ public final class MailboxMetrics {
 
 	private volatile @Nullable Throwable lastFailure;
 
-	public MailboxMetrics() {
-	}
-
 	/**
 	 * Returns the number of events that wait for a receiver. An event that waits for two
 	 * receivers counts twice.

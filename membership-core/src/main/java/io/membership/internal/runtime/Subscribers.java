@@ -112,12 +112,7 @@ public final class Subscribers<E> {
 	 * @return whether to apply back pressure
 	 */
 	public boolean isBacklogged() {
-		for (Subscriber<E> subscriber : this.subscribers) {
-			if (subscriber.mailbox().isBacklogged()) {
-				return true;
-			}
-		}
-		return false;
+		return this.subscribers.stream().map(Subscriber::mailbox).anyMatch(Mailbox::isBacklogged);
 	}
 
 }

@@ -95,7 +95,26 @@ public interface Transport {
 	}
 
 	/** Outcome of a stream operation. */
-	interface ExchangeCallback {
+	interface ExchangeCallback extends ConnectionListener {
+
+		/**
+		 * The operation succeeded.
+		 * @param reply the reply frame; empty for {@link Transport#sendFrame}
+		 */
+		void completed(byte[] reply);
+
+		/**
+		 * The operation failed: connection refused (a {@link java.net.ConnectException},
+		 * which no other failure is) or reset, timeout, reply refused by the scanner, or
+		 * the peer closed before a complete reply had arrived
+		 * ({@link java.io.EOFException}).
+		 */
+		void failed(Throwable cause);
+
+	}
+
+	/** Observes the connection of an exchange. */
+	interface ConnectionListener {
 
 		/**
 		 * Called when the peer has accepted the connection, before the frame is written.
@@ -106,8 +125,8 @@ public interface Transport {
 		}
 
 		/**
-		 * Called when a reply has arrived, before {@link #completed}. A stream that is
-		 * kept open has no timeout.
+		 * Called when a reply has arrived, before {@link ExchangeCallback#completed}. A
+		 * stream that is kept open has no timeout.
 		 * @param close closes the stream if it is kept open; must be called on the event
 		 * loop
 		 * @return whether to keep the stream open
@@ -124,20 +143,6 @@ public interface Transport {
 		 */
 		default void onClosed(boolean reset) {
 		}
-
-		/**
-		 * The operation succeeded.
-		 * @param reply the reply frame; empty for {@link Transport#sendFrame}
-		 */
-		void completed(byte[] reply);
-
-		/**
-		 * The operation failed: connection refused (a {@link java.net.ConnectException},
-		 * which no other failure is) or reset, timeout, reply refused by the scanner, or
-		 * the peer closed before a complete reply had arrived
-		 * ({@link java.io.EOFException}).
-		 */
-		void failed(Throwable cause);
 
 	}
 

@@ -15,9 +15,6 @@ public final class ByteWriter {
 
 	private int size;
 
-	public ByteWriter() {
-	}
-
 	/**
 	 * Writes one byte.
 	 * @param value the byte; only its lowest eight bits count

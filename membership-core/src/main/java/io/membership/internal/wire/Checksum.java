@@ -1,5 +1,6 @@
 package io.membership.internal.wire;
 
+import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 
 /**
@@ -14,20 +15,13 @@ final class Checksum {
 
 	/** Writes the layer's header. */
 	void writeHeader(byte[] body, byte[] out, int off) {
-		int value = compute(body, 0, body.length);
 		out[off] = (byte) MessageType.HAS_CRC.code();
-		for (int i = 1; i < HEADER_BYTES; i++) {
-			out[off + i] = (byte) (value >>> 8 * (HEADER_BYTES - 1 - i));
-		}
+		ByteBuffer.wrap(out).putInt(off + 1, compute(body, 0, body.length));
 	}
 
 	/** Returns whether the checksum in the header matches the bytes that follow. */
 	boolean matches(byte[] buf, int off, int end) {
-		int expected = 0;
-		for (int i = 1; i < HEADER_BYTES; i++) {
-			expected = expected << 8 | buf[off + i] & 0xff;
-		}
-		return compute(buf, off + HEADER_BYTES, end) == expected;
+		return compute(buf, off + HEADER_BYTES, end) == ByteBuffer.wrap(buf).getInt(off + 1);
 	}
 
 	private int compute(byte[] buf, int off, int end) {

@@ -1,5 +1,6 @@
 package io.membership.internal.wire;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /** Several messages in one packet: a count, a table of lengths, and the parts. */
@@ -26,18 +27,11 @@ final class Compound {
 			}
 			length += part.length;
 		}
-		byte[] compound = new byte[length];
-		compound[0] = (byte) MessageType.COMPOUND.code();
-		compound[1] = (byte) parts.size();
-		int entry = 2;
-		int at = 2 + 2 * parts.size();
-		for (byte[] part : parts) {
-			compound[entry++] = (byte) (part.length >>> 8);
-			compound[entry++] = (byte) part.length;
-			System.arraycopy(part, 0, compound, at, part.length);
-			at += part.length;
-		}
-		return compound;
+		ByteBuffer compound = ByteBuffer.allocate(length);
+		compound.put((byte) MessageType.COMPOUND.code()).put((byte) parts.size());
+		parts.forEach((part) -> compound.putShort((short) part.length));
+		parts.forEach(compound::put);
+		return compound.array();
 	}
 
 	/**

@@ -1,6 +1,5 @@
 package io.membership.internal.wire;
 
-import java.util.Arrays;
 import java.util.List;
 
 import io.membership.internal.wire.msgpack.MsgpackReader;
@@ -53,8 +52,7 @@ public record CoordinatePayload(double[] vec, double error, double adjustment, d
 		}
 		StructReader fields = new MsgpackReader(payload, 1, payload.length).struct();
 		List<Double> components = fields.field("Vec", (in) -> in.list(MsgpackReader::decimal), List.of());
-		double[] vec = new double[components.size()];
-		Arrays.setAll(vec, components::get);
+		double[] vec = components.stream().mapToDouble(Double::doubleValue).toArray();
 		return new CoordinatePayload(vec, fields.decimal("Error"), fields.decimal("Adjustment"),
 				fields.decimal("Height"));
 	}

@@ -342,6 +342,11 @@ public sealed interface Message {
 					this.extensions, exitedRun, true);
 		}
 
+		public Alive toAlive() {
+			return new Alive(this.incarnation, this.name, this.addr, this.port, this.meta, this.vsn, this.extensions,
+					this.run);
+		}
+
 		/**
 		 * Returns whether another state has the same address and port.
 		 * @param other the other state

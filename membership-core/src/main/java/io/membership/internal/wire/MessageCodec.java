@@ -1,5 +1,6 @@
 package io.membership.internal.wire;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -128,10 +129,8 @@ public final class MessageCodec {
 	}
 
 	private static byte[] encodeExtension(Message.Extension extension) {
-		byte[] bytes = new byte[1 + extension.body().length];
-		bytes[0] = (byte) extension.kind().ordinal();
-		System.arraycopy(extension.body(), 0, bytes, 1, extension.body().length);
-		return bytes;
+		byte[] body = extension.body();
+		return ByteBuffer.allocate(1 + body.length).put((byte) extension.kind().ordinal()).put(body).array();
 	}
 
 	private static Message.Extension readExtension(MsgpackReader in, int length) throws WireException {

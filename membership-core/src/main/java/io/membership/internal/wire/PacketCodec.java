@@ -1,5 +1,7 @@
 package io.membership.internal.wire;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 import io.membership.internal.runtime.DropReason;
@@ -18,11 +20,19 @@ public final class PacketCodec {
 
 	private static final int NONCE_BATCH_SIZE = 64;
 
+	private static final byte[] NO_HEADER = {};
+
 	private final CodecSettings settings;
 
 	private final Label label;
 
-	private final PacketEncoder encoder;
+	private final AesGcm cipher;
+
+	private final byte[][] associatedData;
+
+	private final Compression compression = new Compression();
+
+	private final Checksum checksum = new Checksum();
 
 	private final PacketDecoder decoder;
 
@@ -33,10 +43,9 @@ public final class PacketCodec {
 	PacketCodec(CodecSettings settings, Nonces nonces) {
 		this.settings = settings;
 		this.label = new Label(settings);
-		AesGcm cipher = new AesGcm(settings.keyring(), nonces);
-		Compression compression = new Compression();
-		this.encoder = new PacketEncoder(settings, this.label, cipher, compression);
-		this.decoder = new PacketDecoder(settings, this.label, cipher, compression);
+		this.cipher = new AesGcm(settings.keyring(), nonces);
+		this.associatedData = new byte[][] { this.label.bytes() };
+		this.decoder = new PacketDecoder(settings, this.label, this.cipher, this.compression);
 	}
 
 	/**
@@ -58,7 +67,15 @@ public final class PacketCodec {
 	 * @throws IllegalArgumentException if a message is too long for a compound
 	 */
 	public List<byte[]> encode(List<byte[]> parts, boolean crc) {
-		return this.encoder.encode(parts, crc);
+		if (parts.size() == 1) {
+			return List.of(encodePacket(parts.get(0), crc));
+		}
+		List<byte[]> packets = new ArrayList<>();
+		for (int from = 0; from < parts.size(); from += Compound.MAX_PARTS) {
+			List<byte[]> some = parts.subList(from, Math.min(from + Compound.MAX_PARTS, parts.size()));
+			packets.add(encodePacket((some.size() == 1) ? some.get(0) : Compound.join(some), crc));
+		}
+		return packets;
 	}
 
 	/**
@@ -66,7 +83,7 @@ public final class PacketCodec {
 	 * @param message the encoded message: type byte and body
 	 */
 	public byte[] encodeUncompressed(byte[] message) {
-		return this.encoder.addOuterLayers(message, true);
+		return addOuterLayers(message, true);
 	}
 
 	/**
@@ -77,6 +94,38 @@ public final class PacketCodec {
 	 */
 	public void decode(byte[] packet, PacketSink sink) {
 		this.decoder.decode(packet, sink);
+	}
+
+	private byte[] encodePacket(byte[] message, boolean crc) {
+		byte[] body = message;
+		if (this.settings.compression()) {
+			byte[] compressed = this.compression.compressIfShorter(message);
+			body = (compressed != null) ? compressed : message;
+		}
+		return addOuterLayers(body, crc);
+	}
+
+	/** Adds the CRC, the encryption and the label. */
+	private byte[] addOuterLayers(byte[] body, boolean crc) {
+		byte[] header = this.label.header();
+		if (!this.settings.encryptsOutgoing()) {
+			return (crc || header.length != 0) ? prependHeaderAndChecksum(header, body, crc) : body;
+		}
+		byte[] inner = crc ? prependHeaderAndChecksum(NO_HEADER, body, true) : body;
+		int version = this.settings.encryptionVersion();
+		byte[] packet = Arrays.copyOf(header, header.length + AesGcm.recordLength(version, inner.length));
+		this.cipher.encrypt(version, inner, 0, inner.length, this.associatedData, packet, header.length);
+		return packet;
+	}
+
+	private byte[] prependHeaderAndChecksum(byte[] header, byte[] body, boolean crc) {
+		int at = header.length + (crc ? Checksum.HEADER_BYTES : 0);
+		byte[] packet = Arrays.copyOf(header, at + body.length);
+		if (crc) {
+			this.checksum.writeHeader(body, packet, header.length);
+		}
+		System.arraycopy(body, 0, packet, at, body.length);
+		return packet;
 	}
 
 	/** Receives the contents of a packet. */

@@ -1,5 +1,6 @@
 package io.membership.internal.wire;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Supplier;
 
@@ -131,9 +132,7 @@ public final class StreamCodec {
 			if (header.length == 0) {
 				return body;
 			}
-			byte[] frame = Arrays.copyOf(header, header.length + body.length);
-			System.arraycopy(body, 0, frame, header.length, body.length);
-			return frame;
+			return ByteBuffer.allocate(header.length + body.length).put(header).put(body).array();
 		}
 		int version = this.settings.encryptionVersion();
 		int length = AesGcm.recordLength(version, body.length);
@@ -144,9 +143,7 @@ public final class StreamCodec {
 		byte[] frame = Arrays.copyOf(header, header.length + ENCRYPT_HEADER_BYTES + length);
 		int at = header.length;
 		frame[at] = (byte) MessageType.ENCRYPT.code();
-		for (int i = 1; i < ENCRYPT_HEADER_BYTES; i++) {
-			frame[at + i] = (byte) (length >>> 8 * (ENCRYPT_HEADER_BYTES - 1 - i));
-		}
+		ByteBuffer.wrap(frame).putInt(at + 1, length);
 		new AesGcm(this.settings.keyring(), this.nonces.get()).encrypt(version, body, 0, body.length,
 				associatedData(frame, at), frame, at + ENCRYPT_HEADER_BYTES);
 		return frame;
@@ -221,10 +218,7 @@ public final class StreamCodec {
 
 	/** Returns the length of the encrypted record, from its header. */
 	static int encryptedLength(byte[] frame, int off) throws WireException {
-		long length = 0;
-		for (int i = 1; i < ENCRYPT_HEADER_BYTES; i++) {
-			length = length << 8 | frame[off + i] & 0xff;
-		}
+		long length = Integer.toUnsignedLong(ByteBuffer.wrap(frame).getInt(off + 1));
 		if (length > MAX_ENCRYPTED_BYTES) {
 			throw new WireException(WireDrop.TOO_LARGE, "remote state is larger than limit (" + length + ")");
 		}

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.SeedProvider;
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,16 +99,14 @@ public final class CompositeSeedProvider implements SeedProvider {
 			this.lookupStartedNanos = System.nanoTime();
 			CompletableFuture<List<String>> answer = new CompletableFuture<>();
 			this.pendingLookup = answer;
-			Thread thread = new Thread(() -> {
+			DaemonThreads.create("membership-discovery", () -> {
 				try {
 					answer.complete(this.provider.seeds());
 				}
 				catch (Throwable ex) {
 					answer.completeExceptionally(ex);
 				}
-			}, "membership-discovery");
-			thread.setDaemon(true);
-			thread.start();
+			}).start();
 			return answer;
 		}
 
@@ -121,11 +120,7 @@ public final class CompositeSeedProvider implements SeedProvider {
 			int found = 0;
 			try {
 				List<String> seeds = answer.get(0, TimeUnit.NANOSECONDS);
-				seeds.forEach((seed) -> {
-					if (seed != null) {
-						all.add(seed);
-					}
-				});
+				seeds.stream().filter(Objects::nonNull).forEach(all::add);
 				found = seeds.size();
 				this.pendingLookup = null;
 			}

@@ -45,7 +45,7 @@ class DecoderFuzzTests {
 
 	static Stream<byte[]> texts() {
 		return Stream.of("a", "to be or not to be, to be or not to be", "x".repeat(300))
-			.map((text) -> Lzw.compress(text.getBytes(StandardCharsets.US_ASCII), 0, text.length()));
+			.map((text) -> LzwCodec.compress(text.getBytes(StandardCharsets.US_ASCII), 0, text.length()));
 	}
 
 	@MethodSource("packets")
@@ -95,7 +95,7 @@ class DecoderFuzzTests {
 	@MethodSource("texts")
 	@Property
 	void lzwCodes(byte[] codes) {
-		assertCheap(codes, () -> assertThat(Lzw.decompress(codes, 0, codes.length, DECOMPRESSED).length)
+		assertCheap(codes, () -> assertThat(LzwCodec.decompress(codes, 0, codes.length, DECOMPRESSED).length)
 			.isLessThanOrEqualTo(DECOMPRESSED));
 	}
 

@@ -18,7 +18,7 @@ class LzwTests {
 
 	@Test
 	void emptyInputIsEncodedAsAClearCodeAndAnEndCode() {
-		assertThat(Lzw.compress(new byte[0], 0, 0)).containsExactly(0x00, 0x03, 0x02);
+		assertThat(LzwCodec.compress(new byte[0], 0, 0)).containsExactly(0x00, 0x03, 0x02);
 	}
 
 	@Test
@@ -30,8 +30,8 @@ class LzwTests {
 				for (int i = 0; i < length; i++) {
 					plain[i] = (byte) random.nextInt(alphabet);
 				}
-				byte[] codes = Lzw.compress(plain, 0, length);
-				assertThat(Lzw.decompress(codes, 0, codes.length, length)).isEqualTo(plain);
+				byte[] codes = LzwCodec.compress(plain, 0, length);
+				assertThat(LzwCodec.decompress(codes, 0, codes.length, length)).isEqualTo(plain);
 			}
 		}
 	}
@@ -53,14 +53,14 @@ class LzwTests {
 
 	@Test
 	void bytesAfterTheEndCodeAreIgnored() throws WireException {
-		byte[] codes = Lzw.compress(new byte[] { 1, 2, 3 }, 0, 3);
+		byte[] codes = LzwCodec.compress(new byte[] { 1, 2, 3 }, 0, 3);
 		byte[] more = Arrays.copyOf(codes, codes.length + 3);
-		assertThat(Lzw.decompress(more, 0, more.length, 3)).containsExactly(1, 2, 3);
+		assertThat(LzwCodec.decompress(more, 0, more.length, 3)).containsExactly(1, 2, 3);
 	}
 
 	@Test
 	void aMissingEndCodeIsAnError() {
-		byte[] codes = Lzw.compress(new byte[100], 0, 100);
+		byte[] codes = LzwCodec.compress(new byte[100], 0, 100);
 		for (int length = 0; length < codes.length; length++) {
 			assertThat(reasonOf(Arrays.copyOf(codes, length), 100)).isEqualTo(WireDrop.COMPRESSION_INVALID);
 		}
@@ -77,7 +77,7 @@ class LzwTests {
 	@Test
 	void theCodeThatIsJustBeingDefinedIsUnderstood() throws WireException {
 		byte[] codes = codes(256, 'a', 258, 257);
-		assertThat(Lzw.decompress(codes, 0, codes.length, 3)).asString().isEqualTo("aaa");
+		assertThat(LzwCodec.decompress(codes, 0, codes.length, 3)).asString().isEqualTo("aaa");
 	}
 
 	@Test
@@ -92,15 +92,15 @@ class LzwTests {
 		}
 		literals[count] = Lzw.END_CODE;
 		byte[] codes = codes(literals);
-		assertThat(Lzw.decompress(codes, 0, codes.length, count)).isEqualTo(plain);
+		assertThat(LzwCodec.decompress(codes, 0, codes.length, count)).isEqualTo(plain);
 	}
 
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 1, 99, 65_535, 262_143 })
 	void theLimitIsExact(int limit) throws WireException {
-		byte[] codes = Lzw.compress(new byte[limit], 0, limit);
-		assertThat(Lzw.decompress(codes, 0, codes.length, limit)).hasSize(limit);
-		byte[] one = Lzw.compress(new byte[limit + 1], 0, limit + 1);
+		byte[] codes = LzwCodec.compress(new byte[limit], 0, limit);
+		assertThat(LzwCodec.decompress(codes, 0, codes.length, limit)).hasSize(limit);
+		byte[] one = LzwCodec.compress(new byte[limit + 1], 0, limit + 1);
 		assertThat(reasonOf(one, limit)).isEqualTo(WireDrop.TOO_LARGE);
 	}
 
@@ -109,7 +109,7 @@ class LzwTests {
 	@Tag("ci")
 	void rejectingABombCostsItsCompressedSizeAndNotItsExpandedSize() {
 		int limit = CodecSettings.DEFAULT_MAX_STREAM_DECOMPRESSED_BYTES;
-		byte[] bomb = Lzw.compress(new byte[limit + 1], 0, limit + 1);
+		byte[] bomb = LzwCodec.compress(new byte[limit + 1], 0, limit + 1);
 		assertThat(limit / bomb.length).isGreaterThan(1_000);
 		assertThat(Allocations.of(() -> assertThat(reasonOf(bomb, limit)).isEqualTo(WireDrop.TOO_LARGE)))
 			.isLessThan(1024 * 1024);
@@ -120,8 +120,9 @@ class LzwTests {
 	@Tag("ci")
 	void outputExactlyAtTheLimitIsAllocatedOnce() {
 		int limit = 4 * 1024 * 1024;
-		byte[] codes = Lzw.compress(new byte[limit], 0, limit);
-		assertThat(Allocations.of(() -> Lzw.decompress(codes, 0, codes.length, limit))).isLessThan(limit + 128 * 1024);
+		byte[] codes = LzwCodec.compress(new byte[limit], 0, limit);
+		assertThat(Allocations.of(() -> LzwCodec.decompress(codes, 0, codes.length, limit)))
+			.isLessThan(limit + 128 * 1024);
 	}
 
 	@Test
@@ -189,7 +190,7 @@ class LzwTests {
 
 	private static DropReason reasonOf(byte[] codes, int limit) {
 		try {
-			throw new AssertionError(Lzw.decompress(codes, 0, codes.length, limit).length);
+			throw new AssertionError(LzwCodec.decompress(codes, 0, codes.length, limit).length);
 		}
 		catch (WireException ex) {
 			return ex.reason();

@@ -110,7 +110,7 @@ class WirePropertyTests {
 		int limit = draw.between(0, 5_000);
 		byte[] codes = draw.bytes(300);
 		try {
-			assertThat(Lzw.decompress(codes, 0, codes.length, limit)).hasSizeLessThanOrEqualTo(limit);
+			assertThat(LzwCodec.decompress(codes, 0, codes.length, limit)).hasSizeLessThanOrEqualTo(limit);
 		}
 		catch (WireException ex) {
 			assertThat(ex.reason()).isIn(WireDrop.COMPRESSION_INVALID, WireDrop.TOO_LARGE);

@@ -16,7 +16,7 @@ public record Clocks(LamportClock member, LamportClock event, LamportClock query
 
 	/** Returns new clocks, which start at 1 as in Serf. */
 	public static Clocks create(ClusterContext context) {
-		ClusterCounters metrics = context.metrics();
+		ClusterMetrics metrics = context.metrics();
 		LongSupplier wallClock = () -> context.runtime().wallClock().toEpochMilli();
 		Runnable refused = () -> context.dropCounter().accept(GossipDrop.CLOCK_JUMP);
 		Clocks clocks = new Clocks(new LamportClock(wallClock, refused), new LamportClock(wallClock, refused),

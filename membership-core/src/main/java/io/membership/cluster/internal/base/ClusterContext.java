@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
@@ -17,7 +18,7 @@ import io.membership.internal.runtime.NodeRuntime;
  * @param memory the memory budget
  * @param dropCounter counts rejected input
  */
-public record ClusterContext(ClusterConfig config, NodeRuntime runtime, ClusterCounters metrics, MemoryBudget memory,
+public record ClusterContext(ClusterConfig config, NodeRuntime runtime, ClusterMetrics metrics, MemoryBudget memory,
 		Consumer<DropReason> dropCounter) {
 
 	/** Returns the name of this member. */

@@ -113,18 +113,18 @@ public final class ClusterSnapshot {
 			return;
 		}
 		if (event instanceof SerfEvent.User user) {
-			to.recordUserEvent(user.time());
+			to.changes().recordEventClock(user.time());
 		}
 		else if (event instanceof SerfEvent.MembersChanged change && !change.statusOnly()) {
 			for (ClusterMember member : change.members()) {
 				if (member.status().isPresent() && change.type() != MemberChange.REAPED) {
-					to.recordAlive(member.name(), member.address());
+					to.changes().recordAlive(member.name(), member.address());
 				}
 				else if (change.type() == MemberChange.FAILED) {
-					to.recordFailed(member.name());
+					to.changes().recordFailed(member.name());
 				}
 				else {
-					to.recordGone(member.name());
+					to.changes().recordGone(member.name());
 				}
 			}
 		}
@@ -136,7 +136,7 @@ public final class ClusterSnapshot {
 	 */
 	void recordQuery(long time) {
 		if (this.writer != null) {
-			this.writer.recordQuery(time);
+			this.writer.changes().recordQueryClock(time);
 		}
 	}
 
@@ -148,7 +148,7 @@ public final class ClusterSnapshot {
 	 */
 	public void retainMembers(Set<String> known) {
 		if (this.writer != null) {
-			this.writer.retainMembers(known);
+			this.writer.changes().retainMembers(known);
 		}
 	}
 

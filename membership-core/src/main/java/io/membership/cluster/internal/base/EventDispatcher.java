@@ -3,16 +3,7 @@ package io.membership.cluster.internal.base;
 import io.membership.cluster.SerfEvent;
 
 /** Delivers events to the snapshot and to the listeners. Confined to the event loop. */
-public final class EventDispatcher {
-
-	private final ClusterSnapshot snapshot;
-
-	private final EventCoalescing coalescing;
-
-	public EventDispatcher(ClusterSnapshot snapshot, EventCoalescing coalescing) {
-		this.snapshot = snapshot;
-		this.coalescing = coalescing;
-	}
+public record EventDispatcher(ClusterSnapshot snapshot, EventCoalescing coalescing) {
 
 	public void dispatch(SerfEvent event) {
 		this.snapshot.recordEvent(event);

@@ -1,5 +1,6 @@
 package io.membership.cluster.internal.base;
 
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.cluster.LifecycleState;
@@ -11,8 +12,7 @@ public final class Lifecycle {
 	private final AtomicReference<@Nullable LifecycleState> state = new AtomicReference<>(LifecycleState.NEW);
 
 	public LifecycleState state() {
-		LifecycleState present = this.state.get();
-		return (present != null) ? present : LifecycleState.NEW;
+		return Objects.requireNonNull(this.state.get());
 	}
 
 	/** Returns whether this member is running and not leaving. */
@@ -38,8 +38,7 @@ public final class Lifecycle {
 	 * @return the state before
 	 */
 	public LifecycleState markShutDown() {
-		LifecycleState before = this.state.getAndSet(LifecycleState.SHUTDOWN);
-		return (before != null) ? before : LifecycleState.NEW;
+		return Objects.requireNonNull(this.state.getAndSet(LifecycleState.SHUTDOWN));
 	}
 
 }

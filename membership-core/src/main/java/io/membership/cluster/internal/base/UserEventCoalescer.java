@@ -74,9 +74,7 @@ final class UserEventCoalescer<E> {
 		this.latestByName.clear();
 		this.pendingCount = 0;
 		this.window.close();
-		List<E> flushed = new ArrayList<>();
-		ordered.forEach((each) -> flushed.addAll(each.events()));
-		return flushed;
+		return ordered.stream().flatMap((latest) -> latest.events().stream()).toList();
 	}
 
 }

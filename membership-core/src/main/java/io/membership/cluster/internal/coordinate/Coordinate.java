@@ -11,8 +11,13 @@ import java.util.random.RandomGenerator;
  * <p>
  * The height models the access link, which every path shares, so it adds to a distance
  * instead of spanning one; the adjustment corrects errors that the space cannot express.
+ *
+ * @param vector the position, in seconds
+ * @param error the error estimate; 0 means certain
+ * @param adjustment the correction in seconds, possibly negative, added to every distance
+ * @param height the height in seconds
  */
-public final class Coordinate {
+public record Coordinate(double[] vector, double error, double adjustment, double height) {
 
 	/**
 	 * Distance below which two positions count as equal, as a direction would have no
@@ -28,19 +33,8 @@ public final class Coordinate {
 
 	private static final long NANOS_PER_SECOND = 1_000_000_000;
 
-	private final double[] vector;
-
-	private final double error;
-
-	private final double adjustment;
-
-	private final double height;
-
-	public Coordinate(double[] vector, double error, double adjustment, double height) {
-		this.vector = vector.clone();
-		this.error = error;
-		this.adjustment = adjustment;
-		this.height = height;
+	public Coordinate {
+		vector = vector.clone();
 	}
 
 	/**
@@ -53,6 +47,7 @@ public final class Coordinate {
 	}
 
 	/** Returns a copy of the position. */
+	@Override
 	public double[] vector() {
 		return this.vector.clone();
 	}
@@ -61,29 +56,10 @@ public final class Coordinate {
 		return this.vector.length;
 	}
 
-	/** Returns the error estimate; 0 means certain. */
-	public double error() {
-		return this.error;
-	}
-
-	/** Returns the correction in seconds, possibly negative, added to every distance. */
-	public double adjustment() {
-		return this.adjustment;
-	}
-
-	/** Returns the height in seconds. */
-	public double height() {
-		return this.height;
-	}
-
 	/** Returns whether all numbers are finite. */
 	public boolean isValid() {
-		for (double component : this.vector) {
-			if (!Double.isFinite(component)) {
-				return false;
-			}
-		}
-		return Double.isFinite(this.error) && Double.isFinite(this.adjustment) && Double.isFinite(this.height);
+		return Arrays.stream(this.vector).allMatch(Double::isFinite) && Double.isFinite(this.error)
+				&& Double.isFinite(this.adjustment) && Double.isFinite(this.height);
 	}
 
 	/**

@@ -95,13 +95,6 @@ public final class OutgoingEvents {
 		sendQueuedEvents();
 	}
 
-	/**
-	 * Throws an {@link IllegalArgumentException} if an event is too large. Any thread.
-	 */
-	public void checkSize(EventContent content) {
-		this.events.checkSize(content);
-	}
-
 	/** Runs an action once all events have been sent and gossiped. */
 	public void whenAllSent(Runnable action) {
 		this.onAllSent = action;

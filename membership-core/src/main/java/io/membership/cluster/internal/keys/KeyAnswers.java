@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 import io.membership.cluster.keys.KeyResult;
 import io.membership.internal.wire.SerfCodec;
@@ -65,9 +66,13 @@ record KeyAnswers(Set<String> expectedMembers, Map<String, SerfMessage.KeyRespon
 	}
 
 	List<String> membersReportingFailure() {
+		return membersFailing(SerfMessage.KeyResponse::result);
+	}
+
+	List<String> membersFailing(Predicate<SerfMessage.KeyResponse> check) {
 		List<String> failed = new ArrayList<>();
 		this.responses.forEach((name, response) -> {
-			if (!response.result()) {
+			if (!check.test(response)) {
 				failed.add(name);
 			}
 		});

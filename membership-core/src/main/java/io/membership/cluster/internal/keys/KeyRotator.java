@@ -165,12 +165,7 @@ final class KeyRotator {
 		if (listed == null) {
 			return null;
 		}
-		List<String> bad = new ArrayList<>();
-		listed.responses().forEach((name, response) -> {
-			if (!good.test(response)) {
-				bad.add(name);
-			}
-		});
+		List<String> bad = listed.membersFailing(good);
 		return bad.isEmpty() ? listed
 				: stopRotation(bad.size() + "/" + listed.responses().size() + " nodes: " + what, bad);
 	}

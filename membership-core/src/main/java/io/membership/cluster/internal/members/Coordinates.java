@@ -7,7 +7,6 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 import io.membership.cluster.internal.ClusterMetrics;
-import io.membership.cluster.internal.base.ClusterCounters;
 import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.cluster.internal.coordinate.CoordinateClient;
 import io.membership.cluster.internal.coordinate.CoordinateConfig;
@@ -36,10 +35,10 @@ public final class Coordinates {
 
 	private final Consumer<byte[]> ackPayloadSetter;
 
-	private final ClusterCounters metrics;
+	private final ClusterMetrics metrics;
 
 	public Coordinates(String localName, RandomGenerator random, Consumer<byte[]> ackPayloadSetter,
-			ClusterCounters metrics) {
+			ClusterMetrics metrics) {
 		this.localName = localName;
 		this.localClient = new CoordinateClient(CoordinateConfig.defaults(), random);
 		this.ackPayloadSetter = ackPayloadSetter;

@@ -13,26 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Publishes membership changes to readers, the extension and listeners. Confined to the
  * event loop.
  */
-public final class MemberChanges {
-
-	private final ClusterView view;
-
-	private final MemberReader reader;
-
-	private final BiConsumer<ClusterMember, Boolean> extensionListener;
-
-	private final @Nullable Coordinates coordinates;
-
-	private final EventDispatcher eventDispatcher;
-
-	public MemberChanges(ClusterView view, MemberReader reader, BiConsumer<ClusterMember, Boolean> extensionListener,
-			@Nullable Coordinates coordinates, EventDispatcher eventDispatcher) {
-		this.view = view;
-		this.reader = reader;
-		this.extensionListener = extensionListener;
-		this.coordinates = coordinates;
-		this.eventDispatcher = eventDispatcher;
-	}
+public record MemberChanges(ClusterView view, MemberReader reader, BiConsumer<ClusterMember, Boolean> extensionListener,
+		@Nullable Coordinates coordinates, EventDispatcher eventDispatcher) {
 
 	/** Publishes the current state of a member without notifying the listeners. */
 	void updateView(MemberEntry member) {

@@ -202,7 +202,7 @@ public final class Members {
 	}
 
 	/** Reaps expired members and old intents. */
-	void reapExpired() {
+	private void reapExpired() {
 		long now = this.context.now();
 		List<MemberEntry> expired = new ArrayList<>();
 		for (MemberEntry entry : this.entries.all()) {
@@ -213,6 +213,13 @@ public final class Members {
 		}
 		expired.forEach(this::reapMember);
 		this.earlyIntents.removeExpired(now, this.context.config().members().recentIntentTimeout().toNanos());
+	}
+
+	public void reapPeriodically() {
+		this.context.schedule(this.context.config().members().reapInterval(), () -> {
+			reapExpired();
+			reapPeriodically();
+		});
 	}
 
 	/** Removes a failed or left member immediately. Returns whether there was one. */

@@ -9,8 +9,8 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.GossipHooks;
 import io.membership.cluster.LifecycleState;
 import io.membership.cluster.SerfEvent;
+import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.base.ClusterContext;
-import io.membership.cluster.internal.base.ClusterCounters;
 import io.membership.cluster.internal.base.ClusterSnapshot;
 import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.base.LocalTags;
@@ -56,7 +56,7 @@ final class ClusterCore implements ProtocolLayer {
 
 	private final GossipHooks hooks;
 
-	private final ClusterCounters metrics;
+	private final ClusterMetrics metrics;
 
 	private final PersistentParts persistentParts;
 
@@ -75,11 +75,11 @@ final class ClusterCore implements ProtocolLayer {
 		this.config = config;
 		this.hooks = hooks;
 		ClusterView view = new ClusterView();
-		this.metrics = new ClusterCounters(view::count);
+		this.metrics = new ClusterMetrics(view::count);
 		Subscribers<SerfEvent> subscribers = new Subscribers<>(
 				Mailbox.Limits.of(config.events().queueCapacity(), memory), new EventOverflowRule(),
-				this.metrics.listeners(), (work) -> requireParts().listenerExecutor().execute(work),
-				() -> requireParts().context().now());
+				this.metrics.listeners(), (work) -> requireParts().listenerExecutor.execute(work),
+				() -> requireParts().context.now());
 		this.persistentParts = new PersistentParts(new Lifecycle(), new LocalTags(config.tags()), view, subscribers,
 				new ClusterSnapshot(config.snapshot().path(), config.snapshot().rejoinAfterLeave()),
 				new LoopCalls("Member '" + config.memberlist().name() + "' is not running"), new AtomicReference<>(""));
@@ -118,7 +118,7 @@ final class ClusterCore implements ProtocolLayer {
 		if (before == LifecycleState.NEW || present == null) {
 			return CompletableFuture.completedFuture(null);
 		}
-		return present.shutdown().begin();
+		return present.shutdown.begin();
 	}
 
 	ClusterConfig config() {
@@ -135,7 +135,7 @@ final class ClusterCore implements ProtocolLayer {
 		return this.persistentParts;
 	}
 
-	ClusterCounters metrics() {
+	ClusterMetrics metrics() {
 		return this.metrics;
 	}
 
@@ -151,9 +151,9 @@ final class ClusterCore implements ProtocolLayer {
 		return Delegates.none()
 			.withEvents(this::onMemberEvent)
 			.withUser(new SerfMessageDelegate())
-			.withConflict((existing, other) -> requireParts().nameConflicts().onConflict(existing, other))
+			.withConflict((existing, other) -> requireParts().nameConflicts.onConflict(existing, other))
 			.withPing((member, roundTrip, payload) -> {
-				Coordinates coordinates = requireParts().coordinates();
+				Coordinates coordinates = requireParts().coordinates;
 				if (coordinates != null) {
 					coordinates.onPingCompleted(member, roundTrip, payload);
 				}
@@ -188,24 +188,24 @@ final class ClusterCore implements ProtocolLayer {
 
 	@Override
 	public void onJoinAttemptStarted() {
-		requireParts().joinCoordinator().onInitialJoinStarted();
+		requireParts().joinCoordinator.onInitialJoinStarted();
 	}
 
 	@Override
 	public void onJoinAttemptEnded(int reached) {
-		requireParts().joinCoordinator().onInitialJoinCompleted(reached);
+		requireParts().joinCoordinator.onInitialJoinCompleted(reached);
 	}
 
 	private void onMemberEvent(MemberlistEvent event) {
 		Member member = event.member();
 		switch (event.type()) {
-			case JOINED -> requireParts().members().onJoined(member);
-			case UPDATED -> requireParts().members().onUpdated(member);
+			case JOINED -> requireParts().members.onJoined(member);
+			case UPDATED -> requireParts().members.onUpdated(member);
 			case LEFT, FAILED -> {
-				requireParts().members().onLeftOrFailed(member);
-				requireParts().outgoingEvents().onMemberGone();
+				requireParts().members.onLeftOrFailed(member);
+				requireParts().outgoingEvents.onMemberGone();
 			}
-			case SUSPECTED, RECOVERED -> requireParts().members().onSuspicionChanged(event.type(), member);
+			case SUSPECTED, RECOVERED -> requireParts().members.onSuspicionChanged(event.type(), member);
 			case REAPED -> throw new IllegalStateException("The gossip layer does not report reaped members");
 		}
 	}
@@ -223,17 +223,17 @@ final class ClusterCore implements ProtocolLayer {
 
 		@Override
 		public void message(byte[] message) {
-			requireParts().inbox().receive(message);
+			requireParts().inbox.receive(message);
 		}
 
 		@Override
 		public byte[] localState(boolean join) {
-			return requireParts().stateExchange().encodeLocalState();
+			return requireParts().stateExchange.encodeLocalState();
 		}
 
 		@Override
 		public void mergeRemoteState(byte[] remote, boolean join) {
-			requireParts().stateExchange().mergeRemoteState(remote, join);
+			requireParts().stateExchange.mergeRemoteState(remote, join);
 		}
 
 	}

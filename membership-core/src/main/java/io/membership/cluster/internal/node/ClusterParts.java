@@ -30,7 +30,6 @@ import io.membership.cluster.internal.members.MemberChanges;
 import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.MemberReader;
 import io.membership.cluster.internal.members.Members;
-import io.membership.cluster.internal.members.Reaper;
 import io.membership.cluster.internal.members.Retention;
 import io.membership.cluster.internal.members.TagAnnouncer;
 import io.membership.cluster.internal.query.IncomingQuery;
@@ -53,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClusterParts {
 
-	private final ClusterContext context;
+	final ClusterContext context;
 
 	private final LayerContext gossip;
 
@@ -64,39 +63,38 @@ final class ClusterParts {
 
 	private final ClusterSnapshot snapshot;
 
-	private final Executor listenerExecutor;
+	/** The executor of the application's listeners; it keeps no order. */
+	final Executor listenerExecutor;
 
-	private final TagAnnouncer tagAnnouncer;
+	final TagAnnouncer tagAnnouncer;
 
-	private final @Nullable Coordinates coordinates;
+	final @Nullable Coordinates coordinates;
 
-	private final Members members;
+	final Members members;
 
 	private final Broadcasts broadcasts;
 
 	private final Intents intents;
 
-	private final UserEvents userEvents;
+	final UserEvents userEvents;
 
-	private final OutgoingEvents outgoingEvents;
+	final OutgoingEvents outgoingEvents;
 
 	private final QueryReceiver queryReceiver;
 
-	private final QuerySender querySender;
+	final QuerySender querySender;
 
-	private final NameConflicts nameConflicts;
+	final NameConflicts nameConflicts;
 
-	private final Shutdown shutdown;
+	final Shutdown shutdown;
 
-	private final Inbox inbox;
+	final Inbox inbox;
 
-	private final StateExchange stateExchange;
+	final StateExchange stateExchange;
 
-	private final JoinCoordinator joinCoordinator;
+	final JoinCoordinator joinCoordinator;
 
-	private final LeaveCoordinator leaveCoordinator;
-
-	private final Reaper reaper;
+	final LeaveCoordinator leaveCoordinator;
 
 	/**
 	 * Builds the parts; none of them runs before {@link #start()}.
@@ -181,7 +179,6 @@ final class ClusterParts {
 				calls);
 		this.leaveCoordinator = new LeaveCoordinator(context, lifecycle, gossip, this.intents, this.outgoingEvents,
 				calls);
-		this.reaper = new Reaper(context, this.members);
 	}
 
 	/** Starts the periodic tasks. Event loop only. */
@@ -200,7 +197,7 @@ final class ClusterParts {
 		if (this.coordinates != null) {
 			this.coordinates.start();
 		}
-		this.reaper.start();
+		this.members.reapPeriodically();
 		this.broadcasts.start();
 		this.stateExchange.setIgnoreOldEventsOnInitialJoin(!this.restarted && !config.events().replayOnJoin()
 				&& this.snapshot.previousPeers(this.context.name()).isEmpty());
@@ -210,59 +207,6 @@ final class ClusterParts {
 	boolean forgetMember(String name) {
 		this.gossip.stopReconnecting(name);
 		return this.members.reapIfDeparted(name);
-	}
-
-	ClusterContext context() {
-		return this.context;
-	}
-
-	/** Returns the executor of the application's listeners; it keeps no order. */
-	Executor listenerExecutor() {
-		return this.listenerExecutor;
-	}
-
-	TagAnnouncer tagAnnouncer() {
-		return this.tagAnnouncer;
-	}
-
-	@Nullable Coordinates coordinates() {
-		return this.coordinates;
-	}
-
-	Members members() {
-		return this.members;
-	}
-
-	OutgoingEvents outgoingEvents() {
-		return this.outgoingEvents;
-	}
-
-	QuerySender querySender() {
-		return this.querySender;
-	}
-
-	NameConflicts nameConflicts() {
-		return this.nameConflicts;
-	}
-
-	Shutdown shutdown() {
-		return this.shutdown;
-	}
-
-	Inbox inbox() {
-		return this.inbox;
-	}
-
-	StateExchange stateExchange() {
-		return this.stateExchange;
-	}
-
-	JoinCoordinator joinCoordinator() {
-		return this.joinCoordinator;
-	}
-
-	LeaveCoordinator leaveCoordinator() {
-		return this.leaveCoordinator;
 	}
 
 	private void refuteLeave() {

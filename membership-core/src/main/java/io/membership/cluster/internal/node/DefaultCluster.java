@@ -41,7 +41,7 @@ import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.MemberReader;
 import io.membership.cluster.internal.query.IncomingQuery;
 import io.membership.cluster.internal.query.QueryKeyTransport;
-import io.membership.cluster.internal.query.QueryTimeout;
+import io.membership.cluster.internal.query.QuerySender;
 import io.membership.cluster.internal.query.RefusedQuery;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.gossip.JoinResult;
@@ -126,7 +126,7 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public CompletableFuture<JoinResult> join(Collection<String> addresses, boolean ignoreOld) {
-		return callIfStarted((parts) -> parts.joinCoordinator().join(addresses, ignoreOld));
+		return callIfStarted((parts) -> parts.joinCoordinator.join(addresses, ignoreOld));
 	}
 
 	@Override
@@ -170,7 +170,7 @@ public final class DefaultCluster implements InternalCluster {
 			if (!this.core.isRunning()) {
 				return CompletableFuture.failedFuture(loopCalls().notRunningException());
 			}
-			return loopCalls().completeOffLoop(parts.tagAnnouncer().updateTags(tags, remove));
+			return loopCalls().completeOffLoop(parts.tagAnnouncer.updateTags(tags, remove));
 		});
 	}
 
@@ -184,24 +184,24 @@ public final class DefaultCluster implements InternalCluster {
 			@Nullable String traceParent) {
 		EventContent content = new EventContent(name, payload.clone(), coalesce, TraceParent.validOrNull(traceParent));
 		return callIfStarted((running) -> {
-			running.outgoingEvents().checkSize(content);
-			return callOnEventLoop((parts, result) -> parts.outgoingEvents().publish(content, result));
+			running.userEvents.checkSize(content);
+			return callOnEventLoop((parts, result) -> parts.outgoingEvents.publish(content, result));
 		});
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> announceLeave() {
-		return callIfStarted((parts) -> parts.leaveCoordinator().announceLeave());
+		return callIfStarted((parts) -> parts.leaveCoordinator.announceLeave());
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> leave() {
-		return callIfStarted((parts) -> parts.leaveCoordinator().leave());
+		return callIfStarted((parts) -> parts.leaveCoordinator.leave());
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> forceLeave(String name, boolean prune) {
-		return callIfStarted((parts) -> this.core.isRunning() ? parts.leaveCoordinator().forceLeave(name, prune)
+		return callIfStarted((parts) -> this.core.isRunning() ? parts.leaveCoordinator.forceLeave(name, prune)
 				: CompletableFuture.failedFuture(loopCalls().notRunningException()));
 	}
 
@@ -213,20 +213,20 @@ public final class DefaultCluster implements InternalCluster {
 	@Override
 	public Optional<Coordinate> coordinate(String name) {
 		ClusterParts parts = this.core.parts();
-		Coordinates coordinates = (parts != null) ? parts.coordinates() : null;
+		Coordinates coordinates = (parts != null) ? parts.coordinates : null;
 		return Optional.ofNullable((coordinates != null) ? coordinates.coordinateOf(name) : null);
 	}
 
 	@Override
 	public PendingQuery query(QueryRequest request, QueryListener listener) {
 		ClusterParts parts = this.core.parts();
-		return (parts != null && this.core.isRunning()) ? parts.querySender().sendQuery(request, listener)
+		return (parts != null && this.core.isRunning()) ? parts.querySender.sendQuery(request, listener)
 				: new RefusedQuery(loopCalls().notRunningException());
 	}
 
 	@Override
 	public Duration defaultQueryTimeout() {
-		return QueryTimeout.of(this.core.config(), this.memberlist);
+		return QuerySender.defaultTimeout(this.core.config(), this.memberlist);
 	}
 
 	@Override
@@ -279,7 +279,7 @@ public final class DefaultCluster implements InternalCluster {
 		if (parts == null) {
 			throw new IllegalStateException("Member '" + this.core.config().memberlist().name() + "' was not started");
 		}
-		return parts.context();
+		return parts.context;
 	}
 
 	@Override

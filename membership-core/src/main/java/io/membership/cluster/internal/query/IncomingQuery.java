@@ -126,8 +126,7 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 
 	@Override
 	public byte[] payload() {
-		byte[] payload = this.message.payload();
-		return (payload != null) ? payload.clone() : new byte[0];
+		return WireBytes.orEmpty(this.message.payload()).clone();
 	}
 
 	@Override

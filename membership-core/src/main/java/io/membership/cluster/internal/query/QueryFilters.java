@@ -75,13 +75,9 @@ record QueryFilters(boolean nameMatches, List<SerfMessage.TagFilter> tagFilters)
 	 * Returns whether the tags of this member match. Must be called off the event loop.
 	 */
 	boolean matchesTags(Map<String, String> own) {
-		for (SerfMessage.TagFilter filter : this.tagFilters) {
-			if (!RegexCost.isCheap(filter.expr())
-					|| !containsMatch(filter.expr(), own.getOrDefault(filter.tag(), ""))) {
-				return false;
-			}
-		}
-		return true;
+		return this.tagFilters.stream()
+			.allMatch((filter) -> RegexCost.isCheap(filter.expr())
+					&& containsMatch(filter.expr(), own.getOrDefault(filter.tag(), "")));
 	}
 
 	private static boolean containsMatch(String expression, String value) {

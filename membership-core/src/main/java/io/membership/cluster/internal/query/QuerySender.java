@@ -10,6 +10,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
+import io.membership.MemberStatus;
+import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryLimits;
 import io.membership.cluster.QueryListener;
@@ -89,11 +91,22 @@ public final class QuerySender {
 		this.listenerExecutor = listenerExecutor;
 	}
 
+	/** Returns the timeout for the current size of the cluster. Any thread. */
+	public static Duration defaultTimeout(ClusterConfig config, Memberlist memberlist) {
+		int present = memberlist.count(MemberStatus.ALIVE) + memberlist.count(MemberStatus.SUSPECT);
+		int scale = (int) Math.ceil(Math.log10(Math.max(1, present) + 1.0));
+		return config.memberlist()
+			.gossip()
+			.interval()
+			.multipliedBy(config.queries().timeoutMultiplier())
+			.multipliedBy(scale);
+	}
+
 	/** Sends a query. An invalid one has failed when this method returns. Any thread. */
 	public PendingQuery sendQuery(QueryRequest request, QueryListener listener) {
 		Duration wanted = request.timeout();
 		Duration timeout = (wanted != null && !wanted.isZero()) ? wanted
-				: QueryTimeout.of(this.context.config(), this.memberlist);
+				: defaultTimeout(this.context.config(), this.memberlist);
 		try {
 			int protocol = this.context.config().protocolVersion();
 			if (protocol < FIRST_PROTOCOL_WITH_QUERIES) {

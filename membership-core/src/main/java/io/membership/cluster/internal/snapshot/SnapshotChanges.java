@@ -2,6 +2,7 @@ package io.membership.cluster.internal.snapshot;
 
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,7 +20,7 @@ import io.membership.Addresses;
  * become one line, and nothing is lost however long a write takes. When very many names
  * are out of date, the whole file is rewritten instead.
  */
-final class SnapshotChanges {
+public final class SnapshotChanges {
 
 	/** Number of outdated names above which the file is rewritten. */
 	static final int MAX_CHANGED_NAMES = 2048;
@@ -57,7 +58,7 @@ final class SnapshotChanges {
 	}
 
 	/** Ignores a member whose name cannot be written on one line. */
-	void recordAlive(String name, InetSocketAddress address) {
+	public void recordAlive(String name, InetSocketAddress address) {
 		String text = Addresses.formatWithoutScope(address);
 		if (this.hasLeft || !isWritableName(name) || text.equals(this.aliveMembers.get(name))) {
 			return;
@@ -68,7 +69,7 @@ final class SnapshotChanges {
 	}
 
 	/** Records that a member has failed, but may return. */
-	void recordFailed(String name) {
+	public void recordFailed(String name) {
 		String address = this.hasLeft ? null : this.aliveMembers.remove(name);
 		if (address != null) {
 			this.failedMembers.put(name, address);
@@ -77,7 +78,7 @@ final class SnapshotChanges {
 	}
 
 	/** Records that a member has left or was reaped. */
-	void recordGone(String name) {
+	public void recordGone(String name) {
 		boolean known = this.aliveMembers.containsKey(name) || this.failedMembers.containsKey(name);
 		if (!this.hasLeft && known) {
 			this.aliveMembers.remove(name);
@@ -90,15 +91,10 @@ final class SnapshotChanges {
 	 * Forgets members of an earlier run that the cluster does not know any more.
 	 * @param known names of all known members, including those that are gone
 	 */
-	void retainMembers(Set<String> known) {
-		List.copyOf(this.aliveMembers.keySet())
-			.stream()
-			.filter((name) -> !known.contains(name))
-			.forEach(this::recordGone);
-		List.copyOf(this.failedMembers.keySet())
-			.stream()
-			.filter((name) -> !known.contains(name))
-			.forEach(this::recordGone);
+	public void retainMembers(Set<String> known) {
+		List<String> names = new ArrayList<>(this.aliveMembers.keySet());
+		names.addAll(this.failedMembers.keySet());
+		names.stream().filter((name) -> !known.contains(name)).forEach(this::recordGone);
 	}
 
 	private void markChanged(String name) {
@@ -124,7 +120,7 @@ final class SnapshotChanges {
 	 * Records that a user event was delivered.
 	 * @param time its Lamport time, unsigned; one that is not later has no effect
 	 */
-	void recordEventClock(long time) {
+	public void recordEventClock(long time) {
 		if (!this.hasLeft && Long.compareUnsigned(time, this.eventClock) > 0) {
 			this.eventClock = time;
 			this.eventClockChanged = true;
@@ -135,7 +131,7 @@ final class SnapshotChanges {
 	 * Records that a query was delivered.
 	 * @param time its Lamport time, unsigned; one that is not later has no effect
 	 */
-	void recordQueryClock(long time) {
+	public void recordQueryClock(long time) {
 		if (!this.hasLeft && Long.compareUnsigned(time, this.queryClock) > 0) {
 			this.queryClock = time;
 			this.queryClockChanged = true;
@@ -152,7 +148,6 @@ final class SnapshotChanges {
 			return;
 		}
 		this.hasLeft = true;
-		this.leaveLinePending = true;
 		if (!keep) {
 			this.aliveMembers.clear();
 			this.failedMembers.clear();
@@ -160,8 +155,8 @@ final class SnapshotChanges {
 			this.eventClock = 0;
 			this.queryClock = 0;
 			clearChanges();
-			this.leaveLinePending = true;
 		}
+		this.leaveLinePending = true;
 	}
 
 	/** Returns whether there is nothing to write. */

@@ -1,9 +1,7 @@
 package io.membership.cluster.internal.snapshot;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
@@ -102,43 +100,9 @@ public final class SnapshotWriter {
 		});
 	}
 
-	/** Records that a member is alive, or has a new address. */
-	public void recordAlive(String name, InetSocketAddress address) {
-		this.changes.recordAlive(name, address);
-	}
-
-	/** Records that a member has failed, but may return. */
-	public void recordFailed(String name) {
-		this.changes.recordFailed(name);
-	}
-
-	/** Records that a member has left or was reaped. */
-	public void recordGone(String name) {
-		this.changes.recordGone(name);
-	}
-
-	/**
-	 * Forgets members of an earlier run that the cluster does not know any more.
-	 * @param known names of all known members, including those that are gone
-	 */
-	public void retainMembers(Set<String> known) {
-		this.changes.retainMembers(known);
-	}
-
-	/**
-	 * Records that a user event was delivered.
-	 * @param time its Lamport time, unsigned
-	 */
-	public void recordUserEvent(long time) {
-		this.changes.recordEventClock(time);
-	}
-
-	/**
-	 * Records that a query was delivered, to the application or within the cluster layer.
-	 * @param time its Lamport time, unsigned
-	 */
-	public void recordQuery(long time) {
-		this.changes.recordQueryClock(time);
+	/** Returns the changes that the next flush writes. */
+	public SnapshotChanges changes() {
+		return this.changes;
 	}
 
 	/**

@@ -1,6 +1,7 @@
 package io.membership.gossip.internal.context;
 
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
@@ -19,10 +20,10 @@ import io.membership.internal.runtime.NodeRuntime;
  * fire
  * @param runId the id of this run, see {@link io.membership.gossip.Membership#runId()}
  */
-public record NodeContext(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics, Refusals refusals,
+public record NodeContext(MemberlistConfig config, NodeRuntime runtime, MemberlistMetrics metrics, Refusals refusals,
 		MemoryBudget memory, BacklogCounter backlog, PauseDetector pauseDetector, long runId) {
 
-	public static NodeContext create(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics,
+	public static NodeContext create(MemberlistConfig config, NodeRuntime runtime, MemberlistMetrics metrics,
 			MemoryBudget memory) {
 		metrics.resetForNewRun(runtime.nanoTime());
 		return new NodeContext(config, runtime, metrics, new Refusals(config, runtime, metrics), memory,

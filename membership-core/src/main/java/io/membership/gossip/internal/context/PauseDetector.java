@@ -3,6 +3,7 @@ package io.membership.gossip.internal.context;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ public final class PauseDetector {
 
 	private final NodeRuntime runtime;
 
-	private final GossipCounters metrics;
+	private final MemberlistMetrics metrics;
 
 	private final long thresholdNanos;
 
@@ -61,7 +62,7 @@ public final class PauseDetector {
 
 	private boolean cpuStarved;
 
-	PauseDetector(NodeRuntime runtime, GossipCounters metrics, long probeTimeoutNanos) {
+	PauseDetector(NodeRuntime runtime, MemberlistMetrics metrics, long probeTimeoutNanos) {
 		this.runtime = runtime;
 		this.metrics = metrics;
 		this.thresholdNanos = Math.max(MIN_THRESHOLD_NANOS, probeTimeoutNanos / 2);

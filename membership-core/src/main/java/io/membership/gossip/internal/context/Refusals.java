@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import io.membership.Addresses;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.advice.Advice;
 import io.membership.gossip.internal.advice.RefusalAdvice;
 import io.membership.internal.runtime.DropReason;
@@ -44,11 +45,11 @@ public final class Refusals {
 
 	private final NodeRuntime runtime;
 
-	private final GossipCounters metrics;
+	private final MemberlistMetrics metrics;
 
 	private final Map<DropReason, Peers> peersByReason = new TreeMap<>((a, b) -> a.name().compareTo(b.name()));
 
-	Refusals(MemberlistConfig config, NodeRuntime runtime, GossipCounters metrics) {
+	Refusals(MemberlistConfig config, NodeRuntime runtime, MemberlistMetrics metrics) {
 		this.config = config;
 		this.runtime = runtime;
 		this.metrics = metrics;

@@ -1,6 +1,5 @@
 package io.membership.gossip.internal.diagnosis;
 
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,9 +12,9 @@ import io.membership.Addresses;
 import io.membership.Keyring;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.address.LocalAddress;
-import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.state.LocalMember;
 import io.membership.gossip.internal.sync.Joiner;
@@ -151,7 +150,7 @@ public final class Diagnoser {
 
 	private Diagnosis buildDiagnosis(List<SeedCheck.Seed> checked) {
 		MemberlistConfig config = this.context.config();
-		GossipCounters metrics = this.context.metrics();
+		MemberlistMetrics metrics = this.context.metrics();
 		Diagnosis.Self self = new Diagnosis.Self(config.name(), Addresses.format(this.localAddress.bound()),
 				Addresses.format(this.localAddress.advertised()), this.localAddress.reason(), this.table.clusterSize());
 		Diagnosis.Condition condition = new Diagnosis.Condition(this.context.runtime().wallClock(),
@@ -190,10 +189,6 @@ public final class Diagnoser {
 		logger.warn("Member {} has reached no other member within {} s. It advertises the address {} ({}).{}",
 				diagnosis.self().name(), JOIN_WARNING_DELAY.toSeconds(), diagnosis.self().advertised(),
 				diagnosis.self().reason(), formatFindings(diagnosis));
-	}
-
-	static boolean isLoopback(InetSocketAddress address) {
-		return address.getAddress().isLoopbackAddress();
 	}
 
 }

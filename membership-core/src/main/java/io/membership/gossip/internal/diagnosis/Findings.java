@@ -148,7 +148,8 @@ public final class Findings {
 			add(Rank.CAUSE, address + " is an IPv6 address, but this member is bound to IPv4.",
 					"Remove membership.bind-address, or join by IPv4 addresses.");
 		}
-		if (Diagnoser.isLoopback(this.localAddress.advertised()) && !Diagnoser.isLoopback(target.address)) {
+		if (this.localAddress.advertised().getAddress().isLoopbackAddress()
+				&& !target.address.getAddress().isLoopbackAddress()) {
 			add(Rank.CAUSE,
 					"This member advertises " + Addresses.format(this.localAddress.advertised())
 							+ ", which leads other members to their own machine.",

@@ -207,19 +207,7 @@ public final class SeedCheck {
 	}
 
 	private static Streams.ReplyHandler toReplyHandler(Consumer<@Nullable Message> result) {
-		return new Streams.ReplyHandler() {
-
-			@Override
-			public void onReply(Message reply) {
-				result.accept(reply);
-			}
-
-			@Override
-			public void onFailure(IOException cause) {
-				result.accept(null);
-			}
-
-		};
+		return Streams.ReplyHandler.of(result, (cause) -> result.accept(null));
 	}
 
 	private void onOperationComplete() {

@@ -9,10 +9,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.Keyring;
@@ -31,10 +33,16 @@ import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.gossip.internal.config.DefaultMemberlistConfig;
+import io.membership.gossip.internal.send.PacketSender;
+import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.Futures;
+import io.membership.internal.runtime.LoopCalls;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
 
 /**
  * Implements {@link Memberlist} by passing calls from application threads to the event
@@ -44,15 +52,20 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
+	private static final int MAX_STREAM_MESSAGE_BYTES = 20 * 1024 * 1024;
+
+	/** Largest UDP payload, minus the overhead of labels, encryption and CRC. */
+	private static final int MAX_PACKET_MESSAGE_BYTES = 65507 - 512;
+
 	private final GossipCore core;
 
 	private volatile SortedMembers sortedMembersCache = new SortedMembers(List.of(), List.of());
 
-	private final MemberlistCalls calls;
+	private final LoopCalls loopCalls;
 
-	DefaultMemberlist(GossipCore core, MemberlistCalls calls) {
+	DefaultMemberlist(GossipCore core, LoopCalls loopCalls) {
 		this.core = core;
-		this.calls = calls;
+		this.loopCalls = loopCalls;
 	}
 
 	public static InternalMemberlist create(MemberlistConfig config, Delegates delegates, TransportFactory transports) {
@@ -71,8 +84,8 @@ public final class DefaultMemberlist implements InternalMemberlist {
 		return of(new GossipCore(config, layer.delegates(), layer, transports, InetAddress::getAllByName));
 	}
 
-	private static InternalMemberlist of(GossipCore core) {
-		return new DefaultMemberlist(core, core.calls());
+	public static InternalMemberlist of(GossipCore core) {
+		return new DefaultMemberlist(core, core.applicationCalls());
 	}
 
 	@Override
@@ -97,7 +110,14 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	@Override
 	public CompletableFuture<JoinResult> join(Collection<String> addresses) {
-		return this.calls.join(addresses);
+		return this.loopCalls.call((result) -> {
+			if (parts().self.isLeaving()) {
+				result.fail(alreadyLeftException());
+			}
+			else {
+				parts().joiner.join(addresses, (attempt) -> result.complete(attempt.result()));
+			}
+		});
 	}
 
 	@Override
@@ -160,17 +180,37 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	@Override
 	public CompletableFuture<Void> updateMetadata(byte[] metadata) {
-		return Futures.callCatching(() -> this.calls.updateMetadata(metadata));
+		return Futures.callCatching(() -> {
+			DefaultMemberlistConfig.checkMetadata(metadata);
+			byte[] copy = metadata.clone();
+			return this.loopCalls.call((result) -> announceMetadata(copy, result));
+		});
 	}
 
 	@Override
 	public CompletableFuture<Void> updateMetadata() {
-		return this.calls.updateMetadata(this.core::fetchLocalMetadata);
+		// fetches are serialized, so that the latest value wins
+		return this.loopCalls.call((result) -> CompletableFuture
+			.supplyAsync(this.core::fetchLocalMetadata, parts().metadataDelegateExecutor)
+			.whenComplete((metadata, failure) -> parts().context.runtime().execute(() -> {
+				if (failure != null) {
+					result.fail(failure);
+				}
+				else {
+					announceMetadata(metadata, result);
+				}
+			})));
 	}
 
 	@Override
 	public CompletableFuture<Void> leave(Duration timeout) {
-		return this.calls.leave(timeout);
+		return this.loopCalls.call((result) -> {
+			parts().leaveAnnouncement.announce(parts().extension::flush, timeout.toNanos(),
+					() -> result.complete(null));
+			parts().context.pauseDetector()
+				.schedule(timeout.toNanos(),
+						() -> result.fail(new TimeoutException("the leave was not gossiped within " + timeout)));
+		});
 	}
 
 	@Override
@@ -185,12 +225,13 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	@Override
 	public CompletableFuture<Duration> ping(Member member) {
-		return this.calls.ping(member.name(), member.address());
+		return this.loopCalls.call((result) -> parts().pinger.ping(member.name(), member.address(),
+				(roundTrip) -> result.complete(roundTrip), result::fail));
 	}
 
 	@Override
 	public CompletableFuture<Diagnosis> diagnose() {
-		return this.calls.diagnose();
+		return this.loopCalls.call((result) -> parts().diagnoser.diagnose((diagnosis) -> result.complete(diagnosis)));
 	}
 
 	@Override
@@ -200,12 +241,12 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	@Override
 	public CompletableFuture<Void> sendBestEffort(Member to, byte[] message) {
-		return Futures.callCatching(() -> this.calls.sendBestEffort(to.address(), to.name(), message));
+		return Futures.callCatching(() -> sendPacket(to.address(), to.name(), message));
 	}
 
 	@Override
 	public CompletableFuture<Void> sendBestEffort(InetSocketAddress to, byte[] message) {
-		return Futures.callCatching(() -> this.calls.sendBestEffort(to, "", message));
+		return Futures.callCatching(() -> sendPacket(to, "", message));
 	}
 
 	@Override
@@ -215,22 +256,34 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	@Override
 	public CompletableFuture<Void> sendReliable(InetSocketAddress to, byte[] message) {
-		return Futures.callCatching(() -> this.calls.sendReliable(to, message));
+		return Futures.callCatching(() -> {
+			if (message.length > MAX_STREAM_MESSAGE_BYTES) {
+				throw new IllegalArgumentException("A message of " + message.length + " bytes is over the limit of "
+						+ MAX_STREAM_MESSAGE_BYTES + " bytes");
+			}
+			byte[] copy = message.clone();
+			return this.loopCalls.call((result) -> parts().streams.send(to, new Message.User(copy),
+					parts().context.config().transport().tcpTimeout(), () -> result.complete(null), result::fail));
+		});
 	}
 
 	@Override
 	public void broadcast(Broadcast broadcast) {
-		this.calls.broadcast(broadcast);
+		byte[] encoded = validateAndEncode(broadcast);
+		GossipParts running = parts();
+		// on the calling thread, because this can run application code
+		running.queues.userQueue().queue(encoded, broadcast);
+		this.loopCalls.run(running.queues::onBroadcastQueued);
 	}
 
 	@Override
 	public int maxBroadcastBytes() {
-		return this.calls.maxBroadcastBytes();
+		return parts().sender.maxMessageBytes();
 	}
 
 	@Override
 	public boolean isJoining() {
-		return isRunning() && this.core.parts().reconnector.isFirstAttemptRunning();
+		return isRunning() && parts().reconnector.isFirstAttemptRunning();
 	}
 
 	@Override
@@ -240,12 +293,22 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	@Override
 	public CompletableFuture<Boolean> forget(String name) {
-		return this.calls.forget(name);
+		return this.loopCalls.call((result) -> {
+			NodeRecord node = parts().table.get(name);
+			boolean forgotten = node != null && !node.status().isPresent() && !node.isHidden()
+					&& !parts().context.isSelf(name);
+			if (forgotten && node != null) {
+				parts().table.hide(node);
+				parts().lostMembers.forget(name);
+			}
+			result.complete(forgotten);
+		});
 	}
 
 	@Override
 	public void setAckPayload(byte[] payload) {
-		this.calls.setAckPayload(payload);
+		byte[] copy = payload.clone();
+		this.loopCalls.run(() -> parts().pingResponder.setAckPayload(copy));
 	}
 
 	@Override
@@ -280,17 +343,17 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	@Override
 	public NodeRuntime runtime() {
-		return this.core.parts().context.runtime();
+		return parts().context.runtime();
 	}
 
 	@Override
 	public long runId() {
-		return this.core.parts().context.runId();
+		return parts().context.runId();
 	}
 
 	@Override
 	public MemoryBudget memory() {
-		return this.core.parts().context.memory();
+		return parts().context.memory();
 	}
 
 	/** Returns the underlying core, for tests. */
@@ -301,6 +364,53 @@ public final class DefaultMemberlist implements InternalMemberlist {
 	@Override
 	public String toString() {
 		return "Memberlist[" + this.core.config().name() + "]";
+	}
+
+	private void announceMetadata(byte[] metadata, LoopCalls.Result<Void> result) {
+		if (parts().self.isLeaving()) {
+			result.fail(alreadyLeftException());
+		}
+		else {
+			parts().self.announce(metadata);
+			result.complete(null);
+		}
+	}
+
+	private IllegalStateException alreadyLeftException() {
+		return new IllegalStateException("Member '" + parts().context.name()
+				+ "' has left the cluster; shut it down and start it again to join");
+	}
+
+	private CompletableFuture<Void> sendPacket(InetSocketAddress to, String name, byte[] message) {
+		if (message.length > MAX_PACKET_MESSAGE_BYTES) {
+			throw new IllegalArgumentException("A message of " + message.length + " bytes does not fit into a packet ("
+					+ MAX_PACKET_MESSAGE_BYTES + " bytes); send it reliably");
+		}
+		byte[] encoded = MessageCodec.encode(new Message.User(message.clone()));
+		return this.loopCalls.call((result) -> {
+			NodeRecord node = parts().table.get(name);
+			boolean crc = node != null && node.isAt(to) && PacketSender.supportsCrc(node);
+			parts().sender.sendWithoutBroadcasts(to, encoded, crc, (cause) -> result
+				.fail(new IOException("Cannot send to " + Addresses.format(to) + ": " + cause.getMessage(), cause)));
+			// a write failure is reported before this runs
+			parts().context.runtime().execute(() -> result.complete(null));
+		});
+	}
+
+	private byte[] validateAndEncode(Broadcast broadcast) {
+		if (!this.loopCalls.isOpen()) {
+			throw this.loopCalls.notRunningException();
+		}
+		byte[] message = broadcast.message();
+		if (message.length > maxBroadcastBytes()) {
+			throw new IllegalArgumentException("A broadcast of " + message.length + " bytes exceeds the limit of "
+					+ maxBroadcastBytes() + " bytes; send it reliably");
+		}
+		return MessageCodec.encode(new Message.User(message.clone()));
+	}
+
+	private GossipParts parts() {
+		return this.core.parts();
 	}
 
 	private record SortedMembers(List<Member> source, List<ClusterMember> members) {

@@ -24,9 +24,9 @@ import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.JoinAddress;
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.config.DefaultMemberlistConfig;
-import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.gossip.internal.delegate.Notice;
 import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.gossip.internal.sync.SeedResolver;
@@ -72,15 +72,6 @@ public final class GossipCore {
 
 	}
 
-	/** The member's extension, and the run that it has to be started in. */
-	private static final class ExtensionSlot {
-
-		private @Nullable ProtocolExtension instance;
-
-		private @Nullable GossipParts runningParts;
-
-	}
-
 	private volatile MemberlistConfig config;
 
 	private final Delegates delegates;
@@ -104,11 +95,15 @@ public final class GossipCore {
 	/** Passes the layer's calls to the event loop and completes their futures there. */
 	private final LoopCalls layerCalls;
 
-	private final MemberlistCalls calls;
+	private final MemberlistMetrics metrics;
 
-	private final GossipCounters metrics;
+	private final Object extensionLock = new Object();
 
-	private final Guarded<ExtensionSlot> extensionSlot = new Guarded<>(new ExtensionSlot());
+	/** Guarded by {@link #extensionLock}. */
+	private @Nullable ProtocolExtension extension;
+
+	/** Guarded by {@link #extensionLock}; {@code null} unless the member is running. */
+	private @Nullable GossipParts runningParts;
 
 	private final Subscribers<Notice> subscribers;
 
@@ -132,9 +127,8 @@ public final class GossipCore {
 		this.resolver = resolver;
 		this.applicationCalls = new LoopCalls("Member '" + config.name() + "' is not running");
 		this.layerCalls = new LoopCalls("Member '" + config.name() + "' is not running");
-		this.calls = new MemberlistCalls(this.applicationCalls, this::parts);
 		MailboxMetrics listeners = (layer != null) ? layer.listenerMetrics() : new MailboxMetrics();
-		this.metrics = new GossipCounters(0, listeners);
+		this.metrics = new MemberlistMetrics(0, listeners);
 		this.subscribers = new Subscribers<>(
 				Mailbox.Limits.of(config.eventQueueCapacity(), createMemoryBudget(config, transportFactory)),
 				new Notice.OverflowRule(), listeners,
@@ -223,7 +217,7 @@ public final class GossipCore {
 		this.applicationCalls.open(runtime, new LimitedExecutor(runtime.blockingExecutor(), COMPLETION_THREADS));
 		this.layerCalls.open(runtime, Runnable::run);
 		if (this.layer != null) {
-			InternalMemberlist onLoop = new DefaultMemberlist(this, new MemberlistCalls(this.layerCalls, this::parts));
+			InternalMemberlist onLoop = new DefaultMemberlist(this, this.layerCalls);
 			this.layer.onBound(runtime, new LayerContext(onLoop, started));
 		}
 		setRunningParts(started);
@@ -276,8 +270,8 @@ public final class GossipCore {
 	}
 
 	/** Returns the calls whose futures complete off the event loop. */
-	public MemberlistCalls calls() {
-		return this.calls;
+	LoopCalls applicationCalls() {
+		return this.applicationCalls;
 	}
 
 	Subscription subscribe(MemberlistListener listener, boolean paused) {
@@ -333,32 +327,31 @@ public final class GossipCore {
 	}
 
 	ProtocolExtension getOrCreateExtension(Supplier<? extends ProtocolExtension> factory) {
-		return this.extensionSlot.withLock((slot) -> {
-			if (slot.instance == null) {
-				slot.instance = factory.get();
-				startExtensionIfReady(slot);
+		synchronized (this.extensionLock) {
+			if (this.extension == null) {
+				this.extension = factory.get();
+				startExtensionIfReady();
 			}
-			return slot.instance;
-		});
+			return this.extension;
+		}
 	}
 
 	private void setRunningParts(@Nullable GossipParts running) {
-		this.extensionSlot.withLock((slot) -> {
-			slot.runningParts = running;
-			startExtensionIfReady(slot);
-			return slot;
-		});
+		synchronized (this.extensionLock) {
+			this.runningParts = running;
+			startExtensionIfReady();
+		}
 	}
 
-	private void startExtensionIfReady(ExtensionSlot slot) {
-		if (slot.instance != null && slot.runningParts != null) {
-			slot.runningParts
-				.attachExtension(slot.instance.start(new ExtensionHost(slot.runningParts, this.applicationCalls)));
+	private void startExtensionIfReady() {
+		if (this.extension != null && this.runningParts != null) {
+			this.runningParts
+				.attachExtension(this.extension.start(new ExtensionHost(this.runningParts, this.applicationCalls)));
 		}
 	}
 
 	/** Returns the member's metrics, which survive a restart. */
-	GossipCounters metrics() {
+	MemberlistMetrics metrics() {
 		return this.metrics;
 	}
 

@@ -11,8 +11,8 @@ import io.membership.gossip.BroadcastDelegate;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.address.LocalAddress;
-import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.delegate.DelegateDispatcher;
 import io.membership.gossip.internal.delegate.Notice;
@@ -171,7 +171,7 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 	 */
 	GossipParts(MemberlistConfig config, MemoryBudget memory, LocalAddress localAddress, DetachableTransport transport,
 			Delegates delegates, Reconnector.@Nullable FirstJoinListener layer, MemberView view,
-			Subscribers<Notice> subscribers, GossipCounters metrics, SeedResolver resolver,
+			Subscribers<Notice> subscribers, MemberlistMetrics metrics, SeedResolver resolver,
 			@Nullable GossipParts before) {
 		NodeRuntime runtime = transport.runtime();
 		boolean layered = layer != null;

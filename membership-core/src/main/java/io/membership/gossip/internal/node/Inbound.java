@@ -10,22 +10,8 @@ import io.membership.internal.wire.StreamCodec;
 import org.jspecify.annotations.Nullable;
 
 /** Entry point for all inbound packets and streams. Confined to the event loop. */
-public final class Inbound implements TransportHandler {
-
-	private final Refusals refusals;
-
-	private final StreamCodec streamCodec;
-
-	private final InboundPackets packets;
-
-	private final InboundRequests requests;
-
-	Inbound(Refusals refusals, StreamCodec streamCodec, InboundPackets packets, InboundRequests requests) {
-		this.refusals = refusals;
-		this.streamCodec = streamCodec;
-		this.packets = packets;
-		this.requests = requests;
-	}
+public record Inbound(Refusals refusals, StreamCodec streamCodec, InboundPackets packets,
+		InboundRequests requests) implements TransportHandler {
 
 	@Override
 	public void onPacket(InetSocketAddress from, byte[] packet) {

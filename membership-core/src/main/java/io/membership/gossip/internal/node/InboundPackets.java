@@ -28,7 +28,7 @@ record InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, 
 		Supplier<ExtensionHandler> extension) {
 
 	void onPacket(InetSocketAddress from, byte[] packet) {
-		this.context.metrics().addPacketBytes(Direction.IN, packet.length);
+		this.context.metrics().addBytes(Direction.IN, packet.length);
 		this.codec.decode(packet, new PacketHandler(from));
 	}
 

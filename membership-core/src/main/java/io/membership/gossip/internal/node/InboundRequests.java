@@ -78,7 +78,7 @@ final class InboundRequests {
 	}
 
 	void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
-		this.context.metrics().addStreamBytes(Direction.IN, frame.length);
+		this.context.metrics().addBytes(Direction.IN, frame.length);
 		this.codecExecutor.execute(() -> {
 			try {
 				reserveMemoryAndDispatch(from, this.codec.decodeRequest(frame), reply);
@@ -105,7 +105,9 @@ final class InboundRequests {
 				request.dispatchMessage(message);
 			}
 			finally {
-				request.releaseMemoryUnlessMerging();
+				if (!request.merging) {
+					request.releaseMemory();
+				}
 			}
 			logger.trace("Request from {}: {}", Addresses.format(from), message.type());
 		});
@@ -130,7 +132,7 @@ final class InboundRequests {
 		this.codecExecutor.execute(() -> {
 			byte[] frame = this.codec.encodeReply(message);
 			this.context.runtime().execute(() -> {
-				this.context.metrics().addStreamBytes(Direction.OUT, frame.length);
+				this.context.metrics().addBytes(Direction.OUT, frame.length);
 				reply.send(frame);
 			});
 		});
@@ -170,12 +172,6 @@ final class InboundRequests {
 			this.from = from;
 			this.reply = reply;
 			this.reservedBytes = reservedBytes;
-		}
-
-		private void releaseMemoryUnlessMerging() {
-			if (!this.merging) {
-				releaseMemory();
-			}
 		}
 
 		private void releaseMemory() {

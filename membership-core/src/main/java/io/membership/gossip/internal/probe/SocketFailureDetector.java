@@ -188,7 +188,7 @@ public final class SocketFailureDetector {
 			return;
 		}
 		byte[] frame = codec.encodeReply(ExitWatch.createReply(this.context.runId()));
-		this.context.metrics().addStreamBytes(Direction.OUT, frame.length);
+		this.context.metrics().addBytes(Direction.OUT, frame.length);
 		connection.sendAndKeepOpen(frame, resetOnExit);
 		this.watcherConnections.add(connection);
 		if (this.watcherConnections.size() > MAX_WATCHER_CONNECTIONS) {

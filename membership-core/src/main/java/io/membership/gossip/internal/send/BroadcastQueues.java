@@ -8,8 +8,8 @@ import java.util.function.ToLongFunction;
 
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
-import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.gossip.internal.rules.Formulas;
 import io.membership.internal.runtime.MemoryBudget;
 
@@ -43,7 +43,7 @@ public final class BroadcastQueues {
 
 	private final int userSharePercent;
 
-	private final GossipCounters metrics;
+	private final MemberlistMetrics metrics;
 
 	/** The direct copies of membership updates and intents, which go first. */
 	private final DefaultTransmitLimitedQueue directUpdateCopies;
@@ -71,7 +71,7 @@ public final class BroadcastQueues {
 	 * @param memory the memory for all queues
 	 */
 	public BroadcastQueues(MemberlistConfig config, IntSupplier clusterSize, IntSupplier maxMembership,
-			GossipCounters metrics, Executor callbacks, MemoryBudget.Share memory) {
+			MemberlistMetrics metrics, Executor callbacks, MemoryBudget.Share memory) {
 		this.memory = memory;
 
 		this.retransmitMultiplier = config.gossip().retransmitMultiplier();
@@ -201,11 +201,7 @@ public final class BroadcastQueues {
 
 	/** Returns the space that messages take in a packet. */
 	static int bytesOf(List<byte[]> parts, int overhead) {
-		int bytes = 0;
-		for (byte[] part : parts) {
-			bytes += overhead + part.length;
-		}
-		return bytes;
+		return parts.stream().mapToInt((part) -> overhead + part.length).sum();
 	}
 
 	boolean isEmpty() {

@@ -6,8 +6,8 @@ import java.util.List;
 
 import io.membership.gossip.Member;
 import io.membership.gossip.internal.DefaultMember;
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
-import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.Transport;
@@ -46,12 +46,12 @@ public final class PacketSender {
 
 	private final MemberView memberView;
 
-	private final GossipCounters metrics;
+	private final MemberlistMetrics metrics;
 
 	private final int maxPacketBytes;
 
 	public PacketSender(Transport transport, PacketCodec codec, BroadcastQueues broadcasts, MemberView memberView,
-			GossipCounters metrics, int maxPacketBytes) {
+			MemberlistMetrics metrics, int maxPacketBytes) {
 		this.transport = transport;
 		this.codec = codec;
 		this.broadcasts = broadcasts;
@@ -118,7 +118,7 @@ public final class PacketSender {
 	 */
 	public void sendExtension(InetSocketAddress to, Message.Extension message) {
 		byte[] packet = this.codec.encodeUncompressed(MessageCodec.encode(message));
-		this.metrics.addPacketBytes(Direction.OUT, packet.length);
+		this.metrics.addBytes(Direction.OUT, packet.length);
 		this.transport.sendPacket(to, packet, null);
 	}
 
@@ -156,7 +156,7 @@ public final class PacketSender {
 	private void sendEncoded(InetSocketAddress to, List<byte[]> parts, boolean crc,
 			Transport.@Nullable FailureCallback onFailure) {
 		for (byte[] packet : this.codec.encode(parts, crc)) {
-			this.metrics.addPacketBytes(Direction.OUT, packet.length);
+			this.metrics.addBytes(Direction.OUT, packet.length);
 			this.transport.sendPacket(to, packet, onFailure);
 		}
 	}

@@ -64,7 +64,7 @@ public final class StateRepair {
 	public void resendRefutation(NodeRecord self, String from, boolean leaving) {
 		NodeRecord accuser = this.table.get(from);
 		if (accuser != null && accuser.status().isPresent() && accuser != self && !leaving) {
-			sendRateLimited(accuser, aliveMessageOf(self));
+			sendRateLimited(accuser, self.state().toAlive());
 		}
 	}
 
@@ -86,7 +86,7 @@ public final class StateRepair {
 	 * node responds with a higher incarnation.
 	 */
 	public void sendNodeItsKnownState(NodeRecord node) {
-		sendRateLimited(node, aliveMessageOf(node));
+		sendRateLimited(node, node.state().toAlive());
 	}
 
 	/**
@@ -107,15 +107,8 @@ public final class StateRepair {
 		NodeRecord node = this.table.get(name);
 		NodeRecord self = this.table.get(this.context.name());
 		if (node != null && self != null && self.status().isPresent() && !this.context.metrics().isUnreachable()) {
-			sendToNode(node, aliveMessageOf(self));
+			sendToNode(node, self.state().toAlive());
 		}
-	}
-
-	/** Creates the alive message that announces a node as it is known. */
-	public static Message.Alive aliveMessageOf(NodeRecord node) {
-		Message.NodeState state = node.state();
-		return new Message.Alive(state.incarnation(), state.name(), state.addr(), state.port(), state.meta(),
-				state.vsn(), state.extensions(), state.run());
 	}
 
 	/** Creates the dead message with which a member reports a node that is gone. */

@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.function.Consumer;
 
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
-import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.NodeRuntime;
@@ -24,26 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class Streams {
 
 	/** Receives the result of a request, on the event loop. */
-	public interface ReplyHandler {
-
-		/**
-		 * Called when the peer has accepted the connection.
-		 * @return whether to send the request; otherwise there is no answer
-		 */
-		default boolean onConnected() {
-			return true;
-		}
-
-		/** See {@link Transport.ExchangeCallback#keepOpen}. */
-		default boolean keepOpen(Runnable close) {
-			return false;
-		}
-
-		/**
-		 * See {@link Transport.ExchangeCallback#onClosed}. May precede {@link #onReply}.
-		 */
-		default void onClosed(boolean reset) {
-		}
+	public interface ReplyHandler extends Transport.ConnectionListener {
 
 		/**
 		 * Receives the answer of the peer.
@@ -56,6 +37,22 @@ public final class Streams {
 		 */
 		void onFailure(IOException cause);
 
+		static ReplyHandler of(Consumer<Message> replyAction, Consumer<IOException> failureAction) {
+			return new ReplyHandler() {
+
+				@Override
+				public void onReply(Message reply) {
+					replyAction.accept(reply);
+				}
+
+				@Override
+				public void onFailure(IOException cause) {
+					failureAction.accept(cause);
+				}
+
+			};
+		}
+
 	}
 
 	private static final byte[] EMPTY_LINE = { '\r', '\n', '\r', '\n' };
@@ -66,9 +63,9 @@ public final class Streams {
 
 	private final StreamCodec codec;
 
-	private final GossipCounters metrics;
+	private final MemberlistMetrics metrics;
 
-	public Streams(Transport transport, StreamCodec codec, GossipCounters metrics) {
+	public Streams(Transport transport, StreamCodec codec, MemberlistMetrics metrics) {
 		this.transport = transport;
 		this.runtime = transport.runtime();
 		this.codec = codec;
@@ -94,7 +91,7 @@ public final class Streams {
 
 	private void exchange(InetSocketAddress to, byte[] frame, Duration timeout, ReplyHandler handler) {
 		this.transport.exchange(to, frame, timeout, new Callback(handler, handler::onFailure, (reply) -> {
-			this.metrics.addStreamBytes(Direction.IN, reply.length);
+			this.metrics.addBytes(Direction.IN, reply.length);
 			decodeReplyAsync(reply, handler);
 		}));
 	}
@@ -123,7 +120,7 @@ public final class Streams {
 			try {
 				byte[] frame = this.codec.encodeRequest(message);
 				this.runtime.execute(() -> {
-					this.metrics.addStreamBytes(Direction.OUT, frame.length);
+					this.metrics.addBytes(Direction.OUT, frame.length);
 					encoded.accept(frame);
 				});
 			}

@@ -107,18 +107,12 @@ public final class AliveGate {
 			runAfterPendingMessages(node.name(), () -> this.stateMachine.onFailedEntry(node));
 		}
 		switch (node.state()) {
-			case 0 -> onAlive(aliveOf(node));
+			case 0 -> onAlive(node.toAlive());
 			// a dead node may not know yet and gets its chance to refute
 			case 1, 2 -> onSuspect(new Message.Suspect(node.incarnation(), node.name(), this.context.name()));
 			case 3 -> onDead(new Message.Dead(node.incarnation(), node.name(), node.name()));
 			default -> this.context.metrics().increment(WireDrop.MALFORMED);
 		}
-	}
-
-	/** Converts a push/pull entry to the equivalent alive message. */
-	private static Message.Alive aliveOf(Message.NodeState node) {
-		return new Message.Alive(node.incarnation(), node.name(), node.addr(), node.port(), node.meta(), node.vsn(),
-				node.extensions(), node.run());
 	}
 
 	/** Runs an action for a node after all of its pending messages. */

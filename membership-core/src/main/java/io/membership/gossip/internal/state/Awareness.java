@@ -1,6 +1,6 @@
 package io.membership.gossip.internal.state;
 
-import io.membership.gossip.internal.context.GossipCounters;
+import io.membership.gossip.internal.MemberlistMetrics;
 
 /**
  * Lifeguard's local health score (section IV.A of the paper). It rises on signs of local
@@ -11,11 +11,11 @@ public final class Awareness {
 
 	private final int maxMultiplier;
 
-	private final GossipCounters metrics;
+	private final MemberlistMetrics metrics;
 
 	private int score;
 
-	public Awareness(int maxMultiplier, GossipCounters metrics) {
+	public Awareness(int maxMultiplier, MemberlistMetrics metrics) {
 		this.maxMultiplier = maxMultiplier;
 		this.metrics = metrics;
 	}
@@ -28,10 +28,6 @@ public final class Awareness {
 	/** Sets the worst score, because this member is known to be unhealthy. */
 	public void setWorstScore() {
 		adjustScore(this.maxMultiplier);
-	}
-
-	int score() {
-		return this.score;
 	}
 
 	public long scaleTimeout(long nanos) {

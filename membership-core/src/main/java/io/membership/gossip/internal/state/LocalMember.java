@@ -11,7 +11,6 @@ import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.rules.Incarnations;
 import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.gossip.internal.send.BroadcastQueue;
-import io.membership.gossip.internal.send.StateRepair;
 import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
@@ -143,7 +142,7 @@ public final class LocalMember {
 	public void reannounce() {
 		NodeRecord self = this.table.get(this.context.name());
 		if (self != null && !this.leaving && !this.context.metrics().isUnreachable()) {
-			this.updates.gossipAndSendDirect(MessageCodec.encode(StateRepair.aliveMessageOf(self)), self.name, null);
+			this.updates.gossipAndSendDirect(MessageCodec.encode(self.state().toAlive()), self.name, null);
 		}
 	}
 
@@ -191,7 +190,7 @@ public final class LocalMember {
 		self.setIncarnation(this.incarnation);
 		this.context.metrics().increment(Counter.REFUTATIONS);
 		this.awareness.adjustScore(1);
-		this.updates.gossip(MessageCodec.encode(StateRepair.aliveMessageOf(self)), self.name);
+		this.updates.gossip(MessageCodec.encode(self.state().toAlive()), self.name);
 		this.table.publish(self, self.status());
 	}
 

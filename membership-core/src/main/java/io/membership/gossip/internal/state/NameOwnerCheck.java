@@ -45,19 +45,9 @@ public final class NameOwnerCheck {
 	public void checkOwner(String name, InetSocketAddress address, Consumer<Answer> answer) {
 		Message.Ping ping = this.pinger.newPing(0, name);
 		this.streams.exchange(address, ping, this.context.config().transport().tcpTimeout(),
-				new Streams.ReplyHandler() {
-
-					@Override
-					public void onReply(Message reply) {
-						answer.accept((reply instanceof Message.Ack) ? Answer.YES : Answer.UNKNOWN);
-					}
-
-					@Override
-					public void onFailure(IOException cause) {
-						answer.accept(provesAbsence(cause) ? Answer.NO : Answer.UNKNOWN);
-					}
-
-				});
+				Streams.ReplyHandler.of(
+						(reply) -> answer.accept((reply instanceof Message.Ack) ? Answer.YES : Answer.UNKNOWN),
+						(cause) -> answer.accept(provesAbsence(cause) ? Answer.NO : Answer.UNKNOWN)));
 	}
 
 	private static boolean provesAbsence(IOException cause) {

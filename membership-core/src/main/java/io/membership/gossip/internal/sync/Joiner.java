@@ -174,30 +174,20 @@ public final class Joiner {
 			startPushPull(address, run);
 			return;
 		}
-		this.pushPull.fetchRemoteState(address, new Streams.ReplyHandler() {
-
-			@Override
-			public void onReply(Message reply) {
-				if (!(reply instanceof Message.PushPull state)) {
-					onFailure(new IOException("expected a push/pull reply, got " + reply.type()));
-				}
-				else if (state.nodes()
-					.stream()
-					.anyMatch((node) -> node.name().equals(name) && StateMerger.isPresent(node)
-							&& address.equals(AddressRules.ofWire(node.addr(), node.port())))) {
-					startPushPull(address, run);
-				}
-				else {
-					onAddressReused(address, name, run);
-				}
+		this.pushPull.fetchRemoteState(address, Streams.ReplyHandler.of((reply) -> {
+			if (!(reply instanceof Message.PushPull state)) {
+				onJoinFailed(address, new IOException("expected a push/pull reply, got " + reply.type()), run);
 			}
-
-			@Override
-			public void onFailure(IOException cause) {
-				onJoinFailed(address, cause, run);
+			else if (state.nodes()
+				.stream()
+				.anyMatch((node) -> node.name().equals(name) && StateMerger.isPresent(node)
+						&& address.equals(AddressRules.ofWire(node.addr(), node.port())))) {
+				startPushPull(address, run);
 			}
-
-		});
+			else {
+				onAddressReused(address, name, run);
+			}
+		}, (cause) -> onJoinFailed(address, cause, run)));
 	}
 
 	private void startPushPull(InetSocketAddress address, JoinRun run) {

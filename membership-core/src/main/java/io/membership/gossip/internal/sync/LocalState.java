@@ -1,7 +1,6 @@
 package io.membership.gossip.internal.sync;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
@@ -136,13 +135,11 @@ public final class LocalState {
 	}
 
 	private List<Message.NodeState> collectNodeStates() {
-		List<Message.NodeState> nodes = new ArrayList<>(this.table.size());
-		for (NodeRecord node : this.table.oldestFirst()) {
-			if (!this.nameClaims.isClaimed(node)) {
-				nodes.add(node.state());
-			}
-		}
-		return nodes;
+		return this.table.oldestFirst()
+			.stream()
+			.filter((node) -> !this.nameClaims.isClaimed(node))
+			.map(NodeRecord::state)
+			.toList();
 	}
 
 }

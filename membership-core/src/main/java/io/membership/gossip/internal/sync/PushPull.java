@@ -54,6 +54,22 @@ public final class PushPull {
 		 */
 		void onFailure(IOException cause);
 
+		static ExchangeListener of(Consumer<MergeResult> successAction, Consumer<IOException> failureAction) {
+			return new ExchangeListener() {
+
+				@Override
+				public void onSuccess(MergeResult merged) {
+					successAction.accept(merged);
+				}
+
+				@Override
+				public void onFailure(IOException cause) {
+					failureAction.accept(cause);
+				}
+
+			};
+		}
+
 	}
 
 	/**
@@ -231,22 +247,12 @@ public final class PushPull {
 				// an empty request only checks who is at this address
 				answer.accept(remote.nodes().isEmpty() ? state : withoutUnreachableSelf(state));
 				this.merger.merge(remote, new StateMerger.Source(from, false, false), remote.join(),
-						new ExchangeListener() {
-
-							@Override
-							public void onSuccess(MergeResult merged) {
-								// an empty request synchronizes nothing
-								if (!remote.nodes().isEmpty()) {
-									PushPull.this.context.metrics().recordPushPullSuccess(PushPull.this.context.now());
-								}
+						ExchangeListener.of((merged) -> {
+							// an empty request synchronizes nothing
+							if (!remote.nodes().isEmpty()) {
+								this.context.metrics().recordPushPullSuccess(this.context.now());
 							}
-
-							@Override
-							public void onFailure(IOException cause) {
-								logRejectedMerge(peer, cause);
-							}
-
-						}, done);
+						}, (cause) -> logRejectedMerge(peer, cause)), done);
 				merging = true;
 			}
 			finally {
@@ -309,46 +315,30 @@ public final class PushPull {
 	}
 
 	private void exchangeInBackground(InetSocketAddress address, Runnable retry) {
-		exchange(address, false, new ExchangeListener() {
-
-			@Override
-			public void onSuccess(MergeResult merged) {
-				if (merged.livenessDiffers()) {
-					retry.run();
-				}
-			}
-
-			@Override
-			public void onFailure(IOException cause) {
-				logger.debug("Push/pull failed with {}: {}", Addresses.format(address), cause.getMessage());
+		exchange(address, false, ExchangeListener.of((merged) -> {
+			if (merged.livenessDiffers()) {
 				retry.run();
 			}
-
-		});
+		}, (cause) -> {
+			logger.debug("Push/pull failed with {}: {}", Addresses.format(address), cause.getMessage());
+			retry.run();
+		}));
 	}
 
 	private static void noRetry() {
 	}
 
 	private ExchangeListener withMetrics(ExchangeListener outcome) {
-		return new ExchangeListener() {
+		return ExchangeListener.of((merged) -> {
+			this.context.metrics().increment(Counter.PUSH_PULLS);
+			this.context.metrics().recordPushPullSuccess(this.context.now());
 
-			@Override
-			public void onSuccess(MergeResult merged) {
-				PushPull.this.context.metrics().increment(Counter.PUSH_PULLS);
-				PushPull.this.context.metrics().recordPushPullSuccess(PushPull.this.context.now());
+			outcome.onSuccess(merged);
+		}, (cause) -> {
+			this.context.metrics().increment(Counter.PUSH_PULLS_FAILED);
 
-				outcome.onSuccess(merged);
-			}
-
-			@Override
-			public void onFailure(IOException cause) {
-				PushPull.this.context.metrics().increment(Counter.PUSH_PULLS_FAILED);
-
-				outcome.onFailure(cause);
-			}
-
-		};
+			outcome.onFailure(cause);
+		});
 	}
 
 }

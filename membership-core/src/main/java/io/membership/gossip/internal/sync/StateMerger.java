@@ -15,7 +15,6 @@ import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.delegate.DelegateDispatcher;
 import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.gossip.internal.send.BroadcastQueues;
-import io.membership.gossip.internal.send.StateRepair;
 import io.membership.gossip.internal.state.AliveGate;
 import io.membership.gossip.internal.state.AliveValidator;
 import io.membership.gossip.internal.table.MemberTable;
@@ -158,8 +157,7 @@ public final class StateMerger {
 		Set<String> known = nodes.stream().map(Message.NodeState::name).collect(Collectors.toSet());
 		for (NodeRecord node : this.table.all()) {
 			if (node.status() == MemberStatus.ALIVE && !known.contains(node.name)) {
-				this.queues.membershipUpdates()
-					.gossip(MessageCodec.encode(StateRepair.aliveMessageOf(node)), node.name);
+				this.queues.membershipUpdates().gossip(MessageCodec.encode(node.state().toAlive()), node.name);
 			}
 		}
 	}

@@ -10,7 +10,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
@@ -121,13 +121,10 @@ public final class MemberTable {
 	}
 
 	public Set<InetSocketAddress> presentAddresses() {
-		Set<InetSocketAddress> present = new HashSet<>();
-		for (NodeRecord node : this.probeOrder) {
-			if (node.status().isPresent()) {
-				present.add(node.address());
-			}
-		}
-		return present;
+		return this.probeOrder.stream()
+			.filter((node) -> node.status().isPresent())
+			.map(NodeRecord::address)
+			.collect(Collectors.toSet());
 	}
 
 	public NodeRecord atProbeIndex(int index) {

@@ -130,9 +130,6 @@ public final class Suspicion {
 	public boolean extendForStalls(long totalStallNanos) {
 		long stalled = totalStallNanos - this.countedStallNanos;
 		this.countedStallNanos = totalStallNanos;
-		if (stalled <= 0) {
-			return false;
-		}
 		long extension = Math.min(stalled, this.maxNanos - this.extensionNanos);
 		if (extension <= 0) {
 			// a member that pauses constantly must still reach a verdict

@@ -24,9 +24,6 @@ public final class MsgpackWriter {
 
 	private int length;
 
-	public MsgpackWriter() {
-	}
-
 	/**
 	 * Creates a writer for a message that starts with a type byte.
 	 * @param type the first byte

@@ -65,10 +65,10 @@ class SnapshotWriterTests {
 		this.runtime.run(Duration.ofMillis(1));
 		assertThat(content()).isEqualTo("alive: a 10.0.0.1:7946\n");
 		alive("b", "fe80::1");
-		this.writer.recordGone("a");
+		this.writer.changes().recordGone("a");
 		this.clock = 4;
-		this.writer.recordUserEvent(7);
-		this.writer.recordQuery(9);
+		this.writer.changes().recordEventClock(7);
+		this.writer.changes().recordQueryClock(9);
 		this.runtime.run(FLUSH);
 		assertThat(content()).isEqualTo("alive: a 10.0.0.1:7946\nalive: b [fe80:0:0:0:0:0:0:1]:7946\nnot-alive: a\n"
 				+ "clock: 3\nevent-clock: 7\nquery-clock: 9\n");
@@ -84,12 +84,12 @@ class SnapshotWriterTests {
 
 	@Test
 	void aClockThatHasNotAdvancedIsNotWritten() {
-		this.writer.recordUserEvent(7);
-		this.writer.recordQuery(-1);
+		this.writer.changes().recordEventClock(7);
+		this.writer.changes().recordQueryClock(-1);
 		this.runtime.run(FLUSH);
-		this.writer.recordUserEvent(7);
-		this.writer.recordUserEvent(3);
-		this.writer.recordQuery(8);
+		this.writer.changes().recordEventClock(7);
+		this.writer.changes().recordEventClock(3);
+		this.writer.changes().recordQueryClock(8);
 		this.runtime.run(FLUSH);
 		assertThat(content()).isEqualTo("event-clock: 7\nquery-clock: 18446744073709551615\n");
 	}
@@ -98,7 +98,7 @@ class SnapshotWriterTests {
 	void changesToAMemberBetweenTwoWritesProduceOneLine() {
 		for (int i = 0; i < 100; i++) {
 			alive("a", "10.0.0." + i);
-			this.writer.recordGone("a");
+			this.writer.changes().recordGone("a");
 		}
 		alive("b", "10.0.1.1");
 		alive("a", "10.0.0.200");
@@ -112,7 +112,7 @@ class SnapshotWriterTests {
 		this.writer = open(false);
 		this.clock = 10;
 		alive("a", "10.0.0.1");
-		this.writer.recordGone("nobody");
+		this.writer.changes().recordGone("nobody");
 		this.runtime.run(FLUSH);
 		assertThat(content()).isEqualTo("alive: a 10.0.0.1:7946\nclock: 9\n");
 		alive("a", "10.0.0.2");
@@ -124,7 +124,7 @@ class SnapshotWriterTests {
 	void aMemberFromAnEarlierRunIsForgottenIfItIsNotSeenAgain() {
 		write("alive: a 10.0.0.1:7946\nalive: b 10.0.0.2:7946\nclock: 9\n");
 		this.writer = open(false);
-		this.writer.retainMembers(Set.of("b", "c"));
+		this.writer.changes().retainMembers(Set.of("b", "c"));
 		this.runtime.run(FLUSH);
 		assertThat(content()).endsWith("\nnot-alive: a\n");
 		assertThat(read(false).aliveMembers()).containsOnlyKeys("b");
@@ -135,7 +135,7 @@ class SnapshotWriterTests {
 	void aNameThatDoesNotFitIntoALineIsLeftOut(String name) {
 		alive(name, "10.0.0.1");
 		alive("a", "10.0.0.2");
-		this.writer.recordGone(name);
+		this.writer.changes().recordGone(name);
 		this.runtime.run(FLUSH);
 		assertThat(content()).isEqualTo("alive: a 10.0.0.2:7946\n");
 	}
@@ -148,12 +148,12 @@ class SnapshotWriterTests {
 		for (int i = 0; i < 10; i++) {
 			for (int j = 0; j < 1000; j++) {
 				alive("node" + i, "10.0." + i + "." + j % 256);
-				this.writer.recordUserEvent(i * 1000L + j);
+				this.writer.changes().recordEventClock(i * 1000L + j);
 			}
 			this.runtime.run(FLUSH);
 		}
-		this.writer.recordGone("first");
-		this.writer.recordGone("node3");
+		this.writer.changes().recordGone("first");
+		this.writer.changes().recordGone("node3");
 		assertThat(this.runtime.blockedTasks()).isEqualTo(1);
 		assertThat(this.path).doesNotExist();
 		this.runtime.unblockDisk();
@@ -180,12 +180,12 @@ class SnapshotWriterTests {
 	void aFileThatHasGrownIsCompacted() throws IOException {
 		write("alive: a 10.0.0.1:7946\n" + "query-clock: 12345\n".repeat(7000));
 		this.writer = open(false);
-		this.writer.recordUserEvent(3);
+		this.writer.changes().recordEventClock(3);
 		this.runtime.run(FLUSH);
 		assertThat(Files.size(this.path)).isGreaterThan(SnapshotWriter.MIN_COMPACTION_BYTES);
 		this.runtime.run(FLUSH);
 		assertThat(content()).isEqualTo("alive: a 10.0.0.1:7946\nclock: 0\nevent-clock: 3\nquery-clock: 12345\n");
-		this.writer.recordUserEvent(4);
+		this.writer.changes().recordEventClock(4);
 		this.runtime.run(FLUSH);
 		assertThat(content()).endsWith("query-clock: 12345\nevent-clock: 4\n");
 		assertThat(this.directory).isDirectoryNotContaining("glob:**.compact");
@@ -199,7 +199,7 @@ class SnapshotWriterTests {
 		this.runtime.run(FLUSH.multipliedBy(2));
 		Object key = Files.readAttributes(this.path, "fileKey").get("fileKey");
 		for (int i = 1; i < 10; i++) {
-			this.writer.recordUserEvent(i);
+			this.writer.changes().recordEventClock(i);
 			this.runtime.run(FLUSH);
 		}
 		assertThat(Files.size(this.path)).isGreaterThan(SnapshotWriter.MIN_COMPACTION_BYTES);
@@ -248,9 +248,9 @@ class SnapshotWriterTests {
 		this.runtime.run(Duration.ZERO);
 		assertThat(left).isCompleted();
 		this.clock = 99;
-		this.writer.recordGone("a");
+		this.writer.changes().recordGone("a");
 		alive("b", "10.0.0.2");
-		this.writer.recordUserEvent(7);
+		this.writer.changes().recordEventClock(7);
 		this.runtime.run(Duration.ofMinutes(1));
 		this.writer.close();
 		this.runtime.run(Duration.ZERO);
@@ -263,7 +263,7 @@ class SnapshotWriterTests {
 		this.writer = open(true);
 		alive("a", "10.0.0.1");
 		this.clock = 90;
-		this.writer.recordUserEvent(7);
+		this.writer.changes().recordEventClock(7);
 		this.writer.recordLeave();
 		this.runtime.run(Duration.ZERO);
 		assertThat(content()).isEqualTo("alive: a 10.0.0.1:7946\nclock: 89\nevent-clock: 7\nleave\n");
@@ -365,7 +365,7 @@ class SnapshotWriterTests {
 
 	private void alive(String name, String address) {
 		try {
-			this.writer.recordAlive(name, new InetSocketAddress(InetAddress.getByName(address), 7946));
+			this.writer.changes().recordAlive(name, new InetSocketAddress(InetAddress.getByName(address), 7946));
 		}
 		catch (UnknownHostException ex) {
 			throw new AssertionError(ex);

@@ -1,6 +1,6 @@
 package io.membership.gossip.internal.state;
 
-import io.membership.gossip.internal.context.GossipCounters;
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.runtime.MailboxMetrics;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The local health score of Lifeguard. */
 class AwarenessTests {
 
-	private final GossipCounters metrics = new GossipCounters(0, new MailboxMetrics());
+	private final MemberlistMetrics metrics = new MemberlistMetrics(0, new MailboxMetrics());
 
 	private final Awareness awareness = new Awareness(8, this.metrics);
 
@@ -21,7 +21,6 @@ class AwarenessTests {
 	void theScoreStaysInRangeAndScalesTimeoutsByItsValuePlusOne(int before, int delta, int after, int factor) {
 		this.awareness.adjustScore(before);
 		this.awareness.adjustScore(delta);
-		assertThat(this.awareness.score()).isEqualTo(after);
 		assertThat(this.awareness.scaleTimeout(1000)).isEqualTo(1000L * factor);
 		assertThat(this.metrics.healthScore()).isEqualTo(after);
 	}
@@ -30,7 +29,7 @@ class AwarenessTests {
 	void aScoreThatMayNotRiseStaysAtZero() {
 		Awareness flat = new Awareness(1, this.metrics);
 		flat.adjustScore(5);
-		assertThat(flat.score()).isZero();
+		assertThat(this.metrics.healthScore()).isZero();
 		assertThat(flat.scaleTimeout(1000)).isEqualTo(1000);
 	}
 

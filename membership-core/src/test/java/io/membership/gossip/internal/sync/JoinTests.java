@@ -27,6 +27,7 @@ import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.config.DefaultNetworkConfig;
+import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.WireDrop;
@@ -124,7 +125,7 @@ class JoinTests {
 					throw new UnknownHostException(host);
 				});
 		core.start();
-		JoinResult result = this.cluster.await(core.calls().join(List.of("big.example", "none.example")));
+		JoinResult result = this.cluster.await(DefaultMemberlist.of(core).join(List.of("big.example", "none.example")));
 		assertThat(result.reached()).isEqualTo(1);
 		assertThat(result.failures()).hasSize(300).containsKey("none.example");
 		assertThat(Memberlists.unsuspected(a)).containsExactly("a", "b");

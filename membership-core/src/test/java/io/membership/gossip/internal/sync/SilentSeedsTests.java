@@ -18,6 +18,7 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.SeedsConfig;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.runtime.Futures;
@@ -108,10 +109,10 @@ class SilentSeedsTests {
 			for (int i = 0; i < names; i++) {
 				seeds.add("hangs" + i + ".test");
 				// earlier attempts have left their lookups behind
-				CompletableFuture<JoinResult> unused = core.calls().join(List.of(seeds.get(i)));
+				CompletableFuture<JoinResult> unused = DefaultMemberlist.of(core).join(List.of(seeds.get(i)));
 			}
 			seeds.add(Addresses.format(seed.localMember().address()));
-			JoinResult result = Eventually.result(core.calls().join(seeds), "the join");
+			JoinResult result = Eventually.result(DefaultMemberlist.of(core).join(seeds), "the join");
 			assertThat(result.reached()).isOne();
 			assertThat(result.failures().get("hangs0.test")).startsWith("no answer yet");
 			hung.complete(null);

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import io.membership.MemberStatus;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.internal.context.GossipCounters;
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.internal.runtime.MemoryBudget;
@@ -45,7 +45,7 @@ class MemberTableTests {
 			MemberlistConfig.lan("self")
 				.withGossip((gossip) -> gossip.withToTheDeadTime(Duration.ofSeconds(30)))
 				.withMembers((members) -> members.withDeadMemberRetention(Duration.ofSeconds(30))),
-			this.runtime, new GossipCounters(0, new MailboxMetrics()), new MemoryBudget(1L << 30));
+			this.runtime, new MemberlistMetrics(0, new MailboxMetrics()), new MemoryBudget(1L << 30));
 
 	private final MemberTable table = new MemberTable(this.context, this.view, (node, status) -> {
 	});

@@ -14,7 +14,6 @@ import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
 import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.gossip.internal.context.GossipCounters;
 import io.membership.spring.internal.LocalNode;
 import org.junit.jupiter.api.Test;
 
@@ -57,7 +56,7 @@ class ClusterHealthIndicatorTests {
 	@Test
 	void aMemberThatItsPeersCannotReachIsDown() {
 		InternalMemberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
-		((GossipCounters) memberlist.metrics()).setUnreachable(true);
+		memberlist.metrics().setUnreachable(true);
 		assertThat(health(memberlist).getStatus()).isEqualTo(Status.DOWN);
 		assertThat(health(memberlist).getDetails()).containsEntry("unreachable", true);
 	}
