@@ -146,9 +146,9 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 		rejectReservedDelegates();
 		ClusterConfig config = clusterConfig();
 		GossipHooks hooks = new DefaultGossipHooks(
-				CompositeDelegates.combineMergeDelegates(getOrderedBeans(MergeDelegate.class).stream()),
-				CompositeDelegates.combineAliveDelegates(getOrderedBeans(AliveDelegate.class).stream()),
-				CompositeDelegates.combineObservers(getOrderedBeans(GossipObserver.class).stream()));
+				CompositeDelegates.combineMergeDelegates(getOrderedBeans(MergeDelegate.class)),
+				CompositeDelegates.combineAliveDelegates(getOrderedBeans(AliveDelegate.class)),
+				CompositeDelegates.combineObservers(getOrderedBeans(GossipObserver.class)));
 		return InternalCluster.create(config, hooks, transportFactory());
 	}
 

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 import io.membership.gossip.AliveDelegate;
 import io.membership.gossip.BroadcastDelegate;
@@ -47,22 +47,19 @@ final class CompositeDelegates {
 			.withObserver(combineObservers(getOrderedBeans(beans, GossipObserver.class)));
 	}
 
-	private static <T> Stream<T> getOrderedBeans(BeanFactory beans, Class<T> kind) {
-		return beans.getBeanProvider(kind).orderedStream();
+	private static <T> List<T> getOrderedBeans(BeanFactory beans, Class<T> kind) {
+		return beans.getBeanProvider(kind).orderedStream().toList();
 	}
 
-	static @Nullable EventDelegate combineEventDelegates(Stream<EventDelegate> beans) {
-		List<EventDelegate> all = beans.toList();
+	static @Nullable EventDelegate combineEventDelegates(List<EventDelegate> all) {
 		return all.isEmpty() ? null : (event) -> notifyEach(all, (delegate) -> delegate.memberEvent(event));
 	}
 
-	static @Nullable UserDelegate combineUserDelegates(Stream<UserDelegate> beans) {
-		List<UserDelegate> all = beans.toList();
+	static @Nullable UserDelegate combineUserDelegates(List<UserDelegate> all) {
 		return all.isEmpty() ? null : new CompositeUserDelegate(all);
 	}
 
-	static @Nullable MetadataDelegate selectMetadataDelegate(Stream<MetadataDelegate> beans) {
-		List<MetadataDelegate> all = beans.toList();
+	static @Nullable MetadataDelegate selectMetadataDelegate(List<MetadataDelegate> all) {
 		if (all.size() > 1) {
 			throw new IllegalStateException("A member has one block of metadata, but these beans provide it: "
 					+ all.stream().map((delegate) -> AopUtils.getTargetClass(delegate).getName()).toList()
@@ -71,8 +68,7 @@ final class CompositeDelegates {
 		return all.isEmpty() ? null : all.get(0);
 	}
 
-	static @Nullable BroadcastDelegate combineBroadcastDelegates(Stream<BroadcastDelegate> beans) {
-		List<BroadcastDelegate> all = beans.toList();
+	static @Nullable BroadcastDelegate combineBroadcastDelegates(List<BroadcastDelegate> all) {
 		return all.isEmpty() ? null : (overhead, limit) -> {
 			List<byte[]> messages = new ArrayList<>();
 			try {
@@ -90,40 +86,25 @@ final class CompositeDelegates {
 		};
 	}
 
-	static @Nullable ConflictDelegate combineConflictDelegates(Stream<ConflictDelegate> beans) {
-		List<ConflictDelegate> all = beans.toList();
+	static @Nullable ConflictDelegate combineConflictDelegates(List<ConflictDelegate> all) {
 		return all.isEmpty() ? null
 				: (existing, other) -> notifyEach(all, (delegate) -> delegate.conflict(existing, other));
 	}
 
-	static @Nullable MergeDelegate combineMergeDelegates(Stream<MergeDelegate> beans) {
-		List<MergeDelegate> all = beans.toList();
-		return all.isEmpty() ? null
-				: (members) -> all.stream()
-					.map((delegate) -> delegate.vetoMerge(members))
-					.filter(Objects::nonNull)
-					.findFirst()
-					.orElse(null);
+	static @Nullable MergeDelegate combineMergeDelegates(List<MergeDelegate> all) {
+		return all.isEmpty() ? null : (members) -> firstVeto(all, (delegate) -> delegate.vetoMerge(members));
 	}
 
-	static @Nullable AliveDelegate combineAliveDelegates(Stream<AliveDelegate> beans) {
-		List<AliveDelegate> all = beans.toList();
-		return all.isEmpty() ? null
-				: (member) -> all.stream()
-					.map((delegate) -> delegate.vetoAlive(member))
-					.filter(Objects::nonNull)
-					.findFirst()
-					.orElse(null);
+	static @Nullable AliveDelegate combineAliveDelegates(List<AliveDelegate> all) {
+		return all.isEmpty() ? null : (member) -> firstVeto(all, (delegate) -> delegate.vetoAlive(member));
 	}
 
-	static @Nullable PingDelegate combinePingDelegates(Stream<PingDelegate> beans) {
-		List<PingDelegate> all = beans.toList();
+	static @Nullable PingDelegate combinePingDelegates(List<PingDelegate> all) {
 		return all.isEmpty() ? null : (member, roundTrip, payload) -> notifyEach(all,
 				(delegate) -> delegate.pingCompleted(member, roundTrip, payload.clone()));
 	}
 
-	static @Nullable GossipObserver combineObservers(Stream<GossipObserver> beans) {
-		List<GossipObserver> all = beans.toList();
+	static @Nullable GossipObserver combineObservers(List<GossipObserver> all) {
 		return all.isEmpty() ? null : new CompositeObserver(all);
 	}
 
@@ -142,6 +123,10 @@ final class CompositeDelegates {
 			failures.stream().skip(1).filter((other) -> other != first).forEach(first::addSuppressed);
 			throw first;
 		}
+	}
+
+	private static <T> @Nullable String firstVeto(List<T> delegates, Function<T, @Nullable String> veto) {
+		return delegates.stream().map(veto).filter(Objects::nonNull).findFirst().orElse(null);
 	}
 
 	private record CompositeObserver(List<GossipObserver> observers) implements GossipObserver {

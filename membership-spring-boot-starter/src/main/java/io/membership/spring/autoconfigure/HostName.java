@@ -6,12 +6,15 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+
+import io.membership.internal.runtime.DaemonThreads;
 
 /**
  * Determines the name of this host. On Linux it is read from the kernel without DNS, so
@@ -57,8 +60,7 @@ final class HostName {
 	}
 
 	private static String readEnvironmentVariable(String name) {
-		String value = System.getenv(name);
-		return (value != null) ? value : "";
+		return Objects.requireNonNullElse(System.getenv(name), "");
 	}
 
 	private static String readFirstLine(Path file) {
@@ -73,9 +75,7 @@ final class HostName {
 
 	private static String resolveWithTimeout() {
 		FutureTask<String> lookup = new FutureTask<>(HostName::resolveLocalHostName);
-		Thread thread = new Thread(lookup, "membership-host-name");
-		thread.setDaemon(true);
-		thread.start();
+		DaemonThreads.create("membership-host-name", lookup).start();
 		try {
 			return lookup.get(RESOLVE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
 		}

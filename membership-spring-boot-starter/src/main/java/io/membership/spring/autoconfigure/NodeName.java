@@ -64,9 +64,7 @@ final class NodeName {
 	}
 
 	private static String randomHex() {
-		byte[] random = new byte[4];
-		new SecureRandom().nextBytes(random);
-		return HexFormat.of().formatHex(random);
+		return HexFormat.of().toHexDigits(new SecureRandom().nextInt());
 	}
 
 	/** Replaces characters that are unsafe in a log, a URL or a host name. */

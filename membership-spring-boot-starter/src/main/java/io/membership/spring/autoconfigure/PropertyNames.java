@@ -3,12 +3,14 @@ package io.membership.spring.autoconfigure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -90,16 +92,10 @@ final class PropertyNames {
 
 	/** Returns the valid name that is nearest to an unknown one. */
 	String findNearestName(Setting setting) {
-		String nearest = "";
-		int least = Integer.MAX_VALUE;
-		for (String name : this.typesByName.keySet()) {
-			int distance = typoDistance(setting, name);
-			if (distance < least) {
-				nearest = name;
-				least = distance;
-			}
-		}
-		return nearest;
+		return this.typesByName.keySet()
+			.stream()
+			.min(Comparator.comparingInt((name) -> typoDistance(setting, name)))
+			.orElse("");
 	}
 
 	/**
@@ -118,10 +114,7 @@ final class PropertyNames {
 
 	/** The Levenshtein distance. */
 	private static int levenshteinDistance(String from, String to) {
-		int[] row = new int[to.length() + 1];
-		for (int j = 0; j < row.length; j++) {
-			row[j] = j;
-		}
+		int[] row = IntStream.rangeClosed(0, to.length()).toArray();
 		for (int i = 0; i < from.length(); i++) {
 			int diagonal = row[0]++;
 			for (int j = 1; j < row.length; j++) {

@@ -1,6 +1,7 @@
 package io.membership.spring.autoconfigure;
 
 import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.runtime.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,8 +33,7 @@ final class TransportPreparation implements BeanFactoryPostProcessor, Disposable
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
 		if (beans.containsBeanDefinition("membershipTransportFactory") && isBackgroundInitializationEnabled()) {
-			Thread created = new Thread(this::runPreparation, "membership-prepare");
-			created.setDaemon(true);
+			Thread created = DaemonThreads.create("membership-prepare", this::runPreparation);
 			created.start();
 			this.thread = created;
 		}

@@ -1,6 +1,5 @@
 package io.membership.spring.internal;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,8 +14,7 @@ import io.membership.gossip.internal.InternalMembership;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The local member of the application, with either protocol. Thread-safe; only
- * {@link #start()} blocks.
+ * The local member of the application, with either protocol. Thread-safe; never blocks.
  *
  * @param membership the member
  */
@@ -67,15 +65,6 @@ public record LocalNode(InternalMembership membership) {
 			return Optional.empty();
 		}
 		return cluster.roundTripTime(cluster.name(), name);
-	}
-
-	/**
-	 * Binds the sockets and starts the protocol.
-	 * @throws IOException if the address or port cannot be bound, or a file cannot be
-	 * read
-	 */
-	public void start() throws IOException {
-		this.membership.start();
 	}
 
 	/**

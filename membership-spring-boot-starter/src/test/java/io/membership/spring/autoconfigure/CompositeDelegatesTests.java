@@ -3,7 +3,6 @@ package io.membership.spring.autoconfigure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
@@ -31,19 +30,19 @@ class CompositeDelegatesTests {
 
 	@Test
 	void aKindWithoutABeanStaysAbsent() {
-		assertThat(CompositeDelegates.combineEventDelegates(Stream.empty())).isNull();
-		assertThat(CompositeDelegates.combineUserDelegates(Stream.empty())).isNull();
-		assertThat(CompositeDelegates.combineConflictDelegates(Stream.empty())).isNull();
-		assertThat(CompositeDelegates.combineMergeDelegates(Stream.empty())).isNull();
-		assertThat(CompositeDelegates.combineAliveDelegates(Stream.empty())).isNull();
-		assertThat(CompositeDelegates.combinePingDelegates(Stream.empty())).isNull();
-		assertThat(CompositeDelegates.combineObservers(Stream.empty())).isNull();
+		assertThat(CompositeDelegates.combineEventDelegates(List.of())).isNull();
+		assertThat(CompositeDelegates.combineUserDelegates(List.of())).isNull();
+		assertThat(CompositeDelegates.combineConflictDelegates(List.of())).isNull();
+		assertThat(CompositeDelegates.combineMergeDelegates(List.of())).isNull();
+		assertThat(CompositeDelegates.combineAliveDelegates(List.of())).isNull();
+		assertThat(CompositeDelegates.combinePingDelegates(List.of())).isNull();
+		assertThat(CompositeDelegates.combineObservers(List.of())).isNull();
 	}
 
 	@Test
 	void theSourcesOfBroadcastsShareThePacket() {
 		List<Integer> limits = new ArrayList<>();
-		var delegate = CompositeDelegates.combineBroadcastDelegates(Stream.of((overhead, limit) -> {
+		var delegate = CompositeDelegates.combineBroadcastDelegates(List.of((overhead, limit) -> {
 			limits.add(limit);
 			return List.of(new byte[10], new byte[20]);
 		}, (overhead, limit) -> {
@@ -58,11 +57,11 @@ class CompositeDelegatesTests {
 
 	@Test
 	void onlyOneBeanCanProvideTheMetadata() {
-		assertThat(CompositeDelegates.selectMetadataDelegate(Stream.of((limit) -> new byte[] { 1 })).metadata(512))
+		assertThat(CompositeDelegates.selectMetadataDelegate(List.of((limit) -> new byte[] { 1 })).metadata(512))
 			.containsExactly(1);
 		assertThatIllegalStateException()
 			.isThrownBy(() -> CompositeDelegates
-				.selectMetadataDelegate(Stream.of((limit) -> new byte[] { 1 }, (limit) -> new byte[] { 2 })))
+				.selectMetadataDelegate(List.of((limit) -> new byte[] { 1 }, (limit) -> new byte[] { 2 })))
 			.withMessageContaining("Declare one MetadataDelegate");
 	}
 
@@ -80,7 +79,7 @@ class CompositeDelegatesTests {
 
 	@Test
 	void everyEventDelegateIsNotifiedInOrderEvenIfOneThrows() {
-		var delegate = CompositeDelegates.combineEventDelegates(Stream.of((event) -> this.told.add("1"), (event) -> {
+		var delegate = CompositeDelegates.combineEventDelegates(List.of((event) -> this.told.add("1"), (event) -> {
 			throw new IllegalArgumentException("broken");
 		}, (event) -> this.told.add("3")));
 		assertThatIllegalArgumentException()
@@ -92,27 +91,25 @@ class CompositeDelegatesTests {
 	@Test
 	void theFirstVetoOfANodeWins() {
 		assertThat(CompositeDelegates
-			.combineAliveDelegates(Stream.of((member) -> null, (member) -> "no", (member) -> "never"))
+			.combineAliveDelegates(List.of((member) -> null, (member) -> "no", (member) -> "never"))
 			.vetoAlive(this.member)).isEqualTo("no");
-		assertThat(CompositeDelegates.combineAliveDelegates(Stream.of((member) -> null)).vetoAlive(this.member))
-			.isNull();
+		assertThat(CompositeDelegates.combineAliveDelegates(List.of((member) -> null)).vetoAlive(this.member)).isNull();
 	}
 
 	@Test
 	void theFirstVetoOfAMergeWins() {
-		assertThat(CompositeDelegates.combineMergeDelegates(Stream.of((members) -> null, (members) -> "no"))
+		assertThat(CompositeDelegates.combineMergeDelegates(List.of((members) -> null, (members) -> "no"))
 			.vetoMerge(List.of(this.member))).isEqualTo("no");
-		assertThat(CompositeDelegates.combineMergeDelegates(Stream.of((members) -> null)).vetoMerge(List.of()))
-			.isNull();
+		assertThat(CompositeDelegates.combineMergeDelegates(List.of((members) -> null)).vetoMerge(List.of())).isNull();
 	}
 
 	@Test
 	void everyConflictAndPingDelegateIsNotified() {
 		CompositeDelegates
-			.combineConflictDelegates(Stream.of((one, other) -> this.told.add("1"), (one, other) -> this.told.add("2")))
+			.combineConflictDelegates(List.of((one, other) -> this.told.add("1"), (one, other) -> this.told.add("2")))
 			.conflict(this.member, this.member);
 		CompositeDelegates
-			.combinePingDelegates(Stream.of((member, time, payload) -> payload[0] = 9,
+			.combinePingDelegates(List.of((member, time, payload) -> payload[0] = 9,
 					(member, time, payload) -> this.told.add("payload " + payload[0])))
 			.pingCompleted(this.member, Duration.ZERO, new byte[] { 5 });
 		assertThat(this.told).containsExactly("1", "2", "payload 5");
@@ -128,7 +125,7 @@ class CompositeDelegatesTests {
 			}
 
 		};
-		GossipObserver both = CompositeDelegates.combineObservers(Stream.of(observer, observer));
+		GossipObserver both = CompositeDelegates.combineObservers(List.of(observer, observer));
 		both.probeRoundTrip(Duration.ZERO);
 		assertThat(this.told).containsExactly("probe", "probe");
 	}
@@ -161,7 +158,7 @@ class CompositeDelegatesTests {
 			}
 
 		};
-		UserDelegate both = CompositeDelegates.combineUserDelegates(Stream.of(greedy, other));
+		UserDelegate both = CompositeDelegates.combineUserDelegates(List.of(greedy, other));
 		both.message(new byte[] { 1 });
 		both.mergeRemoteState(new byte[] { 2 }, true);
 		assertThat(this.told).containsExactly("message 1", "state 2");
@@ -172,14 +169,14 @@ class CompositeDelegatesTests {
 	void theLocalStateComesFromTheDelegateThatProvidesOne() {
 		UserDelegate without = new UserDelegate() {
 		};
-		UserDelegate both = CompositeDelegates.combineUserDelegates(Stream.of(without, new WithState(), without));
+		UserDelegate both = CompositeDelegates.combineUserDelegates(List.of(without, new WithState(), without));
 		assertThat(both.localState(false)).containsExactly(7);
 	}
 
 	@Test
 	void severalLocalStatesAreAnErrorThatNamesTheClasses() {
 		assertThatIllegalStateException()
-			.isThrownBy(() -> CompositeDelegates.combineUserDelegates(Stream.of(new WithState(), new WithState())))
+			.isThrownBy(() -> CompositeDelegates.combineUserDelegates(List.of(new WithState(), new WithState())))
 			.withMessageContaining("Only one UserDelegate bean")
 			.withMessageContaining(WithState.class.getName());
 	}

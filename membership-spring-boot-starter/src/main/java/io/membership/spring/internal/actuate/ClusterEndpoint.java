@@ -74,7 +74,7 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 			.allMembers()
 			.stream()
 			.filter((member) -> statuses.contains(MemberDescriptor.formatStatus(member.status())))
-			.filter((member) -> TagFilter.matches(tags, member.tags()))
+			.filter((member) -> member.tags().entrySet().containsAll(tags.entrySet()))
 			.map((member) -> MemberDescriptor.of(this.node, member, this.sanitizer,
 					Boolean.TRUE.equals(coordinates) ? findCoordinate(member) : null, null))
 			.toList();

@@ -36,13 +36,10 @@ public final class EndpointFutures {
 			Thread.currentThread().interrupt();
 			throw new IllegalStateException(failureMessage + ": interrupted", ex);
 		}
-		catch (ExecutionException ex) {
+		catch (ExecutionException | TimeoutException ex) {
 			if (ex.getCause() instanceof IllegalArgumentException argument) {
 				throw argument;
 			}
-			throw new IllegalStateException(failureMessage, ex);
-		}
-		catch (TimeoutException ex) {
 			throw new IllegalStateException(failureMessage, ex);
 		}
 	}

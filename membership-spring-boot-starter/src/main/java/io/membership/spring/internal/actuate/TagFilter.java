@@ -41,8 +41,4 @@ final class TagFilter {
 		return wanted;
 	}
 
-	static boolean matches(Map<String, String> wanted, Map<String, String> tags) {
-		return wanted.entrySet().stream().allMatch((tag) -> tag.getValue().equals(tags.get(tag.getKey())));
-	}
-
 }

@@ -4,6 +4,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -58,12 +59,8 @@ public final class AnnotatedTypes {
 	}
 
 	private boolean inheritsAnnotatedMethod(Class<?> type) {
-		for (Class<?> each : type.getInterfaces()) {
-			if (hasAnnotatedMethod(each)) {
-				return true;
-			}
-		}
-		return hasAnnotatedMethod(type.getSuperclass());
+		return Stream.of(type.getInterfaces()).anyMatch(this::hasAnnotatedMethod)
+				|| hasAnnotatedMethod(type.getSuperclass());
 	}
 
 }

@@ -21,15 +21,10 @@ import org.springframework.util.ClassUtils;
  * Resolves the declared types of a method against its bean, so handlers can be in a
  * generic base class or interface.
  */
-final class HandlerTypes {
+record HandlerTypes(Method method, ResolvableType beanType) {
 
-	private final Method method;
-
-	private final ResolvableType beanType;
-
-	HandlerTypes(Method method, ResolvableType beanType) {
-		this.method = findGenericDeclaration(method, beanType.toClass());
-		this.beanType = beanType;
+	HandlerTypes {
+		method = findGenericDeclaration(method, beanType.toClass());
 	}
 
 	/**

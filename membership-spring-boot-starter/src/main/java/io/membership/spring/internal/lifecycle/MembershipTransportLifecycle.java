@@ -84,7 +84,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		this.beforeStart.run();
 		MemberlistConfig config = this.node.memberlist().config();
 		try {
-			this.node.start();
+			this.node.membership().start();
 			portsInUse.add(configuredPort());
 		}
 		catch (IOException ex) {

@@ -2,6 +2,7 @@ package io.membership.spring.internal.observation;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -52,7 +53,7 @@ public final class MicrometerMessageObserver implements MessageObserver, AopInfr
 	@Override
 	public PendingQuery observeQuery(String name, Function<@Nullable String, PendingQuery> send) {
 		MessageSendObservationContext context = createSendContext(ObservedMessageType.QUERY, name);
-		return ObservedTask.run(startSendObservation(context), () -> send.apply(readTraceParent(context)),
+		return runObserved(startSendObservation(context), () -> send.apply(readTraceParent(context)),
 				(query) -> query.result().whenComplete((result, failure) -> {
 					if (result != null) {
 						context.setAnswers(result.answers().size());
@@ -64,8 +65,7 @@ public final class MicrometerMessageObserver implements MessageObserver, AopInfr
 	public CompletableFuture<@Nullable Void> observePublish(String name,
 			Function<@Nullable String, CompletableFuture<@Nullable Void>> send) {
 		MessageSendObservationContext context = createSendContext(ObservedMessageType.EVENT, name);
-		return ObservedTask.run(startSendObservation(context), () -> send.apply(readTraceParent(context)),
-				(sent) -> sent);
+		return runObserved(startSendObservation(context), () -> send.apply(readTraceParent(context)), (sent) -> sent);
 	}
 
 	@Override
@@ -74,7 +74,7 @@ public final class MicrometerMessageObserver implements MessageObserver, AopInfr
 				DEFAULT_PROCESS_CONVENTION, () -> new MessageProcessObservationContext(message.type(), this.clusterTag,
 						message.name(), message.method(), message.traceParent()),
 				this.registry);
-		return ObservedTask.run(observation, handler, (result) -> result);
+		return runObserved(observation, handler, (result) -> result);
 	}
 
 	private MessageSendObservationContext createSendContext(ObservedMessageType type, String name) {
@@ -90,6 +90,37 @@ public final class MicrometerMessageObserver implements MessageObserver, AopInfr
 	private Observation startSendObservation(MessageSendObservationContext context) {
 		return MembershipObservation.SEND.start(this.sendConvention, DEFAULT_SEND_CONVENTION, () -> context,
 				this.registry);
+	}
+
+	/**
+	 * Runs a task in the scope of an observation that has already been started.
+	 * @param end returns the future whose completion stops the observation
+	 */
+	private static <T> T runObserved(Observation observation, Supplier<T> task,
+			Function<T, ? extends CompletionStage<?>> end) {
+		try {
+			T result = observation.scoped(task);
+			if (result != null) {
+				end.apply(result).whenComplete((value, failure) -> stopObservation(observation, failure));
+			}
+			else {
+				// the cluster is a mock
+				observation.stop();
+			}
+			return result;
+		}
+		catch (RuntimeException | Error ex) {
+			observation.stop();
+			throw ex;
+		}
+	}
+
+	private static void stopObservation(Observation observation, @Nullable Throwable failure) {
+		Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
+		if (cause != null) {
+			observation.error(cause);
+		}
+		observation.stop();
 	}
 
 }
