@@ -7,6 +7,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 import io.membership.gossip.JoinResult;
+import io.membership.internal.wire.WireBytes;
+import io.membership.internal.wire.msgpack.StructReader;
 
 /** Commands that change the membership or send events. */
 final class ClusterCommands {
@@ -17,17 +19,17 @@ final class ClusterCommands {
 		this.context = context;
 	}
 
-	CompletionStage<RpcReply> publishEvent(IpcFields body) throws IOException {
-		return RpcReply.fromOutcome(
-				this.context.target().publish(body.text("Name"), body.bytes("Payload"), body.bool("Coalesce")));
+	CompletionStage<RpcReply> publishEvent(StructReader body) throws IOException {
+		return RpcReply.fromOutcome(this.context.target()
+			.publish(body.text("Name"), WireBytes.orEmpty(body.bytes("Payload")), body.bool("Coalesce")));
 	}
 
-	CompletionStage<RpcReply> forceLeave(IpcFields body) throws IOException {
+	CompletionStage<RpcReply> forceLeave(StructReader body) throws IOException {
 		return RpcReply.fromOutcome(this.context.target().forceLeave(body.text("Node"), body.bool("Prune")));
 	}
 
 	/** A join succeeds if it reaches at least one address. */
-	CompletionStage<RpcReply> join(IpcFields body) throws IOException {
+	CompletionStage<RpcReply> join(StructReader body) throws IOException {
 		List<String> addresses = body.texts("Existing");
 		boolean ignoreOld = !body.bool("Replay");
 		try {
@@ -78,7 +80,7 @@ final class ClusterCommands {
 		thread.start();
 	}
 
-	CompletionStage<RpcReply> updateTags(IpcFields body) throws IOException {
+	CompletionStage<RpcReply> updateTags(StructReader body) throws IOException {
 		return RpcReply.fromOutcome(this.context.target().updateTags(body.textMap("Tags"), body.texts("DeleteTags")));
 	}
 

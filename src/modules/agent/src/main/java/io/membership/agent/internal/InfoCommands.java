@@ -14,6 +14,7 @@ import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.internal.SafeText;
 import io.membership.internal.wire.WireDrop;
 import io.membership.internal.wire.WireException;
+import io.membership.internal.wire.msgpack.StructReader;
 
 /** Read-only commands. */
 final class InfoCommands {
@@ -35,7 +36,7 @@ final class InfoCommands {
 	 * connection.
 	 * @throws WireException if an expression is invalid
 	 */
-	CompletionStage<RpcReply> listFilteredMembers(IpcFields body) throws IOException {
+	CompletionStage<RpcReply> listFilteredMembers(StructReader body) throws IOException {
 		try {
 			MemberFilter filter = new MemberFilter(body.textMap("Tags"), body.text("Status"), body.text("Name"));
 			return membersReply(filter.selectMatching(this.context.target().members()));
@@ -49,7 +50,7 @@ final class InfoCommands {
 		return RpcReply.of(MemberWriter.write(new IpcWriter().map(1).key("Members"), members)).toCompletedStage();
 	}
 
-	CompletionStage<RpcReply> coordinate(IpcFields body) throws IOException {
+	CompletionStage<RpcReply> coordinate(StructReader body) throws IOException {
 		Coordinate known = this.context.target().coordinate(body.text("Node")).orElse(null);
 		Coordinate coordinate = (known != null) ? known : UNKNOWN_COORDINATE;
 		IpcWriter out = new IpcWriter().map(2).key("Coord").map(4);

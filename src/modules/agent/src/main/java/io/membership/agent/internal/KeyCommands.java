@@ -9,6 +9,8 @@ import java.util.function.Function;
 
 import io.membership.cluster.keys.KeyManager;
 import io.membership.cluster.keys.KeyResult;
+import io.membership.internal.runtime.Futures;
+import io.membership.internal.wire.msgpack.StructReader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,17 +25,17 @@ final class KeyCommands {
 		this.context = context;
 	}
 
-	CompletionStage<RpcReply> install(IpcFields body) throws IOException {
+	CompletionStage<RpcReply> install(StructReader body) throws IOException {
 		String key = body.text("Key");
 		return runKeyOperation((keys) -> keys.install(key), false);
 	}
 
-	CompletionStage<RpcReply> use(IpcFields body) throws IOException {
+	CompletionStage<RpcReply> use(StructReader body) throws IOException {
 		String key = body.text("Key");
 		return runKeyOperation((keys) -> keys.use(key), false);
 	}
 
-	CompletionStage<RpcReply> remove(IpcFields body) throws IOException {
+	CompletionStage<RpcReply> remove(StructReader body) throws IOException {
 		String key = body.text("Key");
 		return runKeyOperation((keys) -> keys.remove(key), false);
 	}
@@ -44,13 +46,7 @@ final class KeyCommands {
 
 	private CompletionStage<RpcReply> runKeyOperation(Function<KeyManager, CompletableFuture<KeyResult>> work,
 			boolean list) {
-		CompletableFuture<KeyResult> asked;
-		try {
-			asked = work.apply(this.context.target().keys());
-		}
-		catch (IllegalArgumentException | IllegalStateException ex) {
-			asked = CompletableFuture.failedFuture(ex);
-		}
+		CompletableFuture<KeyResult> asked = Futures.callCatching(() -> work.apply(this.context.target().keys()));
 		return asked.handle((result, failure) -> {
 			if (failure != null) {
 				return RpcReply.of(RpcReply.errorMessageOf(failure),

@@ -1,5 +1,6 @@
 package io.membership.agent.internal;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -115,10 +116,7 @@ final class RecordBuffer {
 	}
 
 	private static byte[] concat(byte[] first, byte[] second) {
-		byte[] both = new byte[first.length + second.length];
-		System.arraycopy(first, 0, both, 0, first.length);
-		System.arraycopy(second, 0, both, first.length, second.length);
-		return both;
+		return ByteBuffer.allocate(first.length + second.length).put(first).put(second).array();
 	}
 
 }

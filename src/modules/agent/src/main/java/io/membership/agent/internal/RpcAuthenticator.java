@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
 import io.membership.internal.wire.Sha256;
+import io.membership.internal.wire.msgpack.StructReader;
 
 /**
  * Guards a connection: a client must complete the handshake and authenticate before any
@@ -51,8 +52,8 @@ final class RpcAuthenticator {
 		return this.failedAttempts > 0;
 	}
 
-	RpcReply handshake(IpcFields body) throws IOException {
-		long version = body.signed("Version", Integer.MIN_VALUE, Integer.MAX_VALUE);
+	RpcReply handshake(StructReader body) throws IOException {
+		long version = body.integer("Version", Integer.MIN_VALUE, Integer.MAX_VALUE);
 		if (version != IPC_VERSION) {
 			return RpcReply.error("Unsupported IPC version");
 		}

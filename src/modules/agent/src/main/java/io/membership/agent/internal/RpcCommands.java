@@ -3,6 +3,7 @@ package io.membership.agent.internal;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
 
+import io.membership.internal.wire.msgpack.StructReader;
 import io.netty.channel.Channel;
 
 /**
@@ -43,7 +44,7 @@ final class RpcCommands {
 	 * @return the reply; completes on any thread
 	 * @throws IOException if the body is malformed
 	 */
-	CompletionStage<RpcReply> execute(RpcCommand command, long seq, IpcFields body) throws IOException {
+	CompletionStage<RpcReply> execute(RpcCommand command, long seq, StructReader body) throws IOException {
 		return switch (command) {
 			case EVENT -> this.clusterCommands.publishEvent(body);
 			case FORCE_LEAVE -> this.clusterCommands.forceLeave(body);
@@ -60,7 +61,7 @@ final class RpcCommands {
 			case LIST_KEYS -> this.keyCommands.list();
 			case STREAM -> this.streams.startEventStream(seq, body).toCompletedStage();
 			case MONITOR -> this.monitor.startLogStream(seq, body).toCompletedStage();
-			case STOP -> stopStream(body.unsigned("Stop")).toCompletedStage();
+			case STOP -> stopStream(body.u64("Stop")).toCompletedStage();
 			case QUERY -> this.queries.startQuery(seq, body);
 			case RESPOND -> this.streams.respond(body);
 			case HANDSHAKE, AUTH -> throw new IllegalArgumentException(command + " must be handled by RpcSession");

@@ -2,8 +2,10 @@ package io.membership.agent.internal;
 
 import java.io.IOException;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 import io.membership.Subscription;
+import io.membership.internal.wire.msgpack.StructReader;
 import org.jspecify.annotations.Nullable;
 
 /** The log stream of a connection; at most one exists. */
@@ -20,7 +22,7 @@ final class RpcMonitor {
 		this.recordSender = recordSender;
 	}
 
-	RpcReply startLogStream(long seq, IpcFields body) throws IOException {
+	RpcReply startLogStream(long seq, StructReader body) throws IOException {
 		String name = body.text("LogLevel").toUpperCase(Locale.ROOT);
 		AgentLog.Level level = parseLevel(name);
 		if (level == null) {
@@ -51,12 +53,7 @@ final class RpcMonitor {
 	}
 
 	private static AgentLog.@Nullable Level parseLevel(String name) {
-		for (AgentLog.Level level : AgentLog.Level.values()) {
-			if (level.name().equals(name)) {
-				return level;
-			}
-		}
-		return null;
+		return Stream.of(AgentLog.Level.values()).filter((level) -> level.name().equals(name)).findFirst().orElse(null);
 	}
 
 	private record LogStream(long seq, Subscription subscription, RecordBuffer buffer) {

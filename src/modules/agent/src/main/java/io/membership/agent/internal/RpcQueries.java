@@ -11,6 +11,8 @@ import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.internal.config.DefaultQueryRequest;
+import io.membership.internal.wire.WireBytes;
+import io.membership.internal.wire.msgpack.StructReader;
 import org.jspecify.annotations.Nullable;
 
 /** The queries sent by one connection; any number of them may run at the same time. */
@@ -34,7 +36,7 @@ final class RpcQueries {
 		this.recordSender = recordSender;
 	}
 
-	CompletionStage<RpcReply> startQuery(long seq, IpcFields body) throws IOException {
+	CompletionStage<RpcReply> startQuery(long seq, StructReader body) throws IOException {
 		QueryRequest request = parseRequest(body);
 		if (request.name().startsWith(DefaultQueryRequest.INTERNAL_PREFIX)
 				&& !(request.name().equals(PING_QUERY_NAME) && request.payload().length == 0)) {
@@ -52,14 +54,14 @@ final class RpcQueries {
 		return query.sendQuery(request);
 	}
 
-	private static QueryRequest parseRequest(IpcFields body) throws IOException {
-		long nanos = body.signed("Timeout", Long.MIN_VALUE, Long.MAX_VALUE);
+	private static QueryRequest parseRequest(StructReader body) throws IOException {
+		long nanos = body.integer("Timeout", Long.MIN_VALUE, Long.MAX_VALUE);
 		Duration timeout = (nanos > 0) ? Duration.ofNanos(nanos) : null;
-		return QueryRequest.of(body.text("Name"), body.bytes("Payload"))
+		return QueryRequest.of(body.text("Name"), WireBytes.orEmpty(body.bytes("Payload")))
 			.toNodes(body.texts("FilterNodes"))
 			.toTags(body.textMap("FilterTags"))
 			.withAck(body.bool("RequestAck"))
-			.withRelayFactor((int) body.signed("RelayFactor", 0, MAX_RELAY_FACTOR))
+			.withRelayFactor((int) body.integer("RelayFactor", 0, MAX_RELAY_FACTOR))
 			.withTimeout(timeout);
 	}
 

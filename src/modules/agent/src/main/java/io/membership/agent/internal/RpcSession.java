@@ -9,7 +9,11 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.Addresses;
+import io.membership.internal.wire.WireDrop;
 import io.membership.internal.wire.WireException;
+import io.membership.internal.wire.msgpack.MsgpackReader;
+import io.membership.internal.wire.msgpack.MsgpackType;
+import io.membership.internal.wire.msgpack.StructReader;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -98,7 +102,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 				if (value == null) {
 					break;
 				}
-				onHeaderOrBody(IpcFields.read(value));
+				onHeaderOrBody(parseFields(value));
 			}
 		}
 		catch (IOException | RuntimeException ex) {
@@ -108,7 +112,21 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 		updateRequestTimer();
 	}
 
-	private void onHeaderOrBody(IpcFields value) throws IOException {
+	/**
+	 * Reads the header or body of a request. Commands read only the fields that they
+	 * need, in any order, so the array form of a struct is rejected.
+	 * @param value the bytes of one complete msgpack value
+	 * @return its fields
+	 * @throws WireException if the value is not a struct
+	 */
+	static StructReader parseFields(byte[] value) throws WireException {
+		if (MsgpackType.of(value[0]) == MsgpackType.ARRAY) {
+			throw new WireException(WireDrop.MALFORMED, "malformed request: not a map");
+		}
+		return new MsgpackReader(value, 0, value.length).struct();
+	}
+
+	private void onHeaderOrBody(StructReader value) throws IOException {
 		this.requestTimer = cancelTimer(this.requestTimer);
 		Request request = this.requestAwaitingBody;
 		if (request != null) {
@@ -116,7 +134,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 			dispatchCommand(request.command(), request.seq(), value);
 			return;
 		}
-		long seq = value.unsigned("Seq");
+		long seq = value.u64("Seq");
 		RpcCommand command = RpcCommand.of(value.text("Command"));
 		if (!this.authenticator.isHandshakeComplete() && command != RpcCommand.HANDSHAKE) {
 			writeReply(seq, RpcReply.fatal("Handshake required"));
@@ -130,11 +148,11 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 			this.requestAwaitingBody = new Request(command, seq);
 		}
 		else {
-			dispatchCommand(command, seq, IpcFields.none());
+			dispatchCommand(command, seq, StructReader.EMPTY);
 		}
 	}
 
-	private void dispatchCommand(RpcCommand command, long seq, IpcFields body) throws IOException {
+	private void dispatchCommand(RpcCommand command, long seq, StructReader body) throws IOException {
 		if (command == RpcCommand.HANDSHAKE) {
 			writeReply(seq, this.authenticator.handshake(body));
 			cancelTimerIfAuthenticated();
@@ -153,7 +171,8 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 		}
 	}
 
-	private CompletionStage<RpcReply> executeCommand(RpcCommand command, long seq, IpcFields body) throws IOException {
+	private CompletionStage<RpcReply> executeCommand(RpcCommand command, long seq, StructReader body)
+			throws IOException {
 		try {
 			return this.commands.execute(command, seq, body);
 		}
@@ -165,7 +184,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 		}
 	}
 
-	private void authenticate(long seq, IpcFields body) throws IOException {
+	private void authenticate(long seq, StructReader body) throws IOException {
 		String key = body.text("AuthKey");
 		if (this.authThrottle.canAuthenticateNow(this.channel.remoteAddress())) {
 			checkAuthKey(seq, key);

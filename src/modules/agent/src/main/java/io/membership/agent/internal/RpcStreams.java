@@ -9,6 +9,8 @@ import java.util.concurrent.CompletionStage;
 import io.membership.Subscription;
 import io.membership.cluster.ReceivedQuery;
 import io.membership.cluster.SerfEvent;
+import io.membership.internal.wire.WireBytes;
+import io.membership.internal.wire.msgpack.StructReader;
 import org.jspecify.annotations.Nullable;
 
 /** The event streams of one connection, and its answers to the queries shown in them. */
@@ -29,7 +31,7 @@ final class RpcStreams {
 		this.recordSender = recordSender;
 	}
 
-	RpcReply startEventStream(long seq, IpcFields body) throws IOException {
+	RpcReply startEventStream(long seq, StructReader body) throws IOException {
 		EventFilter filter;
 		try {
 			filter = EventFilter.parse(body.text("Type"));
@@ -56,12 +58,12 @@ final class RpcStreams {
 		}
 	}
 
-	CompletionStage<RpcReply> respond(IpcFields body) throws IOException {
-		ReceivedQuery query = this.queries.find(body.unsigned("ID"));
+	CompletionStage<RpcReply> respond(StructReader body) throws IOException {
+		ReceivedQuery query = this.queries.find(body.u64("ID"));
 		if (query == null) {
 			return RpcReply.error(NO_PENDING_QUERY_MESSAGE).toCompletedStage();
 		}
-		return query.respond(body.bytes("Payload"))
+		return query.respond(WireBytes.orEmpty(body.bytes("Payload")))
 			.handle((done, failure) -> (failure != null) ? RpcReply.error(describeRespondFailure(failure))
 					: RpcReply.ok());
 	}

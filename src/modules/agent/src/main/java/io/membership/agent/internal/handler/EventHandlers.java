@@ -15,6 +15,7 @@ import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.SerfListener;
+import io.membership.internal.runtime.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,11 +131,8 @@ public final class EventHandlers implements SerfListener, AutoCloseable {
 
 	private static ExecutorService createExecutor(int count) {
 		ThreadPoolExecutor threads = new ThreadPoolExecutor(count, count, 30, TimeUnit.SECONDS,
-				new LinkedBlockingQueue<>(), (task) -> {
-					Thread thread = new Thread(task, "membership-handler-" + threadNumber.incrementAndGet());
-					thread.setDaemon(true);
-					return thread;
-				});
+				new LinkedBlockingQueue<>(),
+				(task) -> DaemonThreads.create("membership-handler-" + threadNumber.incrementAndGet(), task));
 		threads.allowCoreThreadTimeOut(true);
 		return threads;
 	}

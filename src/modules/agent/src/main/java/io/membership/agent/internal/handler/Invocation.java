@@ -1,6 +1,6 @@
 package io.membership.agent.internal.handler;
 
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -124,10 +124,7 @@ record Invocation(String eventDescription, Map<String, String> environment, byte
 		if (payload.length == 0 || payload[payload.length - 1] == '\n') {
 			return payload;
 		}
-		ByteArrayOutputStream out = new ByteArrayOutputStream(payload.length + 1);
-		out.writeBytes(payload);
-		out.write('\n');
-		return out.toByteArray();
+		return ByteBuffer.allocate(payload.length + 1).put(payload).put((byte) '\n').array();
 	}
 
 }

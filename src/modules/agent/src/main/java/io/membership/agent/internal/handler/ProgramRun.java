@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import io.membership.internal.runtime.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -106,9 +107,7 @@ final class ProgramRun {
 			writeInput(input);
 			return;
 		}
-		Thread feeder = new Thread(() -> writeInput(input), "membership-handler-input");
-		feeder.setDaemon(true);
-		feeder.start();
+		DaemonThreads.create("membership-handler-input", () -> writeInput(input)).start();
 	}
 
 	private void writeInput(byte[] input) {

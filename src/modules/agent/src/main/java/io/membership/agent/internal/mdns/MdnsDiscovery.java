@@ -6,18 +6,16 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 import io.membership.Addresses;
 import io.membership.gossip.SeedProvider;
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.DaemonThreads;
 import io.membership.seeds.internal.AnnouncingSeedProvider;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,9 +35,6 @@ import org.slf4j.event.Level;
 public final class MdnsDiscovery implements AnnouncingSeedProvider {
 
 	private static final Logger logger = LoggerFactory.getLogger(MdnsDiscovery.class);
-
-	/** Time between the queries of {@link #watch}, as in Serf. */
-	private static final Duration QUERY_INTERVAL = Duration.ofSeconds(60);
 
 	/** How long shutdown waits for the announcement to be withdrawn. */
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
@@ -99,13 +94,9 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 	}
 
 	private static ScheduledThreadPoolExecutor createExecutor() {
-		ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1, (task) -> {
-			Thread created = new Thread(task, "membership-mdns");
-			created.setDaemon(true);
-			return created;
-		});
+		ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1,
+				(task) -> DaemonThreads.create("membership-mdns", task));
 		thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-		thread.setContinueExistingPeriodicTasksAfterShutdownPolicy(false);
 		return thread;
 	}
 
@@ -124,23 +115,6 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 			}
 		}
 		runOnExecutor(this::announceIfNeeded);
-	}
-
-	/**
-	 * Asks now and every minute, until {@link #close}, for callers that do not use this
-	 * as a {@link SeedProvider}.
-	 * @param found receives new addresses, without this member's own; an address that
-	 * stopped answering counts as new again. Called by one thread; may block
-	 */
-	public void watch(Consumer<List<String>> found) {
-		Set<String> reported = new HashSet<>();
-		try {
-			this.executor.scheduleWithFixedDelay(() -> reportNewAddresses(found, reported), 0,
-					QUERY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-		}
-		catch (RejectedExecutionException ex) {
-			logger.debug("Discovery is closed");
-		}
 	}
 
 	@Override
@@ -165,8 +139,7 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 	}
 
 	/**
-	 * Withdraws the announcement and stops querying. Waits at most a few seconds.
-	 * Idempotent.
+	 * Withdraws the announcement. Waits at most a few seconds. Idempotent.
 	 */
 	@Override
 	public void close() {
@@ -179,21 +152,6 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-		}
-	}
-
-	private void reportNewAddresses(Consumer<List<String>> found, Set<String> reported) {
-		try {
-			List<String> all = seeds();
-			List<String> fresh = all.stream().filter((each) -> !reported.contains(each)).toList();
-			reported.retainAll(all);
-			if (!fresh.isEmpty()) {
-				found.accept(fresh);
-				reported.addAll(fresh);
-			}
-		}
-		catch (Exception | LinkageError ex) {
-			logFailure("Looking for members by multicast DNS has failed", ex);
 		}
 	}
 

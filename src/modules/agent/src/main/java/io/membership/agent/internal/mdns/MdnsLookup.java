@@ -8,7 +8,6 @@ import java.net.InetSocketAddress;
 import java.net.MulticastSocket;
 import java.net.NetworkInterface;
 import java.net.SocketTimeoutException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -112,14 +111,10 @@ final class MdnsLookup {
 	}
 
 	private static List<String> multicastGroups(NetworkInterface each) {
-		List<String> groups = new ArrayList<>();
-		each.inetAddresses().forEach((address) -> {
-			String group = (address instanceof Inet4Address) ? GROUP_V4 : GROUP_V6;
-			if (!groups.contains(group)) {
-				groups.add(group);
-			}
-		});
-		return groups;
+		return each.inetAddresses()
+			.map((address) -> (address instanceof Inet4Address) ? GROUP_V4 : GROUP_V6)
+			.distinct()
+			.toList();
 	}
 
 	private void collectInstances(DnsMessage answer, InetAddress sender, Map<String, InetSocketAddress> found) {
