@@ -15,6 +15,7 @@ import ch.qos.logback.classic.Level;
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.internal.CatalogMetrics.SyncKind;
 import io.membership.catalog.internal.CatalogMetrics.SyncOutcome;
+import io.membership.catalog.internal.StateSyncer;
 import io.membership.catalog.internal.local.BackendSync;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.testing.RecordedLog;
@@ -194,7 +195,7 @@ class BackendSyncTests {
 		other.register("web", 80);
 		this.cluster.world.advance(Duration.ofSeconds(61));
 		assertThat(this.catalog.confirmations).isEqualTo(6);
-		other.services.pauseSyncers();
+		other.services.syncers().forEach(StateSyncer::pause);
 		other.register("later", 80);
 		this.cluster.world.advance(Duration.ofSeconds(60));
 		assertThat(this.catalog.confirmations).isEqualTo(12);

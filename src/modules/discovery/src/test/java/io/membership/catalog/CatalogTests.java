@@ -10,6 +10,7 @@ import io.membership.ClusterMember;
 import io.membership.Subscription;
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.internal.ServiceDiscovery;
+import io.membership.catalog.internal.StateSyncer;
 import io.membership.channel.StateChannel;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.internal.GossipDrop;
@@ -281,20 +282,20 @@ class CatalogTests {
 		this.cluster.form(3);
 		ServiceDiscovery services = this.cluster.node(0).services;
 		this.cluster.world.advance(Duration.ofSeconds(5));
-		services.pauseSyncers();
-		services.pauseSyncers();
+		services.syncers().forEach(StateSyncer::pause);
+		services.syncers().forEach(StateSyncer::pause);
 		for (int i = 0; i < 5; i++) {
 			this.cluster.node(0).register("s" + i, 80);
 		}
 		this.cluster.world.advance(Duration.ofSeconds(5));
 		assertThat(services.catalog().services()).isEmpty();
 		assertThat(services.metrics().outOfSyncCount()).isEqualTo(5);
-		services.resumeSyncers();
+		services.syncers().forEach(StateSyncer::resume);
 		this.cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(services.catalog().services()).isEmpty();
-		services.resumeSyncers();
+		services.syncers().forEach(StateSyncer::resume);
 		this.cluster.expect(this.cluster::agreed, 3);
-		assertThatIllegalStateException().isThrownBy(services::resumeSyncers);
+		assertThatIllegalStateException().isThrownBy(() -> services.syncers().forEach(StateSyncer::resume));
 	}
 
 	@Test
@@ -347,7 +348,7 @@ class CatalogTests {
 	void callsThatWaitForACatalogFailWhenTheServicesAreClosed() {
 		this.cluster.form(1);
 		ServiceDiscovery services = this.cluster.node(0).services;
-		services.pauseSyncers();
+		services.syncers().forEach(StateSyncer::pause);
 		this.cluster.node(0).register("web", 80);
 		CompletableFuture<?> inSync = services.local().whenInSync();
 		this.cluster.world.advance(Duration.ofSeconds(5));

@@ -216,14 +216,6 @@ public final class ServiceDiscovery implements AutoCloseable {
 		return (current != null) ? current.syncers() : List.of();
 	}
 
-	public void pauseSyncers() {
-		syncers().forEach(StateSyncer::pause);
-	}
-
-	public void resumeSyncers() {
-		syncers().forEach(StateSyncer::resume);
-	}
-
 	public CatalogMetrics metrics() {
 		return this.metrics;
 	}

@@ -51,7 +51,8 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 
 	private final Map<String, ConsulService> registrationsByLocalId = new ConcurrentHashMap<>();
 
-	private ConsulCatalogBackend(Supplier<String> memberName, ConsulConfig config) {
+	/** Takes a supplier, because the member name can change after a restart. */
+	public ConsulCatalogBackend(Supplier<String> memberName, ConsulConfig config) {
 		this.memberName = memberName;
 		this.config = config;
 		this.client = HttpClient.newBuilder()
@@ -59,11 +60,6 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 			.version(HttpClient.Version.HTTP_1_1)
 			.connectTimeout(config.timeout())
 			.build();
-	}
-
-	/** Takes a supplier, because the member name can change after a restart. */
-	public static ConsulCatalogBackend create(Supplier<String> member, ConsulConfig config) {
-		return new ConsulCatalogBackend(member, config);
 	}
 
 	@Override

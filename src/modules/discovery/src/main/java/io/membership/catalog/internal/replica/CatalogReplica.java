@@ -253,9 +253,7 @@ public final class CatalogReplica implements ReplicatedState {
 
 	@Override
 	public byte[] snapshot() {
-		List<OwnerUpdate> updates = new ArrayList<>();
-		recordsOfPresentMembers().forEach((record) -> updates.add(record.toFullUpdate()));
-		return OwnerUpdate.encode(updates);
+		return OwnerUpdate.encode(recordsOfPresentMembers().stream().map(OwnerRecord::toFullUpdate).toList());
 	}
 
 	@Override

@@ -1,5 +1,6 @@
 package io.membership.catalog.internal.replica;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -65,10 +66,7 @@ public final class SelfPreservation {
 			return;
 		}
 		long window = this.config.window().toNanos();
-		int recent = 0;
-		for (long failed : failedAt) {
-			recent += (now - failed <= window) ? 1 : 0;
-		}
+		long recent = Arrays.stream(failedAt).filter((failed) -> now - failed <= window).count();
 		boolean tooMany = recent >= this.config.minimum() && recent > this.config.share() * (present + recent);
 		PreservationPeriod before = this.periodsByService.get(service);
 		if (before == null) {

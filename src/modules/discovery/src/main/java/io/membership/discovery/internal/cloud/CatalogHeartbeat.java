@@ -6,6 +6,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.discovery.ServiceEvent;
+import io.membership.internal.runtime.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,11 +44,8 @@ public final class CatalogHeartbeat
 	private boolean publishScheduled;
 
 	public CatalogHeartbeat(ApplicationEventPublisher eventPublisher) {
-		this(eventPublisher, new ScheduledThreadPoolExecutor(1, (task) -> {
-			Thread thread = new Thread(task, "membership-heartbeat");
-			thread.setDaemon(true);
-			return thread;
-		}));
+		this(eventPublisher,
+				new ScheduledThreadPoolExecutor(1, (task) -> DaemonThreads.create("membership-heartbeat", task)));
 	}
 
 	CatalogHeartbeat(ApplicationEventPublisher eventPublisher, ScheduledExecutorService timer) {

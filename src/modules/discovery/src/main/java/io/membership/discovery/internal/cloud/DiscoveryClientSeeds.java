@@ -21,14 +21,14 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
  */
 public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
 
+	private static final String ADDRESS_METADATA_KEY = "membership-address";
+
+	/** The key under which Spring Cloud Kubernetes lists a named port of a Service. */
+	private static final String PORT_METADATA_KEY = "port.gossip";
+
 	private final OtherRegistries registries;
 
 	private final List<String> serviceIds;
-
-	private final String addressMetadataKey;
-
-	/** The key under which Spring Cloud Kubernetes lists a named port of a Service. */
-	private final String portMetadataKey;
 
 	private @Nullable SeedProvider combinedProvider;
 
@@ -37,8 +37,6 @@ public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
 	public DiscoveryClientSeeds(OtherRegistries registries, List<String> serviceIds) {
 		this.registries = registries;
 		this.serviceIds = serviceIds;
-		this.addressMetadataKey = "membership-address";
-		this.portMetadataKey = "port.gossip";
 	}
 
 	@Override
@@ -49,7 +47,7 @@ public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
 		String own = this.announcedAddress;
 		if (own != null) {
 			// a refresh of the configuration may have replaced the registration
-			this.registries.publishMetadata(this.addressMetadataKey, own);
+			this.registries.publishMetadata(ADDRESS_METADATA_KEY, own);
 		}
 		if (this.combinedProvider == null) {
 			List<Client> all = this.registries.discoveryClients().stream().map(Client::new).toList();
@@ -60,8 +58,8 @@ public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
 
 	private @Nullable String gossipAddressOf(ServiceInstance instance) {
 		Map<String, String> metadata = instance.getMetadata();
-		String published = (metadata != null) ? metadata.get(this.addressMetadataKey) : null;
-		String port = (metadata != null) ? metadata.get(this.portMetadataKey) : null;
+		String published = (metadata != null) ? metadata.get(ADDRESS_METADATA_KEY) : null;
+		String port = (metadata != null) ? metadata.get(PORT_METADATA_KEY) : null;
 		String host = instance.getHost();
 		if (published != null || host == null) {
 			return published;
@@ -79,7 +77,7 @@ public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
 	public void announce(String name, InetSocketAddress advertised) {
 		String own = Addresses.formatWithoutScope(advertised);
 		this.announcedAddress = own;
-		this.registries.publishMetadata(this.addressMetadataKey, own);
+		this.registries.publishMetadata(ADDRESS_METADATA_KEY, own);
 	}
 
 	@Override

@@ -3,6 +3,7 @@ package io.membership.discovery.internal.cloud;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 import org.springframework.cloud.client.ServiceInstance;
@@ -40,13 +41,8 @@ final class InstanceSelector implements Predicate<ServiceInstance> {
 
 	@Override
 	public boolean test(ServiceInstance instance) {
-		Map<String, String> metadata = instance.getMetadata();
-		for (Predicate<Map<String, String>> term : this.terms) {
-			if (!term.test((metadata != null) ? metadata : Map.of())) {
-				return false;
-			}
-		}
-		return true;
+		Map<String, String> metadata = Objects.requireNonNullElse(instance.getMetadata(), Map.of());
+		return this.terms.stream().allMatch((term) -> term.test(metadata));
 	}
 
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.membership.ConfigException;
+import io.membership.internal.runtime.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,11 +61,7 @@ final class HealthGroupMonitor implements AutoCloseable {
 	private final Semaphore wakeUpSignal = new Semaphore(0);
 
 	private final ThreadPoolExecutor executor = new ThreadPoolExecutor(0, MAX_THREADS, 1, TimeUnit.MINUTES,
-			new SynchronousQueue<>(), (task) -> {
-				Thread thread = new Thread(task, "membership-health-check");
-				thread.setDaemon(true);
-				return thread;
-			});
+			new SynchronousQueue<>(), (task) -> DaemonThreads.create("membership-health-check", task));
 
 	HealthGroupMonitor(ApplicationService service, String groupName, Callable<Optional<String>> check,
 			Duration timeout) {

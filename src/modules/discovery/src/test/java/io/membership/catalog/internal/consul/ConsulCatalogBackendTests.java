@@ -45,7 +45,7 @@ class ConsulCatalogBackendTests {
 
 	private static ConsulConfig config;
 
-	private final ConsulCatalogBackend backend = ConsulCatalogBackend.create(() -> "one", config);
+	private final ConsulCatalogBackend backend = new ConsulCatalogBackend(() -> "one", config);
 
 	private final RecordedLog log = new RecordedLog(ConsulCatalogBackend.class.getName());
 
@@ -86,7 +86,7 @@ class ConsulCatalogBackendTests {
 
 	@Test
 	void servicesOfOthersAreNotListed() {
-		ConsulCatalogBackend other = ConsulCatalogBackend.create(() -> "one:a", config);
+		ConsulCatalogBackend other = new ConsulCatalogBackend(() -> "one:a", config);
 		await(other.register(new ServiceEntry(WEB, HealthStatus.PASSING)));
 		consul.put("agent/service/register", Map.of("ID", "one:web", "Name", "web"));
 		consul.put("agent/service/register",
@@ -103,7 +103,7 @@ class ConsulCatalogBackendTests {
 				"a/", "~~", "$1\\", "\u00fc\n\ud83d\ude00", "x".repeat(5000));
 		ids.forEach((id) -> register(WEB.withId(id)));
 		eventually(() -> assertThat(consul.get("health/service/web?passing")).hasSize(ids.size()));
-		ConsulCatalogBackend next = ConsulCatalogBackend.create(() -> "one", config);
+		ConsulCatalogBackend next = new ConsulCatalogBackend(() -> "one", config);
 		assertThat(await(next.list())).extracting((entry) -> entry.service().id())
 			.containsExactlyInAnyOrderElementsOf(ids);
 		ids.forEach((id) -> await(next.deregister(id)));
@@ -193,7 +193,7 @@ class ConsulCatalogBackendTests {
 		assertThatThrownBy(() -> register(ServiceDefinition.of("db", 80)))
 			.hasMessageContainingAll("403", "Permission denied")
 			.hasMessageNotContaining(config.token());
-		assertThatThrownBy(() -> await(ConsulCatalogBackend.create(() -> "one", config.withToken("s3cret\n")).list()))
+		assertThatThrownBy(() -> await(new ConsulCatalogBackend(() -> "one", config.withToken("s3cret\n")).list()))
 			.hasMessageContainingAll("403", "ACL not found")
 			.hasMessageNotContaining("s3cret");
 	}
@@ -201,7 +201,7 @@ class ConsulCatalogBackendTests {
 	@Test
 	void anAgentThatIsDownIsAFailure() {
 		ConsulConfig down = ConsulConfig.of(URI.create("http://127.0.0.1:" + Ports.reserve() + "/"));
-		assertThatThrownBy(() -> await(ConsulCatalogBackend.create(() -> "one", down).list()))
+		assertThatThrownBy(() -> await(new ConsulCatalogBackend(() -> "one", down).list()))
 			.hasRootCauseInstanceOf(IOException.class);
 	}
 

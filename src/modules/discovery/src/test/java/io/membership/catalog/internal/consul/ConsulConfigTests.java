@@ -67,7 +67,7 @@ class ConsulConfigTests {
 			URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
 			ConsulConfig patient = new ConsulConfig(url, null, Duration.ofMinutes(1), Duration.ofMinutes(1),
 					Duration.ofHours(1));
-			assertThatException().isThrownBy(ConsulCatalogBackend.create(() -> "one", patient).deregister("web")::join)
+			assertThatException().isThrownBy(new ConsulCatalogBackend(() -> "one", patient).deregister("web")::join)
 				.withStackTraceContaining("exceeds 8388608 bytes");
 		}
 		finally {

@@ -68,7 +68,7 @@ class ConsulSyncTests {
 				Duration.ofSeconds(3), Duration.ofMinutes(1));
 		this.services = ServiceDiscovery.create(this.cluster,
 				CatalogConfig.DEFAULT.withSync(new CatalogConfig.Sync(day, day, Duration.ZERO, Duration.ofSeconds(10)))
-					.withBackends(List.of(ConsulCatalogBackend.create(() -> "one", config))));
+					.withBackends(List.of(new ConsulCatalogBackend(() -> "one", config))));
 		this.services.start();
 	}
 
@@ -137,9 +137,8 @@ class ConsulSyncTests {
 		assertThat(consul.agent().run("maint", "-enable", "-service=one:unhealthy").isSuccess()).isTrue();
 		ConsulConfig config = new ConsulConfig(URI.create(consul.agent().url()), null, Duration.ofMinutes(1),
 				Duration.ofSeconds(3), Duration.ofMinutes(1));
-		result(ConsulCatalogBackend.create(() -> "two", config)
-			.register(new ServiceEntry(ServiceDefinition.of("abandoned", 80).withAddress("192.0.2.1"),
-					HealthStatus.PASSING)),
+		result(new ConsulCatalogBackend(() -> "two", config).register(
+				new ServiceEntry(ServiceDefinition.of("abandoned", 80).withAddress("192.0.2.1"), HealthStatus.PASSING)),
 				"the registration");
 		await("the removal").until(() -> !consul.get("agent/services").has("two:abandoned"));
 		assertThat(consul.get("agent/checks").propertyNames()).contains("_service_maintenance:one:unhealthy");
