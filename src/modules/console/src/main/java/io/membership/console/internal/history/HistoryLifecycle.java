@@ -4,6 +4,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
+import io.membership.internal.runtime.DaemonThreads;
 import io.membership.spring.internal.LocalNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,11 +33,8 @@ public final class HistoryLifecycle
 
 	private final HistoryRecorder recorder;
 
-	private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor((task) -> {
-		Thread thread = new Thread(task, "cluster-history");
-		thread.setDaemon(true);
-		return thread;
-	});
+	private final ScheduledExecutorService scheduler = Executors
+		.newSingleThreadScheduledExecutor((task) -> DaemonThreads.create("cluster-history", task));
 
 	/** Starts recording. Closing the context closes all streams. */
 	public HistoryLifecycle(ApplicationContext context, LocalNode node) {

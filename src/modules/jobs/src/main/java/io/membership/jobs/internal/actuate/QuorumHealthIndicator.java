@@ -7,6 +7,7 @@ import io.membership.jobs.QuorumStatus;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.Status;
 
 /**
  * Takes the application out of service while the local member has no quorum. For the
@@ -24,12 +25,7 @@ public final class QuorumHealthIndicator extends AbstractHealthIndicator impleme
 	@Override
 	protected void doHealthCheck(Health.Builder builder) {
 		QuorumStatus status = this.quorum.status();
-		if (status.state() == QuorumState.PRESENT) {
-			builder.up();
-		}
-		else {
-			builder.outOfService();
-		}
+		builder.status((status.state() == QuorumState.PRESENT) ? Status.UP : Status.OUT_OF_SERVICE);
 		builder.withDetail("state", status.state())
 			.withDetail("answering", status.answering())
 			.withDetail("required", status.required());

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.membership.internal.runtime.DaemonThreads;
 import io.membership.jobs.internal.guard.GuardedJob.Call;
 import io.membership.jobs.internal.guard.GuardedJob.Outcome;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -135,8 +136,7 @@ final class Guard implements MethodInterceptor {
 		}
 		this.jobsByMethod.put(method, job);
 		if (this.leaseWatcher == null) {
-			this.leaseWatcher = new Thread(this::watchLeasesAndLateRuns, "membership-guard");
-			this.leaseWatcher.setDaemon(true);
+			this.leaseWatcher = DaemonThreads.create("membership-guard", this::watchLeasesAndLateRuns);
 			this.leaseWatcher.start();
 		}
 		return job;

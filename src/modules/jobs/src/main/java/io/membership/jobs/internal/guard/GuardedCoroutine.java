@@ -4,6 +4,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.membership.internal.runtime.DaemonThreads;
 import io.membership.jobs.internal.guard.GuardedJob.Call;
 import kotlin.coroutines.AbstractCoroutineContextElement;
 import kotlin.coroutines.Continuation;
@@ -66,11 +67,8 @@ final class GuardedCoroutine extends AbstractCoroutineContextElement implements 
 	/** Uses a new thread, because a coroutine can resume on the one that cancels it. */
 	@SuppressWarnings("FutureReturnValueIgnored") // never fails
 	private static void cancel(CompletableFuture<Job> coroutine) {
-		coroutine.thenAcceptAsync((job) -> job.cancel(new CancellationException("The job was interrupted")), (task) -> {
-			Thread thread = new Thread(task, "membership-guard-cancel");
-			thread.setDaemon(true);
-			thread.start();
-		});
+		coroutine.thenAcceptAsync((job) -> job.cancel(new CancellationException("The job was interrupted")),
+				(task) -> DaemonThreads.create("membership-guard-cancel", task).start());
 	}
 
 	private void startCoroutine(ProxyMethodInvocation invocation, MonoSink<Object> sink, Runnable end) {

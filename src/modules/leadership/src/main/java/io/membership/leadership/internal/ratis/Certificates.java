@@ -17,6 +17,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509TrustManager;
 
 import io.membership.ConfigException;
+import io.membership.internal.runtime.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,11 +36,8 @@ final class Certificates extends X509ExtendedKeyManager {
 
 	private final AnyNameTrustManager trustManager;
 
-	private final ScheduledExecutorService recheckExecutor = Executors.newSingleThreadScheduledExecutor((task) -> {
-		Thread thread = new Thread(task, "membership-voter-certificates");
-		thread.setDaemon(true);
-		return thread;
-	});
+	private final ScheduledExecutorService recheckExecutor = Executors
+		.newSingleThreadScheduledExecutor((task) -> DaemonThreads.create("membership-voter-certificates", task));
 
 	private final Future<?> recheckTask;
 

@@ -10,8 +10,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +33,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.DigestUtils;
 
 /** Passes the log of Ratis to a {@link ReplicatedMachine}, and keeps its snapshots. */
 final class RatisStateMachine extends BaseStateMachine {
@@ -123,12 +123,7 @@ final class RatisStateMachine extends BaseStateMachine {
 
 	/** Ratis would map the file into memory, and Windows cannot replace a mapped file. */
 	private static MD5Hash computeMd5(Path file) throws IOException {
-		try {
-			return MD5Hash.newInstance(MessageDigest.getInstance("MD5").digest(Files.readAllBytes(file)));
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IOException(ex);
-		}
+		return MD5Hash.newInstance(DigestUtils.md5Digest(Files.readAllBytes(file)));
 	}
 
 	@Override

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.leadership.internal.consensus.ConsensusVoter;
@@ -56,16 +57,13 @@ final class RatisVoter implements ConsensusVoter {
 				.sorted()
 				.toList();
 			return new Status(info.isAlive() && failure() == null, info.isLeader() && info.isLeaderReady(),
-					toStringOrNull(info.getLeaderId()), info.getCurrentTerm(), info.getLastAppliedIndex(), voters);
+					Objects.toString(info.getLeaderId(), null), info.getCurrentTerm(), info.getLastAppliedIndex(),
+					voters);
 		}
 		catch (IOException ex) {
 			logger.debug("Could not read the status of the voter; treating it as stopped", ex);
 			return Status.STOPPED;
 		}
-	}
-
-	private static @Nullable String toStringOrNull(@Nullable Object value) {
-		return (value != null) ? value.toString() : null;
 	}
 
 	@Override

@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.membership.internal.runtime.DaemonThreads;
 import io.membership.jobs.internal.guard.Lease;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -65,11 +66,8 @@ final class Candidate {
 
 	/** Returns an executor whose only thread ends when it is idle. */
 	private static Executor createSerialExecutor(String name) {
-		return new ThreadPoolExecutor(0, 1, 100, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), (task) -> {
-			Thread thread = new Thread(task, name);
-			thread.setDaemon(true);
-			return thread;
-		});
+		return new ThreadPoolExecutor(0, 1, 100, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(),
+				(task) -> DaemonThreads.create(name, task));
 	}
 
 	void setDrainTimeout(Duration timeout) {

@@ -1,30 +1,12 @@
 package io.membership.leadership.internal.session;
 
-/** A lock that this member has acquired. Thread-safe. */
-public final class HeldLock implements AutoCloseable {
-
-	private final SessionKeeper keeper;
-
-	private final MemberSession session;
-
-	private final String name;
-
-	private final long token;
-
-	HeldLock(SessionKeeper keeper, MemberSession session, String name, long token) {
-		this.keeper = keeper;
-		this.session = session;
-		this.name = name;
-		this.token = token;
-	}
-
-	/**
-	 * Returns the fencing token. Tokens increase with each grant, so a store that
-	 * remembers the highest can reject a stale holder.
-	 */
-	public long token() {
-		return this.token;
-	}
+/**
+ * A lock that this member has acquired. Thread-safe.
+ *
+ * @param token the fencing token. Tokens increase with each grant, so a store that
+ * remembers the highest can reject a stale holder
+ */
+public record HeldLock(SessionKeeper keeper, MemberSession session, String name, long token) implements AutoCloseable {
 
 	/**
 	 * Returns whether no other member can hold the lock now.
@@ -44,7 +26,7 @@ public final class HeldLock implements AutoCloseable {
 
 	/**
 	 * A lock to be released.
-	 * 
+	 *
 	 * @param session id of the session that has or may have it
 	 * @param lock its name
 	 * @param token its token; 0 if the answer to the request for the lock was lost

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 
+import io.membership.internal.runtime.DaemonThreads;
 import io.membership.leadership.Consistency;
 import io.membership.leadership.internal.session.HeldLock.Release;
 import io.membership.leadership.internal.table.Answer;
@@ -243,8 +244,7 @@ public final class SessionKeeper implements AutoCloseable {
 	}
 
 	private void sendCloseWithTimeout(MemberSession current) {
-		Thread closing = new Thread(() -> sendClose(current), "membership-session-end");
-		closing.setDaemon(true);
+		Thread closing = DaemonThreads.create("membership-session-end", () -> sendClose(current));
 		closing.start();
 		try {
 			closing.join(CLOSE_TIMEOUT_MILLIS);

@@ -3,6 +3,7 @@ package io.membership.leadership.internal.session;
 import java.time.Duration;
 import java.util.function.Supplier;
 
+import io.membership.internal.runtime.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,8 +36,7 @@ public final class Worker {
 	/** Starts the thread, unless it runs. */
 	public synchronized void start() {
 		if (this.thread == null) {
-			Thread started = new Thread(this::runLoop, this.name);
-			started.setDaemon(true);
+			Thread started = DaemonThreads.create(this.name, this::runLoop);
 			this.thread = started;
 			started.start();
 		}

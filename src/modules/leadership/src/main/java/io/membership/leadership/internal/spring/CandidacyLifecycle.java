@@ -2,6 +2,7 @@ package io.membership.leadership.internal.spring;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.internal.runtime.DaemonThreads;
 import io.membership.leadership.internal.session.Candidacies;
 import io.membership.spring.internal.lifecycle.MembershipLifecycle;
 
@@ -34,11 +35,8 @@ public final class CandidacyLifecycle extends MembershipLifecycle {
 	protected CompletableFuture<?> stopAsync() {
 		this.running = false;
 		// asynchronously, so that Spring's shutdown timeout applies
-		return CompletableFuture.runAsync(this.candidacies::stop, (task) -> {
-			Thread thread = new Thread(task, "membership-leader-stop");
-			thread.setDaemon(true);
-			thread.start();
-		});
+		return CompletableFuture.runAsync(this.candidacies::stop,
+				(task) -> DaemonThreads.create("membership-leader-stop", task).start());
 	}
 
 	@Override

@@ -155,7 +155,7 @@ public final class CommandCodec {
 		return sessions;
 	}
 
-	private static byte[] toBytes(Writer writer) {
+	static byte[] toBytes(Writer writer) {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 		try {
 			writer.write(new DataOutputStream(bytes));
@@ -167,7 +167,7 @@ public final class CommandCodec {
 	}
 
 	@FunctionalInterface
-	private interface Writer {
+	interface Writer {
 
 		void write(DataOutputStream out) throws IOException;
 

@@ -1,6 +1,5 @@
 package io.membership.leadership.internal.table;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -143,13 +142,11 @@ public final class LockTable {
 	private void advanceClock(long time) {
 		this.firstCommandAtMillis = (this.firstCommandAtMillis != 0) ? this.firstCommandAtMillis : time;
 		this.clockMillis = Math.max(this.clockMillis, time);
-		List<Session> over = new ArrayList<>();
-		for (Session session : this.sessions.values()) {
+		for (Session session : sessions()) {
 			if (session.deadlineMillis() <= this.clockMillis) {
-				over.add(session);
+				expireSession(session.id(), session.deadlineMillis());
 			}
 		}
-		over.forEach((session) -> expireSession(session.id(), session.deadlineMillis()));
 		this.locks.values().removeIf((lock) -> lock.isFreeAt(this.clockMillis));
 	}
 

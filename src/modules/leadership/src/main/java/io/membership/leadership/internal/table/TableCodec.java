@@ -67,4 +67,8 @@ public final class TableCodec {
 		return count;
 	}
 
+	public static byte[] encode(LockTable table) {
+		return CommandCodec.toBytes((out) -> write(table, out));
+	}
+
 }

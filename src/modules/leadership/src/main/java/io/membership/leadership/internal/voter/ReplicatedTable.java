@@ -1,6 +1,5 @@
 package io.membership.leadership.internal.voter;
 
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -99,16 +98,9 @@ public final class ReplicatedTable implements ReplicatedMachine {
 	 */
 	@Override
 	public synchronized byte[] read(byte[] question) {
-		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-		try {
-			LockTable asked = (question.length == 0) ? this.table
-					: this.table.copyForLock(new String(question, StandardCharsets.UTF_8));
-			TableCodec.write(asked, new DataOutputStream(bytes));
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-		return bytes.toByteArray();
+		LockTable asked = (question.length == 0) ? this.table
+				: this.table.copyForLock(new String(question, StandardCharsets.UTF_8));
+		return TableCodec.encode(asked);
 	}
 
 	@Override

@@ -41,8 +41,6 @@ record VoterFile(String member, String storageId, List<String> voters, @Nullable
 
 	private static final Pattern LOG_DIRECTORY_PATTERN = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
-	private static final int STORAGE_ID_BYTES = 8;
-
 	/** Derives an ID from a sorted list of names or voter IDs. */
 	static UUID hashOf(List<String> voters) {
 		return UUID.nameUUIDFromBytes(String.join("\n", voters).getBytes(StandardCharsets.UTF_8));
@@ -104,9 +102,8 @@ record VoterFile(String member, String storageId, List<String> voters, @Nullable
 	}
 
 	private static VoterFile create(String member, List<String> voters) {
-		byte[] random = new byte[STORAGE_ID_BYTES];
-		new SecureRandom().nextBytes(random);
-		return new VoterFile(member, HexFormat.of().formatHex(random), voters, null, List.of(), false);
+		String storageId = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+		return new VoterFile(member, storageId, voters, null, List.of(), false);
 	}
 
 	private static VoterFile read(Path file, String member, List<String> voters) throws IOException {
