@@ -74,19 +74,19 @@ restored lamport-buffer-discards-events BURST ledger
 restored no-relay-after-a-crash CRASH_WHILE_SENDING ledger
 restored firewall-proves-an-exit REJECTING_FIREWALL ledger differential
 
-mutant 'no void probes after a stall' gossip/internal/probe/ProbeRound 's/&& this\.target\.voidProbes < MAX_VOID_PROBES/&& false/'
+mutant 'no void probes after a stall' gossip/internal/probe/ProbeRound 's/&& this\.target\.tryDiscardProbe\(MAX_CONSECUTIVE_VOID_PROBES\)/&& false/'
 mutant 'suspicions not extended after a stall' gossip/internal/state/Suspicions 's/guarded && suspicion\.extendForStalls\(/false && suspicion.extendForStalls(/'
 mutant 'no fresh probe after a stall' gossip/internal/state/Suspicions 's/guarded && suspicion\.takeFreshProbeNeeded\(\)/false/'
-mutant 'the verdict of another member is believed' gossip/internal/state/StateMachine 's/node == null \|\| node\.hasExitIn\(dead\)/true/'
-mutant 'no indirect probes' gossip/internal/probe/ProbeRound 's/this\.expectedNacks \+= this\.indirectPinger\.askOthers\([^;]*;//'
-mutant 'no gossip to the dead' gossip/internal/send/Gossiper 's/case FAILED -> this\.context[^;]*;/case FAILED -> false;/'
-mutant 'the gone are never told' gossip/internal/send/StateRepair 's/(void notifyGoneNode\(NodeRecord node\) \{)/$1 if (node != null) return;/'
+mutant 'the verdict of another member is believed' gossip/internal/state/StateMachine 's/node == null \|\| node\.isExitConfirmedBy\(dead\)/true/'
+mutant 'no indirect probes' gossip/internal/probe/ProbeRound 's/this\.expectedNacks \+= this\.indirectPinger\.requestIndirectPings\([^;]*;//'
+mutant 'no gossip to the dead' gossip/internal/send/Gossiper 's/case FAILED ->\s+this\.context[^;]*;/case FAILED -> false;/'
+mutant 'the gone are never told' gossip/internal/send/StateRepair 's/(void notifyNodeConsideredDead\(NodeRecord node\) \{)/$1 if (node != null) return;/'
 mutant 'the accuser is never told' gossip/internal/send/StateRepair 's/accuser != null && accuser/false \&\& accuser/'
 mutant 'a repeated accuser counts' gossip/internal/table/Suspicion 's/!this\.accusers\.add\(from\) \|\|/(!this.accusers.add(from) \&\& false) ||/'
-mutant 'a contradiction of the same incarnation is not told' gossip/internal/send/StateRepair 's/(void notifyOwner\(NodeRecord node\) \{)/$1 if (node != null) return;/'
+mutant 'a contradiction of the same incarnation is not told' gossip/internal/send/StateRepair 's/(void sendNodeItsKnownState\(NodeRecord node\) \{)/$1 if (node != null) return;/'
 mutant 'no refutation' gossip/internal/state/LocalMember 's/(void refute\(NodeRecord self, long accused\) \{)/$1 if (self != null) return;/'
-mutant 'no look for lost members' gossip/internal/table/LostMembers 's/(void lookFor\(String name, InetSocketAddress address\) \{)/$1 if (name != null) return;/'
+mutant 'no look for lost members' gossip/internal/table/LostMembers 's/(void remember\(String name, InetSocketAddress address\) \{)/$1 if (name != null) return;/'
 mutant 'a rotation ignores failed members' cluster/internal/keys/KeyRotator 's/if \(!lost\.isEmpty\(\)\)/if (false)/'
-mutant 'forged services are not corrected' catalog/internal/replica/CatalogReplica 's/if \(!this\.own\.isContradictedBy\(update\)\)/if (true)/'
-mutant 'missed user events are not repeated' cluster/internal/events/UserEvents 's/!isOversized\(one\) && remember\(one\)/false/'
+mutant 'forged services are not corrected' catalog/internal/replica/CatalogReplica 's/if \(!this\.localRecord\.isContradictedBy\(update\)\)/if (true)/'
+mutant 'missed user events are not repeated' cluster/internal/events/UserEvents 's/!dropIfOversized\(one\) && recordIfNew\(one\)/false/'
 exit $status
