@@ -9,6 +9,10 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 @EnableScheduling
 public class LeaderApplication {
 
+	/**
+	 * Starts the application.
+	 * @param args the properties to set, as {@code --name=value}
+	 */
 	public static void main(String[] args) {
 		SpringApplication.run(LeaderApplication.class, args);
 	}

@@ -17,6 +17,10 @@ import org.springframework.web.client.RestClient;
 @EnableCaching
 public class ShopApplication {
 
+	/**
+	 * Starts the application.
+	 * @param args the properties to set, as {@code --name=value}
+	 */
 	public static void main(String[] args) {
 		SpringApplication.run(ShopApplication.class, args);
 	}

@@ -10,6 +10,10 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 @SpringBootApplication(proxyBeanMethods = false)
 public class StockApplication {
 
+	/**
+	 * Starts the application.
+	 * @param args the properties to set, as {@code --name=value}
+	 */
 	public static void main(String[] args) {
 		SpringApplication.run(StockApplication.class, args);
 	}
