@@ -22,8 +22,8 @@ class UntrustedTextTests {
 	/** Types whose texts other members have chosen. */
 	private static final Pattern CARRIERS = Pattern
 		.compile("io\\.membership\\.(?:internal\\.wire\\.(?:Serf)?Message\\..*"
-				+ "|gossip\\.(?:Member|NodeRecord)|cluster\\.(?:ClusterMember|MemberEntry|ReceivedQuery|IncomingQuery"
-				+ "|QueryAnswer|SerfEvent\\..*)|catalog\\.(?:CatalogService|CatalogInstance|OwnerUpdate))");
+				+ "|(?:.*\\.)?(?:Member|NodeRecord|ClusterMember|MemberEntry|ReceivedQuery|IncomingQuery"
+				+ "|QueryAnswer|SerfEvent\\..*))");
 
 	@Test
 	void textFromOtherMembersIsEscapedBeforeItIsLoggedOrThrown() {

@@ -52,7 +52,8 @@ class FailureLogTests {
 		}
 		assertThat(lines(Level.WARN, "Refuting a report from ")).hasSizeGreaterThanOrEqualTo(10)
 			.anyMatch((line) -> line.contains("from " + cluster.member(1).name() + " that"));
-		assertThat(lines(Level.DEBUG, "(10.0.0.5:7946) got no direct ack")).hasSizeGreaterThanOrEqualTo(10);
+		assertThat(lines(Level.DEBUG, "(10.0.0.5:7946) got no direct ack: outcome FAILED"))
+			.hasSizeGreaterThanOrEqualTo(10);
 		assertThat(lines(Level.WARN, "UDP")).isEmpty();
 	}
 

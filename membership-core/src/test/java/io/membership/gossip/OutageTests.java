@@ -5,6 +5,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 import io.membership.MemberChange;
+import io.membership.simulation.LinkConditions;
+import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,6 +91,17 @@ class OutageTests {
 		Outages outages = new Outages(size, 1);
 		outages.vanish(size / 4);
 		assertThat(outages.partition(size * 3 / 8, Duration.ofSeconds(70)).seconds()).isLessThan(10);
+	}
+
+	@Test
+	void aMemberWhoseLeaveIsLostIsNotReportedAsCrashed() {
+		SimulatedCluster world = new Outages(2, 1).world;
+		world.simulation().network().outbound(world.member(2).address(), LinkConditions.GOOD.withPacketsBlocked());
+		world.member(2).memberlist().leave(Duration.ofSeconds(1));
+		world.advance(Duration.ofSeconds(1));
+		world.member(2).crash();
+		world.advance(Duration.ofSeconds(1));
+		assertThat(world.member(1).memberEvents(world.member(2).name())).doesNotContain(MemberChange.FAILED);
 	}
 
 	@Test

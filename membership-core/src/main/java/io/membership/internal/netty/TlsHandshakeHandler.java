@@ -2,6 +2,8 @@ package io.membership.internal.netty;
 
 import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
 import java.util.concurrent.Executor;
 
 import io.membership.Addresses;
@@ -128,8 +130,11 @@ final class TlsHandshakeHandler extends ChannelInboundHandlerAdapter implements 
 			return;
 		}
 		logger.debug("TLS handshake with {} failed", Addresses.format(this.peer), cause);
+		// a peer that cancels early sends a plaintext alert, which cannot be decrypted
+		boolean canceled = cause.getCause() instanceof GeneralSecurityException
+				&& !(cause.getCause() instanceof CertificateException);
 		// a connection without any byte is not an error: port checks do that
-		if (this.inbound && !(cause instanceof ClosedChannelException)) {
+		if (this.inbound && !canceled && !(cause instanceof ClosedChannelException)) {
 			this.boundary.reportDrop(toHandshakeException(cause).reason(), this.peer);
 			if (cause instanceof NotSslRecordException) {
 				// the engine has no alert for this, and the peer would not know what is

@@ -2,9 +2,14 @@ package io.membership.internal.netty;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 
 import io.membership.Addresses;
 import io.membership.PacketProtocol;
@@ -76,6 +81,28 @@ class StreamTlsTests extends AllSockets {
 		expectRefusal(plain, secure, TransportDrop.UNEXPECTED_ENCRYPTION,
 				"the peer speaks TLS, but this member does not");
 		await("the drop").until(() -> secure.drops.contains(TransportDrop.NOT_ENCRYPTED));
+	}
+
+	@Test
+	void aPeerThatCancelsItsHandshakeIsNotReportedAsUntrusted() throws Exception {
+		TestNode member = node(TestTls.engines(TestCertificates.MEMBER));
+		SSLEngine client = SSLContext.getDefault().createSSLEngine();
+		client.setUseClientMode(true);
+		ByteBuffer records = ByteBuffer.allocate(2 * client.getSession().getPacketBufferSize());
+		client.wrap(ByteBuffer.allocate(0), records);
+		client.closeOutbound();
+		client.wrap(ByteBuffer.allocate(0), records);
+		try (Socket socket = new Socket(member.address().getAddress(), member.address().getPort())) {
+			socket.getOutputStream().write(records.array(), 0, records.position());
+			socket.shutdownOutput();
+			socket.getInputStream().readAllBytes();
+		}
+		catch (SocketException ex) {
+			// the member may also end the connection with a reset
+		}
+		TestNode peer = node(TestTls.engines(TestCertificates.MEMBER));
+		assertThat(peer.exchange(member.address(), TestFrames.frame(1), TestNode.TIMEOUT).reply()).hasSize(5);
+		assertThat(member.drops).isEmpty();
 	}
 
 	@Test

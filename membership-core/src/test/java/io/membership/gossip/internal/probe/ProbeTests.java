@@ -180,6 +180,26 @@ class ProbeTests {
 	}
 
 	@Test
+	void aMemberThatPausesDuringEveryProbeStillDetectsAFailure() {
+		targetIsSilent();
+		targetJoins();
+		this.a.faults().throttle(Duration.ofMillis(300), INTERVAL);
+		this.cluster.await(() -> this.a.statusOf("target") == MemberStatus.FAILED, Duration.ofMinutes(1));
+	}
+
+	@Test
+	void aRefusedConnectionEndsAProbeAfterOneIntervalDespitePoorLocalHealth() {
+		targetJoins();
+		for (int incarnation = 1; incarnation <= 7; incarnation++) {
+			this.target.tell(this.a, this.target.suspect("a", incarnation));
+		}
+		targetIsSilent();
+		this.cluster.simulation().network().middleboxes().reject(this.a.address(), this.target.address);
+		this.cluster.advance(INTERVAL.multipliedBy(2));
+		assertThat(this.a.statusOf("target")).isEqualTo(MemberStatus.SUSPECT);
+	}
+
+	@Test
 	void blockedUdpIsLoggedEveryTenMinutesRegardlessOfTheNumberOfPeers() {
 		List<SimulatedMember> members = this.cluster.form(4);
 		this.cluster.simulation().network().conditions(LinkConditions.GOOD.withPacketsBlocked());
