@@ -151,7 +151,7 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 
 	private static void requireNettyHandlerLibrary(String setting, String needs) {
 		try {
-			logger.trace("Found {}", SslHandler.class);
+			logger.trace("Found {} on the class path", SslHandler.class);
 		}
 		catch (NoClassDefFoundError ex) {
 			throw new ConfigException(setting, needs + " Netty's handlers, which are not on the class path.",

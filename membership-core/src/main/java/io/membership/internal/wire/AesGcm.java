@@ -89,7 +89,7 @@ final class AesGcm {
 			key.encrypted();
 		}
 		catch (GeneralSecurityException ex) {
-			throw new IllegalStateException("AES-GCM failed", ex);
+			throw new IllegalStateException("The JVM's AES-GCM cipher failed to encrypt a message", ex);
 		}
 	}
 
@@ -136,7 +136,7 @@ final class AesGcm {
 			return -1;
 		}
 		catch (GeneralSecurityException ex) {
-			throw new IllegalStateException("AES-GCM failed", ex);
+			throw new IllegalStateException("The JVM's AES-GCM cipher could not be used for decryption", ex);
 		}
 	}
 

@@ -18,7 +18,7 @@ public final class Sha256 {
 			return MessageDigest.getInstance("SHA-256").digest(bytes);
 		}
 		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("Every Java platform has SHA-256", ex);
+			throw new IllegalStateException("SHA-256 is not available in this JVM", ex);
 		}
 	}
 

@@ -133,7 +133,7 @@ final class SslBundleEngines implements TlsEngines {
 			}
 		}
 		catch (KeyStoreException ex) {
-			throw new IllegalStateException("Cannot read the key store", ex);
+			throw new IllegalStateException("Cannot read the key store of membership.ssl.bundle", ex);
 		}
 		return chains;
 	}

@@ -50,7 +50,7 @@ final class TransportPreparation implements BeanFactoryPostProcessor, Disposable
 		}
 		catch (RuntimeException | LinkageError ex) {
 			// the member reports the failure if it has the same one
-			logger.debug("The transport could not be prepared", ex);
+			logger.debug("Could not preload the transport classes in the background", ex);
 		}
 	}
 

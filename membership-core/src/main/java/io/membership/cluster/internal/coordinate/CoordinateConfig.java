@@ -21,8 +21,8 @@ public record CoordinateConfig(int dimensions, double errorMax, double errorWeig
 	public CoordinateConfig {
 		if (dimensions < 1 || adjustmentWindow < 0 || latencyFilterSize < 1) {
 			throw new IllegalArgumentException(
-					"A coordinate needs 1 dimension and 1 measurement or more, not " + dimensions
-							+ " dimensions, a window of " + adjustmentWindow + " and a filter of " + latencyFilterSize);
+					"Coordinates need at least 1 dimension and 1 latency sample, but got " + dimensions
+							+ " dimensions, an adjustment window of " + adjustmentWindow + " and a latency filter of " + latencyFilterSize);
 		}
 	}
 

@@ -55,7 +55,7 @@ final class StreamClient implements StreamEnd, SimulatedStream.ConnectAttempt {
 		this.transport.onStreamOpened(this);
 		SimulatedNode node = this.transport.node();
 		if (this.stream.serverAddress.isUnresolved()) {
-			node.execute(() -> failExchange(new UnknownHostException("not resolved: " + this.stream.serverAddress)));
+			node.execute(() -> failExchange(new UnknownHostException("unknown host " + this.stream.serverAddress)));
 			return;
 		}
 		if (this.stream.conditionsToServer().unreachable()) {

@@ -59,7 +59,7 @@ public final class TestMember {
 	/** Starts the member again after it was stopped or has crashed, and joins it. */
 	public void restart() {
 		if (isRunning()) {
-			throw new IllegalStateException(name() + " is running");
+			throw new IllegalStateException(name() + " is already running");
 		}
 		start();
 	}

@@ -313,7 +313,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 
 	@Override
 	public void exceptionCaught(ChannelHandlerContext handler, Throwable cause) {
-		logger.debug("Connection from {} failed", Addresses.format(this.channel.remoteAddress()), cause);
+		logger.debug("RPC connection from {} failed", Addresses.format(this.channel.remoteAddress()), cause);
 		this.channel.close();
 	}
 

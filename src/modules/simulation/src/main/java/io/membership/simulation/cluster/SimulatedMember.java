@@ -141,7 +141,7 @@ public final class SimulatedMember {
 	 */
 	public SimulatedMember start() {
 		if (isRunning()) {
-			throw new IllegalStateException(name() + " is running");
+			throw new IllegalStateException(name() + " is already running");
 		}
 		if (this.started) {
 			this.process = this.processFactory.apply(this);

@@ -141,7 +141,7 @@ final class Handler {
 			this.executor.execute(() -> runAndScheduleNext(turn));
 		}
 		catch (RejectedExecutionException ex) {
-			logger.trace("Event handlers are closed");
+			logger.trace("Skipping a queued event, because the event handlers have been shut down");
 		}
 	}
 

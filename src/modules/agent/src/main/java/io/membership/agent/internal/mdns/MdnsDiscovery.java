@@ -199,7 +199,7 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 			this.executor.execute(task);
 		}
 		catch (RejectedExecutionException ex) {
-			logger.trace("Discovery is closed");
+			logger.trace("Not updating the announcement, because multicast DNS discovery has been shut down");
 		}
 	}
 

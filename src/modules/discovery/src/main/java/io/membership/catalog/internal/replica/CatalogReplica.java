@@ -178,7 +178,7 @@ public final class CatalogReplica implements ReplicatedState {
 
 	private void mergeUpdate(OwnerUpdate update, boolean single) {
 		if (update.epoch() > (this.runtime.wallClock().toEpochMilli() + MAX_CLOCK_AHEAD_MILLIS) << EPOCH_RANDOM_BITS) {
-			onUpdateRejected(new WireException(WireDrop.MALFORMED, "epoch too far in the future"));
+			onUpdateRejected(new WireException(WireDrop.MALFORMED, "its timestamp is more than 100 years ahead"));
 			return;
 		}
 		if (update.owner().equals(this.localMemberName)) {

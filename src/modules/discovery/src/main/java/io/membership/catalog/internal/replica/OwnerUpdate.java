@@ -155,7 +155,7 @@ public record OwnerUpdate(String owner, long epoch, long sequence, long[] manife
 			long last = 0;
 			for (int i = 0; i < manifest.length; i++) {
 				if (this.manifestDeltas[i] <= 0 || this.manifestDeltas[i] > this.sequence - last) {
-					throw new WireException(WireDrop.MALFORMED, "manifest is not ascending");
+					throw new WireException(WireDrop.MALFORMED, "service sequence numbers are out of order or range");
 				}
 				last += this.manifestDeltas[i];
 				manifest[i] = last;
@@ -165,7 +165,7 @@ public record OwnerUpdate(String owner, long epoch, long sequence, long[] manife
 			for (int i = 0; i < this.entryNumbers.length; i++) {
 				byte[] encoded = this.entries.get(i);
 				if (Arrays.binarySearch(manifest, this.entryNumbers[i]) < 0) {
-					throw new WireException(WireDrop.MALFORMED, "an entry is missing in the manifest");
+					throw new WireException(WireDrop.MALFORMED, "a service has an unlisted sequence number");
 				}
 				bytes += encoded.length;
 				if (encoded.length > limits.entryBytes() || bytes > limits.memberBytes()) {

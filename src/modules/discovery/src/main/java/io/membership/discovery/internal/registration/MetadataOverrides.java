@@ -153,7 +153,7 @@ public final class MetadataOverrides {
 		@Override
 		public void remove() {
 			if (this.lastReturnedKey == null) {
-				throw new IllegalStateException("There is no current entry");
+				throw new IllegalStateException("Call next() before removing a metadata entry");
 			}
 			set(this.lastReturnedKey, null);
 			this.lastReturnedKey = null;

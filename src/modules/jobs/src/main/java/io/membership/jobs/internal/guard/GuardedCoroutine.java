@@ -117,7 +117,7 @@ final class GuardedCoroutine extends AbstractCoroutineContextElement implements 
 
 		@Override
 		public void resumeWith(Object result) {
-			throw new IllegalStateException("Only the context of this continuation is used");
+			throw new IllegalStateException("This continuation only carries a context and cannot be resumed");
 		}
 
 	}

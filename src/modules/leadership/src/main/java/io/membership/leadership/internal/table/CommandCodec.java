@@ -49,7 +49,7 @@ public final class CommandCodec {
 		DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
 		Command command = readCommand(in);
 		if (in.read() != -1) {
-			throw new IOException("There are bytes after the command");
+			throw new IOException("A command for the voters has unexpected trailing bytes");
 		}
 		return command;
 	}
@@ -65,7 +65,7 @@ public final class CommandCodec {
 		DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
 		int status = in.readUnsignedByte();
 		if (status >= Answer.Status.values().length) {
-			throw new IOException("Unknown status " + status);
+			throw new IOException("Unknown status code in a response from the voters: " + status);
 		}
 		return new Answer(Answer.Status.values()[status], in.readLong());
 	}
