@@ -95,6 +95,15 @@ class VoterRecoveryTests {
 		this.members.network().heal(host);
 	}
 
+	/** The leading voter's connections to the old host stay open, and never respond. */
+	@Test
+	void aVoterWhoseHostIsLostReturnsWithItsDirectoryAtAnotherAddress() {
+		String voter = this.followers.get(0);
+		this.members.changeAddress(voter);
+		this.members.process(voter).kill();
+		this.members.start(List.of(voter));
+	}
+
 	@Test
 	void aLostHostIsReplacedUnderTheSameNameAfterTheOtherVotersHaveRestarted() throws IOException {
 		loseHost(this.leading);

@@ -36,6 +36,13 @@ public interface ConsensusVoter extends AutoCloseable {
 	void reconnect();
 
 	/**
+	 * On the leader, replaces the connections to voters that have not responded for
+	 * several seconds, on which the engine would wait indefinitely. Can take a few
+	 * seconds.
+	 */
+	void reconnectToSilentFollowers();
+
+	/**
 	 * Waits until this voter has applied everything that the leader has committed, for at
 	 * most a few seconds.
 	 * @return {@code false} if it has not, or if no leader with a majority responds

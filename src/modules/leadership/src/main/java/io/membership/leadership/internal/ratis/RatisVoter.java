@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
+import io.membership.internal.runtime.RateLimit;
 import io.membership.leadership.internal.consensus.ConsensusVoter;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -29,6 +31,8 @@ final class RatisVoter implements ConsensusVoter {
 
 	private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
+	private static final Duration MAX_SILENCE = Duration.ofSeconds(10);
+
 	private static final Logger logger = LoggerFactory.getLogger(RatisVoter.class);
 
 	private final RaftServer server;
@@ -36,6 +40,8 @@ final class RatisVoter implements ConsensusVoter {
 	private final RaftGroupId groupId;
 
 	private final ClientId clientId = ClientId.randomId();
+
+	private final RateLimit reconnectLimit = new RateLimit(MAX_SILENCE);
 
 	private final RatisStateMachine machine;
 
@@ -98,6 +104,26 @@ final class RatisVoter implements ConsensusVoter {
 			.map(RaftPeerId::valueOf)
 			.filter((voter) -> !voter.equals(this.server.getId()))
 			.forEach((voter) -> this.server.getServerRpc().handleException(voter, cause, true));
+	}
+
+	@Override
+	public void reconnectToSilentFollowers() {
+		try {
+			RoleInfoProto role = this.server.getDivision(this.group).getInfo().getRoleInfoProto();
+			List<RaftPeerId> silent = role.getLeaderInfo()
+				.getFollowerInfoList()
+				.stream()
+				.filter((follower) -> follower.getLastRpcElapsedTimeMs() > MAX_SILENCE.toMillis())
+				.map((follower) -> RaftPeerId.valueOf(follower.getId().getId()))
+				.toList();
+			if (!silent.isEmpty() && this.reconnectLimit.tryAcquire(System.nanoTime())) {
+				IOException cause = new IOException("The voter does not respond");
+				silent.forEach((voter) -> this.server.getServerRpc().handleException(voter, cause, true));
+			}
+		}
+		catch (IOException ex) {
+			logger.debug("Not reconnecting, because the voter has stopped", ex);
+		}
 	}
 
 	/** A linearizable read on a follower waits for exactly that (Raft's ReadIndex). */

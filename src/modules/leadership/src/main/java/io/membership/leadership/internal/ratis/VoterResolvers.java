@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 
 import io.membership.leadership.internal.consensus.AddressBook;
 import org.apache.ratis.thirdparty.io.grpc.EquivalentAddressGroup;
@@ -26,6 +27,8 @@ final class VoterResolvers extends NameResolverProvider {
 	private static final String SCHEME = "voter";
 
 	private static final int PRIORITY = 5;
+
+	private static final long POLL_MILLIS = 250;
 
 	/** The address books of all engines in this process. IDs are unique. */
 	private static final List<AddressBook> addressBooks = new CopyOnWriteArrayList<>();
@@ -70,17 +73,26 @@ final class VoterResolvers extends NameResolverProvider {
 
 	@Override
 	public @Nullable NameResolver newNameResolver(URI target, NameResolver.Args args) {
-		return SCHEME.equals(target.getScheme()) ? new Resolver(target.getPath().substring(1)) : null;
+		return SCHEME.equals(target.getScheme()) ? new Resolver(target.getPath().substring(1), args) : null;
 	}
 
-	/** Resolves one voter, again whenever a connection to it has failed. */
+	/**
+	 * Resolves one voter. gRPC asks again only after a connection has failed, so this
+	 * also polls: otherwise a new leader's idle channel would dial the voter's previous
+	 * address, and wait for longer than a lease.
+	 */
 	private static final class Resolver extends NameResolver {
 
 		private final String voter;
 
 		private @Nullable Listener2 listener;
 
-		private Resolver(String voter) {
+		private final Args args;
+
+		private @Nullable InetSocketAddress publishedAddress;
+
+		private Resolver(String voter, Args args) {
+			this.args = args;
 			this.voter = voter;
 		}
 
@@ -94,6 +106,21 @@ final class VoterResolvers extends NameResolverProvider {
 		public void start(Listener2 value) {
 			this.listener = value;
 			refresh();
+			pollAddress();
+		}
+
+		private void pollAddress() {
+			if (this.listener == null) {
+				return;
+			}
+			// a voter that gossip has lost sight of keeps its open connections
+			InetSocketAddress address = findAddress(this.voter);
+			if (address != null && !address.equals(this.publishedAddress)) {
+				refresh();
+			}
+			this.args.getSynchronizationContext()
+				.schedule(this::pollAddress, POLL_MILLIS, TimeUnit.MILLISECONDS,
+						this.args.getScheduledExecutorService());
 		}
 
 		@Override
@@ -102,6 +129,7 @@ final class VoterResolvers extends NameResolverProvider {
 				return;
 			}
 			InetSocketAddress address = findAddress(this.voter);
+			this.publishedAddress = address;
 			if (address == null) {
 				this.listener
 					.onError(Status.UNAVAILABLE.withDescription("No address is known for the voter " + this.voter));

@@ -215,6 +215,7 @@ public final class VoterRunner implements AutoCloseable {
 		reportCheckResult(status, caughtUp);
 		if (status.leading()) {
 			readmitEmptyVoter(current, status.voters());
+			current.reconnectToSilentFollowers();
 		}
 		else if (!caughtUp && this.groupChecker.isRunning()) {
 			current.reconnect();
