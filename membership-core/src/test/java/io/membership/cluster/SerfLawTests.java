@@ -120,7 +120,7 @@ class SerfLawTests {
 	private static long time(Draw draw) {
 		return switch (draw.between(0, 3)) {
 			case 0 -> draw.u64();
-			case 1 -> LamportClock.TIME_LIMIT_AT_EPOCH + draw.between(-2, 2);
+			case 1 -> LamportClock.BASE_PLAUSIBILITY_LIMIT + draw.between(-2, 2);
 			case 2 -> draw.between(0L, 2 * LamportClock.MAX_JUMP);
 			default -> draw.between(0, 100);
 		};

@@ -9,11 +9,11 @@ public interface DispatchedQuery extends ReceivedQuery {
 	boolean skipIfExpired();
 
 	/** Counts and logs that the query does not run. */
-	void skip(String reason);
+	void recordSkipped(String reason);
 
 	/** Skips the query and notifies its sender. */
 	default void reject(String reason) {
-		skip(reason);
+		recordSkipped(reason);
 		refuse(reason);
 	}
 

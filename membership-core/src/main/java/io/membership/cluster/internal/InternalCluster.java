@@ -36,7 +36,7 @@ public interface InternalCluster extends Cluster, InternalMembership {
 	 * Sets the location of this member's console, for its {@code ViewReport}.
 	 * @param location the location, or an empty string for none
 	 */
-	void setConsole(String location);
+	void setConsoleLocation(String location);
 
 	/**
 	 * Adds a listener for some kinds of events, which are buffered until

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Failures {
 
-	private static final Pattern SYSTEM_CALL_TEXT = Pattern
+	private static final Pattern SYSCALL_NOISE_PATTERN = Pattern
 		.compile("^\\w+\\(\\.\\.\\)[^:]*: |: (getsockopt|no further information)");
 
 	private Failures() {
@@ -111,7 +111,7 @@ final class Failures {
 		// call
 		Throwable original = (cause instanceof SocketException && cause.getCause() != null) ? cause.getCause() : cause;
 		String message = original.getMessage();
-		return (message != null) ? SYSTEM_CALL_TEXT.matcher(message).replaceFirst("").toLowerCase(Locale.ROOT)
+		return (message != null) ? SYSCALL_NOISE_PATTERN.matcher(message).replaceFirst("").toLowerCase(Locale.ROOT)
 				: original.getClass().getSimpleName();
 	}
 

@@ -51,7 +51,7 @@ final class FramedConnection extends ChannelInboundHandlerAdapter {
 
 	private boolean carriesPackets;
 
-	private boolean idle;
+	private boolean idleSinceLastCheck;
 
 	private boolean closed;
 
@@ -108,7 +108,7 @@ final class FramedConnection extends ChannelInboundHandlerAdapter {
 			this.timeoutTimer.cancel();
 			closeWhenIdle();
 		}
-		this.idle = false;
+		this.idleSinceLastCheck = false;
 		if (frame.wantsAck() && this.channel.isWritable()) {
 			this.channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[] { 1 }));
 		}
@@ -153,11 +153,11 @@ final class FramedConnection extends ChannelInboundHandlerAdapter {
 	}
 
 	private void closeWhenIdle() {
-		if (this.idle) {
+		if (this.idleSinceLastCheck) {
 			this.channel.close();
 			return;
 		}
-		this.idle = true;
+		this.idleSinceLastCheck = true;
 		this.timeoutTimer = this.streamContext.timers().schedule(IDLE_TIMEOUT_NANOS, this::closeWhenIdle);
 	}
 

@@ -53,7 +53,7 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 	private TimerQueue.@Nullable Timer lingerTimer;
 
 	/** Charged to the budget until the stream has ended. */
-	private int replyBytes;
+	private int reservedReplyBytes;
 
 	InboundStream(Channel channel, StreamContext streamContext, TransportHandler handler, StreamAcceptor acceptor) {
 		this.acceptor = acceptor;
@@ -131,7 +131,7 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 				dropStream(TransportDrop.BYTE_BUDGET);
 				return;
 			}
-			this.replyBytes = frame.length;
+			this.reservedReplyBytes = frame.length;
 			this.state = State.WRITING;
 			this.writer = new FrameWriter(open, frame, this::onReplyWritten);
 			this.writer.write();
@@ -274,7 +274,7 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 			this.lingerTimer.cancel();
 		}
 		releaseBuffer();
-		this.streamContext.budget().release(this.replyBytes);
+		this.streamContext.budget().release(this.reservedReplyBytes);
 		this.writer = null;
 		Channel open = this.channel;
 		this.channel = null;

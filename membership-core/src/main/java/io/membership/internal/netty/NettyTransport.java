@@ -156,8 +156,8 @@ final class NettyTransport implements Transport {
 	}
 
 	@Override
-	public void reconnect(InetSocketAddress peer) {
-		this.packetOutput.reconnect(peer);
+	public void reconnectIfStalled(InetSocketAddress peer) {
+		this.packetOutput.reconnectIfStalled(peer);
 	}
 
 	@Override

@@ -41,7 +41,7 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 	private static final long RECONNECT_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
 	/** A peer that closes a connection within this time has rejected this member. */
-	private static final long REJECTION_WINDOW_NANOS = TimeUnit.SECONDS.toNanos(1);
+	private static final long EARLY_DISCONNECT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	/** Minimum time between two requests for an acknowledgment. */
 	private static final long ACK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -268,7 +268,7 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 	 * ready.
 	 */
 	private void onConnectionLost(IOException cause) {
-		if (this.streamContext.runtime().nanoTime() - this.connectedAtNanos > REJECTION_WINDOW_NANOS) {
+		if (this.streamContext.runtime().nanoTime() - this.connectedAtNanos > EARLY_DISCONNECT_NANOS) {
 			close(cause);
 			return;
 		}

@@ -75,7 +75,7 @@ final class PacketConnections implements PacketOutput {
 	}
 
 	@Override
-	public void reconnect(InetSocketAddress peer) {
+	public void reconnectIfStalled(InetSocketAddress peer) {
 		PacketConnection connection = this.connectionsByPeer.get(AddressFamilies.normalize(peer));
 		if (connection != null) {
 			connection.onProbeFailed();

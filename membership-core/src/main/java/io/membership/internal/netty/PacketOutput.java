@@ -24,8 +24,8 @@ interface PacketOutput {
 	 */
 	void onPeerUnreachable(InetSocketAddress peer);
 
-	/** Implements {@link Transport#reconnect}. */
-	default void reconnect(InetSocketAddress peer) {
+	/** Implements {@link Transport#reconnectIfStalled}. */
+	default void reconnectIfStalled(InetSocketAddress peer) {
 	}
 
 	void close();

@@ -105,7 +105,7 @@ final class StreamTls {
 				if (!handshake.isSuccess()) {
 					secure.setFailure(guard.toHandshakeException(handshake.cause()));
 				}
-				else if (monitor.isCertificateExpired()) {
+				else if (monitor.isPeerCertificateExpired()) {
 					secure.setFailure(Failures.tlsHandshakeFailed(to, new SSLException("its certificate has expired")));
 					monitor.close(connection.channel());
 				}

@@ -33,7 +33,7 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 
 	private final TlsEngines engines;
 
-	private final Optional<Instant> localExpiry;
+	private final Optional<Instant> localCertificateExpiry;
 
 	private final long trustStoreGeneration;
 
@@ -46,7 +46,7 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 	/**
 	 * The earliest expiry in the peer's chain, in epoch milliseconds, once it is known.
 	 */
-	private @Nullable Long certificateExpiryMillis;
+	private @Nullable Long peerExpiryMillis;
 
 	private TimerQueue.@Nullable Timer checkTimer;
 
@@ -54,7 +54,7 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 		this.engines = engines;
 		// read first, so that a concurrent reload cannot make an old engine look current
 		this.trustStoreGeneration = engines.generation();
-		this.localExpiry = engines.expiry();
+		this.localCertificateExpiry = engines.expiry();
 		this.engine = engines.create(peer);
 		this.peer = peer;
 		this.streamContext = streamContext;
@@ -65,11 +65,11 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 	}
 
 	/** Returns whether a certificate of the peer has expired. Requires a handshake. */
-	boolean isCertificateExpired() {
-		if (this.certificateExpiryMillis == null) {
-			this.certificateExpiryMillis = earliestExpiryMillis(this.engine.getSession());
+	boolean isPeerCertificateExpired() {
+		if (this.peerExpiryMillis == null) {
+			this.peerExpiryMillis = earliestExpiryMillis(this.engine.getSession());
 		}
-		return this.engines.clock().millis() > this.certificateExpiryMillis;
+		return this.engines.clock().millis() > this.peerExpiryMillis;
 	}
 
 	/** Reads the peer's chain from the session, which a resumed session has too. */
@@ -93,8 +93,8 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 	void scheduleCheck(Channel connection) {
 		long interval = Math.min(MAX_CHECK_INTERVAL.toNanos(), this.streamContext.options().streamTimeout().toNanos());
 		this.checkTimer = this.streamContext.timers().schedule(interval, () -> {
-			if (this.trustStoreGeneration == this.engines.generation() && !isCertificateExpired()
-					&& !isDueForRenewal(interval)) {
+			if (this.trustStoreGeneration == this.engines.generation() && !isPeerCertificateExpired()
+					&& !shouldReconnectWithNewCertificate(interval)) {
 				scheduleCheck(connection);
 			}
 			else {
@@ -107,17 +107,18 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 	 * Spreads the reconnections after a renewal evenly over the remaining lifetime of the
 	 * old certificate. Otherwise, all peers would refuse it at the same moment.
 	 */
-	private boolean isDueForRenewal(long intervalNanos) {
-		if (this.localExpiry.isEmpty() || this.localExpiry.equals(this.engines.expiry())) {
+	private boolean shouldReconnectWithNewCertificate(long intervalNanos) {
+		if (this.localCertificateExpiry.isEmpty() || this.localCertificateExpiry.equals(this.engines.expiry())) {
 			return false;
 		}
-		Duration remaining = Duration.between(this.engines.clock().instant(), this.localExpiry.get()).minus(CLOCK_SKEW);
+		Duration remaining = Duration.between(this.engines.clock().instant(), this.localCertificateExpiry.get())
+			.minus(CLOCK_SKEW);
 		return this.streamContext.runtime().random().nextDouble() * remaining.toMillis() < intervalNanos / 1e6;
 	}
 
 	@Override
 	public void channelRead(ChannelHandlerContext context, Object message) {
-		if (isCertificateExpired()) {
+		if (isPeerCertificateExpired()) {
 			ReferenceCountUtil.release(message);
 			close(context.channel());
 		}
@@ -138,7 +139,7 @@ final class TrustMonitor extends ChannelInboundHandlerAdapter {
 	void close(Channel connection) {
 		this.engine.getSession().invalidate();
 		if (connection.isOpen()) {
-			if (isCertificateExpired()) {
+			if (isPeerCertificateExpired()) {
 				this.streamContext.boundary().reportDrop(TransportDrop.TLS_REFUSED, this.peer);
 			}
 			// a reset would make the peer conclude that this process has exited

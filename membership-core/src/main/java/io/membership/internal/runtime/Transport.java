@@ -56,7 +56,7 @@ public interface Transport {
 	 * packets on a connection replaces it, unless it knows that the connection makes
 	 * progress.
 	 */
-	default void reconnect(InetSocketAddress peer) {
+	default void reconnectIfStalled(InetSocketAddress peer) {
 	}
 
 	/**

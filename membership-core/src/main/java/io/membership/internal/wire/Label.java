@@ -48,7 +48,7 @@ final class Label {
 	 * {@link MsgpackScanner#NEED_MORE}
 	 * @throws WireException if the header is malformed, or not the expected one
 	 */
-	int checkHeader(byte[] buf, int length) throws WireException {
+	int scanHeaderLength(byte[] buf, int length) throws WireException {
 		if (length == 0) {
 			return MsgpackScanner.NEED_MORE;
 		}
@@ -78,11 +78,11 @@ final class Label {
 	}
 
 	/**
-	 * Checks the label header like {@link #checkHeader}, for complete input.
+	 * Checks the label header like {@link #scanHeaderLength}, for complete input.
 	 * @throws WireException also if the header is truncated, or followed by another one
 	 */
-	int checkCompleteHeader(byte[] buf, int length) throws WireException {
-		int header = checkHeader(buf, length);
+	int requireHeaderLength(byte[] buf, int length) throws WireException {
+		int header = scanHeaderLength(buf, length);
 		if (header == MsgpackScanner.NEED_MORE) {
 			throw (length == 0) ? new WireException(WireDrop.EMPTY, "empty")
 					: new WireException(WireDrop.LABEL_INVALID, "label header is truncated");

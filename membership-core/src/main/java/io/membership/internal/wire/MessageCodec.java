@@ -83,8 +83,8 @@ public final class MessageCodec {
 			case PING -> MessageSchemas.writePing(out, (Message.Ping) message);
 			case ACK -> MessageSchemas.writeAck(out, (Message.Ack) message);
 			case ERROR -> MessageSchemas.writeErrorReply(out, (Message.ErrorReply) message);
-			case USER -> writeUser(out, ((Message.User) message).payload());
-			case EXTENSION -> writeUser(out, encodeExtension((Message.Extension) message));
+			case USER -> writeLengthAndPayload(out, ((Message.User) message).payload());
+			case EXTENSION -> writeLengthAndPayload(out, encodeExtension((Message.Extension) message));
 			case PUSH_PULL -> writePushPull(out, (Message.PushPull) message);
 			case INDIRECT_PING, NACK, SUSPECT, ALIVE, DEAD, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
 				throw new IllegalArgumentException("A " + type + " message has no stream form");
@@ -107,8 +107,8 @@ public final class MessageCodec {
 			case PING -> MessageSchemas.readPing(in);
 			case ACK -> MessageSchemas.readAck(in);
 			case ERROR -> MessageSchemas.readErrorReply(in);
-			case USER -> new Message.User(in.raw(readUserLength(in)));
-			case EXTENSION -> readExtension(in, readUserLength(in));
+			case USER -> new Message.User(in.raw(readPayloadLength(in)));
+			case EXTENSION -> readExtension(in, readPayloadLength(in));
 			case PUSH_PULL -> readPushPull(in);
 			case INDIRECT_PING, NACK, SUSPECT, ALIVE, DEAD, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
 				throw unexpectedType(type);
@@ -116,12 +116,12 @@ public final class MessageCodec {
 	}
 
 	/** Reads the header of a user message on a stream and returns the payload length. */
-	static int readUserLength(MsgpackReader in) throws WireException {
+	static int readPayloadLength(MsgpackReader in) throws WireException {
 		return MessageLimits.checkInbound("user message length", in.struct().i64("UserMsgLen"),
 				MessageLimits.MAX_USER_BYTES);
 	}
 
-	private static void writeUser(MsgpackWriter out, byte[] payload) {
+	private static void writeLengthAndPayload(MsgpackWriter out, byte[] payload) {
 		out.struct()
 			.i64("UserMsgLen",
 					MessageLimits.checkOutbound("User message", payload.length, MessageLimits.MAX_USER_BYTES));

@@ -35,7 +35,7 @@ final class PacketDecoder {
 
 	void decode(byte[] packet, PacketSink sink) {
 		try {
-			int off = this.label.checkCompleteHeader(packet, packet.length);
+			int off = this.label.requireHeaderLength(packet, packet.length);
 			if (off == packet.length) {
 				throw new WireException(WireDrop.EMPTY, "empty packet");
 			}

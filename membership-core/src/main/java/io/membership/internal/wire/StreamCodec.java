@@ -82,7 +82,7 @@ public final class StreamCodec {
 	 * text of the exception
 	 */
 	public Message decodeRequest(byte[] frame) throws WireException {
-		return decode(frame, this.label.checkCompleteHeader(frame, frame.length), false);
+		return decode(frame, this.label.requireHeaderLength(frame, frame.length), false);
 	}
 
 	/**

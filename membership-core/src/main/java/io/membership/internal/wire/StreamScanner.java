@@ -59,7 +59,7 @@ final class StreamScanner implements FrameScanner {
 	private boolean scanLabel(byte[] buffer, int length) throws WireException {
 		int header;
 		try {
-			header = (this.label != null) ? this.label.checkHeader(buffer, length) : 0;
+			header = (this.label != null) ? this.label.scanHeaderLength(buffer, length) : 0;
 		}
 		catch (WireException ex) {
 			if (ex.reason() != WireDrop.LABEL_MISMATCH) {
@@ -125,7 +125,8 @@ final class StreamScanner implements FrameScanner {
 		if (!scanValue(buffer, length, Part.DONE)) {
 			return false;
 		}
-		return endFrameAt(this.position + MessageCodec.readUserLength(new MsgpackReader(buffer, from, this.position)));
+		return endFrameAt(
+				this.position + MessageCodec.readPayloadLength(new MsgpackReader(buffer, from, this.position)));
 	}
 
 	private boolean scanPushPullHeader(byte[] buffer, int length) throws WireException {

@@ -51,7 +51,7 @@ public final class CompositeSeedProvider implements SeedProvider {
 		Set<String> all = new LinkedHashSet<>();
 		List<String> problems = new ArrayList<>();
 		for (ProviderLookup part : this.providerLookups) {
-			String problem = part.collectResult(all);
+			String problem = part.collectSeedsOrGetError(all);
 			if (problem != null) {
 				problems.add(problem);
 			}
@@ -110,7 +110,7 @@ public final class CompositeSeedProvider implements SeedProvider {
 			return answer;
 		}
 
-		private synchronized @Nullable String collectResult(Set<String> all) throws InterruptedException {
+		private synchronized @Nullable String collectSeedsOrGetError(Set<String> all) throws InterruptedException {
 			CompletableFuture<List<String>> answer = this.pendingLookup;
 			if (answer == null
 					|| (!answer.isDone() && System.nanoTime() - this.lookupStartedNanos < PROVIDER_TIMEOUT.toNanos())) {

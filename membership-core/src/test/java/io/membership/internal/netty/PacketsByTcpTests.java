@@ -172,7 +172,7 @@ class PacketsByTcpTests extends AllSockets {
 			try (Socket packets = server.accept()) {
 				packets.setSoTimeout((int) Eventually.TIMEOUT.toMillis());
 				assertThat(packets.getInputStream().readNBytes(4)).hasSize(4);
-				a.onLoop(() -> a.transport.reconnect(to));
+				a.onLoop(() -> a.transport.reconnectIfStalled(to));
 				assertThat(packets.getInputStream().readAllBytes()).isNotEmpty();
 				assertThat(a.drops).containsExactly(TransportDrop.CONNECTION_STALLED);
 			}

@@ -151,7 +151,8 @@ class GoldenVectorTests {
 		Map<String, @Nullable Object> body = Json.asObject(vector.decoded().get("body"));
 		byte[] again;
 		if (body.containsKey("UserMsgLen")) {
-			again = MessageCodec.encodeStream(new Message.User(new byte[read(MessageCodec::readUserLength, vector)]));
+			again = MessageCodec
+				.encodeStream(new Message.User(new byte[read(MessageCodec::readPayloadLength, vector)]));
 		}
 		else if (body.containsKey("Nodes")) {
 			PushPullHeader header = read(PushPullHeader::read, vector);

@@ -175,7 +175,7 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 			config = customizer.customize(config);
 		}
 		if (config.encryption().keyring().isEmpty()) {
-			EncryptionKeys.checkPlaintextIsIntended(this.environment);
+			EncryptionKeys.rejectAccidentallyEmptyKeys(this.environment);
 		}
 		return config;
 	}

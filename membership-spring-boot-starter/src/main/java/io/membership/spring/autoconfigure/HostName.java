@@ -23,7 +23,7 @@ import io.membership.internal.runtime.DaemonThreads;
 final class HostName {
 
 	/** Default host names, and placeholders for a missing one. */
-	private static final Pattern NON_UNIQUE_NAME_PATTERN = Pattern.compile("(?i)|\\(none\\)|localhost[46]?(\\..*)?");
+	private static final Pattern GENERIC_NAME_PATTERN = Pattern.compile("(?i)|\\(none\\)|localhost[46]?(\\..*)?");
 
 	private static final long RESOLVE_TIMEOUT_MILLIS = 1000;
 
@@ -35,15 +35,15 @@ final class HostName {
 	 * @return the name, or an empty string if the host has no unique one
 	 */
 	static String find() {
-		return firstUniqueName(List.of(() -> readFirstLine(Path.of("/proc/sys/kernel/hostname")),
+		return firstNonGenericName(List.of(() -> readFirstLine(Path.of("/proc/sys/kernel/hostname")),
 				() -> readEnvironmentVariable("HOSTNAME"), () -> readEnvironmentVariable("COMPUTERNAME"),
 				() -> readFirstLine(Path.of("/etc/hostname")), HostName::resolveWithTimeout));
 	}
 
-	static String firstUniqueName(List<Supplier<String>> sources) {
+	static String firstNonGenericName(List<Supplier<String>> sources) {
 		for (Supplier<String> source : sources) {
 			String name = source.get().strip();
-			if (!NON_UNIQUE_NAME_PATTERN.matcher(name).matches()) {
+			if (!GENERIC_NAME_PATTERN.matcher(name).matches()) {
 				return name;
 			}
 		}

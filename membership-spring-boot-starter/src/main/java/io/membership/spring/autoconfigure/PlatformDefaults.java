@@ -30,11 +30,11 @@ final class PlatformDefaults implements EnvironmentPostProcessor, Ordered {
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
 		if (detectPlatform(environment) != null) {
-			setDefaults(environment);
+			setRetentionDefaults(environment);
 		}
 	}
 
-	private static void setDefaults(ConfigurableEnvironment environment) {
+	private static void setRetentionDefaults(ConfigurableEnvironment environment) {
 		for (String name : List.of("membership.members.reconnect-timeout", "membership.members.tombstone-timeout")) {
 			if (!environment.containsProperty(name)) {
 				DefaultPropertiesPropertySource.addOrMerge(Map.of(name, FORMER_MEMBER_RETENTION),

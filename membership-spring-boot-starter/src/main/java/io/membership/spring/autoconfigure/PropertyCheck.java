@@ -87,7 +87,7 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 		for (Setting setting : settings) {
 			if (namesAreComplete && names.findProperty(setting) == null
 					&& unchecked.stream().allMatch((prefix) -> setting.elementsAfter(prefix) == null)) {
-				reportUnknownSetting(setting, names, warnings);
+				rejectOrWarnOfUnknownSetting(setting, names, warnings);
 			}
 		}
 		return warnings;
@@ -123,7 +123,7 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 		}
 	}
 
-	private void reportUnknownSetting(Setting setting, PropertyNames names, List<String> warnings) {
+	private void rejectOrWarnOfUnknownSetting(Setting setting, PropertyNames names, List<String> warnings) {
 		String group = names.findGroup(setting);
 		if (group != null && setting.value().isEmpty()) {
 			return;

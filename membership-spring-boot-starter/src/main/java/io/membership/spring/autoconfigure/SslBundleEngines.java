@@ -101,11 +101,11 @@ final class SslBundleEngines implements TlsEngines {
 			requireStore(stores.getTrustStore(), "has no trusted certificate authorities", "truststore");
 		}
 		return new LoadedBundle(bundle.createSslContext(), bundle.getOptions(), generation,
-				readCertificateChains(bundle), trustOf(bundle));
+				readCertificateChains(bundle), comparableTrustSettings(bundle));
 	}
 
 	/** Returns a value that is equal only for bundles that admit the same peers. */
-	private static Object trustOf(SslBundle bundle) {
+	private static Object comparableTrustSettings(SslBundle bundle) {
 		SslManagerBundle managers = bundle.getManagers();
 		// custom managers can depend on more than the truststore, such as a CRL
 		if (managers.getClass() == SslManagerBundle.from(SslStoreBundle.NONE, SslBundleKey.NONE).getClass()
@@ -147,7 +147,7 @@ final class SslBundleEngines implements TlsEngines {
 
 	private synchronized void onBundleUpdate(SslBundle bundle) {
 		try {
-			boolean sameTrust = trustOf(bundle).equals(this.loadedBundle.trust);
+			boolean sameTrust = comparableTrustSettings(bundle).equals(this.loadedBundle.trust);
 			this.loadedBundle = loadBundle(bundle, this.loadedBundle.generation + (sameTrust ? 0 : 1));
 			logger.info("New connections to members use the reloaded SSL bundle {}", this.bundleName);
 		}

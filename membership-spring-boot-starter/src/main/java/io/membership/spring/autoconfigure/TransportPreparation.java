@@ -22,18 +22,18 @@ final class TransportPreparation implements BeanFactoryPostProcessor, Disposable
 
 	private static final Logger logger = LoggerFactory.getLogger(TransportPreparation.class);
 
-	private final Runnable preparationTask;
+	private final Runnable classPreloadTask;
 
 	private volatile @Nullable Thread thread;
 
-	TransportPreparation(Runnable preparationTask) {
-		this.preparationTask = preparationTask;
+	TransportPreparation(Runnable classPreloadTask) {
+		this.classPreloadTask = classPreloadTask;
 	}
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
 		if (beans.containsBeanDefinition("membershipTransportFactory") && isBackgroundInitializationEnabled()) {
-			Thread created = DaemonThreads.create("membership-prepare", this::runPreparation);
+			Thread created = DaemonThreads.create("membership-prepare", this::preloadClasses);
 			created.start();
 			this.thread = created;
 		}
@@ -44,9 +44,9 @@ final class TransportPreparation implements BeanFactoryPostProcessor, Disposable
 				&& Runtime.getRuntime().availableProcessors() > 1;
 	}
 
-	private void runPreparation() {
+	private void preloadClasses() {
 		try {
-			this.preparationTask.run();
+			this.classPreloadTask.run();
 		}
 		catch (RuntimeException | LinkageError ex) {
 			// the member reports the failure if it has the same one

@@ -15,7 +15,7 @@ class HostNameTests {
 
 	@Test
 	void theFirstSourceWithANameWinsAndTheOthersAreNotConsulted() {
-		assertThat(HostName.firstUniqueName(List.of(() -> "", () -> " box-1.example\n", () -> {
+		assertThat(HostName.firstNonGenericName(List.of(() -> "", () -> " box-1.example\n", () -> {
 			throw new IllegalStateException("this one asks a name server");
 		}))).isEqualTo("box-1.example");
 	}
@@ -43,7 +43,7 @@ class HostNameTests {
 	}
 
 	private static String firstOf(String... names) {
-		return HostName.firstUniqueName(Arrays.stream(names).map((name) -> (Supplier<String>) () -> name).toList());
+		return HostName.firstNonGenericName(Arrays.stream(names).map((name) -> (Supplier<String>) () -> name).toList());
 	}
 
 }

@@ -55,7 +55,8 @@ public final class Broadcasts {
 	private void checkQueueDepths() {
 		int depthWarning = this.context.config().broadcasts().depthWarning();
 		long now = this.context.now();
-		List.of(this.intents, this.queries, this.events).forEach((queue) -> queue.checkDepth(depthWarning, now));
+		List.of(this.intents, this.queries, this.events)
+			.forEach((queue) -> queue.pruneAndWarnIfDeep(depthWarning, now));
 		start();
 	}
 

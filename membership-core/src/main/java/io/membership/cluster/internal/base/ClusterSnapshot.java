@@ -70,12 +70,12 @@ public final class ClusterSnapshot {
 	 * @param queriesBefore marks all queries before a Lamport time as old
 	 */
 	public void restoreClocks(Clocks clocks, LongConsumer eventsBefore, LongConsumer queriesBefore) {
-		clocks.member().adopt(this.previousRun.memberClock());
+		clocks.member().witnessAllowingJump(this.previousRun.memberClock());
 		// a time at the end of the range is garbage and would make every later event old
-		if (clocks.event().adopt(this.previousRun.eventClock())) {
+		if (clocks.event().witnessAllowingJump(this.previousRun.eventClock())) {
 			eventsBefore.accept(this.previousRun.eventClock() + 1);
 		}
-		if (clocks.query().adopt(this.previousRun.queryClock())) {
+		if (clocks.query().witnessAllowingJump(this.previousRun.queryClock())) {
 			queriesBefore.accept(this.previousRun.queryClock() + 1);
 		}
 	}

@@ -23,20 +23,20 @@ public final class LamportClock {
 	 * Limit at the start of 1970, which grows by one per millisecond. High enough for a
 	 * device whose wall clock is wrong.
 	 */
-	public static final long TIME_LIMIT_AT_EPOCH = 1L << 41;
+	public static final long BASE_PLAUSIBILITY_LIMIT = 1L << 41;
 
 	private final LongSupplier wallClockMillis;
 
-	private final Runnable onRefused;
+	private final Runnable onImplausibleTime;
 
 	/** Written on the event loop, and read by gauges on any thread. */
 	private volatile long time = 1;
 
 	private boolean synchronizedWithCluster;
 
-	LamportClock(LongSupplier wallClockMillis, Runnable onRefused) {
+	LamportClock(LongSupplier wallClockMillis, Runnable onImplausibleTime) {
 		this.wallClockMillis = wallClockMillis;
-		this.onRefused = onRefused;
+		this.onImplausibleTime = onImplausibleTime;
 	}
 
 	/** Returns the current time, unsigned. */
@@ -66,7 +66,7 @@ public final class LamportClock {
 		}
 		boolean tooFar = this.synchronizedWithCluster && Long.compareUnsigned(seen - this.time, MAX_JUMP) > 0;
 		if (tooFar || Long.compareUnsigned(seen, plausibilityLimitFor(seen)) >= 0) {
-			this.onRefused.run();
+			this.onImplausibleTime.run();
 			return false;
 		}
 		// This member's own time comes back, too; only a later one is another member's.
@@ -81,7 +81,7 @@ public final class LamportClock {
 	 * @param known the time, unsigned
 	 * @return {@code false} if it was refused because no cluster can have reached it
 	 */
-	public boolean adopt(long known) {
+	public boolean witnessAllowingJump(long known) {
 		boolean before = this.synchronizedWithCluster;
 		this.synchronizedWithCluster = false;
 		boolean adopted = witness(known);
@@ -102,8 +102,8 @@ public final class LamportClock {
 
 	/** Reads the wall clock only for a time that may exceed the limit. */
 	private long plausibilityLimitFor(long checked) {
-		boolean usual = Long.compareUnsigned(checked, TIME_LIMIT_AT_EPOCH) < 0;
-		return TIME_LIMIT_AT_EPOCH + (usual ? 0 : Math.max(0, this.wallClockMillis.getAsLong()));
+		boolean usual = Long.compareUnsigned(checked, BASE_PLAUSIBILITY_LIMIT) < 0;
+		return BASE_PLAUSIBILITY_LIMIT + (usual ? 0 : Math.max(0, this.wallClockMillis.getAsLong()));
 	}
 
 }

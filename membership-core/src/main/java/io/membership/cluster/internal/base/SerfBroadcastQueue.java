@@ -128,7 +128,7 @@ public final class SerfBroadcastQueue {
 	 * Checks the depth of the queue.
 	 * @return whether it logged a warning
 	 */
-	boolean checkDepth(int depthWarning, long now) {
+	boolean pruneAndWarnIfDeep(int depthWarning, long now) {
 		// the limit shrinks with the cluster
 		this.queue.prune(this.maxDepth.getAsInt());
 		if (this.queue.size() < depthWarning || !this.warningRateLimit.tryAcquire(now)) {

@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * A position in the space of round-trip times. Immutable. All quantities are in seconds.
- * A received coordinate may hold any numbers: see {@link #isValid()}.
+ * A received coordinate may hold any numbers: see {@link #isFinite()}.
  * <p>
  * The height models the access link, which every path shares, so it adds to a distance
  * instead of spanning one; the adjustment corrects errors that the space cannot express.
@@ -57,7 +57,7 @@ public record Coordinate(double[] vector, double error, double adjustment, doubl
 	}
 
 	/** Returns whether all numbers are finite. */
-	public boolean isValid() {
+	public boolean isFinite() {
 		return Arrays.stream(this.vector).allMatch(Double::isFinite) && Double.isFinite(this.error)
 				&& Double.isFinite(this.adjustment) && Double.isFinite(this.height);
 	}

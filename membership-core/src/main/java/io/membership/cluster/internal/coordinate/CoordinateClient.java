@@ -98,7 +98,7 @@ public final class CoordinateClient {
 		applyVivaldi(other, seconds);
 		updateAdjustment(other, seconds);
 		applyGravity();
-		if (!this.coordinate.isValid()) {
+		if (!this.coordinate.isFinite()) {
 			resetToOrigin();
 		}
 		return null;
@@ -150,7 +150,7 @@ public final class CoordinateClient {
 		if (other.dimensions() != this.config.dimensions()) {
 			return "dimensions aren't compatible";
 		}
-		return (other.isValid() && other.isPlausible()) ? null : "coordinate is invalid";
+		return (other.isFinite() && other.isPlausible()) ? null : "coordinate is invalid";
 	}
 
 	public void forget(String node) {

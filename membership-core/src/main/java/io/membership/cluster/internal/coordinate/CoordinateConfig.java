@@ -20,9 +20,9 @@ public record CoordinateConfig(int dimensions, double errorMax, double errorWeig
 
 	public CoordinateConfig {
 		if (dimensions < 1 || adjustmentWindow < 0 || latencyFilterSize < 1) {
-			throw new IllegalArgumentException(
-					"Coordinates need at least 1 dimension and 1 latency sample, but got " + dimensions
-							+ " dimensions, an adjustment window of " + adjustmentWindow + " and a latency filter of " + latencyFilterSize);
+			throw new IllegalArgumentException("Coordinates need at least 1 dimension and 1 latency sample, but got "
+					+ dimensions + " dimensions, an adjustment window of " + adjustmentWindow
+					+ " and a latency filter of " + latencyFilterSize);
 		}
 	}
 

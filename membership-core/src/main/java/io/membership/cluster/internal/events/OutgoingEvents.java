@@ -34,7 +34,7 @@ public final class OutgoingEvents {
 	 * This member's events may occupy a quarter of the receivers' buffer, leaving room
 	 * for other publishers.
 	 */
-	private static final int RECEIVER_BUFFER_DIVISOR = 4;
+	private static final int BUFFER_TO_IN_FLIGHT_RATIO = 4;
 
 	/** How often to check whether the local listeners and gossip have caught up. */
 	private static final Duration BACKLOG_POLL_INTERVAL = Duration.ofMillis(2);
@@ -77,7 +77,7 @@ public final class OutgoingEvents {
 		this.listenersBacklogged = listenersBacklogged;
 		this.backlog = backlog;
 		this.maxInFlight = Math.max(1,
-				Math.min(LamportBuffer.DEFAULT_SIZE, context.config().events().buffer()) / RECEIVER_BUFFER_DIVISOR);
+				Math.min(LamportBuffer.DEFAULT_SIZE, context.config().events().buffer()) / BUFFER_TO_IN_FLIGHT_RATIO);
 	}
 
 	/**

@@ -60,11 +60,11 @@ public final class UserEvents {
 
 	private final BooleanSupplier hasOtherMembers;
 
-	/** The times from {@link #firstUncheckedTime} on for which an event has arrived. */
+	/** The times from {@link #gapCheckStartLtime} on for which an event has arrived. */
 	private final NavigableSet<Long> receivedLamportTimes = new TreeSet<>(Long::compareUnsigned);
 
 	/** The first time that has not been checked for a missing event. */
-	private long firstUncheckedTime;
+	private long gapCheckStartLtime;
 
 	private final RateLimit warningRateLimit = new RateLimit(Duration.ofMinutes(1));
 
@@ -84,7 +84,7 @@ public final class UserEvents {
 		this.broadcasts = broadcasts;
 		this.dispatcher = dispatcher;
 		// a restarted member has already seen the earlier events
-		this.firstUncheckedTime = clocks.event().time();
+		this.gapCheckStartLtime = clocks.event().time();
 		this.buffer = new LamportBuffer<>(clocks.event(), context.config().events().buffer(),
 				(event) -> 2 * event.name().length() + WireBytes.orEmpty(event.payload()).length,
 				context.memory().share(MemoryBudget.Use.EVENTS));
@@ -100,7 +100,7 @@ public final class UserEvents {
 		SerfMessage.UserEvent event = createMessage(content);
 		this.broadcasts.events()
 			.originate(includeSelf ? encodeAndCheckSize(event) : encodeWithTraceIfFits(event), finished,
-					createExpiryCondition());
+					expiryWhileAlone());
 		this.clocks.event().increment();
 		recordIfNew(event);
 		if (includeSelf) {
@@ -118,7 +118,7 @@ public final class UserEvents {
 		encodeAndCheckSize(event);
 		this.clocks.event().increment();
 		this.receivedLamportTimes.add(event.ltime());
-		countMissedEvents();
+		reportMissedEvents();
 		dispatchEvent(event);
 	}
 
@@ -127,7 +127,7 @@ public final class UserEvents {
 		return this.broadcasts.events().isBacklogged();
 	}
 
-	private BooleanSupplier createExpiryCondition() {
+	private BooleanSupplier expiryWhileAlone() {
 		long queued = this.context.now();
 		return () -> this.context.now() - queued > MAX_WAIT_FOR_FIRST_PEER.toNanos()
 				&& !this.hasOtherMembers.getAsBoolean();
@@ -188,7 +188,7 @@ public final class UserEvents {
 	public void receive(SerfMessage.UserEvent event, byte[] message) {
 		if (!dropIfOversized(event) && recordIfNew(event)) {
 			dispatchEvent(event);
-			this.broadcasts.events().relay(message, createExpiryCondition());
+			this.broadcasts.events().relay(message, expiryWhileAlone());
 		}
 	}
 
@@ -218,7 +218,7 @@ public final class UserEvents {
 		if (unseen) {
 			this.receivedLamportTimes.add(event.ltime());
 		}
-		countMissedEvents();
+		reportMissedEvents();
 		return unseen;
 	}
 
@@ -226,8 +226,8 @@ public final class UserEvents {
 	 * Counts the times that leave the buffer without an event. Every time has one, and
 	 * gossip cannot deliver it anymore.
 	 */
-	private void countMissedEvents() {
-		long missing = stopExpectingEventsBefore(this.buffer.oldestAcceptedTime());
+	private void reportMissedEvents() {
+		long missing = takeMissedCountBefore(this.buffer.oldestAcceptedTime());
 		if (missing > 0 && (this.hasEverJoined || this.stateExchanged)) {
 			this.context.metrics().add(ClusterMetrics.Counter.EVENTS_TOO_OLD, missing);
 			long total = this.context.metrics().count(ClusterMetrics.Counter.EVENTS_TOO_OLD);
@@ -243,15 +243,15 @@ public final class UserEvents {
 	 * Stops expecting the events before a time, and returns how many of those times had
 	 * none.
 	 */
-	private long stopExpectingEventsBefore(long time) {
-		long missing = (Long.compareUnsigned(time, this.firstUncheckedTime) > 0) ? time - this.firstUncheckedTime : 0;
+	private long takeMissedCountBefore(long time) {
+		long missing = (Long.compareUnsigned(time, this.gapCheckStartLtime) > 0) ? time - this.gapCheckStartLtime : 0;
 		for (; !this.receivedLamportTimes.isEmpty()
 				&& Long.compareUnsigned(this.receivedLamportTimes.first(), time) < 0; this.receivedLamportTimes
 					.pollFirst()) {
-			missing -= (Long.compareUnsigned(this.receivedLamportTimes.first(), this.firstUncheckedTime) >= 0) ? 1 : 0;
+			missing -= (Long.compareUnsigned(this.receivedLamportTimes.first(), this.gapCheckStartLtime) >= 0) ? 1 : 0;
 		}
-		this.firstUncheckedTime = (Long.compareUnsigned(time, this.firstUncheckedTime) > 0) ? time
-				: this.firstUncheckedTime;
+		this.gapCheckStartLtime = (Long.compareUnsigned(time, this.gapCheckStartLtime) > 0) ? time
+				: this.gapCheckStartLtime;
 		return missing;
 	}
 
@@ -270,7 +270,7 @@ public final class UserEvents {
 	/** Marks all events before a time as old, as recorded by a snapshot. */
 	public void ignoreBefore(long time) {
 		this.buffer.ignoreBefore(time);
-		stopExpectingEventsBefore(time);
+		takeMissedCountBefore(time);
 		this.hasEverJoined = Long.compareUnsigned(time, 1) > 0;
 	}
 
@@ -288,13 +288,13 @@ public final class UserEvents {
 		long start = ignore ? remote.eventLtime() : earliestEventTime(remote);
 		// a later time is one that the clock has refused
 		if ((ignore || first) && Long.compareUnsigned(start, this.clocks.event().time()) <= 0) {
-			stopExpectingEventsBefore(start);
+			takeMissedCountBefore(start);
 			if (ignore) {
 				this.buffer.ignoreBefore(start);
 			}
 		}
 		this.hasEverJoined |= join;
-		countMissedEvents();
+		reportMissedEvents();
 		List<byte[]> missed = new ArrayList<>();
 		for (SerfMessage.EventSlot slot : remote.events()) {
 			if (slot != null) {
@@ -309,7 +309,7 @@ public final class UserEvents {
 			}
 		}
 		if (this.stateExchanged) {
-			this.broadcasts.events().relayIfAllFitInPacket(missed, createExpiryCondition());
+			this.broadcasts.events().relayIfAllFitInPacket(missed, expiryWhileAlone());
 		}
 		this.stateExchanged = true;
 	}

@@ -44,7 +44,7 @@ final class KeyRotator {
 	 * Most names that fit into a query comfortably; with more, all members are asked
 	 * again.
 	 */
-	private static final int MAX_FILTER_CHARACTERS = 400;
+	private static final int MAX_RECIPIENT_LIST_CHARS = 400;
 
 	/**
 	 * Number of times that the keys are listed again to find old ones that did not fit
@@ -98,12 +98,12 @@ final class KeyRotator {
 		return runStep(Phase.INSTALL, KeyOperation.INSTALL, this.newKey)
 			.thenCompose((done) -> continueUnlessStopped(done,
 					() -> runStep(Phase.VERIFY_INSTALLED, KeyOperation.LIST, NO_KEY)))
-			.thenApply((listed) -> verifyAllResponses(listed, this::hasNewKey, "does not list the new key"))
+			.thenApply((listed) -> stopUnlessAllMatch(listed, this::mayHaveNewKey, "does not list the new key"))
 			.thenApply(this::stopIfMembersJoined)
 			.thenCompose((done) -> continueUnlessStopped(done, () -> runStep(Phase.USE, KeyOperation.USE, this.newKey)))
 			.thenCompose(
 					(done) -> continueUnlessStopped(done, () -> runStep(Phase.VERIFY_USED, KeyOperation.LIST, NO_KEY)))
-			.thenApply((listed) -> verifyAllResponses(listed, this::usesNewKey, "does not use the new key"))
+			.thenApply((listed) -> stopUnlessAllMatch(listed, this::usesNewKey, "does not use the new key"))
 			.thenApply(this::stopIfMembersJoined)
 			.thenCompose((listed) -> continueUnlessStopped(listed, () -> removeOldKeys(listed, MAX_REMOVAL_ROUNDS)))
 			.thenApply((done) -> finishRotation());
@@ -129,7 +129,7 @@ final class KeyRotator {
 		Set<String> expected = Set.copyOf(this.participants);
 		return this.queries.sendRequest(operation, requestKey, expected)
 			.thenCompose((answers) -> retryMissingMembers(answers, operation, requestKey, MAX_ATTEMPTS - 1))
-			.thenApply(this::evaluateAnswers);
+			.thenApply(this::recordStepAndStopOnFailure);
 	}
 
 	private CompletableFuture<KeyAnswers> retryMissingMembers(KeyAnswers answers, KeyOperation operation,
@@ -138,12 +138,12 @@ final class KeyRotator {
 		if (left == 0 || missing.isEmpty()) {
 			return CompletableFuture.completedFuture(answers);
 		}
-		boolean fits = missing.stream().mapToInt(String::length).sum() <= MAX_FILTER_CHARACTERS;
+		boolean fits = missing.stream().mapToInt(String::length).sum() <= MAX_RECIPIENT_LIST_CHARS;
 		return this.queries.sendRequest(operation, requestKey, missing, fits ? missing : List.of(), RETRY_RELAY_FACTOR)
 			.thenCompose((later) -> retryMissingMembers(answers.mergeWith(later), operation, requestKey, left - 1));
 	}
 
-	private @Nullable KeyAnswers evaluateAnswers(KeyAnswers answers) {
+	private @Nullable KeyAnswers recordStepAndStopOnFailure(KeyAnswers answers) {
 		List<String> failed = answers.membersReportingFailure();
 		List<String> missing = missingMembers(answers);
 		this.participants.addAll(answers.responses().keySet());
@@ -160,7 +160,7 @@ final class KeyRotator {
 		return answers;
 	}
 
-	private @Nullable KeyAnswers verifyAllResponses(@Nullable KeyAnswers listed,
+	private @Nullable KeyAnswers stopUnlessAllMatch(@Nullable KeyAnswers listed,
 			Predicate<SerfMessage.KeyResponse> good, String what) {
 		if (listed == null) {
 			return null;
@@ -241,7 +241,7 @@ final class KeyRotator {
 	 * Returns whether a member has the new key, as far as its answer shows: a truncated
 	 * one omits the latest keys.
 	 */
-	private boolean hasNewKey(SerfMessage.KeyResponse response) {
+	private boolean mayHaveNewKey(SerfMessage.KeyResponse response) {
 		return response.keys().contains(this.newKeyBase64) || isTruncated(response);
 	}
 

@@ -38,11 +38,11 @@ final class KeyringSaver {
 	 */
 	CompletableFuture<@Nullable String> save() {
 		CompletableFuture<@Nullable String> saved = new CompletableFuture<>();
-		this.writeExecutor.execute(() -> saved.complete(tryWriteFile()));
+		this.writeExecutor.execute(() -> saved.complete(writeOrDescribeError()));
 		return saved;
 	}
 
-	private @Nullable String tryWriteFile() {
+	private @Nullable String writeOrDescribeError() {
 		try {
 			this.file.save(this.keyring);
 			return null;

@@ -16,7 +16,7 @@ final class FormerMembers {
 	private static final int MEMBER_OVERHEAD_BYTES = 800;
 
 	/** How often this layer holds a byte of the name or of the tags. */
-	private static final int NAME_AND_TAG_COPIES = 3;
+	private static final int NAME_AND_TAG_SIZE_FACTOR = 3;
 
 	private final MemoryBudget.Share memory;
 
@@ -31,7 +31,7 @@ final class FormerMembers {
 	void add(MemberEntry entry) {
 		remove(entry.name());
 		int cost = MEMBER_OVERHEAD_BYTES
-				+ NAME_AND_TAG_COPIES * (entry.name().length() + entry.member().metadata().length);
+				+ NAME_AND_TAG_SIZE_FACTOR * (entry.name().length() + entry.member().metadata().length);
 		this.memory.adjustUsed(cost);
 		this.bytesByMember.put(entry.name(), cost);
 	}

@@ -60,10 +60,10 @@ public final class IntentRules {
 			this.refuteAction.run();
 			return false;
 		}
-		MemberEntry timed = entry.withStatusTime(leave.ltime(), true);
+		MemberEntry timed = entry.withIntent(leave.ltime(), true);
 		switch (entry.state()) {
 			case ALIVE, SUSPECT, LEAVING -> {
-				this.members.storeEntry(this.members.markLeaving(timed));
+				this.members.storeAndPublishIfStateChanged(this.members.markLeaving(timed));
 				schedulePruneIfRequested(leave,
 						this.context.config()
 							.leave()
@@ -76,7 +76,7 @@ public final class IntentRules {
 				schedulePruneIfRequested(leave, Duration.ZERO);
 			}
 			case LEFT -> {
-				this.members.storeEntry(timed);
+				this.members.storeAndPublishIfStateChanged(timed);
 				schedulePruneIfRequested(leave, Duration.ZERO);
 			}
 		}
@@ -98,8 +98,9 @@ public final class IntentRules {
 		if (Long.compareUnsigned(join.ltime(), entry.statusTime()) <= 0) {
 			return false;
 		}
-		MemberEntry timed = entry.withStatusTime(join.ltime(), false);
-		this.members.storeEntry((entry.state() == MemberStatus.LEAVING) ? timed.withState(MemberStatus.ALIVE) : timed);
+		MemberEntry timed = entry.withIntent(join.ltime(), false);
+		this.members.storeAndPublishIfStateChanged(
+				(entry.state() == MemberStatus.LEAVING) ? timed.withState(MemberStatus.ALIVE) : timed);
 		return true;
 	}
 
@@ -108,7 +109,7 @@ public final class IntentRules {
 	 * known time of a present member. For this member, or one that is gone, the same time
 	 * may come with a leave.
 	 */
-	private boolean mayBeNew(String name, long time) {
+	private boolean mayChangeStatus(String name, long time) {
 		MemberEntry entry = this.members.get(name);
 		return entry == null || time != entry.statusTime() || !entry.isPresent()
 				|| entry.name().equals(this.context.name());
@@ -126,7 +127,7 @@ public final class IntentRules {
 		// not an immutable set: many names with one hash would make it slow
 		Set<String> left = new HashSet<>(remote.leftMembers());
 		remote.statusLtimes().forEach((name, time) -> {
-			if (!mayBeNew(name, time)) {
+			if (!mayChangeStatus(name, time)) {
 				return;
 			}
 			if (name.equals(this.context.name()) && this.lifecycle.isAlive()) {
@@ -159,12 +160,12 @@ public final class IntentRules {
 			this.earlyIntents.store(IntentBuffer.Type.JOIN, name, time, this.context.now());
 		}
 		else if (!entry.isPresent() && Long.compareUnsigned(time, entry.statusTime()) >= 0) {
-			MemberEntry left = entry.withStatusTime(time, true).withState(MemberStatus.LEFT);
+			MemberEntry left = entry.withIntent(time, true).withState(MemberStatus.LEFT);
 			if (entry.hasFailed()) {
 				this.members.storeAndPublish(left, MemberChange.LEFT);
 			}
 			else if (time != entry.statusTime() || !entry.status().hasLeaveIntent()) {
-				this.members.storeEntry(left);
+				this.members.storeAndPublishIfStateChanged(left);
 			}
 		}
 	}

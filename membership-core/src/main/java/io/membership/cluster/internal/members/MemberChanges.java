@@ -29,7 +29,7 @@ public record MemberChanges(ClusterView view, MemberReader reader, BiConsumer<Cl
 	}
 
 	/** Notifies the listeners that a member has announced or withdrawn its leave. */
-	void publishIntentChange(String name) {
+	void publishStatusOnlyUpdate(String name) {
 		ClusterMember member = this.reader.findByName(name).orElseThrow();
 		this.eventDispatcher.dispatch(new SerfEvent.MembersChanged(MemberChange.UPDATED, List.of(member), true));
 	}

@@ -39,7 +39,7 @@ public record MemberEntry(Member member, AnnouncedTags announcedTags, Status sta
 		return withStatus(this.status.withState(state, this.status.hasLeaveIntent()), this.statusTime);
 	}
 
-	MemberEntry withStatusTime(long time, boolean leave) {
+	MemberEntry withIntent(long time, boolean leave) {
 		return withStatus(this.status.withState(state(), leave), time);
 	}
 

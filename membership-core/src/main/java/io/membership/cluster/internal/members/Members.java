@@ -92,7 +92,7 @@ public final class Members {
 	 * Inherits the members from the previous run. Gossip does the same, and reports only
 	 * what has changed since.
 	 */
-	public void inheritFormerMembers() {
+	public void trackFormerMembers() {
 		this.entries.all().stream().filter((entry) -> !entry.isPresent()).forEach(this.formerMembers::add);
 	}
 
@@ -120,7 +120,7 @@ public final class Members {
 		}
 		this.earlyIntents.remove(entry.name());
 		boolean leave = intent.type() == IntentBuffer.Type.LEAVE;
-		MemberEntry timed = entry.withStatusTime(intent.lamportTime(), leave);
+		MemberEntry timed = entry.withIntent(intent.lamportTime(), leave);
 		return leave ? markLeaving(timed) : timed;
 	}
 
@@ -131,7 +131,7 @@ public final class Members {
 		}
 		if (!entry.isPresent()) {
 			if (member.failureConfirmed()) {
-				storeEntry(entry.withFailureConfirmation(member));
+				storeAndPublishIfStateChanged(entry.withFailureConfirmation(member));
 			}
 			return;
 		}
@@ -173,7 +173,7 @@ public final class Members {
 		}
 		MemberEntry entry = before.withMember(member, tagsOf(member));
 		if (onlyChannelsDiffer(before, entry)) {
-			storeEntry(entry);
+			storeAndPublishIfStateChanged(entry);
 		}
 		else {
 			storeAndPublish(entry, MemberChange.UPDATED);
@@ -189,7 +189,8 @@ public final class Members {
 	/** Marks a live member as leaving and starts its leave timeout. */
 	MemberEntry markLeaving(MemberEntry entry) {
 		if (entry.state() != MemberStatus.LEAVING && !entry.name().equals(this.context.name())) {
-			this.leaveTimeout.schedule(entry, (staying) -> storeEntry(staying.withState(MemberStatus.ALIVE)));
+			this.leaveTimeout.schedule(entry,
+					(staying) -> storeAndPublishIfStateChanged(staying.withState(MemberStatus.ALIVE)));
 		}
 		return entry.withState(MemberStatus.LEAVING);
 	}
@@ -248,11 +249,11 @@ public final class Members {
 	 * Stores a changed entry. That causes an event only if the member has announced or
 	 * withdrawn its leave.
 	 */
-	void storeEntry(MemberEntry entry) {
+	void storeAndPublishIfStateChanged(MemberEntry entry) {
 		MemberEntry before = this.entries.get(entry.name());
 		this.changes.updateView(this.retention.withReapTime(entry));
 		if (before != null && before.state() != entry.state()) {
-			this.changes.publishIntentChange(entry.name());
+			this.changes.publishStatusOnlyUpdate(entry.name());
 			logger.info("Member {} ({}) {}", SafeText.of(entry.name()), Addresses.format(entry.address()),
 					(entry.state() == MemberStatus.LEAVING) ? "is leaving" : "is no longer leaving");
 		}

@@ -48,7 +48,7 @@ final class ClusterCore implements ProtocolLayer {
 	 * Number of threads for the replies to queries. Separate, because a listener may wait
 	 * for them.
 	 */
-	private static final int REPLY_THREADS = 4;
+	private static final int QUERY_LISTENER_THREADS = 4;
 
 	private static final int COMPLETION_THREADS = 4;
 
@@ -175,7 +175,7 @@ final class ClusterCore implements ProtocolLayer {
 						context.memberlist().metrics()::increment),
 				context, context.memberlist(), this.persistentParts,
 				new LimitedExecutor(runtime.blockingExecutor(), LISTENER_THREADS),
-				new LimitedExecutor(runtime.blockingExecutor(), REPLY_THREADS), this.parts);
+				new LimitedExecutor(runtime.blockingExecutor(), QUERY_LISTENER_THREADS), this.parts);
 		this.persistentParts.loopCalls()
 			.open(runtime, new LimitedExecutor(runtime.blockingExecutor(), COMPLETION_THREADS));
 		this.persistentParts.lifecycle().tryTransition(LifecycleState.NEW, LifecycleState.ALIVE);

@@ -186,7 +186,7 @@ final class ClusterParts {
 		ClusterConfig config = this.context.config();
 		this.snapshot.restoreClocks(this.clocks, this.userEvents::ignoreBefore, this.queryReceiver::ignoreBefore);
 		if (this.restarted) {
-			this.members.inheritFormerMembers();
+			this.members.trackFormerMembers();
 			this.userEvents.ignoreBefore(this.clocks.event().time());
 			this.queryReceiver.ignoreBefore(this.clocks.query().time());
 		}

@@ -260,7 +260,7 @@ public final class DefaultCluster implements InternalCluster {
 	}
 
 	@Override
-	public void setConsole(String location) {
+	public void setConsoleLocation(String location) {
 		this.core.persistentParts().consoleLocation().set(location);
 	}
 

@@ -46,7 +46,7 @@ final class LeaveCoordinator {
 	private final LoopCalls loopCalls;
 
 	/** Whether the leave has been announced, but has not begun. */
-	private final AtomicBoolean leaveAnnounced = new AtomicBoolean();
+	private final AtomicBoolean repeatingLeaveIntent = new AtomicBoolean();
 
 	LeaveCoordinator(ClusterContext context, Lifecycle lifecycle, LayerContext gossip, Intents intents,
 			OutgoingEvents outgoingEvents, LoopCalls loopCalls) {
@@ -61,11 +61,11 @@ final class LeaveCoordinator {
 	/** Announces the leave in advance, see {@link InternalCluster#announceLeave()}. */
 	CompletableFuture<@Nullable Void> announceLeave() {
 		// set first, so that a concurrent leave does not mistake this for another leave
-		if (this.lifecycle.state() != LifecycleState.ALIVE || this.leaveAnnounced.getAndSet(true)) {
+		if (this.lifecycle.state() != LifecycleState.ALIVE || this.repeatingLeaveIntent.getAndSet(true)) {
 			return CompletableFuture.completedFuture(null);
 		}
 		if (!this.lifecycle.tryTransition(LifecycleState.ALIVE, LifecycleState.LEAVING)) {
-			this.leaveAnnounced.set(false);
+			this.repeatingLeaveIntent.set(false);
 			return CompletableFuture.completedFuture(null);
 		}
 		return this.loopCalls.call((result) -> {
@@ -80,7 +80,7 @@ final class LeaveCoordinator {
 	 * do not learn it by push/pull.
 	 */
 	private void repeatLeaveIntent(int ticks, int knownMembers) {
-		if (this.leaveAnnounced.get()) {
+		if (this.repeatingLeaveIntent.get()) {
 			int members = this.gossip.memberlist().count(MemberStatus.ALIVE);
 			if (ticks % CHECKS_PER_INTENT_REPEAT == 0 || members > knownMembers) {
 				this.intents.broadcastLeave(this.context.name(), false, () -> {
@@ -96,7 +96,8 @@ final class LeaveCoordinator {
 		// as left
 		this.lifecycle.tryTransition(LifecycleState.NAME_LOST, LifecycleState.LEFT);
 		boolean first = this.lifecycle.tryTransition(LifecycleState.ALIVE, LifecycleState.LEAVING);
-		boolean announced = this.leaveAnnounced.getAndSet(false) && this.lifecycle.state() == LifecycleState.LEAVING;
+		boolean announced = this.repeatingLeaveIntent.getAndSet(false)
+				&& this.lifecycle.state() == LifecycleState.LEAVING;
 		if (!first && !announced) {
 			return switch (this.lifecycle.state()) {
 				case LEFT -> CompletableFuture.completedFuture(null);
@@ -139,7 +140,7 @@ final class LeaveCoordinator {
 	 * Members of this library report a leave correctly even if it overtakes its intent.
 	 */
 	private void broadcastLeaveIntent(Runnable next) {
-		if (this.gossip.hasForeignMembers()) {
+		if (this.gossip.hasThirdPartyMembers()) {
 			this.intents.broadcastLeave(() -> this.context.schedule(DELAY_AFTER_LEAVE_INTENT, next));
 		}
 		else {

@@ -41,7 +41,7 @@ final class StateExchange {
 
 	private final OutgoingEvents outgoingEvents;
 
-	private final Predicate<String> isNameClaimed;
+	private final Predicate<String> hasPendingNameClaim;
 
 	private int joinsIgnoringOldEvents;
 
@@ -53,14 +53,14 @@ final class StateExchange {
 	private boolean ignoreOldEventsInNextMerge;
 
 	StateExchange(Consumer<DropReason> dropCounter, Clocks clocks, Members members, IntentRules intentRules,
-			UserEvents events, OutgoingEvents outgoingEvents, Predicate<String> isNameClaimed) {
+			UserEvents events, OutgoingEvents outgoingEvents, Predicate<String> hasPendingNameClaim) {
 		this.dropCounter = dropCounter;
 		this.clocks = clocks;
 		this.members = members;
 		this.intentRules = intentRules;
 		this.events = events;
 		this.outgoingEvents = outgoingEvents;
-		this.isNameClaimed = isNameClaimed;
+		this.hasPendingNameClaim = hasPendingNameClaim;
 	}
 
 	/** Whether this member ignores user events from before its first join. */
@@ -86,7 +86,7 @@ final class StateExchange {
 		List<String> left = new ArrayList<>();
 		this.members.withStatus(MemberStatus.LEFT).forEach((entry) -> {
 			// a Serf agent would apply the leave to the member's next run
-			if (entry.status().hasLeaveIntent() && !this.isNameClaimed.test(entry.name())) {
+			if (entry.status().hasLeaveIntent() && !this.hasPendingNameClaim.test(entry.name())) {
 				left.add(entry.name());
 			}
 		});
@@ -121,7 +121,7 @@ final class StateExchange {
 
 	private static void adoptRemoteTime(LamportClock clock, long time) {
 		if (time != 0) {
-			clock.adopt(time - 1);
+			clock.witnessAllowingJump(time - 1);
 		}
 	}
 

@@ -32,7 +32,7 @@ final class DirectQueries {
 	 * Number of start periods for which an idle sender is remembered. They are counted
 	 * rather than measured, so that a pause of this member expires nothing.
 	 */
-	private static final int MAX_IDLE_PERIODS = 3;
+	private static final int MAX_IDLE_SWEEPS = 3;
 
 	private static final int MAX_WINDOW_BITS = 1 << 18;
 
@@ -70,7 +70,7 @@ final class DirectQueries {
 		if (window == null) {
 			return Verdict.FULL;
 		}
-		window.idlePeriods = 0;
+		window.idleSweeps = 0;
 		// an old query may still be running, so it is not refused either
 		if (window.contains(query.id())) {
 			return Verdict.DUPLICATE;
@@ -155,7 +155,7 @@ final class DirectQueries {
 
 		private BitSet seenIds = new BitSet();
 
-		private int idlePeriods;
+		private int idleSweeps;
 
 		boolean contains(long id) {
 			return id < this.firstId
@@ -184,7 +184,7 @@ final class DirectQueries {
 
 		/** Counts an idle period, and returns whether the window has expired. */
 		boolean ageAndCheckExpired() {
-			boolean expired = ++this.idlePeriods > MAX_IDLE_PERIODS;
+			boolean expired = ++this.idleSweeps > MAX_IDLE_SWEEPS;
 			DirectQueries.this.memory.adjustUsed(expired ? -estimateBytes() : 0);
 			return expired;
 		}

@@ -62,7 +62,7 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 	public boolean skipIfExpired() {
 		boolean expired = remaining().isZero();
 		if (expired) {
-			skip("its deadline has passed");
+			recordSkipped("its deadline has passed");
 		}
 		return expired;
 	}
@@ -73,7 +73,7 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 	}
 
 	@Override
-	public void skip(String reason) {
+	public void recordSkipped(String reason) {
 		this.context.metrics().increment(ClusterMetrics.Counter.QUERIES_SKIPPED);
 		// logs the first, second, fourth and so on, which keeps a flood out of the log
 		long skipped = this.context.metrics().count(ClusterMetrics.Counter.QUERIES_SKIPPED);
@@ -173,7 +173,7 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 		if (remaining().isZero()) {
 			return CompletableFuture.failedFuture(new IllegalStateException("response is past the deadline"));
 		}
-		CompletableFuture<@Nullable Void> sent = (packet || this.replies.fitsRetransmittedPacket(this.message, encoded))
+		CompletableFuture<@Nullable Void> sent = (packet || this.replies.fitsDirectReplyPacket(this.message, encoded))
 				? this.replies.send(this.message, encoded) : this.replies.sendReliable(this.message, encoded);
 		return sent.whenComplete((ok, failure) -> {
 			if (failure != null) {

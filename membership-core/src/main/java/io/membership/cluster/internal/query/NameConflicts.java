@@ -123,12 +123,12 @@ public final class NameConflicts {
 		}).result().whenComplete((result, failure) -> this.context.runtime().execute(() -> {
 			this.resolutionInProgress = false;
 			if (failure == null && this.lifecycle.isAlive()) {
-				evaluateVotes(other, result.answers());
+				keepOrYieldName(other, result.answers());
 			}
 		}));
 	}
 
-	private void evaluateVotes(InetSocketAddress other, List<QueryAnswer> answers) {
+	private void keepOrYieldName(InetSocketAddress other, List<QueryAnswer> answers) {
 		InetSocketAddress own = this.memberlist.localMember().address();
 		int votes = 0;
 		int forThisMember = 0;

@@ -67,7 +67,7 @@ public final class NameLossHandler {
 		if (this.context.now() - this.rejoinedAtNanos > MAX_BACKOFF_NANOS) {
 			this.backoffNanos = INITIAL_BACKOFF_NANOS;
 		}
-		this.gossip.setDetached(true);
+		this.gossip.setNameConflictLost(true);
 		scheduleNameCheck(winner);
 	}
 
@@ -87,7 +87,7 @@ public final class NameLossHandler {
 		}
 		else if (this.lifecycle.tryTransition(LifecycleState.NAME_LOST, LifecycleState.ALIVE)) {
 			this.rejoinedAtNanos = this.context.now();
-			this.gossip.setDetached(false);
+			this.gossip.setNameConflictLost(false);
 			logger.info("No node at {} answers to the name of this member any more; this member returns to the cluster",
 					Addresses.format(winner));
 			this.rejoinAction.accept(pickRejoinAddresses());

@@ -125,7 +125,7 @@ final class OutgoingQuery implements PendingQuery {
 	}
 
 	/** Called when the send queue has accepted the query. */
-	void onQueued() {
+	void markSent() {
 		this.loopCalls.untrack(this.sent);
 		this.mailbox.put(() -> this.sent.complete(null));
 	}
@@ -161,7 +161,7 @@ final class OutgoingQuery implements PendingQuery {
 
 	private void onAnswer(String from, byte[] payload) {
 		boolean large = payload.length > this.limits.responseSizeLimit();
-		if (large && !this.answeredMembers.contains(from) && !tryReserveMemory(from, payload.length)) {
+		if (large && !this.answeredMembers.contains(from) && !reserveMemoryOrRecordRefusal(from, payload.length)) {
 			return;
 		}
 		if (addIfNewWithinLimit(this.answeredMembers, from)) {
@@ -173,7 +173,7 @@ final class OutgoingQuery implements PendingQuery {
 	}
 
 	/** Reserves the memory for a large answer, or records why it is rejected. */
-	private boolean tryReserveMemory(String from, int size) {
+	private boolean reserveMemoryOrRecordRefusal(String from, int size) {
 		int max = Math.max(this.limits.responseSizeLimit(), this.limits.streamResponseSizeLimit());
 		if (size > max) {
 			recordRefusal(from, describeOversizedResponse(max, size));

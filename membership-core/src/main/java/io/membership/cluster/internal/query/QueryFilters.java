@@ -19,10 +19,10 @@ import io.membership.internal.wire.WireException;
  * one matches no member. As in Serf, expressions use RE2 syntax and match anywhere in the
  * value. An overly expensive expression matches no member either.
  *
- * @param nameMatches whether the filters by name let this member answer
+ * @param nodeFiltersMatch whether the filters by name let this member answer
  * @param tagFilters the filters by tag
  */
-record QueryFilters(boolean nameMatches, List<SerfMessage.TagFilter> tagFilters) {
+record QueryFilters(boolean nodeFiltersMatch, List<SerfMessage.TagFilter> tagFilters) {
 
 	/** A query with more filters matches no member. */
 	private static final int MAX_FILTERS = 64;

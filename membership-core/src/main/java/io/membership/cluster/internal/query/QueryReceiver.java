@@ -111,19 +111,19 @@ public final class QueryReceiver {
 		}
 		IncomingQuery incoming = new IncomingQuery(this.context, this.replies, query, ageNanos);
 		if (QueryKeyTransport.isUntrustedKeyRequest(query, this.context.config().memberlist().encryption())) {
-			incoming.skip("membership.encryption.verify-incoming or verify-outgoing is false");
+			incoming.recordSkipped("membership.encryption.verify-incoming or verify-outgoing is false");
 			return false;
 		}
 		if (ageNanos > 0 && incoming.skipIfExpired()) {
 			return false;
 		}
 		this.context.metrics().increment(ClusterMetrics.Counter.QUERIES);
-		applyFilters(incoming, QueryFilters.decode(query.filters(), this.context.name()));
+		filterAndDispatch(incoming, QueryFilters.decode(query.filters(), this.context.name()));
 		return true;
 	}
 
-	private void applyFilters(IncomingQuery incoming, QueryFilters filters) {
-		if (!filters.nameMatches()) {
+	private void filterAndDispatch(IncomingQuery incoming, QueryFilters filters) {
+		if (!filters.nodeFiltersMatch()) {
 			return;
 		}
 		int limit = Math.max(this.context.config().queries().streamResponseSizeLimit(),

@@ -45,7 +45,7 @@ public final class QuerySender {
 	 * The first repetition of a direct query follows after this part of the gossip
 	 * interval.
 	 */
-	private static final int RETRANSMIT_DELAY_DIVISOR = 4;
+	private static final int GOSSIP_TO_RETRANSMIT_INTERVAL_RATIO = 4;
 
 	private final ClusterContext context;
 
@@ -120,7 +120,7 @@ public final class QuerySender {
 			}
 			List<byte[]> filters = QueryFilters.encode(request);
 			long flags = flagsFor(request)
-					| (needsStream(request, filters, timeout) ? SerfMessage.Query.FLAG_ON_STREAM : 0);
+					| (needsStreamOrThrowIfTooLarge(request, filters, timeout) ? SerfMessage.Query.FLAG_ON_STREAM : 0);
 			OutgoingQuery query = new OutgoingQuery(request, listener, this.loopCalls, this.listenerExecutor,
 					this.context,
 					(cancelled) -> this.context.runtime().execute(() -> this.pendingQueries.close(cancelled)));
@@ -140,7 +140,7 @@ public final class QuerySender {
 	 * Returns whether a direct query is too large for a packet.
 	 * @throws IllegalArgumentException if the query cannot be sent at all
 	 */
-	private boolean needsStream(QueryRequest request, List<byte[]> filters, Duration timeout) {
+	private boolean needsStreamOrThrowIfTooLarge(QueryRequest request, List<byte[]> filters, Duration timeout) {
 		QueryLimits limits = this.context.config().queries();
 		SerfMessage.Query message = createMessage(request, ID_BOUND - 1, filters, flagsFor(request), timeout,
 				request.isDirect() ? SerfMessage.Query.NO_RUN : 0)
@@ -205,7 +205,7 @@ public final class QuerySender {
 		long id = message.id();
 		query.prepareForSend(message, this.members.presentCount());
 		this.pendingQueries.add(query);
-		query.onQueued();
+		query.markSent();
 		// by ID, so that the timer does not retain the payload and the answers
 		this.context.schedule(Duration.ofNanos(message.timeoutNanos()), () -> closeQuery(id));
 		if (!query.request().isDirect()) {
@@ -226,7 +226,11 @@ public final class QuerySender {
 			this.pendingQueries.close(query);
 			return;
 		}
-		Duration delay = this.context.config().memberlist().gossip().interval().dividedBy(RETRANSMIT_DELAY_DIVISOR);
+		Duration delay = this.context.config()
+			.memberlist()
+			.gossip()
+			.interval()
+			.dividedBy(GOSSIP_TO_RETRANSMIT_INTERVAL_RATIO);
 		if (message.isOnStream()) {
 			CompletableFuture<@Nullable Void> sent = this.streams.send(target.address(), encoded);
 			query.whenClosed(() -> sent.cancel(false));

@@ -127,7 +127,7 @@ public final class Replies {
 	 * Returns whether an answer fits into a packet that is repeated if it is lost, which
 	 * is much cheaper than a stream. Any thread.
 	 */
-	boolean fitsRetransmittedPacket(SerfMessage.Query query, byte[] encoded) {
+	boolean fitsDirectReplyPacket(SerfMessage.Query query, byte[] encoded) {
 		return query.noBroadcast() && !query.isOnStream() && encoded.length <= this.memberlist.maxBroadcastBytes();
 	}
 

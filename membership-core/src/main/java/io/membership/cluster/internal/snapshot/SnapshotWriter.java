@@ -113,7 +113,7 @@ public final class SnapshotWriter {
 	public CompletionStage<Void> recordLeave() {
 		if (!this.hasLeft && !this.closed) {
 			this.hasLeft = true;
-			recordClock();
+			recordMemberClock();
 			this.changes.recordLeave(this.rejoinAfterLeave);
 			writeDurably();
 		}
@@ -128,7 +128,7 @@ public final class SnapshotWriter {
 	public CompletionStage<Void> close() {
 		if (!this.closed) {
 			this.closed = true;
-			recordClock();
+			recordMemberClock();
 			writeDurably();
 		}
 		return this.lastDiskOperation;
@@ -138,7 +138,7 @@ public final class SnapshotWriter {
 		return this.lastWriteFailed;
 	}
 
-	private void recordClock() {
+	private void recordMemberClock() {
 		long time = this.memberClock.getAsLong();
 		if (time != 0) {
 			// the clock holds the next time
@@ -147,7 +147,7 @@ public final class SnapshotWriter {
 	}
 
 	private void flushChanges() {
-		recordClock();
+		recordMemberClock();
 		boolean whole = this.rewriteNeeded || this.changes.needsRewrite();
 		boolean mustWait = this.lastWriteFailed && this.runtime.nanoTime() - this.retryAtNanos < 0;
 		if (this.writeInProgress || mustWait || (!whole && this.changes.isEmpty())) {

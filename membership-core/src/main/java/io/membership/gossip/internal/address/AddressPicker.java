@@ -30,7 +30,7 @@ record AddressPicker(HostNetwork network) {
 	/**
 	 * Addresses for documentation (RFC 5737, RFC 3849): only a default route leads there.
 	 */
-	private static final List<String> DOCUMENTATION_ADDRESSES = List.of("192.0.2.1", "2001:db8::1");
+	private static final List<String> DEFAULT_ROUTE_TEST_ADDRESSES = List.of("192.0.2.1", "2001:db8::1");
 
 	/** Interfaces that connect to containers and virtual machines on this host only. */
 	private static final Pattern VIRTUAL_INTERFACE_NAME = Pattern
@@ -86,7 +86,7 @@ record AddressPicker(HostNetwork network) {
 	}
 
 	private @Nullable Choice pickByDefaultRoute(boolean ipv4Only) {
-		for (String far : DOCUMENTATION_ADDRESSES) {
+		for (String far : DEFAULT_ROUTE_TEST_ADDRESSES) {
 			InetAddress destination = Addresses.literal(far);
 			InetAddress source = (destination != null)
 					? this.network.sourceAddressFor(new InetSocketAddress(destination, 9)) : null;

@@ -18,10 +18,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param advertised the address advertised to other members
  * @param bound the address that UDP and TCP are bound to
- * @param reason why that address was chosen
+ * @param choiceReason why that address was chosen
  * @param network provides the other addresses of this machine
  */
-public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound, String reason, HostNetwork network) {
+public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound, String choiceReason,
+		HostNetwork network) {
 
 	/**
 	 * Chooses the address to advertise: the configured one, else the bound one, else, if

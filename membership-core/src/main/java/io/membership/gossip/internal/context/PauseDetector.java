@@ -42,7 +42,7 @@ public final class PauseDetector {
 
 	private final MemberlistMetrics metrics;
 
-	private final long thresholdNanos;
+	private final long pauseThresholdNanos;
 
 	private final RateLimit shortPauseLogLimit = new RateLimit(Duration.ofMinutes(1));
 
@@ -65,7 +65,7 @@ public final class PauseDetector {
 	PauseDetector(NodeRuntime runtime, MemberlistMetrics metrics, long probeTimeoutNanos) {
 		this.runtime = runtime;
 		this.metrics = metrics;
-		this.thresholdNanos = Math.max(MIN_THRESHOLD_NANOS, probeTimeoutNanos / 2);
+		this.pauseThresholdNanos = Math.max(MIN_THRESHOLD_NANOS, probeTimeoutNanos / 2);
 		this.lastCheckNanos = runtime.nanoTime();
 	}
 
@@ -132,9 +132,9 @@ public final class PauseDetector {
 	 * Records a pause that has just ended. The packets that arrived during it are handled
 	 * before the timers that would reveal it.
 	 */
-	public void recordEndedPause() {
+	public void recordPauseIfHeartbeatLate() {
 		long due = this.metrics.heartbeatNanoTime() + HEARTBEAT_INTERVAL_NANOS;
-		if (this.runtime.nanoTime() - due > this.thresholdNanos) {
+		if (this.runtime.nanoTime() - due > this.pauseThresholdNanos) {
 			recordPauseIfLate(due);
 		}
 	}
@@ -143,7 +143,7 @@ public final class PauseDetector {
 		long now = this.runtime.nanoTime();
 		// timers that became due during the same pause count it only once
 		long from = Math.max(due, this.lastCheckNanos);
-		if (now - from > this.thresholdNanos) {
+		if (now - from > this.pauseThresholdNanos) {
 			this.totalPauseNanos += now - from;
 			recordPause(now - from);
 		}
@@ -165,7 +165,7 @@ public final class PauseDetector {
 		long pausedNanos = this.runtime.pausedNanos();
 		long unnoticed = Math.min(elapsed, pausedNanos - this.runtimePauseNanosAtWindowStart)
 				- (this.totalPauseNanos - this.totalPauseNanosAtWindowStart);
-		if (unnoticed > Math.max(this.thresholdNanos, elapsed / 2)) {
+		if (unnoticed > Math.max(this.pauseThresholdNanos, elapsed / 2)) {
 			recordPause(unnoticed);
 		}
 		this.cpuStarved = pausedNanos - this.runtimePauseNanosAtWindowStart > elapsed / 2;

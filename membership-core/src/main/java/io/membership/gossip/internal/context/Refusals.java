@@ -63,7 +63,7 @@ public final class Refusals {
 	public void recordDrop(DropReason reason, @Nullable String peer) {
 		this.metrics.increment(reason);
 		if (peer != null) {
-			logRefusal(reason, peer, "");
+			rememberAndLogRefusal(reason, peer, "");
 		}
 	}
 
@@ -73,7 +73,7 @@ public final class Refusals {
 	 * @param peer the sender, safe to display
 	 * @param details more about the reason, safe to display
 	 */
-	public void logRefusal(DropReason reason, String peer, String details) {
+	public void rememberAndLogRefusal(DropReason reason, String peer, String details) {
 		Peers known = this.peersByReason.computeIfAbsent(reason, (name) -> new Peers());
 		if (!known.recordDropAndAcquireLogPermit(peer, this.runtime.nanoTime())) {
 			return;

@@ -55,10 +55,10 @@ public final class DelegateDispatcher {
 	private final Consumer<Notice> delegateNotifier;
 
 	/** Receives each change on the event loop, unless there is a layer. */
-	private final Consumer<Member> onChanged;
+	private final Consumer<Member> extensionMemberListener;
 
 	public DelegateDispatcher(NodeContext context, Delegates delegates, Subscribers<Notice> subscribers,
-			VetoRunner vetoRunner, boolean hasProtocolLayer, Consumer<Member> onChanged) {
+			VetoRunner vetoRunner, boolean hasProtocolLayer, Consumer<Member> extensionMemberListener) {
 		this.context = context;
 		this.delegates = delegates;
 		this.subscribers = subscribers;
@@ -69,7 +69,7 @@ public final class DelegateDispatcher {
 				context.runtime().blockingExecutor(),
 				Mailbox.Limits.of(context.config().eventQueueCapacity(), context.memory()), new Notice.OverflowRule(),
 				context.metrics().listenerMetrics(), context::now);
-		this.onChanged = onChanged;
+		this.extensionMemberListener = extensionMemberListener;
 		this.delegateNotifier = hasProtocolLayer ? this::notifyLayer : this.applicationMailbox::put;
 	}
 
@@ -80,7 +80,7 @@ public final class DelegateDispatcher {
 
 	public void publishMemberEvent(MemberChange type, Member member) {
 		if (!this.hasProtocolLayer) {
-			this.onChanged.accept(member);
+			this.extensionMemberListener.accept(member);
 		}
 		Notice change = new Notice.Change(new MemberlistEvent(type, member));
 		if (this.delegates.events() != null) {
@@ -92,7 +92,7 @@ public final class DelegateDispatcher {
 	/** Reports that a failure has been confirmed later. Listeners get no second event. */
 	public void reportConfirmedFailure(Member member) {
 		if (!this.hasProtocolLayer) {
-			this.onChanged.accept(member);
+			this.extensionMemberListener.accept(member);
 		}
 		else {
 			this.delegateNotifier.accept(new Notice.Change(new MemberlistEvent(MemberChange.FAILED, member)));

@@ -54,11 +54,11 @@ public final class AddressMonitor {
 			// no interface at all means that the lookup has failed
 			boolean lost = !this.localAddress.network().isLocalAddress(this.localAddress.advertised().getAddress())
 					&& !this.localAddress.network().interfaces().isEmpty();
-			runtime.execute(() -> onChecked(lost));
+			runtime.execute(() -> updateAddressLost(lost));
 		}));
 	}
 
-	private void onChecked(boolean lost) {
+	private void updateAddressLost(boolean lost) {
 		scheduleCheck();
 		if (lost == this.context.metrics().isAddressLost()) {
 			return;

@@ -152,7 +152,8 @@ public final class Diagnoser {
 		MemberlistConfig config = this.context.config();
 		MemberlistMetrics metrics = this.context.metrics();
 		Diagnosis.Self self = new Diagnosis.Self(config.name(), Addresses.format(this.localAddress.bound()),
-				Addresses.format(this.localAddress.advertised()), this.localAddress.reason(), this.table.clusterSize());
+				Addresses.format(this.localAddress.advertised()), this.localAddress.choiceReason(),
+				this.table.clusterSize());
 		Diagnosis.Condition condition = new Diagnosis.Condition(this.context.runtime().wallClock(),
 				metrics.healthScore(), metrics.count(Counter.STALLS), Duration.ofNanos(metrics.maxStallNanos()));
 		Findings findings = new Findings(this.context, this.localAddress, this.table, this.joiner, isAlone());

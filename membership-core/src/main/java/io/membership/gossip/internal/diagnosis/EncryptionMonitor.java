@@ -48,11 +48,11 @@ public final class EncryptionMonitor {
 	}
 
 	public void start() {
-		this.context.pauseDetector().schedule(CHECK_INTERVAL_NANOS, this::checkKeyUsageAndTransition);
+		this.context.pauseDetector().schedule(CHECK_INTERVAL_NANOS, this::warnOfKeyOveruseOrPlaintext);
 	}
 
-	private void checkKeyUsageAndTransition() {
-		this.context.pauseDetector().schedule(CHECK_INTERVAL_NANOS, this::checkKeyUsageAndTransition);
+	private void warnOfKeyOveruseOrPlaintext() {
+		this.context.pauseDetector().schedule(CHECK_INTERVAL_NANOS, this::warnOfKeyOveruseOrPlaintext);
 		this.checkCount++;
 		MemberlistConfig config = this.context.config();
 		Keyring keyring = config.encryption().keyring();

@@ -192,7 +192,7 @@ public final class Findings {
 
 	/** Checks a seed that answers by TCP. */
 	private void checkRespondingSeed(SeedCheck.Target target, String address) {
-		SeedView view = this.table.isSelfPresent() ? target.view : null;
+		SeedView view = this.table.isSelfPresent() ? target.seedView : null;
 		InetSocketAddress advertised = this.localAddress.advertised();
 		InetSocketAddress listedAt = (view != null) ? view.listedAddressOfLocalMember() : null;
 		boolean unlisted = view != null && listedAt == null;

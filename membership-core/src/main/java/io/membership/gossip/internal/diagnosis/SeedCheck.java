@@ -183,7 +183,7 @@ public final class SeedCheck {
 						.schedule(STATE_REFETCH_DELAY.toNanos(), () -> fetchSeedView(target, false));
 					return;
 				}
-				target.view = view;
+				target.seedView = view;
 			}
 			onOperationComplete();
 		}));
@@ -280,7 +280,7 @@ public final class SeedCheck {
 		/** Whether this member failed to reach its own advertised address. */
 		boolean selfUnreachable;
 
-		@Nullable SeedView view;
+		@Nullable SeedView seedView;
 
 		Target(InetSocketAddress address, boolean isSelf) {
 			this.address = address;

@@ -80,8 +80,8 @@ final class DetachableTransport implements Transport {
 	}
 
 	@Override
-	public void reconnect(InetSocketAddress peer) {
-		this.delegate.reconnect(peer);
+	public void reconnectIfStalled(InetSocketAddress peer) {
+		this.delegate.reconnectIfStalled(peer);
 	}
 
 	@Override

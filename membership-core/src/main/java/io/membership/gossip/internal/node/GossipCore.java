@@ -228,7 +228,7 @@ public final class GossipCore {
 		transport.runtime().execute(() -> startOnEventLoop(started, provided));
 		warnIfPlaintext(local);
 		logger.info("Cluster member {} started at {} ({}) in {}", this.config.name(),
-				Addresses.format(local.advertised()), local.reason(),
+				Addresses.format(local.advertised()), local.choiceReason(),
 				this.config.label().isEmpty() ? "an unnamed cluster" : "cluster '" + this.config.label() + "'");
 	}
 

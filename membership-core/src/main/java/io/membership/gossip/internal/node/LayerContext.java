@@ -60,8 +60,8 @@ public final class LayerContext {
 	 * Returns whether a present member is not known to run this library.
 	 * @return whether there may be Serf agents
 	 */
-	public boolean hasForeignMembers() {
-		return this.parts.table.hasForeignMembers();
+	public boolean hasThirdPartyMembers() {
+		return this.parts.table.hasThirdPartyMembers();
 	}
 
 	/**
@@ -134,7 +134,7 @@ public final class LayerContext {
 	 * so that it can withdraw temporarily.
 	 * @param detach whether to stop the traffic
 	 */
-	public void setDetached(boolean detach) {
+	public void setNameConflictLost(boolean detach) {
 		this.parts.transport.setNameConflictLost(detach);
 	}
 

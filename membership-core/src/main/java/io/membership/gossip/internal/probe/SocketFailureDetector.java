@@ -65,7 +65,7 @@ public final class SocketFailureDetector {
 
 	private final Streams streams;
 
-	private final FailureDeclarer failures;
+	private final FailureDeclarer failureDeclarer;
 
 	/** The members that this one watches, by name. */
 	private final Map<String, Neighbor> watchedNeighbors = new LinkedHashMap<>();
@@ -83,12 +83,12 @@ public final class SocketFailureDetector {
 	private boolean localMemberLeft;
 
 	public SocketFailureDetector(NodeContext context, MemberTable table, Pinger pinger, Streams streams,
-			FailureDeclarer failures) {
+			FailureDeclarer failureDeclarer) {
 		this.context = context;
 		this.table = table;
 		this.pinger = pinger;
 		this.streams = streams;
-		this.failures = failures;
+		this.failureDeclarer = failureDeclarer;
 		if (context.config().probe().exitWatch()) {
 			table.addPublishListener(this::onNodeChanged);
 		}
@@ -114,7 +114,7 @@ public final class SocketFailureDetector {
 	 */
 	private void updateWatchesWhenStable(int delays) {
 		int size = this.table.clusterSize();
-		this.context.pauseDetector().schedule(baseDelayNanos(), () -> {
+		this.context.pauseDetector().schedule(watchUpdateDelayNanos(), () -> {
 			if (delays > 1 && this.table.clusterSize() > size) {
 				updateWatchesWhenStable(delays - 1);
 			}
@@ -124,7 +124,7 @@ public final class SocketFailureDetector {
 		});
 	}
 
-	private long baseDelayNanos() {
+	private long watchUpdateDelayNanos() {
 		return this.context.config().probe().interval().toNanos() / 5;
 	}
 
@@ -257,7 +257,7 @@ public final class SocketFailureDetector {
 				context.refusals().recordDrop(GossipDrop.WATCH_FAILED, this.node.describe());
 			}
 			context.pauseDetector()
-				.schedule(baseDelayNanos() << Math.min(this.consecutiveWatchFailures++, MAX_BACKOFF_DOUBLINGS),
+				.schedule(watchUpdateDelayNanos() << Math.min(this.consecutiveWatchFailures++, MAX_BACKOFF_DOUBLINGS),
 						this::reopenWatch);
 		}
 
@@ -273,7 +273,7 @@ public final class SocketFailureDetector {
 			context.pauseDetector()
 				.schedule(context.config().probe().timeout().toNanos() / 25 * (5 + this.watcherRank), () -> {
 					if (!this.pingAnswered && hasSameAddressAndRun() && exitedRun == this.runId) {
-						SocketFailureDetector.this.failures.declareDead(
+						SocketFailureDetector.this.failureDeclarer.declareDead(
 								new Message.Dead(this.node.incarnation(), this.node.name, context.name(), exitedRun));
 					}
 					onWatchFailed(true);

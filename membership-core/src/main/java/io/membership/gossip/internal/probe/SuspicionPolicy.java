@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class SuspicionPolicy {
 
 	/** Number of peers with which a member that assumes a local fault exchanges state. */
-	private static final int PUSH_PULL_PEERS = 2;
+	private static final int PUSH_PULL_PEERS_WHEN_CUT_OFF = 2;
 
 	private static final Logger logger = LoggerFactory.getLogger(SuspicionPolicy.class);
 
@@ -79,12 +79,12 @@ public final class SuspicionPolicy {
 		long now = this.context.now();
 		boolean held = this.limiter.remainingBlockNanos(now) > 0;
 		if (missing > 0 && isSoleAccuser(target)
-				&& !this.limiter.tryAcquire(this.table.clusterSize(), now, this.suspicions.longestTimeout())) {
+				&& !this.limiter.tryAcquire(this.table.clusterSize(), now, this.suspicions.maxTimeoutNanos())) {
 			this.context.metrics().increment(Counter.ACCUSATIONS_SUPPRESSED);
 			if (!held) {
 				assumeLocalFault(target);
 			}
-			this.pushPull.exchangeNowWithRandomMembers(PUSH_PULL_PEERS);
+			this.pushPull.exchangeNowWithRandomMembers(PUSH_PULL_PEERS_WHEN_CUT_OFF);
 			return;
 		}
 		suspectMember(target, incarnation, false);

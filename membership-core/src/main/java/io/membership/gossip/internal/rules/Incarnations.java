@@ -24,7 +24,7 @@ public final class Incarnations {
 	}
 
 	/** Whether a number is too far ahead of the known one to be accepted. */
-	public static boolean isFarAhead(long incarnation, long known) {
+	public static boolean isImplausibleJump(long incarnation, long known) {
 		return isReserved(incarnation) && incarnation > known + MAX_RESERVED_INCREMENT;
 	}
 

@@ -58,9 +58,9 @@ public final class BroadcastQueues {
 	private Runnable onQueued = () -> {
 	};
 
-	private int userCreditBytes;
+	private int nonMembershipCreditBytes;
 
-	private long reportedDrops;
+	private long dropCountInMetrics;
 
 	/**
 	 * Creates empty queues.
@@ -182,7 +182,7 @@ public final class BroadcastQueues {
 		if (isEmpty()) {
 			return new ArrayList<>();
 		}
-		int reserved = reserveUserBytes(overhead, free);
+		int reserved = reserveNonMembershipBytes(overhead, free);
 		List<byte[]> parts = new ArrayList<>(this.membershipQueue.take(overhead, free - reserved, counts));
 		int left = free - bytesOf(parts, overhead);
 		int offered = left;
@@ -193,7 +193,7 @@ public final class BroadcastQueues {
 			}
 		}
 		if (reserved > 0) {
-			this.userCreditBytes = Math.max(0, this.userCreditBytes - (offered - left));
+			this.nonMembershipCreditBytes = Math.max(0, this.nonMembershipCreditBytes - (offered - left));
 		}
 		updateMetricsAndMemoryUsage();
 		return parts;
@@ -219,21 +219,22 @@ public final class BroadcastQueues {
 		return transmits * queuedBytes() / Math.max(1, this.membershipQueue.size() + nonMembershipCount());
 	}
 
-	private int reserveUserBytes(int overhead, int free) {
+	private int reserveNonMembershipBytes(int overhead, int free) {
 		int next = this.nonMembershipQueues.stream()
 			.filter((queue) -> queue.size() > 0)
 			.mapToInt(DefaultTransmitLimitedQueue::firstMessageLength)
 			.findFirst()
 			.orElse(0);
 		if (next == 0 || free <= 0) {
-			this.userCreditBytes = 0;
+			this.nonMembershipCreditBytes = 0;
 			return 0;
 		}
 		// credit beyond what the queues can use would reserve space that stays empty
 		long usable = Math.min(free, sumOverNonMembershipQueues(DefaultTransmitLimitedQueue::messageBytes)
 				+ (long) overhead * nonMembershipCount());
-		this.userCreditBytes = (int) Math.min(usable, this.userCreditBytes + free * this.userSharePercent / 100);
-		return (this.userCreditBytes >= next + overhead) ? this.userCreditBytes : 0;
+		this.nonMembershipCreditBytes = (int) Math.min(usable,
+				this.nonMembershipCreditBytes + free * this.userSharePercent / 100);
+		return (this.nonMembershipCreditBytes >= next + overhead) ? this.nonMembershipCreditBytes : 0;
 	}
 
 	private DefaultTransmitLimitedQueue newQueue(IntSupplier size, int multiplier, Executor callbacks) {
@@ -276,8 +277,8 @@ public final class BroadcastQueues {
 				+ this.directUpdateCopies.estimatedMemoryBytes() + this.directMessageCopies.estimatedMemoryBytes()
 				- this.memory.used());
 		long drops = sumOverNonMembershipQueues(DefaultTransmitLimitedQueue::dropped);
-		this.metrics.add(Counter.BROADCASTS_DROPPED, drops - this.reportedDrops);
-		this.reportedDrops = drops;
+		this.metrics.add(Counter.BROADCASTS_DROPPED, drops - this.dropCountInMetrics);
+		this.dropCountInMetrics = drops;
 	}
 
 }

@@ -84,8 +84,8 @@ public final class BroadcastTiers {
 	 * @param maxItems number of items that the queue holds
 	 * @return the items to compare; the item was added only if there are none
 	 */
-	public List<QueuedBroadcast> addOrReturnUncompared(QueuedBroadcast item, Collection<QueuedBroadcast> invalid,
-			long compared, int maxItems) {
+	public List<QueuedBroadcast> addOrListInvalidationCandidates(QueuedBroadcast item,
+			Collection<QueuedBroadcast> invalid, long compared, int maxItems) {
 		List<QueuedBroadcast> others = new ArrayList<>(this.customItemsById.tailMap(compared).values());
 		if (others.isEmpty()) {
 			removeIfQueued(invalid);

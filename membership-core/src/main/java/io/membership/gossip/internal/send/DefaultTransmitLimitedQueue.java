@@ -80,7 +80,7 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 			long from = compared;
 			// invalidates() may be slow, so it is called outside the lock
 			List<QueuedBroadcast> others = modifyAndRunCallbacks(
-					(queued) -> queued.addOrReturnUncompared(item, invalid, from, max));
+					(queued) -> queued.addOrListInvalidationCandidates(item, invalid, from, max));
 			if (others.isEmpty()) {
 				return;
 			}

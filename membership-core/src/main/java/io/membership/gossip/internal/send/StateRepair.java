@@ -53,7 +53,7 @@ public final class StateRepair {
 	 * member as the accuser, so a node that has already refuted resends its refutation
 	 * here.
 	 */
-	public void notifyReturnedNode(NodeRecord node) {
+	public void promptReturnedNodeToRefute(NodeRecord node) {
 		sendRateLimited(node, new Message.Suspect(node.incarnation(), node.name, this.context.name()));
 	}
 

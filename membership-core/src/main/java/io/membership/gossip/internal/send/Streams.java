@@ -55,7 +55,7 @@ public final class Streams {
 
 	}
 
-	private static final byte[] EMPTY_LINE = { '\r', '\n', '\r', '\n' };
+	private static final byte[] HTTP_REQUEST_TERMINATOR = { '\r', '\n', '\r', '\n' };
 
 	private final Transport transport;
 
@@ -85,7 +85,10 @@ public final class Streams {
 			ReplyHandler handler) {
 		encodeRequestAsync(request, handler::onFailure,
 				(frame) -> exchange(to,
-						ByteBuffer.allocate(frame.length + EMPTY_LINE.length).put(frame).put(EMPTY_LINE).array(),
+						ByteBuffer.allocate(frame.length + HTTP_REQUEST_TERMINATOR.length)
+							.put(frame)
+							.put(HTTP_REQUEST_TERMINATOR)
+							.array(),
 						timeout, handler));
 	}
 
@@ -105,7 +108,7 @@ public final class Streams {
 
 	/** Has the transport replace its packet connection to a peer, if it uses one. */
 	public void reconnect(InetSocketAddress peer) {
-		this.transport.reconnect(peer);
+		this.transport.reconnectIfStalled(peer);
 	}
 
 	/**

@@ -86,7 +86,7 @@ public final class SuppliedBroadcasts {
 				if (messages.isEmpty()) {
 					break;
 				}
-				provided.add(messages.stream().filter(this::checkFitsInPacket).map(byte[]::clone).toList());
+				provided.add(messages.stream().filter(this::acceptOrReportOversized).map(byte[]::clone).toList());
 			}
 		}
 		catch (Exception | StackOverflowError | AssertionError | LinkageError ex) {
@@ -98,7 +98,7 @@ public final class SuppliedBroadcasts {
 		return provided;
 	}
 
-	private boolean checkFitsInPacket(byte[] message) {
+	private boolean acceptOrReportOversized(byte[] message) {
 		if (message.length + MESSAGE_OVERHEAD_BYTES <= this.maxBatchBytes) {
 			return true;
 		}

@@ -38,7 +38,7 @@ public final class AliveGate {
 
 	private static final Logger logger = LoggerFactory.getLogger(AliveGate.class);
 
-	private static final int MAX_PENDING_DECISIONS = 4096;
+	private static final int MAX_PENDING_VETO_CHECKS = 4096;
 
 	private static final int MAX_QUEUED_PER_NODE = 64;
 
@@ -48,23 +48,23 @@ public final class AliveGate {
 
 	private final MemberTable table;
 
-	private final VetoRunner vetoes;
+	private final VetoRunner vetoRunner;
 
 	private final @Nullable AliveDelegate delegate;
 
 	private final StateMachine stateMachine;
 
-	private int pendingDecisions;
+	private int pendingVetoCheckCount;
 
 	/** Messages queued behind a pending decision, per node and in arrival order. */
 	private final Map<String, Deque<Runnable>> queuedByNode = new HashMap<>();
 
-	public AliveGate(NodeContext context, LocalAddress localAddress, MemberTable table, VetoRunner vetoes,
+	public AliveGate(NodeContext context, LocalAddress localAddress, MemberTable table, VetoRunner vetoRunner,
 			@Nullable AliveDelegate delegate, StateMachine stateMachine) {
 		this.context = context;
 		this.localAddress = localAddress;
 		this.table = table;
-		this.vetoes = vetoes;
+		this.vetoRunner = vetoRunner;
 		this.delegate = delegate;
 		this.stateMachine = stateMachine;
 	}
@@ -86,7 +86,7 @@ public final class AliveGate {
 	/** Applies a suspect message, unless it is about a former holder of the name. */
 	public void onSuspect(Message.Suspect suspect) {
 		runAfterPendingMessages(suspect.node(), () -> {
-			if (!this.stateMachine.isOfFormerOwner(suspect.node(), suspect.incarnation())) {
+			if (!this.stateMachine.isIncarnationOfFormerOwner(suspect.node(), suspect.incarnation())) {
 				this.stateMachine.onSuspect(suspect);
 			}
 		});
@@ -95,7 +95,7 @@ public final class AliveGate {
 	/** Applies a dead message, unless it is about a former holder of the name. */
 	public void onDead(Message.Dead dead) {
 		runAfterPendingMessages(dead.node(), () -> {
-			if (!this.stateMachine.isOfFormerOwner(dead.node(), dead.incarnation())) {
+			if (!this.stateMachine.isIncarnationOfFormerOwner(dead.node(), dead.incarnation())) {
 				this.stateMachine.onDead(dead);
 			}
 		});
@@ -104,7 +104,7 @@ public final class AliveGate {
 	/** Applies one push/pull entry. */
 	public void mergeEntry(Message.NodeState node) {
 		if (node.state() == StatusCodes.toMemberlistCode(MemberStatus.FAILED)) {
-			runAfterPendingMessages(node.name(), () -> this.stateMachine.onFailedEntry(node));
+			runAfterPendingMessages(node.name(), () -> this.stateMachine.mergeFailedNodeState(node));
 		}
 		switch (node.state()) {
 			case 0 -> onAlive(node.toAlive());
@@ -130,18 +130,18 @@ public final class AliveGate {
 	}
 
 	private void askDelegate(AliveDelegate asked, Message.Alive alive) {
-		Member member = memberOf(alive);
+		Member member = toMemberOrRecordDrop(alive);
 		if (member == null) {
 			return;
 		}
-		if (this.pendingDecisions >= MAX_PENDING_DECISIONS) {
+		if (this.pendingVetoCheckCount >= MAX_PENDING_VETO_CHECKS) {
 			this.context.metrics().increment(GossipDrop.APPLICATION_QUEUE_FULL);
 			return;
 		}
-		this.pendingDecisions++;
+		this.pendingVetoCheckCount++;
 		this.queuedByNode.put(alive.node(), new ArrayDeque<>());
-		this.vetoes.callDelegateAsync(() -> asked.vetoAlive(member), (veto) -> {
-			this.pendingDecisions--;
+		this.vetoRunner.callDelegateAsync(() -> asked.vetoAlive(member), (veto) -> {
+			this.pendingVetoCheckCount--;
 			if (veto == null) {
 				this.stateMachine.onAlive(alive);
 			}
@@ -156,7 +156,7 @@ public final class AliveGate {
 	 * Returns the member to pass to the delegate, or {@code null} if the message is
 	 * invalid.
 	 */
-	private @Nullable Member memberOf(Message.Alive alive) {
+	private @Nullable Member toMemberOrRecordDrop(Message.Alive alive) {
 		byte[] vsn = alive.vsn();
 		if (vsn == null || vsn.length < VersionRules.VERSION_VECTOR_BYTES) {
 			this.context.refusals().recordDrop(WireDrop.VERSION_INVALID, SafeText.of(alive.node()));

@@ -29,7 +29,7 @@ public final class AliveValidator {
 	private final PushPullRequests pushPull;
 
 	/** The latest unknown node that reported its own incarnation. */
-	private Message.@Nullable NodeState trustedEntry;
+	private Message.@Nullable NodeState trustedPeerSelfReport;
 
 	public AliveValidator(NodeContext context, MemberTable table, MemberCapacity capacity, PushPullRequests pushPull) {
 		this.context = context;
@@ -43,12 +43,12 @@ public final class AliveValidator {
 	 * authoritative for its incarnation, so the alive message that must follow is
 	 * accepted even if a third party's would not be.
 	 */
-	public void trustOwnEntry(Message.NodeState node) {
+	public void trustPeersOwnIncarnation(Message.NodeState node) {
 		NodeRecord known = this.table.get(node.name());
 		if (known == null) {
-			this.trustedEntry = node;
+			this.trustedPeerSelfReport = node;
 		}
-		else if (Incarnations.isFarAhead(node.incarnation(), known.incarnation())
+		else if (Incarnations.isImplausibleJump(node.incarnation(), known.incarnation())
 				|| (Incarnations.isReserved(known.incarnation()) && !Incarnations.isReserved(node.incarnation()))) {
 			known.setIncarnation(node.incarnation() - 1);
 		}
@@ -60,27 +60,26 @@ public final class AliveValidator {
 	 */
 	void onPingFromUnlistedNode(String name, InetSocketAddress address) {
 		if (!MessageChecks.isNameTooLong(name) && isAddressAllowed(address)) {
-			verifyWithNode(address);
+			verifyByPushPull(address);
 		}
 	}
 
 	/** Contacts the node at an address to verify a doubtful third-party report. */
-	void verifyWithNode(InetSocketAddress address) {
+	void verifyByPushPull(InetSocketAddress address) {
 		this.pushPull.exchangeStateWith(address);
 	}
 
 	/** Returns why an alive message is rejected, or {@code null} if it is accepted. */
 	@Nullable DropReason findDropReason(@Nullable NodeRecord node, Message.Alive alive, InetSocketAddress address) {
-		return (node != null) ? findDropReasonForKnownNode(node, alive, address)
-				: findDropReasonForNewNode(alive, address);
+		return (node != null) ? findDropReasonForKnownNode(node, alive, address) : admitNewNodeOrRefuse(alive, address);
 	}
 
 	/** Why an alive message about a known node is rejected. */
 	private @Nullable DropReason findDropReasonForKnownNode(NodeRecord node, Message.Alive alive,
 			InetSocketAddress address) {
-		if (Incarnations.isFarAhead(alive.incarnation(), node.incarnation())) {
+		if (Incarnations.isImplausibleJump(alive.incarnation(), node.incarnation())) {
 			if (!this.context.isSelf(node.name) && node.isAt(address)) {
-				verifyWithNode(address);
+				verifyByPushPull(address);
 			}
 			return GossipDrop.INCARNATION_RESERVED;
 		}
@@ -91,7 +90,7 @@ public final class AliveValidator {
 	}
 
 	/** Why an alive message about an unknown node is rejected. */
-	private @Nullable DropReason findDropReasonForNewNode(Message.Alive alive, InetSocketAddress address) {
+	private @Nullable DropReason admitNewNodeOrRefuse(Message.Alive alive, InetSocketAddress address) {
 		if (alive.incarnation() == 0) {
 			// no node starts with it; it would be stored as a dead node that never lived
 			return GossipDrop.INCARNATION_RESERVED;
@@ -99,8 +98,8 @@ public final class AliveValidator {
 		if (!isAddressAllowed(address)) {
 			return GossipDrop.ADDRESS_NOT_ALLOWED;
 		}
-		if (Incarnations.isReserved(alive.incarnation()) && !matchesTrustedEntry(alive)) {
-			verifyWithNode(address);
+		if (Incarnations.isReserved(alive.incarnation()) && !matchesPeerSelfReport(alive)) {
+			verifyByPushPull(address);
 			return GossipDrop.INCARNATION_RESERVED;
 		}
 		return this.capacity.makeRoomOrRefuse(alive, address);
@@ -110,9 +109,9 @@ public final class AliveValidator {
 		return this.context.config().transport().allows(address.getAddress());
 	}
 
-	private boolean matchesTrustedEntry(Message.Alive alive) {
-		return this.trustedEntry != null && this.trustedEntry.name().equals(alive.node())
-				&& this.trustedEntry.incarnation() == alive.incarnation();
+	private boolean matchesPeerSelfReport(Message.Alive alive) {
+		return this.trustedPeerSelfReport != null && this.trustedPeerSelfReport.name().equals(alive.node())
+				&& this.trustedPeerSelfReport.incarnation() == alive.incarnation();
 	}
 
 }

@@ -33,7 +33,7 @@ public final class LocalMember {
 
 	private static final Logger logger = LoggerFactory.getLogger(LocalMember.class);
 
-	private final RateLimit refutationWarnings = new RateLimit(Duration.ofSeconds(10));
+	private final RateLimit refutationWarningLimit = new RateLimit(Duration.ofSeconds(10));
 
 	private final NodeContext context;
 
@@ -90,7 +90,7 @@ public final class LocalMember {
 	 */
 	public void announceAtStart(byte @Nullable [] metadata) {
 		// a restarted member first refutes the end of its previous run, which is normal
-		this.refutationWarnings.tryAcquire(this.context.now());
+		this.refutationWarningLimit.tryAcquire(this.context.now());
 		for (NodeRecord node : List.copyOf(this.table.all())) {
 			if (node.status() == MemberStatus.SUSPECT) {
 				this.suspicions.start(node, this.context.name());
@@ -167,7 +167,7 @@ public final class LocalMember {
 		if (alive.incarnation() < self.incarnation()) {
 			return;
 		}
-		if (alive.incarnation() > self.incarnation() || !self.isDescribedBy(alive)) {
+		if (alive.incarnation() > self.incarnation() || !self.hasSameMetadataVersionsAndRun(alive)) {
 			refute(self, alive.incarnation());
 		}
 	}
@@ -177,8 +177,8 @@ public final class LocalMember {
 	 * @param from the accuser; this member's own name for an entry of a push/pull
 	 */
 	void onAccusation(NodeRecord self, long accused, String from) {
-		if (this.reachability.shouldRefute()) {
-			logger.atLevel(this.refutationWarnings.tryAcquire(this.context.now()) ? Level.WARN : Level.DEBUG)
+		if (this.reachability.permitRefutationOrWithdraw()) {
+			logger.atLevel(this.refutationWarningLimit.tryAcquire(this.context.now()) ? Level.WARN : Level.DEBUG)
 				.log("Refuting a report from {} that this member does not respond",
 						this.context.isSelf(from) ? "another member" : SafeText.of(from));
 			refute(self, accused);

@@ -50,7 +50,7 @@ public final class NameClaims {
 
 	private final NameOwnerCheck ownerCheck;
 
-	private final FailureDeclarer failures;
+	private final FailureDeclarer failureDeclarer;
 
 	private final ClaimHandler claimHandler;
 
@@ -61,10 +61,10 @@ public final class NameClaims {
 	private final Set<NodeRecord> scheduledGrants = new HashSet<>();
 
 	/** The node whose claim is being granted after its known address did not respond. */
-	private @Nullable NodeRecord silentHolder;
+	private @Nullable NodeRecord holderBeingReplaced;
 
 	public NameClaims(NodeContext context, MemberTable table, Pinger pinger, StateRepair stateRepair,
-			DelegateDispatcher delegateDispatcher, NameOwnerCheck ownerCheck, FailureDeclarer failures,
+			DelegateDispatcher delegateDispatcher, NameOwnerCheck ownerCheck, FailureDeclarer failureDeclarer,
 			ClaimHandler claimHandler) {
 		this.context = context;
 		this.table = table;
@@ -72,13 +72,13 @@ public final class NameClaims {
 		this.stateRepair = stateRepair;
 		this.delegateDispatcher = delegateDispatcher;
 		this.ownerCheck = ownerCheck;
-		this.failures = failures;
+		this.failureDeclarer = failureDeclarer;
 		this.claimHandler = claimHandler;
 	}
 
 	/** Whether another address may take the name of a node. */
 	boolean isReclaimable(NodeRecord node) {
-		long reclaim = reclaimNanos();
+		long reclaim = reclaimDelayNanos();
 		return node.status() == MemberStatus.LEFT || (reclaim > 0 && !node.status().isPresent()
 				&& (node.hasVacatedAddress() || this.context.now() - node.statusChangedNanos() > reclaim));
 	}
@@ -96,15 +96,15 @@ public final class NameClaims {
 	 * Decides whether a claim from another address gets the name of a known node now. If
 	 * not, the claim is remembered.
 	 */
-	boolean mayMove(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
+	boolean tryClaimForNewAddress(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
 		if (!isReclaimable(node)) {
 			onConflict(node, alive, address);
 			return false;
 		}
-		if (reclaimNanos() == 0 || this.silentHolder == node || node.hasVacatedAddress()) {
+		if (reclaimDelayNanos() == 0 || this.holderBeingReplaced == node || node.hasVacatedAddress()) {
 			return true;
 		}
-		node.openDispute().recordClaim(alive, this.context.now());
+		node.getOrCreateDispute().recordClaim(alive, this.context.now());
 		if (this.pendingHolderPings.add(node)) {
 			this.pinger.ping(node, (answered) -> onHolderPingResult(node, answered));
 		}
@@ -119,12 +119,12 @@ public final class NameClaims {
 		NodeRecord node = this.table.get(dead.node());
 		if (node != null && !node.status().isPresent() && node.pendingClaim() != null && dead.from().equals(dead.node())
 				&& dead.incarnation() >= node.pendingClaim().incarnation()) {
-			node.openDispute().onClaimantLeft();
+			node.getOrCreateDispute().onClaimantLeft();
 		}
 	}
 
 	private void onHolderPingResult(NodeRecord node, boolean answered) {
-		NameDispute dispute = node.openDispute();
+		NameDispute dispute = node.getOrCreateDispute();
 		this.pendingHolderPings.remove(node);
 		Message.Alive claim = node.pendingClaim();
 		if (claim == null || this.table.get(node.name) != node || !isReclaimable(node)) {
@@ -133,14 +133,14 @@ public final class NameClaims {
 		if (answered) {
 			// a live holder refutes; one that has left will soon be silent
 			this.stateRepair.notifyNodeConsideredDead(node);
-			if (claim.run() > node.latestRun()) {
+			if (claim.run() > node.latestRunId()) {
 				// without a refutation, the ack came from the claimant: it has restarted
 				// with the same sockets, but advertises another address
 				this.pendingHolderPings.add(node);
-				this.context.pauseDetector().schedule(reclaimNanos(), () -> onHolderPingResult(node, false));
+				this.context.pauseDetector().schedule(reclaimDelayNanos(), () -> onHolderPingResult(node, false));
 				return;
 			}
-			scheduleGrant(node, reclaimNanos());
+			scheduleGrant(node, reclaimDelayNanos());
 			return;
 		}
 		if (dispute.hasClaimantLeft()) {
@@ -149,12 +149,12 @@ public final class NameClaims {
 			return;
 		}
 		dispute.dropClaim();
-		this.silentHolder = node;
+		this.holderBeingReplaced = node;
 		try {
 			this.claimHandler.retryClaim(claim);
 		}
 		finally {
-			this.silentHolder = null;
+			this.holderBeingReplaced = null;
 		}
 	}
 
@@ -162,22 +162,22 @@ public final class NameClaims {
 		long now = this.context.now();
 		this.context.metrics().increment(Counter.NAME_CONFLICTS);
 		if (!this.context.isSelf(node.name)) {
-			node.openDispute().recordClaim(alive, this.context.now());
+			node.getOrCreateDispute().recordClaim(alive, this.context.now());
 			scheduleGrantIfGone(node);
-			checkHolder(node);
+			releaseNameIfHolderGone(node);
 		}
-		NameDispute dispute = node.openDispute();
+		NameDispute dispute = node.getOrCreateDispute();
 		dispute.recordConflict(address, now);
-		if (dispute.conflictReports.tryAcquire(now)) {
-			logger.atLevel(dispute.conflictWarnings.tryAcquire(now) ? Level.WARN : Level.DEBUG)
+		if (dispute.conflictReportLimit.tryAcquire(now)) {
+			logger.atLevel(dispute.conflictWarningLimit.tryAcquire(now) ? Level.WARN : Level.DEBUG)
 				.log("Another node at {} claims the name of member {}; the known member is kept. Give each member a "
 						+ "unique membership.node-name", Addresses.format(address), node.describe());
 			this.delegateDispatcher.reportConflict(node, alive, address);
 		}
 	}
 
-	private void checkHolder(NodeRecord node) {
-		if (reclaimNanos() == 0 || !node.supportsTcpPing() || !this.pendingOwnerChecks.add(node)) {
+	private void releaseNameIfHolderGone(NodeRecord node) {
+		if (reclaimDelayNanos() == 0 || !node.supportsTcpPing() || !this.pendingOwnerChecks.add(node)) {
 			return;
 		}
 		InetSocketAddress known = node.address();
@@ -196,18 +196,18 @@ public final class NameClaims {
 	}
 
 	private void onAddressVacated(NodeRecord node) {
-		node.openDispute().onAddressVacated();
+		node.getOrCreateDispute().onAddressVacated();
 		if (node.status().isPresent()) {
-			this.failures.declareDead(new Message.Dead(node.incarnation(), node.name, this.context.name()));
+			this.failureDeclarer.declareDead(new Message.Dead(node.incarnation(), node.name, this.context.name()));
 		}
 		grantIfClaimantAnswers(node);
 	}
 
 	/** Schedules granting a pending claim to the name of a departed node. */
 	void scheduleGrantIfGone(NodeRecord node) {
-		if (node.pendingClaim() != null && !node.status().isPresent() && reclaimNanos() > 0) {
+		if (node.pendingClaim() != null && !node.status().isPresent() && reclaimDelayNanos() > 0) {
 			long since = this.context.now() - node.statusChangedNanos();
-			scheduleGrant(node, isReclaimable(node) ? 0 : reclaimNanos() - since + 1_000_000);
+			scheduleGrant(node, isReclaimable(node) ? 0 : reclaimDelayNanos() - since + 1_000_000);
 		}
 	}
 
@@ -226,7 +226,7 @@ public final class NameClaims {
 			return;
 		}
 		InetSocketAddress claimant = AddressRules.ofWire(claim.addr(), claim.port());
-		NameDispute dispute = node.openDispute();
+		NameDispute dispute = node.getOrCreateDispute();
 		if (claimant == null || !isClaimed(node)) {
 			dispute.dropClaim();
 			return;
@@ -237,10 +237,10 @@ public final class NameClaims {
 				dispute.onClaimantAnswered();
 				this.claimHandler.retryClaim(claim);
 			}
-		}, (silence) -> scheduleGrant(node, reclaimNanos()));
+		}, (silence) -> scheduleGrant(node, reclaimDelayNanos()));
 	}
 
-	private long reclaimNanos() {
+	private long reclaimDelayNanos() {
 		return this.context.config().members().deadNodeReclaimTime().toNanos();
 	}
 

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class Reachability {
 
 	/** One-way probes after which this member asks a peer for its view. */
-	private static final int ONE_WAY_PROBES = 4;
+	private static final int ONE_WAY_PROBES_UNTIL_UNREACHABLE = 4;
 
 	/** A probe or two that only TCP answers also occur at the end of any outage. */
 	private static final int PROBES_BEFORE_UDP_WARNING = 3;
@@ -40,10 +40,10 @@ public final class Reachability {
 	private final PushPullRequests pushPull;
 
 	/** Shared by all peers, because one blocked port affects the probes of every peer. */
-	private final RateLimit udpWarnings = new RateLimit(Duration.ofMinutes(10));
+	private final RateLimit udpWarningLimit = new RateLimit(Duration.ofMinutes(10));
 
 	/** Probes that only TCP has answered since a peer last reached this member. */
-	private long oneWayProbes;
+	private long tcpOnlyProbesSinceReached;
 
 	/** Consecutive probes that only TCP has answered while peers reached this member. */
 	private int tcpOnlyProbes;
@@ -86,20 +86,21 @@ public final class Reachability {
 				assumeReachable();
 			}
 		}
-		else if (++this.oneWayProbes == 1) {
+		else if (++this.tcpOnlyProbesSinceReached == 1) {
 			warnIfUdpIsBlocked(target);
 		}
-		else if (this.oneWayProbes % ONE_WAY_PROBES == 0 && !this.context.metrics().isUnreachable()) {
+		else if (this.tcpOnlyProbesSinceReached % ONE_WAY_PROBES_UNTIL_UNREACHABLE == 0
+				&& !this.context.metrics().isUnreachable()) {
 			this.pushPull.exchangeStateWith(target.address());
 		}
 	}
 
 	private void warnIfUdpIsBlocked(NodeRecord target) {
-		if (Math.max(++this.tcpOnlyProbes, target.countTcpOnlyProbe()) < PROBES_BEFORE_UDP_WARNING) {
+		if (Math.max(++this.tcpOnlyProbes, target.incrementTcpOnlyProbes()) < PROBES_BEFORE_UDP_WARNING) {
 			return;
 		}
 		target.onUdpBlocked(this.context.now());
-		if (this.udpWarnings.tryAcquire(this.context.now())) {
+		if (this.udpWarningLimit.tryAcquire(this.context.now())) {
 			logger.warn((this.context.config().transport().packetProtocol() == PacketProtocol.TCP)
 					? "Member {} answers on a new connection but not on the open ones; check for firewalls that drop connections"
 					: "Member {} answers by TCP but not by UDP; check the network's rules for UDP", target.describe());
@@ -107,8 +108,8 @@ public final class Reachability {
 	}
 
 	/** Records an accusation of this member, and returns whether to refute it. */
-	boolean shouldRefute() {
-		if (this.refutedSinceReached && this.oneWayProbes >= ONE_WAY_PROBES
+	boolean permitRefutationOrWithdraw() {
+		if (this.refutedSinceReached && this.tcpOnlyProbesSinceReached >= ONE_WAY_PROBES_UNTIL_UNREACHABLE
 				&& !this.context.metrics().isUnreachable()) {
 			this.context.metrics().setUnreachable(true);
 			logger.warn(
@@ -122,7 +123,7 @@ public final class Reachability {
 	}
 
 	private void assumeReachable() {
-		this.oneWayProbes = 0;
+		this.tcpOnlyProbesSinceReached = 0;
 		this.refutedSinceReached = false;
 		if (this.context.metrics().isUnreachable() && !this.context.metrics().isAddressLost()) {
 			this.context.metrics().setUnreachable(false);

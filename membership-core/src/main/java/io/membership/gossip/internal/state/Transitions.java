@@ -50,7 +50,7 @@ public final class Transitions {
 	private final DelegateDispatcher delegateDispatcher;
 
 	/** Changes in the same millisecond, such as those of one state, share this time. */
-	private Instant sharedTimestamp = Instant.EPOCH;
+	private Instant cachedWallClock = Instant.EPOCH;
 
 	/** Recently announced metadata and versions, which many nodes have in common. */
 	private final Map<ByteBuffer, byte[]> internedBytes = new LruMap<>(16);
@@ -81,10 +81,10 @@ public final class Transitions {
 		if (hasRestarted(node, alive)) {
 			// not gossiped: every member draws this conclusion from the same message
 			markFailedOrLeft(node,
-					new Message.Dead(node.incarnation(), node.name, this.context.name(), node.latestRun()));
+					new Message.Dead(node.incarnation(), node.name, this.context.name(), node.latestRunId()));
 		}
 		MemberStatus before = node.status();
-		node.recordRun(alive.run());
+		node.recordRunId(alive.run());
 		if (node.suspicion() != null) {
 			node.endSuspicion();
 			this.context.metrics().increment(SuspicionOutcome.REFUTED);
@@ -95,7 +95,7 @@ public final class Transitions {
 		boolean changed = moved || !Arrays.equals(WireBytes.orEmpty(known.meta()), WireBytes.orEmpty(next.meta()))
 				|| (known.vsn() != null && !Arrays.equals(known.vsn(), next.vsn()));
 		if (moved) {
-			node.onNameMoving(this.context.now());
+			node.recordFormerHolder(this.context.now());
 		}
 		if (node.dispute() != null) {
 			node.dispute().onHolderAlive();
@@ -150,12 +150,12 @@ public final class Transitions {
 	}
 
 	/** Records the extensions of a present node whose first message lacked them. */
-	void recordExtensions(NodeRecord node, Message.Alive alive) {
+	void recordCapabilitiesAndRunId(NodeRecord node, Message.Alive alive) {
 		if (hasRestarted(node, alive)) {
 			markAlive(node, alive, node.address());
 			return;
 		}
-		node.recordRun(alive.run());
+		node.recordRunId(alive.run());
 		Message.NodeState known = node.state();
 		changeState(node, new Message.NodeState(known.name(), known.addr(), known.port(), known.meta(),
 				known.incarnation(), known.state(), known.vsn(), alive.extensions(), alive.run()));
@@ -229,10 +229,10 @@ public final class Transitions {
 
 	private Instant wallClock() {
 		Instant now = this.context.runtime().wallClock();
-		if (now.toEpochMilli() != this.sharedTimestamp.toEpochMilli()) {
-			this.sharedTimestamp = now;
+		if (now.toEpochMilli() != this.cachedWallClock.toEpochMilli()) {
+			this.cachedWallClock = now;
 		}
-		return this.sharedTimestamp;
+		return this.cachedWallClock;
 	}
 
 	private void publishChange(NodeRecord node, MemberStatus before, MemberChange type) {

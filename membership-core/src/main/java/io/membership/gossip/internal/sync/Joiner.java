@@ -76,7 +76,7 @@ public final class Joiner {
 	private final Map<InetSocketAddress, Diagnosis.Attempt> lastAttemptByAddress = new LruMap<>(
 			MAX_REMEMBERED_ATTEMPTS);
 
-	private boolean reachedMember;
+	private boolean hasReachedMember;
 
 	public Joiner(NodeContext context, LocalAddress localAddress, MemberTable table, SeedResolver resolver,
 			PushPull pushPull, LostMembers lostMembers, OpenJoins openJoins, LocalMember self) {
@@ -146,7 +146,7 @@ public final class Joiner {
 	}
 
 	/** Describes what a successful exchange with a seed has achieved, for the log. */
-	String describeJoin(InetSocketAddress seed) {
+	String joinLogMessagePrefix(InetSocketAddress seed) {
 		NodeRecord self = this.table.get(this.context.name());
 		if (self != null && self.latestConflict() != null) {
 			return "Reached a cluster that knows a member of the same name at another address,";
@@ -162,7 +162,7 @@ public final class Joiner {
 
 	/** Returns whether any join has merged the state of another member. */
 	public boolean hasReachedMember() {
-		return this.reachedMember;
+		return this.hasReachedMember;
 	}
 
 	/**
@@ -204,7 +204,7 @@ public final class Joiner {
 			@Override
 			public void onSuccess(PushPull.MergeResult merged) {
 				recordAttempt(address, null);
-				Joiner.this.reachedMember |= !merged.reachedOnlySelf();
+				Joiner.this.hasReachedMember |= !merged.reachedOnlySelf();
 				if (merged.foundNewMembers() || merged.livenessDiffers()) {
 					Joiner.this.self.reannounce();
 				}

@@ -295,7 +295,7 @@ public final class PushPull {
 
 	private void logRejectedMerge(String peer, IOException cause) {
 		if (cause instanceof FrameRefusedException refusal) {
-			this.context.refusals().logRefusal(refusal.reason(), peer, String.valueOf(cause.getMessage()));
+			this.context.refusals().rememberAndLogRefusal(refusal.reason(), peer, String.valueOf(cause.getMessage()));
 		}
 		else {
 			logger.warn("The state of {} was not merged: {}", peer, cause.getMessage());

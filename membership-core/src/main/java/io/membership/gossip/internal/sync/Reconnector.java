@@ -74,7 +74,7 @@ public final class Reconnector {
 	private static final long SHORT_RETRY_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
 
 	/** In a cluster above this size, each member waits longer in proportion. */
-	private static final int MAX_SMALL_CLUSTER_SIZE = 8;
+	private static final int MEMBERS_PER_RETRY_INTERVAL_STEP = 8;
 
 	private final NodeContext context;
 
@@ -91,7 +91,7 @@ public final class Reconnector {
 	private final PushPull pushPull;
 
 	/** Exceeded when several lost members return within a second. */
-	private final RateLimit memberReturnRateLimit = new RateLimit(Duration.ofSeconds(1));
+	private final RateLimit memberReturnBurstDetector = new RateLimit(Duration.ofSeconds(1));
 
 	private final @Nullable FirstJoinListener firstJoinListener;
 
@@ -102,7 +102,7 @@ public final class Reconnector {
 
 	private volatile boolean joined;
 
-	private volatile boolean seedsTried;
+	private volatile boolean firstSeedAttemptEnded;
 
 	private boolean loggedNoSeedReached;
 
@@ -159,7 +159,7 @@ public final class Reconnector {
 	 * Thread-safe.
 	 */
 	public boolean isFirstAttemptRunning() {
-		return !(this.seedsTried || this.joined) || !this.untriedSnapshotMembers.isEmpty();
+		return !(this.firstSeedAttemptEnded || this.joined) || !this.untriedSnapshotMembers.isEmpty();
 	}
 
 	private void joinSeeds() {
@@ -167,7 +167,7 @@ public final class Reconnector {
 			this.firstJoinListener.onJoinAttemptStarted();
 		}
 		this.seeds.addSeedsTo(this.joiner
-			.newJoinRun(SeedSource.MAX_JOINS_PER_ATTEMPT, (address) -> true, this::onFirstJoinEnded)
+			.newJoinRun(SeedSource.MAX_JOINS_PER_ATTEMPT, (address) -> true, this::onInitialJoinAttemptEnded)
 			.addMembers(pickKnownMembers().stream().map((node) -> Map.entry(node.address(), node.name)).toList()));
 	}
 
@@ -194,9 +194,9 @@ public final class Reconnector {
 		}).addMembers(this.untriedSnapshotMembers).finishAddingTargets();
 	}
 
-	private void onFirstJoinEnded(Joiner.Attempt attempt) {
+	private void onInitialJoinAttemptEnded(Joiner.Attempt attempt) {
 		JoinResult result = attempt.result();
-		this.seedsTried = true;
+		this.firstSeedAttemptEnded = true;
 		this.seedAddresses = attempt.resolvedSeeds();
 		if (this.firstJoinListener != null) {
 			this.firstJoinListener.onJoinAttemptEnded(result.reached());
@@ -219,7 +219,7 @@ public final class Reconnector {
 		JoinResult result = attempt.result();
 		InetSocketAddress through = attempt.firstReachedAddress();
 		if (through != null) {
-			logger.info("{} through {} ({} of {} seeds reached)", this.joiner.describeJoin(through),
+			logger.info("{} through {} ({} of {} seeds reached)", this.joiner.joinLogMessagePrefix(through),
 					Addresses.format(through), result.reached(), result.reached() + result.failures().size());
 		}
 		else if (onlySelf && !this.loggedAlone) {
@@ -276,8 +276,8 @@ public final class Reconnector {
 	private long seedRoundIntervalNanos() {
 		long usual = this.context.config().seeds().retry().interval().toNanos();
 		if (!this.seeds.isEmpty() && hasNoLiveSeed()) {
-			return Math.min(usual,
-					SHORT_RETRY_INTERVAL_NANOS * Math.max(1, this.table.clusterSize() / MAX_SMALL_CLUSTER_SIZE));
+			return Math.min(usual, SHORT_RETRY_INTERVAL_NANOS
+					* Math.max(1, this.table.clusterSize() / MEMBERS_PER_RETRY_INTERVAL_STEP));
 		}
 		return usual;
 	}
@@ -336,7 +336,7 @@ public final class Reconnector {
 	 * exchange that follows a join repairs that too.
 	 */
 	private void onMemberReturned() {
-		if (!this.memberReturnRateLimit.tryAcquire(this.context.now())) {
+		if (!this.memberReturnBurstDetector.tryAcquire(this.context.now())) {
 			this.pushPull.scheduleFollowUpExchange();
 		}
 	}

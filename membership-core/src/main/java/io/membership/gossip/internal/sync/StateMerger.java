@@ -143,7 +143,7 @@ public final class StateMerger {
 			if (source.initiatedLocally() && isPresent(node)
 					&& source.address().equals(AddressRules.ofWire(node.addr(), node.port()))
 					&& !this.context.isSelf(node.name())) {
-				this.aliveValidator.trustOwnEntry(node);
+				this.aliveValidator.trustPeersOwnIncarnation(node);
 			}
 			this.aliveGate.mergeEntry(node);
 		}
@@ -164,7 +164,7 @@ public final class StateMerger {
 
 	private boolean differsFromLocalState(Message.NodeState entry) {
 		NodeRecord known = this.table.get(entry.name());
-		return known == null || !known.isAliveAs(entry);
+		return known == null || !known.isAliveWithSameState(entry);
 	}
 
 	static boolean isPresent(Message.NodeState node) {

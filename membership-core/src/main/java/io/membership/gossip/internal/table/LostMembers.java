@@ -23,7 +23,7 @@ public final class LostMembers {
 	private static final int MAX_LOST = 1024;
 
 	/** How long a loss counts as recent. */
-	private static final long RECENT_NANOS = Duration.ofHours(1).toNanos();
+	private static final long RECENT_LOSS_WINDOW_NANOS = Duration.ofHours(1).toNanos();
 
 	private final NodeContext context;
 
@@ -98,7 +98,8 @@ public final class LostMembers {
 		Set<InetSocketAddress> present = this.table.presentAddresses();
 		List<Lost> candidates = this.byName.values()
 			.stream()
-			.filter((one) -> (now - one.lostAtNanos < RECENT_NANOS) == recent && !present.contains(one.address))
+			.filter((one) -> (now - one.lostAtNanos < RECENT_LOSS_WINDOW_NANOS) == recent
+					&& !present.contains(one.address))
 			.collect(Collectors.toCollection(ArrayList::new));
 		List<Lost> next = new ArrayList<>();
 		while (next.size() < count && !candidates.isEmpty()) {

@@ -26,7 +26,7 @@ public final class MemberCapacity {
 	 * Upper bound for the memory of a member in all layers, without its name and
 	 * metadata. Checked by {@code MemoryBudgetTests}.
 	 */
-	private static final int MEMBER_BYTES = 1100;
+	private static final int BASE_BYTES_PER_MEMBER = 1100;
 
 	/** Memory for each byte of the name or of the metadata, including decoded tags. */
 	private static final int MEMORY_PER_TEXT_BYTE = 5;
@@ -48,7 +48,8 @@ public final class MemberCapacity {
 
 	/** Estimates the memory that a node takes. */
 	static int estimateBytes(String name, byte @Nullable [] metadata) {
-		return MEMBER_BYTES + MEMORY_PER_TEXT_BYTE * (name.length() + ((metadata != null) ? metadata.length : 0));
+		return BASE_BYTES_PER_MEMBER
+				+ MEMORY_PER_TEXT_BYTE * (name.length() + ((metadata != null) ? metadata.length : 0));
 	}
 
 	/**

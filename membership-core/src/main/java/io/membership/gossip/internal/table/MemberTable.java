@@ -58,7 +58,7 @@ public final class MemberTable {
 	 */
 	private final Deque<NodeRecord> goneNodes = new ArrayDeque<>();
 
-	private Consumer<Member> onForgotten = (member) -> {
+	private Consumer<Member> removalListener = (member) -> {
 	};
 
 	private Consumer<NodeRecord> onPublished = (node) -> {
@@ -66,10 +66,10 @@ public final class MemberTable {
 
 	private int presentCount;
 
-	private int foreignCount;
+	private int thirdPartyMemberCount;
 
 	/** Nearly all nodes have the same versions, and share this instance. */
-	private ProtocolVersions sharedVersions = ProtocolVersions.UNKNOWN;
+	private ProtocolVersions internedVersions = ProtocolVersions.UNKNOWN;
 
 	/**
 	 * Creates an empty table.
@@ -85,7 +85,7 @@ public final class MemberTable {
 
 	/** Sets the listener that receives the last state of each removed node. */
 	public void setRemovalListener(Consumer<Member> listener) {
-		this.onForgotten = listener;
+		this.removalListener = listener;
 	}
 
 	/** Adds a listener that receives the node of each published change. */
@@ -201,7 +201,7 @@ public final class MemberTable {
 
 	private void removeFromView(NodeRecord node) {
 		this.view.remove(node.name);
-		this.onForgotten.accept(node.member());
+		this.removalListener.accept(node.member());
 	}
 
 	/**
@@ -210,11 +210,11 @@ public final class MemberTable {
 	 */
 	public void changeState(NodeRecord node, Message.NodeState state, Instant wallClock) {
 		ProtocolVersions versions = VersionRules.ofWireOrUnknown(state.vsn());
-		if (!versions.equals(this.sharedVersions)) {
-			this.sharedVersions = versions;
+		if (!versions.equals(this.internedVersions)) {
+			this.internedVersions = versions;
 		}
 		int cost = estimateBytes(node);
-		node.changeState(state, this.sharedVersions, this.context.now(), wallClock);
+		node.changeState(state, this.internedVersions, this.context.now(), wallClock);
 		chargeMemory(estimateBytes(node) - cost);
 	}
 
@@ -243,9 +243,9 @@ public final class MemberTable {
 		}
 		this.onChanged.accept(node, status);
 		boolean isForeign = status.isPresent() && !node.state().hasRunId();
-		if (isForeign != node.countedAsForeign) {
-			node.countedAsForeign = isForeign;
-			this.foreignCount += isForeign ? 1 : -1;
+		if (isForeign != node.countedAsThirdParty) {
+			node.countedAsThirdParty = isForeign;
+			this.thirdPartyMemberCount += isForeign ? 1 : -1;
 		}
 	}
 
@@ -253,8 +253,8 @@ public final class MemberTable {
 	 * Returns whether a present member is not known to run this library: a Serf agent, a
 	 * Go member, or one that has only been heard of through them.
 	 */
-	public boolean hasForeignMembers() {
-		return this.foreignCount > 0;
+	public boolean hasThirdPartyMembers() {
+		return this.thirdPartyMemberCount > 0;
 	}
 
 	private static int estimateBytes(NodeRecord node) {

@@ -18,9 +18,9 @@ public final class NameDispute {
 	private static final long CLAIM_LIFETIME_NANOS = Duration.ofMinutes(2).toNanos();
 
 	/** Limits the calls to the application's conflict delegate. */
-	public final RateLimit conflictReports = new RateLimit(Duration.ofSeconds(10));
+	public final RateLimit conflictReportLimit = new RateLimit(Duration.ofSeconds(10));
 
-	public final RateLimit conflictWarnings = new RateLimit(Duration.ofMinutes(10));
+	public final RateLimit conflictWarningLimit = new RateLimit(Duration.ofMinutes(10));
 
 	/** The latest claim, to be granted once that is allowed. */
 	Message.@Nullable Alive claim;

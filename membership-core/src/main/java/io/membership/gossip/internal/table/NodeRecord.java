@@ -32,10 +32,10 @@ public final class NodeRecord {
 	 * The latest run announced since the node joined, or 0. The run in its state is 0
 	 * again after each message that a Go peer has relayed.
 	 */
-	private long latestRun;
+	private long latestRunId;
 
 	/** Whether the table counts it as a present member that does not run this library. */
-	boolean countedAsForeign;
+	boolean countedAsThirdParty;
 
 	/** Number of consecutive probes that it has answered only by TCP. */
 	private int tcpOnlyProbes;
@@ -51,7 +51,7 @@ public final class NodeRecord {
 	private @Nullable NameDispute dispute;
 
 	/** Exists once the node was corrected. */
-	private @Nullable RateLimit repairLimit;
+	private @Nullable RateLimit stateRepairRateLimit;
 
 	/** Whether a user has forgotten this node; readers do not see it any more. */
 	boolean hidden;
@@ -134,10 +134,10 @@ public final class NodeRecord {
 	 * Returns whether a state repair is due, which is at most once per probe interval.
 	 */
 	public boolean tryAcquireRepairPermit(NodeContext context) {
-		if (this.repairLimit == null) {
-			this.repairLimit = new RateLimit(context.config().probe().interval());
+		if (this.stateRepairRateLimit == null) {
+			this.stateRepairRateLimit = new RateLimit(context.config().probe().interval());
 		}
-		return this.repairLimit.tryAcquire(context.now());
+		return this.stateRepairRateLimit.tryAcquire(context.now());
 	}
 
 	public long statusChangedNanos() {
@@ -148,17 +148,17 @@ public final class NodeRecord {
 		return this.hidden;
 	}
 
-	public long latestRun() {
-		return this.latestRun;
+	public long latestRunId() {
+		return this.latestRunId;
 	}
 
 	/** Records the run of an alive message, before that message changes the status. */
-	public void recordRun(long run) {
-		this.latestRun = status().isPresent() ? Math.max(this.latestRun, run) : run;
+	public void recordRunId(long run) {
+		this.latestRunId = status().isPresent() ? Math.max(this.latestRunId, run) : run;
 	}
 
 	public boolean isPresentInEarlierRunThan(Message.Alive alive) {
-		return status().isPresent() && this.latestRun != 0 && alive.run() > this.latestRun;
+		return status().isPresent() && this.latestRunId != 0 && alive.run() > this.latestRunId;
 	}
 
 	public void onProbeAnswered() {
@@ -175,7 +175,7 @@ public final class NodeRecord {
 	}
 
 	/** Returns the number of such probes in a row. */
-	public int countTcpOnlyProbe() {
+	public int incrementTcpOnlyProbes() {
 		return ++this.tcpOnlyProbes;
 	}
 
@@ -206,7 +206,7 @@ public final class NodeRecord {
 
 	/** Discards state from the local member's previous run. */
 	void resetAfterLocalRestart() {
-		this.countedAsForeign = false;
+		this.countedAsThirdParty = false;
 		endSuspicion();
 		this.discardedProbes = 0;
 		this.udpBlockedAtNanos = 0;
@@ -222,7 +222,7 @@ public final class NodeRecord {
 	}
 
 	/** Returns the dispute about the name, and opens it if there is none. */
-	public NameDispute openDispute() {
+	public NameDispute getOrCreateDispute() {
 		if (this.dispute == null) {
 			this.dispute = new NameDispute();
 		}
@@ -230,8 +230,8 @@ public final class NodeRecord {
 	}
 
 	/** Records that the name is about to move to another address. */
-	public void onNameMoving(long now) {
-		openDispute().formerHolder = new NameDispute.FormerHolder(incarnation(), now);
+	public void recordFormerHolder(long now) {
+		getOrCreateDispute().formerHolder = new NameDispute.FormerHolder(incarnation(), now);
 	}
 
 	public NameDispute.@Nullable FormerHolder formerHolder() {
@@ -256,7 +256,7 @@ public final class NodeRecord {
 	 * Returns whether a message has the known metadata, versions and, if both have one,
 	 * run.
 	 */
-	public boolean isDescribedBy(Message.Alive alive) {
+	public boolean hasSameMetadataVersionsAndRun(Message.Alive alive) {
 		return Arrays.equals(WireBytes.orEmpty(alive.meta()), WireBytes.orEmpty(state().meta()))
 				&& Arrays.equals(alive.vsn(), state().vsn())
 				&& (alive.run() == state().run() || !alive.hasRunId() || !state().hasRunId());
@@ -265,7 +265,7 @@ public final class NodeRecord {
 	/**
 	 * Returns whether the node is alive and a push/pull entry matches it exactly.
 	 */
-	public boolean isAliveAs(Message.NodeState entry) {
+	public boolean isAliveWithSameState(Message.NodeState entry) {
 		return status() == MemberStatus.ALIVE && state().equals(entry);
 	}
 

@@ -94,7 +94,7 @@ public final class Suspicion {
 	/**
 	 * Returns {@code true} once for each minimum timeout that the suspicion outlasts.
 	 */
-	public boolean takePushPullDue(long now) {
+	public boolean tryAcquirePushPullPermit(long now) {
 		boolean due = now - this.startNanos > (this.pushPullCount + 1) * this.minNanos;
 		if (due) {
 			this.pushPullCount++;
@@ -111,7 +111,7 @@ public final class Suspicion {
 	}
 
 	/** Returns whether a second member shares the suspicion. */
-	public boolean isConfirmed() {
+	public boolean hasAnyConfirmation() {
 		return this.confirmations > 0;
 	}
 
@@ -163,7 +163,7 @@ public final class Suspicion {
 	 * Returns {@code true} once after a pause, when a new probe must confirm the
 	 * suspicion.
 	 */
-	public boolean takeFreshProbeNeeded() {
+	public boolean getAndClearFreshProbeNeeded() {
 		boolean needed = this.freshProbeNeeded;
 		this.freshProbeNeeded = false;
 		return needed;

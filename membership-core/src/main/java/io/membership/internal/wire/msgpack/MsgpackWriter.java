@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes consecutive msgpack values to a growing buffer, in memberlist's dialect: text
  * and bytes are both raw (never str8 or bin), and integers take their shortest form.
- * Other dialects can be built on {@link #formatAndNumber} and {@link #raw}. Not
+ * Other dialects can be built on {@link #writeFormatAndNumber} and {@link #raw}. Not
  * thread-safe.
  */
 public final class MsgpackWriter {
 
 	private static final int MAX_FIXSTR_BYTES = 31;
 
-	private static final int MAX_FIXED_COUNT = 15;
+	private static final int MAX_FIXMAP_OR_FIXARRAY_SIZE = 15;
 
 	private byte[] buf = new byte[128];
 
@@ -75,7 +75,7 @@ public final class MsgpackWriter {
 	 * @param entries the number of entries that follow
 	 */
 	public MsgpackWriter mapHeader(int entries) {
-		return (entries <= MAX_FIXED_COUNT) ? writeByte(0x80 | entries) : writeSizeHeader(0xde, entries);
+		return (entries <= MAX_FIXMAP_OR_FIXARRAY_SIZE) ? writeByte(0x80 | entries) : writeSizeHeader(0xde, entries);
 	}
 
 	/**
@@ -83,7 +83,7 @@ public final class MsgpackWriter {
 	 * @param elements the number of elements that follow
 	 */
 	public MsgpackWriter arrayHeader(int elements) {
-		return (elements <= MAX_FIXED_COUNT) ? writeByte(0x90 | elements) : writeSizeHeader(0xdc, elements);
+		return (elements <= MAX_FIXMAP_OR_FIXARRAY_SIZE) ? writeByte(0x90 | elements) : writeSizeHeader(0xdc, elements);
 	}
 
 	public MsgpackWriter nil() {
@@ -105,7 +105,7 @@ public final class MsgpackWriter {
 		long bits = (value < 0) ? ~value << 1 : value;
 		int bytes = (bits >>> 8 == 0) ? 1 : (bits >>> 16 == 0) ? 2 : (bits >>> 32 == 0) ? 4 : 8;
 		// the formats for 1, 2, 4 and 8 bytes are consecutive
-		return formatAndNumber(((value < 0) ? 0xd0 : 0xcc) + Integer.numberOfTrailingZeros(bytes), value, bytes);
+		return writeFormatAndNumber(((value < 0) ? 0xd0 : 0xcc) + Integer.numberOfTrailingZeros(bytes), value, bytes);
 	}
 
 	/**
@@ -113,11 +113,11 @@ public final class MsgpackWriter {
 	 * @param value all 64 bits
 	 */
 	public MsgpackWriter unsigned64(long value) {
-		return (value < 0) ? formatAndNumber(0xcf, value, Long.BYTES) : integer(value);
+		return (value < 0) ? writeFormatAndNumber(0xcf, value, Long.BYTES) : integer(value);
 	}
 
 	public MsgpackWriter decimal(double value) {
-		return formatAndNumber(0xcb, Double.doubleToRawLongBits(value), Double.BYTES);
+		return writeFormatAndNumber(0xcb, Double.doubleToRawLongBits(value), Double.BYTES);
 	}
 
 	/** Writes text as UTF-8. */
@@ -152,7 +152,7 @@ public final class MsgpackWriter {
 	 * @param value the number, or the length of what follows
 	 * @param bytes the width of the number
 	 */
-	public MsgpackWriter formatAndNumber(int format, long value, int bytes) {
+	public MsgpackWriter writeFormatAndNumber(int format, long value, int bytes) {
 		writeByte(format);
 		for (int shift = Byte.SIZE * (bytes - 1); shift >= 0; shift -= Byte.SIZE) {
 			writeByte((int) (value >>> shift));
@@ -170,16 +170,16 @@ public final class MsgpackWriter {
 
 	/** Adds one to the number of fields in the one-byte header of a struct. */
 	void incrementFieldCount(int header) {
-		if ((this.buf[header] & MAX_FIXED_COUNT) == MAX_FIXED_COUNT) {
-			throw new IllegalStateException("A struct can have at most " + MAX_FIXED_COUNT + " fields");
+		if ((this.buf[header] & MAX_FIXMAP_OR_FIXARRAY_SIZE) == MAX_FIXMAP_OR_FIXARRAY_SIZE) {
+			throw new IllegalStateException("A struct can have at most " + MAX_FIXMAP_OR_FIXARRAY_SIZE + " fields");
 		}
 		this.buf[header]++;
 	}
 
 	/** Writes a size in 16 bits, or in 32 bits with the next format. */
 	private MsgpackWriter writeSizeHeader(int format16, int size) {
-		return (size <= 0xffff) ? formatAndNumber(format16, size, Short.BYTES)
-				: formatAndNumber(format16 + 1, size, Integer.BYTES);
+		return (size <= 0xffff) ? writeFormatAndNumber(format16, size, Short.BYTES)
+				: writeFormatAndNumber(format16 + 1, size, Integer.BYTES);
 	}
 
 	private MsgpackWriter writeByte(int value) {

@@ -131,7 +131,7 @@ class LamportBufferTests {
 
 	@Test
 	void timesAreUnsigned() {
-		this.clock.adopt(Long.MAX_VALUE - 1);
+		this.clock.witnessAllowingJump(Long.MAX_VALUE - 1);
 		assertThat(offer(Long.MAX_VALUE, "a")).isEqualTo(Verdict.NEW);
 		assertThat(offer(Long.MIN_VALUE, "a")).isEqualTo(Verdict.NEW);
 		assertThat(offer(Long.MIN_VALUE, "a")).isEqualTo(Verdict.DUPLICATE);

@@ -14,7 +14,7 @@ class LamportClockTests {
 
 	private static final long NOW = 1_800_000_000_000L;
 
-	private static final long LIMIT = LamportClock.TIME_LIMIT_AT_EPOCH + NOW;
+	private static final long LIMIT = LamportClock.BASE_PLAUSIBILITY_LIMIT + NOW;
 
 	private final AtomicLong refused = new AtomicLong();
 
@@ -57,7 +57,7 @@ class LamportClockTests {
 	@ValueSource(longs = { -1, -2, Long.MIN_VALUE, Long.MAX_VALUE, LIMIT })
 	void aTimeThatNoClusterCanHaveReachedIsNeverFollowed(long seen) {
 		assertThat(this.clock.witness(seen)).isFalse();
-		assertThat(this.clock.adopt(seen)).isFalse();
+		assertThat(this.clock.witnessAllowingJump(seen)).isFalse();
 		assertThat(this.clock.time()).isEqualTo(1);
 		assertThat(this.refused).hasValue(2);
 	}
@@ -69,8 +69,8 @@ class LamportClockTests {
 		});
 		LamportClock other = new LamportClock(wallClock::get, this.refused::incrementAndGet);
 		other.witness(1000);
-		assertThat(victim.adopt(LIMIT - 1)).isTrue();
-		assertThat(other.adopt(victim.time() - 1)).isTrue();
+		assertThat(victim.witnessAllowingJump(LIMIT - 1)).isTrue();
+		assertThat(other.witnessAllowingJump(victim.time() - 1)).isTrue();
 		for (int i = 0; i < 1000; i++) {
 			wallClock.incrementAndGet();
 			assertThat(other.witness(victim.time())).isTrue();
@@ -82,16 +82,16 @@ class LamportClockTests {
 	@Test
 	void theClockOfAnotherMemberIsAdoptedAtAnyDistanceButNeverBackward() {
 		this.clock.witness(1000);
-		assertThat(this.clock.adopt(1L << 40)).isTrue();
+		assertThat(this.clock.witnessAllowingJump(1L << 40)).isTrue();
 		assertThat(this.clock.time()).isEqualTo((1L << 40) + 1);
-		assertThat(this.clock.adopt(7)).isTrue();
+		assertThat(this.clock.witnessAllowingJump(7)).isTrue();
 		assertThat(this.clock.time()).isEqualTo((1L << 40) + 1);
 		assertThat(this.clock.witness(1L << 41)).isFalse();
 	}
 
 	@Test
 	void adoptingATimeFromASnapshotEnablesTheJumpCheck() {
-		this.clock.adopt(95);
+		this.clock.witnessAllowingJump(95);
 		assertThat(this.clock.time()).isEqualTo(96);
 		assertThat(this.clock.witness(1L << 40)).isFalse();
 	}
@@ -101,7 +101,7 @@ class LamportClockTests {
 		AtomicLong wallClock = new AtomicLong(NOW + 1_000_000);
 		LamportClock ahead = new LamportClock(wallClock::get, () -> {
 		});
-		assertThat(ahead.adopt(LIMIT + 999_999)).isTrue();
+		assertThat(ahead.witnessAllowingJump(LIMIT + 999_999)).isTrue();
 		wallClock.set(NOW);
 		assertThat(ahead.witness(42)).isTrue();
 		assertThat(ahead.increment()).isEqualTo(44);

@@ -173,7 +173,7 @@ class CoordinateClientTests {
 					decimal(draw), decimal(draw));
 			misled.update("liar" + i % 3, lie, Duration.ofNanos(draw.between(0L, 10_000_000_000L)));
 		}
-		assertThat(misled.coordinate().isValid()).isTrue();
+		assertThat(misled.coordinate().isFinite()).isTrue();
 		for (int i = 0; i < 3000; i++) {
 			misled.update("honest", this.other, Duration.ofMillis(20));
 		}

@@ -58,7 +58,7 @@ public final class EncryptionKeys {
 	 * @throws ConfigException if the keys are set but empty, unless
 	 * {@code encryption.required} is explicitly false
 	 */
-	public static void checkPlaintextIsIntended(Environment environment) {
+	public static void rejectAccidentallyEmptyKeys(Environment environment) {
 		Binder binder = Binder.get(environment);
 		boolean empty = binder.bind("membership." + KEYS_PROPERTY, Bindable.listOf(String.class))
 			.map(List::isEmpty)

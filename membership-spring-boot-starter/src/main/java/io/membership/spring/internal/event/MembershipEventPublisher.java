@@ -97,7 +97,7 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 				query.ignore();
 			}
 			return CompletableFuture.completedFuture(null);
-		}, query::skip);
+		}, query::recordSkipped);
 	}
 
 	private static boolean hasQueryListener(@Nullable ApplicationContext context) {

@@ -89,7 +89,7 @@ public final class HandlerMethod {
 	}
 
 	/** Returns the class of the result, direct or asynchronous. */
-	Class<?> resultType() {
+	Class<?> unwrappedReturnType() {
 		return AsyncResult.valueType(this.returnType).toClass();
 	}
 

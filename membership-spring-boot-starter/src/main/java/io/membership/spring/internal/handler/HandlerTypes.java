@@ -72,15 +72,15 @@ record HandlerTypes(Method method, ResolvableType beanType) {
 	List<ResolvableType> parameterTypes() {
 		// the last parameter of a suspending function is its continuation
 		int count = this.method.getParameterCount() - (KotlinDetector.isSuspendingFunction(this.method) ? 1 : 0);
-		return IntStream.range(0, count).mapToObj(this::parameterTypeAt).toList();
+		return IntStream.range(0, count).mapToObj(this::parameterOrReturnTypeAt).toList();
 	}
 
 	ResolvableType returnType() {
 		return SuspendingFunctions.returnsNothing(this.method) ? ResolvableType.forClass(void.class)
-				: parameterTypeAt(-1);
+				: parameterOrReturnTypeAt(-1);
 	}
 
-	private ResolvableType parameterTypeAt(int index) {
+	private ResolvableType parameterOrReturnTypeAt(int index) {
 		return ResolvableType.forMethodParameter(new MethodParameter(this.method, index), this.beanType);
 	}
 

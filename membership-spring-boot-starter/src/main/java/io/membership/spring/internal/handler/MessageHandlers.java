@@ -95,14 +95,14 @@ final class MessageHandlers {
 	}
 
 	private void checkReturnType(HandlerMethod method) {
-		if (AsyncResult.isUnsupported(method.resultType())) {
+		if (AsyncResult.isUnsupported(method.unwrappedReturnType())) {
 			throw method.invalidMethodException(
-					"returns a " + method.resultType().getName() + ", but a query has one answer.",
+					"returns a " + method.unwrappedReturnType().getName() + ", but a query has one answer.",
 					"Return the value, a CompletableFuture, or a type with one value such as Mono.");
 		}
-		if (method.returnsAnswer() && !this.payloadConverter.supports(method.resultType())) {
+		if (method.returnsAnswer() && !this.payloadConverter.supports(method.unwrappedReturnType())) {
 			throw method.invalidMethodException(
-					"returns a " + method.resultType().getName()
+					"returns a " + method.unwrappedReturnType().getName()
 							+ ", which needs a Jackson mapper, but none is available.",
 					"Add spring-boot-starter-jackson, or return byte[] or String.");
 		}

@@ -43,7 +43,7 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 	private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
 
 	/** How long startup waits to learn whether the table is usable. */
-	private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
+	private static final Duration FIRST_WRITE_TIMEOUT = Duration.ofSeconds(5);
 
 	private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
@@ -124,7 +124,8 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 			this.announcement = own;
 		}
 		Exception failure = Futures
-			.withTimeout(CompletableFuture.supplyAsync(() -> refreshRow(own), this.worker), START_TIMEOUT)
+			.withTimeout(CompletableFuture.supplyAsync(() -> refreshRowAndReschedule(own), this.worker),
+					FIRST_WRITE_TIMEOUT)
 			.exceptionally((timeout) -> null)
 			.join();
 		if (failure instanceof SQLException ex && SeedTable.UNUSABLE_TABLE_SQL_STATE.equals(ex.getSQLState())) {
@@ -137,12 +138,13 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 
 	private synchronized void scheduleRefresh(Announcement own, Duration delay) {
 		if (this.announcement == own) {
-			own.nextRefresh = this.worker.schedule(() -> refreshRow(own), delay.toMillis(), TimeUnit.MILLISECONDS);
+			own.nextRefresh = this.worker.schedule(() -> refreshRowAndReschedule(own), delay.toMillis(),
+					TimeUnit.MILLISECONDS);
 		}
 	}
 
 	/** Writes the row and schedules the next write. Returns the failure, if any. */
-	private @Nullable Exception refreshRow(Announcement own) {
+	private @Nullable Exception refreshRowAndReschedule(Announcement own) {
 		Duration interval = this.rowTimeToLive.dividedBy(3);
 		try {
 			this.table.refreshRow(own.name, own.address, this.rowTimeToLive);

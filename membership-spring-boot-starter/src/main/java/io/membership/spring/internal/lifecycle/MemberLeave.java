@@ -59,7 +59,7 @@ public final class MemberLeave implements AopInfrastructureBean {
 	 */
 	CompletableFuture<?> announce() {
 		if (this.node.cluster().isPresent()) {
-			return runWithTimeout(() -> this.node.cluster().orElseThrow().announceLeave());
+			return runWithTimeoutLoggingFailure(() -> this.node.cluster().orElseThrow().announceLeave());
 		}
 		return this.postponeCondition.getAsBoolean() ? CompletableFuture.completedFuture(null) : complete();
 	}
@@ -71,7 +71,7 @@ public final class MemberLeave implements AopInfrastructureBean {
 		if (begun != null) {
 			return begun;
 		}
-		return runWithTimeout(() -> this.node.leave(this.timeout)).thenRun(() -> own.complete(null));
+		return runWithTimeoutLoggingFailure(() -> this.node.leave(this.timeout)).thenRun(() -> own.complete(null));
 	}
 
 	boolean isMemberRunning() {
@@ -79,7 +79,8 @@ public final class MemberLeave implements AopInfrastructureBean {
 	}
 
 	/** The result always completes normally; a failure or timeout is logged. */
-	private CompletableFuture<?> runWithTimeout(Supplier<CompletableFuture<? extends @Nullable Object>> step) {
+	private CompletableFuture<?> runWithTimeoutLoggingFailure(
+			Supplier<CompletableFuture<? extends @Nullable Object>> step) {
 		try {
 			return Futures.withTimeout(step.get(), this.node.maxLeaveDuration(this.timeout).plus(TIMEOUT_MARGIN))
 				.exceptionally((failure) -> {

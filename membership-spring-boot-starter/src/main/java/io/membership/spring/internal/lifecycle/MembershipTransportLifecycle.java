@@ -92,7 +92,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 					ex);
 		}
 		catch (ConfigException ex) {
-			throw withPropertyName(ex);
+			throw mapTlsSettingToSslBundle(ex);
 		}
 		// before the wait: the others may wait for this member
 		if (config.seeds().provider() instanceof JoinDiscovery discovery) {
@@ -105,7 +105,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		return this.node.memberlist().config().network().bindPort();
 	}
 
-	private static ConfigException withPropertyName(ConfigException ex) {
+	private static ConfigException mapTlsSettingToSslBundle(ConfigException ex) {
 		return ex.setting().equals("transport.tls") ? new ConfigException("ssl.bundle", ex.problem(), ex.action()) : ex;
 
 	}

@@ -46,7 +46,7 @@ public final class PendingWorkLifecycle extends MembershipLifecycle {
 			// schedulers first, because their tasks may call @Async methods
 			existingSingletons(Executor.class)
 				.sorted(Comparator.comparing((executor) -> !(executor instanceof TaskScheduler)))
-				.forEach(this::awaitTermination);
+				.forEach(this::shutDownAndAwaitTasks);
 		}
 		return CompletableFuture
 			.allOf(existingSingletons(HandlerMethodDispatcher.class).map(HandlerMethodDispatcher::drainQueries)
@@ -59,7 +59,7 @@ public final class PendingWorkLifecycle extends MembershipLifecycle {
 	}
 
 	/** Leaves an executor open if possible, because a destroy method may still use it. */
-	private void awaitTermination(Executor executor) {
+	private void shutDownAndAwaitTasks(Executor executor) {
 		if (executor instanceof ThreadPoolTaskExecutor pool && pool.getQueueSize() + pool.getActiveCount() == 0) {
 			return;
 		}

@@ -42,7 +42,7 @@ final class CatchUp {
 	private static final long TRANSFER_TIMEOUT_NANOS = 3_000_000_000L;
 
 	/** A difference of this size may be only a part, and much may change meanwhile. */
-	private static final int LARGE_DIFFERENCE_BYTES = 256 * 1024;
+	private static final int REQUEST_AGAIN_THRESHOLD_BYTES = 256 * 1024;
 
 	private final NodeRuntime runtime;
 
@@ -114,7 +114,7 @@ final class CatchUp {
 			this.nextRequestAtNanos = now;
 			this.transferDeadlineNanos = now;
 			this.randomPeerOffset = this.runtime.random().nextInt(Integer.MAX_VALUE);
-			checkProgress(this.generation, now, timeoutNanos);
+			pollUntilFinished(this.generation, now, timeoutNanos);
 		}
 	}
 
@@ -150,7 +150,7 @@ final class CatchUp {
 
 	/** Completes after a transfer, or asks for more after a large one. */
 	void onDifferenceMerged(int bytes) {
-		if (bytes < LARGE_DIFFERENCE_BYTES) {
+		if (bytes < REQUEST_AGAIN_THRESHOLD_BYTES) {
 			complete(true);
 			return;
 		}
@@ -163,11 +163,11 @@ final class CatchUp {
 		endAttempt().forEach((result) -> result.complete(merged));
 	}
 
-	private void checkProgress(int polled, long since, long timeoutNanos) {
+	private void pollUntilFinished(int polled, long since, long timeoutNanos) {
 		if (polled != this.generation) {
 			return;
 		}
-		this.runtime.schedule(POLL_NANOS, () -> checkProgress(polled, since, timeoutNanos));
+		this.runtime.schedule(POLL_NANOS, () -> pollUntilFinished(polled, since, timeoutNanos));
 		long now = this.runtime.nanoTime();
 		boolean waitsForJoin = this.host.isJoining() && now - since < timeoutNanos / 2;
 		if (now - since >= timeoutNanos) {

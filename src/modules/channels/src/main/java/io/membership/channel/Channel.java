@@ -97,10 +97,10 @@ final class Channel implements StateChannel, Topic.Listener {
 					+ this.config.maxStateBytes() + " bytes of channel '" + name() + "'");
 		}
 		byte[] message = new ByteWriter().u8(TYPE_CHANGE).raw(change).toByteArray();
-		runOnEventLoop(() -> sendOrDefer(message));
+		runOnEventLoop(() -> sendOrRequestResync(message));
 	}
 
-	private void sendOrDefer(byte[] message) {
+	private void sendOrRequestResync(byte[] message) {
 		Topic open = this.topic;
 		if (open == null || this.closed) {
 			return;
@@ -118,16 +118,16 @@ final class Channel implements StateChannel, Topic.Listener {
 		}
 		if (!this.resyncPending) {
 			this.resyncPending = true;
-			requestResync(open);
+			askPeersToResync(open);
 		}
 	}
 
-	private void requestResync(Topic open) {
+	private void askPeersToResync(Topic open) {
 		// the delay coalesces the requests of a burst
 		this.runtime.schedule(RESYNC_DELAY_NANOS, () -> {
 			this.resyncPending = !open.send(new byte[] { TYPE_RESYNC }, null);
 			if (this.resyncPending) {
-				open.flush(() -> requestResync(open));
+				open.flush(() -> askPeersToResync(open));
 			}
 		});
 	}
@@ -210,7 +210,7 @@ final class Channel implements StateChannel, Topic.Listener {
 		else {
 			this.metrics.increment(Counter.CHANGES_RECEIVED);
 			// the change may have overtaken its sender's tag, and the state may reject it
-			this.exchange.exchangeWhenPresent(sender);
+			this.exchange.deferExchangeIfAbsent(sender);
 			byte[] change = Arrays.copyOfRange(message, 1, message.length);
 			this.stateCalls.call(change.length, (replica) -> replica.merge(change),
 					() -> this.exchange.exchangeSoon(sender));
@@ -245,7 +245,7 @@ final class Channel implements StateChannel, Topic.Listener {
 		this.exchange.onMemberAppeared(member, wasAlone);
 	}
 
-	boolean isYoungerThan(ClusterMember other) {
+	boolean isLocalMemberYoungerThan(ClusterMember other) {
 		return this.localMember == null || CatchUp.BY_AGE.compare(other, this.localMember) < 0;
 	}
 

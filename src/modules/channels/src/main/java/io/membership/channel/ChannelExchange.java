@@ -54,11 +54,11 @@ final class ChannelExchange {
 	/** Number of members that exchange their states with a new member, on average. */
 	private static final double EXCHANGES_PER_NEW_MEMBER = 3;
 
-	private static final long SHORT_DELAY_NANOS = 300_000_000L;
+	private static final long EARLY_EXCHANGE_DELAY_NANOS = 300_000_000L;
 
 	private static final long FOLLOW_UP_DELAY_NANOS = 1_000_000_000L;
 
-	private static final long LONG_DELAY_NANOS = 2_000_000_000L;
+	private static final long NEW_MEMBER_OR_RETRY_DELAY_NANOS = 2_000_000_000L;
 
 	/** Limits the requests that one member receives to about a hundred per second. */
 	private static final long DELAY_PER_MEMBER_NANOS = 10_000_000L;
@@ -86,7 +86,7 @@ final class ChannelExchange {
 	private final OpenExchanges answeredExchanges;
 
 	/** Members that have changes which this one lacks. */
-	private final Set<String> membersWithNewerState = new LinkedHashSet<>();
+	private final Set<String> preferredPeers = new LinkedHashSet<>();
 
 	/** Members to exchange states with when they appear. */
 	private final Set<String> awaitedMembers = new LinkedHashSet<>();
@@ -127,7 +127,7 @@ final class ChannelExchange {
 
 	/** Schedules an exchange soon, with a random member. */
 	void exchangeSoon() {
-		scheduleEarlyExchange(SHORT_DELAY_NANOS);
+		scheduleEarlyExchange(EARLY_EXCHANGE_DELAY_NANOS);
 	}
 
 	/**
@@ -136,14 +136,14 @@ final class ChannelExchange {
 	 */
 	void exchangeSoon(String member) {
 		if (this.members.containsKey(member)) {
-			this.membersWithNewerState.add(member);
+			this.preferredPeers.add(member);
 		}
-		exchangeWhenPresent(member);
-		scheduleEarlyExchange(SHORT_DELAY_NANOS + this.members.size() * DELAY_PER_MEMBER_NANOS);
+		deferExchangeIfAbsent(member);
+		scheduleEarlyExchange(EARLY_EXCHANGE_DELAY_NANOS + this.members.size() * DELAY_PER_MEMBER_NANOS);
 	}
 
 	/** Schedules an exchange with a member when it appears, unless it is present. */
-	void exchangeWhenPresent(String member) {
+	void deferExchangeIfAbsent(String member) {
 		if (!this.members.containsKey(member) && this.awaitedMembers.add(member)
 				&& this.awaitedMembers.size() > MAX_AWAITED_MEMBERS) {
 			this.awaitedMembers.remove(this.awaitedMembers.iterator().next());
@@ -160,11 +160,11 @@ final class ChannelExchange {
 			exchangeSoon(member);
 		}
 		else if (wasAlone) {
-			scheduleEarlyExchange(SHORT_DELAY_NANOS);
+			scheduleEarlyExchange(EARLY_EXCHANGE_DELAY_NANOS);
 		}
 		else if (this.runtime.random().nextDouble() * this.members.size() < EXCHANGES_PER_NEW_MEMBER) {
-			this.membersWithNewerState.add(member);
-			scheduleEarlyExchange(LONG_DELAY_NANOS);
+			this.preferredPeers.add(member);
+			scheduleEarlyExchange(NEW_MEMBER_OR_RETRY_DELAY_NANOS);
 		}
 	}
 
@@ -202,8 +202,8 @@ final class ChannelExchange {
 				return;
 			}
 			beginExchange();
-			if (!this.membersWithNewerState.isEmpty()) {
-				scheduleEarlyExchange(SHORT_DELAY_NANOS);
+			if (!this.preferredPeers.isEmpty()) {
+				scheduleEarlyExchange(EARLY_EXCHANGE_DELAY_NANOS);
 			}
 			else if (this.remainingFollowUps > 0) {
 				this.remainingFollowUps--;
@@ -238,7 +238,7 @@ final class ChannelExchange {
 	}
 
 	private void beginExchange() {
-		ClusterMember peer = takeMemberWithNewerState();
+		ClusterMember peer = takePreferredPeer();
 		if (this.members.isEmpty() || this.channel.isClosed()) {
 			return;
 		}
@@ -262,13 +262,13 @@ final class ChannelExchange {
 
 	private void scheduleRetry() {
 		if (this.retries++ < MAX_RETRIES) {
-			scheduleEarlyExchange(LONG_DELAY_NANOS);
+			scheduleEarlyExchange(NEW_MEMBER_OR_RETRY_DELAY_NANOS);
 		}
 	}
 
 	/** Takes the next member that is still present and discards the others. */
-	private @Nullable ClusterMember takeMemberWithNewerState() {
-		Iterator<String> names = this.membersWithNewerState.iterator();
+	private @Nullable ClusterMember takePreferredPeer() {
+		Iterator<String> names = this.preferredPeers.iterator();
 		while (names.hasNext()) {
 			ClusterMember member = this.members.get(names.next());
 			names.remove();
@@ -301,7 +301,7 @@ final class ChannelExchange {
 						new Digest(this.channel.name(), this.localName, request.exchange(), digest)));
 			}
 		}
-		else if (this.channel.isYoungerThan(peer)) {
+		else if (this.channel.isLocalMemberYoungerThan(peer)) {
 			send(peer, new Unavailable(this.channel.name(), this.localName, request.exchange()));
 		}
 	}

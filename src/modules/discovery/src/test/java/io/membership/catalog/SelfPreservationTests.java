@@ -250,21 +250,21 @@ class SelfPreservationTests {
 		SelfPreservation rule = new SelfPreservation(CatalogConfig.Preservation.DEFAULT);
 		long[] failedAt = new long[failed];
 		Arrays.fill(failedAt, nanosAt(-secondsAgo));
-		rule.evaluateService("web", present, failedAt, alone, stalled, nanosAt(0));
+		rule.updatePreservationPeriod("web", present, failedAt, alone, stalled, nanosAt(0));
 		assertThat(secondOfRelease(rule, present, failedAt)).isEqualTo(secondsHeld);
 	}
 
 	@Test
 	void additionalFailuresTurnAShortHoldIntoALongOne() {
 		SelfPreservation rule = new SelfPreservation(CatalogConfig.Preservation.DEFAULT);
-		rule.evaluateService("web", 2, new long[] { nanosAt(0) }, false, true, nanosAt(0));
+		rule.updatePreservationPeriod("web", 2, new long[] { nanosAt(0) }, false, true, nanosAt(0));
 		assertThat(secondOfRelease(rule, 1, new long[] { nanosAt(0), nanosAt(1) })).isEqualTo(300);
 	}
 
 	private static int secondOfRelease(SelfPreservation rule, int present, long[] failedAt) {
 		int second = 0;
 		while (rule.isServicePreserved("web") && second < 1000) {
-			rule.evaluateService("web", present, failedAt, false, false, nanosAt(++second));
+			rule.updatePreservationPeriod("web", present, failedAt, false, false, nanosAt(++second));
 		}
 		return second;
 	}

@@ -114,7 +114,7 @@ final class Poller {
 		this.listener = listener;
 		this.reports = new MemberReports(membership, jobRegistry.lastRuns);
 		this.startedAtNanos = this.runtime.nanoTime();
-		this.expectsOtherMembers = Seeds.indicateOtherMembers(gossip);
+		this.expectsOtherMembers = Seeds.mayListOtherMembers(gossip);
 		this.maxPauseNanos = computeMaxPauseNanos(gossip);
 		this.quorumTracker = new QuorumTracker(config, this.maxPauseNanos);
 		this.lastPoll = new Poll(this.startedAtNanos, QuorumStatus.UNKNOWN, true, false, 0, Set.of());
@@ -202,7 +202,7 @@ final class Poller {
 
 	private void poll() {
 		this.runtime.schedule(Coordination.POLL_INTERVAL.toNanos(), this::poll);
-		openChannel();
+		openChannelIfNeeded();
 		long now = this.runtime.nanoTime();
 		List<ClusterMember> members = this.membership.allMembers();
 		Poll before = this.lastPoll;
@@ -225,9 +225,9 @@ final class Poller {
 			logQuorumChange(before.quorum().state(), status);
 			this.listener.accept(new CoordinationEvent.QuorumChanged(status));
 		}
-		warnAboutStartup(status, now);
+		warnIfAloneOrStillForming(status, now);
 		this.splitTracker.detectSplitOrMerge(members, now).forEach(this.listener);
-		publishCandidates((status.state() == QuorumState.PRESENT)
+		publishCandidatesIfChanged((status.state() == QuorumState.PRESENT)
 				? new Rendezvous(members, Map.of(), withoutQuorum).candidates() : List.of());
 	}
 
@@ -250,7 +250,7 @@ final class Poller {
 		return worst > 0 && memberlist.healthScore() >= worst;
 	}
 
-	private void publishCandidates(List<ClusterMember> members) {
+	private void publishCandidatesIfChanged(List<ClusterMember> members) {
 		List<Candidate> current = members.stream()
 			.map((member) -> new Candidate(member.name(), MemberDetails.of(member).runId(), member.tags()))
 			.toList();
@@ -279,7 +279,7 @@ final class Poller {
 		}
 	}
 
-	private void openChannel() {
+	private void openChannelIfNeeded() {
 		if (this.channel != null || !this.jobRegistry.needsMemberReports()) {
 			return;
 		}
@@ -295,7 +295,7 @@ final class Poller {
 		}
 	}
 
-	private void warnAboutStartup(QuorumStatus status, long now) {
+	private void warnIfAloneOrStillForming(QuorumStatus status, long now) {
 		if (this.startupWarningLogged) {
 			return;
 		}

@@ -38,7 +38,7 @@ final class QuorumTracker {
 	private boolean enoughReachable;
 
 	/** When the current condition (quorum or no quorum) began. */
-	private long conditionSinceNanos;
+	private long reachabilityStableSinceNanos;
 
 	/** The latest poll at which all members answered. */
 	private long allReachableAtNanos;
@@ -60,7 +60,7 @@ final class QuorumTracker {
 		boolean seen = observation.active() && observation.enoughReachable();
 		boolean slept = this.hasPolled && !observation.alone() && now - this.lastPollAtNanos > this.maxPauseNanos;
 		if (slept || seen != this.enoughReachable || !this.hasPolled) {
-			this.conditionSinceNanos = now;
+			this.reachabilityStableSinceNanos = now;
 		}
 		if (!this.hasPolled || (seen && observation.allReachable())) {
 			this.allReachableAtNanos = now;
@@ -68,7 +68,7 @@ final class QuorumTracker {
 		this.hasPolled = true;
 		this.lastPollAtNanos = now;
 		this.enoughReachable = seen;
-		this.state = nextState(observation, slept, seen ? now - this.conditionSinceNanos >= this.graceNanos
+		this.state = nextState(observation, slept, seen ? now - this.reachabilityStableSinceNanos >= this.graceNanos
 				: now - this.allReachableAtNanos > this.graceNanos);
 		return this.state;
 	}

@@ -18,7 +18,7 @@ final class Seeds {
 	 * includes a member that is its own seed, because the others find it that way, unless
 	 * the seed is a loopback address, as on a developer's machine.
 	 */
-	static boolean indicateOtherMembers(MemberlistConfig config) {
+	static boolean mayListOtherMembers(MemberlistConfig config) {
 		return config.seeds().provider() != null
 				|| !config.seeds().addresses().stream().allMatch((seed) -> isOwnLoopback(seed, config.network()));
 	}

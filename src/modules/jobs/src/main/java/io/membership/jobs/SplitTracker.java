@@ -19,7 +19,7 @@ final class SplitTracker {
 	private static final int MIN_FAILURES = 2;
 
 	/** The failures must also amount to the cluster size divided by this. */
-	private static final int CLUSTER_SIZE_DIVISOR = 10;
+	private static final int MIN_SPLIT_FRACTION_DIVISOR = 10;
 
 	/** Members that change together, collected until no more follow. */
 	private static final class ChangeBatch {
@@ -87,7 +87,7 @@ final class SplitTracker {
 		if (this.failureBatch.isComplete(now,
 				members.stream().map(MemberDetails::of).anyMatch(MemberDetails::suspect))) {
 			if (this.failureBatch.names.size() >= Math.max(MIN_FAILURES,
-					(seen.size() + failed.size()) / CLUSTER_SIZE_DIVISOR)) {
+					(seen.size() + failed.size()) / MIN_SPLIT_FRACTION_DIVISOR)) {
 				this.separatedMembers.addAll(this.failureBatch.names);
 				events.add(new CoordinationEvent.Split(filterByName(members, this.failureBatch.names)));
 			}

@@ -22,7 +22,7 @@ class SeedsTests {
 		MemberlistConfig config = MemberlistConfig.lan("one")
 			.withNetwork((network) -> network.withBindAddress(address).withBindPort(7946))
 			.withSeeds((all) -> all.withAddresses(List.of(seeds.split(" "))));
-		assertThat(Seeds.indicateOtherMembers(config)).isEqualTo(waits);
+		assertThat(Seeds.mayListOtherMembers(config)).isEqualTo(waits);
 	}
 
 }

@@ -38,7 +38,7 @@ final class Backlog {
 
 	private int timersLeftInTurn;
 
-	private boolean tasksCountedForTurn = true;
+	private boolean taskPhaseStarted = true;
 
 	Backlog(int maxPacketBytes) {
 		this.maxPacketBytes = maxPacketBytes;
@@ -73,16 +73,16 @@ final class Backlog {
 	 * @param readSockets whether the sockets are read at all yet
 	 * @return the event, or {@code null} if there is none
 	 */
-	@Nullable NodeEvent next(boolean readSockets) {
+	@Nullable NodeEvent pollEvent(boolean readSockets) {
 		while (!isEmpty(readSockets)) {
 			if (this.inboundLeftInTurn > 0) {
 				this.inboundLeftInTurn--;
 				return takeInbound();
 			}
-			if (!this.tasksCountedForTurn) {
+			if (!this.taskPhaseStarted) {
 				// After the packets, so that what their handlers queued comes before the
 				// timers.
-				this.tasksCountedForTurn = true;
+				this.taskPhaseStarted = true;
 				this.tasksLeftInTurn = this.tasks.size();
 			}
 			if (this.tasksLeftInTurn > 0) {
@@ -95,13 +95,13 @@ final class Backlog {
 			}
 			this.inboundLeftInTurn = readSockets ? this.inbound.size() : 0;
 			this.timersLeftInTurn = this.timers.size();
-			this.tasksCountedForTurn = false;
+			this.taskPhaseStarted = false;
 		}
 		return null;
 	}
 
 	/** Takes the next task outside of a turn. */
-	@Nullable NodeEvent nextTask() {
+	@Nullable NodeEvent pollTask() {
 		return this.tasks.poll();
 	}
 

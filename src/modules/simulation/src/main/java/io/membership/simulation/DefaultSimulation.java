@@ -23,7 +23,7 @@ final class DefaultSimulation implements InternalSimulation {
 	private static final int FIRST_DYNAMIC_PORT = 49152;
 
 	/** The heap of every node, the same on every machine. */
-	private static final long MAX_MEMORY = 1L << 30;
+	private static final long SIMULATED_HEAP_BYTES = 1L << 30;
 
 	private final long seed;
 
@@ -118,7 +118,7 @@ final class DefaultSimulation implements InternalSimulation {
 
 			@Override
 			public long maxMemory() {
-				return MAX_MEMORY;
+				return SIMULATED_HEAP_BYTES;
 			}
 
 		});

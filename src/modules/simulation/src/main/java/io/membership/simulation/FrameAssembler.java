@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class FrameAssembler {
 
 	/** Fills the buffer behind the received bytes, where a scanner must not look. */
-	private static final byte FILLER_BYTE = (byte) 0xA5;
+	private static final byte UNUSED_SPACE_MARKER = (byte) 0xA5;
 
 	private final FrameScanner scanner;
 
@@ -34,7 +34,7 @@ final class FrameAssembler {
 	 * @return the frame, or {@code null} if more is needed
 	 * @throws FrameRefusedException if the frame is refused or over a limit
 	 */
-	byte @Nullable [] add(byte[] chunk) throws FrameRefusedException {
+	byte @Nullable [] appendAndPollFrame(byte[] chunk) throws FrameRefusedException {
 		if (!this.budget.tryReserve(chunk.length)) {
 			throw new FrameRefusedException(TransportDrop.BYTE_BUDGET, "unfinished frames exceed the byte budget");
 		}
@@ -61,7 +61,7 @@ final class FrameAssembler {
 		if (needed > this.buffer.length) {
 			int capacity = (this.length == 0) ? needed + 16 : needed * 2;
 			this.buffer = Arrays.copyOf(this.buffer, capacity);
-			Arrays.fill(this.buffer, needed, capacity, FILLER_BYTE);
+			Arrays.fill(this.buffer, needed, capacity, UNUSED_SPACE_MARKER);
 		}
 		System.arraycopy(chunk, 0, this.buffer, this.length, chunk.length);
 		this.length = needed;

@@ -24,7 +24,7 @@ final class Seeds {
 	/**
 	 * Returns a new name for a node at an address; a restart does not repeat its draws.
 	 */
-	String nextRunName(InetSocketAddress address) {
+	String nextNodeRunId(InetSocketAddress address) {
 		return address + "#" + this.startCountByAddress.merge(address, 1, Integer::sum);
 	}
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedNode implements NodeRuntime {
 
 	/** The wall clock starts here, independent of the real date. */
-	static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
+	static final Instant WALL_CLOCK_START = Instant.parse("2026-01-01T00:00:00Z");
 
 	private static final long MIN_BLOCKING_DELAY_NANOS = 10_000;
 
@@ -87,7 +87,7 @@ final class SimulatedNode implements NodeRuntime {
 
 	private long nanosPerEvent;
 
-	private long pausedNanos;
+	private long totalThrottledNanos;
 
 	private long throttleGeneration;
 
@@ -97,7 +97,7 @@ final class SimulatedNode implements NodeRuntime {
 		this.number = number;
 		this.backlog = new Backlog(socketBufferBytes);
 		this.traffic = simulation.network().trafficCounter(address);
-		String life = simulation.seeds().nextRunName(address);
+		String life = simulation.seeds().nextNodeRunId(address);
 		this.random = new LoopRandom(this, simulation.seeds().deriveRandom("node " + life));
 		this.networkRandom = simulation.seeds().deriveRandom("network " + life);
 		this.blockingDelayRandom = simulation.seeds().deriveRandom("blocking " + life);
@@ -113,7 +113,7 @@ final class SimulatedNode implements NodeRuntime {
 
 	@Override
 	public Instant wallClock() {
-		return EPOCH.plusNanos(localElapsedNanos()).plusNanos(this.wallClockOffsetNanos);
+		return WALL_CLOCK_START.plusNanos(localElapsedNanos()).plusNanos(this.wallClockOffsetNanos);
 	}
 
 	private long localElapsedNanos() {
@@ -151,7 +151,7 @@ final class SimulatedNode implements NodeRuntime {
 	}
 
 	private void runNextTask() {
-		NodeEvent task = (this.dead || this.backlogged) ? null : this.backlog.nextTask();
+		NodeEvent task = (this.dead || this.backlogged) ? null : this.backlog.pollTask();
 		if (task != null) {
 			processImmediately(task);
 		}
@@ -168,7 +168,7 @@ final class SimulatedNode implements NodeRuntime {
 
 	@Override
 	public long pausedNanos() {
-		return this.pausedNanos;
+		return this.totalThrottledNanos;
 	}
 
 	@Override
@@ -266,7 +266,7 @@ final class SimulatedNode implements NodeRuntime {
 		if (!this.deferredBlockingTasks.isEmpty() && now >= this.executorStalledUntilNanos) {
 			resubmitBlockingTasks();
 		}
-		NodeEvent event = this.backlog.next(this.readsSockets);
+		NodeEvent event = this.backlog.pollEvent(this.readsSockets);
 		if (event != null) {
 			processEvent(event);
 		}
@@ -329,7 +329,7 @@ final class SimulatedNode implements NodeRuntime {
 			this.timeline.schedule(this.timeline.timeAfter(running), Timeline.TASK_PHASE, () -> {
 				if (!this.dead && token == this.throttleGeneration) {
 					pause(held);
-					this.pausedNanos += held;
+					this.totalThrottledNanos += held;
 					this.timeline.schedule(this.timeline.timeAfter(held), Timeline.TASK_PHASE,
 							() -> scheduleThrottlePause(running, period, token));
 				}

@@ -24,7 +24,7 @@ final class SimulatedStream {
 	private static final int MAX_CHUNKS = 4;
 
 	/** Half of the chunk boundaries fall in the header, where scanner bugs are likely. */
-	private static final int HEADER_BYTES = 24;
+	private static final int EARLY_SPLIT_RANGE_BYTES = 24;
 
 	final DefaultSimulation simulation;
 
@@ -135,7 +135,7 @@ final class SimulatedStream {
 		int[] cuts = new int[chunks + 1];
 		cuts[chunks] = length;
 		for (int index = 1; index < chunks; index++) {
-			int bound = random.nextBoolean() ? Math.min(length, HEADER_BYTES) : length;
+			int bound = random.nextBoolean() ? Math.min(length, EARLY_SPLIT_RANGE_BYTES) : length;
 			cuts[index] = (bound > 0) ? random.nextInt(bound) : 0;
 		}
 		Arrays.sort(cuts);

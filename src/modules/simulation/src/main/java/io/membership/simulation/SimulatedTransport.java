@@ -125,7 +125,7 @@ final class SimulatedTransport implements Transport {
 	 * current input, and the node keeps running. Here it also fails the simulation.
 	 * @return whether it succeeded
 	 */
-	boolean runCatching(Runnable work) {
+	boolean tryRunAndReportFailure(Runnable work) {
 		try {
 			work.run();
 			return true;
@@ -199,7 +199,7 @@ final class SimulatedTransport implements Transport {
 		return true;
 	}
 
-	void releaseInbound(InetAddress from) {
+	void releaseInboundStreamSlot(InetAddress from) {
 		this.inboundStreamCount--;
 		this.inboundStreamsByAddress.computeIfPresent(from, (key, count) -> (count > 1) ? count - 1 : null);
 	}

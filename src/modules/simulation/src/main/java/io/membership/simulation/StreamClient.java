@@ -140,7 +140,7 @@ final class StreamClient implements StreamEnd, SimulatedStream.ConnectAttempt {
 			return;
 		}
 		try {
-			byte[] frame = this.replyAssembler.add(chunk);
+			byte[] frame = this.replyAssembler.appendAndPollFrame(chunk);
 			if (frame != null) {
 				this.transport.node().traffic.recordFrameReceived(frame.length);
 				this.keptOpen = this.callback.keepOpen(this::closeIfKeptOpen);
@@ -235,7 +235,7 @@ final class StreamClient implements StreamEnd, SimulatedStream.ConnectAttempt {
 	@Override
 	public void onTransportClosed() {
 		closeIfKeptOpen();
-		this.transport.runCatching(() -> failExchange(new ClosedChannelException()));
+		this.transport.tryRunAndReportFailure(() -> failExchange(new ClosedChannelException()));
 	}
 
 	@Override

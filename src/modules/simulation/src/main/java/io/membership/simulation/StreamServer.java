@@ -48,14 +48,14 @@ final class StreamServer implements StreamEnd, FrameReply {
 
 	/** The end of the handshake arrives at the server's host. */
 	void onHandshakeAck() {
-		resetOrEstablish();
+		tryEstablishOrSendReset();
 	}
 
 	/**
 	 * The first segment establishes the connection, so that the process sees it.
 	 * @return whether it goes to the process, which may be gone
 	 */
-	private boolean resetOrEstablish() {
+	private boolean tryEstablishOrSendReset() {
 		if (this.transport.node().isDead()) {
 			if (this.stream.simulation.network().refusesWhenUnbound(this.stream.serverAddress)) {
 				this.stream.sendSegment(false, this.client::onReset);
@@ -98,7 +98,7 @@ final class StreamServer implements StreamEnd, FrameReply {
 
 	/** A chunk of the request arrives at the server's host. */
 	void onData(byte[] chunk) {
-		if (resetOrEstablish()) {
+		if (tryEstablishOrSendReset()) {
 			runOnEventLoop(chunk, () -> readRequestChunk(chunk));
 		}
 	}
@@ -109,7 +109,7 @@ final class StreamServer implements StreamEnd, FrameReply {
 		}
 		this.requestStarted |= chunk.length > 0;
 		try {
-			byte[] frame = this.requestAssembler.add(chunk);
+			byte[] frame = this.requestAssembler.appendAndPollFrame(chunk);
 			if (frame != null) {
 				this.requestComplete = true;
 				this.transport.node().traffic.recordFrameReceived(frame.length);
@@ -127,14 +127,14 @@ final class StreamServer implements StreamEnd, FrameReply {
 
 	private void deliverFrame(byte[] frame) {
 		if (!this.transport
-			.runCatching(() -> this.transport.handler().onFrame(this.stream.clientAddress, frame, this))) {
+			.tryRunAndReportFailure(() -> this.transport.handler().onFrame(this.stream.clientAddress, frame, this))) {
 			closeStream();
 		}
 	}
 
 	/** The client's FIN or RST arrives at the server's host. */
 	void onFin() {
-		if (resetOrEstablish()) {
+		if (tryEstablishOrSendReset()) {
 			runOnEventLoop(TraceHash.NO_BYTES, this::onPeerClosed);
 		}
 	}
@@ -181,7 +181,7 @@ final class StreamServer implements StreamEnd, FrameReply {
 		}
 		this.keptOpen = true;
 		this.resetOnExit = resetOnExit;
-		releaseLimits();
+		releaseBufferAndStreamSlot();
 		this.transport.node().traffic.recordFrameSent(frame.length);
 		this.stream.sendSegment(false, () -> this.client.onData(frame));
 	}
@@ -217,16 +217,16 @@ final class StreamServer implements StreamEnd, FrameReply {
 
 	private void markClosedAndRelease() {
 		this.closed = true;
-		releaseLimits();
+		releaseBufferAndStreamSlot();
 	}
 
-	private void releaseLimits() {
+	private void releaseBufferAndStreamSlot() {
 		if (this.requestAssembler != null) {
 			this.requestAssembler.release();
 		}
 		if (this.accepted) {
 			this.accepted = false;
-			this.transport.releaseInbound(clientIp());
+			this.transport.releaseInboundStreamSlot(clientIp());
 		}
 	}
 

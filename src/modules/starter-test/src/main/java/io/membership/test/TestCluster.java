@@ -53,7 +53,7 @@ public final class TestCluster implements SmartLifecycle {
 
 	private final ObjectProvider<ClusterRuntime> applicationRuntime;
 
-	private final PartitionableTransportFactory transports;
+	private final PartitionableTransportFactory transportFactory;
 
 	private final ClusterEvents events;
 
@@ -68,12 +68,13 @@ public final class TestCluster implements SmartLifecycle {
 	private boolean running;
 
 	TestCluster(int members, ObjectProvider<ClusterRuntime> applicationRuntime,
-			PartitionableTransportFactory transports, ClusterEvents events, ConfigurableApplicationContext context) {
+			PartitionableTransportFactory transportFactory, ClusterEvents events,
+			ConfigurableApplicationContext context) {
 		this.otherMemberCount = members;
 		this.context = context;
 		this.eventRecorder = new Recorder(events);
 		this.applicationRuntime = applicationRuntime;
-		this.transports = transports;
+		this.transportFactory = transportFactory;
 		this.events = events;
 	}
 
@@ -84,7 +85,7 @@ public final class TestCluster implements SmartLifecycle {
 		this.context.addApplicationListener(this.eventRecorder);
 		ClusterConfig config = applicationCluster().config();
 		for (int number = 1; number <= this.otherMemberCount; number++) {
-			TestMember member = new TestMember(createMemberConfig("member-" + number, config), this.transports,
+			TestMember member = new TestMember(createMemberConfig("member-" + number, config), this.transportFactory,
 					this::seedAddresses, this.context.containsBean("membershipRemoteEvents")
 							? this.context.getBean(PayloadConverter.class) : null);
 			member.start();
@@ -166,12 +167,12 @@ public final class TestCluster implements SmartLifecycle {
 	 * @param names the members of one side
 	 */
 	public void partition(String... names) {
-		this.transports.partition(Stream.of(names).map((name) -> member(name).address()).toList());
+		this.transportFactory.partition(Stream.of(names).map((name) -> member(name).address()).toList());
 	}
 
 	/** Ends a partition, and lets the members join each other again. */
 	public void heal() {
-		if (this.transports.heal()) {
+		if (this.transportFactory.heal()) {
 			runningMembers().toList().forEach(TestMember::rejoin);
 		}
 	}
@@ -203,9 +204,9 @@ public final class TestCluster implements SmartLifecycle {
 
 	private void requireAgreement() {
 		List<String> problems = new ArrayList<>();
-		checkMemberView("the application", applicationCluster(), applicationAddress(), problems);
+		collectViewProblems("the application", applicationCluster(), applicationAddress(), problems);
 		runningMembers()
-			.forEach((member) -> checkMemberView(member.name(), member.cluster(), member.address(), problems));
+			.forEach((member) -> collectViewProblems(member.name(), member.cluster(), member.address(), problems));
 		applicationCluster().allMembers()
 			.stream()
 			.filter((member) -> this.members.containsKey(member.name()) && !isLatestChangePublished(member))
@@ -215,11 +216,11 @@ public final class TestCluster implements SmartLifecycle {
 		}
 	}
 
-	private void checkMemberView(String who, Cluster cluster, InetSocketAddress address, List<String> problems) {
+	private void collectViewProblems(String who, Cluster cluster, InetSocketAddress address, List<String> problems) {
 		Set<String> expected = Stream
 			.concat(Stream.of(applicationName())
-				.filter((name) -> this.transports.isReachable(address, applicationAddress())),
-					runningMembers().filter((member) -> this.transports.isReachable(address, member.address()))
+				.filter((name) -> this.transportFactory.isReachable(address, applicationAddress())),
+					runningMembers().filter((member) -> this.transportFactory.isReachable(address, member.address()))
 						.map(TestMember::name))
 			.collect(Collectors.toCollection(TreeSet::new));
 		List<ClusterMember> seen = cluster.allMembers();

@@ -34,7 +34,7 @@ public final class TestMember {
 
 	private final ClusterConfig config;
 
-	private final TransportFactory transports;
+	private final TransportFactory transportFactory;
 
 	private final Supplier<List<String>> seedAddresses;
 
@@ -48,11 +48,11 @@ public final class TestMember {
 
 	private int port;
 
-	TestMember(ClusterConfig config, TransportFactory transports, Supplier<List<String>> seedAddresses,
+	TestMember(ClusterConfig config, TransportFactory transportFactory, Supplier<List<String>> seedAddresses,
 			@Nullable PayloadConverter remoteEventConverter) {
 		this.remoteEventConverter = remoteEventConverter;
 		this.config = config;
-		this.transports = transports;
+		this.transportFactory = transportFactory;
 		this.seedAddresses = seedAddresses;
 	}
 
@@ -66,8 +66,10 @@ public final class TestMember {
 
 	void start() {
 		List<String> others = this.seedAddresses.get();
-		Cluster created = InternalCluster.create(this.config.withMemberlist(
-				(gossip) -> gossip.withNetwork((network) -> network.withBindPort(this.port))), this.transports);
+		Cluster created = InternalCluster.create(
+				this.config
+					.withMemberlist((gossip) -> gossip.withNetwork((network) -> network.withBindPort(this.port))),
+				this.transportFactory);
 		try {
 			created.start();
 		}

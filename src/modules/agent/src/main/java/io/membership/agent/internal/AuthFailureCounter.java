@@ -15,7 +15,7 @@ final class AuthFailureCounter {
 	static final Duration COUNTING_WINDOW = Duration.ofMinutes(1);
 
 	/** Number of addresses; beyond it, the one with the oldest window is forgotten. */
-	static final int MAX_ADDRESSES = 1024;
+	static final int MAX_TRACKED_NETWORKS = 1024;
 
 	private final int maxFailuresPerWindow;
 
@@ -43,7 +43,7 @@ final class AuthFailureCounter {
 		removeExpiredWindows();
 		this.failuresByNetwork.merge(ClientNetwork.of(address), new FailureWindow(this.nanoClock.getAsLong(), 1),
 				(old, one) -> new FailureWindow(old.startNanos(), old.count() + 1));
-		if (this.failuresByNetwork.size() > MAX_ADDRESSES) {
+		if (this.failuresByNetwork.size() > MAX_TRACKED_NETWORKS) {
 			this.failuresByNetwork.remove(this.failuresByNetwork.keySet().iterator().next());
 		}
 	}

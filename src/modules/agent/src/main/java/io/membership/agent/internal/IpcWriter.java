@@ -37,7 +37,7 @@ final class IpcWriter {
 	IpcWriter text(String text) {
 		byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
 		if (bytes.length < 32) {
-			this.out.formatAndNumber(0xa0 | bytes.length, 0, 0);
+			this.out.writeFormatAndNumber(0xa0 | bytes.length, 0, 0);
 		}
 		else {
 			header(bytes.length, 0xd9);
@@ -61,13 +61,13 @@ final class IpcWriter {
 	 */
 	private void header(int length, int format8) {
 		if (length <= 0xff) {
-			this.out.formatAndNumber(format8, length, Byte.BYTES);
+			this.out.writeFormatAndNumber(format8, length, Byte.BYTES);
 		}
 		else if (length <= 0xffff) {
-			this.out.formatAndNumber(format8 + 1, length, Short.BYTES);
+			this.out.writeFormatAndNumber(format8 + 1, length, Short.BYTES);
 		}
 		else {
-			this.out.formatAndNumber(format8 + 2, length, Integer.BYTES);
+			this.out.writeFormatAndNumber(format8 + 2, length, Integer.BYTES);
 		}
 	}
 
@@ -100,13 +100,13 @@ final class IpcWriter {
 			this.out.integer(value);
 		}
 		else if (value <= Short.MAX_VALUE) {
-			this.out.formatAndNumber(0xd1, value, Short.BYTES);
+			this.out.writeFormatAndNumber(0xd1, value, Short.BYTES);
 		}
 		else if (value <= Integer.MAX_VALUE) {
-			this.out.formatAndNumber(0xd2, value, Integer.BYTES);
+			this.out.writeFormatAndNumber(0xd2, value, Integer.BYTES);
 		}
 		else {
-			this.out.formatAndNumber(0xd3, value, Long.BYTES);
+			this.out.writeFormatAndNumber(0xd3, value, Long.BYTES);
 		}
 		return this;
 	}

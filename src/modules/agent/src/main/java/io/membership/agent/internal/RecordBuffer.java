@@ -33,7 +33,7 @@ final class RecordBuffer {
 
 	private boolean lastRecordQueued;
 
-	private boolean dropping;
+	private boolean dropLogged;
 
 	RecordBuffer(long seq, int maxRecords, long maxBytes, AtomicLong connectionBufferedBytes, RecordSender sender) {
 		this.header = IpcWriter.header(seq, "").toBytes();
@@ -62,7 +62,7 @@ final class RecordBuffer {
 			boolean room = this.records.isEmpty() || this.records.size() < this.maxRecords
 					&& this.connectionBufferedBytes.get() + record.length <= this.maxBytes;
 			if (!room && !always) {
-				warnOnce();
+				logFirstDrop();
 				return;
 			}
 			this.records.add(record);
@@ -76,9 +76,9 @@ final class RecordBuffer {
 	}
 
 	/** Reports drops once each time the client falls behind. */
-	private void warnOnce() {
-		if (!this.dropping) {
-			this.dropping = true;
+	private void logFirstDrop() {
+		if (!this.dropLogged) {
+			this.dropLogged = true;
 			this.sender.logDroppedRecords();
 		}
 	}
@@ -96,7 +96,7 @@ final class RecordBuffer {
 			byte[] record = this.sendingStarted ? this.records.poll() : null;
 			if (record != null) {
 				this.connectionBufferedBytes.addAndGet(-record.length);
-				this.dropping &= !this.records.isEmpty();
+				this.dropLogged &= !this.records.isEmpty();
 				if (this.lastRecordQueued && this.records.isEmpty()) {
 					close();
 				}

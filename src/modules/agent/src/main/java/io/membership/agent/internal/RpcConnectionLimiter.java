@@ -36,7 +36,7 @@ final class RpcConnectionLimiter {
 	 */
 	boolean tryAdmit(Channel channel, RpcSession session) {
 		SocketAddress client = channel.remoteAddress();
-		if (client == null || !ensureCapacity(client)) {
+		if (client == null || !tryMakeRoomFor(client)) {
 			if (client != null) {
 				this.problemLogger.log(client, "was refused because the connection limit is reached");
 			}
@@ -47,7 +47,7 @@ final class RpcConnectionLimiter {
 		return true;
 	}
 
-	private boolean ensureCapacity(SocketAddress client) {
+	private boolean tryMakeRoomFor(SocketAddress client) {
 		Object network = ClientNetwork.of(client);
 		Predicate<Channel> neighbours = (channel) -> ClientNetwork.of(channel.remoteAddress()).equals(network);
 		long near = this.openSessions.keySet().stream().filter(neighbours).count();

@@ -23,7 +23,7 @@ final class RpcQueries {
 	private static final int MAX_RELAY_FACTOR = 255;
 
 	/** Twice the ack and the answer that each member can send. */
-	private static final int RECORDS_PER_MEMBER = 4;
+	private static final int BUFFERED_RECORDS_PER_MEMBER = 4;
 
 	private final RpcContext context;
 
@@ -48,8 +48,8 @@ final class RpcQueries {
 			return RpcReply.error("Too many queries").toCompletedStage();
 		}
 		int members = this.context.target().members().size();
-		RunningQuery query = new RunningQuery(
-				this.recordSender.createBuffer(seq, Math.max(limits.bufferedRecords(), RECORDS_PER_MEMBER * members)));
+		RunningQuery query = new RunningQuery(this.recordSender.createBuffer(seq,
+				Math.max(limits.bufferedRecords(), BUFFERED_RECORDS_PER_MEMBER * members)));
 		this.runningQueries.add(query);
 		return query.sendQuery(request);
 	}

@@ -59,7 +59,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 
 	private @Nullable Future<?> requestTimer;
 
-	private @Nullable Future<?> stallTimer;
+	private @Nullable Future<?> blockedWriteTimer;
 
 	RpcSession(RpcContext context, Channel channel) {
 		this.limits = context.config().limits();
@@ -187,13 +187,13 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 	private void authenticate(long seq, StructReader body) throws IOException {
 		String key = body.text("AuthKey");
 		if (this.authThrottle.canAuthenticateNow(this.channel.remoteAddress())) {
-			checkAuthKey(seq, key);
+			checkAuthKeyAndReply(seq, key);
 			return;
 		}
 		this.requestInProgress = true;
 		this.authThrottle.enqueueAttempt(this.channel, () -> {
 			this.requestInProgress = false;
-			checkAuthKey(seq, key);
+			checkAuthKeyAndReply(seq, key);
 			processRequests();
 		});
 	}
@@ -202,7 +202,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 	 * Delays the reply to a wrong key. The session handles nothing else meanwhile, which
 	 * slows down guessing.
 	 */
-	private void checkAuthKey(long seq, String key) {
+	private void checkAuthKeyAndReply(long seq, String key) {
 		RpcReply reply = this.authenticator.authenticate(key);
 		if (reply.error().isEmpty()) {
 			writeReply(seq, reply);
@@ -291,12 +291,12 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 	@Override
 	public void channelWritabilityChanged(ChannelHandlerContext handler) {
 		if (this.channel.isWritable()) {
-			this.stallTimer = cancelTimer(this.stallTimer);
+			this.blockedWriteTimer = cancelTimer(this.blockedWriteTimer);
 			this.commands.onWritable();
 			processRequests();
 		}
-		else if (this.stallTimer == null) {
-			this.stallTimer = scheduleDisconnect(this.limits.stallTimeout(),
+		else if (this.blockedWriteTimer == null) {
+			this.blockedWriteTimer = scheduleDisconnect(this.limits.stallTimeout(),
 					"does not read its replies and is disconnected");
 		}
 	}
@@ -306,7 +306,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 		this.closing = true;
 		this.authenticationTimer = cancelTimer(this.authenticationTimer);
 		this.requestTimer = cancelTimer(this.requestTimer);
-		this.stallTimer = cancelTimer(this.stallTimer);
+		this.blockedWriteTimer = cancelTimer(this.blockedWriteTimer);
 		this.commands.close();
 		logger.debug("RPC client {} has disconnected", Addresses.format(this.channel.remoteAddress()));
 	}

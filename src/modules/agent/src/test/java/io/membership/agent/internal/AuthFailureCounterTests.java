@@ -38,7 +38,7 @@ class AuthFailureCounterTests {
 
 	@Test
 	void theNumberOfRememberedAddressesIsBounded() throws UnknownHostException {
-		for (int i = 0; i <= AuthFailureCounter.MAX_ADDRESSES; i++) {
+		for (int i = 0; i <= AuthFailureCounter.MAX_TRACKED_NETWORKS; i++) {
 			SocketAddress address = address("10.0." + i / 256 + "." + i % 256, 1);
 			this.keys.recordFailure(address);
 			this.keys.recordFailure(address);

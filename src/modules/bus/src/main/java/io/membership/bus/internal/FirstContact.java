@@ -20,7 +20,7 @@ final class FirstContact {
 	static final Duration MAX_BLOCKING_TIME = Duration.ofSeconds(5);
 
 	/** How long messages are held if nothing waits for them. */
-	private static final Duration MAX_HOLD_TIME = Duration.ofSeconds(30);
+	private static final Duration MAX_MESSAGE_HOLD_TIME = Duration.ofSeconds(30);
 
 	private static final long POLL_NANOS = 20_000_000L;
 
@@ -28,7 +28,7 @@ final class FirstContact {
 
 	private final NodeRuntime runtime;
 
-	private final CompletableFuture<@Nullable Void> holdEnded = new CompletableFuture<>();
+	private final CompletableFuture<@Nullable Void> sendingAllowed = new CompletableFuture<>();
 
 	private boolean awaitingContact;
 
@@ -38,23 +38,23 @@ final class FirstContact {
 		this.cluster = InternalCluster.of(cluster);
 		this.runtime = InternalCluster.of(cluster).runtime();
 		this.awaitingContact = !cluster.memberlist().config().seeds().isEmpty();
-		this.holdDeadlineNanos = this.runtime.nanoTime() + MAX_HOLD_TIME.toNanos();
+		this.holdDeadlineNanos = this.runtime.nanoTime() + MAX_MESSAGE_HOLD_TIME.toNanos();
 	}
 
 	/** Polls until another member is present or the time is up. */
 	void pollForContact() {
-		if (!this.holdEnded.isDone() && isIsolated() && this.awaitingContact
+		if (!this.sendingAllowed.isDone() && isIsolated() && this.awaitingContact
 				&& this.runtime.nanoTime() - this.holdDeadlineNanos < 0) {
 			this.runtime.schedule(POLL_NANOS, this::pollForContact);
 		}
 		else {
-			this.holdEnded.complete(null);
+			this.sendingAllowed.complete(null);
 		}
 	}
 
 	/** Returns a future that completes on the event loop when holding ends. */
-	CompletableFuture<?> holdEnded() {
-		return this.holdEnded;
+	CompletableFuture<?> whenSendingAllowed() {
+		return this.sendingAllowed;
 	}
 
 	/** Limits the remaining time to {@link #MAX_BLOCKING_TIME}. */

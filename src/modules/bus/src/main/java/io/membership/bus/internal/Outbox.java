@@ -77,7 +77,7 @@ final class Outbox {
 	/** Sets the topic, on the event loop and before any other task of this outbox. */
 	void open(Topic opened) {
 		this.topic = opened;
-		this.firstContact.holdEnded().thenRun(() -> runWithLock(this::drainToTopic));
+		this.firstContact.whenSendingAllowed().thenRun(() -> runWithLock(this::drainToTopic));
 		this.firstContact.pollForContact();
 	}
 
@@ -89,7 +89,7 @@ final class Outbox {
 				return CompletableFuture.completedFuture(null);
 			}
 			this.runtime.execute(this.firstContact::shortenDeadline);
-			return this.firstContact.holdEnded().copy();
+			return this.firstContact.whenSendingAllowed().copy();
 		}
 		finally {
 			this.lock.unlock();
@@ -140,7 +140,7 @@ final class Outbox {
 		this.backlog.add(message.length);
 		this.unsentBytes += message.length + MESSAGE_OVERHEAD_BYTES;
 		this.unsentMessages++;
-		if (this.unsentBytes >= MAX_BYTES && !this.firstContact.holdEnded().isDone()) {
+		if (this.unsentBytes >= MAX_BYTES && !this.firstContact.whenSendingAllowed().isDone()) {
 			this.runtime.execute(this.firstContact::shortenDeadline);
 		}
 		startDraining();
@@ -155,7 +155,7 @@ final class Outbox {
 				startDraining();
 				this.runtime.execute(() -> {
 					Objects.requireNonNull(this.topic).close();
-					this.firstContact.holdEnded().complete(null);
+					this.firstContact.whenSendingAllowed().complete(null);
 				});
 			}
 		});

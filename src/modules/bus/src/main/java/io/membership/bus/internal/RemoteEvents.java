@@ -46,12 +46,12 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	private static final int MAX_BYTES_BEFORE_START = 4 * 1024 * 1024;
 
-	private static final int MAX_IGNORED_TYPES = 100;
+	private static final int MAX_LOGGED_UNKNOWN_TYPES = 100;
 
 	private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(5);
 
 	/** Ignored types, so that each is logged only once. */
-	private final Set<String> ignoredTypes = ConcurrentHashMap.newKeySet();
+	private final Set<String> loggedUnknownTypes = ConcurrentHashMap.newKeySet();
 
 	/** Events from the initialization of beans. Also guards the next three fields. */
 	private final List<OutgoingEvent> eventsBeforeStart = new ArrayList<>();
@@ -152,12 +152,12 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 			}
 		}
 		else if (event instanceof ContextClosedEvent close && close.getApplicationContext() == this.context) {
-			awaitJoin();
+			awaitReleaseOfHeldEvents();
 		}
 	}
 
 	/** Runs before the lifecycles stop, because a member that has left cannot join. */
-	private void awaitJoin() {
+	private void awaitReleaseOfHeldEvents() {
 		MessageChannel open = this.channel;
 		if (open != null) {
 			Futures.withTimeout(open.whenHeldMessagesReleased(), FirstContact.MAX_BLOCKING_TIME)
@@ -212,7 +212,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 						return CompletableFuture.completedFuture(null);
 					});
 		}
-		else if (this.ignoredTypes.size() < MAX_IGNORED_TYPES && this.ignoredTypes.add(name)) {
+		else if (this.loggedUnknownTypes.size() < MAX_LOGGED_UNKNOWN_TYPES && this.loggedUnknownTypes.add(name)) {
 			logger.info(
 					"Ignoring remote events of type {} from {}: the type is not in "
 							+ "membership.remote-events.packages or is not annotated with @RemoteEvent",

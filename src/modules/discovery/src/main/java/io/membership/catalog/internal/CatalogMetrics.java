@@ -54,7 +54,7 @@ public final class CatalogMetrics {
 	private final AtomicLongArray syncCounts = new AtomicLongArray(
 			SyncKind.values().length * SyncOutcome.values().length);
 
-	private final Map<String, Long> lastFullSyncNanosByBackend = new ConcurrentHashMap<>();
+	private final Map<String, Long> lastFullSyncAtNanosByBackend = new ConcurrentHashMap<>();
 
 	private volatile int backendCount = 1;
 
@@ -86,12 +86,12 @@ public final class CatalogMetrics {
 	 * @return the age; {@code null} if a catalog was never synced
 	 */
 	public @Nullable Duration lastFullSyncAge() {
-		if (this.lastFullSyncNanosByBackend.size() < this.backendCount) {
+		if (this.lastFullSyncAtNanosByBackend.size() < this.backendCount) {
 			return null;
 		}
 		long now = this.nanoClock.getAsLong();
-		return Duration
-			.ofNanos(this.lastFullSyncNanosByBackend.values().stream().mapToLong((last) -> now - last).max().orElse(0));
+		return Duration.ofNanos(
+				this.lastFullSyncAtNanosByBackend.values().stream().mapToLong((last) -> now - last).max().orElse(0));
 	}
 
 	/** Returns the number of local changes that have not reached every catalog. */
@@ -144,7 +144,7 @@ public final class CatalogMetrics {
 	void recordSync(String backend, SyncKind kind, SyncOutcome outcome, long now) {
 		this.syncCounts.incrementAndGet(syncCountIndex(kind, outcome));
 		if (kind == SyncKind.FULL && outcome == SyncOutcome.SUCCESS) {
-			this.lastFullSyncNanosByBackend.put(backend, now);
+			this.lastFullSyncAtNanosByBackend.put(backend, now);
 		}
 	}
 

@@ -142,7 +142,7 @@ public final class DefaultLocalServices implements LocalServices {
 			ServiceDiscovery.Components parts = requireComponents();
 			// Runs after any change that was requested just before
 			parts.runtime().execute(() -> {
-				parts.localState().syncNow();
+				parts.localState().flushScheduledSync();
 				register.accept(parts, () -> result.complete(null));
 			});
 		});

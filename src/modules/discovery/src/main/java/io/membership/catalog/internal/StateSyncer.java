@@ -41,7 +41,7 @@ public final class StateSyncer {
 	}
 
 	/** Largest number of members with a factor of one. */
-	private static final int MAX_UNSCALED_CLUSTER_SIZE = 128;
+	private static final int STAGGER_SCALING_THRESHOLD_MEMBERS = 128;
 
 	private final String backendName;
 
@@ -144,7 +144,7 @@ public final class StateSyncer {
 	 */
 	public static int scaleFactor(int members) {
 		int factor = 1;
-		for (long size = MAX_UNSCALED_CLUSTER_SIZE; size < members; size *= 2) {
+		for (long size = STAGGER_SCALING_THRESHOLD_MEMBERS; size < members; size *= 2) {
 			factor++;
 		}
 		return factor;

@@ -40,7 +40,7 @@ final class Agreement {
 		List<MemberProcess> processes = side.stream().map(SimulatedMember::process).toList();
 		// Cheap checks come first, because tests may ask after every event.
 		return processes.stream().allMatch((process) -> process.aliveCount() == names.size())
-				&& processes.stream().allMatch(MemberProcess::hasStableView)
+				&& processes.stream().allMatch(MemberProcess::seesNoSuspectOrLeavingMember)
 				&& processes.stream().allMatch((process) -> process.aliveMemberNames().equals(names));
 	}
 

@@ -34,7 +34,7 @@ interface MemberProcess {
 	int aliveCount();
 
 	/** Returns whether no known member is suspected or leaving. */
-	boolean hasStableView();
+	boolean seesNoSuspectOrLeavingMember();
 
 	/** Returns whether the listeners have received all events that led to the view. */
 	boolean listenersHaveCaughtUp();

@@ -56,7 +56,7 @@ record MemberlistProcess(InternalMemberlist memberlist) implements MemberProcess
 	}
 
 	@Override
-	public boolean hasStableView() {
+	public boolean seesNoSuspectOrLeavingMember() {
 		return this.memberlist.count(MemberStatus.SUSPECT) == 0;
 	}
 

@@ -23,24 +23,24 @@ final class SerfProcess implements MemberProcess {
 	private final InternalCluster cluster;
 
 	/** The members that are alive according to the delivered events. */
-	private final Set<String> reportedAlive = new HashSet<>();
+	private final Set<String> aliveNamesFromEvents = new HashSet<>();
 
 	SerfProcess(InternalCluster cluster, Consumer<SerfEvent> listener) {
 		this.cluster = cluster;
 		cluster.subscribe((event) -> {
-			updateReportedAlive(event);
+			updateAliveNamesFromEvent(event);
 			listener.accept(event);
 		});
 	}
 
-	private void updateReportedAlive(SerfEvent event) {
+	private void updateAliveNamesFromEvent(SerfEvent event) {
 		if (event instanceof SerfEvent.MembersChanged change) {
 			for (ClusterMember member : change.members()) {
 				if (member.status().isEligibleForWork()) {
-					this.reportedAlive.add(member.name());
+					this.aliveNamesFromEvents.add(member.name());
 				}
 				else {
-					this.reportedAlive.remove(member.name());
+					this.aliveNamesFromEvents.remove(member.name());
 				}
 			}
 		}
@@ -90,7 +90,7 @@ final class SerfProcess implements MemberProcess {
 	}
 
 	@Override
-	public boolean hasStableView() {
+	public boolean seesNoSuspectOrLeavingMember() {
 		return this.cluster.allMembers()
 			.stream()
 			.noneMatch((member) -> MemberDetails.of(member).suspect() || member.status() == MemberStatus.LEAVING);
@@ -99,7 +99,7 @@ final class SerfProcess implements MemberProcess {
 	@Override
 	public boolean listenersHaveCaughtUp() {
 		// Events that coalescing holds back are in no mailbox yet.
-		return this.cluster.metrics().listeners().depth() == 0 && this.reportedAlive.equals(aliveMemberNames());
+		return this.cluster.metrics().listeners().depth() == 0 && this.aliveNamesFromEvents.equals(aliveMemberNames());
 	}
 
 	@Override

@@ -248,7 +248,8 @@ public final class SimulatedCluster {
 	 * @param groups the groups, which must not overlap
 	 */
 	public void partition(List<? extends Collection<SimulatedMember>> groups) {
-		log("network", "separates " + groups.stream().map(Object::toString).collect(Collectors.joining(" and ")));
+		addToTimeline("network",
+				"separates " + groups.stream().map(Object::toString).collect(Collectors.joining(" and ")));
 		this.agreement.setPartition(groups);
 		this.simulation.network()
 			.partition(groups.stream().map((group) -> group.stream().map(SimulatedMember::address).toList()).toList());
@@ -256,7 +257,7 @@ public final class SimulatedCluster {
 
 	/** Ends the partition and the packet loss. */
 	public void heal() {
-		log("network", "heals");
+		addToTimeline("network", "heals");
 		this.agreement.setPartition(List.of());
 		this.simulation.network().heal();
 		this.simulation.network().loss(0);
@@ -267,7 +268,7 @@ public final class SimulatedCluster {
 	 * @param probability from 0 to 1 that a packet is lost
 	 */
 	public void loss(double probability) {
-		log("network", "loses " + Math.round(probability * 100) + " % of the packets");
+		addToTimeline("network", "loses " + Math.round(probability * 100) + " % of the packets");
 		this.simulation.network().loss(probability);
 	}
 
@@ -405,10 +406,10 @@ public final class SimulatedCluster {
 	 * @param text the line
 	 */
 	public void note(String text) {
-		log("test", text);
+		addToTimeline("test", text);
 	}
 
-	void log(String who, Object what) {
+	void addToTimeline(String who, Object what) {
 		this.timeline.add(who, what);
 	}
 

@@ -106,7 +106,7 @@ public final class SimulatedMember {
 
 	private void onSerfEvent(SerfEvent event) {
 		this.events.add(event);
-		this.simulatedCluster.log(name(), event);
+		this.simulatedCluster.addToTimeline(name(), event);
 		if (event instanceof SerfEvent.Query asked) {
 			this.queryHandler.accept(asked.query());
 		}
@@ -118,7 +118,7 @@ public final class SimulatedMember {
 		if (delegates.events() == null) {
 			recording = recording.withEvents((event) -> {
 				this.memberEvents.add(event);
-				this.simulatedCluster.log(name(), event);
+				this.simulatedCluster.addToTimeline(name(), event);
 			});
 		}
 		if (delegates.user() == null) {
@@ -146,7 +146,7 @@ public final class SimulatedMember {
 		if (this.started) {
 			this.process = this.processFactory.apply(this);
 		}
-		this.simulatedCluster.log(name(), "starts");
+		this.simulatedCluster.addToTimeline(name(), "starts");
 		try {
 			this.process.start();
 		}
@@ -178,7 +178,7 @@ public final class SimulatedMember {
 	 * @return the number of members reached; completes as virtual time passes
 	 */
 	public CompletableFuture<JoinResult> join(SimulatedMember... others) {
-		this.simulatedCluster.log(name(),
+		this.simulatedCluster.addToTimeline(name(),
 				"joins " + Arrays.stream(others).map(SimulatedMember::name).collect(Collectors.joining(", ")));
 		return this.process.join(Arrays.stream(others).map(SimulatedMember::joinAddress).toList());
 	}
@@ -189,7 +189,7 @@ public final class SimulatedMember {
 	 */
 	public void stop() {
 		requireRunning();
-		this.simulatedCluster.log(name(), "leaves");
+		this.simulatedCluster.addToTimeline(name(), "leaves");
 		this.simulatedCluster.await(this.process.leave());
 		this.simulatedCluster.await(this.process.shutdown());
 	}
@@ -197,7 +197,7 @@ public final class SimulatedMember {
 	/** Kills the process of the member without notifying the others. */
 	public void crash() {
 		requireRunning();
-		this.simulatedCluster.log(name(), "crashes");
+		this.simulatedCluster.addToTimeline(name(), "crashes");
 		faults().crash();
 		this.crashed = true;
 	}
@@ -208,7 +208,7 @@ public final class SimulatedMember {
 	 */
 	public void pause(Duration duration) {
 		requireRunning();
-		this.simulatedCluster.log(name(), "pauses for " + Descriptions.of(duration));
+		this.simulatedCluster.addToTimeline(name(), "pauses for " + Descriptions.of(duration));
 		faults().pause(duration);
 		this.pausedUntil = this.simulatedCluster.now().plus(duration);
 	}
@@ -219,7 +219,7 @@ public final class SimulatedMember {
 	 */
 	public void setTags(Map<String, String> tags) {
 		requireRunning();
-		this.simulatedCluster.log(name(), "sets its tags to " + tags);
+		this.simulatedCluster.addToTimeline(name(), "sets its tags to " + tags);
 		this.simulatedCluster.await(cluster().replaceTags(tags));
 	}
 
@@ -230,7 +230,7 @@ public final class SimulatedMember {
 	 */
 	public void sendEvent(String event, String payload) {
 		requireRunning();
-		this.simulatedCluster.log(name(), "sends the event '" + event + "'");
+		this.simulatedCluster.addToTimeline(name(), "sends the event '" + event + "'");
 		this.simulatedCluster.await(cluster().publish(event, payload.getBytes(StandardCharsets.UTF_8), false));
 	}
 
@@ -242,7 +242,7 @@ public final class SimulatedMember {
 	 */
 	public Map<String, String> query(String query, String payload) {
 		requireRunning();
-		this.simulatedCluster.log(name(), "asks '" + query + "'");
+		this.simulatedCluster.addToTimeline(name(), "asks '" + query + "'");
 		QueryListener ignored = new QueryListener() {
 		};
 		return this.simulatedCluster

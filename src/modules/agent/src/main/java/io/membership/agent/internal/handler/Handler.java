@@ -182,7 +182,8 @@ final class Handler {
 			if (late) {
 				started.kill();
 			}
-			handleResult(invocation, started.awaitExit(invocation.input(), this.settings.timeout()));
+			logResultAndAnswerQuery(invocation,
+					started.writeInputAndAwaitExit(invocation.input(), this.settings.timeout()));
 		}
 		finally {
 			synchronized (this.queuedRuns) {
@@ -191,7 +192,7 @@ final class Handler {
 		}
 	}
 
-	private void handleResult(Invocation invocation, ProgramRun.Result result) {
+	private void logResultAndAnswerQuery(Invocation invocation, ProgramRun.Result result) {
 		List<String> errors = nonBlankLines(result.stderr());
 		logOutput(errors);
 		Integer exitCode = result.exitCode();

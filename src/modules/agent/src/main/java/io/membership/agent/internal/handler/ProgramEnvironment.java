@@ -14,7 +14,7 @@ final class ProgramEnvironment {
 	/** Windows spells it {@code Path}. */
 	private static final Set<String> ALWAYS_INHERITED = Set.of("PATH", "Path", "HOME", "LANG");
 
-	private final Map<String, String> variables = new TreeMap<>();
+	private final Map<String, String> inheritedVariables = new TreeMap<>();
 
 	/**
 	 * Selects from the variables of a process.
@@ -24,20 +24,20 @@ final class ProgramEnvironment {
 	ProgramEnvironment(Map<String, String> process, Iterable<String> names) {
 		process.forEach((name, value) -> {
 			if (ALWAYS_INHERITED.contains(name) || (name.startsWith("SERF_") && !isEventVariable(name))) {
-				this.variables.put(name, value);
+				this.inheritedVariables.put(name, value);
 			}
 		});
 		for (String name : names) {
 			String value = process.get(name);
 			if (value != null) {
-				this.variables.put(name, value);
+				this.inheritedVariables.put(name, value);
 			}
 		}
 	}
 
 	/** Returns the variables for an event: those of the process and its own. */
 	Map<String, String> withEventVariables(Map<String, String> ofEvent) {
-		Map<String, String> all = new TreeMap<>(this.variables);
+		Map<String, String> all = new TreeMap<>(this.inheritedVariables);
 		all.putAll(ofEvent);
 		return all;
 	}

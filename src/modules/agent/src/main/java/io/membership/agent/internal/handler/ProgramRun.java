@@ -14,7 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One run of a program, from start to end, on the thread that calls {@link #awaitExit}.
+ * One run of a program, from start to end, on the thread that calls
+ * {@link #writeInputAndAwaitExit}.
  * <p>
  * Reads output as it arrives and never waits for it: the run ends with the program, even
  * if a child process still holds the output open.
@@ -62,7 +63,7 @@ final class ProgramRun {
 	}
 
 	/** Waits for the program to exit, and kills it on timeout or failure. */
-	Result awaitExit(byte[] input, Duration timeout) throws IOException, InterruptedException {
+	Result writeInputAndAwaitExit(byte[] input, Duration timeout) throws IOException, InterruptedException {
 		OutputTail output = new OutputTail();
 		OutputTail errors = new OutputTail();
 		startWritingInput(input);

@@ -63,23 +63,23 @@ final class CacheHandle implements Cache {
 
 	@Override
 	public @Nullable ValueWrapper get(Object key) {
-		long time = beginOperation(key);
+		long time = recordUseAndGetLogicalTime(key);
 		ValueWrapper found = this.target.get(key);
-		afterLookup(key, time, found != null);
+		revalidateHitOrRecordMiss(key, time, found != null);
 		return found;
 	}
 
 	@Override
 	public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
-		long time = beginOperation(key);
+		long time = recordUseAndGetLogicalTime(key);
 		T found = this.target.get(key, type);
-		afterLookup(key, time, found != null);
+		revalidateHitOrRecordMiss(key, time, found != null);
 		return found;
 	}
 
 	@Override
 	public <T> @Nullable T get(Object key, Callable<T> loader) {
-		long time = beginOperation(key);
+		long time = recordUseAndGetLogicalTime(key);
 		AtomicBoolean loaded = new AtomicBoolean();
 		T value = this.target.get(key, () -> {
 			loaded.set(true);
@@ -96,7 +96,7 @@ final class CacheHandle implements Cache {
 
 	@Override
 	public @Nullable CompletableFuture<?> retrieve(Object key) {
-		long time = beginOperation(key);
+		long time = recordUseAndGetLogicalTime(key);
 		CompletableFuture<?> found = this.target.retrieve(key);
 		if (found == null || !found.isDone() || found.isCompletedExceptionally() || found.join() == null) {
 			recordMiss(new Miss(key, ANY_THREAD), time);
@@ -106,17 +106,17 @@ final class CacheHandle implements Cache {
 
 	@Override
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
-		long time = beginOperation(key);
+		long time = recordUseAndGetLogicalTime(key);
 		return this.target.retrieve(key, loader).whenComplete((value, failure) -> discardIfChanged(key, time));
 	}
 
-	private long beginOperation(Object key) {
+	private long recordUseAndGetLogicalTime(Object key) {
 		this.used = true;
 		this.caches.keyCodec().registerTypesOf(key);
 		return this.listedCache.logicalTime();
 	}
 
-	private void afterLookup(Object key, long time, boolean hit) {
+	private void revalidateHitOrRecordMiss(Object key, long time, boolean hit) {
 		if (hit) {
 			// the lookup may have called the cache's own loader
 			discardIfChanged(key, time);
@@ -147,9 +147,9 @@ final class CacheHandle implements Cache {
 	public void put(Object key, @Nullable Object value) {
 		// @CachePut gets a new handle before it computes the value
 		boolean fresh = !this.used;
-		long now = beginOperation(key);
+		long now = recordUseAndGetLogicalTime(key);
 		Long missed = takeMissTime(key);
-		if (this.listedCache.isInLocalChange()) {
+		if (this.listedCache.isPropagationSuppressed()) {
 			this.target.put(key, value);
 		}
 		else if (missed == null) {
@@ -167,20 +167,20 @@ final class CacheHandle implements Cache {
 	 */
 	private void replaceAndEvictRemotely(Object key, @Nullable Object value, long since) {
 		try {
-			long time = this.listedCache.recordReplacement(key, since);
-			this.listedCache.discard(key, this.target);
+			long time = this.listedCache.recordPutAndGetValidAsOfTime(key, since);
+			this.listedCache.evictWithoutRecording(key, this.target);
 			putLocally(key, value);
 			discardIfChanged(key, time);
 			// if the entry is removed before the commit, a load can cache the old value
 			Transactions.afterCompletion((committed) -> {
-				long completed = this.listedCache.recordReplacement(key, time);
+				long completed = this.listedCache.recordPutAndGetValidAsOfTime(key, time);
 				if (committed && !this.listedCache.hasChangedSince(key, completed)) {
-					this.listedCache.discard(key, this.target);
+					this.listedCache.evictWithoutRecording(key, this.target);
 					putLocally(key, value);
 					discardIfChanged(key, completed);
 				}
 				else {
-					this.listedCache.discard(key);
+					this.listedCache.evictWithoutRecording(key);
 				}
 			});
 		}
@@ -190,7 +190,7 @@ final class CacheHandle implements Cache {
 	}
 
 	private void putLocally(Object key, @Nullable Object value) {
-		this.listedCache.changeLocally(() -> {
+		this.listedCache.runWithoutPropagation(() -> {
 			this.target.put(key, value);
 			return true;
 		});
@@ -198,7 +198,7 @@ final class CacheHandle implements Cache {
 
 	@Override
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
-		long now = beginOperation(key);
+		long now = recordUseAndGetLogicalTime(key);
 		Long missed = takeMissTime(key);
 		ValueWrapper existing = this.target.putIfAbsent(key, value);
 		if (existing == null) {
@@ -212,14 +212,14 @@ final class CacheHandle implements Cache {
 		discardIfChanged(key, time);
 		Transactions.afterCompletion((committed) -> {
 			if (!committed || this.listedCache.hasChangedSince(key, time)) {
-				this.listedCache.discard(key);
+				this.listedCache.evictWithoutRecording(key);
 			}
 		});
 	}
 
 	private void discardIfChanged(Object key, long time) {
 		if (this.listedCache.hasChangedSince(key, time)) {
-			this.listedCache.discard(key);
+			this.listedCache.evictWithoutRecording(key);
 		}
 	}
 
@@ -250,14 +250,14 @@ final class CacheHandle implements Cache {
 	}
 
 	private boolean evictAndPropagate(@Nullable Object key, Supplier<Boolean> eviction) {
-		if (this.listedCache.isInLocalChange()) {
+		if (this.listedCache.isPropagationSuppressed()) {
 			return eviction.get();
 		}
 		this.used = true;
 		this.listedCache.recordChange(key);
 		try {
-			boolean present = this.listedCache.changeLocally(eviction);
-			this.listedCache.discard(key, this.target);
+			boolean present = this.listedCache.runWithoutPropagation(eviction);
+			this.listedCache.evictWithoutRecording(key, this.target);
 			return present;
 		}
 		finally {

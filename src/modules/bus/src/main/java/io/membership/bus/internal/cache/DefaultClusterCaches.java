@@ -128,11 +128,11 @@ public final class DefaultClusterCaches
 					+ "Enable caching, and declare a custom cache manager with @Bean", cacheNames());
 		}
 		clearLocalCaches(ClearReason.DISCONNECTED, "this member was not running yet");
-		reportEarlierEvictions(null);
+		sendEvictionsMissedNotice(null);
 	}
 
 	/** Notifies a member, or all if it is {@code null}, of evictions that it missed. */
-	void reportEarlierEvictions(@Nullable String to) {
+	void sendEvictionsMissedNotice(@Nullable String to) {
 		if (this.hasSentEviction) {
 			this.eventSender.accept(new EvictionsMissed(this.scope, to));
 		}

@@ -33,7 +33,7 @@ final class ListedCache {
 
 	private final AtomicLongArray changeTimesBySlot = new AtomicLongArray(KEY_SLOTS);
 
-	private final ThreadLocal<Boolean> inLocalChange = ThreadLocal.withInitial(() -> false);
+	private final ThreadLocal<Boolean> propagationSuppressed = ThreadLocal.withInitial(() -> false);
 
 	ListedCache(String name, List<CacheManager> managers) {
 		this.name = name;
@@ -74,7 +74,7 @@ final class ListedCache {
 	 * @return the time as of which the value is current: now, unless the key has changed
 	 * in the meantime
 	 */
-	long recordReplacement(Object key, long since) {
+	long recordPutAndGetValidAsOfTime(Object key, long since) {
 		long time = this.logicalClock.incrementAndGet();
 		long previous = this.changeTimesBySlot.getAndAccumulate(slotOf(key), time, Math::max);
 		return (previous > since || this.lastClearTime.get() > since) ? since : time;
@@ -88,17 +88,17 @@ final class ListedCache {
 	/** Evicts a key, or all entries if it is {@code null}, on this member only. */
 	void evictLocally(@Nullable Object key) {
 		recordChange(key);
-		discard(key);
+		evictWithoutRecording(key);
 	}
 
 	/** Removes a value that must not be kept, without invalidating other loads. */
-	void discard(@Nullable Object key) {
-		discard(key, null);
+	void evictWithoutRecording(@Nullable Object key) {
+		evictWithoutRecording(key, null);
 	}
 
 	/** Removes a key from the local caches of this name, except the given one. */
-	void discard(@Nullable Object key, @Nullable Cache except) {
-		changeLocally(() -> {
+	void evictWithoutRecording(@Nullable Object key, @Nullable Cache except) {
+		runWithoutPropagation(() -> {
 			for (CacheManager manager : this.managers) {
 				Cache cache = isManagedBy(manager) ? manager.getCache(this.name) : null;
 				if (cache == null || (except != null && hasSameNativeCache(cache, except))) {
@@ -137,19 +137,19 @@ final class ListedCache {
 	 * Changes a cache. Its manager may delegate to other managers, whose nested changes
 	 * must not be sent.
 	 */
-	boolean changeLocally(Supplier<Boolean> change) {
-		boolean nested = isInLocalChange();
-		this.inLocalChange.set(true);
+	boolean runWithoutPropagation(Supplier<Boolean> change) {
+		boolean nested = isPropagationSuppressed();
+		this.propagationSuppressed.set(true);
 		try {
 			return change.get();
 		}
 		finally {
-			this.inLocalChange.set(nested);
+			this.propagationSuppressed.set(nested);
 		}
 	}
 
-	boolean isInLocalChange() {
-		return this.inLocalChange.get();
+	boolean isPropagationSuppressed() {
+		return this.propagationSuppressed.get();
 	}
 
 }

@@ -41,7 +41,7 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 	private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
 	/** After a shorter pause, the others still know this member, or suspect it. */
-	private static final Duration LONG_PAUSE = Duration.ofSeconds(10);
+	private static final Duration MAX_PAUSE_BEFORE_CLEAR = Duration.ofSeconds(10);
 
 	private final Cluster cluster;
 
@@ -103,7 +103,7 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 				// the tag of a starting member can follow its join
 				if (hasSameScope(member) && (this.membersInScope.add(member.name()) || change == MemberChange.JOINED)) {
 					clearCachesAfterMemberChange(member.name(), "has joined");
-					this.caches.reportEarlierEvictions(member.name());
+					this.caches.sendEvictionsMissedNotice(member.name());
 				}
 			}
 			case FAILED, LEFT -> {
@@ -186,7 +186,7 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 		private void clearIfPausedOrSuspected() {
 			Instant now = this.runtime.wallClock();
 			long refuted = refutationCount();
-			if (now.isAfter(this.lastCheckTime.plus(LONG_PAUSE))) {
+			if (now.isAfter(this.lastCheckTime.plus(MAX_PAUSE_BEFORE_CLEAR))) {
 				this.caches.clearLocalCaches(ClearReason.DISCONNECTED, "this member was paused");
 			}
 			else if (refuted != this.lastRefutationCount) {

@@ -74,13 +74,13 @@ final class Peer {
 	 * Returns the time after which a segment that a later one has overtaken counts as
 	 * lost. The lower bound tolerates reordering on a fast network.
 	 */
-	long lossDelayNanos() {
+	long lossDetectionDelayNanos() {
 		return this.smoothedRttNanos + Math.max(4 * this.rttVariationNanos, 2 * NANOS_PER_MILLI);
 	}
 
 	/** Returns the time to wait for an acknowledgment (RFC 9002, section 6.2.1). */
 	long probeTimeoutNanos() {
-		return lossDelayNanos() + TopicPacket.ACK_DELAY_NANOS;
+		return lossDetectionDelayNanos() + TopicPacket.ACK_DELAY_NANOS;
 	}
 
 	/**

@@ -29,9 +29,9 @@ final class ReceiveStream {
 	/** Silence after which an incomplete stream releases its memory. */
 	static final long EXPIRY_NANOS = Duration.ofSeconds(30).toNanos();
 
-	private static final long MIN_POLL_NANOS = Duration.ofMillis(1).toNanos();
+	private static final long MIN_DELIVERY_RETRY_NANOS = Duration.ofMillis(1).toNanos();
 
-	private static final long MAX_POLL_NANOS = Duration.ofMillis(64).toNanos();
+	private static final long MAX_DELIVERY_RETRY_NANOS = Duration.ofMillis(64).toNanos();
 
 	final StreamId id;
 
@@ -85,7 +85,7 @@ final class ReceiveStream {
 
 	private @Nullable Long ackDueAtNanos;
 
-	private long pollIntervalNanos = MIN_POLL_NANOS;
+	private long deliveryRetryNanos = MIN_DELIVERY_RETRY_NANOS;
 
 	ReceiveStream(Peers peers, Function<String, @Nullable LocalTopic> topicLookup, Peer sender, Data first,
 			boolean firstStreamOfTopic) {
@@ -171,9 +171,9 @@ final class ReceiveStream {
 			discardIncompleteData();
 		}
 		long before = deliveryProgress();
-		boolean blocked = !deliverInOrder();
+		boolean blocked = !tryDeliverInOrder();
 		if (deliveryProgress() != before) {
-			this.pollIntervalNanos = MIN_POLL_NANOS;
+			this.deliveryRetryNanos = MIN_DELIVERY_RETRY_NANOS;
 			acknowledgeNoLaterThan(now + TopicPacket.ACK_DELAY_NANOS);
 		}
 		if (this.ackDueAtNanos != null && now - this.ackDueAtNanos >= 0) {
@@ -183,8 +183,8 @@ final class ReceiveStream {
 			this.alarm.fireNoLaterThan(this.ackDueAtNanos);
 		}
 		if (blocked) {
-			this.alarm.fireNoLaterThan(now + this.pollIntervalNanos);
-			this.pollIntervalNanos = Math.min(MAX_POLL_NANOS, 2 * this.pollIntervalNanos);
+			this.alarm.fireNoLaterThan(now + this.deliveryRetryNanos);
+			this.deliveryRetryNanos = Math.min(MAX_DELIVERY_RETRY_NANOS, 2 * this.deliveryRetryNanos);
 		}
 		else if (!expired && !isCaughtUp()) {
 			this.alarm.fireNoLaterThan(this.lastPacketAtNanos + EXPIRY_NANOS);
@@ -192,7 +192,7 @@ final class ReceiveStream {
 	}
 
 	/** Returns whether everything that has arrived in order was delivered. */
-	private boolean deliverInOrder() {
+	private boolean tryDeliverInOrder() {
 		LocalTopic topic = this.topicLookup.apply(this.id.topic());
 		while (true) {
 			Topic.Listener listener = (topic != null) ? topic.listener : null;

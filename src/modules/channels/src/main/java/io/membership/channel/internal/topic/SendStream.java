@@ -30,10 +30,10 @@ final class SendStream {
 	 */
 	private static final int MAX_BURST_PACKETS = 256;
 
-	private static final long YIELD_NANOS = 200_000;
+	private static final long PAUSE_BETWEEN_BURSTS_NANOS = 200_000;
 
 	/** Idle time before the watchers are notified that everything is stable. */
-	private static final long STABLE_ANNOUNCEMENT_DELAY_NANOS = Duration.ofMillis(100).toNanos();
+	private static final long ALL_ACKED_ANNOUNCEMENT_DELAY_NANOS = Duration.ofMillis(100).toNanos();
 
 	final StreamId id;
 
@@ -53,7 +53,7 @@ final class SendStream {
 	/** The open windows that may have something to send. */
 	private final Set<SendWindow> readyWindows = new LinkedHashSet<>();
 
-	private final Deque<Waiter> stabilityWaiters = new ArrayDeque<>();
+	private final Deque<Waiter> ackWaiters = new ArrayDeque<>();
 
 	/**
 	 * An open window that is furthest behind; {@code null} if it has to be determined.
@@ -175,12 +175,12 @@ final class SendStream {
 	 * that.
 	 */
 	void whenAcknowledgedByAll(Runnable callback) {
-		this.stabilityWaiters.add(new Waiter(this.buffer.end().segment(), callback));
+		this.ackWaiters.add(new Waiter(this.buffer.end().segment(), callback));
 		scheduleTransmit();
 	}
 
 	boolean hasWaiters() {
-		return !this.stabilityWaiters.isEmpty();
+		return !this.ackWaiters.isEmpty();
 	}
 
 	void receive(Peer from, Status status) {
@@ -249,15 +249,15 @@ final class SendStream {
 		}
 		if (!this.readyWindows.isEmpty() && !this.transmitScheduled) {
 			this.transmitScheduled = true;
-			this.peers.runtime.schedule(YIELD_NANOS, this::runScheduledTransmit);
+			this.peers.runtime.schedule(PAUSE_BETWEEN_BURSTS_NANOS, this::runScheduledTransmit);
 		}
-		announceStable();
+		notifyPeersAndWaitersIfAcked();
 	}
 
 	/** Notifies receivers that they need not relay the segments that they hold. */
-	private void announceStable() {
+	private void notifyPeersAndWaitersIfAcked() {
 		long end = this.buffer.end().segment();
-		long due = this.lastAppendAtNanos + STABLE_ANNOUNCEMENT_DELAY_NANOS;
+		long due = this.lastAppendAtNanos + ALL_ACKED_ANNOUNCEMENT_DELAY_NANOS;
 		boolean idle = this.activeWindows.isEmpty();
 		if (idle && hasWaiters() && this.endAnnouncedToAll < end) {
 			this.endAnnouncedToAll = end;
@@ -269,8 +269,8 @@ final class SendStream {
 		else if (idle && this.endAnnouncedToWatchers < end) {
 			this.alarm.fireNoLaterThan(due);
 		}
-		while (hasWaiters() && this.stabilityWaiters.getFirst().segment() <= firstUnacknowledgedSegment()) {
-			this.stabilityWaiters.remove().callback().run();
+		while (hasWaiters() && this.ackWaiters.getFirst().segment() <= firstUnacknowledgedSegment()) {
+			this.ackWaiters.remove().callback().run();
 		}
 	}
 

@@ -166,7 +166,7 @@ final class SendWindow {
 		int packets = 0;
 		// a receiver must first acknowledge the loss of evicted segments
 		if (this.firstUnacknowledged >= this.stream.buffer.first().segment()) {
-			packets += retransmitOvertaken(now);
+			packets += retransmitLostSegments(now);
 			long until = Math.min(segmentLimit(), this.stream.buffer.end().segment());
 			// several acknowledgments per window, so that losing one causes no stall
 			int interval = Math.max(MIN_SIZE / 2, Integer.highestOneBit(this.size) / 4);
@@ -186,14 +186,14 @@ final class SendWindow {
 		return packets;
 	}
 
-	private int retransmitOvertaken(long now) {
+	private int retransmitLostSegments(long now) {
 		int packets = 0;
 		for (long segment = this.firstUnacknowledged; segment < this.nextToSend; segment++) {
 			long stamp = this.timestampsBySegment.getOrDefault(segment, 0L);
 			if (stamp >= this.latestEchoedTimestamp || isReceived(segment)) {
 				continue;
 			}
-			long lostAt = this.peers.toNanoTime(stamp) + this.peer.lossDelayNanos();
+			long lostAt = this.peers.toNanoTime(stamp) + this.peer.lossDetectionDelayNanos();
 			if (now - lostAt < 0) {
 				this.stream.alarm.fireNoLaterThan(lostAt);
 				continue;

@@ -89,8 +89,8 @@ public final class ClusterHistory {
 	}
 
 	/** Writes a comment to each stream to detect disconnected clients. */
-	void sendKeepAlives() {
-		this.streams.forEach(HistoryStream::sendKeepAlive);
+	void keepAliveOrCloseStreams() {
+		this.streams.forEach(HistoryStream::sendKeepAliveOrCloseIfBlocked);
 	}
 
 	/** Closes all streams, which would otherwise delay a graceful shutdown. */

@@ -40,9 +40,9 @@ public final class HistoryLifecycle
 	public HistoryLifecycle(ApplicationContext context, LocalNode node) {
 		this.context = context;
 		this.recorder = new HistoryRecorder(this.history, node, node.cluster().orElseThrow());
-		this.scheduler.scheduleWithFixedDelay(this::pollForChanges, 1, 1, TimeUnit.SECONDS);
-		this.scheduler.scheduleWithFixedDelay(this.history::sendKeepAlives, KEEP_ALIVE_SECONDS, KEEP_ALIVE_SECONDS,
-				TimeUnit.SECONDS);
+		this.scheduler.scheduleWithFixedDelay(this::pollForStallsAndKeyChanges, 1, 1, TimeUnit.SECONDS);
+		this.scheduler.scheduleWithFixedDelay(this.history::keepAliveOrCloseStreams, KEEP_ALIVE_SECONDS,
+				KEEP_ALIVE_SECONDS, TimeUnit.SECONDS);
 	}
 
 	public ClusterHistory history() {
@@ -63,7 +63,7 @@ public final class HistoryLifecycle
 		this.history.close();
 	}
 
-	private void pollForChanges() {
+	private void pollForStallsAndKeyChanges() {
 		try {
 			this.recorder.recordStallsAndKeyChanges();
 		}

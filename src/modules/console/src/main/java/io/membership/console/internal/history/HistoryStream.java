@@ -98,7 +98,7 @@ public final class HistoryStream {
 	 * Sends a keep-alive, or closes the stream if it has been blocked since the last
 	 * call.
 	 */
-	synchronized void sendKeepAlive() {
+	synchronized void sendKeepAliveOrCloseIfBlocked() {
 		try {
 			if (this.closed) {
 				return;

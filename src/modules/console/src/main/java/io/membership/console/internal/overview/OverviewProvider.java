@@ -64,7 +64,7 @@ public final class OverviewProvider
 		if (path != null) {
 			String location = ConsoleLocation.of(this.context.getEnvironment(), path,
 					this.context.containsBean("servletContext"));
-			this.node.cluster().ifPresent((cluster) -> cluster.setConsole(location));
+			this.node.cluster().ifPresent((cluster) -> cluster.setConsoleLocation(location));
 		}
 	}
 

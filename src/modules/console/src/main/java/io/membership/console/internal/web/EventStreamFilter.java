@@ -78,7 +78,7 @@ public final class EventStreamFilter implements Filter, AopInfrastructureBean {
 
 		private volatile @Nullable HistoryStream stream;
 
-		private volatile boolean initialized;
+		private volatile boolean becameWritable;
 
 		private volatile boolean responseCompleted;
 
@@ -97,7 +97,7 @@ public final class EventStreamFilter implements Filter, AopInfrastructureBean {
 
 		@Override
 		public boolean isReady() {
-			if (!this.initialized || this.responseCompleted || !this.output.isReady()) {
+			if (!this.becameWritable || this.responseCompleted || !this.output.isReady()) {
 				return false;
 			}
 			if (this.flushPending) {
@@ -129,7 +129,7 @@ public final class EventStreamFilter implements Filter, AopInfrastructureBean {
 
 		@Override
 		public void onWritePossible() {
-			this.initialized = true;
+			this.becameWritable = true;
 			HistoryStream source = this.stream;
 			if (source != null) {
 				source.writePendingEntries();

@@ -37,7 +37,7 @@ class AgreementCheckTests {
 
 	@Test
 	void allMembersAnswerWithoutTheirApplicationsSeeingAQuery() {
-		InternalCluster.of(this.other.cluster()).setConsole("https:8443/actuator/clusterconsole");
+		InternalCluster.of(this.other.cluster()).setConsoleLocation("https:8443/actuator/clusterconsole");
 		Agreement agreement = watch(6);
 		assertThat(agreement.views()).hasSize(5).allMatch((view) -> view.state().equals("agrees"));
 		assertThat(viewOfOther(agreement).console()).isEqualTo(

@@ -69,18 +69,18 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 
 	@Override
 	public CompletableFuture<Collection<ServiceEntry>> list() {
-		return sendForBody("GET", "/v1/agent/services", null).thenCombine(sendForBody("GET", "/v1/agent/checks", null),
-				(services, checks) -> {
-					Object allChecks = Json.parse(checks);
-					Collection<ServiceEntry> entries = new ArrayList<>();
-					Json.asMap(Json.parse(services)).forEach((consulId, service) -> {
-						String id = ConsulService.localId(this.memberName.get(), service);
-						if (id != null) {
-							entries.add(toServiceEntry(id, service, Json.field(allChecks, checkId(consulId))));
-						}
-					});
-					return entries;
+		return fetchResponseBody("GET", "/v1/agent/services", null)
+			.thenCombine(fetchResponseBody("GET", "/v1/agent/checks", null), (services, checks) -> {
+				Object allChecks = Json.parse(checks);
+				Collection<ServiceEntry> entries = new ArrayList<>();
+				Json.asMap(Json.parse(services)).forEach((consulId, service) -> {
+					String id = ConsulService.localId(this.memberName.get(), service);
+					if (id != null) {
+						entries.add(toServiceEntry(id, service, Json.field(allChecks, checkId(consulId))));
+					}
 				});
+				return entries;
+			});
 	}
 
 	/**
@@ -115,7 +115,7 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 			check.put("DeregisterCriticalServiceAfter", this.config.deregisterAfter().toMillis() + "ms");
 		}
 		// Consul keeps the status of a check that is registered again
-		return sendForBody("PUT", "/v1/agent/service/register", Json.write(service.registrationBody(check)))
+		return fetchResponseBody("PUT", "/v1/agent/service/register", Json.write(service.registrationBody(check)))
 			.thenCompose((done) -> updateCheck(entry))
 			.thenAccept(this::requireSuccessfulBody);
 	}
@@ -177,7 +177,7 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 		return "membership:" + consulId;
 	}
 
-	private CompletableFuture<String> sendForBody(String method, String path, @Nullable String body) {
+	private CompletableFuture<String> fetchResponseBody(String method, String path, @Nullable String body) {
 		return sendRequest(method, path, body).thenApply(this::requireSuccessfulBody);
 	}
 

@@ -74,7 +74,7 @@ public final class BackendSync implements SyncTarget {
 	private final Map<String, CompletableFuture<@Nullable Void>> changeQueue = new LinkedHashMap<>();
 
 	/** Services that wait for a retry, a repair or a heartbeat. */
-	private final Map<String, CompletableFuture<@Nullable Void>> backgroundQueue = new LinkedHashMap<>();
+	private final Map<String, CompletableFuture<@Nullable Void>> fullSyncAndHeartbeatQueue = new LinkedHashMap<>();
 
 	private final Set<String> inFlightServiceIds = new HashSet<>();
 
@@ -122,7 +122,7 @@ public final class BackendSync implements SyncTarget {
 			if (failure != null) {
 				logSyncFailure("the services", failure);
 			}
-			return CompletableFuture.allOf(compared, enqueueCalls(this.backgroundQueue,
+			return CompletableFuture.allOf(compared, enqueueCalls(this.fullSyncAndHeartbeatQueue,
 					(id) -> isOutOfSync(id) && !this.inFlightServiceIds.contains(id)));
 		}, this.runtime::execute).thenCompose((all) -> all);
 	}
@@ -135,7 +135,7 @@ public final class BackendSync implements SyncTarget {
 
 	@Override
 	public CompletableFuture<@Nullable Void> sendHeartbeats(boolean retry) {
-		return enqueueCalls(this.backgroundQueue, (id) -> retry || !isOutOfSync(id));
+		return enqueueCalls(this.fullSyncAndHeartbeatQueue, (id) -> retry || !isOutOfSync(id));
 	}
 
 	@Override
@@ -189,7 +189,8 @@ public final class BackendSync implements SyncTarget {
 	}
 
 	private void startQueuedCalls() {
-		for (Map<String, CompletableFuture<@Nullable Void>> queue : List.of(this.changeQueue, this.backgroundQueue)) {
+		for (Map<String, CompletableFuture<@Nullable Void>> queue : List.of(this.changeQueue,
+				this.fullSyncAndHeartbeatQueue)) {
 			var waiting = queue.entrySet().iterator();
 			while (this.inFlightServiceIds.size() < this.maxConcurrentCalls && waiting.hasNext()) {
 				var next = waiting.next();

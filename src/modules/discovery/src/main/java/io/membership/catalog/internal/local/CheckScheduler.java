@@ -37,7 +37,7 @@ public final class CheckScheduler {
 	 * Maximum consecutive results to discard, so that a throttled member still detects
 	 * failures.
 	 */
-	private static final int MAX_DISCARDED_RESULTS = 3;
+	private static final int MAX_RETRIES_AFTER_STALL = 3;
 
 	/**
 	 * Number of sampling intervals for which a check must stay critical.
@@ -70,10 +70,10 @@ public final class CheckScheduler {
 	/** Starts the checks of a registered service that are not running yet. */
 	public void startChecks(LocalServiceState.RegisteredService service) {
 		for (LocalCheck check : service.checks()) {
-			if (check.definition() instanceof CheckDefinition.Http http && check.markStarted()) {
+			if (check.definition() instanceof CheckDefinition.Http http && check.tryMarkStarted()) {
 				scheduleFirstRun(service.id(), check, http.interval(), http.timeout());
 			}
-			else if (check.definition() instanceof CheckDefinition.Tcp tcp && check.markStarted()) {
+			else if (check.definition() instanceof CheckDefinition.Tcp tcp && check.tryMarkStarted()) {
 				scheduleFirstRun(service.id(), check, tcp.interval(), tcp.timeout());
 			}
 		}
@@ -165,11 +165,11 @@ public final class CheckScheduler {
 				return;
 			}
 			if (outcome.status() == HealthStatus.CRITICAL && timer.pausedNanos() > STALL_THRESHOLD_NANOS
-					&& check.countDiscardedResult() <= MAX_DISCARDED_RESULTS) {
+					&& check.incrementDiscardedResults() <= MAX_RETRIES_AFTER_STALL) {
 				runCheck(serviceId, check, interval, timeout);
 				return;
 			}
-			if (check.countTowardThreshold(outcome.status(), service.rules())) {
+			if (check.countAndCheckThreshold(outcome.status(), service.rules())) {
 				this.services.recordCheckResult(service, check, outcome.status(), outcome.output());
 			}
 			// 10% jitter keeps checks staggered

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class EntryBudget {
 
 	/** Published if the actual reason does not fit. */
-	private static final String FALLBACK_REASON = "out of rotation";
+	private static final String SHORT_HEALTH_REASON = "out of rotation";
 
 	private final CatalogConfig.Limits limits;
 
@@ -37,7 +37,7 @@ final class EntryBudget {
 	 * @throws IllegalArgumentException if other members would reject it
 	 */
 	void checkWithinLimits(ServiceDefinition service) {
-		checkWithinLimits(entryWithReason(FALLBACK_REASON, service, HealthStatus.CRITICAL));
+		checkWithinLimits(entryWithReason(SHORT_HEALTH_REASON, service, HealthStatus.CRITICAL));
 	}
 
 	private void checkWithinLimits(ServiceEntry entry) {
@@ -57,8 +57,8 @@ final class EntryBudget {
 	 * @param health its health
 	 * @param reason why it is out of rotation; {@code null} if it is not
 	 */
-	ServiceEntry reserveEntry(ServiceDefinition service, HealthStatus health, @Nullable String reason) {
-		ServiceEntry brief = entryWithReason(FALLBACK_REASON, service, health);
+	ServiceEntry buildEntryAndReserveBytes(ServiceDefinition service, HealthStatus health, @Nullable String reason) {
+		ServiceEntry brief = entryWithReason(SHORT_HEALTH_REASON, service, health);
 		ServiceEntry entry = (reason != null) ? entryWithReasonOrFallback(service, health, reason, brief)
 				: new ServiceEntry(service, health);
 		this.reservedBytesById.put(service.id(),

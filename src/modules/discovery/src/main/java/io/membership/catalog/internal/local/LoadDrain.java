@@ -42,7 +42,7 @@ public final class LoadDrain implements SyntheticChecks {
 	 * Time spent in warning before a service becomes critical, and the range of the
 	 * random delay that staggers overloaded members.
 	 */
-	private static final long WARNING_PERIOD_NANOS = 5 * TICK_INTERVAL_NANOS;
+	private static final long WARNING_STATUS_DURATION_NANOS = 5 * TICK_INTERVAL_NANOS;
 
 	private static final long NEVER_NANOS = Long.MAX_VALUE / 2;
 
@@ -158,7 +158,7 @@ public final class LoadDrain implements SyntheticChecks {
 		this.drainStatesById.keySet().removeIf((id) -> this.services.find(id) == null);
 		for (LocalServiceState.RegisteredService service : this.services.allServices()) {
 			DrainState state = this.drainStatesById.computeIfAbsent(service.id(),
-					(id) -> new DrainState(now + randomDelayNanos(WARNING_PERIOD_NANOS)));
+					(id) -> new DrainState(now + randomDelayNanos(WARNING_STATUS_DURATION_NANOS)));
 			if (!canOthersTakeOver(service.entry().service().name())) {
 				if (state.status != null) {
 					state.status = null;
@@ -171,7 +171,7 @@ public final class LoadDrain implements SyntheticChecks {
 				state.status = status;
 				state.statusChangedAt = this.runtime.wallClock();
 				state.nextTransitionNanos = (status == this.config.status()) ? now + NEVER_NANOS
-						: now + WARNING_PERIOD_NANOS;
+						: now + WARNING_STATUS_DURATION_NANOS;
 				changed = true;
 			}
 		}

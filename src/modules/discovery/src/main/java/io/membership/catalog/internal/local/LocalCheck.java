@@ -51,7 +51,7 @@ final class LocalCheck {
 	 * Counts a result and returns whether the threshold of consecutive results is
 	 * reached.
 	 */
-	boolean countTowardThreshold(HealthStatus status, CheckRules rules) {
+	boolean countAndCheckThreshold(HealthStatus status, CheckRules rules) {
 		boolean now = status != HealthStatus.CRITICAL;
 		this.consecutiveResults = (now == this.lastResultSuccessful)
 				? Math.min(this.consecutiveResults, Integer.MAX_VALUE - 1) + 1 : 1;
@@ -60,7 +60,7 @@ final class LocalCheck {
 	}
 
 	/** Returns whether the check has to be started; only the first call returns true. */
-	boolean markStarted() {
+	boolean tryMarkStarted() {
 		boolean first = !this.started;
 		this.started = true;
 		return first;
@@ -75,7 +75,7 @@ final class LocalCheck {
 	}
 
 	/** Counts a result that was discarded because the local member was paused. */
-	int countDiscardedResult() {
+	int incrementDiscardedResults() {
 		return ++this.discardedResults;
 	}
 

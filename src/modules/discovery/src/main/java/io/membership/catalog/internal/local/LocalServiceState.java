@@ -109,7 +109,7 @@ public final class LocalServiceState {
 	private long lastRevision;
 
 	/** Whether a batch of changes is being collected. */
-	private boolean batching;
+	private boolean syncScheduled;
 
 	private volatile Map<String, LocalService> snapshot = Map.of();
 
@@ -253,7 +253,7 @@ public final class LocalServiceState {
 		for (CheckResult check : local.syntheticResults) {
 			health = health.worse(check.status());
 		}
-		ServiceEntry entry = this.entryBudget.reserveEntry(local.registration.service(), health,
+		ServiceEntry entry = this.entryBudget.buildEntryAndReserveBytes(local.registration.service(), health,
 				local.syntheticResults.isEmpty() ? local.reportedReason : local.syntheticResults.get(0).output());
 		if (isNew || !entry.equals(local.entry)) {
 			local.entry = entry;
@@ -267,16 +267,16 @@ public final class LocalServiceState {
 
 	private void publishAndScheduleSync() {
 		publishSnapshot();
-		if (!this.batching) {
-			this.batching = true;
-			this.runtime.schedule(BATCH_WINDOW_NANOS, this::syncNow);
+		if (!this.syncScheduled) {
+			this.syncScheduled = true;
+			this.runtime.schedule(BATCH_WINDOW_NANOS, this::flushScheduledSync);
 		}
 	}
 
 	/** Flushes the current batch of changes. */
-	public void syncNow() {
-		if (this.batching) {
-			this.batching = false;
+	public void flushScheduledSync() {
+		if (this.syncScheduled) {
+			this.syncScheduled = false;
 			this.syncTriggers.forEach(Runnable::run);
 		}
 	}

@@ -144,7 +144,7 @@ public final class CatalogView {
 			if (keys.contains(key)) {
 				affected.add(now.service().name());
 				if (!isFailed) {
-					displaced.addAll(this.unreachableInstances.addPresent(now.service()));
+					displaced.addAll(this.unreachableInstances.addPresentAndFindDisplaced(now.service()));
 				}
 				else if (!wasFailed && !exited) {
 					this.unreachableInstances.add(key, now.service(), this.runtime.nanoTime());
@@ -158,7 +158,7 @@ public final class CatalogView {
 			putOrRemoveInstance(key, instance);
 		}
 		// Decide first, so that readers never see a failed instance before it is marked
-		affected.removeIf((service) -> !reevaluatePreservation(service));
+		affected.removeIf((service) -> !togglePreservationIfNeeded(service));
 		keys.forEach((key) -> putOrRemoveInstance(key, after.get(key)));
 		affected.forEach(this::updateStaleFlags);
 		this.keysByOwner.compute(owner, (name, old) -> after.isEmpty() ? null : List.copyOf(after.keySet()));
@@ -234,15 +234,15 @@ public final class CatalogView {
 	/**
 	 * Reevaluates self-preservation for a service and returns whether the result changed.
 	 */
-	private boolean reevaluatePreservation(String service) {
+	private boolean togglePreservationIfNeeded(String service) {
 		boolean before = this.preservation.isServicePreserved(service);
 		long[] failures = this.unreachableInstances.failureTimesOf(service)
 			.values()
 			.stream()
 			.mapToLong(Long::longValue)
 			.toArray();
-		this.preservation.evaluateService(service, this.unreachableInstances.presentInstanceCount(service), failures,
-				this.presentPeers.isEmpty(), this.recentlyStalled.getAsBoolean(), this.runtime.nanoTime());
+		this.preservation.updatePreservationPeriod(service, this.unreachableInstances.presentInstanceCount(service),
+				failures, this.presentPeers.isEmpty(), this.recentlyStalled.getAsBoolean(), this.runtime.nanoTime());
 		this.anyServicePreserved = this.preservation.isAnyServicePreserved();
 		if (this.anyServicePreserved && !this.preservationCheckScheduled) {
 			this.preservationCheckScheduled = true;
@@ -254,7 +254,7 @@ public final class CatalogView {
 	private void recheckPreservedServices() {
 		this.preservationCheckScheduled = false;
 		for (String service : this.preservation.preservedServices()) {
-			if (reevaluatePreservation(service)) {
+			if (togglePreservationIfNeeded(service)) {
 				updateStaleFlags(service);
 			}
 		}

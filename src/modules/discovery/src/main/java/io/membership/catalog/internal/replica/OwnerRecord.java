@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * event loop.
  * <p>
  * An entry for which there is no room is <em>omitted</em>. It counts as known, so
- * anti-entropy does not fetch it again until {@link #markOmittedAsMissing()} is called.
+ * anti-entropy does not fetch it again until {@link #clearOmittedMarks()} is called.
  */
 public final class OwnerRecord {
 
@@ -114,7 +114,7 @@ public final class OwnerRecord {
 				changed = true;
 			}
 		}
-		return changed && markChanged();
+		return changed && refreshDerivedState();
 	}
 
 	private void setManifest(long[] numbers) {
@@ -131,7 +131,7 @@ public final class OwnerRecord {
 	}
 
 	/** Updates the derived values after a change, and returns {@code true}. */
-	private boolean markChanged() {
+	private boolean refreshDerivedState() {
 		this.cachedVersion = null;
 		this.entryMemoryBytes = this.entries.values().stream().mapToLong(StoredEntry::estimatedMemoryBytes).sum();
 		return true;
@@ -144,13 +144,13 @@ public final class OwnerRecord {
 				this.omittedEntryBytes[manifestIndexOf(stored.sequenceNumber())] = stored.estimatedMemoryBytes();
 			}
 		}
-		return removeByServiceId(id) && markChanged();
+		return removeByServiceId(id) && refreshDerivedState();
 	}
 
 	/** Makes the omitted entries count as missing, so that they are fetched again. */
-	boolean markOmittedAsMissing() {
+	boolean clearOmittedMarks() {
 		Arrays.fill(this.omittedEntryBytes, 0);
-		return markChanged();
+		return refreshDerivedState();
 	}
 
 	/** Publishes an entry. Called only on the owner. Returns the update to broadcast. */
@@ -192,7 +192,7 @@ public final class OwnerRecord {
 
 	private OwnerUpdate commitLocalChange(List<StoredEntry> updated) {
 		setManifest(this.entries.keySet().stream().mapToLong(Long::longValue).toArray());
-		markChanged();
+		refreshDerivedState();
 		return new OwnerUpdate(this.owner, this.epoch, this.sequence, this.manifest, updated);
 	}
 

@@ -80,7 +80,7 @@ final class OwnerRecords {
 	void moveRecordsFrom(OwnerRecords before) {
 		List.copyOf(before.all()).forEach((record) -> {
 			before.remove(record.owner());
-			record.markOmittedAsMissing();
+			record.clearOmittedMarks();
 			put(record);
 		});
 		List.copyOf(before.suspendedRecords.keySet()).forEach(before::remove);
@@ -90,14 +90,14 @@ final class OwnerRecords {
 	OwnerRecord put(OwnerRecord record) {
 		remove(record.owner());
 		this.records.put(record.owner(), record);
-		updateAccounting(record, 1);
+		updateMemoryAccounting(record, 1);
 		return record;
 	}
 
 	void remove(String owner) {
 		OwnerRecord removed = this.records.remove(owner);
 		if (removed != null) {
-			updateAccounting(removed, -1);
+			updateMemoryAccounting(removed, -1);
 		}
 		Suspended hidden = this.suspendedRecords.remove(owner);
 		if (hidden != null) {
@@ -115,7 +115,7 @@ final class OwnerRecords {
 		OwnerRecord record = this.records.get(owner);
 		if (record != null) {
 			remove(owner);
-			record.markOmittedAsMissing();
+			record.clearOmittedMarks();
 			this.suspendedRecords.put(owner, new Suspended(record, run));
 			this.memoryBudget.adjustUsed(record.estimatedMemoryBytes());
 		}
@@ -141,7 +141,7 @@ final class OwnerRecords {
 		return result;
 	}
 
-	private void updateAccounting(OwnerRecord record, int sign) {
+	private void updateMemoryAccounting(OwnerRecord record, int sign) {
 		if (sign > 0) {
 			this.recordsBySize.add(record);
 		}
@@ -223,7 +223,7 @@ final class OwnerRecords {
 			long needed = (wanted && !unfair) ? record.omittedMemoryBytes() : 0;
 			if (record.omittedEntryCount() > 0 && (needed == 0 || needed <= freeBytes)) {
 				freeBytes -= needed;
-				modifyRecord(record, record::markOmittedAsMissing);
+				modifyRecord(record, record::clearOmittedMarks);
 				if (wanted) {
 					owners.add(record.owner());
 				}

@@ -59,7 +59,7 @@ public final class SelfPreservation {
 	 * @param stalled whether the local member was paused recently
 	 * @param now the monotonic clock
 	 */
-	public void evaluateService(String service, int present, long[] failedAt, boolean alone, boolean stalled,
+	public void updatePreservationPeriod(String service, int present, long[] failedAt, boolean alone, boolean stalled,
 			long now) {
 		if (!this.config.enabled() || failedAt.length == 0) {
 			this.periodsByService.remove(service);

@@ -44,7 +44,7 @@ final class UnreachableInstances {
 	 * Counts an instance of a present member.
 	 * @return the unreachable instances at its address, which the caller must remove
 	 */
-	Set<Key> addPresent(ServiceDefinition service) {
+	Set<Key> addPresentAndFindDisplaced(ServiceDefinition service) {
 		Endpoint endpoint = Endpoint.of(service);
 		this.presentCountByEndpoint.merge(endpoint, 1, Integer::sum);
 		this.presentCountByService.merge(service.name(), 1, Integer::sum);

@@ -152,18 +152,18 @@ public final class ApplicationService
 	 * readiness is ignored
 	 */
 	public HealthStatus health() {
-		boolean healthy = isAvailable() && (!this.healthGroupMonitored || this.healthGroupProblem == null);
+		boolean healthy = isReadyAndLive() && (!this.healthGroupMonitored || this.healthGroupProblem == null);
 		return (healthy || !this.settings.followReadiness()) ? HealthStatus.PASSING : HealthStatus.CRITICAL;
 	}
 
 	/** Returns whether readiness and liveness allow calls. */
-	boolean isAvailable() {
+	boolean isReadyAndLive() {
 		return this.ready && !this.livenessBroken;
 	}
 
 	/** Returns whether only the first check of the health group is missing. */
 	boolean isAwaitingFirstHealthCheck() {
-		return isAvailable() && HEALTH_GROUP_UNCHECKED.equals(this.healthGroupProblem);
+		return isReadyAndLive() && HEALTH_GROUP_UNCHECKED.equals(this.healthGroupProblem);
 	}
 
 	/**
@@ -175,7 +175,7 @@ public final class ApplicationService
 			return "refusing traffic";
 		}
 		String problem = this.healthGroupProblem;
-		return (isAvailable() && !HEALTH_GROUP_UNCHECKED.equals(problem)) ? problem : null;
+		return (isReadyAndLive() && !HEALTH_GROUP_UNCHECKED.equals(problem)) ? problem : null;
 	}
 
 	/** Sets whether the service needs results of a health group to be passing. */
@@ -185,9 +185,9 @@ public final class ApplicationService
 	}
 
 	/** Sets the result of the health group, and returns whether it has changed. */
-	boolean recordHealthGroupResult(@Nullable String problem) {
+	boolean tryUpdateHealthGroupProblem(@Nullable String problem) {
 		synchronized (this) {
-			if (!isAvailable() || Objects.equals(problem, this.healthGroupProblem)) {
+			if (!isReadyAndLive() || Objects.equals(problem, this.healthGroupProblem)) {
 				return false;
 			}
 			this.healthGroupProblem = problem;
@@ -230,7 +230,7 @@ public final class ApplicationService
 		synchronized (this) {
 			availability.run();
 			this.wasReady = this.wasReady || this.ready;
-			if (!isAvailable()) {
+			if (!isReadyAndLive()) {
 				this.healthGroupProblem = HEALTH_GROUP_UNCHECKED;
 			}
 		}

@@ -125,7 +125,7 @@ final class HealthGroupMonitor implements AutoCloseable {
 		int failures = 0;
 		while (!this.executor.isShutdown()) {
 			Duration delay = this.service.settings().healthInterval();
-			if (this.service.isAvailable()) {
+			if (this.service.isReadyAndLive()) {
 				Optional<String> problem = runCheckWithTimeout();
 				failures = problem.isPresent() ? Math.min(failures + 1, FAILURE_THRESHOLD) : 0;
 				if (failures == 0 || failures == FAILURE_THRESHOLD) {
@@ -147,7 +147,7 @@ final class HealthGroupMonitor implements AutoCloseable {
 	private void reportResult(Optional<String> problem) {
 		boolean first = this.service.isAwaitingFirstHealthCheck();
 		String reason = problem.map((text) -> "health group " + this.groupName + " " + text).orElse(null);
-		if (this.executor.isShutdown() || !this.service.recordHealthGroupResult(reason)) {
+		if (this.executor.isShutdown() || !this.service.tryUpdateHealthGroupProblem(reason)) {
 			return;
 		}
 		if (reason != null) {

@@ -17,7 +17,7 @@ class EntryBudgetTests {
 		EntryBudget room = new EntryBudget(new CatalogConfig.Limits(10, 300, 300));
 		ServiceDefinition first = ServiceDefinition.of("first", 80).withTags(List.of("t".repeat(150)));
 		ServiceDefinition second = first.withId("second");
-		room.reserveEntry(first, HealthStatus.PASSING, null);
+		room.buildEntryAndReserveBytes(first, HealthStatus.PASSING, null);
 		assertThatNoException().as("in place of itself").isThrownBy(() -> room.checkWithinLimits(first));
 		assertThatIllegalArgumentException().isThrownBy(() -> room.checkWithinLimits(second))
 			.withMessageEndingWith("limit of 300");

@@ -36,7 +36,7 @@ public class OwnerRecordTests {
 		owner.put(entry, EntryCodec.encode(entry));
 		assertThat(owner.updateSince(this.record.version()).entries()).extracting(StoredEntry::entry)
 			.containsExactly(entry);
-		this.record.markOmittedAsMissing();
+		this.record.clearOmittedMarks();
 		this.record.merge(owner.updateSince(this.record.version()), 1000);
 		assertThat(this.record.version()).isEqualTo(owner.version());
 	}

@@ -143,7 +143,7 @@ final class ScheduledRuns {
 	boolean tryClaimLateRun() {
 		this.lock.lock();
 		try {
-			adoptOverdueTrigger();
+			adoptTriggerMissedBeforeStart();
 			if (this.pendingOccurrence == null) {
 				return false;
 			}
@@ -166,7 +166,7 @@ final class ScheduledRuns {
 	}
 
 	/** Takes on a trigger that fired on other members before this one started. */
-	private void adoptOverdueTrigger() {
+	private void adoptTriggerMissedBeforeStart() {
 		Instant due = (this.overdueHandledUntil.isBefore(this.createdAt) && isCron()) ? latestOverdueTrigger()
 				: Instant.MIN;
 		if (due.isAfter(this.overdueHandledUntil) && due.isBefore(this.createdAt)) {

@@ -61,9 +61,9 @@ final class TriggerInterceptor implements MethodInterceptor {
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		ProxyMethodInvocation call = (ProxyMethodInvocation) invocation;
-		TrackedMethod triggered = findTrackedMethod(call.getProxy(), call.getMethod());
+		TrackedMethod triggered = findOrTrackMethod(call.getProxy(), call.getMethod());
 		if (triggered != null) {
-			boolean started = triggered.claimExecution();
+			boolean started = triggered.tryClaimScheduledExecution();
 			if (triggered.equals(CURRENT_LATE_RUN.get())) {
 				CURRENT_LATE_RUN.remove();
 				call.setUserAttribute(TRIGGER_ATTRIBUTE, (Trigger) triggered.runs()::tryBeginLateRun);
@@ -81,7 +81,7 @@ final class TriggerInterceptor implements MethodInterceptor {
 	}
 
 	/** A bean that is created after startup is tracked from its first execution on. */
-	private @Nullable TrackedMethod findTrackedMethod(Object proxy, Method method) {
+	private @Nullable TrackedMethod findOrTrackMethod(Object proxy, Method method) {
 		if (!this.trackedMethods.containsKey(method.getName()) && findScheduledTasks(proxy, method).stream()
 			.anyMatch((task) -> task.getLastExecutionOutcome().status() == Status.STARTED)) {
 			trackMethod(proxy, method);
@@ -132,7 +132,7 @@ final class TriggerInterceptor implements MethodInterceptor {
 		/**
 		 * Returns {@code true} once for each execution that the scheduler has started.
 		 */
-		boolean claimExecution() {
+		boolean tryClaimScheduledExecution() {
 			for (Task task : this.schedules) {
 				TaskExecutionOutcome outcome = task.getLastExecutionOutcome();
 				Instant start = outcome.executionTime();

@@ -35,7 +35,7 @@ final class AnyNameTrustManager extends X509ExtendedTrustManager {
 
 	private final Clock clock;
 
-	private final Map<SSLEngine, Peer> connections = Collections.synchronizedMap(new WeakHashMap<>());
+	private final Map<SSLEngine, Peer> peersByEngine = Collections.synchronizedMap(new WeakHashMap<>());
 
 	AnyNameTrustManager(Supplier<X509TrustManager> delegate, Clock clock) {
 		this.delegate = delegate;
@@ -45,9 +45,9 @@ final class AnyNameTrustManager extends X509ExtendedTrustManager {
 	/** Ends the connections of peers whose certificates are no longer trusted. */
 	void closeUntrustedConnections() {
 		Map<SSLEngine, Peer> open;
-		synchronized (this.connections) {
-			this.connections.keySet().removeIf(SSLEngine::isOutboundDone);
-			open = new HashMap<>(this.connections);
+		synchronized (this.peersByEngine) {
+			this.peersByEngine.keySet().removeIf(SSLEngine::isOutboundDone);
+			open = new HashMap<>(this.peersByEngine);
 		}
 		open.forEach((engine, peer) -> {
 			try {
@@ -57,7 +57,7 @@ final class AnyNameTrustManager extends X509ExtendedTrustManager {
 				logger.warn("Closing a connection to or from a voter: the certificate of {} is no longer trusted ({})",
 						SafeText.of(peer.chain.get(0).getSubjectX500Principal().getName()),
 						SafeText.of(String.valueOf(ex.getMessage())));
-				this.connections.remove(engine);
+				this.peersByEngine.remove(engine);
 				// Ratis does not expose the connection; gRPC closes it when a write fails
 				engine.closeOutbound();
 			}
@@ -66,7 +66,7 @@ final class AnyNameTrustManager extends X509ExtendedTrustManager {
 
 	private void verifyAndTrackConnection(SSLEngine engine, Peer peer) throws CertificateException {
 		verifyCertificates(peer);
-		this.connections.put(engine, peer);
+		this.peersByEngine.put(engine, peer);
 	}
 
 	private void verifyCertificates(Peer peer) throws CertificateException {

@@ -43,7 +43,7 @@ final class RatisStateMachine extends BaseStateMachine {
 
 	private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
 
-	private volatile @Nullable Throwable logFailure;
+	private volatile @Nullable Throwable raftLogFailure;
 
 	RatisStateMachine(ReplicatedMachine machine) {
 		this.machine = machine;
@@ -144,11 +144,11 @@ final class RatisStateMachine extends BaseStateMachine {
 	/** Ratis closes the log, but keeps the server running. */
 	@Override
 	public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
-		this.logFailure = Objects.requireNonNullElse(this.logFailure, cause);
+		this.raftLogFailure = Objects.requireNonNullElse(this.raftLogFailure, cause);
 	}
 
-	@Nullable Throwable logFailure() {
-		return this.logFailure;
+	@Nullable Throwable raftLogFailure() {
+		return this.raftLogFailure;
 	}
 
 	@Override

@@ -109,7 +109,7 @@ final class RatisVoter implements ConsensusVoter {
 	@Override
 	public void reconnectToSilentFollowers() {
 		try {
-			RoleInfoProto role = this.server.getDivision(this.group).getInfo().getRoleInfoProto();
+			RoleInfoProto role = this.server.getDivision(this.groupId).getInfo().getRoleInfoProto();
 			List<RaftPeerId> silent = role.getLeaderInfo()
 				.getFollowerInfoList()
 				.stream()
@@ -150,7 +150,7 @@ final class RatisVoter implements ConsensusVoter {
 
 	@Override
 	public @Nullable Throwable failure() {
-		return this.machine.logFailure();
+		return this.machine.raftLogFailure();
 	}
 
 	private static void requireSuccess(RaftClientReply reply) throws IOException {

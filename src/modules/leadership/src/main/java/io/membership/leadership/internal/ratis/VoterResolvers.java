@@ -26,7 +26,7 @@ final class VoterResolvers extends NameResolverProvider {
 
 	private static final String SCHEME = "voter";
 
-	private static final int PRIORITY = 5;
+	private static final int GRPC_PROVIDER_PRIORITY = 5;
 
 	private static final long POLL_MILLIS = 250;
 
@@ -63,7 +63,7 @@ final class VoterResolvers extends NameResolverProvider {
 
 	@Override
 	protected int priority() {
-		return PRIORITY;
+		return GRPC_PROVIDER_PRIORITY;
 	}
 
 	@Override

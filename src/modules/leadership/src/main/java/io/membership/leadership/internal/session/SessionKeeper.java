@@ -54,7 +54,7 @@ public final class SessionKeeper implements AutoCloseable {
 	/** Releases that no voter has confirmed yet. */
 	private final Queue<Release> unconfirmedReleases = new LinkedBlockingQueue<>();
 
-	private final Worker renewalWorker = new Worker("membership-session", this::keepAlive);
+	private final Worker renewalWorker = new Worker("membership-session", this::maintainSession);
 
 	private final Worker releaseWorker = new Worker("membership-lock-release", this::retryUnconfirmedReleases);
 
@@ -190,7 +190,7 @@ public final class SessionKeeper implements AutoCloseable {
 		return this.lease.dividedBy(RENEWALS_PER_LEASE);
 	}
 
-	private Duration keepAlive() {
+	private Duration maintainSession() {
 		MemberSession current = this.session;
 		try {
 			if (current != null && current.isValid()) {

@@ -17,7 +17,7 @@ public final class ClockFloor {
 
 	private final LongSupplier nanoTime;
 
-	private long term = -1;
+	private long observedLeaderTerm = -1;
 
 	private long observedLeaderMillis;
 
@@ -40,8 +40,8 @@ public final class ClockFloor {
 	 * @param millis time that the leader's clock had shown before now
 	 */
 	public void observeLeaderTime(long leaderTerm, long millis) {
-		if (leaderTerm != this.term || millis > millis()) {
-			this.term = leaderTerm;
+		if (leaderTerm != this.observedLeaderTerm || millis > millis()) {
+			this.observedLeaderTerm = leaderTerm;
 			resetTo(millis);
 		}
 	}

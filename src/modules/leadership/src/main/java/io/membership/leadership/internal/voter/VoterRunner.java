@@ -35,7 +35,7 @@ public final class VoterRunner implements AutoCloseable {
 
 	private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-	private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+	private static final Duration GROUP_CHECK_INTERVAL = Duration.ofSeconds(1);
 
 	/** Writes are refused during a transfer, so it must be well below the lease. */
 	private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(2);
@@ -56,10 +56,10 @@ public final class VoterRunner implements AutoCloseable {
 
 	private final Consumer<String> announceTag;
 
-	private final Worker poller = new Worker("membership-voter", this::poll);
+	private final Worker poller = new Worker("membership-voter", this::announceAndSuperviseVoter);
 
 	/** A separate thread, because its checks can block for seconds. */
-	private final Worker groupChecker = new Worker("membership-voter-check", this::checkGroup);
+	private final Worker groupChecker = new Worker("membership-voter-check", this::checkAndRepairGroup);
 
 	private volatile VoterFile voterFile;
 
@@ -130,29 +130,29 @@ public final class VoterRunner implements AutoCloseable {
 		return this.problem;
 	}
 
-	private Duration poll() {
+	private Duration announceAndSuperviseVoter() {
 		this.announceTag.accept(new VoterTag(this.settings.announcedHost(), this.settings.port(),
 				this.voterFile.storageId(), this.voterFile.voterListHash(), this.voterFile.group())
 			.toTagValue());
 		ConsensusVoter current = this.voter;
 		if (current != null) {
-			pollVoter(current);
+			checkVoterAndExpireSessions(current);
 		}
 		else if (!this.failed) {
 			try {
-				startInGroup();
+				chooseGroupOrStartVoter();
 			}
 			catch (IOException | RuntimeException ex) {
-				reportFailure("it could not start", ex);
+				markFailed("it could not start", ex);
 			}
 		}
 		return POLL_INTERVAL;
 	}
 
-	private void startInGroup() throws IOException {
+	private void chooseGroupOrStartVoter() throws IOException {
 		UUID group = this.voterFile.group();
 		if (group != null) {
-			startEngine(new VoterGroup(group, this.voterFile.initialVoters()));
+			startVoter(new VoterGroup(group, this.voterFile.initialVoters()));
 			return;
 		}
 		Bootstrap.Decision decision = Bootstrap.chooseGroup(this.voterFile, this.gossipedVoters.presentVoters());
@@ -167,7 +167,7 @@ public final class VoterRunner implements AutoCloseable {
 		}
 	}
 
-	private void startEngine(VoterGroup group) throws IOException {
+	private void startVoter(VoterGroup group) throws IOException {
 		ReplicatedTable table = new ReplicatedTable(System::nanoTime, System::currentTimeMillis);
 		this.sessionExpiry = new SessionExpiry(this.gossipedVoters, this.connection, table);
 		this.voter = this.engine.startVoter(new VoterStart(id(), group, this.settings.bindHost(), this.settings.port(),
@@ -182,10 +182,10 @@ public final class VoterRunner implements AutoCloseable {
 		this.voterFile = changed;
 	}
 
-	private void pollVoter(ConsensusVoter current) {
+	private void checkVoterAndExpireSessions(ConsensusVoter current) {
 		ConsensusVoter.Status status = current.status();
 		if (!status.running() || this.failed) {
-			reportFailure("it has stopped", current.failure());
+			markFailed("it has stopped", current.failure());
 			this.voter = null;
 			current.close();
 			return;
@@ -205,7 +205,7 @@ public final class VoterRunner implements AutoCloseable {
 		}
 	}
 
-	private Duration checkGroup() {
+	private Duration checkAndRepairGroup() {
 		ConsensusVoter current = this.voter;
 		if (current == null) {
 			return POLL_INTERVAL;
@@ -214,17 +214,17 @@ public final class VoterRunner implements AutoCloseable {
 		ConsensusVoter.Status status = current.status();
 		reportCheckResult(status, caughtUp);
 		if (status.leading()) {
-			readmitEmptyVoter(current, status.voters());
+			readmitVoterWithLostLog(current, status.voters());
 			current.reconnectToSilentFollowers();
 		}
 		else if (!caughtUp && this.groupChecker.isRunning()) {
 			current.reconnect();
 		}
-		return CHECK_INTERVAL;
+		return GROUP_CHECK_INTERVAL;
 	}
 
 	/** Replaces the ID of a voter that has returned with an empty directory. */
-	private void readmitEmptyVoter(ConsensusVoter leader, List<String> ids) {
+	private void readmitVoterWithLostLog(ConsensusVoter leader, List<String> ids) {
 		for (Voter other : this.gossipedVoters.presentVoters()) {
 			List<String> changed = ids.stream()
 				.map((id) -> VoterFile.memberNameOf(id).equals(other.name()) ? other.id() : id)
@@ -275,7 +275,7 @@ public final class VoterRunner implements AutoCloseable {
 		}
 	}
 
-	private synchronized void reportFailure(String outcome, @Nullable Throwable cause) {
+	private synchronized void markFailed(String outcome, @Nullable Throwable cause) {
 		this.failed = true;
 		this.problem = outcome + ((cause instanceof BindException) ? ". Free its port, and restart this member"
 				: ". If its log is damaged or its disk was full, " + RECOVERY_HINT);
