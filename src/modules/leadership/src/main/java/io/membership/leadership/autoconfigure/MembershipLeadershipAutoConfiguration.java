@@ -228,10 +228,10 @@ public final class MembershipLeadershipAutoConfiguration {
 
 	@Bean
 	CandidacyLifecycle membershipCandidacyLifecycle(LeadershipRuntime runtime, ElectedBeanPostProcessor elected,
-			ObjectProvider<LifecycleProperties> lifecycle) {
+			ObjectProvider<LifecycleProperties> lifecycle, Optional<VoterRunner> voter) {
 		lifecycle
 			.ifAvailable((shutdown) -> runtime.candidacies().setDrainTimeout(shutdown.getTimeoutPerShutdownPhase()));
-		return new CandidacyLifecycle(runtime.candidacies(), elected.beans());
+		return new CandidacyLifecycle(runtime.candidacies(), elected.beans(), voter);
 	}
 
 	/** Separate, because Javadoc 17 fails on this annotation in a documented class. */

@@ -1,9 +1,11 @@
 package io.membership.leadership.internal.spring;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.internal.runtime.DaemonThreads;
 import io.membership.leadership.internal.session.Candidacies;
+import io.membership.leadership.internal.voter.VoterRunner;
 import io.membership.spring.internal.lifecycle.MembershipLifecycle;
 
 /**
@@ -16,12 +18,15 @@ public final class CandidacyLifecycle extends MembershipLifecycle {
 
 	private final ElectedBeans beans;
 
+	private final Optional<VoterRunner> voter;
+
 	private volatile boolean running;
 
-	public CandidacyLifecycle(Candidacies candidacies, ElectedBeans beans) {
+	public CandidacyLifecycle(Candidacies candidacies, ElectedBeans beans, Optional<VoterRunner> voter) {
 		super(DEFAULT_PHASE);
 		this.candidacies = candidacies;
 		this.beans = beans;
+		this.voter = voter;
 	}
 
 	@Override
@@ -35,8 +40,11 @@ public final class CandidacyLifecycle extends MembershipLifecycle {
 	protected CompletableFuture<?> stopAsync() {
 		this.running = false;
 		// asynchronously, so that Spring's shutdown timeout applies
-		return CompletableFuture.runAsync(this.candidacies::stop,
-				(task) -> DaemonThreads.create("membership-leader-stop", task).start());
+		return CompletableFuture.runAsync(() -> {
+			// first, so that the next leaders need not wait for the voters' election
+			this.voter.ifPresent(VoterRunner::transferLeadBeforeStop);
+			this.candidacies.stop();
+		}, (task) -> DaemonThreads.create("membership-leader-stop", task).start());
 	}
 
 	@Override

@@ -295,29 +295,36 @@ public final class VoterRunner implements AutoCloseable {
 		current.transferLead(List.of(id), TRANSFER_TIMEOUT);
 	}
 
-	/** Stops the voter. The leading one first transfers its lead, to avoid a timeout. */
-	@Override
-	public void close() {
-		this.groupChecker.requestStop();
-		this.poller.stop();
+	/**
+	 * Spares the other voters an election timeout if this one leads and is about to stop.
+	 */
+	public void transferLeadBeforeStop() {
 		ConsensusVoter current = this.voter;
-		this.voter = null;
-		this.problem = "its member has stopped";
-		if (current == null) {
-			return;
-		}
 		List<String> successors = this.gossipedVoters.presentVoters()
 			.stream()
 			.filter((other) -> other.member().status().isEligibleForWork() && !other.id().equals(id()))
 			.map(Voter::id)
 			.toList();
-		try (current) {
-			if (current.status().leading() && !successors.isEmpty()) {
+		try {
+			if (current != null && current.status().leading() && !successors.isEmpty()) {
 				current.transferLead(successors, TRANSFER_TIMEOUT);
 			}
 		}
 		catch (IOException ex) {
 			logger.info("No other voter took over the lead: {}", SafeText.of(ex.getMessage()));
+		}
+	}
+
+	@Override
+	public void close() {
+		this.groupChecker.requestStop();
+		this.poller.stop();
+		transferLeadBeforeStop();
+		ConsensusVoter current = this.voter;
+		this.voter = null;
+		this.problem = "its member has stopped";
+		if (current != null) {
+			current.close();
 		}
 	}
 

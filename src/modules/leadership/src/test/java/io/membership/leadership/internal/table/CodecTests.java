@@ -52,7 +52,7 @@ class CodecTests {
 		assertThatIOException()
 			.isThrownBy(() -> CommandCodec
 				.decode(CommandCodec.encode(new Command.Acquire(1, "x".repeat(CommandCodec.MAX_NAME_LENGTH + 1)))))
-			.withMessageContaining("513 characters");
+			.withMessageContaining("name length in a command: 513");
 		assertThatIOException()
 			.isThrownBy(() -> CommandCodec.decode(CommandCodec.encode(new Command.Open("one", Long.MAX_VALUE, 0))))
 			.withMessageContaining("out of range");
