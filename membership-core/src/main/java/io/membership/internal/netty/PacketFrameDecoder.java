@@ -36,7 +36,7 @@ final class PacketFrameDecoder extends LengthFieldBasedFrameDecoder {
 			}
 			if (in.getUnsignedIntLE(in.readerIndex()) > PacketFrames.MAX_BYTES) {
 				throw new FrameRefusedException(TransportDrop.VERSION_INVALID,
-						"the peer sends its packets by UDP, but this member by TCP");
+						"invalid first frame; the peer may send its packets by UDP, or may not be a member");
 			}
 		}
 		return super.decode(context, in);

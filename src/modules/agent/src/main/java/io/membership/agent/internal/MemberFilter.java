@@ -43,7 +43,7 @@ final class MemberFilter {
 		int length = tags.values().stream().mapToInt(String::length).sum() + status.length() + name.length();
 		if (length > MAX_TOTAL_EXPRESSION_LENGTH || tags.size() > MAX_TOTAL_EXPRESSION_LENGTH) {
 			throw new PatternSyntaxException(
-					"expressions are longer than " + MAX_TOTAL_EXPRESSION_LENGTH + " characters");
+					"too many filters, or longer than " + MAX_TOTAL_EXPRESSION_LENGTH + " characters in total");
 		}
 		tags.forEach((tag, expression) -> this.tags.put(tag, compileAnchored(expression)));
 		this.status = toPredicate(status);
