@@ -76,7 +76,7 @@ restored firewall-proves-an-exit REJECTING_FIREWALL ledger differential
 
 mutant 'no void probes after a stall' gossip/internal/probe/ProbeRound 's/&& this\.target\.tryDiscardProbe\(MAX_CONSECUTIVE_VOID_PROBES\)/&& false/'
 mutant 'suspicions not extended after a stall' gossip/internal/state/Suspicions 's/guarded && suspicion\.extendForStalls\(/false && suspicion.extendForStalls(/'
-mutant 'no fresh probe after a stall' gossip/internal/state/Suspicions 's/guarded && suspicion\.takeFreshProbeNeeded\(\)/false/'
+mutant 'no fresh probe after a stall' gossip/internal/state/Suspicions 's/guarded && suspicion\.getAndClearFreshProbeNeeded\(\)/false/'
 mutant 'the verdict of another member is believed' gossip/internal/state/StateMachine 's/node == null \|\| node\.isExitConfirmedBy\(dead\)/true/'
 mutant 'no indirect probes' gossip/internal/probe/ProbeRound 's/this\.expectedNacks \+= this\.indirectPinger\.requestIndirectPings\([^;]*;//'
 mutant 'no gossip to the dead' gossip/internal/send/Gossiper 's/case FAILED ->\s+this\.context[^;]*;/case FAILED -> false;/'
