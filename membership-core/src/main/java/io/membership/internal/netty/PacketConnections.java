@@ -50,7 +50,8 @@ final class PacketConnections implements PacketOutput {
 		PacketConnection connection = this.connectionsByPeer.get(to);
 		if (connection == null) {
 			evictIfFull();
-			connection = new PacketConnection(to, this.boundAddress, this.streamContext, this::onConnectionClosed);
+			connection = new PacketConnection(to, this.boundAddress, this.streamContext,
+					(closed) -> this.connectionsByPeer.remove(closed.peer(), closed));
 			this.connectionsByPeer.put(to, connection);
 			connection.connect(this.connector);
 		}
@@ -80,10 +81,6 @@ final class PacketConnections implements PacketOutput {
 		if (connection != null) {
 			connection.onProbeFailed();
 		}
-	}
-
-	private void onConnectionClosed(PacketConnection connection) {
-		this.connectionsByPeer.remove(connection.peer(), connection);
 	}
 
 	@Override

@@ -2,6 +2,7 @@ package io.membership.internal.runtime;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -87,6 +88,10 @@ public final class Futures {
 			}).start();
 		}
 		return limited;
+	}
+
+	public static Throwable unwrapCompletionException(Throwable failure) {
+		return (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause() : failure;
 	}
 
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -58,10 +59,7 @@ record Setting(List<String> nameElements, ConfigurationProperty property, String
 	private static Setting of(ConfigurationProperty property, PropertySource<?> source, Environment environment) {
 		ConfigurationPropertyName name = property.getName();
 		int size = name.getNumberOfElements();
-		List<String> elements = new ArrayList<>();
-		for (int i = 1; i < size; i++) {
-			elements.add(name.getElement(i, Form.UNIFORM));
-		}
+		List<String> elements = IntStream.range(1, size).mapToObj((i) -> name.getElement(i, Form.UNIFORM)).toList();
 		Object raw = property.getValue();
 		// JSON has empty maps and lists
 		String value = (raw instanceof CharSequence || raw instanceof Boolean || raw instanceof Number)

@@ -105,7 +105,7 @@ public final class SerfBroadcastQueue {
 			this.expiryScheduled = true;
 			this.context.schedule(this.context.config().memberlist().gossip().interval(), () -> {
 				this.expiryScheduled = false;
-				pruneAndScheduleExpiry(this.queue.removeExpired());
+				pruneAndScheduleExpiry(this.queue.removeExpiredAndCountRemaining() > 0);
 			});
 		}
 	}

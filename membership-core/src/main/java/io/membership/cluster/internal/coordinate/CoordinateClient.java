@@ -162,8 +162,4 @@ public final class CoordinateClient {
 		return this.resetCount;
 	}
 
-	int measuredNodeCount() {
-		return this.latencyFilter.nodeCount();
-	}
-
 }

@@ -34,8 +34,4 @@ final class LatencyFilter {
 		this.samples.remove(node);
 	}
 
-	int nodeCount() {
-		return this.samples.size();
-	}
-
 }

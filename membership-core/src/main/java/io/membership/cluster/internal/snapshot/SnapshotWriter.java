@@ -134,10 +134,6 @@ public final class SnapshotWriter {
 		return this.lastDiskOperation;
 	}
 
-	boolean isFailing() {
-		return this.lastWriteFailed;
-	}
-
 	private void recordMemberClock() {
 		long time = this.memberClock.getAsLong();
 		if (time != 0) {

@@ -38,8 +38,8 @@ public final class BroadcastQueue {
 	/**
 	 * Gossips a message that may expire.
 	 * @param finished called when the gossip has ended
-	 * @param expired whether {@link #removeExpired()} removes the message; {@code null}
-	 * for never
+	 * @param expired whether {@link #removeExpiredAndCountRemaining()} removes the
+	 * message; {@code null} for never
 	 */
 	public void gossip(byte[] encoded, @Nullable String name, @Nullable Runnable finished,
 			@Nullable BooleanSupplier expired) {
@@ -58,7 +58,10 @@ public final class BroadcastQueue {
 		gossipAndSendDirect(encoded, name, finished, null);
 	}
 
-	/** Originates a message whose gossip may {@linkplain #removeExpired() expire}. */
+	/**
+	 * Originates a message whose gossip may {@linkplain #removeExpiredAndCountRemaining()
+	 * expire}.
+	 */
 	public void gossipAndSendDirect(byte[] encoded, @Nullable String name, @Nullable Runnable finished,
 			@Nullable BooleanSupplier expired) {
 		Runnable each = (this.directCopyQueue != null && finished != null) ? runOnSecondCall(finished) : finished;
@@ -68,15 +71,14 @@ public final class BroadcastQueue {
 		gossip(encoded, name, each, expired);
 	}
 
-	/** Ends the gossip of the expired messages, and returns whether any are left. */
-	public boolean removeExpired() {
+	public int removeExpiredAndCountRemaining() {
 		int before = size();
-		boolean left = this.gossipQueue.removeExpired();
+		int remaining = this.gossipQueue.removeExpiredAndCountRemaining();
 		if (size() < before) {
 			// updates the gauges
 			this.onQueued.run();
 		}
-		return left;
+		return remaining;
 	}
 
 	private static Runnable runOnSecondCall(Runnable callback) {

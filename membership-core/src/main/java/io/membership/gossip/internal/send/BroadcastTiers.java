@@ -166,12 +166,11 @@ public final class BroadcastTiers {
 		}
 	}
 
-	/** Removes the expired items. Returns whether any items are left. */
-	public boolean removeExpired() {
+	public int removeExpiredAndCountRemaining() {
 		removeIfQueued(this.items.stream()
 			.filter((item) -> item.expiryCheck != null && item.expiryCheck.getAsBoolean())
 			.toList());
-		return !this.items.isEmpty();
+		return this.items.size();
 	}
 
 	/** Removes all items. Returns how many there were. */

@@ -98,9 +98,8 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 		add(new QueuedBroadcast(encoded, name, null, finished));
 	}
 
-	/** Removes the expired broadcasts, and returns whether any broadcasts are left. */
-	public boolean removeExpired() {
-		return modifyAndRunCallbacks(BroadcastTiers::removeExpired);
+	public int removeExpiredAndCountRemaining() {
+		return modifyAndRunCallbacks(BroadcastTiers::removeExpiredAndCountRemaining);
 	}
 
 	/** Removes all broadcasts, which do not count as dropped. */

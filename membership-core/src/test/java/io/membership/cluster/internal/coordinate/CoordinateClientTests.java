@@ -16,6 +16,7 @@ import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import io.membership.testing.Draw;
 import io.membership.testing.Json;
 import io.membership.testing.Property;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,7 +83,7 @@ class CoordinateClientTests {
 		assertThat(this.client.update("b", this.other, Duration.ofNanos(-1))).isEqualTo(texts.get(0));
 		assertThat(this.client.update("b", this.other, Duration.ofSeconds(11))).isEqualTo(texts.get(1));
 		assertThat(this.client.coordinate()).isEqualTo(Coordinate.origin(CONFIG));
-		assertThat(this.client.measuredNodeCount()).isZero();
+		assertThat(this.client).extracting("latencyFilter.samples", InstanceOfAssertFactories.MAP).isEmpty();
 	}
 
 	@Test
@@ -101,7 +102,7 @@ class CoordinateClientTests {
 		Coordinate rogue = new Coordinate(vector, error, adjustment, height);
 		assertThat(this.client.update("b", rogue, Duration.ofMillis(1))).isEqualTo("coordinate is invalid");
 		assertThat(this.client.coordinate()).isEqualTo(Coordinate.origin(CONFIG));
-		assertThat(this.client.measuredNodeCount()).isZero();
+		assertThat(this.client).extracting("latencyFilter.samples", InstanceOfAssertFactories.MAP).isEmpty();
 		assertThatIllegalArgumentException().isThrownBy(() -> this.client.moveTo(rogue));
 	}
 
@@ -124,7 +125,7 @@ class CoordinateClientTests {
 		assertThat(filter.addAndGetMedian("b", 9.0)).isEqualTo(0.207);
 		assertThat(filter.addAndGetMedian("c", 0.5)).isEqualTo(0.5);
 		filter.forget("b");
-		assertThat(filter.nodeCount()).isEqualTo(1);
+		assertThat(filter).extracting("samples", InstanceOfAssertFactories.MAP).hasSize(1);
 		assertThat(filter.addAndGetMedian("b", 0.3)).isEqualTo(0.3);
 	}
 
@@ -138,9 +139,9 @@ class CoordinateClientTests {
 	@Test
 	void theMeasurementsOfADepartedMemberAreDiscarded() {
 		this.client.update("b", this.other, Duration.ofMillis(1));
-		assertThat(this.client.measuredNodeCount()).isEqualTo(1);
+		assertThat(this.client).extracting("latencyFilter.samples", InstanceOfAssertFactories.MAP).hasSize(1);
 		this.client.forget("b");
-		assertThat(this.client.measuredNodeCount()).isZero();
+		assertThat(this.client).extracting("latencyFilter.samples", InstanceOfAssertFactories.MAP).isEmpty();
 	}
 
 	@Test

@@ -221,7 +221,7 @@ class SnapshotWriterTests {
 		alive("a", "10.0.0.1");
 		this.runtime.run(FLUSH);
 		assertThat(this.errors.get()).isEqualTo(1);
-		assertThat(this.writer.isFailing()).isTrue();
+		assertThat(this.writer).hasFieldOrPropertyWithValue("lastWriteFailed", true);
 		this.runtime.run(FLUSH);
 		assertThat(this.errors.get()).isEqualTo(2);
 		alive("b", "10.0.0.2");
@@ -232,7 +232,7 @@ class SnapshotWriterTests {
 		Files.createDirectory(this.path.getParent());
 		this.runtime.run(Duration.ofSeconds(30));
 		assertThat(this.errors.get()).isEqualTo(3);
-		assertThat(this.writer.isFailing()).isFalse();
+		assertThat(this.writer).hasFieldOrPropertyWithValue("lastWriteFailed", false);
 		assertThat(read(false).aliveMembers()).containsOnlyKeys("a", "b");
 		alive("c", "10.0.0.3");
 		this.runtime.run(FLUSH);
@@ -289,7 +289,7 @@ class SnapshotWriterTests {
 		this.writer = open(true);
 		alive("a", "10.0.0.1");
 		this.runtime.run(Duration.ofSeconds(5));
-		assertThat(this.writer.isFailing()).isTrue();
+		assertThat(this.writer).hasFieldOrPropertyWithValue("lastWriteFailed", true);
 		Files.createDirectory(this.path.getParent());
 		this.writer.recordLeave();
 		this.runtime.run(Duration.ZERO);

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 
 import io.membership.ConfigException;
 import io.membership.Keyring;
@@ -36,20 +37,15 @@ public final class EncryptionKeys {
 	 */
 	public static Keyring loadKeyring(EncryptionProperties properties, List<String> configured) {
 		Path file = properties.keyringFile();
-		if (file != null) {
-			try {
-				Keyring kept = ClusterConfig.readKeyring(file).orElse(null);
-				if (kept != null) {
-					return kept;
-				}
-			}
-			catch (IOException ex) {
-				throw new ConfigException("encryption.keyring-file", ex.getMessage() + ".",
-						"Copy the file from another member, or remove it and set membership.encryption.keys to the "
-								+ "key that the cluster uses now.");
-			}
+		try {
+			Optional<Keyring> kept = (file != null) ? ClusterConfig.readKeyring(file) : Optional.empty();
+			return kept.orElseGet(() -> parseKeys(configured, properties.required()));
 		}
-		return parseKeys(configured, properties.required());
+		catch (IOException ex) {
+			throw new ConfigException("encryption.keyring-file", ex.getMessage() + ".",
+					"Copy the file from another member, or remove it and set membership.encryption.keys to the "
+							+ "key that the cluster uses now.");
+		}
 	}
 
 	/**

@@ -75,11 +75,11 @@ final class KeyringRefresher {
 		byte[] first = keys.get(0);
 		KeyManager manager = this.keyManager;
 		if (manager == null) {
-			switchPrimaryKey(first, texts);
+			switchPrimaryAndCountKeysToRemove(first, texts);
 			return;
 		}
 		installOnAllMembers(manager, first)
-			.thenCompose((everywhere) -> (everywhere && switchPrimaryKey(first, texts))
+			.thenCompose((everywhere) -> (everywhere && switchPrimaryAndCountKeysToRemove(first, texts) > 0)
 					? manager.list().thenAccept(this::removeUnusedKeys) : CompletableFuture.completedFuture(null))
 			.exceptionally((failure) -> {
 				logger.warn("Could not ask the other members for their encryption keys: {}", failure.getMessage());
@@ -105,18 +105,18 @@ final class KeyringRefresher {
 
 	/**
 	 * Makes a key primary, unless a later refresh has changed the keys again.
-	 * @return whether there are keys to remove now
+	 * @return zero if the keys have changed again
 	 */
-	private synchronized boolean switchPrimaryKey(byte[] key, List<String> texts) {
+	private synchronized int switchPrimaryAndCountKeysToRemove(byte[] key, List<String> texts) {
 		if (!texts.equals(this.configuredKeys)) {
-			return false;
+			return 0;
 		}
 		if (!isPrimary(key)) {
 			this.keyring.use(key);
 			logger.info("This member encrypts with the key {} now", Keyring.fingerprint(key));
 		}
 		this.primarySwitchPending = false;
-		return !this.keysToRemove.isEmpty();
+		return this.keysToRemove.size();
 	}
 
 	private boolean isPrimary(byte[] key) {

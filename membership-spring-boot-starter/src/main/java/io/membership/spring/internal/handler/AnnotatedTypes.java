@@ -1,7 +1,6 @@
 package io.membership.spring.internal.handler;
 
 import java.lang.annotation.Annotation;
-import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -50,12 +49,8 @@ public final class AnnotatedTypes {
 	}
 
 	private boolean declaresAnnotatedMethod(Class<?> type) {
-		for (Method method : ReflectionUtils.getDeclaredMethods(type)) {
-			if (this.annotations.stream().anyMatch(MergedAnnotations.from(method)::isPresent)) {
-				return true;
-			}
-		}
-		return false;
+		return Stream.of(ReflectionUtils.getDeclaredMethods(type))
+			.anyMatch((method) -> this.annotations.stream().anyMatch(MergedAnnotations.from(method)::isPresent));
 	}
 
 	private boolean inheritsAnnotatedMethod(Class<?> type) {

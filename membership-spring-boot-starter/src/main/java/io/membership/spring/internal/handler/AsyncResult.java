@@ -34,22 +34,15 @@ final class AsyncResult {
 	 * Returns the type of the value, or the type itself if its value is not asynchronous.
 	 */
 	static ResolvableType valueType(ResolvableType type) {
-		ResolvableType value = type;
-		while (true) {
-			ReactiveAdapter adapter = findReactiveAdapter(value.toClass());
-			if (CompletionStage.class.isAssignableFrom(value.toClass())) {
-				value = value.as(CompletionStage.class).getGeneric();
-			}
-			else if (adapter != null && !adapter.isMultiValue()) {
-				if (adapter.isNoValue()) {
-					return ResolvableType.forClass(Void.class);
-				}
-				value = value.as(adapter.getReactiveType()).getGeneric();
-			}
-			else {
-				return value;
-			}
+		ReactiveAdapter adapter = findReactiveAdapter(type.toClass());
+		if (CompletionStage.class.isAssignableFrom(type.toClass())) {
+			return valueType(type.as(CompletionStage.class).getGeneric());
 		}
+		if (adapter == null || adapter.isMultiValue()) {
+			return type;
+		}
+		return adapter.isNoValue() ? ResolvableType.forClass(Void.class)
+				: valueType(type.as(adapter.getReactiveType()).getGeneric());
 	}
 
 	/**

@@ -2,7 +2,6 @@ package io.membership.spring.internal.handler;
 
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -11,6 +10,7 @@ import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.DispatchedQuery;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.Futures;
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.event.QueryEvent;
@@ -177,8 +177,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		}
 		return sent.whenComplete((nothing, failure) -> {
 			if (failure != null) {
-				Throwable cause = (failure instanceof CompletionException && failure.getCause() != null)
-						? failure.getCause() : failure;
+				Throwable cause = Futures.unwrapCompletionException(failure);
 				logger.warn("The answer of {} to the query '{}' was not sent: {}", method, SafeText.of(query.name()),
 						SafeText.of(String.valueOf(cause.getMessage())));
 			}

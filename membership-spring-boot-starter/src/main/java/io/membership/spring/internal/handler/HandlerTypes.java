@@ -96,10 +96,8 @@ record HandlerTypes(Method method, ResolvableType beanType) {
 
 	private static @Nullable Type resolveTypeVariables(ResolvableType type, Set<TypeVariable<?>> path) {
 		Class<?> raw = type.resolve();
-		if (type.getType() instanceof TypeVariable<?> variable) {
-			if (raw == null || !path.add(variable)) {
-				return raw;
-			}
+		if (type.getType() instanceof TypeVariable<?> variable && (raw == null || !path.add(variable))) {
+			return raw;
 		}
 		if (type.getType() instanceof Class<?> || raw == null) {
 			return (raw != null) ? raw : Object.class;

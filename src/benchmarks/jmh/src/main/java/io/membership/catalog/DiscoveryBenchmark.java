@@ -2,6 +2,7 @@ package io.membership.catalog;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -87,7 +88,7 @@ public class DiscoveryBenchmark {
 		@Setup
 		public void start() throws IOException, InterruptedException {
 			this.cluster = new LargeCatalog(this.members);
-			this.client = new MembershipDiscoveryClient(this.cluster.catalog(), 0);
+			this.client = new MembershipDiscoveryClient(this.cluster.catalog(), 0, Map.of());
 		}
 
 		void changeAndLookUp(String service) {

@@ -102,7 +102,7 @@ public final class Owners {
 	 */
 	public boolean isOwner(String key) {
 		Optional<ClusterMember> owner = owner(key);
-		return owner.isPresent() && isSelf(owner.get());
+		return owner.isPresent() && owner.get().name().equals(this.membership.name());
 	}
 
 	/**
@@ -171,10 +171,6 @@ public final class Owners {
 			this.assignment = current;
 		}
 		return current;
-	}
-
-	private boolean isSelf(ClusterMember member) {
-		return member.name().equals(this.membership.name());
 	}
 
 	private static long startTimeOf(ClusterMember member) {

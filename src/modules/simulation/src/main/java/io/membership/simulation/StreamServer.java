@@ -1,6 +1,5 @@
 package io.membership.simulation;
 
-import java.net.InetAddress;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.internal.runtime.DropReason;
@@ -80,7 +79,7 @@ final class StreamServer implements StreamEnd, FrameReply {
 	}
 
 	private void acceptConnection() {
-		this.accepted = this.transport.tryAcceptConnection(clientIp());
+		this.accepted = this.transport.tryAcceptConnection(this.stream.clientAddress.getAddress());
 		if (!this.accepted) {
 			closeStream();
 			return;
@@ -226,16 +225,12 @@ final class StreamServer implements StreamEnd, FrameReply {
 		}
 		if (this.accepted) {
 			this.accepted = false;
-			this.transport.releaseInboundStreamSlot(clientIp());
+			this.transport.releaseInboundStreamSlot(this.stream.clientAddress.getAddress());
 		}
 	}
 
 	private void runOnEventLoop(byte[] data, Runnable work) {
 		this.transport.node().dispatchEvent(new StreamEvent(data, work));
-	}
-
-	private InetAddress clientIp() {
-		return this.stream.clientAddress.getAddress();
 	}
 
 	@Override

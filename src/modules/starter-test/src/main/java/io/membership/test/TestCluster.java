@@ -218,7 +218,7 @@ public final class TestCluster implements SmartLifecycle {
 
 	private void collectViewProblems(String who, Cluster cluster, InetSocketAddress address, List<String> problems) {
 		Set<String> expected = Stream
-			.concat(Stream.of(applicationName())
+			.concat(Stream.of(applicationCluster().config().memberlist().name())
 				.filter((name) -> this.transportFactory.isReachable(address, applicationAddress())),
 					runningMembers().filter((member) -> this.transportFactory.isReachable(address, member.address()))
 						.map(TestMember::name))
@@ -259,10 +259,6 @@ public final class TestCluster implements SmartLifecycle {
 					+ "membership.enabled=true and the auto-configuration of the starter");
 		}
 		return runtime.cluster();
-	}
-
-	private String applicationName() {
-		return applicationCluster().config().memberlist().name();
 	}
 
 	private InetSocketAddress applicationAddress() {

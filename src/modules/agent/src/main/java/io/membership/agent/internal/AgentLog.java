@@ -22,7 +22,7 @@ public final class AgentLog {
 
 	private final Deque<Line> lines = new ArrayDeque<>(MAX_LINES);
 
-	private final List<Watcher> watchers = new ArrayList<>();
+	private final List<Consumer<Line>> watchers = new ArrayList<>();
 
 	/**
 	 * Adds a line.
@@ -39,7 +39,7 @@ public final class AgentLog {
 				this.lines.removeFirst();
 			}
 			this.lines.addLast(line);
-			this.watchers.forEach((watcher) -> watcher.onLine(line));
+			this.watchers.forEach((watcher) -> watcher.accept(line));
 		}
 	}
 
@@ -63,9 +63,13 @@ public final class AgentLog {
 	 * @return closes the watch
 	 */
 	public Subscription watch(Level minimum, Consumer<String> watcher) {
-		Watcher added = new Watcher(minimum, watcher);
+		Consumer<Line> added = (line) -> {
+			if (line.isAtLeast(minimum)) {
+				watcher.accept(line.text());
+			}
+		};
 		synchronized (this.lines) {
-			this.lines.forEach(added::onLine);
+			this.lines.forEach(added);
 			this.watchers.add(added);
 		}
 		return () -> {
@@ -86,26 +90,6 @@ public final class AgentLog {
 
 		private boolean isAtLeast(Level minimum) {
 			return this.level.compareTo(minimum) >= 0;
-		}
-
-	}
-
-	/** Not a record: two watchers are never the same. */
-	private static final class Watcher {
-
-		private final Level minimumLevel;
-
-		private final Consumer<String> sink;
-
-		private Watcher(Level minimumLevel, Consumer<String> sink) {
-			this.minimumLevel = minimumLevel;
-			this.sink = sink;
-		}
-
-		private void onLine(Line line) {
-			if (line.isAtLeast(this.minimumLevel)) {
-				this.sink.accept(line.text());
-			}
 		}
 
 	}

@@ -54,7 +54,8 @@ final class RecordBuffer {
 	}
 
 	private void offer(IpcWriter body, boolean always) {
-		byte[] record = concat(this.header, body.toBytes());
+		byte[] encoded = body.toBytes();
+		byte[] record = ByteBuffer.allocate(this.header.length + encoded.length).put(this.header).put(encoded).array();
 		synchronized (this.records) {
 			if (this.closed) {
 				return;
@@ -113,10 +114,6 @@ final class RecordBuffer {
 			this.records.clear();
 		}
 		this.sender.remove(this);
-	}
-
-	private static byte[] concat(byte[] first, byte[] second) {
-		return ByteBuffer.allocate(first.length + second.length).put(first).put(second).array();
 	}
 
 }

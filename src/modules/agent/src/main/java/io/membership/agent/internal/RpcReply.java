@@ -1,10 +1,10 @@
 package io.membership.agent.internal;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 import io.membership.cluster.internal.MessageTooLargeException;
+import io.membership.internal.runtime.Futures;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,8 +57,7 @@ record RpcReply(String error, byte @Nullable [] body, boolean closesConnection, 
 
 	/** Returns the message of a failure. Messages of the core contain no secrets. */
 	static String errorMessageOf(Throwable failure) {
-		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
-				: failure;
+		Throwable cause = Futures.unwrapCompletionException(failure);
 		String message = (cause instanceof MessageTooLargeException tooLarge) ? tooLarge.serfMessage()
 				: cause.getMessage();
 		return (message != null && !message.isEmpty()) ? message : cause.getClass().getSimpleName();

@@ -11,7 +11,6 @@ import io.membership.cluster.ReceivedQuery;
 import io.membership.cluster.SerfEvent;
 import io.membership.internal.wire.WireBytes;
 import io.membership.internal.wire.msgpack.StructReader;
-import org.jspecify.annotations.Nullable;
 
 /** The event streams of one connection, and its answers to the queries shown in them. */
 final class RpcStreams {
@@ -82,29 +81,21 @@ final class RpcStreams {
 
 	/** Called on the cluster's listener threads. */
 	private void forwardEvent(SerfEvent event, EventFilter filter, RecordBuffer buffer) {
-		IpcWriter record = encodeIfMatching(event, filter);
-		if (record != null) {
-			buffer.offer(record);
-		}
-	}
-
-	private @Nullable IpcWriter encodeIfMatching(SerfEvent event, EventFilter filter) {
 		if (event instanceof SerfEvent.MembersChanged change && filter.matches(change)) {
 			IpcWriter record = new IpcWriter().map(2).key("Event").text(change.type().serfName()).key("Members");
-			return MemberWriter.write(record, change.members());
+			buffer.offer(MemberWriter.write(record, change.members()));
 		}
-		if (event instanceof SerfEvent.User user && filter.matchesUser(user.name())) {
+		else if (event instanceof SerfEvent.User user && filter.matchesUser(user.name())) {
 			IpcWriter record = new IpcWriter().map(5).key("Coalesce").bool(user.coalesce()).key("Event").text("user");
 			record.key("LTime").unsigned(user.time()).key("Name").text(user.name());
-			return record.key("Payload").bytes(user.payload());
+			buffer.offer(record.key("Payload").bytes(user.payload()));
 		}
-		if (event instanceof SerfEvent.Query asked && filter.matchesQuery(asked.query().name())) {
+		else if (event instanceof SerfEvent.Query asked && filter.matchesQuery(asked.query().name())) {
 			ReceivedQuery query = asked.query();
 			IpcWriter record = new IpcWriter().map(5).key("Event").text("query");
 			record.key("ID").unsigned(this.queries.add(query)).key("LTime").unsigned(query.time());
-			return record.key("Name").text(query.name()).key("Payload").bytes(query.payload());
+			buffer.offer(record.key("Name").text(query.name()).key("Payload").bytes(query.payload()));
 		}
-		return null;
 	}
 
 	private record Stream(Subscription subscription, RecordBuffer buffer) {

@@ -12,6 +12,7 @@ import io.membership.catalog.ServiceRegistration;
 import io.membership.discovery.cloud.MembershipRegistration;
 import io.membership.discovery.cloud.MembershipServiceRegistry;
 import io.membership.discovery.internal.cloud.DefaultMembershipRegistration;
+import io.membership.discovery.internal.registration.MetadataOverrides;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.context.ClusterRuntime;
 import org.junit.jupiter.api.Test;
@@ -78,7 +79,7 @@ class RuntimeMetadataTests {
 	void anAdditionalRegistrationPublishesItsChangesToo() {
 		this.runner.withPropertyValues(PREFIX + "enabled=false").run((context) -> {
 			MembershipRegistration registration = new DefaultMembershipRegistration(
-					() -> ServiceRegistration.of(ServiceDefinition.of("stock", 80)),
+					() -> ServiceRegistration.of(ServiceDefinition.of("stock", 80)), new MetadataOverrides(),
 					context.getBean(ClusterRuntime.class).node());
 			registration.getMetadata().put("a", "1");
 			context.getBean(MembershipServiceRegistry.class).register(registration);

@@ -67,11 +67,9 @@ final class CommandLine {
 				if (escaped != '"' && escaped != '\\') {
 					this.currentArgument.append('\\');
 				}
-				this.currentArgument.append(escaped);
+				c = escaped;
 			}
-			else {
-				this.currentArgument.append(c);
-			}
+			this.currentArgument.append(c);
 			c = requireNextCharacter("a quote is not closed");
 		}
 	}

@@ -1,6 +1,7 @@
 package io.membership.agent.internal.handler;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -9,9 +10,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Runs one program once for each event, in order, never twice at a time, and not before
@@ -47,9 +50,9 @@ final class Handler {
 
 	private final Executor executor;
 
-	private final LogLimiter failureLog = new LogLimiter();
+	private final RateLimit failureLogLimit = new RateLimit(Duration.ofMinutes(1));
 
-	private final LogLimiter droppedEventLog = new LogLimiter();
+	private final RateLimit droppedEventLogLimit = new RateLimit(Duration.ofMinutes(1));
 
 	private final ProgramEnvironment environment;
 
@@ -94,7 +97,7 @@ final class Handler {
 			}
 			if (this.queuedRuns.size() >= this.settings.queueCapacity()
 					|| this.queuedBytes + invocation.size() > MAX_QUEUED_BYTES) {
-				this.droppedEventLog.log(logger, "Event handler is too slow, dropping an event", this.spec.script(),
+				logProblem(this.droppedEventLogLimit, "Event handler is too slow, dropping an event",
 						invocation.eventDescription());
 				return earlier;
 			}
@@ -155,7 +158,7 @@ final class Handler {
 			Thread.currentThread().interrupt();
 		}
 		catch (IOException | RuntimeException ex) {
-			this.failureLog.log(logger, "Event handler failed", this.spec.script(), String.valueOf(ex));
+			logProblem(this.failureLogLimit, "Event handler failed", String.valueOf(ex));
 		}
 		turn.completion().complete(null);
 		scheduleNextRun();
@@ -169,8 +172,7 @@ final class Handler {
 			started = ProgramRun.start(this.command, this.environment.withEventVariables(invocation.environment()));
 		}
 		catch (IOException ex) {
-			this.failureLog.log(logger, "Event handler cannot be started", this.spec.script(),
-					String.valueOf(ex.getMessage()));
+			logProblem(this.failureLogLimit, "Event handler cannot be started", String.valueOf(ex.getMessage()));
 			return;
 		}
 		boolean late;
@@ -202,12 +204,12 @@ final class Handler {
 		}
 		if (exitCode == null) {
 			if (!isClosed()) {
-				this.failureLog.log(logger, "Event handler killed", this.spec.script(),
+				logProblem(this.failureLogLimit, "Event handler killed",
 						"it took longer than " + this.settings.timeout());
 			}
 		}
 		else if (exitCode != 0) {
-			this.failureLog.log(logger, "Event handler failed", this.spec.script(),
+			logProblem(this.failureLogLimit, "Event handler failed",
 					"exit code " + exitCode + (errors.isEmpty() ? "" : ": " + errors.get(errors.size() - 1)));
 		}
 		else if (invocation.query() != null) {
@@ -233,6 +235,12 @@ final class Handler {
 		synchronized (this.queuedRuns) {
 			return this.closed;
 		}
+	}
+
+	/** Warns as often as the limit allows, and logs at DEBUG in between. */
+	private void logProblem(RateLimit warningLimit, String message, String reason) {
+		Level level = warningLimit.tryAcquire(System.nanoTime()) ? Level.WARN : Level.DEBUG;
+		logger.atLevel(level).log("{}: {}: {}", message, this.spec.script(), SafeText.of(reason));
 	}
 
 }

@@ -1,9 +1,8 @@
 package io.membership.agent.internal.handler;
 
-import java.util.concurrent.CompletionException;
-
 import io.membership.cluster.ReceivedQuery;
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.Futures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,8 +30,7 @@ final class QueryResponder {
 		}
 		query.respond(output.bytes()).whenComplete((done, failure) -> {
 			if (failure != null) {
-				Throwable cause = (failure instanceof CompletionException && failure.getCause() != null)
-						? failure.getCause() : failure;
+				Throwable cause = Futures.unwrapCompletionException(failure);
 				logUnsentAnswer(query, script, String.valueOf(cause.getMessage()));
 			}
 		});

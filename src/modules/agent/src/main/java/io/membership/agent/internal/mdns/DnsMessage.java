@@ -105,7 +105,6 @@ record DnsMessage(List<Service> services, List<Address> addresses) {
 		}
 		catch (BufferUnderflowException | IllegalArgumentException | UnknownHostException ex) {
 			// keep the records read so far
-			return new DnsMessage(services, addresses);
 		}
 		return new DnsMessage(services, addresses);
 	}
@@ -139,11 +138,7 @@ record DnsMessage(List<Service> services, List<Address> addresses) {
 		StringBuilder name = new StringBuilder();
 		int back = -1;
 		int before = in.position();
-		while (true) {
-			int length = in.get() & 0xff;
-			if (length == 0) {
-				break;
-			}
+		for (int length = in.get() & 0xff; length != 0; length = in.get() & 0xff) {
 			if ((length & COMPRESSION_POINTER_MASK) == COMPRESSION_POINTER_MASK) {
 				int target = (length & ~COMPRESSION_POINTER_MASK) << 8 | in.get() & 0xff;
 				// Pointers must lead backward, which guarantees termination.

@@ -44,11 +44,8 @@ final class MdnsLookup {
 
 	private final String serviceName;
 
-	private final byte[] question;
-
 	MdnsLookup(String serviceName) {
 		this.serviceName = serviceName;
-		this.question = DnsMessage.encodeQuestion(0, serviceName);
 	}
 
 	/**
@@ -86,10 +83,8 @@ final class MdnsLookup {
 	private void sendQuestion(MulticastSocket socket, List<NetworkInterface> interfaces) throws IOException {
 		IOException failure = null;
 		boolean sent = false;
-		byte[] asked = this.question.clone();
 		int id = ThreadLocalRandom.current().nextInt(1, 0xffff);
-		asked[0] = (byte) (id >> 8);
-		asked[1] = (byte) id;
+		byte[] asked = DnsMessage.encodeQuestion(id, this.serviceName);
 		for (NetworkInterface each : interfaces) {
 			for (String group : multicastGroups(each)) {
 				try {

@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
@@ -21,6 +20,7 @@ import io.membership.catalog.CatalogBackend;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.ServiceEntry;
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -247,8 +247,7 @@ public final class BackendSync implements SyncTarget {
 	}
 
 	private void logSyncFailure(String what, Throwable failure) {
-		Throwable reason = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
-				: failure;
+		Throwable reason = Futures.unwrapCompletionException(failure);
 		logger.warn("Could not sync {} to catalog '{}', retrying later: {}", what, this.backendName, reason.toString());
 	}
 

@@ -158,11 +158,11 @@ public final class LoadDrain implements SyntheticChecks {
 		this.drainStatesById.keySet().removeIf((id) -> this.services.find(id) == null);
 		for (LocalServiceState.RegisteredService service : this.services.allServices()) {
 			DrainState state = this.drainStatesById.computeIfAbsent(service.id(),
-					(id) -> new DrainState(now + randomDelayNanos(WARNING_STATUS_DURATION_NANOS)));
+					(id) -> new DrainState(now + this.runtime.random().nextLong(WARNING_STATUS_DURATION_NANOS)));
 			if (!canOthersTakeOver(service.entry().service().name())) {
 				if (state.status != null) {
 					state.status = null;
-					state.nextTransitionNanos = now + randomDelayNanos(2 * this.config.after().toNanos());
+					state.nextTransitionNanos = now + this.runtime.random().nextLong(2 * this.config.after().toNanos());
 					changed = true;
 				}
 			}
@@ -178,10 +178,6 @@ public final class LoadDrain implements SyntheticChecks {
 		if (changed) {
 			this.services.recomputeHealth();
 		}
-	}
-
-	private long randomDelayNanos(long nanos) {
-		return this.runtime.random().nextLong(nanos);
 	}
 
 	/**

@@ -9,7 +9,6 @@ import java.net.http.HttpResponse;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
@@ -18,6 +17,7 @@ import java.util.function.Consumer;
 import io.membership.catalog.CheckDefinition;
 import io.membership.catalog.HealthStatus;
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.LimitedExecutor;
 import org.jspecify.annotations.Nullable;
 
@@ -158,8 +158,7 @@ public final class SocketCheckProbe implements CheckProbe {
 	}
 
 	private static String describeFailure(Throwable failure, Duration timeout) {
-		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
-				: failure;
+		Throwable cause = Futures.unwrapCompletionException(failure);
 		if (cause instanceof TimeoutException) {
 			return "Timeout: no answer within " + timeout.toMillis() + " ms";
 		}

@@ -28,6 +28,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
 
 /**
@@ -199,9 +200,7 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 		Map<String, String> map = new TreeMap<>();
 		for (String entry : (metadata != null) ? metadata : List.<String>of()) {
 			int equals = entry.indexOf('=');
-			if (equals < 1) {
-				throw new IllegalArgumentException("'" + SafeText.of(entry) + "' is not of the form key=value");
-			}
+			Assert.isTrue(equals > 0, () -> "'" + SafeText.of(entry) + "' is not of the form key=value");
 			map.put(entry.substring(0, equals).strip(), entry.substring(equals + 1).strip());
 		}
 		return map;

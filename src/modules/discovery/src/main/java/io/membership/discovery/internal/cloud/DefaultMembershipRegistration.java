@@ -23,10 +23,6 @@ public final class DefaultMembershipRegistration implements MembershipRegistrati
 
 	private final LocalNode node;
 
-	public DefaultMembershipRegistration(Supplier<ServiceRegistration> registration, LocalNode node) {
-		this(registration, new MetadataOverrides(), node);
-	}
-
 	/**
 	 * Creates a registration that shares its changes of the metadata.
 	 * @param registration supplies the current registration

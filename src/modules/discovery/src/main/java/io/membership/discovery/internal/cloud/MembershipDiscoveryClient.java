@@ -47,10 +47,6 @@ public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfr
 	/** Number of snapshots above which the outdated ones are removed. */
 	private volatile int snapshotPurgeThreshold = MIN_PURGE_THRESHOLD;
 
-	public MembershipDiscoveryClient(ServiceCatalog catalog, int order) {
-		this(catalog, order, Map.of());
-	}
-
 	/**
 	 * Creates a client that finds only some instances.
 	 * @param catalog the catalog of this member
@@ -139,10 +135,6 @@ public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfr
 	@Override
 	public int getOrder() {
 		return this.order;
-	}
-
-	int snapshotCount() {
-		return this.snapshots.size();
 	}
 
 	/**

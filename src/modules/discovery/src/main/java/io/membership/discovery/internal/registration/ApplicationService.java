@@ -79,10 +79,6 @@ public final class ApplicationService
 
 	private volatile @Nullable Listener listener;
 
-	public ApplicationService(RegistrationSettings settings) {
-		this(settings, () -> settings);
-	}
-
 	/**
 	 * Creates a service that can be refreshed.
 	 * @param settings the configured settings

@@ -194,7 +194,7 @@ class LoadBalancerTests {
 		willAnswer((call) -> Optional.of(Duration.ofMillis("far".equals(call.getArgument(0)) ? 80 : 1)))
 			.given(roundTrips)
 			.estimateToMember(anyString());
-		MembershipDiscoveryClient client = new MembershipDiscoveryClient(catalog, 0);
+		MembershipDiscoveryClient client = new MembershipDiscoveryClient(catalog, 0, Map.of());
 		// an empty path passes without a request
 		this.properties.getHealthCheck().getPath().put("stock", "");
 		TestPropertyValues.of("spring.cloud.loadbalancer.configurations=" + configuration).applyTo(this.parent);

@@ -13,6 +13,7 @@ import io.membership.catalog.CatalogService;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +32,7 @@ class MembershipDiscoveryClientTests {
 
 	private final ServiceCatalog catalog = mock(ServiceCatalog.class);
 
-	private final MembershipDiscoveryClient client = new MembershipDiscoveryClient(this.catalog, 7);
+	private final MembershipDiscoveryClient client = new MembershipDiscoveryClient(this.catalog, 7, Map.of());
 
 	@Test
 	void aMissingNameIsRefusedWithTheReason() {
@@ -123,7 +124,7 @@ class MembershipDiscoveryClientTests {
 			assertThat(this.client.getInstances("job-" + i)).hasSize(1);
 			assertThat(this.client.getInstances("unknown-" + i)).isEmpty();
 		}
-		assertThat(this.client.snapshotCount()).isLessThan(100);
+		assertThat(this.client).extracting("snapshots", InstanceOfAssertFactories.MAP).hasSizeLessThan(100);
 	}
 
 	@ParameterizedTest

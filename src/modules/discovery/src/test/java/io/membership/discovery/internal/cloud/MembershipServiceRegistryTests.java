@@ -14,6 +14,7 @@ import io.membership.catalog.ServiceRegistration;
 import io.membership.discovery.Members;
 import io.membership.discovery.cloud.MembershipRegistration;
 import io.membership.discovery.cloud.MembershipServiceRegistry;
+import io.membership.discovery.internal.registration.MetadataOverrides;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.InternalMemberlist;
@@ -41,7 +42,7 @@ class MembershipServiceRegistryTests {
 		.of(ServiceDefinition.of("stock", 8080).withId("stock-1"));
 
 	private final MembershipRegistration registration = new DefaultMembershipRegistration(() -> this.service,
-			new LocalNode(this.memberlist));
+			new MetadataOverrides(), new LocalNode(this.memberlist));
 
 	@Test
 	void aRegistrationBecomesAServiceOfThisMember() {
@@ -56,7 +57,7 @@ class MembershipServiceRegistryTests {
 	void anAddressThatNoCallerCanUseIsRefused() {
 		ServiceDefinition unusable = new ServiceDefinition("stock-1", "stock", "stock_1", 8080, List.of(), Map.of());
 		MembershipRegistration own = new DefaultMembershipRegistration(() -> ServiceRegistration.of(unusable),
-				new LocalNode(this.memberlist));
+				new MetadataOverrides(), new LocalNode(this.memberlist));
 		assertThatIllegalArgumentException().isThrownBy(() -> this.registry.register(own))
 			.withMessageContaining("'stock_1' cannot be the host of a URL");
 		verifyNoMoreInteractions(this.services);
@@ -76,7 +77,7 @@ class MembershipServiceRegistryTests {
 		ServiceDefinition tagged = new ServiceDefinition("stock-1", "stock", "10.0.0.1", 8080, List.of("blue"),
 				Map.of());
 		MembershipRegistration own = new DefaultMembershipRegistration(() -> ServiceRegistration.of(tagged),
-				new LocalNode(this.memberlist));
+				new MetadataOverrides(), new LocalNode(this.memberlist));
 		MembershipServiceInstance found = MembershipServiceInstance
 			.of(new CatalogInstance("self", tagged, HealthStatus.PASSING, false));
 		assertThat(own.getInstanceId()).isEqualTo(found.getInstanceId()).isEqualTo("self:stock-1");

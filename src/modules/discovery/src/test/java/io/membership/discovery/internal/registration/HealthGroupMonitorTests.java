@@ -22,8 +22,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class HealthGroupMonitorTests {
 
-	private final ApplicationService service = new ApplicationService(new RegistrationSettings("orders", null, "node",
-			"", 4711, false, List.of(), Map.of(), true, null, Duration.ofMillis(1), Duration.ZERO, Duration.ZERO));
+	private final RegistrationSettings settings = new RegistrationSettings("orders", null, "node", "", 4711, false,
+			List.of(), Map.of(), true, null, Duration.ofMillis(1), Duration.ZERO, Duration.ZERO);
+
+	private final ApplicationService service = new ApplicationService(this.settings, () -> this.settings);
 
 	@BeforeEach
 	void becomeReady() {

@@ -100,9 +100,9 @@ class ServiceRegistrationLifecycleTests {
 
 	@Test
 	void theActuatorPortAndHttpsArePublishedAsMetadata() {
-		ApplicationService service = new ApplicationService(
-				new RegistrationSettings("orders", "mine", "node", "", 443, true, List.of("blue"), Map.of("zone", "a"),
-						true, null, Duration.ofSeconds(2), Duration.ZERO, Duration.ZERO));
+		RegistrationSettings settings = new RegistrationSettings("orders", "mine", "node", "", 443, true,
+				List.of("blue"), Map.of("zone", "a"), true, null, Duration.ofSeconds(2), Duration.ZERO, Duration.ZERO);
+		ApplicationService service = new ApplicationService(settings, () -> settings);
 		service.onServerStarted(8443);
 		service.setManagementPort(8444);
 		assertThat(service.registration().service().metadata())
@@ -238,8 +238,9 @@ class ServiceRegistrationLifecycleTests {
 	}
 
 	private static ApplicationService service(boolean followReadiness, Duration delay) {
-		return new ApplicationService(new RegistrationSettings("orders", null, "node", "", 0, false, List.of(),
-				Map.of(), followReadiness, null, Duration.ofSeconds(2), delay, Duration.ZERO));
+		RegistrationSettings settings = new RegistrationSettings("orders", null, "node", "", 0, false, List.of(),
+				Map.of(), followReadiness, null, Duration.ofSeconds(2), delay, Duration.ZERO);
+		return new ApplicationService(settings, () -> settings);
 	}
 
 	private void ready(ApplicationService service, ReadinessState state) {

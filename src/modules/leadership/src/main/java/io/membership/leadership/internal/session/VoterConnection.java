@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 
 import io.membership.leadership.Consistency;
 import io.membership.leadership.internal.consensus.ConsensusClient;
-import io.membership.leadership.internal.consensus.ConsensusEngine;
 import io.membership.leadership.internal.consensus.VoterGroup;
 import io.membership.leadership.internal.table.Answer;
 import io.membership.leadership.internal.table.Command;
@@ -44,10 +43,6 @@ public final class VoterConnection implements AutoCloseable {
 	private @Nullable VoterGroup connectedGroup;
 
 	private @Nullable ConsensusClient client;
-
-	public VoterConnection(ConsensusEngine engine, Supplier<Optional<VoterGroup>> groupSupplier) {
-		this(engine::connect, groupSupplier);
-	}
 
 	public VoterConnection(Function<VoterGroup, ConsensusClient> clientFactory,
 			Supplier<Optional<VoterGroup>> groupSupplier) {

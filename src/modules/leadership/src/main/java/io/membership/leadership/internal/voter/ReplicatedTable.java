@@ -123,10 +123,6 @@ public final class ReplicatedTable implements ReplicatedMachine {
 		return current != null && this.table.hasExpiredEntries(current.millis());
 	}
 
-	public synchronized List<Session> sessions() {
-		return this.table.sessions();
-	}
-
 	/**
 	 * Returns the sessions that were not renewed for half of their lease. A member renews
 	 * twice in that time.

@@ -1,5 +1,7 @@
 package io.membership.leadership.internal.session;
 
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -17,6 +19,8 @@ import io.membership.leadership.internal.consensus.ReplicatedMachine;
 import io.membership.leadership.internal.consensus.VoterGroup;
 import io.membership.leadership.internal.table.Command;
 import io.membership.leadership.internal.table.CommandCodec;
+import io.membership.leadership.internal.table.Session;
+import io.membership.leadership.internal.table.TableCodec;
 import io.membership.leadership.internal.voter.ReplicatedTable;
 
 /** A single voter without a log, in a time that the test sets. */
@@ -57,8 +61,17 @@ public final class LocalVoter implements ConsensusEngine {
 		return new SessionKeeper(connection(), clock, () -> name, LEASE, Duration.ofMillis(100));
 	}
 
+	public static List<Session> readSessions(ReplicatedTable table) {
+		try {
+			return TableCodec.read(new DataInputStream(new ByteArrayInputStream(table.read(new byte[0])))).sessions();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
 	public VoterConnection connection() {
-		return new VoterConnection(this, () -> Optional.of(new VoterGroup(new UUID(0, 0), List.of("local"))));
+		return new VoterConnection(this::connect, () -> Optional.of(new VoterGroup(new UUID(0, 0), List.of("local"))));
 	}
 
 	/** In steps, with ticks as a leader has. */

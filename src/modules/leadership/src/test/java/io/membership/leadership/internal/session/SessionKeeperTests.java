@@ -93,7 +93,7 @@ class SessionKeeperTests {
 	void aSessionWithoutLocksEnds() throws IOException {
 		this.one.start();
 		this.one.tryLock("a").orElseThrow().close();
-		await("its end").until(() -> this.voter.table.sessions().isEmpty());
+		await("its end").until(() -> LocalVoter.readSessions(this.voter.table).isEmpty());
 		assertThat(this.one.tryLock("a")).isPresent();
 	}
 
@@ -101,7 +101,7 @@ class SessionKeeperTests {
 	void closingEndsTheSession() throws IOException {
 		this.one.tryLock("a").orElseThrow().close();
 		this.one.close();
-		assertThat(this.voter.table.sessions()).extracting(Session::member).doesNotContain("one");
+		assertThat(LocalVoter.readSessions(this.voter.table)).extracting(Session::member).doesNotContain("one");
 	}
 
 	@Test
@@ -185,7 +185,7 @@ class SessionKeeperTests {
 	}
 
 	private long deadline() {
-		return this.voter.table.sessions().get(0).deadlineMillis();
+		return LocalVoter.readSessions(this.voter.table).get(0).deadlineMillis();
 	}
 
 }

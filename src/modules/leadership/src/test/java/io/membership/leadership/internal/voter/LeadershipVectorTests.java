@@ -19,6 +19,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.internal.MemberDetails;
+import io.membership.leadership.internal.session.LocalVoter;
 import io.membership.leadership.internal.table.Answer;
 import io.membership.leadership.internal.table.Command;
 import io.membership.leadership.internal.table.CommandCodec;
@@ -71,7 +72,7 @@ class LeadershipVectorTests {
 		this.table.onBecameLeader();
 		assertThat(this.table.toLogEntry(readVector("open"))).isEqualTo(readVector("log-entry"));
 		long id = CommandCodec.decodeAnswer(this.table.apply(1, readVector("log-entry"))).value();
-		assertThat(this.table.sessions()).containsExactly(new Session(id, "one", 8000, 1000, 58_000));
+		assertThat(LocalVoter.readSessions(this.table)).containsExactly(new Session(id, "one", 8000, 1000, 58_000));
 	}
 
 	@Test

@@ -53,7 +53,7 @@ class VoterRunnerTests {
 		given(this.engine.startVoter(any(), any())).willReturn(this.voter);
 		given(this.voter.awaitCaughtUp()).will((call) -> this.caughtUp);
 		this.runner = new VoterRunner(this.engine, this.gossip.voters(),
-				new VoterConnection(this.engine, Optional::empty),
+				new VoterConnection(this.engine::connect, Optional::empty),
 				new VoterSettings(GossipView.NAMES, "127.0.0.1", "", 1, storage), "c",
 				(tag) -> this.polls.incrementAndGet());
 	}
