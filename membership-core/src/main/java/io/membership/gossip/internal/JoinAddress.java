@@ -84,7 +84,7 @@ public record JoinAddress(String host, int port) {
 			throw new IllegalArgumentException("'" + text + "' is not an IP address, and ranges are not scanned; "
 					+ "use host:port for two or three members, with commas between them");
 		}
-		if ((host.indexOf(':') >= 0) ? !isIpv6(host) : !HOST_NAME_PATTERN.matcher(host).matches()) {
+		if ((host.indexOf(':') >= 0) ? !isIpLiteral(host) : !HOST_NAME_PATTERN.matcher(host).matches()) {
 			throw new IllegalArgumentException("'" + text
 					+ "' is not one address; use host, host:port or [v6]:port, and commas between several addresses");
 		}
@@ -112,7 +112,7 @@ public record JoinAddress(String host, int port) {
 	}
 
 	/** An IPv6 address may name the interface of this machine, as in fe80::1%eth0. */
-	private static boolean isIpv6(String host) {
+	private static boolean isIpLiteral(String host) {
 		int scope = host.indexOf('%');
 		return Addresses.literal((scope > 0) ? host.substring(0, scope) : host) != null;
 	}

@@ -175,7 +175,7 @@ public sealed interface Message {
 		 * Capability: checks the recipient of a packet. Every member of this library has
 		 * it.
 		 */
-		public static final int CAPABILITY_RECIPIENT = 16;
+		public static final int CAPABILITY_RECIPIENT_CHECK = 16;
 
 		/** Capability: reliable topics and state channels. */
 		public static final int CAPABILITY_CHANNELS = 4;

@@ -23,7 +23,7 @@ class ExtensionVectorTests {
 
 	private static final byte[] VSN = { 1, 5, 2, 2, 5, 4 };
 
-	private static final int ALL = Message.Alive.CAPABILITY_CHANNELS | Message.Alive.CAPABILITY_RECIPIENT
+	private static final int ALL = Message.Alive.CAPABILITY_CHANNELS | Message.Alive.CAPABILITY_RECIPIENT_CHECK
 			| Message.Alive.CAPABILITY_EXIT_WATCH;
 
 	private static final String SPAN = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";

@@ -94,7 +94,7 @@ public final class PacketSender {
 	/** Prepends the {@link Recipient} if the target supports it. */
 	private static List<byte[]> prependRecipient(@Nullable Member target, List<byte[]> parts) {
 		if (target == null
-				|| (((DefaultMember) target).state().extensions() & Message.Alive.CAPABILITY_RECIPIENT) == 0) {
+				|| (((DefaultMember) target).state().extensions() & Message.Alive.CAPABILITY_RECIPIENT_CHECK) == 0) {
 			return parts;
 		}
 		List<byte[]> all = new ArrayList<>(parts);

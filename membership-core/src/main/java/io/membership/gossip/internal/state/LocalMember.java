@@ -131,7 +131,8 @@ public final class LocalMember {
 	}
 
 	private int extensionFlags() {
-		return Message.Alive.CAPABILITY_RECIPIENT | (this.supportsChannels ? Message.Alive.CAPABILITY_CHANNELS : 0)
+		return Message.Alive.CAPABILITY_RECIPIENT_CHECK
+				| (this.supportsChannels ? Message.Alive.CAPABILITY_CHANNELS : 0)
 				| (this.context.config().probe().exitWatch() ? Message.Alive.CAPABILITY_EXIT_WATCH : 0);
 	}
 

@@ -114,16 +114,17 @@ public final class LocalState {
 			}
 			logger.warn(
 					"The application's state has {} bytes, which exceeds the push/pull limit of {} bytes; {} is sent",
-					state.length, MAX_USER_STATE_BYTES, describeFallbackState());
+					state.length, MAX_USER_STATE_BYTES, describeStateSentOnFailure());
 		}
 		catch (Exception | VirtualMachineError | AssertionError | LinkageError ex) {
 			this.context.metrics().listenerMetrics().recordFailure(ex);
-			logger.warn("UserDelegate.localState has thrown an exception; {} is sent", describeFallbackState(), ex);
+			logger.warn("UserDelegate.localState has thrown an exception; {} is sent", describeStateSentOnFailure(),
+					ex);
 		}
 		return null;
 	}
 
-	private String describeFallbackState() {
+	private String describeStateSentOnFailure() {
 		return this.hasProtocolLayer ? "an empty state" : "the previous state";
 	}
 

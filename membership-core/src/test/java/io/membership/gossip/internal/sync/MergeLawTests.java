@@ -32,7 +32,7 @@ class MergeLawTests {
 	private static final List<byte[]> VERSIONS = List.of(ScriptedPeer.VSN, new byte[] { 1, 5, 9, 0, 0, 0 },
 			new byte[] { 1, 5, 2, 3, 4, 9 }, new byte[] { 5, 5, 5, 0, 0, 0 }, new byte[0], new byte[] { 1, 5, 2 });
 
-	private static final List<Integer> EXTENSIONS = List.of(0, Message.Alive.CAPABILITY_RECIPIENT,
+	private static final List<Integer> EXTENSIONS = List.of(0, Message.Alive.CAPABILITY_RECIPIENT_CHECK,
 			Message.Alive.CAPABILITY_EXIT_WATCH, 0xffff);
 
 	@Property(tries = 30)

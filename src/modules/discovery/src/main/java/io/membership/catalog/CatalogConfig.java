@@ -185,7 +185,8 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 			}
 			if (!(share >= 0 && share <= 1 && stalled >= 0 && stalled <= 1)) {
 				throw new IllegalArgumentException(
-						"Drain 'share' (of instances) and 'stalled' (share of time) must be 0 to 1, but are " + share + " and " + stalled);
+						"Drain 'share' (of instances) and 'stalled' (share of time) must be 0 to 1, but are " + share
+								+ " and " + stalled);
 			}
 			if (healthScore < 1) {
 				throw new IllegalArgumentException("Drain 'healthScore' must be positive, but is " + healthScore);

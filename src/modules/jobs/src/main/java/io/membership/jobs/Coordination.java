@@ -42,7 +42,7 @@ public final class Coordination {
 
 	private final Owners owners;
 
-	private volatile @Nullable Poller poller;
+	private volatile @Nullable Poller memberListPoller;
 
 	private Coordination(Membership membership, QuorumConfig config) {
 		this.membership = membership;
@@ -72,7 +72,7 @@ public final class Coordination {
 	 */
 	public void start() {
 		Poller started = new Poller(this.membership, this.config, this.jobRegistry, this.subscribers::publish);
-		this.poller = started;
+		this.memberListPoller = started;
 		started.start();
 	}
 
@@ -104,7 +104,7 @@ public final class Coordination {
 		if (this.jobRegistry.jobs.size() >= MemberReports.MAX_JOBS && !this.jobRegistry.jobs.containsKey(key)) {
 			throw new IllegalArgumentException("A member can have " + MemberReports.MAX_JOBS + " jobs at most");
 		}
-		Job job = this.jobRegistry.jobs.computeIfAbsent(key, (name) -> new Job(name, () -> this.poller));
+		Job job = this.jobRegistry.jobs.computeIfAbsent(key, (name) -> new Job(name, () -> this.memberListPoller));
 		this.jobRegistry.enableMemberReports();
 		return job;
 	}
@@ -126,7 +126,7 @@ public final class Coordination {
 	public void recordRun(String task, Instant scheduled) {
 		this.jobRegistry.lastRuns.record(MemberReports.hash(task), scheduled.toEpochMilli());
 		this.jobRegistry.enableMemberReports();
-		Poller current = this.poller;
+		Poller current = this.memberListPoller;
 		if (current != null) {
 			current.broadcastReportSoon();
 		}
@@ -156,12 +156,12 @@ public final class Coordination {
 	}
 
 	private Set<String> membersWithoutQuorum() {
-		Poller current = this.poller;
+		Poller current = this.memberListPoller;
 		return (current != null) ? current.membersWithoutQuorum() : Set.of();
 	}
 
 	private QuorumStatus quorumStatus() {
-		Poller current = this.poller;
+		Poller current = this.memberListPoller;
 		return (current != null) ? current.quorumStatus() : QuorumStatus.UNKNOWN;
 	}
 

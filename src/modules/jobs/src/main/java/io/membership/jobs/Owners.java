@@ -30,7 +30,7 @@ import io.membership.internal.runtime.Subscribers;
 public final class Owners {
 
 	/** Oldest first; members that do not announce their start follow, by name. */
-	private static final Comparator<ClusterMember> BY_AGE = Comparator.comparingLong(Owners::startTimeOf)
+	private static final Comparator<ClusterMember> BY_AGE = Comparator.comparingLong(Owners::startOrderOf)
 		.thenComparing(ClusterMember::name);
 
 	/**
@@ -138,7 +138,7 @@ public final class Owners {
 			awaitCondition(
 					() -> currentAssignment().candidates()
 						.stream()
-						.allMatch((member) -> startTimeOf(member) != Long.MAX_VALUE),
+						.allMatch((member) -> startOrderOf(member) != Long.MAX_VALUE),
 					changes, Math.min(START_TIME_WAIT_NANOS, deadline - System.nanoTime()));
 			this.quorum.require();
 			return oldest().orElseThrow(() -> new IllegalStateException("No member with the tags " + this.requiredTags
@@ -173,7 +173,7 @@ public final class Owners {
 		return current;
 	}
 
-	private static long startTimeOf(ClusterMember member) {
+	private static long startOrderOf(ClusterMember member) {
 		return (MemberDetails.of(member).runId() > 0) ? MemberDetails.of(member).runId() : Long.MAX_VALUE;
 	}
 

@@ -35,7 +35,7 @@ public final class Network {
 
 	private final Middleboxes middleboxes;
 
-	private final Set<InetSocketAddress> silentAddresses = new HashSet<>();
+	private final Set<InetSocketAddress> silentWhenUnbound = new HashSet<>();
 
 	private final Map<InetSocketAddress, Traffic.Counter> traffic = new HashMap<>();
 
@@ -165,10 +165,10 @@ public final class Network {
 	 */
 	public void silent(InetSocketAddress address, boolean silent) {
 		if (silent) {
-			this.silentAddresses.add(address);
+			this.silentWhenUnbound.add(address);
 		}
 		else {
-			this.silentAddresses.remove(address);
+			this.silentWhenUnbound.remove(address);
 		}
 	}
 
@@ -220,7 +220,7 @@ public final class Network {
 	}
 
 	boolean refusesWhenUnbound(InetSocketAddress address) {
-		return this.refusesUnboundAddresses && !this.silentAddresses.contains(address);
+		return this.refusesUnboundAddresses && !this.silentWhenUnbound.contains(address);
 	}
 
 	void notifyObserver(InetSocketAddress from, InetSocketAddress to, byte[] packet, PacketOutcome outcome) {

@@ -187,7 +187,8 @@ final class StreamServer implements StreamEnd, FrameReply {
 
 	private void markAnswered() {
 		if (!this.transport.node().isDead() && !this.transport.node().inEventLoop()) {
-			throw new IllegalStateException("A stream request must be answered on the event loop of " + this.transport.node());
+			throw new IllegalStateException(
+					"A stream request must be answered on the event loop of " + this.transport.node());
 		}
 		if (this.answered) {
 			throw new IllegalStateException("a frame from " + this.stream.clientAddress + " is answered twice");

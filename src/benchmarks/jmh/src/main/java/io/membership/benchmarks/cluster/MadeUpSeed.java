@@ -33,7 +33,8 @@ final class MadeUpSeed {
 		for (int i = 0; i < count; i++) {
 			nodes.add(new Message.NodeState(String.format(Locale.ROOT, "node-%05d", i),
 					new byte[] { 127, 1, (byte) (i >> 8), (byte) i }, PORT, null, 1 + i % 7,
-					StatusCodes.toMemberlistCode(MemberStatus.ALIVE), versions, Message.Alive.CAPABILITY_RECIPIENT, 1));
+					StatusCodes.toMemberlistCode(MemberStatus.ALIVE), versions,
+					Message.Alive.CAPABILITY_RECIPIENT_CHECK, 1));
 		}
 		try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			CompletableFuture<?> joined = member.join(List.of("127.0.0.1:" + server.getLocalPort()));

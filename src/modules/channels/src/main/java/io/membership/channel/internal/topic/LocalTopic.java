@@ -177,7 +177,7 @@ final class LocalTopic implements Topic {
 		if (this.kind == Kind.EVENTS && peer.startedBeforeLocalMember) {
 			first = new Position(0, 0);
 		}
-		this.stream.updateReceiver(peer, first.messagesBefore(), first);
+		this.stream.addReceiverOrUpdateStatus(peer, first.messagesBefore(), first);
 	}
 
 	@Nullable SendStream findStream(StreamId id) {

@@ -93,7 +93,7 @@ final class SendStream {
 	 * Adds a receiver unless it is known, and suspends or resumes it according to its
 	 * status.
 	 */
-	void updateReceiver(Peer peer, long startMessage, Position first) {
+	void addReceiverOrUpdateStatus(Peer peer, long startMessage, Position first) {
 		SendWindow window = this.windows.computeIfAbsent(peer,
 				(key) -> new SendWindow(this.peers, this, peer, startMessage, first));
 		if (peer.status.isPresent()) {

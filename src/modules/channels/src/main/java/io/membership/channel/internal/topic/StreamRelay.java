@@ -194,7 +194,7 @@ final class StreamRelay {
 			Position first = this.retainedSegments.firstCreatedSince(peer.knownSinceNanos);
 			boolean meant = first.segment() < this.retainedSegments.end().segment();
 			if (meant && peer.status.isPresent() && !peer.name.equals(this.stream.sender.name)) {
-				relay.updateReceiver(peer,
+				relay.addReceiverOrUpdateStatus(peer,
 						(peer.knownSinceNanos - this.startedAtNanos < 0 && first.equals(this.retainedSegments.first()))
 								? this.startMessage : first.messagesBefore(),
 						first);

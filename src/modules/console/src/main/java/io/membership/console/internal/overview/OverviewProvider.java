@@ -29,7 +29,7 @@ public final class OverviewProvider
 
 	private final LocalNode node;
 
-	private final MemberCounts memberCountHistory = new MemberCounts();
+	private final MemberCountHistory memberCountHistory = new MemberCountHistory();
 
 	private final @Nullable AgreementCheck agreementCheck;
 
@@ -81,7 +81,7 @@ public final class OverviewProvider
 	 * @param agreement the latest comparison of the member lists; {@code null} until one
 	 * has ended, and with memberlist's protocol
 	 */
-	public record Overview(long now, List<MemberCounts.Sample> counts,
+	public record Overview(long now, List<MemberCountHistory.Sample> counts,
 			@Nullable Agreement agreement) implements OperationResponseBody {
 	}
 

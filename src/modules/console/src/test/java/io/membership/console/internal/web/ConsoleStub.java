@@ -25,7 +25,7 @@ import io.membership.console.internal.actuate.ClusterConsoleEndpoint.EndpointDes
 import io.membership.console.internal.history.ClusterHistory;
 import io.membership.console.internal.history.HistoryStream;
 import io.membership.console.internal.overview.Agreement;
-import io.membership.console.internal.overview.MemberCounts.Sample;
+import io.membership.console.internal.overview.MemberCountHistory.Sample;
 import io.membership.console.internal.overview.OverviewProvider.Overview;
 import io.membership.jobs.internal.actuate.JobsEndpointContributor.JobDescriptor;
 import io.membership.jobs.internal.actuate.JobsEndpointContributor.QuorumDescriptor;

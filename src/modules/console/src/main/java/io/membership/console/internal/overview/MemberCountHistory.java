@@ -10,7 +10,7 @@ import java.util.List;
  * The numbers of members during the last hour. Only changes are stored, at most one per
  * second. Thread-safe.
  */
-public final class MemberCounts {
+public final class MemberCountHistory {
 
 	private static final Duration RETENTION = Duration.ofHours(1);
 

@@ -2,14 +2,14 @@ package io.membership.console.internal.overview;
 
 import java.time.Instant;
 
-import io.membership.console.internal.overview.MemberCounts.Sample;
+import io.membership.console.internal.overview.MemberCountHistory.Sample;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class MemberCountsTests {
+class MemberCountHistoryTests {
 
-	private final MemberCounts counts = new MemberCounts();
+	private final MemberCountHistory counts = new MemberCountHistory();
 
 	@Test
 	void onlyTheChangesOfTheLastHourAreKept() {
