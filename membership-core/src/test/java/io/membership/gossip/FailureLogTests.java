@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import ch.qos.logback.classic.Level;
+import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
@@ -55,6 +56,16 @@ class FailureLogTests {
 		assertThat(lines(Level.DEBUG, "(10.0.0.5:7946) got no direct ack: outcome FAILED"))
 			.hasSizeGreaterThanOrEqualTo(10);
 		assertThat(lines(Level.WARN, "UDP")).isEmpty();
+	}
+
+	@Test
+	void aMemberWithoutUdpWarnsAtOnceAndItsPeersAfterThreeRounds() {
+		SimulatedCluster cluster = new Outages(10, 1).world;
+		cluster.simulation().network().inbound(cluster.member(10).address(), LinkConditions.GOOD.withPacketsBlocked());
+		cluster.advance(Duration.ofSeconds(9));
+		assertThat(lines(Level.WARN, "not by UDP")).hasSize(1);
+		cluster.advance(Duration.ofSeconds(30));
+		assertThat(lines(Level.WARN, "(10.0.0.10:7946) answers by TCP but not by UDP")).hasSize(9);
 	}
 
 	@Test

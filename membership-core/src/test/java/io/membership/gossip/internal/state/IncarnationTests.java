@@ -123,6 +123,22 @@ class IncarnationTests {
 		assertThat(a.memberlist().member("b").orElseThrow().incarnation()).isOne();
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aJumpToAReservedIncarnationCountsOnlyIfTheNodeItselfConfirmsIt(boolean known) {
+		SimulatedCluster quiet = Memberlists.cluster(12, Memberlists::quiet);
+		SimulatedMember a = quiet.start("a");
+		ScriptedPeer b = known ? ScriptedPeer.joined(quiet, "b", a) : new ScriptedPeer(quiet, "b");
+		long reserved = 0xffff_0000L;
+		b.tell(a, b.alive(reserved));
+		quiet.advance(Duration.ofSeconds(2));
+		assertThat(a.memberlist().member("b").filter((member) -> member.incarnation() == reserved)).isEmpty();
+		b.state = List.of(b.entry(reserved, MemberStatus.ALIVE));
+		b.tell(a, b.alive(reserved));
+		quiet.advance(Duration.ofSeconds(1));
+		assertThat(a.memberlist().member("b").orElseThrow().incarnation()).isEqualTo(reserved);
+	}
+
 	@Test
 	void incarnationsAreComparedUnsigned() {
 		SimulatedCluster quiet = Memberlists.cluster(12, Memberlists::quiet);

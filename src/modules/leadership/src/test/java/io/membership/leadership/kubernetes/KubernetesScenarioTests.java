@@ -209,7 +209,7 @@ class KubernetesScenarioTests {
 		assertThat(members).allMatch(Pod::isReady);
 		await("the other pod to reach the new group", () -> {
 			String log = members.get(0).log();
-			return log.lastIndexOf("A leading voter answers") > log.lastIndexOf("can get no role or lock");
+			return log.lastIndexOf("A leading voter answers") > log.lastIndexOf("cannot acquire any role");
 		});
 	}
 
