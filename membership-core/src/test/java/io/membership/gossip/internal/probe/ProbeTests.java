@@ -1,6 +1,7 @@
 package io.membership.gossip.internal.probe;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -197,6 +198,53 @@ class ProbeTests {
 		this.cluster.simulation().network().middleboxes().reject(this.a.address(), this.target.address);
 		this.cluster.advance(INTERVAL.multipliedBy(2));
 		assertThat(this.a.statusOf("target")).isEqualTo(MemberStatus.SUSPECT);
+	}
+
+	@Test
+	void aHelperSendsANackOnlyIfItIsAskedFor() {
+		ScriptedPeer requester = ScriptedPeer.joined(this.cluster, "requester", this.a);
+		ScriptedPeer silent = new ScriptedPeer(this.cluster, "silent", new InetSocketAddress("10.0.9.9", 9000), "");
+		silent.acks = false;
+		byte[] host = silent.address.getAddress().getAddress();
+		requester.tell(this.a, new Message.IndirectPing(1, host, 9000, "silent", false, null, 0, "requester"),
+				new Message.IndirectPing(2, host, 9000, "silent", true, null, 0, "requester"));
+		this.cluster.advance(INTERVAL);
+		assertThat(silent.heard(Message.Ping.class)).hasSize(2);
+		assertThat(requester.heard(Message.Nack.class)).containsExactly(new Message.Nack(2));
+	}
+
+	@Test
+	void theProbeOrderChangesFromRoundToRound() {
+		helpers(5);
+		this.cluster.advance(INTERVAL.multipliedBy(50));
+		assertThat(this.helpers.get(0).heard.stream()
+			.filter((heard) -> heard.message() instanceof Message.Ping)
+			.map((heard) -> heard.at().toSeconds() % 5)
+			.distinct()).hasSizeGreaterThan(2);
+	}
+
+	@Test
+	void aMemberWhoseHostRefusesConnectionsFailsWithoutConfirmations() {
+		helpers(4);
+		targetIsSilent();
+		this.cluster.simulation().network().middleboxes().reject(this.a.address(), this.target.address);
+		targetJoins();
+		untilSuspected();
+		this.cluster.advance(INTERVAL.multipliedBy(5));
+		assertThat(this.a.statusOf("target")).isEqualTo(MemberStatus.FAILED);
+	}
+
+	@Test
+	void theAccuserInALargeClusterStartsPingingItsSuspectAtOnce() {
+		helpers(30);
+		targetIsSilent();
+		targetJoins();
+		this.cluster.await(() -> this.a.statusOf("target") == MemberStatus.SUSPECT, Duration.ofMinutes(2));
+		this.cluster.advance(Duration.ofMillis(100));
+		this.target.heard.clear();
+		this.cluster.advance(Duration.ofMillis(500));
+		assertThat(this.target.heard)
+			.anyMatch((heard) -> heard.message() instanceof Message.Ping && heard.packet() >= 0);
 	}
 
 	@Test
