@@ -94,12 +94,11 @@ public record JsonApi(String baseUrl) {
 	}
 
 	/**
-	 * Returns whether a server answers.
-	 * @return whether there is a response, successful or not
+	 * Returns whether a GET has the status 200. A starting server may respond with 503.
 	 */
-	public boolean isResponding(String path) {
+	public boolean respondsWithOk(String path) {
 		try {
-			return send("GET", path, null).statusCode() > 0;
+			return send("GET", path, null).statusCode() == 200;
 		}
 		catch (UncheckedIOException ex) {
 			return false;

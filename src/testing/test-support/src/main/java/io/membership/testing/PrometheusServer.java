@@ -68,7 +68,7 @@ public final class PrometheusServer extends ServerProcess {
 
 	@Override
 	protected boolean isReady() {
-		return http().isResponding("-/ready");
+		return http().respondsWithOk("-/ready");
 	}
 
 	@Override

@@ -204,13 +204,17 @@ class KubernetesScenarioTests {
 		upgradeOrders("image=" + image, "leadership.voters=0");
 		this.cluster.kubectl("wait", "--for=delete", "pod,pvc", "--timeout=5m", "-l",
 				"app.kubernetes.io/instance=orders,app.kubernetes.io/component=voter");
+		// a member logs the recovery only of an outage that it has warned about
+		await("the other pod to miss the voters", () -> lacksVoters(members.get(0)));
 		upgradeOrders("image=" + image, "leadership.voters=1");
 		awaitSteadyState(image, 2);
 		assertThat(members).allMatch(Pod::isReady);
-		await("the other pod to reach the new group", () -> {
-			String log = members.get(0).log();
-			return log.lastIndexOf("A leading voter answers") > log.lastIndexOf("cannot acquire any role");
-		});
+		await("the other pod to reach the new group", () -> !lacksVoters(members.get(0)));
+	}
+
+	private static boolean lacksVoters(Pod pod) {
+		String log = pod.log();
+		return log.lastIndexOf("cannot acquire any role") > log.lastIndexOf("A leading voter answers");
 	}
 
 	private void upgradeOrders(String... values) {

@@ -160,7 +160,7 @@ class TwoApplicationsTests {
 	}
 
 	private static boolean answers(ApplicationProcess application, String path) {
-		return application.http().isResponding(path) && application.http().send("GET", path, null).statusCode() == 200;
+		return application.http().respondsWithOk(path);
 	}
 
 }
