@@ -22,6 +22,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.config.CronTask;
 import org.springframework.scheduling.config.FixedRateTask;
+import org.springframework.scheduling.config.OneTimeTask;
 import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.CronTrigger;
 
@@ -122,6 +123,18 @@ class ScheduledRunsTests {
 		assertThat(replacement.trigger(start)).isFalse();
 		replacement.lease.held = true;
 		assertThat(replacement.catchUp("10:45:00")).isEqualTo(runs);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "10:01:00, false", "10:01:01, true" })
+	void aRunCoversAOneTimeTaskForAMinute(String start, boolean runs) {
+		Task once = new OneTimeTask(NOTHING, Duration.ZERO);
+		Member old = new Member(once, false);
+		old.lease.held = true;
+		assertThat(old.trigger("10:00:00")).isTrue();
+		Member replacement = new Member(once, false);
+		replacement.lease.held = true;
+		assertThat(replacement.trigger(start)).isEqualTo(runs);
 	}
 
 	@Test
