@@ -46,8 +46,6 @@
 		<module>src/samples/shop</module>
 		<module>src/samples/memberlist</module>
 		<module>src/samples/leader</module>
-		<module>src/benchmarks/jmh</module>
-		<module>src/benchmarks/application</module>
 	</modules>
 
 	<properties>
@@ -56,9 +54,10 @@
 		<java.version>17</java.version>
 		<maven.compiler.release>${java.version}</maven.compiler.release>
 		<maven.compiler.parameters>true</maven.compiler.parameters>
-		<maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
+		<!-- Each published module sets its own. -->
+		<module.name>io.membership.unpublished</module.name>
 		<!-- Only the modules with a stable API are compared with the last release. -->
 		<japicmp.skip>true</japicmp.skip>
 
@@ -84,8 +83,8 @@
 		<nullaway.version>0.14.4</nullaway.version>
 		<checkstyle.version>12.3.1</checkstyle.version>
 
-		<!-- interop: needs another program, a browser or root. slow: takes more than a few seconds. -Pfull runs both. -->
-		<excludedGroups>interop,slow</excludedGroups>
+		<!-- CONTRIBUTING.md describes the tags. -->
+		<excludedGroups>checks,ci,interop,slow</excludedGroups>
 		<!-- false: prints the name and time of each test class. Failures and totals are printed either way. -->
 		<test.quiet>true</test.quiet>
 		<!-- true: tests fail, instead of being skipped, if the Go peer, Prometheus or another program is missing. -->
@@ -101,6 +100,13 @@
 		<test.options/>
 		<!-- Ends a test that hangs; no test takes nearly as long. -->
 		<test.timeout>20 m</test.timeout>
+		<!-- The serial collector needs the least CPU time. A JVM does not start if JAVA_TOOL_OPTIONS selects a second one. -->
+		<test.gc>-XX:+UseSerialGC -XX:-UseG1GC -XX:-UseParallelGC -XX:-UseShenandoahGC -XX:-UseZGC</test.gc>
+		<!-- How long Jazzer runs each @Property, and a regular expression that selects them. -->
+		<fuzz>3s</fuzz>
+		<fuzz.only>.</fuzz.only>
+		<!-- The most mutants of one class. -->
+		<mutation.limit>10000</mutation.limit>
 	</properties>
 
 	<dependencyManagement>
@@ -289,19 +295,10 @@
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-compiler-plugin</artifactId>
 					<version>3.15.0</version>
-					<configuration>
-						<showWarnings>true</showWarnings>
-						<showDeprecation>true</showDeprecation>
-						<parameters>true</parameters>
-					</configuration>
 					<executions>
 						<execution>
 							<id>default-testCompile</id>
 							<configuration>
-								<!-- try: tests open resources that they do not use by name. -->
-								<compilerArgs>
-									<arg>-Xlint:all,-processing,-serial,-try</arg>
-								</compilerArgs>
 								<proc>none</proc>
 							</configuration>
 						</execution>
@@ -314,7 +311,7 @@
 					<configuration>
 						<!-- The bytecode comes from javac, and verifying it slows down each start of Spring. The JVM would warn
 							about class data sharing whenever Mockito attaches its agent. -->
-						<argLine>@{argLine} -Xmx${test.heap} -XX:TieredStopAtLevel=${test.jit} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms256m -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-PrintWarnings -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true ${test.options}</argLine>
+						<argLine>@{argLine} -Xmx${test.heap} -XX:TieredStopAtLevel=${test.jit} -XX:ReservedCodeCacheSize=240m ${test.gc} -Xms256m -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-PrintWarnings -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true ${test.options}</argLine>
 						<statelessTestsetInfoReporter>
 							<disable>${test.quiet}</disable>
 						</statelessTestsetInfoReporter>
@@ -365,6 +362,13 @@
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-jar-plugin</artifactId>
 					<version>3.5.1</version>
+					<configuration>
+						<archive>
+							<manifestEntries>
+								<Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+							</manifestEntries>
+						</archive>
+					</configuration>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
@@ -419,21 +423,83 @@
 						<includeTestScope>false</includeTestScope>
 					</configuration>
 				</plugin>
+				<!-- The remaining plugins run only from the command line; see src/docs/internals/campaigns-and-reports.md. -->
+				<plugin>
+					<groupId>org.pitest</groupId>
+					<artifactId>pitest-maven</artifactId>
+					<version>1.30.2</version>
+					<dependencies>
+						<dependency>
+							<groupId>org.pitest</groupId>
+							<artifactId>pitest-junit5-plugin</artifactId>
+							<version>1.2.3</version>
+						</dependency>
+					</dependencies>
+					<configuration>
+						<targetClasses>io.membership.${mutation}.*</targetClasses>
+						<targetTests>io.membership.${mutation}.*,io.membership.cluster.*,io.membership.channel.*,io.membership.ConfigGroupTests</targetTests>
+						<!-- Only one module of the build contains the package. -->
+						<failWhenNoMutations>false</failWhenNoMutations>
+						<excludedGroups>checks,interop,slow</excludedGroups>
+						<features>+CLASSLIMIT(limit[${mutation.limit}])</features>
+						<parseSurefireConfig>false</parseSurefireConfig>
+						<parseSurefireArgLine>false</parseSurefireArgLine>
+						<!-- Each mutant discards compiled code, so the optimizing compiler never pays off. -->
+						<jvmArgs>-Xmx1g,-XX:TieredStopAtLevel=1</jvmArgs>
+						<!-- A time-out counts as a kill, so a busy machine must not cause one. -->
+						<timeoutFactor>4</timeoutFactor>
+						<timeoutConstant>8000</timeoutConstant>
+						<outputFormats>CSV,HTML</outputFormats>
+						<reportsDirectory>${project.build.directory}/mutation/${mutation}</reportsDirectory>
+					</configuration>
+				</plugin>
+				<plugin>
+					<groupId>org.jacoco</groupId>
+					<artifactId>jacoco-maven-plugin</artifactId>
+					<version>0.8.15</version>
+					<configuration>
+						<includes>
+							<include>io/membership/**</include>
+						</includes>
+					</configuration>
+				</plugin>
+				<!-- src/testing/scripts/api-changes.sh sets the api.* properties. -->
+				<plugin>
+					<groupId>com.github.siom79.japicmp</groupId>
+					<artifactId>japicmp-maven-plugin</artifactId>
+					<version>0.27.0</version>
+					<configuration>
+						<oldVersion>
+							<file>
+								<path>${api.jars}/${project.artifactId}-${api.version}.jar</path>
+							</file>
+						</oldVersion>
+						<parameter>
+							<onlyModified>true</onlyModified>
+							<breakBuildOnBinaryIncompatibleModifications>${api.strict}</breakBuildOnBinaryIncompatibleModifications>
+							<ignoreMissingClasses>true</ignoreMissingClasses>
+							<excludes>
+								<exclude>io.membership.internal</exclude>
+								<exclude>io.membership.*.internal</exclude>
+							</excludes>
+						</parameter>
+					</configuration>
+				</plugin>
 			</plugins>
 		</pluginManagement>
 	</build>
 
 	<profiles>
-		<!-- Static analysis: dependency rules, formatting, Javadoc, Error Prone and NullAway. Active unless -DskipTests is set.
-			Error Prone uses the internals of javac, so the profile is limited to the JDKs on which it is known to work. -->
+		<!-- -Pchecks: compiler warnings, Error Prone, NullAway, formatting, Javadoc, dependency rules, and the tests of the
+			architecture, the API and the documentation. Error Prone uses the internals of javac, and needs JDK 17 to 25. -->
 		<profile>
 			<id>checks</id>
-			<activation>
-				<jdk>(,26)</jdk>
-				<property>
-					<name>!skipTests</name>
-				</property>
-			</activation>
+			<properties>
+				<excludedGroups>ci,interop,slow</excludedGroups>
+				<maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+				<!-- Not "all", because each JDK adds categories. -->
+				<lint>cast,classfile,deprecation,divzero,empty,fallthrough,finally,options,overloads,overrides,path,rawtypes,static,text-blocks,unchecked,varargs</lint>
+			</properties>
 			<modules>
 				<module>src/testing/style</module>
 			</modules>
@@ -450,11 +516,8 @@
 										<!-- Disabled: ArrayRecordComponent, because no code compares wire records, which hold bytes, by
 											equals; EnumOrdinal, because a wire number is the ordinal of its constant; BadImport
 											and OperatorPrecedence, which are matters of taste. -->
-										<!-- Lint without two categories. processing warns of each annotation that no processor
-											claims, which are most. serial: a test forbids Java serialization, but events
-											and exceptions inherit Serializable. -->
 										<compilerArgs>
-											<arg>-Xlint:all,-processing,-serial</arg>
+											<arg>-Xlint:${lint},try</arg>
 											<arg>-Xdoclint:all,-missing</arg>
 											<!-- Immutables copies Javadoc into these packages without the imports that its links need. -->
 											<arg>-Xdoclint/package:-io.membership.gossip.internal.config,-io.membership.cluster.internal.config</arg>
@@ -477,11 +540,33 @@
 										</annotationProcessorPaths>
 									</configuration>
 								</execution>
+								<execution>
+									<id>default-testCompile</id>
+									<configuration>
+										<compilerArgs>
+											<arg>-Xlint:${lint}</arg>
+										</compilerArgs>
+									</configuration>
+								</execution>
 							</executions>
 						</plugin>
 					</plugins>
 				</pluginManagement>
 				<plugins>
+					<!-- The compiler would not analyze the classes that an earlier build has compiled. -->
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-clean-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>clean-before-checks</id>
+								<phase>initialize</phase>
+								<goals>
+									<goal>clean</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>
 						<artifactId>maven-enforcer-plugin</artifactId>
@@ -516,103 +601,6 @@
 				</plugins>
 			</build>
 		</profile>
-		<!-- Each JDK adds warnings of its own. They fail the build only on the JDK that the project targets. -->
-		<profile>
-			<id>newer-jdk</id>
-			<activation>
-				<jdk>[18,)</jdk>
-			</activation>
-			<properties>
-				<maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
-			</properties>
-		</profile>
-		<!-- -Dmutation=internal.wire: PIT breaks the code of one package and runs its fast tests and those of the layers above. -->
-		<profile>
-			<id>mutation</id>
-			<activation>
-				<property>
-					<name>mutation</name>
-				</property>
-			</activation>
-			<properties>
-				<!-- The most mutants of one class. -->
-				<mutation.limit>10000</mutation.limit>
-			</properties>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.pitest</groupId>
-						<artifactId>pitest-maven</artifactId>
-						<version>1.30.2</version>
-						<dependencies>
-							<dependency>
-								<groupId>org.pitest</groupId>
-								<artifactId>pitest-junit5-plugin</artifactId>
-								<version>1.2.3</version>
-							</dependency>
-						</dependencies>
-						<configuration>
-							<targetClasses>io.membership.${mutation}.*</targetClasses>
-							<targetTests>io.membership.${mutation}.*,io.membership.cluster.*,io.membership.channel.*,io.membership.ConfigGroupTests</targetTests>
-							<!-- Only one module of the build contains the package. -->
-							<failWhenNoMutations>false</failWhenNoMutations>
-							<excludedGroups>interop,slow</excludedGroups>
-							<features>+CLASSLIMIT(limit[${mutation.limit}])</features>
-							<parseSurefireConfig>false</parseSurefireConfig>
-							<parseSurefireArgLine>false</parseSurefireArgLine>
-							<!-- Each mutant discards compiled code, so the optimizing compiler never pays off. -->
-							<jvmArgs>-Xmx1g,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1</jvmArgs>
-							<!-- A time-out counts as a kill, so a busy machine must not cause one. -->
-							<timeoutFactor>4</timeoutFactor>
-							<timeoutConstant>8000</timeoutConstant>
-							<outputFormats>CSV,HTML</outputFormats>
-							<reportsDirectory>${project.build.directory}/mutation/${mutation}</reportsDirectory>
-						</configuration>
-						<executions>
-							<execution>
-								<phase>test-compile</phase>
-								<goals>
-									<goal>mutationCoverage</goal>
-								</goals>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<!-- -Pcoverage: writes target/site/jacoco in each module. -->
-		<profile>
-			<id>coverage</id>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.jacoco</groupId>
-						<artifactId>jacoco-maven-plugin</artifactId>
-						<version>0.8.15</version>
-						<executions>
-							<execution>
-								<id>prepare-agent</id>
-								<goals>
-									<goal>prepare-agent</goal>
-								</goals>
-								<configuration>
-									<includes>
-										<include>io.membership.*</include>
-									</includes>
-								</configuration>
-							</execution>
-							<execution>
-								<id>report</id>
-								<phase>verify</phase>
-								<goals>
-									<goal>report</goal>
-								</goals>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
 		<!-- -Pfull: all tests, and a short fuzzing run of each decoder. A test fails if a program that it needs is missing. -->
 		<profile>
 			<id>full</id>
@@ -620,7 +608,6 @@
 				<excludedGroups/>
 				<test.quiet>false</test.quiet>
 				<interop.required>true</interop.required>
-				<fuzz>3s</fuzz>
 				<fuzz.only>FuzzTests</fuzz.only>
 			</properties>
 			<modules>
@@ -635,11 +622,14 @@
 				</plugins>
 			</build>
 		</profile>
-		<!-- -Pcompatibility: adds only the applications on other Spring Boot versions to the default build. -->
+		<!-- -Pbenchmarks: the benchmarks, and the libraries and registries that they compare with. -->
 		<profile>
-			<id>compatibility</id>
+			<id>benchmarks</id>
 			<modules>
-				<module>src/testing/compatibility</module>
+				<module>src/benchmarks/jmh</module>
+				<module>src/benchmarks/application</module>
+				<module>src/benchmarks/jvm-peers</module>
+				<module>src/benchmarks/discovery</module>
 			</modules>
 		</profile>
 		<!-- A test that is selected with -Dtest runs regardless of its tags. -->
@@ -685,108 +675,6 @@
 							<execution>
 								<id>default-test</id>
 								<phase>none</phase>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<!-- -Ppeers: other cluster libraries that src/benchmarks/run-side-by-side.sh measures. -->
-		<profile>
-			<id>peers</id>
-			<modules>
-				<module>src/benchmarks/jvm-peers</module>
-			</modules>
-		</profile>
-		<!-- -Pdiscovery: the applications that src/benchmarks/run-discovery.sh runs with Eureka, Consul and this library. -->
-		<profile>
-			<id>discovery</id>
-			<modules>
-				<module>src/benchmarks/discovery</module>
-			</modules>
-		</profile>
-		<!-- -Dfuzz=10m: instead of the tests, Jazzer runs each @Property for ten minutes. -Dfuzz.only=Decoder selects some. -->
-		<profile>
-			<id>fuzz</id>
-			<activation>
-				<property>
-					<name>fuzz</name>
-				</property>
-			</activation>
-			<properties>
-				<skipTests>true</skipTests>
-				<fuzz.only>.</fuzz.only>
-			</properties>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.codehaus.mojo</groupId>
-						<artifactId>exec-maven-plugin</artifactId>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<!-- The published jars, each of which has a Javadoc overview. -->
-		<profile>
-			<id>library</id>
-			<activation>
-				<file>
-					<exists>src/main/javadoc/overview.html</exists>
-				</file>
-			</activation>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-jar-plugin</artifactId>
-						<configuration>
-							<archive>
-								<manifestEntries>
-									<Automatic-Module-Name>${module.name}</Automatic-Module-Name>
-								</manifestEntries>
-							</archive>
-						</configuration>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<!-- src/testing/scripts/api-changes.sh sets these properties. -->
-		<profile>
-			<id>api-changes</id>
-			<activation>
-				<property>
-					<name>api.jars</name>
-				</property>
-			</activation>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>com.github.siom79.japicmp</groupId>
-						<artifactId>japicmp-maven-plugin</artifactId>
-						<version>0.27.0</version>
-						<executions>
-							<execution>
-								<id>compare-with-release</id>
-								<phase>verify</phase>
-								<goals>
-									<goal>cmp</goal>
-								</goals>
-								<configuration>
-									<oldVersion>
-										<file>
-											<path>${api.jars}/${project.artifactId}-${api.version}.jar</path>
-										</file>
-									</oldVersion>
-									<parameter>
-										<onlyModified>true</onlyModified>
-										<breakBuildOnBinaryIncompatibleModifications>${api.strict}</breakBuildOnBinaryIncompatibleModifications>
-										<ignoreMissingClasses>true</ignoreMissingClasses>
-										<excludes>
-											<exclude>io.membership.internal</exclude>
-											<exclude>io.membership.*.internal</exclude>
-										</excludes>
-									</parameter>
-								</configuration>
 							</execution>
 						</executions>
 					</plugin>
@@ -856,20 +744,12 @@
 							</execution>
 						</executions>
 					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<!-- -Prelease,central: also requires the metadata without which Maven Central refuses the artifacts. -->
-		<profile>
-			<id>central</id>
-			<build>
-				<plugins>
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>
 						<artifactId>maven-enforcer-plugin</artifactId>
 						<executions>
 							<execution>
-								<id>metadata-is-there</id>
+								<id>require-central-metadata</id>
 								<phase>verify</phase>
 								<goals>
 									<goal>enforce</goal>

@@ -35,7 +35,7 @@ public final class RunCluster {
 
 	private static final String HOST = "127.0.0.1";
 
-	private static final String SMALL_JVM = "-Xmx96m -XX:MetaspaceSize=128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
+	private static final String SMALL_JVM = "-Xmx96m -XX:MetaspaceSize=128m -XX:TieredStopAtLevel=1";
 
 	private static final boolean WINDOWS = System.getProperty("os.name").startsWith("Windows");
 

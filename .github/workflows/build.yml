@@ -43,7 +43,7 @@ jobs:
           path: '**/target/surefire-reports/*.txt'
 
   interop:
-    name: Real peers
+    name: Static analysis and real peers
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # The peers come from Debian's packages, and Consul and Kubernetes from conda-forge. Tests with a virtual network need the rights of root.

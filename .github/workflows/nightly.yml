@@ -116,7 +116,7 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
-      - run: ./mvnw -B test-compile -pl src/modules/discovery -am -Dmutation=${{ matrix.package }} -Dthreads=4
+      - run: ./mvnw -B test-compile pitest:mutationCoverage -pl src/modules/discovery -am -Dmutation=${{ matrix.package }} -Dthreads=4
       - uses: actions/upload-artifact@v7
         with:
           name: mutation-${{ matrix.package }}
@@ -132,7 +132,7 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
-      - run: FUZZ_SEED=0 ./mvnw -B test -Dfuzz=4m
+      - run: FUZZ_SEED=0 ./mvnw -B test-compile exec:exec@fuzz -Dfuzz=4m
       # The inputs that failed, in the folders from which the build runs them.
       - uses: actions/upload-artifact@v7
         if: failure()

@@ -13,7 +13,7 @@ if [ "${1:-}" = --events ]; then benchmark=EventRateBenchmark; shift; fi
 here=$(cd "$(dirname "$0")" && pwd)
 peers=$here/jvm-peers/target
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
-(cd "$here/../.." && ./mvnw -q package -Ppeers -pl src/benchmarks/jvm-peers -am -DskipTests)
+(cd "$here/../.." && ./mvnw -q package -Pbenchmarks -pl src/benchmarks/jvm-peers -am -DskipTests)
 out=${OUT:-$here/jmh/target/ask-$(date +%Y%m%d-%H%M%S).jsonl}
 echo "# load $(cut -d ' ' -f 1-3 /proc/loadavg), records: $out" >&2
 # shellcheck disable=SC2086

@@ -22,7 +22,7 @@ done
 case $registries in *consul*) echo "# $(consul version | head -n 1)" >&2 ;; esac
 
 module=:membership-benchmarks-discovery
-(cd "$here/../.." && ./mvnw -q package -DskipTests -Pdiscovery -am \
+(cd "$here/../.." && ./mvnw -q package -DskipTests -Pbenchmarks -am \
   -pl $module-membership,$module-eureka,$module-eureka-server,$module-consul >&2)
 
 # No packet leaves the network namespace, and no process outlives the PID namespace.

@@ -15,7 +15,7 @@ set -eu
 cd "$(dirname "$0")"
 clusters=${2:-ours serf mixed}
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
-(cd ../.. && ./mvnw -q package -Ppeers -pl src/benchmarks/jvm-peers -am -DskipTests >&2)
+(cd ../.. && ./mvnw -q package -Pbenchmarks -pl src/benchmarks/jvm-peers -am -DskipTests >&2)
 case " $clusters " in
   *" go "*) (cd go-peer && GO111MODULE=off GOPATH=${GOPATH:-/usr/share/gocode} go build -o ../jmh/target/go-peer .) ;;
 esac

@@ -37,7 +37,7 @@ stale() {
 build() {
   echo "Building $1" >&2
   shift
-  (cd "$here/../.." && ./mvnw -q package -DskipTests -am "$@")
+  (cd "$here/../.." && ./mvnw -q package -Pbenchmarks -DskipTests -am "$@")
 }
 
 order=
@@ -56,7 +56,7 @@ for peer in ${OURS:-ours} $peers; do
     remote-events | topic | hazelcast | hazelcast-reliable | jgroups | pekko | scalecube)
       if stale "$jvm_peers/class-path" "$here/jvm-peers/src" "$here/jvm-peers/pom.xml" "$here/jmh/src/main" \
         "$here/../../membership-core/src/main" "$here/../modules/channels/src/main" "$here/../modules/bus/src/main"; then
-        build "the programs of JVM peers" -Ppeers -pl src/benchmarks/jvm-peers
+        build "the programs of JVM peers" -pl src/benchmarks/jvm-peers
       fi
       ;;
     *)

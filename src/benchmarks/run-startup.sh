@@ -11,7 +11,7 @@ jar=$here/jmh/target/benchmarks.jar
 application=$here/application/target/application
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 
-(cd "$here/../.." && ./mvnw -q package -pl src/benchmarks/jmh,src/benchmarks/application -am -DskipTests)
+(cd "$here/../.." && ./mvnw -q package -Pbenchmarks -pl src/benchmarks/jmh,src/benchmarks/application -am -DskipTests)
 out=${OUT:-$here/jmh/target/startup-$(date +%Y%m%d-%H%M%S).jsonl}
 echo "# load $(uptime | sed 's/.*average[s]*: //'), records: $out" >&2
 "$java" -jar "$jar" startup "$application-plain.jar" "$application-member.jar" "${1:-10}" > "$out"

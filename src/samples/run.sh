@@ -10,7 +10,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
 http_port=${HTTP_PORT:-8090}
 gossip_port=${GOSSIP_PORT:-7955}
-java_opts=${JAVA_OPTS:--Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1}
+java_opts=${JAVA_OPTS:--Xmx96m -XX:TieredStopAtLevel=1}
 shop_jar=src/samples/shop/target/shop-exec.jar
 stock_jar=src/samples/stock/target/stock-exec.jar
 pids=()

@@ -49,7 +49,7 @@ trap 'exit 129' HUP
 
 touch "$folder/report.txt"
 for n in 0 1 2; do
-  "$java" -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar "$folder/leader.jar" \
+  "$java" -Xmx128m -XX:TieredStopAtLevel=1 -jar "$folder/leader.jar" \
     --server.port=$((http_port + n)) --membership.bind-port=$((gossip_port + n)) \
     --membership.node-name="instance-$((n + 1))" --membership.join="127.0.0.1:$gossip_port,127.0.0.1:$((gossip_port + 1))" \
     --membership.leadership.port=$((gossip_port + 10 + n)) --membership.leadership.storage="$folder/voter-$n" \

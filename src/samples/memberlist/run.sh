@@ -52,7 +52,7 @@ trap 'exit 130' INT
 trap 'exit 143' TERM
 trap 'exit 129' HUP
 for n in 1 2 3; do
-  "$java" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar "$jar" --name="node-$n" --port=$((gossip_port + n - 1)) \
+  "$java" -Xmx64m -XX:TieredStopAtLevel=1 -jar "$jar" --name="node-$n" --port=$((gossip_port + n - 1)) \
     "127.0.0.1:$gossip_port" "127.0.0.1:$((gossip_port + 1))" > >(prefixed "node-$n") 2>&1 &
   pids+=($!)
 done

@@ -23,4 +23,4 @@ series() { grep -oE '^(0\.)?[0-9]+' <<< "$1"; }
 version=$(grep -m 1 '<version>' pom.xml | sed 's/.*<version>//')
 strict=true
 [ "$(series "$version")" = "$(series "${tag#v}")" ] || strict=false
-./mvnw verify -Dapi.strict="$strict" -DskipTests -am -pl "$list" -Dapi.jars="$release/jars" -Dapi.version="${tag#v}"
+./mvnw package japicmp:cmp -Dapi.strict="$strict" -DskipTests -am -pl "$list" -Dapi.jars="$release/jars" -Dapi.version="${tag#v}"

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # fuzz.sh LIMIT PATTERN CLASSPATH: runs Jazzer on each @Property of the module in the working directory whose
-# Class.method matches PATTERN. Maven calls it for each module: ./mvnw test -Dfuzz=10m -Dfuzz.only=Decoder
+# Class.method matches PATTERN. Maven calls it for each module: ./mvnw test-compile exec:exec@fuzz -Dfuzz=10m -Dfuzz.only=Decoder
 # LIMIT is a time for each property (10s, 5m) or a number of executions (10000000). Each property runs in a dedicated JVM
 # and logs to target/fuzz. FUZZ_SEED sets the fuzzer's random seed; 0 picks a new one.
 set -euo pipefail
 
-limit=${1:?usage: ./mvnw test -Dfuzz=10m [-Dfuzz.only=Decoder]}
+limit=${1:?usage: ./mvnw test-compile exec:exec@fuzz -Dfuzz=10m [-Dfuzz.only=Decoder]}
 [ -d src/test/java ] || exit 0
 if [[ $limit =~ ^[0-9]+$ ]]; then
   export JAZZER_MAX_EXECUTIONS=$limit JAZZER_MAX_DURATION=24h
@@ -34,7 +34,7 @@ fuzz() { # qualified method
   local log=target/fuzz/$name.log
   mkdir -p target/fuzz
   # A run that reports no coverage was not guided.
-  if "${JAVA_HOME:+$JAVA_HOME/bin/}java" -ea -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -DJAZZER_FUZZ=true -Djazzer.hooks=true \
+  if "${JAVA_HOME:+$JAVA_HOME/bin/}java" -ea -Xmx1g -XX:TieredStopAtLevel=1 -DJAZZER_FUZZ=true -Djazzer.hooks=true \
     com.code_intelligence.jazzer.Jazzer --target_class="$class" --target_method="$method" -seed="${FUZZ_SEED:-1}" > "$log" 2>&1 &&
     grep -aq 'DONE *cov: ' "$log"; then
     echo "$name: $(grep -a '^Done ' "$log")"

@@ -15,7 +15,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
@@ -26,6 +25,7 @@ import io.membership.cluster.Cluster;
 import io.membership.gossip.Memberlist;
 import io.membership.internal.netty.NettyTransportFactory;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The picture of the architecture as rules: an arrow may only point down, and the
  * protocol asks the world only through {@code runtime}.
  */
+@Tag("checks")
 class ArchitectureTest {
 
 	/** What must run the same in the simulator and on Netty. */

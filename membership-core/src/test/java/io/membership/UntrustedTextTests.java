@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Text of other members could forge log lines and control terminals. {@code SafeText}
  * escapes it.
  */
-@Tag("slow")
+@Tag("checks")
 class UntrustedTextTests {
 
 	/** Types whose texts other members have chosen. */

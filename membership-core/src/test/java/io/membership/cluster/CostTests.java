@@ -12,6 +12,7 @@ import io.membership.internal.MemberDetails;
 import io.membership.simulation.Traffic;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,6 +47,7 @@ class CostTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("ci")
 	void tenThousandDeliveriesNeedNoPeriodicPushPullDespitePacketLoss() {
 		form(51, (config) -> config,
 				(gossip) -> gossip.withPushPull((pushPull) -> pushPull.withInterval(Duration.ZERO)));

@@ -121,6 +121,7 @@ class DisseminationTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("ci")
 	void aMergeAfterAPartitionNotifiesALimitedNumberOfMembersDirectly() {
 		form(52, (config) -> config, (gossip) -> gossip.withGossip((each) -> each.withDirect(false))
 			.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withEnabled(false))));
@@ -198,7 +199,6 @@ class DisseminationTests extends ClusterScenario {
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.statusOf("n0")).isEqualTo(MemberStatus.LEAVING));
 	}
 
-	@Tag("slow")
 	@Tag("ci")
 	@ParameterizedTest
 	@CsvSource({ "0, 0", "0, 300", "0.01, 0", "0.01, 300" })

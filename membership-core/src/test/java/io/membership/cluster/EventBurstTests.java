@@ -27,6 +27,7 @@ class EventBurstTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@CsvSource({ "2, lan", "2, local", "10, lan", "10, local" })
+	@Tag("ci")
 	void aBurstArrivesCompletely(int members, String profile) {
 		form(members, (config) -> profile.equals("lan") ? config : config.withMemberlist(
 				(gossip) -> MemberlistConfig.local(gossip.name()).withNetwork((network) -> gossip.network())));
@@ -191,7 +192,6 @@ class EventBurstTests extends ClusterScenario {
 		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
 	}
 
-	@Tag("slow")
 	@Tag("ci")
 	@ParameterizedTest
 	@CsvSource({ "4, 2, 5120", "10, 10, 1000", "50, 5, 600" })
@@ -217,6 +217,7 @@ class EventBurstTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "memory", "max-broadcasts" })
+	@Tag("ci")
 	void burstsAreStillThrottledAndLoseNothingIfTheGossipQueueIsSmall(String limit) {
 		form(5, (config) -> config,
 				(gossip) -> limit.equals("memory") ? gossip.withLimits((limits) -> limits.withMemory(4 << 20))

@@ -15,6 +15,7 @@ import io.membership.cluster.keys.KeyRotation;
 import io.membership.cluster.keys.KeyRotation.Phase;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ class KeyRotationTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3 })
+	@Tag("ci")
 	void aRotationEndsInASafeStateWithTenPercentPacketLoss(int seed) {
 		this.world = SimulatedCluster.of(0).seed(100 + seed).start();
 		List<SimulatedMember> ten = form(10);

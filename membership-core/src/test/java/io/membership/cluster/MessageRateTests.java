@@ -27,7 +27,6 @@ class MessageRateTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@CsvSource({ "2, false", "3, false", "10, false", "2, true", "10, true" })
-	@Tag("slow")
 	@Tag("ci")
 	void threeHundredLargeEventsASecondEachArriveWithinASecond(int members, boolean wan) {
 		GossipConfig profile = (wan ? MemberlistConfig.wan("any") : MemberlistConfig.lan("any")).gossip();
@@ -52,6 +51,7 @@ class MessageRateTests extends ClusterScenario {
 	/** A Serf agent that falls behind reads the newest event first. */
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 3, 10 })
+	@Tag("ci")
 	void aBurstOfSmallEventsDoesNotOutrunTheLamportBufferOfABrieflyStalledReceiver(int members) {
 		form(members);
 		List<Duration> arrivals = new ArrayList<>();

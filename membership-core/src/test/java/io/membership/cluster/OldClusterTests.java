@@ -16,6 +16,7 @@ import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.PrivateFields;
 import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class OldClusterTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("ci")
 	void aMemberRestartsFromACompactedSnapshotAfterItsLamportBuffersHaveWrapped() throws IOException {
 		Path snapshot = this.directory.resolve("n0");
 		node(0).crash();

@@ -46,7 +46,6 @@ class UserEventTests extends ClusterScenario {
 	}
 
 	@Test
-	@Tag("slow")
 	@Tag("ci")
 	void theBroadcastQueueCountsThrottledEventsUntilTheyAreSent() {
 		form(3);

@@ -118,7 +118,6 @@ class AdversityTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 500, 900, 1200 })
-	@Tag("slow")
 	@Tag("ci")
 	void losingLargePacketsEvictsNoMember(int largest) {
 		List<SimulatedMember> members = this.cluster.form(10);
@@ -243,6 +242,7 @@ class AdversityTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aMemberInACrashLoopRejoinsOnceItStopsCrashing() {
 		List<SimulatedMember> members = this.cluster.form(10);
 		SimulatedMember unstable = members.get(9);

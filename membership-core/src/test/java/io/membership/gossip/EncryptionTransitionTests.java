@@ -11,6 +11,7 @@ import io.membership.Keyring;
 import io.membership.MemberChange;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,6 +74,7 @@ class EncryptionTransitionTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5 })
+	@Tag("ci")
 	void aKeyIsChangedDespiteLossAndPausesWithoutFlapping(long seed) {
 		SimulatedCluster cluster = Memberlists.cluster(seed,
 				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(OLD)))));

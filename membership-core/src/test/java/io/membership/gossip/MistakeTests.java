@@ -38,6 +38,7 @@ import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Eventually;
 import io.membership.testing.Ports;
 import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -181,6 +182,7 @@ class MistakeTests {
 	@ParameterizedTest
 	@CsvSource({ "HTTP/1.1 400 Bad Request, is an HTTP port", "SSH-2.0-Server, not in the gossip protocol",
 			"'', closes the connection without an answer" })
+	@Tag("ci")
 	void anotherProgramAtTheSeedAddressIsDescribed(String response, String problem) throws Exception {
 		InetAddress loopback = InetAddress.getLoopbackAddress();
 		try (ServerSocket server = new ServerSocket(Ports.reserve(), 10, loopback);

@@ -179,8 +179,8 @@ class MistakesInProcessesTests {
 	}
 
 	private static List<String> command(String settings) {
-		List<String> command = new ArrayList<>(List.of(JavaCommand.JAVA, "-Xmx64m", "-XX:TieredStopAtLevel=1",
-				"-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), DiagnosedProcess.class.getName()));
+		List<String> command = JavaCommand.of("-Xmx64m", "-XX:TieredStopAtLevel=1", "-cp",
+				System.getProperty("java.class.path"), DiagnosedProcess.class.getName());
 		for (String setting : settings.split(" ", -1)) {
 			command.add(setting.replace("store=", "store=" + folder + File.separator));
 		}

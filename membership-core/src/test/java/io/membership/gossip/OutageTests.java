@@ -65,7 +65,6 @@ class OutageTests {
 
 	@ParameterizedTest
 	@CsvSource({ "3, 22", "5, 22", "10, 22", "30, 4" })
-	@Tag("slow")
 	@Tag("ci")
 	void aPartitionOfAnyLengthFailsNoMemberOnTheObserversSide(int size, int runs) {
 		for (int run = 0; run < runs; run++) {
@@ -77,7 +76,6 @@ class OutageTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 10, 30 })
-	@Tag("slow")
 	@Tag("ci")
 	void aLostZoneIsKnownAtMostTwoSecondsLaterThanALostHost(int size) {
 		double host = median(size, (outages) -> outages.vanish(1));
@@ -121,6 +119,7 @@ class OutageTests {
 	/** The table in the guide to member events. */
 	@ParameterizedTest
 	@CsvSource({ "2, 4, 3", "4, 6, 5", "8, 10, 9" })
+	@Tag("ci")
 	void theSuspicionMultiplierTradesDetectionTimeForToleratedPauses(int multiplier, double detection, int pause) {
 		double[] seconds = IntStream.range(0, 11).mapToDouble((seed) -> {
 			Outages outages = new Outages(10, seed,
@@ -134,6 +133,7 @@ class OutageTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void neitherAPauseOfFiveSecondsNorThirtyPercentLossFailsAMember() {
 		for (int seed = 0; seed < 5; seed++) {
 			Outages outages = new Outages(20, seed);

@@ -103,7 +103,6 @@ class RestartTests {
 
 	/** memberlist issue 312. */
 	@RepeatedTest(5)
-	@Tag("slow")
 	@Tag("ci")
 	void stateExchangesDoNotReviveADepartedMember(RepetitionInfo repetition) {
 		this.cluster = Memberlists.cluster(40 + repetition.getCurrentRepetition(),

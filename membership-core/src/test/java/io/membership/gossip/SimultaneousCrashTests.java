@@ -7,6 +7,7 @@ import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ class SimultaneousCrashTests {
 	/** Members, crashes among them, and the seconds until every survivor knows. */
 	@ParameterizedTest
 	@CsvSource({ "3, 1, 7", "6, 1, 10", "6, 3, 8", "5, 4, 8", "8, 4, 10", "20, 10, 12" })
+	@Tag("ci")
 	void everySurvivorLearnsOfEveryCrashSoon(int size, int crashes, int seconds) {
 		for (int seed = 1; seed <= 20; seed++) {
 			SimulatedCluster cluster = Memberlists.cluster(seed);

@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A stranger floods a member that has a heap of 64 MiB. The member must survive and keep
  * its real peers. {@code -Dmembership.flood.seconds} sets how long each flood lasts.
  */
-@Tag("slow")
+@Tag("ci")
 class FloodTests {
 
 	private static final int SECONDS = Integer.getInteger("membership.flood.seconds", 2);

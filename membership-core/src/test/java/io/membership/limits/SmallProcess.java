@@ -6,9 +6,9 @@ import java.io.Writer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
+import io.membership.testing.JavaCommand;
 import io.membership.testing.TestProcess;
 
 /** A {@link SmallMember} in a JVM with a heap of 64 MiB. */
@@ -19,9 +19,8 @@ final class SmallProcess implements AutoCloseable {
 	private final InetSocketAddress address;
 
 	SmallProcess(Path folder, String name, String key, String... options) {
-		List<String> command = new ArrayList<>(
-				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx64m",
-						"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dio.netty.transport.noNative=true"));
+		List<String> command = JavaCommand.of("-Xmx64m", "-XX:TieredStopAtLevel=1",
+				"-Dio.netty.transport.noNative=true");
 		command.addAll(List.of(options));
 		command.addAll(List.of("-cp", System.getProperty("java.class.path"), SmallMember.class.getName(), name, key));
 		this.process = TestProcess.startInteractive(name, folder.resolve(name + ".log"), command);

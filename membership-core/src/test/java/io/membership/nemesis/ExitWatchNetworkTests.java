@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 
 import io.membership.PacketProtocol;
 import io.membership.testing.Eventually;
+import io.membership.testing.JavaCommand;
 import io.membership.testing.LoadScaledTimeout;
 import io.membership.testing.ProgramResult;
 import io.membership.testing.RequiresVirtualNetwork;
@@ -162,10 +163,8 @@ class ExitWatchNetworkTests {
 	}
 
 	private TestProcess java(VirtualHost host, Class<?> main, String... arguments) {
-		List<String> command = new ArrayList<>(
-				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx48m",
-						"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
-						main.getName()));
+		List<String> command = JavaCommand.of("-Xmx48m", "-XX:TieredStopAtLevel=1", "-cp",
+				System.getProperty("java.class.path"), main.getName());
 		command.addAll(List.of(arguments));
 		return host.start(this.folder.resolve(++this.logs + ".log"), command);
 	}

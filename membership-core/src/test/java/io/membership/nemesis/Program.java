@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.testing.GoProcess;
+import io.membership.testing.JavaCommand;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The programs that are members. */
@@ -19,10 +20,10 @@ enum Program {
 
 		@Override
 		List<String> command(Node node, Path folder, List<String> seeds) {
-			List<String> command = new ArrayList<>(List.of("sh", "-c", SMALL_DISK, node.disk().toString(),
-					Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx48m", "-Xshare:auto",
-					"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
-					JavaMember.class.getName(), node.name(), node.disk().resolve("snapshot").toString()));
+			List<String> command = new ArrayList<>(List.of("sh", "-c", SMALL_DISK, node.disk().toString()));
+			command.addAll(JavaCommand.of("-Xmx48m", "-Xshare:auto", "-XX:TieredStopAtLevel=1", "-cp",
+					System.getProperty("java.class.path"), JavaMember.class.getName(), node.name(),
+					node.disk().resolve("snapshot").toString()));
 			command.addAll(seeds);
 			return command;
 		}

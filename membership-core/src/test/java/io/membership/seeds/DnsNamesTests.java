@@ -11,6 +11,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.membership.gossip.SeedProvider;
 import io.membership.seeds.internal.CompositeSeedProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -88,6 +89,7 @@ class DnsNamesTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void neitherHangingHostsOfAServiceNorAHangingProviderWithholdAnAddress() throws Exception {
 		CompletableFuture<List<String>> hanging = new CompletableFuture<>();
 		DnsSeeds dns = new DnsSeeds("_gossip._tcp.orders", 0, true, new DnsLookup() {

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import io.membership.testing.MainClasses;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -15,6 +16,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The shape of the starter as rules. */
+@Tag("checks")
 class StarterArchitectureTests {
 
 	private static final JavaClasses classes = MainClasses.in("io.membership.spring");

@@ -6,6 +6,7 @@ import io.membership.test.ClusterEvents;
 import io.membership.test.MembershipTest;
 import io.membership.test.TestCluster;
 import io.membership.testing.Eventually;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -26,6 +27,7 @@ class MemberEventLoggerTests {
 	private ClusterEvents events;
 
 	@Test
+	@Tag("ci")
 	void theLogReportsAMemberThatFallsSilent(CapturedOutput output) {
 		this.cluster.partition("member-1");
 		assertThat(this.events).containsInOrder("member-1 suspected", "member-1 failed");
@@ -33,14 +35,7 @@ class MemberEventLoggerTests {
 	}
 
 	@Test
-	void theLogReportsAMemberThatLeft(CapturedOutput output) {
-		this.cluster.member("member-2").stop();
-		assertThat(this.events).containsLeft("member-2");
-		assertThat(output).contains("Left: member-2@");
-	}
-
-	@Test
-	void theLogReportsAMemberThatRejoins(CapturedOutput output) {
+	void theLogReportsAMemberThatLeavesAndRejoins(CapturedOutput output) {
 		this.cluster.member("member-2").stop();
 		assertThat(this.events).containsLeft("member-2");
 		this.cluster.member("member-2").restart();

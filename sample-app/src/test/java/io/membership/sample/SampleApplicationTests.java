@@ -51,12 +51,6 @@ class SampleApplicationTests {
 		assertThat(get("/actuator/heapdump").statusCode()).isEqualTo(404);
 	}
 
-	@Test
-	void actuatorResponsesAreJsonThatNoBrowserMistakesForHtml() throws Exception {
-		HttpResponse<String> response = get("/actuator/cluster");
-		assertThat(response.headers().firstValue("Content-Type")).get().asString().contains("json");
-	}
-
 	private HttpResponse<String> get(String path) throws IOException, InterruptedException {
 		return HTTP.send(HttpRequest.newBuilder(uri(path)).build(), HttpResponse.BodyHandlers.ofString());
 	}

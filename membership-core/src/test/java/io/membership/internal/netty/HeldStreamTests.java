@@ -9,6 +9,7 @@ import io.membership.PacketProtocol;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportHandler.FrameReply;
 import io.membership.testing.TestCertificates;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ class HeldStreamTests extends AllSockets {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("ci")
 	void aRunningPeerNeverResetsAStream(boolean tls) throws IOException {
 		TestNode a = node(tls, tls ? PacketProtocol.TCP : PacketProtocol.UDP);
 		TestNode b = node(tls, tls ? PacketProtocol.TCP : PacketProtocol.UDP);

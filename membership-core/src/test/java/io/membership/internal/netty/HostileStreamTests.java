@@ -42,6 +42,7 @@ class HostileStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Tag("ci")
 	void bytesThatTrickleDoNotProlongTheDeadline() throws IOException {
 		TestNode node = new TestNode(this.factory, options(Duration.ofMillis(400), 64, 64, MEBIBYTE)).start();
 		long start = System.nanoTime();
@@ -75,6 +76,7 @@ class HostileStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Tag("ci")
 	void aPeerThatDoesNotReadItsReplyIsCutOffAtTheDeadline() throws IOException {
 		TestNode node = new TestNode(this.factory, options(Duration.ofMillis(500), 64, 1, 64 * MEBIBYTE)).start();
 		node.onFrame = (frame, reply) -> reply.send(new byte[20 * MEBIBYTE]);

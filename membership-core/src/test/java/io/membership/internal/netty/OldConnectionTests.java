@@ -10,12 +10,14 @@ import java.util.Map;
 
 import io.membership.PacketProtocol;
 import io.membership.testing.PrivateFields;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag("ci")
 class OldConnectionTests extends AllSockets {
 
 	@ParameterizedTest

@@ -204,6 +204,7 @@ class PacketsByTcpTests extends AllSockets {
 	}
 
 	@Test
+	@Tag("ci")
 	void aConnectionWithoutAFrameIsClosedAtTheStreamTimeout() throws IOException {
 		TestNode b = impatientNode();
 		try (Socket silent = b.connect()) {

@@ -43,7 +43,6 @@ class StreamTlsTests extends AllSockets {
 	 * Without the optimizing compiler, the cipher needs seconds of CPU time for this
 	 * frame. So neither side has a deadline of its own, which would measure the machine.
 	 */
-	@Tag("slow")
 	@Tag("ci")
 	@Test
 	void aFrameThatFillsTheSocketBuffersTravelsBothWays() throws IOException {
@@ -55,7 +54,6 @@ class StreamTlsTests extends AllSockets {
 		assertThat(b.drops).isEmpty();
 	}
 
-	@Tag("slow")
 	@Tag("ci")
 	@Test
 	void manyOneWayFramesAllReachTheMember() throws IOException {

@@ -18,7 +18,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Each decoder of the wire with the bytes of real peers and their variations: it throws
  * nothing but a {@link WireException}, and allocates little.
  */
-@Tag("slow")
 @Tag("ci")
 class DecoderFuzzTests {
 

@@ -105,7 +105,6 @@ class LzwTests {
 	}
 
 	@Test
-	@Tag("slow")
 	@Tag("ci")
 	void rejectingABombCostsItsCompressedSizeAndNotItsExpandedSize() {
 		int limit = CodecSettings.DEFAULT_MAX_STREAM_DECOMPRESSED_BYTES;
@@ -116,7 +115,6 @@ class LzwTests {
 	}
 
 	@Test
-	@Tag("slow")
 	@Tag("ci")
 	void outputExactlyAtTheLimitIsAllocatedOnce() {
 		int limit = 4 * 1024 * 1024;

@@ -246,7 +246,6 @@ class PacketCodecTests {
 	}
 
 	@Test
-	@Tag("slow")
 	@Tag("ci")
 	void droppingABombAllocatesLessThanTwiceThePacketLimit() {
 		byte[] bomb = new Compression().compress(bombOf(40 * 1024 * 1024));

@@ -177,7 +177,6 @@ class SerfCodecTests {
 			left members without a name,     ab4c6566744d656d62657273,    a0
 			left members of one letter,      ab4c6566744d656d62657273,    a161
 			""")
-	@Tag("slow")
 	@Tag("ci")
 	void allocationIsProportionalToTheInputSize(String what, String field, String element) {
 		int count = 60_000;
@@ -186,7 +185,6 @@ class SerfCodecTests {
 	}
 
 	@Test
-	@Tag("slow")
 	@Tag("ci")
 	void declaredCountsAllocateNothing() {
 		for (String message : List.of("0281a64576656e7473ddffffffffc0", "0281ac5374617475734c54696d6573dfffffffffa161",

@@ -61,7 +61,6 @@ class SerfPropertyTests {
 	}
 
 	@Property
-	@Tag("slow")
 	@Tag("ci")
 	void aMessageCostsNoMoreThan64TimesItsBytes(FuzzedDataProvider data) {
 		DrawnMessages drawn = new DrawnMessages(new Draw(data));

@@ -256,7 +256,6 @@ class StreamCodecTests {
 	}
 
 	@Test
-	@Tag("slow")
 	@Tag("ci")
 	void theSmallestNodesCostNoMoreThan64TimesTheirBytes() {
 		int count = 500_000;

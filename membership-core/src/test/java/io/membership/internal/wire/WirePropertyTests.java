@@ -204,7 +204,6 @@ class WirePropertyTests {
 	}
 
 	@Property
-	@Tag("slow")
 	@Tag("ci")
 	void aMessageCostsNoMoreThan64TimesItsBytes(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);

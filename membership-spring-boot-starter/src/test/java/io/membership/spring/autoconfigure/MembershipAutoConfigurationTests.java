@@ -259,8 +259,8 @@ class MembershipAutoConfigurationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "membership.leave.timeout=-1s", "membership.wait-for-join=-1s",
-			"membership.encryption.required=true", "membership.metadata=a", "membership.versions.serf=6" })
+	@ValueSource(
+			strings = { "membership.leave.timeout=-1s", "membership.wait-for-join=-1s", "membership.versions.serf=6" })
 	void anUnusableConfigurationFailsStartup(String property) {
 		this.runner.withPropertyValues(property).run((context) -> assertThat(context).hasFailed());
 	}

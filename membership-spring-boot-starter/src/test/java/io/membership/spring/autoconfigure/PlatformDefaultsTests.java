@@ -11,6 +11,7 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.internal.properties.MembershipProperties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,7 @@ class PlatformDefaultsTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aWeekOfDeploymentsWithCrashesLeavesNoGhosts() {
 		// two deployments per day, without the idle hours between them
 		SimulatedCluster cluster = pods(3);

@@ -84,9 +84,8 @@ class TlsScaleTests {
 	}
 
 	private void startProcesses() {
-		List<String> command = List.of(JavaCommand.JAVA, "-Xms1g", "-Xmx1g", "-XX:+UseSerialGC", "-cp",
-				System.getProperty("java.class.path"), TlsMembersProgram.class.getName(), keyStore(),
-				Integer.toString(Ports.reserve()));
+		List<String> command = JavaCommand.of("-Xms1g", "-Xmx1g", "-cp", System.getProperty("java.class.path"),
+				TlsMembersProgram.class.getName(), keyStore(), Integer.toString(Ports.reserve()));
 		for (int i = 0; i <= JVMS; i++) {
 			this.processes.add(TestProcess.startInteractive("jvm-" + i, this.folder.resolve(i + ".log"), command));
 		}

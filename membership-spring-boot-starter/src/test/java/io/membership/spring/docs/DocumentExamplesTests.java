@@ -8,12 +8,14 @@ import java.util.regex.Pattern;
 
 import io.membership.testing.DocumentExamples;
 import io.membership.testing.DocumentExamples.Example;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The examples in the documents that require only the starter compile. */
+@Tag("checks")
 class DocumentExamplesTests {
 
 	private static final Pattern ANSWERED = Pattern.compile("(?m)^\\s+@OnQuery\\(\"([^\"]+)\"\\)");

@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Aspects of an application whose pointcuts match beans of the starter, too. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("ci")
 class AspectTests {
 
 	@Test

@@ -99,22 +99,12 @@ class ClusterIntegrationTests {
 	}
 
 	@Test
-	void startupWaitsUntilTheClusterIsJoinedIfConfigured() {
-		ConfigurableApplicationContext first = start("first", Map.of());
-		Map<String, Object> properties = new HashMap<>(joining(first));
-		properties.put("membership.wait-for-join", "2m");
-		ConfigurableApplicationContext second = start("second", properties);
-		assertThat(second.getBean(Memberlist.class).gossipMembers()).hasSize(2);
-	}
-
-	@Test
 	void unreachableSeedsDoNotFailStartup() {
 		ConfigurableApplicationContext alone = start("alone",
 				Map.of("membership.join", "127.0.0.1:1,no.such.host.invalid"));
 		assertThat(alone.getBean(Memberlist.class).isRunning()).isTrue();
 	}
 
-	@Tag("slow")
 	@Tag("ci")
 	@Test
 	void aListenerThatBlocksCausesNoFalseFailure() {

@@ -29,7 +29,10 @@ import io.membership.spring.event.QueryEvent;
 import io.membership.testing.Eventually;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.SerfAgent;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mockito.Answers;
@@ -63,14 +66,25 @@ class ClusterTemplateTests {
 	private static final ParameterizedTypeReference<List<Room>> ROOMS = new ParameterizedTypeReference<>() {
 	};
 
+	/** The members a and b, for the tests that do not change them. */
+	private static final List<ConfigurableApplicationContext> shared = new ArrayList<>();
+
 	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
 
+	@BeforeAll
+	static void startSharedMembers() {
+		start(shared, "a", "membership.tags.version=1x0");
+		start(shared, "b", "membership.tags.version=1.0");
+	}
+
+	@AfterAll
+	static void closeSharedMembers() {
+		close(shared);
+	}
+
 	@AfterEach
-	void close() {
-		this.contexts.stream()
-			.filter(ConfigurableApplicationContext::isActive)
-			.forEach((context) -> context.getBean(Handlers.class).answer.complete("closed"));
-		this.contexts.forEach(ConfigurableApplicationContext::close);
+	void closeMembers() {
+		close(this.contexts);
 	}
 
 	@Test
@@ -92,8 +106,7 @@ class ClusterTemplateTests {
 
 	@Test
 	void aQueryReturnsTheAnswersOfTheMatchingMembersByName() {
-		ClusterTemplate a = start("a", "membership.tags.version=1x0");
-		start("b", "membership.tags.version=1.0");
+		ClusterTemplate a = shared.get(0).getBean(ClusterTemplate.class);
 		assertThat(a.query("name").timeout(LIMIT).answers(String.class)).containsExactly(entry("a", "a"),
 				entry("b", "b"));
 		assertThat(a.query("name").tags(Map.of("version", "1.0")).timeout(LIMIT).answers(String.class))
@@ -114,8 +127,7 @@ class ClusterTemplateTests {
 
 	@Test
 	void askingOneMemberCarriesObjectsAndAMebibyteEachWay() {
-		ClusterTemplate a = start("a");
-		start("b");
+		ClusterTemplate a = shared.get(0).getBean(ClusterTemplate.class);
 		assertThat(a.ask("b", "room").payload("lobby").timeout(LIMIT).answer(Room.class))
 			.isEqualTo(new Room("lobby", "b"));
 		assertThat(a.ask(a.self(), "room", "lobby", Room.class)).isEqualTo(new Room("lobby", "a"));
@@ -127,8 +139,8 @@ class ClusterTemplateTests {
 
 	@Test
 	void everyKindOfCallReadsAGenericAnswer() {
-		ClusterTemplate a = start("a");
-		ClusterMember b = start("b", "membership.tags.tier=chat").self();
+		ClusterTemplate a = shared.get(0).getBean(ClusterTemplate.class);
+		ClusterMember b = shared.get(1).getBean(ClusterTemplate.class).self();
 		List<Room> rooms = List.of(new Room("lobby", "b"));
 		ClusterTemplate.AskSpec call = a.ask(b, "echo").timeout(LIMIT);
 		assertThat(call.payload(rooms).answer(ROOMS)).isEqualTo(rooms);
@@ -140,7 +152,7 @@ class ClusterTemplateTests {
 		ClusterTemplate.QuerySpec query = a.query("echo").tags(b.tags()).payload(rooms).timeout(LIMIT);
 		assertThat(query.answers(ROOMS)).containsExactly(entry("b", rooms));
 		assertThat(query.stream(ROOMS)).containsExactly(entry("b", rooms));
-		ClusterTemplate created = ClusterTemplate.create(this.contexts.get(0).getBean(Cluster.class),
+		ClusterTemplate created = ClusterTemplate.create(shared.get(0).getBean(Cluster.class),
 				new JacksonPayloadCodec());
 		assertThat(created.ask(b, "echo").payload(rooms).timeout(LIMIT).answer(ROOMS)).isEqualTo(rooms);
 	}
@@ -156,8 +168,7 @@ class ClusterTemplateTests {
 
 	@Test
 	void aFailedHandlerAnUnknownMemberAndATimeoutAreDifferentExceptions() {
-		ClusterTemplate a = start("a");
-		start("b");
+		ClusterTemplate a = shared.get(0).getBean(ClusterTemplate.class);
 		assertThatExceptionOfType(QueryHandlerException.class)
 			.isThrownBy(() -> a.ask("b", "broken").timeout(LIMIT).answer(String.class))
 			.withMessage("Member 'b' did not answer 'broken': its handler has failed");
@@ -171,8 +182,7 @@ class ClusterTemplateTests {
 
 	@Test
 	void aCallerDoesNotWaitForAMemberThatHasNothingToSay() {
-		ClusterTemplate a = start("a");
-		start("b");
+		ClusterTemplate a = shared.get(0).getBean(ClusterTemplate.class);
 		assertThat(a.query("nothing").timeout(FOREVER).answersAsync(String.class)).succeedsWithin(LIMIT)
 			.isEqualTo(Map.of());
 		assertThat(a.query("missing").timeout(FOREVER).answersAsync(String.class)).succeedsWithin(LIMIT)
@@ -211,6 +221,7 @@ class ClusterTemplateTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void handlersThatHoldAllThreadsWhileTheyCallEachOtherRecoverWithoutATimeout() {
 		ClusterTemplate a = start("a", "membership.queries.max-concurrent-calls=16");
 		ClusterTemplate b = start("b", "membership.queries.max-concurrent-calls=16");
@@ -277,7 +288,7 @@ class ClusterTemplateTests {
 
 	@Test
 	void argumentsThatAreTooLargeThrowInTheCallingThreadWithAdvice() {
-		ClusterTemplate a = start("a");
+		ClusterTemplate a = shared.get(0).getBean(ClusterTemplate.class);
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> a.query("report").payload(new byte[1200]).timeout(LIMIT).stream(String.class))
 			.withMessageContainingAll("'report'", "1024", "membership.queries.size-limit");
@@ -324,23 +335,36 @@ class ClusterTemplateTests {
 			.toList();
 	}
 
+	private ClusterTemplate start(String name, String... properties) {
+		return start(this.contexts, name, properties);
+	}
+
 	/**
 	 * Starts a member, which joins the earlier ones, and waits until all know each other.
 	 */
-	private ClusterTemplate start(String name, String... properties) {
+	private static ClusterTemplate start(List<ConfigurableApplicationContext> contexts, String name,
+			String... properties) {
 		SpringApplicationBuilder builder = new SpringApplicationBuilder(Handlers.class).web(WebApplicationType.NONE)
 			.properties("membership.node-name=" + name, "membership.bind-port=0", "membership.bind-address=127.0.0.1",
 					"membership.gossip.interval=20ms", "spring.main.banner-mode=off")
 			.properties(properties);
-		if (!this.contexts.isEmpty()) {
+		if (!contexts.isEmpty()) {
 			builder.properties("membership.join="
-					+ Addresses.format(this.contexts.get(0).getBean(ClusterTemplate.class).self().address()));
+					+ Addresses.format(contexts.get(0).getBean(ClusterTemplate.class).self().address()));
 		}
 		ConfigurableApplicationContext context = builder.run();
-		this.contexts.add(context);
-		eventually(() -> assertThat(this.contexts)
-			.allMatch((each) -> each.getBean(ClusterTemplate.class).members().size() >= this.contexts.size()));
+		contexts.add(context);
+		eventually(() -> assertThat(contexts)
+			.allMatch((each) -> each.getBean(ClusterTemplate.class).members().size() >= contexts.size()));
 		return context.getBean(ClusterTemplate.class);
+	}
+
+	private static void close(List<ConfigurableApplicationContext> contexts) {
+		contexts.stream()
+			.filter(ConfigurableApplicationContext::isActive)
+			.forEach((context) -> context.getBean(Handlers.class).answer.complete("closed"));
+		contexts.forEach(ConfigurableApplicationContext::close);
+		contexts.clear();
 	}
 
 	static class Listener {

@@ -15,6 +15,7 @@ import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.event.MemberJoinedEvent;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -64,6 +65,7 @@ class ContextRestartTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aCopyOfACheckpointStartsWithItsOwnNameAndAddress() {
 		ConfigurableApplicationContext stays = start("stays");
 		ConfigurableApplicationContext copy = start("copy", "--membership.join=" + address(stays));

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Applications without the web that exclude a part of what the starter brings. */
+@Tag("ci")
 class ExcludedJarsTests {
 
 	private static final String ACTUATOR = "spring-boot-(starter-)?actuator.*";

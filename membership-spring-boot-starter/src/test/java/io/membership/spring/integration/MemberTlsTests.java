@@ -80,6 +80,7 @@ class MemberTlsTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aBundleAloneKeepsAllTrafficOffUdp() throws Exception {
 		Cluster one = start("one", TestCertificates.MEMBER, "membership.bind-port=" + Ports.reserve());
 		try (DatagramSocket unused = new DatagramSocket(one.memberlist().localMember().address())) {
@@ -130,6 +131,7 @@ class MemberTlsTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aMemberThatSendsPacketsOverUdpIsDiagnosedOnBothSides() {
 		Cluster tcp = start("tcp", null, "membership.transport.packets=tcp");
 		Cluster udp = start("udp", null, join(tcp));
@@ -140,6 +142,7 @@ class MemberTlsTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aMemberWithoutTlsIsDiagnosedOnBothSides(CapturedOutput output) {
 		Cluster secure = start("secure", TestCertificates.MEMBER);
 		Cluster plain = start("plain", null, join(secure));

@@ -15,6 +15,7 @@ import io.membership.ClusterMember;
 import io.membership.Keyring;
 import io.membership.cluster.Cluster;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Configuration files that change while two members run. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("ci")
 class RefreshTests {
 
 	private static final String OLD = Base64.getEncoder().encodeToString(new byte[32]);

@@ -102,7 +102,6 @@ class SerfIntegrationTests {
 		eventually(() -> assertThat(events(first, MemberReapedEvent.class)).filteredOn(named("second")).hasSize(1));
 	}
 
-	@Tag("slow")
 	@Tag("ci")
 	@Test
 	void aSuspicionIsReportedEvenThoughSerfHasNoEventForIt() {

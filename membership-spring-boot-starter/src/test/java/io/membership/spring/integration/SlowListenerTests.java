@@ -79,6 +79,7 @@ class SlowListenerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "memberlist", "serf" })
+	@Tag("ci")
 	void mergedMemberChangesAreCounted(String protocol) {
 		ConfigurableApplicationContext slow = start("slow", "membership.protocol=" + protocol,
 				"membership.events.queue-capacity=16");
@@ -120,7 +121,6 @@ class SlowListenerTests {
 		eventually(() -> assertThat(meter(throwing, "membership.listener.errors")).isEqualTo(before + 1));
 	}
 
-	@Tag("slow")
 	@Tag("ci")
 	@Test
 	void aPrunedMemberIsNoLongerCounted() {

@@ -18,6 +18,7 @@ import io.membership.spring.OnQuery;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.lifecycle.PendingWorkLifecycle;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
@@ -98,8 +99,7 @@ class StartupAndShutdownTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "applicationTaskExecutor, ''", "taskScheduler, ''", "applicationTaskExecutor, " + AWAIT,
-			"taskScheduler, " + AWAIT, "taskScheduler, membership.leave.on-shutdown=false " + AWAIT })
+	@CsvSource({ "applicationTaskExecutor, ''", "taskScheduler, " + AWAIT })
 	void aTaskThatSpringWaitsForCanCallAnyMember(String executor, String properties) throws Exception {
 		ConfigurableApplicationContext self = join(properties);
 		ClusterTemplate template = self.getBean(ClusterTemplate.class);
@@ -121,6 +121,14 @@ class StartupAndShutdownTests {
 	}
 
 	@ParameterizedTest
+	@CsvSource({ "taskScheduler, ''", "applicationTaskExecutor, " + AWAIT,
+			"taskScheduler, membership.leave.on-shutdown=false " + AWAIT })
+	@Tag("ci")
+	void aTaskCanAlsoCallAnyMemberWithOtherShutdownSettings(String executor, String properties) throws Exception {
+		aTaskThatSpringWaitsForCanCallAnyMember(executor, properties);
+	}
+
+	@ParameterizedTest
 	@ValueSource(strings = { "applicationTaskExecutor", "taskScheduler" })
 	@EnabledForJreRange(min = JRE.JAVA_21)
 	void aTaskOnAVirtualThreadCanCallAnyMember(String executor) throws Exception {
@@ -139,6 +147,7 @@ class StartupAndShutdownTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void shutdownFinishesAcceptedCallsEvenWithoutALeave() throws Exception {
 		ConfigurableApplicationContext self = join("membership.leave.on-shutdown=false");
 		Lifecycle pending = self.getBean(PendingWorkLifecycle.class);
@@ -170,6 +179,7 @@ class StartupAndShutdownTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aRestartedContextRunsTasksAndAnswersCalls() {
 		ConfigurableApplicationContext self = join(AWAIT);
 		self.stop();
@@ -197,7 +207,8 @@ class StartupAndShutdownTests {
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.web(WebApplicationType.NONE)
 			.properties("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.bind-port=0",
-					"spring.main.banner-mode=off", "spring.lifecycle.timeout-per-shutdown-phase=2m",
+					"membership.gossip.interval=20ms", "spring.main.banner-mode=off",
+					"spring.lifecycle.timeout-per-shutdown-phase=2m",
 					"spring.task.execution.shutdown.await-termination-period=2m",
 					"spring.task.scheduling.shutdown.await-termination-period=2m")
 			.properties(properties.split(" "))

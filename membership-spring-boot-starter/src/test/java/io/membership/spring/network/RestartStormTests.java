@@ -138,9 +138,9 @@ class RestartStormTests {
 	}
 
 	private TestProcess startSupervisor() {
-		List<String> command = new ArrayList<>(List.of(JavaCommand.JAVA, "-Xmx48m", "-XX:TieredStopAtLevel=1",
-				"-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Supervisor.class.getName(),
-				Long.toString(LoadScaledTimeout.of(Duration.ofSeconds(1)).toMillis())));
+		List<String> command = JavaCommand.of("-Xmx48m", "-XX:TieredStopAtLevel=1", "-cp",
+				System.getProperty("java.class.path"), Supervisor.class.getName(),
+				Long.toString(LoadScaledTimeout.of(Duration.ofSeconds(1)).toMillis()));
 		for (int i = 1; i <= 3; i++) {
 			command.addAll(List.of(health(i, "liveness"), health(i, "readiness"), health(i, "naive")));
 		}

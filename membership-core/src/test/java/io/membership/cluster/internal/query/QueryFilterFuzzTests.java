@@ -14,7 +14,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Any bytes as the filter of a query: this member matches or not, at a bounded cost. */
-@Tag("slow")
 @Tag("ci")
 class QueryFilterFuzzTests {
 

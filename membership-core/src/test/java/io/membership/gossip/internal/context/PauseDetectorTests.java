@@ -13,6 +13,7 @@ import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ class PauseDetectorTests {
 	@ParameterizedTest
 	@CsvSource({ "1, 2, 8", "2, 2, 8", "3, 2, 3", "1, 10, 8", "2, 10, 8", "3, 10, 30", "1, 30, 8", "2, 30, 8",
 			"3, 30, 3", "1, 60, 8", "2, 60, 30" })
+	@Tag("ci")
 	void thePauseOfOneMemberCausesNoOtherToFail(int seed, int seconds, int size) {
 		SimulatedCluster cluster = Memberlists.cluster(50 + seed);
 		List<SimulatedMember> members = cluster.form(size);

@@ -52,6 +52,7 @@ class IntroductionsTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aHundredSimultaneousJoinsUnderLossNeedNoPeriodicPushPull() {
 		List<SimulatedMember> members = Memberlists.startAll(this.cluster, 101);
 		this.cluster.loss(0.02);
@@ -121,6 +122,7 @@ class IntroductionsTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Tag("ci")
 	void aMemberThatReturnsUnderItsNameSoonLearnsOfALeaveConcurrentWithItsJoin(boolean crashed) {
 		List<SimulatedMember> members = this.cluster.form(60);
 		for (int i = 1; i < 5; i++) {

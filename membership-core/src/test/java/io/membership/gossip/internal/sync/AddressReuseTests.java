@@ -47,6 +47,7 @@ class AddressReuseTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true, true, false", "true, false, true", "false, true, true", "false, false, false" })
+	@Tag("ci")
 	void busyClustersStaySeparateWhenAnAddressIsReusedImmediately(boolean serf, boolean key, boolean direct) {
 		reuseWhileBusy(1, serf, key, direct, Duration.ZERO);
 	}

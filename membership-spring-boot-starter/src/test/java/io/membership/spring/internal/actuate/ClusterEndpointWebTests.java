@@ -23,6 +23,7 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -82,6 +83,7 @@ class ClusterEndpointWebTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void itIsNotExposedByDefault() throws Exception {
 		start();
 		assertThat(get("/actuator/cluster").statusCode()).isEqualTo(404);
@@ -187,6 +189,7 @@ class ClusterEndpointWebTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void accessIsCappedForAllEndpoints() throws Exception {
 		start(EXPOSED[0], WRITABLE[1], "management.endpoints.access.max-permitted=read-only");
 		assertThat(delete("failed").statusCode()).isIn(404, 405);
@@ -217,6 +220,7 @@ class ClusterEndpointWebTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void readinessIncludesTheClusterIfConfigured() throws Exception {
 		given(this.memberlist.isRunning()).willReturn(false);
 		start(EXPOSED[0], "management.endpoint.health.group.readiness.include=readinessState,cluster");

@@ -101,6 +101,7 @@ abstract class AbstractJdbcSeedsTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void theRowsOfCrashedMembersAreDeletedAfterAnHourAndThoseOfLiveMembersAreRefreshed() throws Exception {
 		SeedTable crashed = new SeedTable(() -> this.pool, SCHEMA, "default");
 		for (int i = 1; i <= 5; i++) {

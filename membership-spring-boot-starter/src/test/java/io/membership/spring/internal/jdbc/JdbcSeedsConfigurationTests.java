@@ -73,7 +73,7 @@ class JdbcSeedsConfigurationTests {
 	}
 
 	@Test
-	@Tag("slow")
+	@Tag("ci")
 	void aDatabaseThatNeverAnswersBlocksNeitherStartupNorShutdown() {
 		CompletableFuture<Void> released = new CompletableFuture<>();
 		CompletableFuture<Thread> blocked = new CompletableFuture<>();

@@ -98,6 +98,7 @@ class BenchmarksTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aRecordReadFromItsLineIsTheSameRecord() {
 		Measurement measured = new Measurement("some-peer", "cluster", "", "lan", 10, 3, "leave_all_ms", 12.5, "ms");
 		assertThat(Measurement.parse(measured.toLine())).isEqualTo(measured);
@@ -105,6 +106,7 @@ class BenchmarksTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aComparisonShowsTheMediansAndTheirRatio(@TempDir Path folder) throws Exception {
 		Path file = folder.resolve("records.jsonl");
 		Files.write(file, List.of(line(Measurement.IMPL, 1, 2), line(Measurement.IMPL, 2, 4),
@@ -114,6 +116,7 @@ class BenchmarksTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aComparisonHasAColumnAndARatioForEachPeerAndTheLoadOnTop(@TempDir Path folder) throws Exception {
 		Path file = folder.resolve("records.jsonl");
 		Files.write(file, List.of(line(Measurement.IMPL, 1, 4), load(Measurement.IMPL, 0.5), line("some-peer", 1, 8),
@@ -128,6 +131,7 @@ class BenchmarksTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aPeerThatMissesAMetricLeavesItsCellsEmpty(@TempDir Path folder) throws Exception {
 		Path file = folder.resolve("records.jsonl");
 		Files.write(file,

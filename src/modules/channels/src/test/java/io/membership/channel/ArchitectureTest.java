@@ -3,8 +3,10 @@ package io.membership.channel;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.membership.testing.Determinism;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("checks")
 class ArchitectureTest {
 
 	@Test

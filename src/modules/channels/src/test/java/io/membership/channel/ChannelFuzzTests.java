@@ -12,7 +12,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Any bytes as a message of a channel. */
-@Tag("slow")
 @Tag("ci")
 class ChannelFuzzTests {
 

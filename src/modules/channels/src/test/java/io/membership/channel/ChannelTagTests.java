@@ -10,12 +10,14 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.eventually;
 import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag("ci")
 class ChannelTagTests {
 
 	@Test

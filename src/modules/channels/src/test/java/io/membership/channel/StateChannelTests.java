@@ -33,6 +33,7 @@ import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.RecordedLog;
 import io.membership.testing.Variations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,6 +99,7 @@ class StateChannelTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aChangeThatFindsTheSendQueueFullIsDeferredToAnExchange() {
 		this.settings = (config) -> config
 			.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(16L << 20)));

@@ -4,6 +4,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import io.membership.catalog.internal.local.SocketCheckProbe;
 import io.membership.testing.Determinism;
 import io.membership.testing.MainClasses;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
@@ -11,6 +12,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyO
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+@Tag("checks")
 class ArchitectureTest {
 
 	private static final JavaClasses classes = MainClasses.in("io.membership");

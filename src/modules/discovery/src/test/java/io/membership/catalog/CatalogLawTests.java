@@ -18,6 +18,7 @@ import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -92,6 +93,7 @@ class CatalogLawTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void servicesOfOtherMembersTakeNoMoreMemoryThanAllowed() {
 		CatalogCluster cluster = new CatalogCluster(4, CatalogConfig.DEFAULT, (settings) -> settings
 			.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(4 << 20))));
@@ -151,6 +153,7 @@ class CatalogLawTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aHostileMemberCannotFillTheCatalogWithUpdatesAboutUnknownMembers() {
 		CatalogCluster cluster = new CatalogCluster(5);
 		cluster.form(2);

@@ -16,6 +16,7 @@ import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.internal.GossipDrop;
 import io.membership.internal.MemberDetails;
 import io.membership.simulation.LinkConditions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -96,6 +97,7 @@ class CatalogTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aLargeServiceThatWasRegisteredBeforeTheJoinIsFoundWithinTwoSecondsInALargeCluster() {
 		CatalogCluster cluster = new CatalogCluster(11);
 		cluster.form(40);
@@ -109,6 +111,7 @@ class CatalogTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aServiceThatWasRegisteredWithoutAConnectionIsFoundSoonAfterward() {
 		this.cluster.form(40);
 		this.cluster.world.advance(Duration.ofSeconds(10));

@@ -28,6 +28,7 @@ import io.membership.catalog.internal.local.SocketCheckProbe;
 import io.membership.testing.Ports;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -118,6 +119,7 @@ class ChecksTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aBodyThatNeverEndsDoesNotOutlastTheTimeout() throws Exception {
 		Result finding = http("/drip", 1);
 		assertThat(finding.status()).isEqualTo(HealthStatus.CRITICAL);

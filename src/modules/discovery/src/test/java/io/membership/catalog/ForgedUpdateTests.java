@@ -20,6 +20,7 @@ import io.membership.internal.wire.Tags;
 import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -83,6 +84,7 @@ class ForgedUpdateTests {
 	/** The member refutes it, and no member has to fetch its services again. */
 	@ParameterizedTest
 	@ValueSource(strings = { "", "99999999999999" })
+	@Tag("ci")
 	void aForgedAliveMessageHidesTheServicesOfAMemberOnlyBriefly(String run) throws Exception {
 		CatalogCluster cluster = formed();
 		cluster.world.advance(Duration.ofSeconds(60));

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.catalog.CatalogCluster.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -61,6 +62,7 @@ class LoadDrainTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void noMoreThanAShareOfTheInstancesDrains() {
 		formWithWeb(9);
 		for (int i = 0; i < 7; i++) {

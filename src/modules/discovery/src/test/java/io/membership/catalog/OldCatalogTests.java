@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.catalog.CatalogCluster.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag("ci")
 class OldCatalogTests {
 
 	private static final Duration EXPIRY = Duration.ofMinutes(10);

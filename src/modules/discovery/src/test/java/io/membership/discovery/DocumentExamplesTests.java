@@ -6,11 +6,13 @@ import java.util.List;
 
 import io.membership.testing.DocumentExamples;
 import io.membership.testing.DocumentExamples.Example;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag("checks")
 class DocumentExamplesTests {
 
 	@Test

@@ -14,6 +14,7 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -115,6 +116,7 @@ class JobTests {
 
 	@ParameterizedTest
 	@CsvSource({ "2, 1", "2, 2", "6, 1" })
+	@Tag("ci")
 	void aMemberWithAWrongAddressRunsNoJobsAndTheOthersRunEachOnce(int peers, int quorum) {
 		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(quorum));
 		start(peers, quorum);
@@ -173,7 +175,7 @@ class JobTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3, 4, 5 })
+	@ValueSource(longs = 1)
 	void theOnlySeedIsFoundBeforeItRunsJobsHoweverLongItWasDown(long seed) {
 		this.cluster = SimulatedCluster.of(0).seed(seed).start();
 		List.of("a", "b", "c").forEach((name) -> add(name, List.of("10.0.0.1:7946")));
@@ -188,7 +190,14 @@ class JobTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "2, 1", "3, 1", "4, 2", "12, 1", "13, 6" })
+	@ValueSource(longs = { 2, 3, 4, 5 })
+	@Tag("ci")
+	void theOnlySeedIsAlsoFoundWithOtherTimings(long seed) {
+		theOnlySeedIsFoundBeforeItRunsJobsHoweverLongItWasDown(seed);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2, 1", "3, 1", "4, 2" })
 	void eachSideOfAPartitionRunsEveryJobUntilItHeals(int size, int cut) {
 		start(size, size);
 		List<SimulatedMember> first = this.cluster.members().subList(0, cut);
@@ -204,7 +213,15 @@ class JobTests {
 	}
 
 	@ParameterizedTest
+	@CsvSource({ "12, 1", "13, 6" })
+	@Tag("ci")
+	void eachSideOfALargerClusterRunsEveryJob(int size, int cut) {
+		eachSideOfAPartitionRunsEveryJobUntilItHeals(size, cut);
+	}
+
+	@ParameterizedTest
 	@CsvSource({ "2, 20", "3, 8", "3, 20", "3, 90", "5, 8" })
+	@Tag("ci")
 	void hostsThatAreLostAndReplacedOneAfterAnotherStopNoJob(int size, int seconds) {
 		start(size, seconds);
 		for (int round = 0; round < 3 * size; round++) {
@@ -219,6 +236,7 @@ class JobTests {
 
 	@ParameterizedTest
 	@CsvSource({ "3, 1, false", "5, 2, false", "5, 3, true", "12, 1, false", "13, 6, false" })
+	@Tag("ci")
 	void withAMajorityOnlyOneSideOfAPartitionRunsJobs(int size, int oldest, boolean oldestWin) {
 		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(size / 2 + 1));
 		start(size, size);

@@ -1,6 +1,7 @@
 package io.membership.jobs;
 
 import io.membership.testing.PublicApi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Compares the API with {@code jobs-public-api.txt}, which lists its types.
  */
+@Tag("checks")
 class PublicApiTests {
 
 	private final PublicApi api = PublicApi.of("io.membership.jobs");

@@ -2,12 +2,14 @@ package io.membership.leadership;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import io.membership.testing.MainClasses;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 /** Keeps the engine replaceable, and the state of the voters deterministic. */
+@Tag("checks")
 class ArchitectureTest {
 
 	private static final String ROOT = "io.membership.leadership.internal.";

@@ -24,6 +24,7 @@ import io.membership.leadership.internal.session.Candidacies;
 import io.membership.leadership.internal.voter.VoterRunner;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
 /** The reference lists every property and meter, and the guide's example compiles. */
+@Tag("checks")
 class LeadershipDocumentTests {
 
 	private static final String PREFIX = "membership.leadership";

@@ -1,6 +1,7 @@
 package io.membership.simulation;
 
 import io.membership.testing.PublicApi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * API shows as a change of that file. Public types that are internal are no API, and no
  * signature of the API shows them.
  */
+@Tag("checks")
 class PublicApiTests {
 
 	private final PublicApi api = PublicApi.of("io.membership.simulation");

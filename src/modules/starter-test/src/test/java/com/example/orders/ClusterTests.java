@@ -4,12 +4,14 @@ import io.membership.cluster.Cluster;
 import io.membership.test.ClusterEvents;
 import io.membership.test.MembershipTest;
 import io.membership.test.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag("ci")
 @MembershipTest(members = 3)
 class ClusterTests {
 

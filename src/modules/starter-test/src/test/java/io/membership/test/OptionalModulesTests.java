@@ -31,7 +31,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The test starter works with and without the optional modules. */
 class OptionalModulesTests {
 
-	@Tag("slow")
 	@Tag("ci")
 	@Test
 	void aMembershipTestRunsWithTheStarterAlone(@TempDir Path folder) {

@@ -10,6 +10,7 @@ import io.membership.spring.event.UserEvent;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -61,6 +62,7 @@ class TestClusterTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aSilentMemberFailsWithoutConfirmation() {
 		this.cluster.partition("member-1");
 		assertThat(this.events).containsSuspected("member-1").containsInOrder("member-1 suspected", "member-1 failed");

@@ -8,11 +8,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The examples of {@code testing.md} are tests of this module. */
+@Tag("checks")
 class TestingDocumentTests {
 
 	private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```java\n(.*?)^```$");
@@ -30,7 +32,7 @@ class TestingDocumentTests {
 			MatchResult name = Pattern.compile("class (\\w+)").matcher(example).results().findFirst().orElseThrow();
 			Path source = SOURCES.resolve(name.group(1) + ".java");
 			assertThat(source).exists();
-			assertThat(Files.readString(source)).endsWith("\n\n" + example);
+			assertThat(Files.readString(source).replace("@Tag(\"ci\")\n", "")).endsWith("\n\n" + example);
 		});
 	}
 

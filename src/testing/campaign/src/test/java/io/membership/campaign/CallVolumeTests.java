@@ -33,14 +33,12 @@ class CallVolumeTests {
 	private Calls calls;
 
 	@Test
-	@Tag("slow")
 	@Tag("ci")
 	void callsGetTheirOwnAnswerAndRunOnceWithLittleMemory() {
 		play(48_000, 4 << 20);
 	}
 
 	@Test
-	@Tag("slow")
 	@Tag("ci")
 	void aMillionCallsGetTheirOwnAnswerAndRunOnce() {
 		play(Integer.getInteger("campaign.calls", 1_000_000), 128 << 20);

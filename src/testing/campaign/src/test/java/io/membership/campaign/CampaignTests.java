@@ -68,16 +68,24 @@ class CampaignTests {
 		Campaign campaign = new Campaign(FAILED_SEEDS);
 
 		campaign.play(campaign.known());
+		campaign.playVariants(List.of(Variant.of(1, Fault.PARTITION), Variant.of(1, Fault.CRASH_WHILE_SENDING)));
+		assertThat(campaign.failures()).isEmpty();
+	}
+
+	@Test
+	@Tag("ci")
+	@DisabledIfSystemProperty(named = "campaign.seed", matches = ".+")
+	void smallClustersRecoverFromOneKindOfFault() {
+		Campaign campaign = new Campaign(FAILED_SEEDS);
 		campaign.playVariants(Fault.targeted(1));
 		campaign.playVariants(List.of(Variant.of(1, Fault.SLOW_LEAVE), Variant.of(1, Fault.UNSEEN_RESTART)));
 		campaign
-			.playVariants(LongStream.rangeClosed(1, 4).mapToObj((seed) -> Variant.of(seed, Fault.PARTITION)).toList());
+			.playVariants(LongStream.rangeClosed(2, 4).mapToObj((seed) -> Variant.of(seed, Fault.PARTITION)).toList());
 
 		assertThat(campaign.failures()).isEmpty();
 	}
 
 	@Test
-	@Tag("slow")
 	@Tag("ci")
 	@DisabledIfSystemProperty(named = "campaign.seed", matches = ".+")
 	void theClustersOfTheFirstSeedsRecoverFromTheirFaults() {

@@ -38,7 +38,6 @@ class DifferentialTests {
 		this.logger.setLevel(this.level);
 	}
 
-	@Tag("slow")
 	@Tag("ci")
 	@Test
 	@DisabledIfSystemProperty(named = "campaign.seed", matches = ".+")

@@ -58,7 +58,6 @@ class ReplacementTests {
 		this.logger.setLevel(this.level);
 	}
 
-	@Tag("slow")
 	@Tag("ci")
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 3, 4 })

@@ -20,6 +20,7 @@ import io.membership.repository.ConfigurationMetadata.Property;
 import io.membership.spring.internal.metrics.MeterDefinition;
 import io.membership.spring.internal.metrics.MeterTag;
 import io.micrometer.core.instrument.Meter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.convert.DurationStyle;
@@ -31,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code -Ddocs.rewrite=true} writes them, otherwise they must be as they would be
  * written.
  */
+@Tag("checks")
 class DocumentationTests {
 
 	private static final String GENERATED = "<!-- Written by DocumentationTests from the code; "

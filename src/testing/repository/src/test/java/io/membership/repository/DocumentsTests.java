@@ -24,6 +24,7 @@ import io.membership.spring.observation.DefaultMessageSendObservationConvention;
 import io.membership.spring.observation.MembershipObservation;
 import io.membership.testing.DocumentExamples;
 import io.membership.testing.DocumentExamples.Example;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,6 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What the documents name exists. */
+@Tag("checks")
 class DocumentsTests {
 
 	private static final Path ROOT = Path.of("../../..");

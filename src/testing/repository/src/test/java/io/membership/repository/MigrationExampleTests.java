@@ -20,6 +20,7 @@ import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.DocumentExamples;
 import io.membership.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** Runs the examples of the guide to migrating from Hazelcast or JGroups in a cluster. */
+@Tag("checks")
 class MigrationExampleTests {
 
 	private final List<AnnotationConfigApplicationContext> members = new ArrayList<>();

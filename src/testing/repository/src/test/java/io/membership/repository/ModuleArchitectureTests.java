@@ -18,6 +18,7 @@ import io.membership.internal.runtime.Futures;
 import io.membership.spring.internal.handler.HandlerLoggingScope;
 import io.membership.spring.internal.lifecycle.MembershipLeaveLifecycle;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 
@@ -36,6 +37,7 @@ import static com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Rules that apply to the starter and to every optional module of the sample. */
+@Tag("checks")
 class ModuleArchitectureTests {
 
 	private static final List<String> PACKAGES = List.of("io.membership.spring", "io.membership.agent",

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Checks what the module path requires of the published jars.
  */
+@Tag("checks")
 class PublishedModulesTests {
 
 	private static final Path ROOT = Path.of(System.getProperty("basedir", "."), "../../..");
@@ -25,7 +27,6 @@ class PublishedModulesTests {
 	void everyJarKeepsItsModuleName() throws IOException {
 		List<String> names = new ArrayList<>();
 		for (Path module : modules()) {
-			// activates the profile that writes the name into the manifest
 			assertThat(module.resolve("src/main/javadoc/overview.html")).exists();
 			NAME.matcher(Files.readString(module.resolve("pom.xml")))
 				.results()

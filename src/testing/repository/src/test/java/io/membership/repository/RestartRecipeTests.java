@@ -19,6 +19,7 @@ import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberUpdatedEvent;
 import io.membership.testing.DocumentExamples;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs the example {@code Restarts} of the guide to scheduled jobs in a cluster. */
+@Tag("checks")
 class RestartRecipeTests {
 
 	private final List<AnnotationConfigApplicationContext> members = new ArrayList<>();

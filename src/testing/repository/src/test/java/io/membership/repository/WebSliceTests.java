@@ -12,6 +12,7 @@ import io.membership.spring.ClusterTemplate;
 import io.membership.test.AutoConfigureMembership;
 import io.membership.test.TestCluster;
 import io.membership.test.TestMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 @WebMvcTest(properties = "membership.remote-events.enabled=true")
 @AutoConfigureMembership(members = 1)
 @DirtiesContext
+@Tag("ci")
 class WebSliceTests {
 
 	@Autowired

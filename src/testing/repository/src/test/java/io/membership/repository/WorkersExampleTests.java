@@ -39,7 +39,6 @@ class WorkersExampleTests {
 		this.members.forEach(AnnotationConfigApplicationContext::close);
 	}
 
-	@Tag("slow")
 	@Tag("ci")
 	@Test
 	void theListFollowsTagsShutdownsCrashesAndRestarts(@TempDir Path classes) throws Exception {

@@ -19,6 +19,19 @@ public final class JavaCommand {
 	}
 
 	/**
+	 * Returns the command for a JVM with the serial collector, even if
+	 * {@code JAVA_TOOL_OPTIONS} selects another one.
+	 * @param arguments further options, the main class and its arguments
+	 * @return a modifiable list
+	 */
+	public static List<String> of(String... arguments) {
+		List<String> command = new ArrayList<>(List.of(JAVA, "-XX:+UseSerialGC", "-XX:-UseG1GC", "-XX:-UseParallelGC",
+				"-XX:-UseShenandoahGC", "-XX:-UseZGC"));
+		command.addAll(List.of(arguments));
+		return command;
+	}
+
+	/**
 	 * Returns the command for a small program that needs only the JDK, as a portable
 	 * alternative to a shell script.
 	 * @param program the main class
@@ -26,8 +39,7 @@ public final class JavaCommand {
 	 */
 	public static List<String> ofProgram(Class<?> program, String... arguments) {
 		Path classes = Path.of(URI.create(program.getProtectionDomain().getCodeSource().getLocation().toString()));
-		List<String> command = new ArrayList<>(List.of(JAVA, "-Xint", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-cp",
-				classes.toString(), program.getName()));
+		List<String> command = of("-Xint", "-XX:-UsePerfData", "-cp", classes.toString(), program.getName());
 		command.addAll(List.of(arguments));
 		return command;
 	}
@@ -48,8 +60,7 @@ public final class JavaCommand {
 	 */
 	static List<String> ofApplication(String classPath) {
 		// with the default MetaspaceSize, loading classes causes several full collections
-		List<String> command = new ArrayList<>(
-				List.of(JAVA, "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=128m"));
+		List<String> command = of("-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=128m");
 		command.addAll(classPath.equals(CLASS_PATH) ? ARCHIVE.jvmOptions() : List.of("-cp", classPath));
 		return command;
 	}

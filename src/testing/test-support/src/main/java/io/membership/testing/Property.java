@@ -16,9 +16,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * The normal build runs the method with the kept inputs, with inputs of other sources
  * such as {@code @MethodSource}, which stands before this annotation, and with
  * {@link #tries()} generated ones, the same in every build; {@code
- * -Dproperty.tries=1000000} asks for more. With {@code -Dfuzz=10m} in Maven's command
- * line Jazzer looks for inputs instead, guided by the coverage, until it finds one that
- * fails. A failed input is stored; moved to
+ * -Dproperty.tries=1000000} asks for more. With Maven's goal {@code exec:exec@fuzz},
+ * Jazzer looks for inputs instead, guided by the coverage, until it finds one that fails.
+ * A failed input is stored; moved to
  * {@code src/test/resources/<package>/<class>Inputs/<method>} it is kept.
  * <p>
  * All inputs share one instance of the test class.

@@ -37,7 +37,6 @@ class ClassArchiveTests {
 		}
 	}
 
-	@Tag("slow")
 	@Tag("ci")
 	@Test
 	void aJvmAcceptsTheArchiveThatFollowsSeveralStarts() throws IOException {

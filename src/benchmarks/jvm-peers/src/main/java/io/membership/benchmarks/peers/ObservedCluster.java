@@ -113,8 +113,7 @@ final class ObservedCluster {
 		if (library.equals("go")) {
 			return List.of("jmh/target/go-peer", "-hosted", members);
 		}
-		List<String> command = new ArrayList<>(
-				List.of(JavaCommand.JAVA, "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+		List<String> command = JavaCommand.of("-Xmx512m", "-XX:TieredStopAtLevel=1");
 		command.addAll(library.equals("ours") ? List.of("-jar", "jmh/target/benchmarks.jar", "cluster")
 				: List.of("-cp", System.getProperty("java.class.path"), JvmPeers.class.getName(), library));
 		command.addAll(List.of("-hosted", members));

@@ -76,7 +76,6 @@ class RpcServerTests {
 		this.transports.close();
 	}
 
-	@Tag("slow")
 	@Tag("ci")
 	@Test
 	void thePortIsFreeAfterCloseEvenIfAClientHasJustDisconnected() throws Exception {
@@ -177,6 +176,7 @@ class RpcServerTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aClientThatReadsNothingLosesRecordsAndIsDisconnectedWithoutAffectingOthers() throws Exception {
 		RpcServer strict = server(config(null, limits(2)));
 		Client slow = new Client(strict.address(), 4096);

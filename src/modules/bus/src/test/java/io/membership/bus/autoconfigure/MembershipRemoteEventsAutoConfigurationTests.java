@@ -3,6 +3,7 @@ package io.membership.bus.autoconfigure;
 import io.membership.bus.RemoteEvent;
 import io.membership.bus.cache.ClusterCaches;
 import io.membership.bus.internal.properties.RemoteEventsProperties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class MembershipRemoteEventsAutoConfigurationTests {
 
 	@Test
+	@Tag("ci")
 	void theTypesOfRemoteEventsHaveReflectionHints() {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 		TestPropertyValues
@@ -48,6 +50,7 @@ class MembershipRemoteEventsAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aRefreshDoesNotRebindTheProperties() {
 		try (ConfigurableApplicationContext context = application().run()) {
 			assertThat(context.getEnvironment().getProperty("spring.cloud.refresh.never-refreshable"))

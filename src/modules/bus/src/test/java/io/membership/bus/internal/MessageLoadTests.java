@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Messages under load, with a memory limit of 64 MB, in virtual time. */
+@Tag("ci")
 class MessageLoadTests {
 
 	private final SimulatedCluster world = SimulatedApplications.withChannels(SimulatedCluster.of(3)

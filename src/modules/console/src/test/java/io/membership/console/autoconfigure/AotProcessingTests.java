@@ -2,6 +2,7 @@ package io.membership.console.autoconfigure;
 
 import io.membership.console.internal.history.HistoryEntry;
 import io.membership.console.internal.overview.Agreement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.aot.generate.ClassNameGenerator;
@@ -19,6 +20,7 @@ import org.springframework.javapoet.ClassName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Ahead-of-time processing of an application with the console. */
+@Tag("ci")
 class AotProcessingTests {
 
 	@Test

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 import io.membership.discovery.internal.properties.MembershipServicesProperties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ class SpringCloudDefaultsEnvironmentPostProcessorTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void everyWayToSetThePropertyWins(@TempDir Path folder) throws IOException {
 		Path file = Files.writeString(folder.resolve("cache.properties"), PROPERTY + "=true");
 		assertThat(cache(new SpringApplicationBuilder(Empty.class))).isEqualTo("false");

@@ -39,6 +39,7 @@ import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Settings of Spring Boot that change when and where beans are created and called. */
+@Tag("ci")
 class ApplicationSettingsTests {
 
 	@ParameterizedTest

@@ -41,6 +41,7 @@ class ContextRestartTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void serviceDiscoveryWorksAgainAfterAStopAndAStart() throws Exception {
 		ConfigurableApplicationContext stays = start("stays");
 		ConfigurableApplicationContext restarts = start("restarts", "--membership.join=" + address(stays));
@@ -62,7 +63,6 @@ class ContextRestartTests {
 			.until(() -> restarts.getBean(ServiceCatalog.class).passing("stays").size() == 1);
 	}
 
-	@Tag("slow")
 	@Tag("ci")
 	@Test
 	void aCopyOfACheckpointStartsWithItsOwnNameAddressAndServiceId() {

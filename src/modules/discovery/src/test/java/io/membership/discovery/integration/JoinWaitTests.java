@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.spring.internal.lifecycle.MembershipJoinException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Applications that wait for a member that never comes. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("ci")
 class JoinWaitTests {
 
 	private static final String[] ARGUMENTS = { "--membership.bind-address=127.0.0.1", "--membership.bind-port=0",

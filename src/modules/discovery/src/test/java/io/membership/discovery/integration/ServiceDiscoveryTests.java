@@ -178,6 +178,7 @@ class ServiceDiscoveryTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aReadWithAnIndexWaitsForTheNextChangeOfTheService() throws Exception {
 		ConfigurableApplicationContext shop = start("shop");
 		awaitCallable(shop, "shop", 1);
@@ -194,7 +195,6 @@ class ServiceDiscoveryTests {
 		assertThat(get(port(shop), path + "?wait=2m&index=" + index).statusCode()).isEqualTo(400);
 	}
 
-	@Tag("slow")
 	@Tag("ci")
 	@Test
 	void anOperatorTakesAnInstanceOutOfRotationAndTheOthersSeeWhy() throws Exception {
@@ -229,6 +229,7 @@ class ServiceDiscoveryTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void springCloudsEndpointSetsTheStatusAndRefusesAnUnknownOne() throws Exception {
 		ConfigurableApplicationContext shop = start("shop");
 		awaitCallable(shop, "shop", 1);

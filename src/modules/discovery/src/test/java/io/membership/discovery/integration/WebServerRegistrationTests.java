@@ -97,7 +97,6 @@ class WebServerRegistrationTests {
 		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(1850));
 	}
 
-	@Tag("slow")
 	@Tag("ci")
 	@Test
 	void theWebServerOfAChildContextIsRegisteredWhileItRuns() {
@@ -121,6 +120,7 @@ class WebServerRegistrationTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aChildContextReceivesMemberAndServiceEventsWhileItRuns() {
 		ConfigurableApplicationContext parent = run(
 				new SpringApplicationBuilder(Application.class, ServiceHandlers.class).web(WebApplicationType.NONE));
@@ -148,13 +148,13 @@ class WebServerRegistrationTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void anApplicationInAServletContainerIsAdvisedToSetItsPort(@TempDir Path folder, CapturedOutput output)
 			throws Exception {
 		inContainer(folder, Ports.reserve(), new Deployment(),
 				() -> assertThat(output).contains("Set membership.services.registration.port to that port"));
 	}
 
-	@Tag("slow")
 	@Tag("ci")
 	@Test
 	void anApplicationInAServletContainerIsRegisteredWithTheGivenPortUntilTheContainerStops(@TempDir Path folder,

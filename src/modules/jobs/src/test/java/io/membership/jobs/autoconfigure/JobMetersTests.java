@@ -31,6 +31,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import static io.membership.testing.Eventually.await;
 
 /** Causes the condition behind each meter with two applications. */
+@org.junit.jupiter.api.Tag("ci")
 class JobMetersTests {
 
 	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();

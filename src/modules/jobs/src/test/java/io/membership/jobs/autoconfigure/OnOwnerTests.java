@@ -15,6 +15,7 @@ import io.membership.spring.internal.actuate.ClusterEndpoint;
 import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.testing.Ports;
 import io.micrometer.core.instrument.MeterRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -84,6 +85,7 @@ class OnOwnerTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aChildContextRunsJobsAndReceivesEventsThroughTheMemberOfItsParent() {
 		try (ConfigurableApplicationContext parent = run(Parent.class, "one", "--spring.main.lazy-initialization=true");
 				ConfigurableApplicationContext child = new SpringApplicationBuilder(Application.class).parent(parent)

@@ -14,6 +14,7 @@ import io.membership.jobs.internal.properties.QuorumProperties;
 import io.membership.spring.internal.actuate.ClusterEndpoint;
 import io.membership.spring.internal.context.ClusterRuntime;
 import io.micrometer.core.instrument.MeterRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ class QuorumIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "serf", "memberlist" })
+	@Tag("ci")
 	void anApplicationIsNotifiedWhenItGainsAndLosesItsQuorum(String protocol) {
 		try (ConfigurableApplicationContext one = run("one", "--membership.protocol=" + protocol,
 				"--membership.quorum.size=2", "--membership.quorum.grace=0s", "--membership.quorum.readiness=true",

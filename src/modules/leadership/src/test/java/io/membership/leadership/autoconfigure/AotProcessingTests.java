@@ -29,6 +29,7 @@ import org.springframework.util.ClassUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Ahead-of-time processing of an application that votes. */
+@Tag("ci")
 class AotProcessingTests {
 
 	private final InMemoryGeneratedFiles files = new InMemoryGeneratedFiles();

@@ -78,7 +78,6 @@ class LeadershipApplicationTests {
 		}
 	}
 
-	@Tag("slow")
 	@Tag("ci")
 	@Test
 	void aChildContextIsACandidateForTheRolesOfItsBeansWhileItRuns() {

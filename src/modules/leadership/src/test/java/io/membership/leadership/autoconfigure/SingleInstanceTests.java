@@ -55,6 +55,7 @@ class SingleInstanceTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void withMembershipDisabledAnInstanceLeadsRegardlessOfItsOtherSettings(CapturedOutput output) throws IOException {
 		assertLeadsAndLocks(this.applications.start("one", "membership.enabled=false", Applications.VOTERS,
 				"membership.join=127.0.0.1:1", "membership.leadership.ssl.bundle=missing"));

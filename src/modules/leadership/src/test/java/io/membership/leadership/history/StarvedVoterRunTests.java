@@ -165,9 +165,9 @@ class StarvedVoterRunTests {
 	}
 
 	private TestProcess startSupervisor(VotersOnHosts members) {
-		List<String> command = new ArrayList<>(List.of(JavaCommand.JAVA, "-Xmx48m", "-XX:TieredStopAtLevel=1",
-				"-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Supervisor.class.getName(),
-				Long.toString(LoadScaledTimeout.of(ANSWER).toMillis())));
+		List<String> command = JavaCommand.of("-Xmx48m", "-XX:TieredStopAtLevel=1", "-cp",
+				System.getProperty("java.class.path"), Supervisor.class.getName(),
+				Long.toString(LoadScaledTimeout.of(ANSWER).toMillis()));
 		for (String group : List.of("liveness", "naive")) {
 			members.members().forEach((member) -> command.add(members.health(member, group)));
 		}

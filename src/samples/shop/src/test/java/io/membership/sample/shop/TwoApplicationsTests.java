@@ -104,7 +104,6 @@ class TwoApplicationsTests {
 		}
 	}
 
-	@Tag("slow")
 	@Tag("ci")
 	@Test
 	void aChangedPriceReachesAllInstancesAndTheCacheOfTheShop() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.testing.ApplicationProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.eventually;
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code slow}, because the result depends on the JDK: the build repeats the test on the
  * newest one.
  */
+@Tag("ci")
 class BootVersionTests {
 
 	/** With these, a JVM refuses what it otherwise only warns of. */

@@ -2,7 +2,6 @@ package io.membership.compatibility;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.testing.ConsulCluster;
@@ -59,8 +58,8 @@ class ConsulClientTests {
 	}
 
 	private TestProcess start(VirtualHost host, Class<?> application, String... arguments) throws IOException {
-		List<String> command = new ArrayList<>(List.of(JavaCommand.JAVA, "-Xmx128m", "-XX:TieredStopAtLevel=1",
-				"-XX:+UseSerialGC", "-cp", Applications.read("consul"), application.getName()));
+		List<String> command = JavaCommand.of("-Xmx128m", "-XX:TieredStopAtLevel=1", "-cp", Applications.read("consul"),
+				application.getName());
 		command.addAll(List.of(arguments));
 		return host.start(this.folder.resolve(host.name() + ".log"), command);
 	}

@@ -31,9 +31,9 @@ class KotlinTests {
 	static void compile() throws IOException, InterruptedException {
 		String classPath = Applications.read("kotlin");
 		Path log = classes.resolve("compiler.log");
-		Process compiler = new ProcessBuilder(JavaCommand.JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp",
-				classPath, "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler", "-no-stdlib", "-no-reflect", "-jvm-target",
-				"17", "-cp", classPath("kotlin-compiler"), "-d", classes.toString(), "src/test/kotlin")
+		Process compiler = new ProcessBuilder(JavaCommand.JAVA, "-XX:TieredStopAtLevel=1", "-cp", classPath,
+				"org.jetbrains.kotlin.cli.jvm.K2JVMCompiler", "-no-stdlib", "-no-reflect", "-jvm-target", "17", "-cp",
+				classPath("kotlin-compiler"), "-d", classes.toString(), "src/test/kotlin")
 			.redirectErrorStream(true)
 			.redirectOutput(log.toFile())
 			.start();

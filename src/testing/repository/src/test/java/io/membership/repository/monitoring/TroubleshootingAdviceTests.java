@@ -31,7 +31,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Follows entries of the troubleshooting page from the failure to the recovery. Members 1
  * and 2 are running when the mistake is made, usually with member 3.
  */
-@Tag("slow")
 @Tag("ci")
 class TroubleshootingAdviceTests {
 

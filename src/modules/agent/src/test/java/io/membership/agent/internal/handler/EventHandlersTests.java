@@ -35,6 +35,7 @@ import io.membership.testing.TestProcess;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -200,6 +201,7 @@ class EventHandlersTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aProgramThatTakesTooLongIsKilledWithItsChildProcesses() throws IOException {
 		Duration timeout = Duration.ofSeconds(1);
 		// a loaded machine may need longer to start the three processes

@@ -10,7 +10,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Any bytes as an answer to a question of multicast DNS. */
-@Tag("slow")
 @Tag("ci")
 class DnsFuzzTests {
 

@@ -41,7 +41,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Attacks an application that has the filter chain of the security guide, compiled from
  * that page.
  */
-@Tag("slow")
 @Tag("ci")
 class ConsoleSecurityTests {
 

@@ -11,7 +11,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 
 import com.jayway.jsonpath.JsonPath;
 import io.membership.cluster.Cluster;
@@ -25,6 +24,9 @@ import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipEndpointAutoConfiguration;
 import io.membership.spring.internal.actuate.ClusterEndpoint;
 import io.membership.testing.Eventually;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,19 +54,25 @@ class ConsoleWebTests {
 
 	private static final String OPEN = "--management.endpoint.clusterconsole.access=read-only";
 
+	@AutoClose
+	private static ConfigurableApplicationContext shared;
+
+	@BeforeAll
+	static void startSharedApplication() {
+		shared = start(OPEN);
+	}
+
 	@Test
 	void theHistoryOmitsTheArgumentsOfCallsAndQueries() throws Exception {
-		try (ConfigurableApplicationContext application = start(OPEN)) {
-			ClusterTemplate cluster = application.getBean(ClusterTemplate.class);
-			cluster.ask(cluster.self().name(), "charge")
-				.payload("card number")
-				.timeout(Eventually.TIMEOUT)
-				.answerAsync(String.class);
-			cluster.query("locate").payload("session id").timeout(Eventually.TIMEOUT).answersAsync(String.class);
-			URI events = root(application, "local.server.port", "/actuator/clusterconsole/events");
-			eventually(() -> assertThat(get(events, "application/json").body()).contains("charge", "locate"));
-			assertThat(get(events, "application/json").body()).doesNotContain("card number", "session id");
-		}
+		ClusterTemplate cluster = shared.getBean(ClusterTemplate.class);
+		cluster.ask(cluster.self().name(), "charge")
+			.payload("card number")
+			.timeout(Eventually.TIMEOUT)
+			.answerAsync(String.class);
+		cluster.query("locate").payload("session id").timeout(Eventually.TIMEOUT).answersAsync(String.class);
+		URI events = root(shared, "local.server.port", "/actuator/clusterconsole/events");
+		eventually(() -> assertThat(get(events, "application/json").body()).contains("charge", "locate"));
+		assertThat(get(events, "application/json").body()).doesNotContain("card number", "session id");
 	}
 
 	@Test
@@ -77,9 +85,14 @@ class ConsoleWebTests {
 		}
 	}
 
+	@Test
+	void thePageIsServed() throws Exception {
+		assertPageIsServed(shared, "/actuator/clusterconsole");
+	}
+
 	@ParameterizedTest
-	@ValueSource(strings = { "/actuator/clusterconsole",
-			"/app/actuator/clusterconsole --server.servlet.context-path=/app",
+	@Tag("ci")
+	@ValueSource(strings = { "/app/actuator/clusterconsole --server.servlet.context-path=/app",
 			"/mvc/actuator/clusterconsole --spring.mvc.servlet.path=/mvc",
 			"/manage/console --management.endpoints.web.base-path=/manage --management.endpoints.web.path-mapping.clusterconsole=console",
 			"/admin/actuator/clusterconsole --management.server.port=0 --management.server.base-path=/admin" })
@@ -87,42 +100,43 @@ class ConsoleWebTests {
 		List<String> words = List.of(pathAndProperties.split(" "));
 		String[] properties = words.subList(1, words.size()).toArray(String[]::new);
 		try (ConfigurableApplicationContext application = start(with(properties, OPEN))) {
-			String port = application.getEnvironment().containsProperty("local.management.port")
-					? "local.management.port" : "local.server.port";
-			URI console = root(application, port, words.get(0));
-			HttpResponse<String> entrance = get(console, "text/html,*/*;q=0.8");
-			assertThat(entrance.statusCode()).isEqualTo(302);
-			URI page = console.resolve(entrance.headers().firstValue("Location").orElseThrow());
-			HttpResponse<String> answer = get(page, "text/html");
-			assertThat(answer.statusCode()).isEqualTo(200);
-			assertThat(answer.body()).contains("<script type=\"module\" src=\"console.js\">")
-				.doesNotContain("<!-- token");
-			assertThat(answer.headers().firstValue("Content-Security-Policy").orElseThrow())
-				.contains("default-src 'none'", "script-src 'self';", "frame-ancestors 'none'")
-				.doesNotContain("unsafe");
-			assertThat(get(page.resolve("console.js"), "*/*").statusCode()).isEqualTo(200);
-			String settings = get(console, "application/json").body();
-			assertThat(console.getPath()).endsWith("/" + JsonPath.<String>read(settings, "$.path"));
-			assertThat(JsonPath.<List<String>>read(settings, "$.endpoints.cluster.methods")).containsExactly("GET");
-			eventually(() -> assertThat(
-					JsonPath.<List<String>>read(get(page.resolve("overview"), "application/json").body(), "$..console"))
-				.containsExactly(page.toString()));
-			try (BufferedReader stream = stream(page.resolve("events"), "0")) {
-				assertThat(stream.readLine()).startsWith("retry: ");
-			}
+			assertPageIsServed(application, words.get(0));
+		}
+	}
+
+	private static void assertPageIsServed(ConfigurableApplicationContext application, String path) throws Exception {
+		String port = application.getEnvironment().containsProperty("local.management.port") ? "local.management.port"
+				: "local.server.port";
+		URI console = root(application, port, path);
+		HttpResponse<String> entrance = get(console, "text/html,*/*;q=0.8");
+		assertThat(entrance.statusCode()).isEqualTo(302);
+		URI page = console.resolve(entrance.headers().firstValue("Location").orElseThrow());
+		HttpResponse<String> answer = get(page, "text/html");
+		assertThat(answer.statusCode()).isEqualTo(200);
+		assertThat(answer.body()).contains("<script type=\"module\" src=\"console.js\">").doesNotContain("<!-- token");
+		assertThat(answer.headers().firstValue("Content-Security-Policy").orElseThrow())
+			.contains("default-src 'none'", "script-src 'self';", "frame-ancestors 'none'")
+			.doesNotContain("unsafe");
+		assertThat(get(page.resolve("console.js"), "*/*").statusCode()).isEqualTo(200);
+		String settings = get(console, "application/json").body();
+		assertThat(console.getPath()).endsWith("/" + JsonPath.<String>read(settings, "$.path"));
+		assertThat(JsonPath.<List<String>>read(settings, "$.endpoints.cluster.methods")).containsExactly("GET");
+		eventually(() -> assertThat(
+				JsonPath.<List<String>>read(get(page.resolve("overview"), "application/json").body(), "$..console"))
+			.containsExactly(page.toString()));
+		try (BufferedReader stream = stream(page.resolve("events"), "0")) {
+			assertThat(stream.readLine()).startsWith("retry: ");
 		}
 	}
 
 	@Test
 	void theJobsModuleAddsItsSectionsAndEvents() throws Exception {
-		try (ConfigurableApplicationContext application = start(OPEN)) {
-			URI root = root(application, "local.server.port", "/actuator/");
-			eventually(() -> assertThat(get(root.resolve("clusterconsole/events"), "application/json").body())
-				.contains("1 reachable, 1 required"));
-			String cluster = get(root.resolve("cluster"), "application/json").body();
-			assertThat(JsonPath.<String>read(cluster, "$.quorum.state")).isEqualTo("present");
-			assertThat(JsonPath.<List<?>>read(cluster, "$.jobs")).isEmpty();
-		}
+		URI root = root(shared, "local.server.port", "/actuator/");
+		eventually(() -> assertThat(get(root.resolve("clusterconsole/events"), "application/json").body())
+			.contains("1 reachable, 1 required"));
+		String cluster = get(root.resolve("cluster"), "application/json").body();
+		assertThat(JsonPath.<String>read(cluster, "$.quorum.state")).isEqualTo("present");
+		assertThat(JsonPath.<List<?>>read(cluster, "$.jobs")).isEmpty();
 	}
 
 	@Test
@@ -162,43 +176,39 @@ class ConsoleWebTests {
 
 	@Test
 	void aStreamContinuesAfterTheLastEventThatTheReaderKnows() throws Exception {
-		try (ConfigurableApplicationContext application = start(OPEN)) {
-			URI events = root(application, "local.server.port", "/actuator/clusterconsole/events");
-			Cluster cluster = application.getBean(Cluster.class);
-			cluster.publish("first", new byte[0], false).join();
-			String id;
-			try (BufferedReader stream = stream(events, "x")) {
-				id = idOf("first", stream);
-				cluster.publish("second", "<b>".getBytes(StandardCharsets.UTF_8), false).join();
-				idOf("second", stream);
-			}
-			try (BufferedReader stream = stream(events, id)) {
-				assertThat(stream.readLine()).startsWith("retry: ");
-				assertThat(stream.readLine()).isEmpty();
-				assertThat(stream.readLine()).isEqualTo("id: " + (Long.parseLong(id) + 1));
-			}
-			eventually(
-					() -> assertThat(JsonPath.<List<String>>read(get(URI.create(events + "?after=" + id), "*/*").body(),
-							"$.events[?(@.kind == 'event')].text"))
-						.containsExactly("<b>"));
+		URI events = root(shared, "local.server.port", "/actuator/clusterconsole/events");
+		Cluster cluster = shared.getBean(Cluster.class);
+		cluster.publish("first", new byte[0], false).join();
+		String id;
+		try (BufferedReader stream = stream(events, "x")) {
+			id = idOf("first", stream);
+			cluster.publish("second", "<b>".getBytes(StandardCharsets.UTF_8), false).join();
+			idOf("second", stream);
 		}
+		try (BufferedReader stream = stream(events, id)) {
+			assertThat(stream.readLine()).startsWith("retry: ");
+			assertThat(stream.readLine()).isEmpty();
+			assertThat(stream.readLine()).isEqualTo("id: " + (Long.parseLong(id) + 1));
+		}
+		eventually(() -> assertThat(JsonPath.<List<String>>read(get(URI.create(events + "?after=" + id), "*/*").body(),
+				"$.events[?(@.kind == 'event')].text"))
+			.containsExactly("<b>"));
 	}
 
 	@Test
 	void readOnlyAccessShowsTheHistoryAndSendsNothing() throws Exception {
-		try (ConfigurableApplicationContext application = start(OPEN)) {
-			URI events = root(application, "local.server.port", "/actuator/clusterconsole/events");
-			assertThat(get(events, "application/json").body()).contains("\"events\":[");
+		URI events = root(shared, "local.server.port", "/actuator/clusterconsole/events");
+		assertThat(get(events, "application/json").body()).contains("\"events\":[");
 
-			HttpRequest send = HttpRequest.newBuilder(events.resolve("../cluster/events"))
-				.header("Content-Type", "application/json")
-				.POST(HttpRequest.BodyPublishers.ofString("{\"name\": \"deploy\"}"))
-				.build();
-			assertThat(HTTP.send(send, HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(405);
-		}
+		HttpRequest send = HttpRequest.newBuilder(events.resolve("../cluster/events"))
+			.header("Content-Type", "application/json")
+			.POST(HttpRequest.BodyPublishers.ofString("{\"name\": \"deploy\"}"))
+			.build();
+		assertThat(HTTP.send(send, HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(405);
 	}
 
 	@Test
+	@Tag("ci")
 	void anOpenStreamDoesNotDelayShutdown() throws Exception {
 		ConfigurableApplicationContext application = start(OPEN, "--server.shutdown=graceful",
 				"--spring.lifecycle.timeout-per-shutdown-phase=5m");

@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Any bytes as what another member tells of services. */
-@Tag("slow")
 @Tag("ci")
 class CatalogFuzzTests {
 

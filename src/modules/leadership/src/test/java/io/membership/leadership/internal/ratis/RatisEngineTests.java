@@ -129,6 +129,7 @@ class RatisEngineTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aVoterWhoseFilesAreGoneDoesNotStartEmpty() throws IOException {
 		try (Voters voters = new Voters(this.directory, 1)) {
 			voters.startAll();
@@ -176,7 +177,6 @@ class RatisEngineTests {
 	}
 
 	@Test
-	@Tag("slow")
 	@Tag("ci")
 	void aVoterThatJoinsInstallsTheSnapshotAndRestartsFromItUnlessItsChecksumIsUnreadable() throws IOException {
 		try (Voters voters = new Voters(this.directory, 1)) {
@@ -239,6 +239,7 @@ class RatisEngineTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void anInvalidCommandIsRefusedAndHarmsNoVoter() throws IOException {
 		try (Voters voters = new Voters(this.directory, 1)) {
 			voters.startAll();

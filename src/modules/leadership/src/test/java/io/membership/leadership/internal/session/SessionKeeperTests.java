@@ -8,6 +8,7 @@ import java.util.concurrent.CountDownLatch;
 import io.membership.leadership.internal.table.Command;
 import io.membership.leadership.internal.table.Session;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.await;
@@ -90,6 +91,7 @@ class SessionKeeperTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aSessionWithoutLocksEnds() throws IOException {
 		this.one.start();
 		this.one.tryLock("a").orElseThrow().close();

@@ -3,6 +3,7 @@ package io.membership.leadership.internal.table;
 import java.io.IOException;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -132,6 +133,7 @@ class LockTableTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void tooManySessionsAreRefused() {
 		for (int i = 0; i < LockTable.MAX_SESSIONS; i++) {
 			open(0, "one");

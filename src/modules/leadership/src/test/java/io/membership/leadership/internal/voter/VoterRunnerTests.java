@@ -15,6 +15,7 @@ import io.membership.leadership.internal.session.VoterConnection;
 import io.membership.testing.ExpectedError;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class VoterRunnerTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aVoterIsRunningOnlyWhenItHasCaughtUp() {
 		startWithLeader(this.a.id());
 		await("the problem").until(() -> this.runner.problem().contains("does not follow the leading voter"));
@@ -92,6 +94,7 @@ class VoterRunnerTests {
 
 	@Test
 	@ExpectedError("it could not start")
+	@Tag("ci")
 	void aFailedStartIsNotRepeated() throws IOException {
 		given(this.engine.startVoter(any(), any())).willThrow(new IOException("checksum"));
 		this.runner.start("c");
