@@ -17,8 +17,6 @@
 	<properties>
 		<module.name>io.membership.test</module.name>
 		<japicmp.skip>false</japicmp.skip>
-		<!-- Few modules are left to build at the same time. -->
-		<forkCount>2</forkCount>
 	</properties>
 
 	<dependencies>

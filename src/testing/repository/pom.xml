@@ -17,8 +17,6 @@
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
-		<!-- This module is built last, when nothing else runs. -->
-		<forkCount>2</forkCount>
 		<jacoco.skip>true</jacoco.skip>
 	</properties>
 
@@ -71,14 +69,4 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
-
-	<profiles>
-		<profile>
-			<id>full</id>
-			<properties>
-				<!-- The slow tests start clusters of applications, which need the whole machine. -->
-				<forkCount>1</forkCount>
-			</properties>
-		</profile>
-	</profiles>
 </project>

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Limits for packets and virtual times, which do not depend on the machine. */
+@Tag("ci")
 class CostTests extends ClusterScenario {
 
 	@Test
@@ -47,7 +48,6 @@ class CostTests extends ClusterScenario {
 	}
 
 	@Test
-	@Tag("ci")
 	void tenThousandDeliveriesNeedNoPeriodicPushPullDespitePacketLoss() {
 		form(51, (config) -> config,
 				(gossip) -> gossip.withPushPull((pushPull) -> pushPull.withInterval(Duration.ZERO)));

@@ -105,6 +105,7 @@ class AdversityTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aBridgeBetweenTwoHalvesIsAMemberOfBoth() {
 		List<SimulatedMember> members = this.cluster.form(9);
 		List<InetSocketAddress> addresses = members.stream().map((member) -> member.address()).toList();
@@ -134,6 +135,7 @@ class AdversityTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void duplicateAndReorderedPacketsChangeNothing() {
 		this.network.conditions(
 				LinkConditions.GOOD.withDuplication(1).withLatency(Duration.ofNanos(100_000), Duration.ofMillis(180)));

@@ -52,6 +52,7 @@ class PacketsByTcpTests extends AllSockets {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("ci")
 	void streamsWorkAlongsidePackets(boolean tls) throws IOException {
 		TestNode a = node(tls);
 		TestNode b = node(tls);

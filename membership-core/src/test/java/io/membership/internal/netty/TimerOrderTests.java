@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.testing.Eventually;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.await;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Packets that wait in the socket count before any timer, wherever the loop was held up:
  * the naive order ends suspicions whose refutations have arrived already.
  */
+@Tag("ci")
 class TimerOrderTests extends AllSockets {
 
 	private static final int PACKETS = 300;

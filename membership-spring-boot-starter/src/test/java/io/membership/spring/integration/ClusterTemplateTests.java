@@ -235,6 +235,7 @@ class ClusterTemplateTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void theRequestsInProgressAreBoundedInBytes() {
 		ClusterTemplate a = start("a", "membership.limits.memory=16MB");
 		Handlers handlers = this.contexts.get(0).getBean(Handlers.class);
@@ -249,6 +250,7 @@ class ClusterTemplateTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aGracefulShutdownFinishesOrRejectsEveryWaitingCall() {
 		ClusterTemplate a = start("a");
 		start("b", "membership.queries.max-concurrent-calls=16");

@@ -34,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * An application whose context is stopped and started again, as a restore from a
  * checkpoint does. The beans that it has injected must work again.
  */
+@Tag("ci")
 class ContextRestartTests {
 
 	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
@@ -65,7 +66,6 @@ class ContextRestartTests {
 	}
 
 	@Test
-	@Tag("ci")
 	void aCopyOfACheckpointStartsWithItsOwnNameAndAddress() {
 		ConfigurableApplicationContext stays = start("stays");
 		ConfigurableApplicationContext copy = start("copy", "--membership.join=" + address(stays));

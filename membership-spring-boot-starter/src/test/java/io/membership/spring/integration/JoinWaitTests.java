@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.spring.internal.lifecycle.MembershipJoinException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -49,6 +50,7 @@ class JoinWaitTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void startupFailsWithAdviceIfTheMemberMustNotRunAlone(CapturedOutput output) {
 		assertThatThrownBy(() -> application(new AtomicReference<>())
 			.run(with("--membership.wait-for-join=100ms", "--membership.fail-fast=true")))

@@ -59,6 +59,7 @@ class MemberTlsTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aTrustedCertificateWithoutThePeerNameIsRefusedInBothDirectionsEvenWithTheKey() {
 		String key = "membership.encryption.keys=AQEBAQEBAQEBAQEBAQEBAQ==";
 		Cluster strict = start("strict", TestCertificates.MEMBER, key, "membership.ssl.peer-name=other.test");
@@ -101,6 +102,7 @@ class MemberTlsTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aMeterShowsTheTimeUntilTheCertificateExpires() throws Exception {
 		start("one", TestCertificates.MEMBER);
 		X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")

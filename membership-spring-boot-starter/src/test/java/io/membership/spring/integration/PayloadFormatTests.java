@@ -13,6 +13,7 @@ import io.membership.spring.PayloadCodec;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.PayloadConverter;
 import io.membership.testing.Eventually;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.PropertyNamingStrategies;
 
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /** Payloads between versions of an application, whatever its JSON settings are. */
+@Tag("ci")
 class PayloadFormatTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()

@@ -122,6 +122,7 @@ class SerfIntegrationTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aQueryIsAnsweredByAllMembers() {
 		ConfigurableApplicationContext first = start("first", Map.of());
 		ConfigurableApplicationContext second = start("second", joining(first));
@@ -135,6 +136,7 @@ class SerfIntegrationTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void answersThatAreTooLargeForAPacketArrive() {
 		ConfigurableApplicationContext first = start("first", Map.of());
 		ConfigurableApplicationContext second = start("second", joining(first));

@@ -11,6 +11,7 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterScenario;
 import io.membership.internal.MemberDetails;
 import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,6 +27,7 @@ class MemberReaderTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("ci")
 	void theListFollowsEachChangeOfEitherLayer() {
 		form(5);
 		node(1).cluster().replaceTags(Map.of("role", "web"));

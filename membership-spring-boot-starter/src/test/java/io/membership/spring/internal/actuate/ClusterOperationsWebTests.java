@@ -22,6 +22,7 @@ import io.membership.spring.OnQuery;
 import io.membership.spring.actuate.ClusterEndpointContributor;
 import io.membership.testing.Eventually;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +51,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 				"management.endpoint.configprops.show-values=always", "management.endpoint.health.show-details=always",
 				"management.endpoint.cluster.access=unrestricted",
 				"management.endpoint.clusterkeys.access=unrestricted", "membership.cluster-name=shop" })
+@Tag("ci")
 class ClusterOperationsWebTests {
 
 	static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";

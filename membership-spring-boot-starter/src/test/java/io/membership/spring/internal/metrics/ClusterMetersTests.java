@@ -72,6 +72,7 @@ class ClusterMetersTests {
 
 	@ParameterizedTest
 	@MethodSource
+	@org.junit.jupiter.api.Tag("ci")
 	void eachSeriesFollowsItsCondition(String id) throws Exception {
 		switch (id) {
 			case "info" -> theTagFollowsTheName();

@@ -18,6 +18,7 @@ import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +52,7 @@ class MemberlistChannelTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aMemberThatWasCutOffCatchesUpSoonAfterItsReturn() {
 		form(3);
 		Words first = this.all.get(0);

@@ -330,6 +330,7 @@ class StateChannelTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void forgedMessagesChangeNothingAndAreNotAnswered() {
 		form(3);
 		Node stranger = new Node("stranger", false);

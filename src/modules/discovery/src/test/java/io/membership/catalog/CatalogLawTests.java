@@ -134,6 +134,7 @@ class CatalogLawTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aMemberWithMoreServicesThanAllowedIsCountedAndHarmsNoOther() {
 		CatalogCluster cluster = new CatalogCluster(6);
 		cluster.form(3);

@@ -121,6 +121,7 @@ class CatalogTests {
 
 	/** The others ask the owner, because all of them lack the first service. */
 	@Test
+	@Tag("ci")
 	void aServiceThatNoMemberReceivedIsFoundWithTheNextRegistration() {
 		this.cluster.form(40);
 		this.cluster.world.advance(Duration.ofSeconds(10));

@@ -40,6 +40,7 @@ class ForgedUpdateTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, LATEST, (1L << 61), (1L << 62) - 1, 1L << 62, (1L << 62) + 1, Long.MAX_VALUE, -1 })
+	@Tag("ci")
 	void noForgedEpochTakesTheServicesOfAMemberAway(long epoch) {
 		CatalogCluster cluster = formed();
 		forgeAt(cluster.node(2), new OwnerUpdate("n1", epoch, 1, new long[0], List.of()));

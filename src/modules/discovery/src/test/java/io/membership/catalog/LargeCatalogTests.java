@@ -17,6 +17,7 @@ import io.membership.channel.ReplicatedState;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.MemoryBudget;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -59,6 +60,7 @@ class LargeCatalogTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aCatalogOfSeveralPagesIsFetchedOnceAndNotSentAgain() {
 		long bytes = fill(0, 1500, (index) -> TEN);
 		assertThat(bytes).isGreaterThan(ReplicatedState.PAGE_BYTES);

@@ -135,6 +135,7 @@ class JobTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aMemberKeepsItsJobsAndItsQuorumIfOnlyUdpIsBlocked() {
 		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(7));
 		start(12, 1);
@@ -163,6 +164,7 @@ class JobTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3 })
+	@Tag("ci")
 	void aMajorityPreventsDoubleRunsWhenOneMemberIsCutOffAfterAnother(long seed) {
 		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(2));
 		start(3, seed);

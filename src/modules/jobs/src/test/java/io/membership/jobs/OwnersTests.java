@@ -15,6 +15,7 @@ import io.membership.channel.StateChannelConfig;
 import io.membership.jobs.CoordinationEvent.CandidatesChanged;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,7 @@ class OwnersTests {
 	/** What gossip can and cannot promise. */
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3 })
+	@Tag("ci")
 	void aKeyMovesToTheLargerSideOfASplitAndBack(long seed) {
 		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(3));
 		SimulatedCluster cluster = start(5, seed);

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,6 +21,7 @@ class ScaleTests {
 	private static final byte[] PAYLOAD = new byte[200];
 
 	@Test
+	@Tag("ci")
 	void aThousandNodesTalkForAMinute() {
 		Simulation simulation = Simulation.create(1);
 		List<Chatter> nodes = new ArrayList<>();

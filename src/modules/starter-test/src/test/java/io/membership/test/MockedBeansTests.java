@@ -30,6 +30,7 @@ import io.membership.spring.internal.actuate.ClusterEndpoint;
 import io.membership.spring.internal.actuate.ClusterHealthIndicator;
 import io.membership.spring.internal.actuate.ClusterInfoContributor;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -49,6 +50,7 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mockingDetails;
 
 /** A test can replace what the application injects, and the starter runs as always. */
+@Tag("ci")
 class MockedBeansTests {
 
 	@Nested

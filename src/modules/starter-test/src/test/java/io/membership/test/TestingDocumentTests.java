@@ -32,7 +32,8 @@ class TestingDocumentTests {
 			MatchResult name = Pattern.compile("class (\\w+)").matcher(example).results().findFirst().orElseThrow();
 			Path source = SOURCES.resolve(name.group(1) + ".java");
 			assertThat(source).exists();
-			assertThat(Files.readString(source).replace("@Tag(\"ci\")\n", "")).endsWith("\n\n" + example);
+			assertThat(Files.readString(source).replaceAll("(?m)^(import .*\\.Tag;|@Tag.*)\n", ""))
+				.endsWith("\n\n" + example);
 		});
 	}
 

@@ -18,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Checks {@link Calls} at a volume that overflows every bounded table many times, under
  * packet loss, duplication, reordering, pauses and restarts.
  */
+@Tag("ci")
 class CallVolumeTests {
 
 	private static final int CALLS_PER_STEP = 30;
@@ -33,13 +34,11 @@ class CallVolumeTests {
 	private Calls calls;
 
 	@Test
-	@Tag("ci")
 	void callsGetTheirOwnAnswerAndRunOnceWithLittleMemory() {
 		play(48_000, 4 << 20);
 	}
 
 	@Test
-	@Tag("ci")
 	void aMillionCallsGetTheirOwnAnswerAndRunOnce() {
 		play(Integer.getInteger("campaign.calls", 1_000_000), 128 << 20);
 	}

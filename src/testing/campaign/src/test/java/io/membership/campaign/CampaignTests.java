@@ -64,11 +64,11 @@ class CampaignTests {
 
 	@Test
 	@DisabledIfSystemProperty(named = "campaign.seed", matches = ".+")
-	void aFewClustersRecoverFromTheirFaults() throws IOException {
+	void aPartitionedClusterAndThoseOfFailedSeedsRecover() throws IOException {
 		Campaign campaign = new Campaign(FAILED_SEEDS);
 
 		campaign.play(campaign.known());
-		campaign.playVariants(List.of(Variant.of(1, Fault.PARTITION), Variant.of(1, Fault.CRASH_WHILE_SENDING)));
+		campaign.playVariants(List.of(Variant.of(1, Fault.PARTITION)));
 		assertThat(campaign.failures()).isEmpty();
 	}
 

@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.membership.spring.actuate.ClusterEndpointContributor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.JavaType;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Compares the field tables of the endpoint reference with the fields that Jackson writes
  * for the responses of all modules. A comment before each table names its record.
  */
+@Tag("checks")
 class EndpointReferenceTests {
 
 	private static final Path PAGE = Path.of(System.getProperty("basedir", "."), "../../docs/reference/endpoints.md");

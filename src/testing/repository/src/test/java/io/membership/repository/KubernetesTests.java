@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import io.membership.spring.internal.properties.MembershipProperties;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
@@ -24,6 +25,7 @@ import org.springframework.core.env.StandardEnvironment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The plain Kubernetes manifest agrees with the starter's properties and defaults. */
+@Tag("checks")
 class KubernetesTests {
 
 	private static final Path SRC = Path.of("../../..", "src");

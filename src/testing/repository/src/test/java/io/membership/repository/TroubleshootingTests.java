@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The page about problems quotes the texts that the code really logs. */
+@Tag("checks")
 class TroubleshootingTests {
 
 	private static final Path PAGE = Path.of("../../docs/reference/troubleshooting.md");

@@ -59,6 +59,7 @@ class MembershipRemoteEventsAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aChildContextUsesTheCachesOfItsParent() {
 		String enabled = "--membership.remote-events.enabled=true";
 		try (ConfigurableApplicationContext parent = application().run(enabled);
@@ -79,6 +80,7 @@ class MembershipRemoteEventsAutoConfigurationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "membership.enabled=true", "membership.enabled=false" })
+	@Tag("ci")
 	void aRemoteEventThatStaysLocalIsLoggedOnce(String property, CapturedOutput output) {
 		try (ConfigurableApplicationContext context = application().properties(property).run()) {
 			context.publishEvent("not remote");

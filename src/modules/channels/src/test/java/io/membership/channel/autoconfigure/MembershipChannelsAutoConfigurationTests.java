@@ -3,6 +3,7 @@ package io.membership.channel.autoconfigure;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.DefaultMember;
 import io.membership.internal.wire.Message;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -15,6 +16,7 @@ import org.springframework.context.annotation.Configuration;
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag("ci")
 class MembershipChannelsAutoConfigurationTests {
 
 	@ParameterizedTest

@@ -35,6 +35,7 @@ import io.membership.spring.autoconfigure.actuate.MembershipSanitizingAutoConfig
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.assertj.core.util.Throwables;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -147,6 +148,7 @@ class MembershipServicesAutoConfigurationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "applicationService", "catalogConfig", "cluster", "clusterConfig", "clusterTemplate",
 			"serviceCatalog" })
+	@Tag("ci")
 	void anApplicationMayGiveItsOwnBeansAnyName(String name) {
 		this.runner.withBean(name, String.class, () -> "mine")
 			.run((context) -> assertThat(context).hasNotFailed().hasSingleBean(ServiceCatalog.class));
@@ -186,6 +188,7 @@ class MembershipServicesAutoConfigurationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "true", "false" })
+	@Tag("ci")
 	void aRegistrationForAnotherServiceRegistryCanCoexist(String failFast) {
 		AutoServiceRegistration other = mock(AutoServiceRegistration.class);
 		Registration registration = mock(Registration.class);

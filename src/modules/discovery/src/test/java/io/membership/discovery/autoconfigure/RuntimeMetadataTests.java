@@ -15,6 +15,7 @@ import io.membership.discovery.internal.cloud.DefaultMembershipRegistration;
 import io.membership.discovery.internal.registration.MetadataOverrides;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.context.ClusterRuntime;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -35,6 +36,7 @@ import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Changes of the metadata of a running application, as the catalog shows them. */
+@Tag("ci")
 class RuntimeMetadataTests {
 
 	private static final String PREFIX = "membership.services.registration.";

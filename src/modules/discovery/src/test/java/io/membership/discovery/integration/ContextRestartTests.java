@@ -31,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * An application whose context is stopped and started again, as a restore from a
  * checkpoint does. The beans that it has injected must work again.
  */
+@Tag("ci")
 class ContextRestartTests {
 
 	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
@@ -41,7 +42,6 @@ class ContextRestartTests {
 	}
 
 	@Test
-	@Tag("ci")
 	void serviceDiscoveryWorksAgainAfterAStopAndAStart() throws Exception {
 		ConfigurableApplicationContext stays = start("stays");
 		ConfigurableApplicationContext restarts = start("restarts", "--membership.join=" + address(stays));
@@ -63,7 +63,6 @@ class ContextRestartTests {
 			.until(() -> restarts.getBean(ServiceCatalog.class).passing("stays").size() == 1);
 	}
 
-	@Tag("ci")
 	@Test
 	void aCopyOfACheckpointStartsWithItsOwnNameAddressAndServiceId() {
 		ConfigurableApplicationContext stays = start("stays");

@@ -108,6 +108,7 @@ class ServiceDiscoveryTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void theEndpointShowsTheLocalServicesAndTheCatalogAndChangesOnlyTheFirst() throws Exception {
 		ConfigurableApplicationContext shop = start("shop",
 				"--management.endpoint.clusterservices.access=unrestricted");
@@ -221,6 +222,7 @@ class ServiceDiscoveryTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void theEndpointIsReadOnlyByDefault() throws Exception {
 		ConfigurableApplicationContext shop = start("shop");
 		assertThat(get(port(shop), "/actuator/clusterservices/local").statusCode()).isEqualTo(200);

@@ -70,6 +70,7 @@ class WebServerRegistrationTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aPortThatIsReportedAfterStartupIsRegistered() {
 		ConfigurableApplicationContext context = run(new SpringApplicationBuilder(Application.class, LateEvents.class));
 		assertThat(services(context)).isEmpty();
@@ -180,6 +181,7 @@ class WebServerRegistrationTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aTestWithAMockContainerIsNotAdvisedToSetItsPort(CapturedOutput output) {
 		AnnotationConfigServletWebApplicationContext context = new AnnotationConfigServletWebApplicationContext();
 		context.setServletContext(new SpringBootMockServletContext(""));

@@ -6,6 +6,7 @@ import io.membership.jobs.OnOwner;
 import io.membership.jobs.Owners;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.Advice;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** Follows the advice of each failure analysis in {@code advice.txt}. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("ci")
 class JobsAdviceTests {
 
 	@ParameterizedTest

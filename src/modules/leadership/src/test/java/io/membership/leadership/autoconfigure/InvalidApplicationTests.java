@@ -1,6 +1,7 @@
 package io.membership.leadership.autoconfigure;
 
 import io.membership.leadership.LeaderElected;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Each mistake is reported with its remedy. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("ci")
 class InvalidApplicationTests {
 
 	@Test

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import io.membership.testing.ProgramResult;
 import io.membership.testing.PrometheusQuery;
 import io.membership.testing.RequiresProgram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ class AlertRuleTests {
 	}
 
 	@Test
+	@Tag("checks")
 	void everyAlertHasATestInWhichItFires() throws IOException {
 		String tests = Files.readString(PrometheusQuery.GRAFANA_FOLDER.resolve("alerts-test.yml"))
 				+ IncidentDrillTests.incidents().map((incident) -> incident.lastingAlerts).toList();
@@ -61,6 +63,7 @@ class AlertRuleTests {
 	}
 
 	@Test
+	@Tag("checks")
 	void theReferenceGivesTheSameAdviceAsTheAlerts() throws IOException {
 		List<String> advice = Pattern.compile("description: \"(.*)\"")
 			.matcher(Files.readString(PrometheusQuery.GRAFANA_FOLDER.resolve("alerts.yml")))

@@ -16,6 +16,7 @@ import io.membership.spring.internal.metrics.MeterDefinition;
 import io.membership.spring.internal.metrics.MeterTag;
 import io.membership.testing.PrometheusQuery;
 import io.micrometer.core.instrument.Meter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,6 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The dashboards and the alert rules against the list of all meters. */
+@Tag("checks")
 class DashboardMeterTests {
 
 	private static final Pattern SERIES = Pattern

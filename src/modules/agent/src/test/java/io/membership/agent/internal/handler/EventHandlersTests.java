@@ -242,6 +242,7 @@ class EventHandlersTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void theEventsOfOneHandlerAreHandledOneAtATimeInOrder() {
 		publish(handlers(DIRECT, "user=" + program("record-event start sleep 50 record-event end")), "a", "b", "c",
 				"d");
@@ -249,6 +250,7 @@ class EventHandlersTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void theHandlersOfOneEventRunInOrder() throws IOException {
 		EventHandlers handlers = handlers(DIRECT, "user=" + program("sleep 200 record-event first"),
 				"*=" + program("record-event second"), "user:a,user:b=" + program("record-event third"));
@@ -332,6 +334,7 @@ class EventHandlersTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void eventsBeyondTheQueueLimitAreDroppedWithOneLogMessage() throws IOException {
 		String script = program("record-event got await-file go");
 		EventHandlers handlers = handlers(new EventHandlerSettings(false, TIMEOUT, 4, 2, LOCALE), "user=" + script);
@@ -347,6 +350,7 @@ class EventHandlersTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aProgramThatReadsNothingOrLeavesAProcessRunningBlocksNothing() {
 		EventHandlers handlers = handlers(DIRECT, "user=" + program("spawn 1"));
 		handlers.clusterEvent(user(1, "large", new byte[500_000]));

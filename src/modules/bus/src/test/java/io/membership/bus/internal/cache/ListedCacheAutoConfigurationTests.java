@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.membership.bus.ReceivedRemoteEvent;
 import io.micrometer.core.instrument.MeterRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ class ListedCacheAutoConfigurationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "membership.remote-events.enabled=false", "membership.protocol=memberlist" })
+	@Tag("ci")
 	void aSettingThatDisablesAListedCacheIsLogged(String setting, CapturedOutput output) {
 		this.runner.withPropertyValues(setting)
 			.run((context) -> assertThat(context).doesNotHaveBean(DefaultClusterCaches.class));
@@ -71,6 +73,7 @@ class ListedCacheAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aListedCacheWithoutACacheManagerBeanIsLogged(CapturedOutput output) {
 		String warning = "Evictions from the caches [prices] are not propagated, because no CacheManager bean";
 		this.runner.run((context) -> assertThat(output).doesNotContain(warning));

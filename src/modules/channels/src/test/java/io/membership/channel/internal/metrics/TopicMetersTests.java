@@ -22,6 +22,7 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /** The meters of the topics follow what happens in a simulated cluster. */
+@org.junit.jupiter.api.Tag("ci")
 class TopicMetersTests {
 
 	private final SimulatedCluster cluster = SimulatedCluster.of(3)

@@ -157,6 +157,7 @@ class ConsoleWebTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void scriptsAreCachedByBrowsersAndNoOtherFileIsServed() throws Exception {
 		try (ConfigurableApplicationContext application = start(OPEN, "--management.endpoint.cluster.access=none")) {
 			URI page = root(application, "local.server.port", "/actuator/clusterconsole/");

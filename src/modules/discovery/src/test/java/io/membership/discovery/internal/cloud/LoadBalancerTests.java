@@ -19,6 +19,7 @@ import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.cluster.internal.InternalCluster;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,6 +74,7 @@ class LoadBalancerTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "default", "zone-preference", "weighted", "subset", "request-based-sticky-session",
 			"health-check" })
+	@Tag("ci")
 	void weightsRoundTripsAndHintsCombineWithEachConfiguration(String configuration) {
 		allFeatures();
 		start(configuration);
@@ -81,6 +83,7 @@ class LoadBalancerTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { OwnSupplier.class, ReactiveWithRetry.class })
+	@Tag("ci")
 	void weightsRoundTripsAndHintsCombineWithTheSupplierOfTheApplication(Class<?> configuration) {
 		allFeatures();
 		start("default", configuration);

@@ -13,6 +13,7 @@ import java.util.concurrent.Executor;
 
 import io.membership.jobs.OnOwner;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,6 +122,7 @@ class GuardTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Asynchronous.class, AsynchronousFirst.class })
+	@Tag("ci")
 	void theLeaseCoversAnAsyncMethodAndItsCommit(Class<?> configuration, CapturedOutput output) {
 		PlatformTransactionManager transactions = mock();
 		given(transactions.getTransaction(any())).willReturn(new SimpleTransactionStatus());

@@ -14,6 +14,7 @@ import io.membership.leadership.internal.table.Answer;
 import io.membership.leadership.internal.table.Command;
 import io.membership.leadership.internal.table.CommandCodec;
 import io.membership.leadership.internal.table.Session;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,8 +25,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * of two holders never overlap.
  */
 class OverlapTests {
-
-	private static final int SEEDS = 5000;
 
 	private static final int MEMBERS = 3;
 
@@ -104,11 +103,21 @@ class OverlapTests {
 
 	@Test
 	void twoMembersNeverHoldOneLock() throws IOException {
+		assertNoOverlap(500);
+	}
+
+	@Test
+	@Tag("ci")
+	void twoMembersNeverHoldOneLockInManyMoreHistories() throws IOException {
+		assertNoOverlap(5000);
+	}
+
+	private void assertNoOverlap(int seeds) throws IOException {
 		int tenures = 0;
-		for (int seed = 0; seed < SEEDS; seed++) {
+		for (int seed = 0; seed < seeds; seed++) {
 			tenures += run(new Random(seed), seed);
 		}
-		assertThat(tenures).isGreaterThan(SEEDS);
+		assertThat(tenures).isGreaterThan(seeds);
 	}
 
 	/** Returns how often the lock was granted. */
