@@ -116,6 +116,7 @@ class KeyRotationTests {
 
 	@ParameterizedTest
 	@EnumSource
+	@Tag("ci")
 	void aLongPauseStopsTheRotationAndTheMemberCanDecryptAllTrafficWhenItResumes(Phase phase) {
 		List<SimulatedMember> five = form(5);
 		SimulatedMember paused = five.get(4);

@@ -122,6 +122,7 @@ class UnreachableMemberTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 3, 20 })
+	@Tag("ci")
 	void membersKeepTheirPlaceIfOnlyUdpIsBlocked(int size) {
 		SimulatedCluster cluster = new Outages(size, size).world;
 		cluster.simulation().network().conditions(NO_UDP);

@@ -2,6 +2,7 @@ package io.membership.internal;
 
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,7 @@ class SafeTextTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void everyCharacterEndsUpOnOneLineAndPrintable() {
 		assertThat(IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
 			.filter((codePoint) -> !SafeText.of(Character.toString(codePoint))

@@ -30,6 +30,7 @@ class JoinWaitTests {
 			"--spring.main.banner-mode=off" };
 
 	@Test
+	@Tag("ci")
 	void closingTheContextEndsTheWaitImmediately(CapturedOutput output) throws Exception {
 		AtomicReference<ConfigurableApplicationContext> context = new AtomicReference<>();
 		CompletableFuture<Throwable> failure = new CompletableFuture<>();

@@ -18,6 +18,7 @@ import io.membership.testing.Json;
 import io.membership.testing.Property;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -165,6 +166,7 @@ class CoordinateClientTests {
 	}
 
 	@Property(tries = 200)
+	@Tag("ci")
 	void honestAnswersRestoreThePositionAfterArbitraryOnes(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		CoordinateClient misled = new CoordinateClient(CONFIG, new SplittableRandom(1));

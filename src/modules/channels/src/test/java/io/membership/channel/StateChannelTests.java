@@ -70,6 +70,7 @@ class StateChannelTests {
 
 	@ParameterizedTest
 	@CsvSource({ "300000, false", "3000000, false", "300000, true", "3000000, true" })
+	@Tag("ci")
 	void aNewMemberFetchesALargeStateThatIsAlwaysSentWholeOnce(int size, boolean withDigest) {
 		form(1);
 		Node first = this.nodes.get(0);
@@ -144,6 +145,7 @@ class StateChannelTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void anExchangeTakesAFewBytesWhileAllStatesAreEqual() {
 		form(5);
 		for (int i = 0; i < 50; i++) {
@@ -355,6 +357,7 @@ class StateChannelTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void forgedMessagesDoNotKeepAChangeFromReachingAllMembers() {
 		form(3);
 		String channel = this.nodes.get(0).channel.name();

@@ -64,10 +64,9 @@ class CampaignTests {
 
 	@Test
 	@DisabledIfSystemProperty(named = "campaign.seed", matches = ".+")
-	void aPartitionedClusterAndThoseOfFailedSeedsRecover() throws IOException {
+	void aSmallClusterRecoversFromAPartition() {
 		Campaign campaign = new Campaign(FAILED_SEEDS);
 
-		campaign.play(campaign.known());
 		campaign.playVariants(List.of(Variant.of(1, Fault.PARTITION)));
 		assertThat(campaign.failures()).isEmpty();
 	}
@@ -88,8 +87,9 @@ class CampaignTests {
 	@Test
 	@Tag("ci")
 	@DisabledIfSystemProperty(named = "campaign.seed", matches = ".+")
-	void theClustersOfTheFirstSeedsRecoverFromTheirFaults() {
+	void theClustersOfTheFirstSeedsRecoverFromTheirFaults() throws IOException {
 		Campaign campaign = new Campaign(FAILED_SEEDS);
+		campaign.play(campaign.known());
 		campaign.play(LongStream.rangeClosed(1, FEW_SEEDS).boxed().toList());
 		assertThat(campaign.failures()).isEmpty();
 	}

@@ -25,6 +25,7 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,6 +79,7 @@ class TopicTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3 })
+	@Tag("ci")
 	void reorderedPacketsAreRarelyRetransmitted(long seed) {
 		start(3, seed, 0);
 		get(0).send(3000, 1000);
@@ -216,6 +218,7 @@ class TopicTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aLostPacketDelaysAMessageByMilliseconds() {
 		start(50, 1, 0);
 		this.cluster.loss(0.01);
