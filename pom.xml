@@ -440,7 +440,7 @@
 						<targetTests>io.membership.${mutation}.*,io.membership.cluster.*,io.membership.channel.*,io.membership.ConfigGroupTests</targetTests>
 						<!-- Only one module of the build contains the package. -->
 						<failWhenNoMutations>false</failWhenNoMutations>
-						<excludedGroups>checks,interop,slow</excludedGroups>
+						<excludedGroups>checks,ci,interop,slow</excludedGroups>
 						<features>+CLASSLIMIT(limit[${mutation.limit}])</features>
 						<parseSurefireConfig>false</parseSurefireConfig>
 						<parseSurefireArgLine>false</parseSurefireArgLine>

@@ -32,6 +32,7 @@ class TestingDocumentTests {
 			MatchResult name = Pattern.compile("class (\\w+)").matcher(example).results().findFirst().orElseThrow();
 			Path source = SOURCES.resolve(name.group(1) + ".java");
 			assertThat(source).exists();
+			// the guide omits the tags that only this build needs
 			assertThat(Files.readString(source).replaceAll("(?m)^(import .*\\.Tag;|@Tag.*)\n", ""))
 				.endsWith("\n\n" + example);
 		});
