@@ -210,9 +210,13 @@ class RatisEngineTests {
 		}
 	}
 
+	/**
+	 * Heartbeats do not make Ratis resend entries that a voter has acknowledged, but a
+	 * new entry or an election can. The test therefore writes nothing after the restart.
+	 */
 	@Test
 	@Tag("slow")
-	void aVoterWithATruncatedLogHasNotCaughtUpUntilItReturnsEmpty() throws IOException {
+	void aVoterHasNotCaughtUpWhileItsLogIsTruncatedAndCanReturnEmpty() throws IOException {
 		try (Voters voters = new Voters(this.directory, 3, null,
 				(properties) -> RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false));
 				ConsensusClient client = voters.connect()) {
@@ -223,13 +227,15 @@ class RatisEngineTests {
 			List<String> ids = new ArrayList<>(voters.group().voters());
 			String damaged = ids.remove(ids.get(0).equals(voters.leader()) ? 1 : 0);
 			await("all entries").until(voters.get(damaged)::awaitCaughtUp);
+			long applied = voters.get(damaged).status().lastAppliedIndex();
 			voters.stop(damaged);
 			Path segment = voters.storage(damaged).resolve(voters.group().id() + "/current/log_inprogress_0");
 			Files.write(segment, Arrays.copyOf(Files.readAllBytes(segment), (int) Files.size(segment) - 300));
 			voters.restart(damaged);
 			await("its leader").until(() -> voters.get(damaged).status().leader() != null);
-			open(client, "two");
-			assertThat(voters.get(damaged).awaitCaughtUp()).isFalse();
+			boolean caughtUp = voters.get(damaged).awaitCaughtUp();
+			boolean lacksEntries = voters.get(damaged).status().lastAppliedIndex() < applied;
+			assertThat(caughtUp && lacksEntries).as("caught up although it lacks entries").isFalse();
 			voters.stop(damaged);
 			voters.start("emptied", new VoterGroup(voters.group().id(), List.of()), true);
 			ids.add("emptied");
