@@ -42,9 +42,9 @@ build() {
     command -v mvn > /dev/null || "$maven" --version
     maven=mvn
   fi
-  # -am would also build the modules that only tests use. The breadth-first collector downloads POMs in parallel.
+  # The breadth-first collector downloads POMs in parallel.
   "$maven" -q -B ${MAVEN_OPTIONS:-} package -DskipTests -Daether.dependencyCollector.impl=bf -am \
-    -pl 'src/samples/shop,src/samples/stock,!src/testing/test-support,!src/modules/starter-test,!src/modules/simulation'
+    -pl src/samples/shop,src/samples/stock
 }
 
 # Prints the command that runs application $1 as number $2.

@@ -22,9 +22,9 @@ if ! "$maven" --version > /dev/null 2>&1; then
   command -v mvn > /dev/null || "$maven" --version
   maven=mvn
 fi
-# -am would also build the modules that only tests use. The breadth-first collector downloads POMs in parallel.
+# The breadth-first collector downloads POMs in parallel.
 "$maven" -q -B ${MAVEN_OPTIONS:-} package -DskipTests -Daether.dependencyCollector.impl=bf -am \
-  -pl 'src/samples/memberlist,!src/testing/test-support,!src/modules/starter-test,!src/modules/simulation'
+  -pl src/samples/memberlist
 
 if [ $# -gt 0 ]; then exec "$java" -Xmx64m -jar "$jar" "$@"; fi
 
