@@ -25,7 +25,6 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
 
-import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The test starter works with and without the optional modules. */
@@ -43,7 +42,7 @@ class OptionalModulesTests {
 		try (TestProcess test = TestProcess.start("test", folder.resolve("test.log"),
 				List.of(java, "-XX:TieredStopAtLevel=1", "-Dspring.config.name=none", "-cp", classPath,
 						StarterAlone.class.getName()))) {
-			await("the result").until(() -> test.log().contains("Tests passed:"));
+			assertThat(test.awaitExit()).as(test::describeLog).isZero();
 			assertThat(test.log()).contains("Tests passed: 1");
 		}
 	}
