@@ -92,10 +92,10 @@ record MembershipServiceInstance(String member, String instanceId, String servic
 		return !this.host.isEmpty() && this.port != 0;
 	}
 
-	/** Returns an id that is unique among all members, unlike the id within a member. */
+	/** Adds the member's name, unless the id ends with it, as the default id does. */
 	private static String clusterWideIdOf(CatalogInstance instance) {
 		String id = instance.service().id();
-		return id.contains(instance.member()) ? id : instance.member() + ":" + id;
+		return id.endsWith("-" + instance.member()) ? id : instance.member() + ":" + id;
 	}
 
 	@Override

@@ -65,6 +65,14 @@ class MembershipDiscoveryClientTests {
 	}
 
 	@Test
+	void instanceIdsDifferWhenTheServiceIdContainsTheNamesOfItsMembers() {
+		ServiceDefinition service = ServiceDefinition.of("catalog", 80).withAddress("10.0.0.1");
+		given("catalog", instance("a", service, HealthStatus.PASSING), instance("c", service, HealthStatus.PASSING));
+		assertThat(this.client.getInstances("catalog")).extracting(ServiceInstance::getInstanceId)
+			.containsExactly("a:catalog", "c:catalog");
+	}
+
+	@Test
 	void criticalInstancesAreOmitted() {
 		ServiceDefinition service = ServiceDefinition.of("stock", 80).withAddress("10.0.0.1");
 		given("stock", instance("a", service, HealthStatus.CRITICAL));
