@@ -44,6 +44,16 @@ class MaintenanceTests {
 	}
 
 	@Test
+	void anEmptyServiceIdDoesNotReferToTheMember() {
+		this.cluster.form(2);
+		LocalServices local = registered(this.cluster.node(1)).services.local();
+		this.cluster.world.await(local.startMaintenance(Maintenance.of("new disk")));
+		this.cluster.world.await(local.endMaintenance(""));
+		assertThat(local.maintenance()).map(Maintenance::reason).contains("new disk");
+		assertThat(local.maintenance("")).isEmpty();
+	}
+
+	@Test
 	void memberMaintenanceCoversCurrentAndFutureServicesAndExpires() {
 		this.cluster.form(3);
 		Node node = registered(this.cluster.node(1));

@@ -91,19 +91,24 @@ public final class DefaultLocalServices implements LocalServices {
 
 	@Override
 	public CompletableFuture<@Nullable Void> endMaintenance(String id) {
-		return composeOnEventLoop((parts) -> parts.maintenances().end(id));
+		return id.equals(Maintenances.MEMBER_SCOPE) ? CompletableFuture.completedFuture(null)
+				: composeOnEventLoop((parts) -> parts.maintenances().end(id));
 	}
 
 	@Override
 	public Optional<Maintenance> maintenance() {
-		return maintenance(Maintenances.MEMBER_SCOPE);
+		return findMaintenance(Maintenances.MEMBER_SCOPE);
 	}
 
 	@Override
 	public Optional<Maintenance> maintenance(String id) {
+		return id.equals(Maintenances.MEMBER_SCOPE) ? Optional.empty() : findMaintenance(id);
+	}
+
+	private Optional<Maintenance> findMaintenance(String scope) {
 		ServiceDiscovery.Components parts = this.discovery.components();
 		return (parts != null)
-				? Optional.ofNullable(parts.maintenances().snapshot().get(id)).map(Maintenances.Active::maintenance)
+				? Optional.ofNullable(parts.maintenances().snapshot().get(scope)).map(Maintenances.Active::maintenance)
 				: Optional.empty();
 	}
 
