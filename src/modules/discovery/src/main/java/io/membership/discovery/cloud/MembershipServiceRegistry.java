@@ -3,6 +3,7 @@ package io.membership.discovery.cloud;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.LocalServices;
@@ -11,6 +12,8 @@ import io.membership.catalog.ServiceRegistration;
 import io.membership.discovery.internal.cloud.DefaultMembershipRegistration;
 import io.membership.discovery.internal.registration.UriHost;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
@@ -26,6 +29,8 @@ import org.springframework.util.Assert;
  * @since 0.1.0
  */
 public final class MembershipServiceRegistry implements ServiceRegistry<MembershipRegistration>, AopInfrastructureBean {
+
+	private static final Logger logger = LoggerFactory.getLogger(MembershipServiceRegistry.class);
 
 	private static final Map<String, HealthStatus> HEALTH_BY_STATUS_NAME = Map.of("passing", HealthStatus.PASSING, "up",
 			HealthStatus.PASSING, "warning", HealthStatus.WARNING, "critical", HealthStatus.CRITICAL, "down",
@@ -44,7 +49,7 @@ public final class MembershipServiceRegistry implements ServiceRegistry<Membersh
 	}
 
 	/**
-	 * Registers a service.
+	 * Registers a service asynchronously, and logs a warning if that fails.
 	 * @throws IllegalArgumentException if its address cannot be the host of a URL
 	 */
 	@Override
@@ -55,7 +60,7 @@ public final class MembershipServiceRegistry implements ServiceRegistry<Membersh
 		if (!address.isEmpty()) {
 			UriHost.requireValidHost(address);
 		}
-		this.services.register(service);
+		logOnFailure("register", service.service().id(), this.services.register(service));
 		if (registration instanceof DefaultMembershipRegistration own) {
 			own.metadataOverrides().publishTo(this.services, registration::serviceRegistration);
 		}
@@ -81,14 +86,15 @@ public final class MembershipServiceRegistry implements ServiceRegistry<Membersh
 		String id = localServiceIdOf(registration);
 		String wanted = status.strip().toLowerCase(Locale.ROOT);
 		if (wanted.equals(OUT_OF_SERVICE)) {
-			this.services.startMaintenance(id, Maintenance.of("status OUT_OF_SERVICE"));
+			logOnFailure("set the status of", id,
+					this.services.startMaintenance(id, Maintenance.of("status OUT_OF_SERVICE")));
 			return;
 		}
 		HealthStatus health = HEALTH_BY_STATUS_NAME.get(wanted);
 		Assert.notNull(health, () -> "'status' must be one of " + new TreeSet<>(HEALTH_BY_STATUS_NAME.keySet()) + " or "
 				+ OUT_OF_SERVICE + ", but is '" + status + "'");
 		this.services.endMaintenance(id);
-		this.services.setHealth(id, health);
+		logOnFailure("set the status of", id, this.services.setHealth(id, health));
 	}
 
 	/**
@@ -104,10 +110,15 @@ public final class MembershipServiceRegistry implements ServiceRegistry<Membersh
 			.orElse("UNKNOWN");
 	}
 
-	/**
-	 * Returns the id within the member; Spring Cloud's id may begin with the name of the
-	 * member.
-	 */
+	private static void logOnFailure(String action, String id, CompletableFuture<@Nullable Void> result) {
+		result.whenComplete((nothing, failure) -> {
+			if (failure != null) {
+				logger.warn("Could not {} a service. id={} cause={}", action, id, failure.toString());
+			}
+		});
+	}
+
+	/** Returns the id within the member, without the prefix of the instance id. */
 	private static String localServiceIdOf(MembershipRegistration registration) {
 		return registration.serviceRegistration().service().id();
 	}

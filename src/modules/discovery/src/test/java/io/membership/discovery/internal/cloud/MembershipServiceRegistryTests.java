@@ -3,7 +3,9 @@ package io.membership.discovery.internal.cloud;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
+import ch.qos.logback.classic.Level;
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.LocalService;
@@ -19,9 +21,11 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.spring.internal.LocalNode;
+import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.mockito.Answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -32,7 +36,7 @@ import static org.mockito.Mockito.verifyNoMoreInteractions;
 
 class MembershipServiceRegistryTests {
 
-	private final LocalServices services = mock(LocalServices.class);
+	private final LocalServices services = mock(LocalServices.class, Answers.RETURNS_MOCKS);
 
 	private final MembershipServiceRegistry registry = new MembershipServiceRegistry(this.services);
 
@@ -51,6 +55,23 @@ class MembershipServiceRegistryTests {
 		this.registry.deregister(this.registration);
 		verify(this.services).deregister("stock-1");
 		this.registry.close();
+	}
+
+	@Test
+	void aRejectedRegistrationOrStatusIsLogged() {
+		given(this.services.register(this.service)).willReturn(failure("too large"));
+		given(this.services.setHealth("stock-1", HealthStatus.CRITICAL)).willReturn(failure("no service"));
+		given(this.services.startMaintenance("stock-1", Maintenance.of("status OUT_OF_SERVICE")))
+			.willReturn(failure("not running"));
+		try (RecordedLog log = new RecordedLog(MembershipServiceRegistry.class.getName())) {
+			this.registry.register(this.registration);
+			this.registry.setStatus(this.registration, "DOWN");
+			this.registry.setStatus(this.registration, "OUT_OF_SERVICE");
+			assertThat(log.messagesAt(Level.WARN)).satisfiesExactly(
+					(line) -> assertThat(line).contains("register", "stock-1", "too large"),
+					(line) -> assertThat(line).contains("status", "stock-1", "no service"),
+					(line) -> assertThat(line).contains("status", "stock-1", "not running"));
+		}
 	}
 
 	@Test
@@ -119,6 +140,10 @@ class MembershipServiceRegistryTests {
 		given(this.services.service("stock-1")).willReturn(Optional.empty()).willReturn(Optional.of(local));
 		assertThat(this.registry.<String>getStatus(this.registration)).isEqualTo("UNKNOWN");
 		assertThat(this.registry.<String>getStatus(this.registration)).isEqualTo("warning");
+	}
+
+	private static <T> CompletableFuture<T> failure(String message) {
+		return CompletableFuture.failedFuture(new IllegalArgumentException(message));
 	}
 
 	private static Memberlist runningMember() {
