@@ -85,7 +85,7 @@ async function begin({id}) {
 
 async function end({id}) {
   if (await confirmed({title: 'End the maintenance?', text: `Other members may call ${id} on this member again.`, action: 'End maintenance'})) {
-    await change(() => post('clusterservices', '', {maintenance: false, id}), `The maintenance of ${id} has ended.`);
+    await change(() => post('clusterservices', '', {maintenance: false, id}), `${id} is out of maintenance, unless the whole member is in maintenance.`);
   }
 }
 
