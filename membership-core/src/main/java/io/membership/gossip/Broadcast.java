@@ -30,7 +30,8 @@ public interface Broadcast {
 
 	/**
 	 * Called once when the broadcast has been transmitted often enough, was replaced or
-	 * was dropped. {@link Memberlist#broadcast} calls it off the event loop.
+	 * was dropped. {@link Memberlist#broadcast} calls it off the event loop, from the
+	 * queue of the delegates. If that queue is full, the call is dropped with a warning.
 	 */
 	default void finished() {
 	}
