@@ -92,10 +92,11 @@ record MembershipServiceInstance(String member, String instanceId, String servic
 		return !this.host.isEmpty() && this.port != 0;
 	}
 
-	/** Adds the member's name, unless the id ends with it, as the default id does. */
+	/** Prefixes the member's name, except to the default id, which is already unique. */
 	private static String clusterWideIdOf(CatalogInstance instance) {
 		String id = instance.service().id();
-		return id.endsWith("-" + instance.member()) ? id : instance.member() + ":" + id;
+		String defaultId = instance.service().name() + "-" + instance.service().port() + "-" + instance.member();
+		return id.equals(defaultId) ? id : instance.member() + ":" + id;
 	}
 
 	@Override

@@ -66,10 +66,10 @@ class MembershipDiscoveryClientTests {
 
 	@Test
 	void instanceIdsDifferWhenTheServiceIdContainsTheNamesOfItsMembers() {
-		ServiceDefinition service = ServiceDefinition.of("catalog", 80).withAddress("10.0.0.1");
-		given("catalog", instance("a", service, HealthStatus.PASSING), instance("c", service, HealthStatus.PASSING));
+		ServiceDefinition service = ServiceDefinition.of("catalog", 80).withId("catalog-eu-1").withAddress("10.0.0.1");
+		given("catalog", instance("1", service, HealthStatus.PASSING), instance("eu-1", service, HealthStatus.PASSING));
 		assertThat(this.client.getInstances("catalog")).extracting(ServiceInstance::getInstanceId)
-			.containsExactly("a:catalog", "c:catalog");
+			.containsExactly("1:catalog-eu-1", "eu-1:catalog-eu-1");
 	}
 
 	@Test
