@@ -25,6 +25,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 @RequiresVirtualNetwork
 class RollingUpdateTests {
 
+	/**
+	 * A handover must beat the fastest failover after a crash: the lease minus one
+	 * renewal interval. Its exact duration depends on the tests that share the CPU. On an
+	 * idle machine, use {@code -Dleadership.vacancy.millis=1500}.
+	 */
+	private static final int MAX_VACANCY_MILLIS = Integer.getInteger("leadership.vacancy.millis", 3750);
+
 	private static final Logger logger = LoggerFactory.getLogger(RollingUpdateTests.class);
 
 	private VotersOnHosts members;
@@ -68,7 +75,9 @@ class RollingUpdateTests {
 		}
 		logger.info("Milliseconds without a leader in each step: {}", vacancies);
 		assertThat(this.members.linesWith("because its lease has expired")).isEmpty();
-		assertThat(vacancies).anyMatch((millis) -> millis > 0).allMatch((millis) -> millis < 1500);
+		assertThat(this.members.linesWith("roles still in use")).as("unreleased roles, with vacancies of %s", vacancies)
+			.isEmpty();
+		assertThat(vacancies).anyMatch((millis) -> millis > 0).allMatch((millis) -> millis < MAX_VACANCY_MILLIS);
 	}
 
 	@Test
