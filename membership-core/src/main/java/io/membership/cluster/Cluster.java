@@ -102,7 +102,7 @@ public interface Cluster extends Membership {
 	 * @param tags the tags to set; all tags together have up to 512 bytes when encoded
 	 * @return completes when the change is queued for gossip; fails with a
 	 * {@link ConfigException} if they are too large, and with an
-	 * {@link IllegalStateException} once this member has begun to leave
+	 * {@link IllegalStateException} once {@link #leave()} has been called
 	 */
 	default CompletableFuture<Void> updateTags(Map<String, String> tags) {
 		return updateTags(tags, Set.of());
@@ -142,7 +142,8 @@ public interface Cluster extends Membership {
 	/**
 	 * Leaves the cluster: waits until earlier user events have been gossiped, announces
 	 * an intent, so other members do not mistake the leave for a failure, and then leaves
-	 * the gossip layer. The member keeps answering until {@link #shutdown()}.
+	 * the gossip layer. The member keeps answering until {@link #shutdown()}. It accepts
+	 * no further events, queries or tags.
 	 * @return completes when the leave has been gossiped, at the latest after
 	 * {@link LeaveConfig#broadcastTimeout()} plus {@link LeaveConfig#propagateDelay()};
 	 * immediately if there is no other member, or this one has left before. Fails with an
@@ -165,7 +166,7 @@ public interface Cluster extends Membership {
 	 * @param name its name
 	 * @param prune whether all members also remove it immediately
 	 * @return completes when the intent has been gossiped; fails with a
-	 * {@link TimeoutException} after the broadcast timeout, and with an
+	 * {@link TimeoutException} after five seconds, and with an
 	 * {@link IllegalArgumentException} for this member itself
 	 */
 	CompletableFuture<@Nullable Void> forceLeave(String name, boolean prune);
@@ -223,7 +224,8 @@ public interface Cluster extends Membership {
 
 	/**
 	 * Stops this member without announcing a leave. First writes pending changes to the
-	 * snapshot, which may take a quarter of a second. Idempotent.
+	 * snapshot, which may take a quarter of a second. Pending calls fail, open queries
+	 * end with their replies so far, and unsent events are logged. Idempotent.
 	 * @return completes when the sockets are closed
 	 */
 	@Override

@@ -13,8 +13,7 @@ public interface LeaveConfig {
 
 	/**
 	 * Longest time that a leaving member waits until its earlier user events have been
-	 * gossiped, and that a forced leave waits until it has been sent. Raise it if a
-	 * member may have many unsent events when it stops.
+	 * gossiped. Raise it if a member may have many unsent events when it stops.
 	 */
 	Duration broadcastTimeout();
 

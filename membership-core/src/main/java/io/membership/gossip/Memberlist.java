@@ -25,7 +25,8 @@ import io.membership.internal.netty.NettyTransportFactory;
  * Every method may be called from any thread. Methods that return a future never block,
  * and complete it off the event loop. All failures are reported through the future: an
  * invalid argument as an {@link IllegalArgumentException}, and a member that is not
- * running or has left the cluster as an {@link IllegalStateException}.
+ * running as an {@link IllegalStateException}. A member that has left can still send
+ * messages, but can neither join nor change its metadata.
  * <p>
  * A member that was shut down can be started again. It keeps its listeners, metadata and
  * member table, so listeners receive only what has changed.
@@ -133,9 +134,10 @@ public interface Memberlist extends Membership {
 	CompletableFuture<Void> leave(Duration timeout);
 
 	/**
-	 * Registers an action to run whenever this member shuts itself down because its event
-	 * loop has died or run out of memory, or an error has closed one of its sockets.
-	 * @param action receives the cause; must not block
+	 * Registers an action to run whenever this member shuts itself down because of an
+	 * unexpected exception, a lack of memory, or an error that has closed one of its
+	 * sockets.
+	 * @param action receives the cause, off the event loop
 	 */
 	void whenFailed(Consumer<Throwable> action);
 

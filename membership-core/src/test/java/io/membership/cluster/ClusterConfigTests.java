@@ -59,7 +59,7 @@ class ClusterConfigTests {
 				events("events.queue-capacity", (events) -> events.withQueueCapacity(0)),
 				events("events.coalesce.user-period",
 						(events) -> events.withCoalescing((coalescing) -> coalescing.withUserPeriod(NEGATIVE))),
-				leave("LeaveConfig.broadcastTimeout", (leave) -> leave.withBroadcastTimeout(Duration.ZERO)),
+				leave("LeaveConfig.broadcastTimeout", (leave) -> leave.withBroadcastTimeout(NEGATIVE)),
 				leave("LeaveConfig.propagateDelay", (leave) -> leave.withPropagateDelay(NEGATIVE)),
 				members("RetentionConfig.reapInterval", (members) -> members.withReapInterval(Duration.ZERO)),
 				members("members.reconnect-timeout", (members) -> members.withReconnectTimeout(NEGATIVE)),

@@ -52,6 +52,14 @@ class KeyRotationTests {
 	}
 
 	@Test
+	void aCanceledRotationCanBeRepeated() {
+		Cluster cluster = form(2).get(0).cluster();
+		cluster.keys().rotate(NEW).cancel(true);
+		this.world.advance(Duration.ofSeconds(5));
+		assertThat(this.world.await(cluster.keys().rotate(NEW)).problem()).isNull();
+	}
+
+	@Test
 	void repeatingARotationIsHarmless() {
 		List<SimulatedMember> five = form(5);
 		this.world.await(five.get(0).cluster().keys().rotate(NEW));

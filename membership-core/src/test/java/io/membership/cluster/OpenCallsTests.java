@@ -60,13 +60,16 @@ class OpenCallsTests extends ClusterScenario {
 	}
 
 	@Test
-	void aMemberThatHasLeftCanNeitherJoinNorChangeItsTags() {
+	void aMemberThatHasLeftAcceptsNoCallAndKeepsItsTags() {
 		form(2);
 		Cluster cluster = node(0).cluster();
 		finish(cluster.leave());
 		assertThat(List.of(cluster.join(List.of(node(1).joinAddress()), false), cluster.updateTags(Map.of("a", "b")),
+				cluster.publish("event", new byte[0], false),
+				cluster.query(QueryRequest.of("question", new byte[0]), new Answers()).result(),
 				cluster.memberlist().join(List.of(node(1).joinAddress()))))
 			.allSatisfy((call) -> assertThat(failure(call)).isInstanceOf(IllegalStateException.class));
+		assertThat(cluster.tags()).isEmpty();
 	}
 
 	@Test

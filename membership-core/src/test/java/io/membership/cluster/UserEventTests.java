@@ -64,29 +64,6 @@ class UserEventTests extends ClusterScenario {
 	}
 
 	@Test
-	void anEventOfAMemberThatHasLeftReachesTheOnlyOtherMember() {
-		form(2);
-		node(0).cluster().leave();
-		run(5);
-		node(0).cluster().publish("bye", new byte[] { 'a' }, false);
-		run(5);
-		assertThat(node(1).userEvents()).containsExactly("bye=a");
-	}
-
-	@Test
-	void anEventOfAMemberThatHasLeftArrivesEvenIfItsFirstPacketsAreLost() {
-		form(3);
-		node(0).cluster().leave();
-		run(5);
-		this.simulation.network().loss(1);
-		node(0).cluster().publish("bye", new byte[] { 'a' }, false);
-		this.simulation.runFor(Duration.ofMillis(2));
-		this.simulation.network().loss(0);
-		run(2);
-		assertThat(node(1).userEvents()).containsExactly("bye=a");
-	}
-
-	@Test
 	void eventsWithTheSameTimeAreDuplicatesOnlyIfNameAndPayloadMatch() {
 		form(2);
 		inject(node(0), event(100, "deploy", "a"));

@@ -45,8 +45,8 @@ import org.springframework.core.ParameterizedTypeReference;
  * eventually consistent: members can briefly disagree after a change. To react to
  * changes, listen for {@link MemberEvent}.
  * <p>
- * The template is thread-safe. Its futures complete on a few shared threads, so do not
- * block in their callbacks.
+ * The template is thread-safe. A callback of one of its futures may block: it then holds
+ * a thread, but delays no other call.
  *
  * @since 0.1.0
  */
@@ -189,8 +189,8 @@ public interface ClusterTemplate {
 	 * each have up to 1 MiB; for more, use a state channel of
 	 * {@code membership-channels}.
 	 * <p>
-	 * The caller gets the answer to its own request, or an
-	 * {@link UnknownMemberException}, a {@link QueryHandlerException} or a
+	 * The caller gets the answer to its own request, or a {@link QueryException}: usually
+	 * an {@link UnknownMemberException}, a {@link QueryHandlerException} or a
 	 * {@link QueryTimeoutException}. If the handler returns nothing, the answer is an
 	 * empty string, byte array or {@link Optional}, and {@code null} for any other type.
 	 */
@@ -208,6 +208,7 @@ public interface ClusterTemplate {
 		 * @param timeout the timeout; by default a few seconds, depending on the size of
 		 * the cluster
 		 * @return a copy with that timeout
+		 * @throws IllegalArgumentException if the timeout is not positive
 		 */
 		AskSpec timeout(Duration timeout);
 
@@ -281,6 +282,7 @@ public interface ClusterTemplate {
 		 * @param timeout the timeout; by default a few seconds, depending on the size of
 		 * the cluster
 		 * @return a copy with that timeout
+		 * @throws IllegalArgumentException if the timeout is not positive
 		 */
 		QuerySpec timeout(Duration timeout);
 

@@ -47,7 +47,8 @@ public interface KeyManager {
 	/**
 	 * Replaces all keys with a new one, in phases. A phase begins only when every member
 	 * has completed the previous one; otherwise the rotation stops and names the members
-	 * that prevented it. Repeating a rotation with the same key is safe.
+	 * that prevented it. Repeating a rotation with the same key is safe. Canceling the
+	 * future does not stop the rotation, and another one can begin when it has ended.
 	 * <p>
 	 * A failed member stops the rotation as well: it may be alive behind a partition, and
 	 * one that returns with the old keys only cannot read the messages of the others. A

@@ -14,11 +14,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Catches exceptions from the code above the transport, so that one bad packet or task
- * does not stop the member. They are counted, and logged at most once a second. An
- * {@link OutOfMemoryError} is fatal instead, because it may have interrupted any timer or
- * state change. One instance per member, confined to the event loop except for
- * {@link #failure}.
+ * Decides what an unexpected exception means for a member. Code that it has interrupted
+ * may have left a flag set or a timer unscheduled, so the member fails rather than
+ * continuing half working.
+ * <p>
+ * Decoders change no state, so their exceptions only drop the input. Neither a lack of
+ * threads or sockets nor an exception from application code gets this far.
+ * <p>
+ * One instance per member, confined to the event loop except for failing the member.
  */
 final class ErrorBoundary {
 
@@ -35,27 +38,24 @@ final class ErrorBoundary {
 		this.handler = handler;
 	}
 
-	void runCatching(ErrorSource where, Runnable task) {
+	/** Runs a task, and fails the member if it throws. */
+	void runCatching(Runnable task) {
 		try {
 			task.run();
 		}
 		catch (Throwable ex) {
-			onException(where, ex);
+			failMember(ex);
 		}
 	}
 
-	/**
-	 * Counts and logs an exception.
-	 * @param where the code that failed
-	 * @param thrown the exception
-	 */
-	void onException(ErrorSource where, Throwable thrown) {
-		if (thrown instanceof OutOfMemoryError) {
+	/** Counts and logs an exception from decoding a packet or frame. */
+	void onDecodingException(Throwable thrown) {
+		if (thrown instanceof OutOfMemoryError || thrown instanceof LinkageError) {
 			failMember(thrown);
 			return;
 		}
 		reportDrop(TransportDrop.INTERNAL_ERROR, null);
-		logRateLimited(where, thrown);
+		logRateLimited(thrown);
 	}
 
 	/** Logs an unrecoverable error and completes {@link #failure()}, once. */
@@ -84,22 +84,15 @@ final class ErrorBoundary {
 			this.handler.onDropped(reason, from);
 		}
 		catch (Throwable ex) {
-			logRateLimited(ErrorSource.COUNTER, ex);
+			logRateLimited(ex);
 		}
 	}
 
-	private void logRateLimited(ErrorSource where, Throwable thrown) {
+	private void logRateLimited(Throwable thrown) {
 		if (this.logLimit.tryAcquire(System.nanoTime())) {
-			logger.error("Unexpected error on the event loop; the current packet, frame or task is dropped "
-					+ "(in {}, {} earlier errors not logged)", where, this.logLimit.takeSuppressed(), thrown);
+			logger.error("Unexpected error on the event loop; the current packet or frame is dropped "
+					+ "({} earlier errors not logged)", this.logLimit.takeSuppressed(), thrown);
 		}
-	}
-
-	/** The code in which an error was caught. */
-	enum ErrorSource {
-
-		TASK, TIMER, PACKET, REQUEST, FRAME, REPLY, CALLBACK, COUNTER
-
 	}
 
 }

@@ -119,7 +119,7 @@ final class FramedConnection extends ChannelInboundHandlerAdapter {
 			this.handler.onPacket(sender, frame.packet());
 		}
 		catch (Throwable ex) {
-			this.streamContext.boundary().onException(ErrorBoundary.ErrorSource.PACKET, ex);
+			this.streamContext.boundary().onDecodingException(ex);
 		}
 	}
 

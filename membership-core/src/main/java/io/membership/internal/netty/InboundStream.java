@@ -80,7 +80,7 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 			return;
 		}
 		catch (Throwable ex) {
-			onHandlerException(ErrorBoundary.ErrorSource.REQUEST, ex);
+			onHandlerException(ex);
 			return;
 		}
 		finally {
@@ -104,13 +104,13 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 			this.handler.onFrame(this.remoteAddress, frame, this);
 		}
 		catch (Throwable ex) {
-			onHandlerException(ErrorBoundary.ErrorSource.FRAME, ex);
+			onHandlerException(ex);
 		}
 	}
 
-	private void onHandlerException(ErrorBoundary.ErrorSource where, Throwable cause) {
+	private void onHandlerException(Throwable cause) {
 		try {
-			this.streamContext.boundary().onException(where, cause);
+			this.streamContext.boundary().onDecodingException(cause);
 		}
 		finally {
 			close();

@@ -30,7 +30,8 @@ final class LoopRuntime implements NodeRuntime {
 		this.loop = loop;
 		this.boundary = boundary;
 		this.timers = new TimerQueue(loop, boundary);
-		this.blockingExecutor = new BatchingExecutor(loop, blocking);
+		this.blockingExecutor = new BatchingExecutor(loop,
+				(task) -> blocking.execute(() -> boundary.runCatching(task)));
 	}
 
 	@Override
@@ -91,6 +92,17 @@ final class LoopRuntime implements NodeRuntime {
 		return this.boundary.failure();
 	}
 
+	@Override
+	public void fail(Throwable cause) {
+		this.boundary.failMember(cause);
+	}
+
+	@Override
+	public void awaitQueuedTasks() {
+		this.loop.submit(() -> {
+		}).awaitUninterruptibly();
+	}
+
 	TimerQueue timers() {
 		return this.timers;
 	}
@@ -106,7 +118,7 @@ final class LoopRuntime implements NodeRuntime {
 
 	private void runUnlessClosed(Runnable task) {
 		if (!this.closed) {
-			this.boundary.runCatching(ErrorBoundary.ErrorSource.TASK, task);
+			this.boundary.runCatching(task);
 		}
 	}
 

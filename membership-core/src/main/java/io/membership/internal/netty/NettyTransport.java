@@ -101,7 +101,7 @@ final class NettyTransport implements Transport {
 			this.sockets = List.of(bound.tcp());
 			this.packetOutput = new PacketConnections(this.connector, this.streamContext, this.address);
 		}
-		boundary.failure().thenRun(this::close);
+		boundary.failure().thenRun(this.runtime::close).thenRun(this::close);
 		this.sockets.forEach((socket) -> socket.closeFuture().addListener((future) -> onSocketClosed()));
 	}
 
@@ -194,12 +194,13 @@ final class NettyTransport implements Transport {
 	@Override
 	public CompletionStage<Void> close() {
 		if (this.closing.compareAndSet(false, true)) {
-			this.runtime.close();
+
 			try {
 				this.loop.execute(this::closeSockets);
 			}
 			catch (RejectedExecutionException ex) {
 				// The loop has ended, which closed every socket of it.
+				this.runtime.close();
 				this.closeFuture.complete(null);
 			}
 		}
@@ -234,6 +235,7 @@ final class NettyTransport implements Transport {
 	}
 
 	private void closeSockets() {
+		this.runtime.close();
 		this.receiver.setHandler(null);
 		this.streamContext.boundary().setHandler(null);
 		this.runtime.timers().close();

@@ -8,19 +8,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.membership.Addresses;
 import io.membership.ConfigException;
 import io.membership.PacketProtocol;
-import io.membership.internal.runtime.LimitedExecutor;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.runtime.WorkerPool;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.IoEventLoop;
@@ -40,19 +37,12 @@ import org.slf4j.LoggerFactory;
  * and its threads for blocking work: a member needs no separate thread, and stays on one
  * event loop. Uses the JDK's NIO, or native epoll on Linux if
  * {@code io.netty:netty-transport-native-epoll} is on the class path. All threads are
- * daemon threads named {@code membership-...}, and start on demand. Thread-safe.
+ * daemon threads named {@code membership-...}, and start with the first member or on
+ * demand. Thread-safe.
  */
 public final class NettyTransportFactory implements TransportFactory, AutoCloseable {
 
-	/**
-	 * Maximum number of threads for blocking work of one member, several times the number
-	 * that ordered callbacks can block.
-	 */
-	static final int BLOCKING_THREADS_PER_MEMBER = 20;
-
 	private static final Logger logger = LoggerFactory.getLogger(NettyTransportFactory.class);
-
-	private static final long IDLE_THREAD_SECONDS = 10;
 
 	private static final long CLOSE_TIMEOUT_SECONDS = 5;
 
@@ -63,8 +53,7 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 	private final MultiThreadIoEventLoopGroup loops;
 
 	/** Not virtual threads, which application code that computes would starve. */
-	private final ExecutorService blockingExecutor = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_THREAD_SECONDS,
-			TimeUnit.SECONDS, new SynchronousQueue<>(), new DefaultThreadFactory("membership-blocking", true));
+	private final WorkerPool workers = new WorkerPool("membership-blocking");
 
 	private final Set<NettyTransport> transports = ConcurrentHashMap.newKeySet();
 
@@ -141,8 +130,8 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 		if (options.packetProtocol() == PacketProtocol.TCP) {
 			requireNettyHandlerLibrary("transport.packets", "packets over TCP need");
 		}
-		NettyTransport transport = new NettyTransport(this.loops.next(), this.sockets, options,
-				new LimitedExecutor(this.blockingExecutor, BLOCKING_THREADS_PER_MEMBER));
+		this.workers.reserveThreads();
+		NettyTransport transport = new NettyTransport(this.loops.next(), this.sockets, options, this.workers);
 		this.transports.add(transport);
 		transport.whenClosed(() -> this.transports.remove(transport));
 		logger.debug("Transport is bound to {} ({})", Addresses.format(transport.boundAddress()), this.sockets);
@@ -172,7 +161,7 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 		CompletableFuture<Void> all = CompletableFuture.allOf(closed)
 			.whenComplete((done, ex) -> this.loops.shutdownGracefully(0, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS));
 		// a member that ends still completes the pending futures of its callers
-		this.loops.terminationFuture().addListener((terminated) -> this.blockingExecutor.shutdown());
+		this.loops.terminationFuture().addListener((terminated) -> this.workers.close());
 		for (EventExecutor loop : this.loops) {
 			if (loop.inEventLoop()) {
 				return;

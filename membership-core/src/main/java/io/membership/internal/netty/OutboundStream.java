@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 import io.membership.Addresses;
-import io.membership.internal.netty.ErrorBoundary.ErrorSource;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.Transport.ExchangeCallback;
@@ -114,7 +113,7 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 			return this.callback.onConnected();
 		}
 		catch (Throwable ex) {
-			this.streamContext.boundary().onException(ErrorSource.CALLBACK, ex);
+			this.streamContext.boundary().failMember(ex);
 			return false;
 		}
 	}
@@ -145,7 +144,7 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		}
 		catch (Throwable ex) {
 			failExchange(new IOException("cannot read the reply of " + Addresses.format(this.remoteAddress), ex));
-			this.streamContext.boundary().onException(ErrorSource.REPLY, ex);
+			this.streamContext.boundary().onDecodingException(ex);
 			return;
 		}
 		finally {
@@ -232,12 +231,12 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		if (held) {
 			// an idle connection has no socket error other than a reset
 			this.streamContext.boundary()
-				.runCatching(ErrorSource.CALLBACK, () -> this.callback
+				.runCatching(() -> this.callback
 					.onClosed(cause instanceof SocketException && cause.getCause() instanceof IOException));
 		}
 		if (!this.callbackNotified) {
 			this.callbackNotified = true;
-			this.streamContext.boundary().runCatching(ErrorSource.CALLBACK, () -> this.callback.failed(cause));
+			this.streamContext.boundary().runCatching(() -> this.callback.failed(cause));
 		}
 	}
 
@@ -245,7 +244,7 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		if (!this.callbackNotified) {
 			this.callbackNotified = true;
 			this.timeoutTimer.cancel();
-			this.streamContext.boundary().runCatching(ErrorSource.CALLBACK, () -> this.callback.completed(frame));
+			this.streamContext.boundary().runCatching(() -> this.callback.completed(frame));
 		}
 	}
 

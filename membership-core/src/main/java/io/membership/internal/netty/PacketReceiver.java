@@ -57,7 +57,7 @@ final class PacketReceiver extends ChannelInboundHandlerAdapter {
 			receiver.onPacket(AddressFamilies.normalize(datagram.sender()), packet);
 		}
 		catch (Throwable ex) {
-			this.boundary.onException(ErrorBoundary.ErrorSource.PACKET, ex);
+			this.boundary.onDecodingException(ex);
 		}
 		if (++this.packetsInBatch == MAX_PACKETS_PER_BATCH) {
 			flushBatch();
@@ -77,7 +77,7 @@ final class PacketReceiver extends ChannelInboundHandlerAdapter {
 	@Override
 	public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
 		if (cause instanceof Error) {
-			this.boundary.onException(ErrorBoundary.ErrorSource.PACKET, cause);
+			this.boundary.onDecodingException(cause);
 			return;
 		}
 		// For example "port unreachable", caused by an earlier packet to a peer that has

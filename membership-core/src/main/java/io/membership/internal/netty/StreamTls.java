@@ -1,12 +1,14 @@
 package io.membership.internal.netty;
 
 import java.net.InetSocketAddress;
+import java.util.concurrent.Executor;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 import io.membership.TlsEngines;
 import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.LimitedExecutor;
 import io.membership.internal.runtime.TransportDrop;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -37,13 +39,19 @@ final class StreamTls {
 	 */
 	private static final String HANDLER_NAME = "tls";
 
+	private static final int MAX_CONCURRENT_HANDSHAKE_TASKS = 20;
+
 	private final @Nullable TlsEngines engines;
+
+	private final Executor handshakeExecutor;
 
 	private final StreamContext streamContext;
 
 	StreamTls(StreamContext streamContext) {
 		this.engines = streamContext.options().tls();
 		this.streamContext = streamContext;
+		this.handshakeExecutor = new LimitedExecutor(streamContext.runtime().blockingExecutor(),
+				MAX_CONCURRENT_HANDSHAKE_TASKS);
 	}
 
 	/** Protects a connection that a peer has opened. */
@@ -68,8 +76,7 @@ final class StreamTls {
 		if (inbound) {
 			engine.setNeedClientAuth(true);
 		}
-		TlsHandshakeHandler guard = new TlsHandshakeHandler(peer, inbound, this.streamContext.runtime(),
-				this.streamContext.boundary());
+		TlsHandshakeHandler guard = new TlsHandshakeHandler(peer, inbound, this.streamContext, this.handshakeExecutor);
 		SslHandler handler = new SslHandler(engine, guard);
 		// every connection has a deadline, and Netty would report its own as a TLS
 		// failure
@@ -90,7 +97,8 @@ final class StreamTls {
 	 * member opens, or the same future without TLS.
 	 */
 	ChannelFuture afterHandshake(ChannelFuture connected, InetSocketAddress to) {
-		if (this.engines == null) {
+		// a channel that could not be created has no event loop for another promise
+		if (this.engines == null || connected.cause() != null) {
 			return connected;
 		}
 		ChannelPromise secure = connected.channel().newPromise();

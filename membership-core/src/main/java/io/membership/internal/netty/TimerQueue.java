@@ -148,7 +148,7 @@ final class TimerQueue {
 			this.timers.poll();
 			if (task != null) {
 				first.task = null;
-				this.boundary.runCatching(ErrorBoundary.ErrorSource.TIMER, task);
+				this.boundary.runCatching(task);
 				if (startReadPassIfStale()) {
 					return;
 				}
@@ -168,7 +168,7 @@ final class TimerQueue {
 			this.scheduledWakeup = this.loop.scheduleWithFixedDelay(() -> {
 				cancelWakeup();
 				// guarded, because Netty would hide an error in the future
-				this.boundary.runCatching(ErrorBoundary.ErrorSource.TIMER, task);
+				this.boundary.runCatching(task);
 			}, Math.max(0, delayNanos), MAX_DELAY_NANOS, TimeUnit.NANOSECONDS);
 		}
 		catch (RejectedExecutionException ex) {

@@ -38,9 +38,9 @@ final class TlsHandshakeHandler extends ChannelInboundHandlerAdapter implements 
 
 	private final boolean inbound;
 
-	private final LoopRuntime runtime;
+	private final StreamContext streamContext;
 
-	private final ErrorBoundary boundary;
+	private final Executor taskExecutor;
 
 	private int runningTasks;
 
@@ -57,23 +57,23 @@ final class TlsHandshakeHandler extends ChannelInboundHandlerAdapter implements 
 	 * @param inbound whether the peer has opened the connection; otherwise, the opener
 	 * learns of a failure by its future
 	 */
-	TlsHandshakeHandler(InetSocketAddress peer, boolean inbound, LoopRuntime runtime, ErrorBoundary boundary) {
+	TlsHandshakeHandler(InetSocketAddress peer, boolean inbound, StreamContext streamContext, Executor taskExecutor) {
 		this.peer = peer;
 		this.inbound = inbound;
-		this.runtime = runtime;
-		this.boundary = boundary;
+		this.streamContext = streamContext;
+		this.taskExecutor = taskExecutor;
 	}
 
 	/** Runs a task, whose last step is to continue the handshake on the loop. */
 	@Override
 	public void execute(Runnable task) {
 		this.runningTasks++;
-		this.runtime.blockingExecutor().execute(() -> {
+		this.taskExecutor.execute(() -> {
 			try {
 				task.run();
 			}
 			finally {
-				this.runtime.execute(this::onTaskComplete);
+				this.streamContext.runtime().execute(this::onTaskComplete);
 			}
 		});
 	}
@@ -135,7 +135,7 @@ final class TlsHandshakeHandler extends ChannelInboundHandlerAdapter implements 
 				&& !(cause.getCause() instanceof CertificateException);
 		// a connection without any byte is not an error: port checks do that
 		if (this.inbound && !canceled && !(cause instanceof ClosedChannelException)) {
-			this.boundary.reportDrop(toHandshakeException(cause).reason(), this.peer);
+			this.streamContext.boundary().reportDrop(toHandshakeException(cause).reason(), this.peer);
 			if (cause instanceof NotSslRecordException) {
 				// the engine has no alert for this, and the peer would not know what is
 				// wrong

@@ -1,5 +1,8 @@
 package io.membership.internal.runtime;
 
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
+
 /** Creates threads that do not keep the JVM alive. */
 public final class DaemonThreads {
 
@@ -11,6 +14,12 @@ public final class DaemonThreads {
 		Thread thread = new Thread(task, name);
 		thread.setDaemon(true);
 		return thread;
+	}
+
+	/** Returns a factory that appends a number to the name of each thread. */
+	static ThreadFactory factory(String name) {
+		AtomicInteger count = new AtomicInteger();
+		return (task) -> create(name + "-" + count.incrementAndGet(), task);
 	}
 
 }

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -70,7 +72,8 @@ public final class Futures {
 	}
 
 	/**
-	 * Applies a timeout to a future, using a thread that terminates with it.
+	 * Applies a timeout to a future. After a timeout, dependent stages run on the
+	 * {@link SharedTimer}.
 	 * @param future the future, which this method does not change
 	 * @param limit longest time to wait
 	 * @param <T> type of the result
@@ -81,13 +84,21 @@ public final class Futures {
 			Duration limit) {
 		CompletableFuture<T> limited = future.copy();
 		if (!future.isDone()) {
-			DaemonThreads.create("membership-time-limit", () -> {
-				if (!await(future, limit)) {
-					limited.completeExceptionally(new TimeoutException("Timed out after " + limit));
-				}
-			}).start();
+			Future<?> timeout = SharedTimer.schedule(limit,
+					() -> limited.completeExceptionally(new TimeoutException("Timed out after " + limit)));
+			future.whenComplete((value, failure) -> timeout.cancel(false));
 		}
 		return limited;
+	}
+
+	/**
+	 * Returns a copy of a shared future for one caller, whose callbacks then delay no
+	 * other caller.
+	 */
+	public static <T extends @Nullable Object> CompletableFuture<T> copyAsync(CompletableFuture<T> shared,
+			Executor executor) {
+		return shared.isDone() ? shared.copy() : shared.whenCompleteAsync((value, failure) -> {
+		}, executor);
 	}
 
 	public static Throwable unwrapCompletionException(Throwable failure) {

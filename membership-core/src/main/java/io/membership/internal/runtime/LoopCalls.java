@@ -1,6 +1,5 @@
 package io.membership.internal.runtime;
 
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Every future completes eventually. {@link #close()} fails every call without a result:
  * those whose task the closed event loop has dropped, and those that wait for a timer or
- * a peer. Calls fail before {@link #executors} and after {@link #close()}. Thread-safe.
+ * a peer. Calls fail before {@link #open} and after {@link #close()}. Thread-safe.
  */
 public final class LoopCalls {
 
@@ -58,8 +57,7 @@ public final class LoopCalls {
 		}
 
 		private void submitCompletion(Runnable completion) {
-			if (!this.future.isDone()) {
-				untrack(this.future);
+			if (untrack(this.future)) {
 				this.completionExecutor.execute(completion);
 			}
 		}
@@ -100,7 +98,7 @@ public final class LoopCalls {
 
 	/**
 	 * Returns whether calls are accepted.
-	 * @return {@code true} from {@link #executors} to {@link #rejectNewCalls()} or
+	 * @return {@code true} from {@link #open} to {@link #rejectNewCalls()} or
 	 * {@link #close()}
 	 */
 	public boolean isOpen() {
@@ -168,10 +166,11 @@ public final class LoopCalls {
 	/**
 	 * Releases a future that is about to be completed on an executor.
 	 * @param future the future, earlier passed to {@link #failOnClose}
+	 * @return whether it was still waiting for a result
 	 */
 	@SuppressWarnings("CollectionUndefinedEquality") // the identity of a future is meant
-	public void untrack(CompletableFuture<?> future) {
-		this.pendingFutures.remove(future);
+	public boolean untrack(CompletableFuture<?> future) {
+		return this.pendingFutures.remove(future);
 	}
 
 	/**
@@ -203,25 +202,14 @@ public final class LoopCalls {
 		this.rejectingCalls = true;
 	}
 
-	/**
-	 * Fails all pending and all later calls. On the event loop, completes the futures on
-	 * the executor; on other threads, completes them before it returns.
-	 */
+	/** Fails all pending and all later calls, each in a separate task of the executor. */
 	public void close() {
 		rejectNewCalls();
 		CallExecutors current = this.executors;
-		// a copy, because calls may be accepted again before these are failed
-		List<CompletableFuture<?>> pending = List.copyOf(this.pendingFutures);
-		if (current != null && current.runtime().inEventLoop()) {
-			current.completionExecutor().execute(() -> failAsNotRunning(pending));
+		if (current != null) {
+			this.pendingFutures
+				.forEach((future) -> new Result<>(future, current.completionExecutor()).fail(notRunningException()));
 		}
-		else {
-			failAsNotRunning(pending);
-		}
-	}
-
-	private void failAsNotRunning(List<CompletableFuture<?>> pending) {
-		pending.forEach((future) -> future.completeExceptionally(notRunningException()));
 	}
 
 	/** Registers a pending future; returns whether calls are accepted. */

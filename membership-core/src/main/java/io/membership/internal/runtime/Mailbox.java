@@ -203,7 +203,7 @@ public final class Mailbox<E> {
 	 * Creates an empty mailbox that is not paused.
 	 * @param name name of the receiver, for the log
 	 * @param receiver called with each event on the executor
-	 * @param executor runs the deliveries; events are lost if it drops a task
+	 * @param executor runs the deliveries, and must not reject or drop a task
 	 * @param limits limits for waiting events
 	 * @param rule merges or drops events when the mailbox is full
 	 * @param metrics counts events; may be shared by several mailboxes
@@ -242,7 +242,7 @@ public final class Mailbox<E> {
 					this.name, Duration.ofNanos(busyNanos).toSeconds(), depth());
 		}
 		if (start) {
-			submitDrainTask();
+			this.executor.execute(this.drainTask);
 		}
 	}
 
@@ -261,18 +261,24 @@ public final class Mailbox<E> {
 			start = tryMarkScheduled();
 		}
 		if (start) {
-			submitDrainTask();
+			this.executor.execute(this.drainTask);
 		}
 	}
 
 	/**
-	 * Discards all waiting and later events. A running call of the receiver continues.
-	 * Idempotent.
+	 * Discards later events, and logs the loss of waiting ones. A running call of the
+	 * receiver continues. Idempotent.
 	 */
 	public void close() {
+		int discarded;
 		synchronized (this.queue) {
 			this.closed = true;
+			discarded = this.queue.size();
 			this.queue.clear();
+		}
+		if (discarded > 0) {
+			logger.warn("Discarded {} events that were still waiting for the listener {} when it stopped", discarded,
+					this.name);
 		}
 	}
 
@@ -317,20 +323,6 @@ public final class Mailbox<E> {
 		}
 	}
 
-	private void submitDrainTask() {
-		try {
-			this.executor.execute(this.drainTask);
-		}
-		catch (Throwable ex) {
-			// for example, there is no memory for another thread: the next event tries
-			// again
-			synchronized (this.queue) {
-				this.drainScheduled = false;
-			}
-			throw ex;
-		}
-	}
-
 	private void drain() {
 		for (int i = 0; i < MAX_BATCH_SIZE; i++) {
 			E next = poll();
@@ -339,7 +331,7 @@ public final class Mailbox<E> {
 			}
 			deliver(next);
 		}
-		submitDrainTask();
+		this.executor.execute(this.drainTask);
 	}
 
 	private @Nullable E poll() {
@@ -360,6 +352,8 @@ public final class Mailbox<E> {
 			this.metrics.recordFailure(ex);
 			logger.warn("The listener {} has thrown an exception", this.name, ex);
 		}
+		// an interrupt concerns only the call that it has reached
+		Thread.interrupted();
 		this.metrics.recordDelivered(1);
 	}
 

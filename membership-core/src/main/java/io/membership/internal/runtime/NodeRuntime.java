@@ -75,20 +75,36 @@ public interface NodeRuntime {
 
 	/**
 	 * Returns the executor for user code, name resolution and all other work that may
-	 * block. Tasks may run concurrently and in any order; in a simulation they run one by
-	 * one in virtual time.
+	 * block. Tasks run concurrently and in any order, also after the transport has been
+	 * closed; in a simulation they run one by one in virtual time. It never rejects a
+	 * task.
 	 * @return the executor for blocking work
 	 */
 	Executor blockingExecutor();
 
 	/**
-	 * Returns a stage that completes if the member cannot continue: its event loop has
-	 * died or run out of memory, or an error has closed one of its sockets. The transport
-	 * then closes itself.
+	 * Returns a stage that completes if the member cannot continue: a task, timer,
+	 * callback or blocking task has thrown an exception, its event loop has died, or an
+	 * error has closed one of its sockets. The transport then closes itself.
 	 * @return completes with the cause, on any thread; by default never
 	 */
 	default CompletionStage<Throwable> failure() {
 		return new CompletableFuture<>();
+	}
+
+	/**
+	 * Stops the member with a {@link #failure()}, because its state can no longer be
+	 * trusted. Any thread.
+	 */
+	default void fail(Throwable cause) {
+		throw new IllegalStateException(cause);
+	}
+
+	/**
+	 * Blocks until the event loop has run the tasks queued so far. In virtual time, which
+	 * passes only between calls, it returns immediately.
+	 */
+	default void awaitQueuedTasks() {
 	}
 
 }

@@ -78,9 +78,11 @@ public interface Transport {
 	void exchange(InetSocketAddress to, byte[] request, Duration timeout, ExchangeCallback callback);
 
 	/**
-	 * Closes the sockets and stops the event loop of this member. Nothing is delivered
-	 * and no callback is called after the returned stage has completed. Idempotent; may
-	 * be called from any thread.
+	 * Runs the tasks that were queued before this call, and then closes the sockets and
+	 * stops the event loop of this member. After a {@linkplain NodeRuntime#failure()
+	 * failure}, those tasks may be dropped. Nothing is delivered and no callback is
+	 * called after the returned stage has completed. Idempotent; may be called from any
+	 * thread.
 	 * @return completes when the ports are free again
 	 */
 	CompletionStage<Void> close();

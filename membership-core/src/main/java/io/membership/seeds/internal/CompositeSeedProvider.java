@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.SeedProvider;
 import io.membership.internal.SafeText;
-import io.membership.internal.runtime.DaemonThreads;
+import io.membership.internal.runtime.WorkerPool;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,14 +99,14 @@ public final class CompositeSeedProvider implements SeedProvider {
 			this.lookupStartedNanos = System.nanoTime();
 			CompletableFuture<List<String>> answer = new CompletableFuture<>();
 			this.pendingLookup = answer;
-			DaemonThreads.create("membership-discovery", () -> {
+			WorkerPool.runOnNewThread("membership-discovery", () -> {
 				try {
 					answer.complete(this.provider.seeds());
 				}
 				catch (Throwable ex) {
 					answer.completeExceptionally(ex);
 				}
-			}).start();
+			});
 			return answer;
 		}
 

@@ -20,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.PacketProtocol;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
-import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportOptions;
 import io.membership.internal.wire.WireDrop;
@@ -265,30 +264,6 @@ class ExchangeTests extends AllSockets {
 			assertThat(a.exchange(address(mute), TestFrames.frame(1), Duration.ZERO).failure())
 				.isInstanceOf(SocketTimeoutException.class);
 		}
-	}
-
-	@Test
-	void aCallbackThatThrowsIsCountedAndAffectsNothingElse() throws IOException {
-		TestNode a = new TestNode(this.factory).start();
-		TestNode b = new TestNode(this.factory).start();
-		Transport.ExchangeCallback throwing = new Transport.ExchangeCallback() {
-			@Override
-			public void completed(byte[] reply) {
-				throw new IllegalStateException("provoked by the test");
-			}
-
-			@Override
-			public void failed(Throwable cause) {
-				throw new IllegalStateException("provoked by the test");
-			}
-		};
-		a.onLoop(() -> {
-			a.transport.exchange(b.address(), TestFrames.frame(1), TestNode.TIMEOUT, throwing);
-			a.transport.exchange(b.address(), TestFrames.frame(1), Duration.ZERO, throwing);
-		});
-		await("the drops").until(() -> a.drops.size() == 2);
-		assertThat(a.drops).containsOnly(TransportDrop.INTERNAL_ERROR);
-		assertThat(a.exchange(b.address(), TestFrames.frame(1), TestNode.TIMEOUT).reply()).hasSize(5);
 	}
 
 	private static void expectRefused(TestNode a, TestNode b, DropReason reason) {

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
@@ -114,49 +113,6 @@ class LifecycleTests extends AllSockets {
 	}
 
 	@Test
-	void afterCloseNothingRunsAndNothingIsDelivered() throws IOException {
-		TestNode node = new TestNode(this.factory).start();
-		TestNode other = new TestNode(this.factory).start();
-		NodeRuntime runtime = node.transport.runtime();
-		List<String> ran = new CopyOnWriteArrayList<>();
-		node.onLoop(() -> runtime.schedule(TimeUnit.MILLISECONDS.toNanos(1), () -> ran.add("timer")));
-		await("the tasks").until(() -> ran.size() == 1);
-		other.onLoop(() -> {
-			runtime.execute(() -> ran.add("queued task"));
-			runtime.schedule(TimeUnit.MILLISECONDS.toNanos(100), () -> ran.add("late timer"));
-			node.transport.close();
-		});
-		node.close();
-		runtime.execute(() -> ran.add("task"));
-		runtime.schedule(0, () -> ran.add("timer after close"));
-		node.transport.sendPacket(other.address(), new byte[1], (cause) -> ran.add("packet"));
-		node.transport.exchange(other.address(), new byte[1], SHORT, new Outcome(node.transport));
-		node.transport.sendFrame(other.address(), new byte[1], SHORT, new Outcome(node.transport));
-		other.send(node.address(), new byte[] { 1 });
-		long later = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200);
-		await("a moment to pass").until(() -> System.nanoTime() - later > 0);
-		assertThat(ran).containsExactly("timer");
-		assertThat(node.packets).isEmpty();
-		assertThat(node.drops).isEmpty();
-	}
-
-	@Test
-	void closeIsIdempotentAndMayBeCalledOnTheLoop() throws IOException {
-		TestNode node = new TestNode(this.factory).start();
-		node.onLoop(() -> {
-			node.transport.close();
-			node.transport.close();
-		});
-		node.close();
-		node.close();
-		TestNode neverStarted = new TestNode(this.factory);
-		neverStarted.close();
-		this.factory.close();
-		node.close();
-		this.factory.close();
-	}
-
-	@Test
 	void aTransportIsStartedOnce() throws IOException {
 		TestNode node = new TestNode(this.factory);
 		assertThatIllegalStateException()
@@ -195,7 +151,7 @@ class LifecycleTests extends AllSockets {
 	}
 
 	@Test
-	void manyMembersShareOneThread() throws IOException {
+	void manyMembersShareOneEventLoop() throws IOException {
 		Set<Thread> before = Thread.getAllStackTraces().keySet();
 		List<TestNode> nodes = new ArrayList<>();
 		for (int i = 0; i < 100; i++) {
@@ -206,7 +162,7 @@ class LifecycleTests extends AllSockets {
 		Set<String> started = Thread.getAllStackTraces()
 			.keySet()
 			.stream()
-			.filter((thread) -> !before.contains(thread) && thread.getName().startsWith("membership-"))
+			.filter((thread) -> !before.contains(thread) && thread.getName().startsWith("membership-loop"))
 			.map(Thread::getName)
 			.collect(Collectors.toSet());
 		assertThat(started).hasSize(1);

@@ -1,15 +1,12 @@
 package io.membership.internal.runtime;
 
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.Test;
 
-import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -30,14 +27,11 @@ class FuturesTests {
 	}
 
 	@Test
-	void noThreadOutlivesTheFutureThatItWatches() throws Exception {
+	void aFutureThatCompletesInTimeKeepsItsResult() {
 		CompletableFuture<String> future = new CompletableFuture<>();
-		Set<Thread> ofOtherTests = watchers();
 		CompletableFuture<String> limited = Futures.withTimeout(future, LONG);
-		assertThat(watchers()).anyMatch((thread) -> !ofOtherTests.contains(thread));
 		future.complete("done");
-		assertThat(result(limited, "the future")).isEqualTo("done");
-		await("the end of the thread").until(() -> ofOtherTests.containsAll(watchers()));
+		assertThat(limited).isCompletedWithValue("done");
 	}
 
 	@Test
@@ -52,14 +46,6 @@ class FuturesTests {
 		Thread.currentThread().interrupt();
 		assertThat(Futures.await(new CompletableFuture<>(), SOON)).isFalse();
 		assertThat(Thread.interrupted()).isTrue();
-	}
-
-	private static Set<Thread> watchers() {
-		return Thread.getAllStackTraces()
-			.keySet()
-			.stream()
-			.filter((thread) -> thread.getName().equals("membership-time-limit"))
-			.collect(Collectors.toSet());
 	}
 
 }

@@ -6,7 +6,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.AfterEach;
@@ -14,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 class LimitedExecutorTests {
 
@@ -59,39 +58,16 @@ class LimitedExecutorTests {
 	}
 
 	@Test
-	void aTaskThatThrowsDoesNotLeakAThread() {
-		LimitedExecutor member = new LimitedExecutor(this.threads, 1);
-		List<String> ran = new CopyOnWriteArrayList<>();
+	void aTaskThatThrowsReachesTheDelegateAndDoesNotStopTheNext() {
+		List<Runnable> submitted = new ArrayList<>();
+		LimitedExecutor member = new LimitedExecutor(submitted::add, 1);
 		member.execute(() -> {
 			throw new IllegalStateException("provoked by the test");
 		});
-		member.execute(() -> ran.add("next"));
-		await("the tasks").until(() -> ran.size() == 1);
-	}
-
-	/** As when there is no memory left: the log needs some, too. */
-	@Test
-	void runningOutOfMemoryForAThreadDoesNotLeakASlot() {
-		List<String> ran = new ArrayList<>();
-		AtomicBoolean full = new AtomicBoolean(true);
-		LimitedExecutor member = new LimitedExecutor((task) -> {
-			if (full.getAndSet(false)) {
-				throw new OutOfMemoryError("provoked by the test");
-			}
-			task.run();
-		}, 1);
-		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(() -> member.execute(() -> ran.add("first")));
-		member.execute(() -> ran.add("second"));
-		assertThat(ran).containsExactly("second");
-	}
-
-	@Test
-	void tasksAreDroppedAfterTheThreadsHaveStopped() {
-		LimitedExecutor member = new LimitedExecutor(this.threads, 1);
-		this.threads.shutdownNow();
-		for (int i = 0; i < 3; i++) {
-			member.execute(() -> assertThat(false).isTrue());
-		}
+		member.execute(this.release::countDown);
+		assertThatIllegalStateException().isThrownBy(submitted.remove(0)::run);
+		submitted.remove(0).run();
+		assertThat(this.release.getCount()).isZero();
 	}
 
 	private void block() {

@@ -121,6 +121,8 @@ class LoopCallsTests {
 		this.loop.runAll();
 		CompletableFuture<String> onLoop = this.calls.call((result) -> result.complete("x"));
 		this.calls.close();
+		assertThat(this.completions).hasSize(4);
+		completeAll();
 		assertThat(List.of(onTimer, guarded, followed, onLoop))
 			.allSatisfy((future) -> assertFailed(future, "not running"));
 		this.loop.runAll();

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 class MailboxTests {
 
@@ -121,17 +120,25 @@ class MailboxTests {
 	}
 
 	@Test
-	void anEventThatNoThreadCouldDeliverIsDeliveredWithTheNext() {
-		AtomicInteger calls = new AtomicInteger();
-		Mailbox<Event> sometimes = new Mailbox<>("test", (event) -> this.received.add(event.toString()), (task) -> {
-			if (calls.getAndIncrement() == 0) {
-				throw new OutOfMemoryError("unable to create native thread");
-			}
-			task.run();
-		}, new Limits(3, 10), new ByKey(), this.figures, System::nanoTime);
-		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(() -> sometimes.put(Event.of("x")));
-		sometimes.put(Event.of("y"));
-		assertThat(this.received).containsExactly("x", "y");
+	void anInterruptOfOneCallDoesNotReachTheNext() {
+		Mailbox<Event> interrupted = new Mailbox<>("test", (event) -> {
+			this.received.add(event + " " + Thread.currentThread().isInterrupted());
+			Thread.currentThread().interrupt();
+		}, Runnable::run, new Limits(3, 10), new ByKey(), this.figures, System::nanoTime);
+		interrupted.put(Event.of("x"));
+		interrupted.put(Event.of("y"));
+		assertThat(Thread.interrupted()).isFalse();
+		assertThat(this.received).containsExactly("x false", "y false");
+	}
+
+	@Test
+	void closingLogsTheEventsThatWereNotDelivered() {
+		put("k", 0, 1);
+		put("k", 1, 2);
+		try (RecordedLog log = new RecordedLog(Mailbox.class.getName())) {
+			this.mailbox.close();
+			assertThat(log.messagesAt(Level.WARN)).singleElement().asString().startsWith("Discarded 2 events");
+		}
 	}
 
 	@Test

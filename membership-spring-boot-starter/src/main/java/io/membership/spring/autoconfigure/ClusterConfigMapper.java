@@ -5,6 +5,7 @@ import io.membership.cluster.EventsConfig;
 import io.membership.cluster.QueryLimits;
 import io.membership.cluster.RetentionConfig;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.SettingRules;
 import io.membership.spring.internal.properties.EventsProperties;
 import io.membership.spring.internal.properties.MembersProperties;
 import io.membership.spring.internal.properties.MembershipProperties;
@@ -15,6 +16,7 @@ record ClusterConfigMapper(MembershipProperties properties) {
 
 	ClusterConfig map(MemberlistConfig gossip) {
 		MembershipProperties from = this.properties;
+		SettingRules.requireNotNegative("leave.timeout", from.leave().timeout());
 		return ClusterConfig.of(gossip)
 			.withTags(from.tags())
 			.withProtocolVersion(from.versions().serf())
@@ -23,6 +25,7 @@ record ClusterConfigMapper(MembershipProperties properties) {
 			.withQueries(this::mapQueryLimits)
 			.withSnapshot((snapshot) -> snapshot.withPath(from.snapshot().path())
 				.withRejoinAfterLeave(from.snapshot().rejoinAfterLeave()))
+			.withLeave((leave) -> leave.withBroadcastTimeout(from.leave().timeout()))
 			.withKeyringFile(from.encryption().keyringFile())
 			.withCoordinates(from.coordinates());
 	}

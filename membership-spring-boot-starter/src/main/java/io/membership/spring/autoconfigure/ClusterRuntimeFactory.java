@@ -41,9 +41,11 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -53,7 +55,7 @@ import org.springframework.util.function.SingletonSupplier;
  * <p>
  * Looks beans up only when it needs them, so that a delegate can inject the settings.
  */
-final class ClusterRuntimeFactory implements AopInfrastructureBean {
+final class ClusterRuntimeFactory implements ApplicationListener<ApplicationReadyEvent>, AopInfrastructureBean {
 
 	private static final List<Class<?>> DELEGATES_RESERVED_BY_SERF = List.of(UserDelegate.class, EventDelegate.class,
 			MetadataDelegate.class, BroadcastDelegate.class, ConflictDelegate.class, PingDelegate.class);
@@ -74,6 +76,8 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 
 	/** The settings before the customizers, unless the application defines them. */
 	private volatile @Nullable MemberlistConfig configBeforeCustomizers;
+
+	private volatile @Nullable Throwable failure;
 
 	ClusterRuntimeFactory(ConfigurableListableBeanFactory beanFactory, Environment environment,
 			ApplicationEventPublisher eventPublisher, MembershipProperties properties) {
@@ -107,17 +111,31 @@ final class ClusterRuntimeFactory implements AopInfrastructureBean {
 
 	ClusterRuntime createRuntime() {
 		LocalNode node = createNode();
-		// only a restart helps a failed member, so it breaks the liveness state
-		// on a dedicated thread: listeners may block, and other members share the loop
-		node.memberlist()
-			.whenFailed((cause) -> new Thread(
-					() -> AvailabilityChangeEvent.publish(this.eventPublisher, cause, LivenessState.BROKEN),
-					"membership-liveness")
-				.start());
+		node.memberlist().whenFailed((cause) -> {
+			this.failure = cause;
+			breakLivenessIfFailed();
+		});
 		MemberlistConfig derived = this.configBeforeCustomizers;
 		return new ClusterRuntime(node, this.properties, (derived != null)
 				? new MemberIdentityRefresher(node.membership(), derived, this::rebindIdentityConfig) : () -> {
 				});
+	}
+
+	/**
+	 * Spring Boot has just reported the application as live, even if the member failed
+	 * during startup.
+	 */
+	@Override
+	public void onApplicationEvent(ApplicationReadyEvent event) {
+		breakLivenessIfFailed();
+	}
+
+	/** Only a restart helps a failed member. */
+	private void breakLivenessIfFailed() {
+		Throwable cause = this.failure;
+		if (cause != null) {
+			AvailabilityChangeEvent.publish(this.eventPublisher, cause, LivenessState.BROKEN);
+		}
 	}
 
 	/** Binds the properties again, because a restore can change the environment. */

@@ -73,10 +73,12 @@ public abstract class ContextSubscriber
 		try {
 			this.context.publishEvent(event);
 		}
-		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
+		catch (Throwable ex) {
 			node.memberlist().metrics().listenerMetrics().recordFailure(ex);
 			logger.warn("A listener of {} has failed", event, ex);
 		}
+		// an interrupt must not reach the next event of the same batch
+		Thread.interrupted();
 	}
 
 	/**

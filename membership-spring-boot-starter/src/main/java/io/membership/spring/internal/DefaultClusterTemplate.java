@@ -122,8 +122,14 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 			}));
 		}).result().<@Nullable T>thenApply((result) -> {
 			byte[] answer = result.answers().get(0).payload();
-			return (answer.length > 0 || PayloadConverter.acceptsEmptyPayload(type)) ? decodeAnswer(answer, type)
-					: null;
+			try {
+				return (answer.length > 0 || PayloadConverter.acceptsEmptyPayload(type)) ? decodeAnswer(answer, type)
+						: null;
+			}
+			catch (IllegalArgumentException ex) {
+				throw new QueryException("The answer of member '" + SafeText.of(request.nodes().get(0)) + "' to '"
+						+ request.name() + "' cannot be converted to " + type.getTypeName(), ex);
+			}
 		});
 	}
 
@@ -132,6 +138,9 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 		String subject = "Member '" + SafeText.of(member) + "' did not answer '" + request.name() + "'";
 		if (result != null && !result.refusals().isEmpty()) {
 			return new QueryHandlerException(subject + ": " + String.join(", ", result.refusals().values()));
+		}
+		if (!this.node.memberlist().isRunning()) {
+			return new QueryException(subject + " before this member stopped", failure);
 		}
 		ClusterMember known = member(member).orElse(null);
 		if (known == null || !known.isPresent()) {
@@ -231,6 +240,8 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 
 		@Override
 		public RequestSpec timeout(Duration timeout) {
+			Assert.isTrue(timeout.compareTo(Duration.ZERO) > 0,
+					() -> "The timeout must be positive, but is " + timeout);
 			return new RequestSpec(this.template, this.targetMembers, this.name, this.tags, this.payload, timeout);
 		}
 

@@ -83,7 +83,7 @@ public record LocalNode(InternalMembership membership) {
 	 */
 	public Duration maxLeaveDuration(Duration timeout) {
 		return (this.membership instanceof InternalCluster cluster)
-				? timeout.plus(cluster.config().leave().propagateDelay()) : timeout;
+				? cluster.config().leave().broadcastTimeout().plus(cluster.config().leave().propagateDelay()) : timeout;
 	}
 
 	/**

@@ -8,19 +8,24 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.OnQuery;
+import io.membership.spring.QueryException;
 import io.membership.spring.QueryHandlerException;
 import io.membership.spring.QueryTimeoutException;
 import io.membership.spring.UnknownMemberException;
@@ -39,6 +44,7 @@ import org.mockito.Answers;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -46,6 +52,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.ParameterizedTypeReference;
 
+import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -178,6 +185,57 @@ class ClusterTemplateTests {
 		assertThatExceptionOfType(QueryTimeoutException.class)
 			.isThrownBy(() -> a.ask("b", "slow").timeout(Duration.ofMillis(100)).answer(String.class))
 			.withMessageContaining("@OnQuery");
+	}
+
+	@Test
+	void anAnswerOfAnotherTypeIsAQueryExceptionAndAZeroTimeoutIsRefused() {
+		ClusterTemplate.AskSpec call = shared.get(0).getBean(ClusterTemplate.class).ask("b", "name");
+		assertThatExceptionOfType(QueryException.class).isThrownBy(() -> call.timeout(LIMIT).answer(Integer.class))
+			.withMessage("The answer of member 'b' to 'name' cannot be converted to java.lang.Integer");
+		assertThatIllegalArgumentException().isThrownBy(() -> call.timeout(Duration.ZERO));
+	}
+
+	@Test
+	void callbacksCanWaitForFurtherCalls() {
+		ClusterTemplate a = start("a");
+		List<CompletableFuture<String>> chains = askMany(a, "a", "slow", 50).stream()
+			.map((call) -> call
+				.thenApply((first) -> a.ask("a", "echo").payload(first).timeout(LIMIT).answer(String.class)))
+			.toList();
+		this.contexts.get(0).getBean(Handlers.class).answer.complete("chained");
+		eventually(() -> assertThat(chains).allSatisfy((chain) -> assertThat(chain).isCompletedWithValue("chained")));
+	}
+
+	@Test
+	@Tag("ci")
+	void eachCallAboveTheLimitWaitsForAWholeSecond() {
+		ClusterTemplate a = start("a", "membership.queries.max-concurrent-calls=1");
+		askMany(a, "a", "blocking", 2);
+		await("half of the first wait").pollDelay(Duration.ofMillis(500)).until(() -> true);
+		long start = System.nanoTime();
+		assertThat(askMany(a, "a", "blocking", 1).get(0)).failsWithin(LIMIT);
+		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+	}
+
+	@Test
+	@Tag("ci")
+	void aShutdownSendsQueuedEventsForAsLongAsTheLeaveTimeoutAllows() {
+		start("a");
+		ClusterTemplate b = start("b", "membership.leave.timeout=2m", "membership.gossip.interval=200ms",
+				"spring.lifecycle.timeout-per-shutdown-phase=1s",
+				"spring.main.sources=" + LifecycleAutoConfiguration.class.getName());
+		Set<String> received = ConcurrentHashMap.newKeySet();
+		this.contexts.get(0).getBean(Cluster.class).subscribe((event) -> {
+			if (event instanceof SerfEvent.User user) {
+				received.add(user.name());
+			}
+		});
+		List<CompletableFuture<Void>> sent = IntStream.range(0, 1500)
+			.mapToObj((i) -> b.publish("event-" + i, null))
+			.toList();
+		this.contexts.get(1).close();
+		sent.forEach((event) -> assertThat(event).succeedsWithin(LIMIT));
+		eventually(() -> assertThat(received).hasSize(1500));
 	}
 
 	@Test

@@ -1,14 +1,11 @@
 package io.membership.spring.integration;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.membership.cluster.Cluster;
-import io.membership.cluster.QueryListener;
-import io.membership.cluster.QueryRequest;
 import io.membership.gossip.Memberlist;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.runtime.NodeRuntime;
@@ -17,15 +14,18 @@ import io.membership.internal.runtime.TransportFactory;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipHealthContributorAutoConfiguration;
 import io.membership.spring.internal.actuate.ClusterHealthIndicator;
+import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
 import io.membership.testing.ExpectedError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -56,11 +56,7 @@ class EventLoopFailureTests {
 	void aDeadEventLoopIsHandledWithSerfsProtocol(@TempDir Path folder) {
 		this.application.withPropertyValues("membership.snapshot.path=" + folder.resolve("snapshot")).run((context) -> {
 			Cluster cluster = context.getBean(Cluster.class);
-			CompletableFuture<?> query = cluster.query(
-					QueryRequest.of("unanswered", new byte[0]).withTimeout(Duration.ofHours(1)), new QueryListener() {
-					})
-				.result();
-			failLoop(context, () -> List.of(query, cluster.publish("event", new byte[0], false)));
+			failLoop(context, () -> List.of(cluster.publish("event", new byte[0], false)));
 			assertThat(result(cluster.shutdown(), "the shutdown")).isNull();
 		});
 	}
@@ -89,6 +85,13 @@ class EventLoopFailureTests {
 		await("the liveness state")
 			.until(() -> context.getBean(ApplicationAvailability.class).getLivenessState() == LivenessState.BROKEN);
 		assertThat(health.health().getStatus()).isEqualTo(Status.DOWN);
+		// as if the member had failed during startup
+		AvailabilityChangeEvent.publish(context, LivenessState.CORRECT);
+		context.publishEvent(new ApplicationReadyEvent(new SpringApplication(), new String[0], context, null));
+		assertThat(context.getBean(ApplicationAvailability.class).getLivenessState()).isEqualTo(LivenessState.BROKEN);
+		assertThat(context.getBean(MembershipTransportLifecycle.class).isRunning())
+			.as("has yet to close the seed providers")
+			.isTrue();
 	}
 
 }

@@ -33,12 +33,9 @@ public final class Lifecycle {
 		this.state.set(LifecycleState.NEW);
 	}
 
-	/**
-	 * Moves to {@link LifecycleState#SHUTDOWN} from any state.
-	 * @return the state before
-	 */
-	public LifecycleState markShutDown() {
-		return Objects.requireNonNull(this.state.getAndSet(LifecycleState.SHUTDOWN));
+	/** Moves to {@link LifecycleState#SHUTDOWN} from any state. */
+	public void markShutDown() {
+		this.state.set(LifecycleState.SHUTDOWN);
 	}
 
 }

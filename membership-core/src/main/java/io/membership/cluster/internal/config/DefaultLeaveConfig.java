@@ -19,7 +19,7 @@ public abstract class DefaultLeaveConfig implements LeaveConfig, SettingRules.Gr
 
 	@Override
 	public void check() {
-		SettingRules.requirePositive("LeaveConfig.broadcastTimeout", broadcastTimeout());
+		SettingRules.requireNotNegative("LeaveConfig.broadcastTimeout", broadcastTimeout());
 		SettingRules.requireNotNegative("LeaveConfig.propagateDelay", propagateDelay());
 	}
 

@@ -130,7 +130,13 @@ public final class OutgoingEvents {
 		this.sendQueue.clear();
 		if (left > 0) {
 			this.context.metrics().add(ClusterMetrics.Counter.EVENTS_NOT_SENT, left);
-			logger.warn("This member stops with {} unsent user events", left);
+			logger.warn("This member stops with {} unsent user events. Wait for the futures of publish, "
+					+ "or raise membership.leave.timeout", left);
+		}
+		if (this.inFlightCount > 0 && this.members.hasOtherMembers()) {
+			logger.warn(
+					"This member stops before it has finished gossiping {} user events; other members may miss them",
+					this.inFlightCount);
 		}
 	}
 

@@ -73,7 +73,9 @@ public final class ClusterKeys implements KeyManager {
 		return new KeyRotator(this.queries, this.presentMembers, () -> difference(this.failedMembers.get(), given),
 				this.hasLeftOrIsUnknown, key)
 			.run()
-			.whenComplete((rotation, failure) -> this.rotating.set(false));
+			.whenComplete((rotation, failure) -> this.rotating.set(false))
+			// a canceled stage would skip its action
+			.copy();
 	}
 
 	private static Set<String> difference(Set<String> names, Set<String> others) {

@@ -24,7 +24,6 @@ import io.membership.gossip.UserDelegate;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.LayerContext;
 import io.membership.gossip.internal.node.ProtocolLayer;
-import io.membership.internal.runtime.LimitedExecutor;
 import io.membership.internal.runtime.LoopCalls;
 import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.MailboxMetrics;
@@ -39,19 +38,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClusterCore implements ProtocolLayer {
 
-	/**
-	 * Number of listeners that can block at the same time without delaying others.
-	 */
-	private static final int LISTENER_THREADS = 8;
-
-	/**
-	 * Number of threads for the replies to queries. Separate, because a listener may wait
-	 * for them.
-	 */
-	private static final int QUERY_LISTENER_THREADS = 4;
-
-	private static final int COMPLETION_THREADS = 4;
-
 	private volatile ClusterConfig config;
 
 	private final GossipHooks hooks;
@@ -64,6 +50,9 @@ final class ClusterCore implements ProtocolLayer {
 
 	/** Set once the sockets are bound. */
 	private volatile @Nullable ClusterParts parts;
+
+	/** Completes at the end of the current or next run. */
+	private volatile CompletableFuture<Void> stopped = new CompletableFuture<>();
 
 	/**
 	 * Creates a member that is not started.
@@ -78,7 +67,7 @@ final class ClusterCore implements ProtocolLayer {
 		this.metrics = new ClusterMetrics(view::count);
 		Subscribers<SerfEvent> subscribers = new Subscribers<>(
 				Mailbox.Limits.of(config.events().queueCapacity(), memory), new EventOverflowRule(),
-				this.metrics.listeners(), (work) -> requireParts().listenerExecutor.execute(work),
+				this.metrics.listeners(), (work) -> requireParts().context.runtime().blockingExecutor().execute(work),
 				() -> requireParts().context.now());
 		this.persistentParts = new PersistentParts(new Lifecycle(), new LocalTags(config.tags()), view, subscribers,
 				new ClusterSnapshot(config.snapshot().path(), config.snapshot().rejoinAfterLeave()),
@@ -91,10 +80,7 @@ final class ClusterCore implements ProtocolLayer {
 
 	/** Starts the member. Blocks. */
 	void start() throws IOException {
-		if (!memberlist().isRunning()) {
-			this.persistentParts.lifecycle().resetForRestart();
-			this.persistentParts.snapshot().read();
-		}
+
 		memberlist().start();
 		this.persistentParts.view().addLocalMember(memberlist().localMember(), this.persistentParts.tags().get());
 	}
@@ -109,16 +95,11 @@ final class ClusterCore implements ProtocolLayer {
 	}
 
 	/**
-	 * Stops this layer in any state.
-	 * @return completes when the gossip layer may be shut down
+	 * Runs an action after the current or next run; immediately if the member has been
+	 * shut down.
 	 */
-	CompletableFuture<Void> stop() {
-		LifecycleState before = this.persistentParts.lifecycle().markShutDown();
-		ClusterParts present = this.parts;
-		if (before == LifecycleState.NEW || present == null) {
-			return CompletableFuture.completedFuture(null);
-		}
-		return present.shutdown.begin();
+	void whenStopped(Runnable action) {
+		this.stopped.thenRun(action);
 	}
 
 	ClusterConfig config() {
@@ -169,21 +150,40 @@ final class ClusterCore implements ProtocolLayer {
 	}
 
 	@Override
+	public void onStarting() {
+		this.persistentParts.lifecycle().resetForRestart();
+		this.persistentParts.snapshot().read();
+		if (this.stopped.isDone()) {
+			this.stopped = new CompletableFuture<>();
+		}
+	}
+
+	@Override
 	public void onBound(NodeRuntime runtime, LayerContext context) {
 		this.parts = new ClusterParts(
 				new ClusterContext(this.config, runtime, this.metrics, context.memory(),
 						context.memberlist().metrics()::increment),
-				context, context.memberlist(), this.persistentParts,
-				new LimitedExecutor(runtime.blockingExecutor(), LISTENER_THREADS),
-				new LimitedExecutor(runtime.blockingExecutor(), QUERY_LISTENER_THREADS), this.parts);
-		this.persistentParts.loopCalls()
-			.open(runtime, new LimitedExecutor(runtime.blockingExecutor(), COMPLETION_THREADS));
+				context, context.memberlist(), this.persistentParts, this.parts);
+		this.persistentParts.loopCalls().open(runtime, runtime.blockingExecutor());
 		this.persistentParts.lifecycle().tryTransition(LifecycleState.NEW, LifecycleState.ALIVE);
 	}
 
 	@Override
 	public void onStarted() {
 		requireParts().start();
+	}
+
+	@Override
+	public CompletableFuture<Void> onStopping() {
+		this.persistentParts.lifecycle().markShutDown();
+		return requireParts().shutdown.flush();
+	}
+
+	@Override
+	public void onStopped() {
+		requireParts().shutdown.abandonPendingWork();
+		this.persistentParts.loopCalls().close();
+		this.stopped.complete(null);
 	}
 
 	@Override

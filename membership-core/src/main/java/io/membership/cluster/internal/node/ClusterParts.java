@@ -3,7 +3,6 @@ package io.membership.cluster.internal.node;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
 import io.membership.ClusterMember;
@@ -63,9 +62,6 @@ final class ClusterParts {
 
 	private final ClusterSnapshot snapshot;
 
-	/** The executor of the application's listeners; it keeps no order. */
-	final Executor listenerExecutor;
-
 	final TagAnnouncer tagAnnouncer;
 
 	final @Nullable Coordinates coordinates;
@@ -102,12 +98,10 @@ final class ClusterParts {
 	 * @param gossip the operations that the gossip layer offers
 	 * @param memberlist the gossip layer
 	 * @param persistent the parts that exist since the creation of the member
-	 * @param listenerExecutor runs the listeners of the application
-	 * @param replyListeners runs the listeners of this member's queries
 	 * @param before the parts of the member's previous run, if there was one
 	 */
 	ClusterParts(ClusterContext context, LayerContext gossip, InternalMemberlist memberlist, PersistentParts persistent,
-			Executor listenerExecutor, Executor replyListeners, @Nullable ClusterParts before) {
+			@Nullable ClusterParts before) {
 		ClusterConfig config = context.config();
 		Lifecycle lifecycle = persistent.lifecycle();
 		this.context = context;
@@ -115,7 +109,6 @@ final class ClusterParts {
 		this.clocks = (before != null) ? before.clocks : Clocks.create(context);
 		this.restarted = before != null;
 		this.snapshot = persistent.snapshot();
-		this.listenerExecutor = listenerExecutor;
 		LoopCalls calls = persistent.loopCalls();
 		EventCoalescing coalescing = new EventCoalescing(context.runtime(), config.events().coalescing(), (event) -> {
 			int count = persistent.subscribers().publish(event);
@@ -152,7 +145,7 @@ final class ClusterParts {
 		this.queryReceiver = new QueryReceiver(context, this.clocks.query(), persistent.tags(), this.broadcasts,
 				replies, eventDispatcher);
 		this.querySender = new QuerySender(context, this.clocks, memberlist, this.members, this.broadcasts, pending,
-				this.queryReceiver, calls, streams, gossip::runIdOf, replyListeners);
+				this.queryReceiver, calls, streams, gossip::runIdOf);
 		this.shutdown = new Shutdown(context, pending, this.outgoingEvents, coalescing, this.snapshot);
 		NameLossHandler retreat = new NameLossHandler(context, lifecycle, gossip, this.members, this::rejoinCluster);
 		this.nameConflicts = new NameConflicts(context, lifecycle, memberlist, this.members, this.querySender,

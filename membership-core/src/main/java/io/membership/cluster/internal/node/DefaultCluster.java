@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -71,17 +70,6 @@ public final class DefaultCluster implements InternalCluster {
 
 	private final KeyManager keys;
 
-	/** The shutdown of the current run, or of the previous one until the next start. */
-	private volatile ShutdownState shutdownState = new ShutdownState();
-
-	private static final class ShutdownState {
-
-		private final AtomicBoolean started = new AtomicBoolean();
-
-		private final CompletableFuture<Void> completion = new CompletableFuture<>();
-
-	}
-
 	private DefaultCluster(ClusterCore core, InternalMemberlist memberlist) {
 		this.core = core;
 		this.memberlist = memberlist;
@@ -101,21 +89,11 @@ public final class DefaultCluster implements InternalCluster {
 				.withDelegateCurrent(config.protocolVersion()));
 		InternalMemberlist memberlist = DefaultMemberlist.create(gossip, core, transports);
 		core.setMemberlist(memberlist);
-		InternalCluster cluster = new DefaultCluster(core, memberlist);
-		memberlist.whenFailed((cause) -> cluster.shutdown());
-		return cluster;
+		return new DefaultCluster(core, memberlist);
 	}
 
 	@Override
 	public void start() throws IOException {
-		ShutdownState last = this.shutdownState;
-		if (last.started.get()) {
-			if (!last.completion.isDone()) {
-				throw new IllegalStateException("Member '" + this.core.config().memberlist().name()
-						+ "' is shutting down; wait until the future of shutdown() completes");
-			}
-			this.shutdownState = new ShutdownState();
-		}
 		this.core.start();
 	}
 
@@ -166,12 +144,8 @@ public final class DefaultCluster implements InternalCluster {
 	}
 
 	private CompletableFuture<Void> changeTags(Map<String, String> tags, Predicate<String> remove) {
-		return callIfStarted((parts) -> {
-			if (!this.core.isRunning()) {
-				return CompletableFuture.failedFuture(loopCalls().notRunningException());
-			}
-			return loopCalls().completeOffLoop(parts.tagAnnouncer.updateTags(tags, remove));
-		});
+		return Futures.callCatching(
+				() -> loopCalls().completeOffLoop(requireRunningParts().tagAnnouncer.updateTags(tags, remove)));
 	}
 
 	@Override
@@ -201,8 +175,7 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public CompletableFuture<@Nullable Void> forceLeave(String name, boolean prune) {
-		return callIfStarted((parts) -> this.core.isRunning() ? parts.leaveCoordinator.forceLeave(name, prune)
-				: CompletableFuture.failedFuture(loopCalls().notRunningException()));
+		return Futures.callCatching(() -> requireRunningParts().leaveCoordinator.forceLeave(name, prune));
 	}
 
 	@Override
@@ -219,9 +192,12 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public PendingQuery query(QueryRequest request, QueryListener listener) {
-		ClusterParts parts = this.core.parts();
-		return (parts != null && this.core.isRunning()) ? parts.querySender.sendQuery(request, listener)
-				: new RefusedQuery(loopCalls().notRunningException());
+		try {
+			return requireRunningParts().querySender.sendQuery(request, listener);
+		}
+		catch (IllegalStateException ex) {
+			return new RefusedQuery(ex);
+		}
 	}
 
 	@Override
@@ -299,19 +275,13 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public CompletableFuture<Void> shutdown() {
-		ShutdownState present = this.shutdownState;
-		if (present.started.compareAndSet(false, true)) {
-			this.core.stop().thenCompose((drained) -> this.memberlist.shutdown()).whenComplete((ok, failure) -> {
-				loopCalls().close();
-				present.completion.complete(null);
-			});
-		}
-		return present.completion;
+		this.core.persistentParts().lifecycle().markShutDown();
+		return this.memberlist.shutdown();
 	}
 
 	@Override
 	public void whenShutDown(Runnable action) {
-		this.shutdownState.completion.thenRun(action);
+		this.core.whenStopped(action);
 	}
 
 	@Override
@@ -330,8 +300,22 @@ public final class DefaultCluster implements InternalCluster {
 	/** Runs a call on the event loop; the future fails if the member is not running. */
 	private <T extends @Nullable Object> CompletableFuture<T> callOnEventLoop(
 			BiConsumer<ClusterParts, LoopCalls.Result<T>> work) {
-		return callIfStarted((parts) -> this.core.isRunning() ? loopCalls().call((result) -> work.accept(parts, result))
-				: CompletableFuture.failedFuture(loopCalls().notRunningException()));
+		return Futures.callCatching(() -> {
+			ClusterParts parts = requireRunningParts();
+			return loopCalls().call((result) -> work.accept(parts, result));
+		});
+	}
+
+	private ClusterParts requireRunningParts() {
+		ClusterParts parts = this.core.parts();
+		if (parts == null || !this.core.isRunning()) {
+			throw loopCalls().notRunningException();
+		}
+		if (parts.leaveCoordinator.hasLeaveBegun()) {
+			throw new IllegalStateException(
+					"Member '" + name() + "' has left the cluster; shut it down and start it again to join");
+		}
+		return parts;
 	}
 
 	/** A query can expire while it waits in the mailbox. */

@@ -33,6 +33,9 @@ final class LeaveCoordinator {
 
 	private static final int CHECKS_PER_INTENT_REPEAT = 25;
 
+	/** As in Serf. */
+	private static final Duration FORCE_LEAVE_TIMEOUT = Duration.ofSeconds(5);
+
 	private final ClusterContext context;
 
 	private final Lifecycle lifecycle;
@@ -47,6 +50,8 @@ final class LeaveCoordinator {
 
 	/** Whether the leave has been announced, but has not begun. */
 	private final AtomicBoolean repeatingLeaveIntent = new AtomicBoolean();
+
+	private volatile boolean leaveBegun;
 
 	LeaveCoordinator(ClusterContext context, Lifecycle lifecycle, LayerContext gossip, Intents intents,
 			OutgoingEvents outgoingEvents, LoopCalls loopCalls) {
@@ -92,6 +97,7 @@ final class LeaveCoordinator {
 
 	/** Leaves the cluster, see {@link Cluster#leave()}. */
 	CompletableFuture<@Nullable Void> leave() {
+		this.leaveBegun = true;
 		// the cluster associates this name with another node, which must not be reported
 		// as left
 		this.lifecycle.tryTransition(LifecycleState.NAME_LOST, LifecycleState.LEFT);
@@ -123,6 +129,13 @@ final class LeaveCoordinator {
 		});
 	}
 
+	/**
+	 * Returns whether {@link #leave()} has been called; an announcement does not count.
+	 */
+	boolean hasLeaveBegun() {
+		return this.leaveBegun;
+	}
+
 	/** Declares a failed member left, see {@link Cluster#forceLeave}. */
 	CompletableFuture<@Nullable Void> forceLeave(String name, boolean prune) {
 		if (name.equals(this.context.name())) {
@@ -131,7 +144,7 @@ final class LeaveCoordinator {
 		}
 		return this.loopCalls.call((result) -> {
 			this.intents.broadcastLeave(name, prune, () -> result.complete(null));
-			this.context.schedule(this.context.config().leave().broadcastTimeout(),
+			this.context.schedule(FORCE_LEAVE_TIMEOUT,
 					() -> result.fail(new TimeoutException("timed out broadcasting node removal")));
 		});
 	}

@@ -45,7 +45,7 @@ final class Shutdown {
 	 * @return completes when everything is written, the disk takes too long, or the event
 	 * loop has failed
 	 */
-	CompletableFuture<Void> begin() {
+	CompletableFuture<Void> flush() {
 		boolean nothingToKeep = this.context.config().snapshot().path() == null
 				&& this.context.config().events().coalescing().equals(DefaultCoalescing.off());
 		this.context.runtime().execute(this::flushAndClose);
@@ -57,11 +57,17 @@ final class Shutdown {
 	}
 
 	private void flushAndClose() {
-		this.queries.closeAll();
-		this.events.close();
 		this.coalescing.close();
 		this.snapshot.close().whenComplete((ok, failure) -> this.drained.complete(null));
 		this.context.schedule(DRAIN_TIMEOUT, () -> this.drained.complete(null));
+	}
+
+	/**
+	 * Ends the open queries and logs the unsent events, after the event loop has stopped.
+	 */
+	void abandonPendingWork() {
+		this.queries.closeAll();
+		this.events.close();
 	}
 
 }

@@ -19,6 +19,7 @@ import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.LoopCalls;
 import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.MemoryBudget;
@@ -45,8 +46,10 @@ final class OutgoingQuery implements PendingQuery {
 
 	private final QueryListener listener;
 
-	/** Calls the listener, and completes the futures after all earlier calls. */
+	/** Calls the listener, and completes the result after all earlier calls. */
 	private final Mailbox<Runnable> mailbox;
+
+	private final Executor executor;
 
 	private final Runnable onCancel;
 
@@ -85,11 +88,12 @@ final class OutgoingQuery implements PendingQuery {
 	/** The memory that large answers take until the query ends. */
 	private long reservedBytes;
 
-	OutgoingQuery(QueryRequest request, QueryListener listener, LoopCalls loopCalls, Executor listeners,
-			ClusterContext context, Consumer<OutgoingQuery> onCancel) {
+	OutgoingQuery(QueryRequest request, QueryListener listener, LoopCalls loopCalls, ClusterContext context,
+			Consumer<OutgoingQuery> onCancel) {
 		this.request = request;
 		this.listener = listener;
-		this.mailbox = new Mailbox<>(listener.getClass().getName(), Runnable::run, listeners, UNBOUNDED_MAILBOX,
+		this.executor = context.runtime().blockingExecutor();
+		this.mailbox = new Mailbox<>(listener.getClass().getName(), Runnable::run, this.executor, UNBOUNDED_MAILBOX,
 				Mailbox.OverflowPolicy.dropWhenFull(), context.metrics().listeners(), context::now);
 		this.loopCalls = loopCalls;
 		this.limits = context.config().queries();
@@ -126,8 +130,7 @@ final class OutgoingQuery implements PendingQuery {
 
 	/** Called when the send queue has accepted the query. */
 	void markSent() {
-		this.loopCalls.untrack(this.sent);
-		this.mailbox.put(() -> this.sent.complete(null));
+		this.sent.complete(null);
 	}
 
 	/** Handles a reply with the ID of this query. */
@@ -211,12 +214,8 @@ final class OutgoingQuery implements PendingQuery {
 			this.closed = true;
 			this.onClosed.run();
 			this.mailbox.put(this.listener::closed);
-			this.loopCalls.untrack(this.sent);
 			this.loopCalls.untrack(this.result);
-			this.mailbox.put(() -> {
-				this.sent.completeExceptionally(why);
-				this.result.completeExceptionally(why);
-			});
+			this.mailbox.put(() -> this.result.completeExceptionally(why));
 		}
 	}
 
@@ -236,7 +235,7 @@ final class OutgoingQuery implements PendingQuery {
 
 	@Override
 	public CompletableFuture<@Nullable Void> sent() {
-		return this.sent.copy();
+		return Futures.copyAsync(this.sent, this.executor);
 	}
 
 	@Override

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -63,8 +62,6 @@ public final class QuerySender {
 
 	private final LoopCalls loopCalls;
 
-	private final Executor listenerExecutor;
-
 	private final QueryStreams streams;
 
 	private final ToLongFunction<String> runIdLookup;
@@ -77,7 +74,7 @@ public final class QuerySender {
 
 	public QuerySender(ClusterContext context, Clocks clocks, Memberlist memberlist, Members members,
 			Broadcasts broadcasts, PendingQueries pendingQueries, QueryReceiver receiver, LoopCalls loopCalls,
-			QueryStreams streams, ToLongFunction<String> runIdLookup, Executor listenerExecutor) {
+			QueryStreams streams, ToLongFunction<String> runIdLookup) {
 		this.streams = streams;
 		this.runIdLookup = runIdLookup;
 		this.context = context;
@@ -88,7 +85,6 @@ public final class QuerySender {
 		this.pendingQueries = pendingQueries;
 		this.receiver = receiver;
 		this.loopCalls = loopCalls;
-		this.listenerExecutor = listenerExecutor;
 	}
 
 	/** Returns the timeout for the current size of the cluster. Any thread. */
@@ -121,8 +117,7 @@ public final class QuerySender {
 			List<byte[]> filters = QueryFilters.encode(request);
 			long flags = flagsFor(request)
 					| (needsStreamOrThrowIfTooLarge(request, filters, timeout) ? SerfMessage.Query.FLAG_ON_STREAM : 0);
-			OutgoingQuery query = new OutgoingQuery(request, listener, this.loopCalls, this.listenerExecutor,
-					this.context,
+			OutgoingQuery query = new OutgoingQuery(request, listener, this.loopCalls, this.context,
 					(cancelled) -> this.context.runtime().execute(() -> this.pendingQueries.close(cancelled)));
 			this.context.runtime().execute(() -> {
 				long toRun = request.isDirect() ? this.runIdLookup.applyAsLong(request.nodes().get(0)) : 0;

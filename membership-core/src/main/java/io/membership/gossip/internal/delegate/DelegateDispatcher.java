@@ -179,14 +179,17 @@ public final class DelegateDispatcher {
 	}
 
 	/**
-	 * Calls the upper layer and catches its exceptions, so that they cannot affect
-	 * gossip.
+	 * Calls the upper layer. A message that it cannot handle is lost like a packet, but
+	 * nothing would repair a missed change of a member.
 	 */
 	private void notifyLayer(Notice notice) {
 		try {
 			deliverToDelegate(notice);
 		}
-		catch (Exception | StackOverflowError | AssertionError | LinkageError ex) {
+		catch (RuntimeException | StackOverflowError ex) {
+			if (notice instanceof Notice.Change) {
+				throw ex;
+			}
 			this.context.metrics().listenerMetrics().recordFailure(ex);
 			logger.error("The Serf protocol layer failed to handle a gossip notification", ex);
 		}

@@ -6,25 +6,28 @@ import java.util.function.Supplier;
 
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.node.ProtocolLayer;
+import io.membership.internal.runtime.LimitedExecutor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls the delegates that can veto. They may block, so they always run off the event
- * loop, even for a {@link ProtocolLayer}, and the result is passed back to the loop.
+ * Calls one delegate that can veto. It may block, so it always runs off the event loop,
+ * even for a {@link ProtocolLayer}, and the result is passed back to the loop.
  */
 public final class VetoRunner {
 
 	private static final Logger logger = LoggerFactory.getLogger(VetoRunner.class);
 
+	private static final int MAX_CONCURRENT_CALLS = 2;
+
 	private final NodeContext context;
 
 	private final Executor executor;
 
-	public VetoRunner(NodeContext context, Executor executor) {
+	public VetoRunner(NodeContext context) {
 		this.context = context;
-		this.executor = executor;
+		this.executor = new LimitedExecutor(context.runtime().blockingExecutor(), MAX_CONCURRENT_CALLS);
 	}
 
 	/**
@@ -43,7 +46,7 @@ public final class VetoRunner {
 		try {
 			return delegateCall.get();
 		}
-		catch (Exception | StackOverflowError | AssertionError | LinkageError ex) {
+		catch (Throwable ex) {
 			this.context.metrics().listenerMetrics().recordFailure(ex);
 			logger.warn("A merge or alive delegate has thrown an exception, which counts as a veto", ex);
 			return "the delegate failed: " + ex.getClass().getName();

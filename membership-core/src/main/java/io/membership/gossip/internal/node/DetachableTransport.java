@@ -9,16 +9,24 @@ import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.HostNetwork;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportHandler;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A transport that can be detached from the network without closing its sockets. To the
- * member this looks like a partition, from which it recovers as from any other. Confined
- * to the event loop, except for {@link #close()}.
+ * member this looks like a partition, from which it recovers as from any other. An
+ * exception from a send is reported like any other network failure, so that it never
+ * interrupts the protocol. Confined to the event loop, except for {@link #close()}.
  */
 final class DetachableTransport implements Transport {
+
+	private static final Logger logger = LoggerFactory.getLogger(DetachableTransport.class);
+
+	private final RateLimit warningLimit = new RateLimit(Duration.ofMinutes(1));
 
 	private final Transport delegate;
 
@@ -30,9 +38,9 @@ final class DetachableTransport implements Transport {
 		this.delegate = delegate;
 	}
 
-	/** Returns the underlying transport, which is always attached. */
-	Transport delegate() {
-		return this.delegate;
+	/** Returns a view of the same sockets that is always attached. */
+	Transport attachedView() {
+		return new DetachableTransport(this.delegate);
 	}
 
 	/** Stops or resumes all traffic in both directions. */
@@ -75,7 +83,7 @@ final class DetachableTransport implements Transport {
 	@Override
 	public void sendPacket(InetSocketAddress to, byte[] packet, @Nullable FailureCallback onFailure) {
 		if (!isDetached()) {
-			this.delegate.sendPacket(to, packet, onFailure);
+			sendOrReportFailure(() -> this.delegate.sendPacket(to, packet, onFailure), onFailure);
 		}
 	}
 
@@ -86,22 +94,12 @@ final class DetachableTransport implements Transport {
 
 	@Override
 	public void sendFrame(InetSocketAddress to, byte[] frame, Duration timeout, ExchangeCallback callback) {
-		if (isDetached()) {
-			failExchange(callback);
-		}
-		else {
-			this.delegate.sendFrame(to, frame, timeout, callback);
-		}
+		sendOrReportFailure(() -> this.delegate.sendFrame(to, frame, timeout, callback), callback::failed);
 	}
 
 	@Override
 	public void exchange(InetSocketAddress to, byte[] request, Duration timeout, ExchangeCallback callback) {
-		if (isDetached()) {
-			failExchange(callback);
-		}
-		else {
-			this.delegate.exchange(to, request, timeout, callback);
-		}
+		sendOrReportFailure(() -> this.delegate.exchange(to, request, timeout, callback), callback::failed);
 	}
 
 	@Override
@@ -109,9 +107,22 @@ final class DetachableTransport implements Transport {
 		return this.delegate.close();
 	}
 
-	private void failExchange(ExchangeCallback callback) {
-		runtime().execute(() -> callback.failed(new IOException(
-				"This member has withdrawn from the cluster after a name conflict or the loss of its address")));
+	private void sendOrReportFailure(Runnable send, @Nullable FailureCallback onFailure) {
+		try {
+			if (isDetached()) {
+				throw new IOException(
+						"This member has withdrawn from the cluster after a name conflict or the loss of its address");
+			}
+			send.run();
+		}
+		catch (IOException | RuntimeException ex) {
+			if (!isDetached() && this.warningLimit.tryAcquire(runtime().nanoTime())) {
+				logger.warn("Could not send to another member", ex);
+			}
+			if (onFailure != null) {
+				runtime().execute(() -> onFailure.failed(ex));
+			}
+		}
 	}
 
 	/** Drops inbound traffic while the member is detached. */

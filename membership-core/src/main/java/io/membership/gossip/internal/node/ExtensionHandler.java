@@ -45,7 +45,7 @@ public interface ExtensionHandler {
 		then.run();
 	}
 
-	/** Called before the sockets are closed. */
+	/** Called on the blocking executor when the event loop has stopped. */
 	default void stop() {
 	}
 

@@ -7,6 +7,7 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -31,21 +32,21 @@ import io.membership.gossip.internal.delegate.Notice;
 import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.gossip.internal.sync.SeedResolver;
 import io.membership.gossip.internal.table.MemberView;
+import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.Guarded;
 import io.membership.internal.runtime.HostNetwork;
-import io.membership.internal.runtime.LimitedExecutor;
 import io.membership.internal.runtime.LoopCalls;
 import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.Subscribers;
-import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.internal.runtime.TransportOptions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Starts and stops one member, any number of times. Each start creates new
@@ -56,15 +57,11 @@ public final class GossipCore {
 
 	private static final Logger logger = LoggerFactory.getLogger(GossipCore.class);
 
-	/**
-	 * More than one, because a future's callback may block on another call.
-	 */
-	private static final int COMPLETION_THREADS = 8;
-
 	/** One run of the member, from startup until shutdown completes. */
 	private static final class Run {
 
-		private final CompletableFuture<Transport> boundTransport = new CompletableFuture<>();
+		/** Completes when the start has succeeded. */
+		private final CompletableFuture<GossipParts> parts = new CompletableFuture<>();
 
 		private final AtomicBoolean closing = new AtomicBoolean();
 
@@ -131,14 +128,14 @@ public final class GossipCore {
 		this.metrics = new MemberlistMetrics(0, listeners);
 		this.subscribers = new Subscribers<>(
 				Mailbox.Limits.of(config.eventQueueCapacity(), createMemoryBudget(config, transportFactory)),
-				new Notice.OverflowRule(), listeners,
-				(work) -> parts().context.runtime().blockingExecutor().execute(work), () -> parts().context.now());
+				new Notice.OverflowRule(), listeners, this::executeBlocking, () -> parts().context.now());
 	}
 
 	/**
 	 * Binds the sockets and starts the protocol.
 	 * @throws IOException if the address cannot be bound; the start can then be retried
-	 * @throws IllegalStateException if the member is running or still shutting down
+	 * @throws IllegalStateException if the member is running or still shutting down, or
+	 * if the protocol could not be started
 	 */
 	public void start() throws IOException {
 		Run started = new Run();
@@ -146,24 +143,31 @@ public final class GossipCore {
 			throw new IllegalStateException("Member '" + this.config.name()
 					+ "' is running; shut it down first, and wait until the shutdown has ended");
 		}
+		DetachableTransport transport = null;
 		try {
+			if (this.layer != null) {
+				this.layer.onStarting();
+			}
 			byte[] provided = (this.delegates.metadata() != null) ? fetchLocalMetadata() : null;
-			DetachableTransport transport = bindTransport();
-			try {
-				startOnTransport(transport, provided);
-			}
-			catch (IOException | RuntimeException ex) {
-				transport.close();
-				throw ex;
-			}
-			started.boundTransport.complete(transport);
-			transport.runtime().failure().thenAccept(this::onRuntimeFailure);
+			transport = bindTransport();
+			startOnTransport(transport, provided);
 		}
-		catch (IOException | RuntimeException ex) {
+		catch (IOException | RuntimeException | Error ex) {
+			if (transport != null) {
+				transport.close();
+			}
 			this.currentRun.set(null);
-			started.boundTransport.completeExceptionally(ex);
+			started.closed.complete(null);
 			throw ex;
 		}
+		transport.runtime().awaitQueuedTasks();
+		started.parts.complete(parts());
+		CompletableFuture<Throwable> failure = transport.runtime().failure().toCompletableFuture();
+		if (failure.isDone()) {
+			shutdown().join();
+			throw new IllegalStateException("Member '" + this.config.name() + "' could not start", failure.join());
+		}
+		failure.thenAccept((cause) -> onRuntimeFailure(started, cause));
 	}
 
 	void setIdentity(String name, NetworkConfig network) {
@@ -182,9 +186,24 @@ public final class GossipCore {
 	}
 
 	/** Shuts down, so that pending calls fail instead of waiting for a dead loop. */
-	private void onRuntimeFailure(Throwable cause) {
-		shutdown();
-		this.failureActions.forEach((action) -> action.accept(cause));
+	private void onRuntimeFailure(Run run, Throwable cause) {
+		if (tryBeginShutdown(run)) {
+			this.failureActions.forEach((action) -> executeBlocking(() -> {
+				try {
+					action.accept(cause);
+				}
+				catch (RuntimeException ex) {
+					logger.warn("An action for the failure of the member has thrown an exception", ex);
+				}
+			}));
+		}
+	}
+
+	/** A member whose first start has failed has no executor. */
+	private void executeBlocking(Runnable task) {
+		GossipParts latest = this.parts;
+		Executor executor = (latest != null) ? latest.context.runtime().blockingExecutor() : Runnable::run;
+		executor.execute(task);
 	}
 
 	/** A port that the system chose stays the same, if it is still free. */
@@ -214,7 +233,7 @@ public final class GossipCore {
 				this.memberView, this.subscribers, this.metrics, seeds, this.parts);
 		this.parts = started;
 		NodeRuntime runtime = transport.runtime();
-		this.applicationCalls.open(runtime, new LimitedExecutor(runtime.blockingExecutor(), COMPLETION_THREADS));
+		this.applicationCalls.open(runtime, runtime.blockingExecutor());
 		this.layerCalls.open(runtime, Runnable::run);
 		if (this.layer != null) {
 			InternalMemberlist onLoop = new DefaultMemberlist(this, this.layerCalls);
@@ -300,30 +319,58 @@ public final class GossipCore {
 
 	/**
 	 * Closes the sockets and fails all pending calls. Idempotent.
-	 * @return completes when the sockets are closed
+	 * @return completes off the event loop when the member can be started again
 	 */
 	CompletableFuture<Void> shutdown() {
 		Run current = this.currentRun.get();
 		if (current == null) {
 			return CompletableFuture.completedFuture(null);
 		}
-		if (current.closing.compareAndSet(false, true)) {
-			this.applicationCalls.rejectNewCalls();
-			this.layerCalls.rejectNewCalls();
-			current.boundTransport.thenCompose((transport) -> {
-				GossipParts stopping = parts();
-				setRunningParts(null);
-				transport.runtime().execute(() -> stopping.extension.stop());
-				return transport.close();
-			}).whenComplete((ok, failure) -> {
-				logger.info("Cluster member {} stopped", this.config.name());
-				this.layerCalls.close();
-				this.applicationCalls.close();
-				this.currentRun.compareAndSet(current, null);
-				current.closed.complete(null);
-			});
+		tryBeginShutdown(current);
+		return Futures.copyAsync(current.closed, this::executeBlocking);
+	}
+
+	/**
+	 * The shutdown sequence of both protocols, after a request or a failure. Each step
+	 * waits for the previous one.
+	 */
+	private boolean tryBeginShutdown(Run run) {
+		if (!run.closing.compareAndSet(false, true)) {
+			return false;
 		}
-		return current.closed;
+		run.parts.thenAccept((stopping) -> {
+			this.applicationCalls.rejectNewCalls();
+			setRunningParts(null);
+			CompletableFuture<Void> flushed = (this.layer != null) ? this.layer.onStopping()
+					: CompletableFuture.completedFuture(null);
+			flushed.thenCompose((done) -> stopping.transport.close())
+				.thenRunAsync(() -> abandonPendingWork(stopping), this::executeBlocking)
+				.whenComplete((done, failure) -> {
+					logger.atLevel((failure != null) ? Level.WARN : Level.INFO)
+						.setCause(failure)
+						.log("Cluster member {} stopped", this.config.name());
+					this.currentRun.compareAndSet(run, null);
+					run.closed.complete(null);
+				});
+		});
+		return true;
+	}
+
+	/**
+	 * Needs no event loop, which may have died: once that has stopped, this thread owns
+	 * the parts.
+	 */
+	private void abandonPendingWork(GossipParts stopped) {
+		this.layerCalls.close();
+		this.applicationCalls.close();
+		if (this.layer != null) {
+			this.layer.onStopped();
+		}
+		stopped.extension.stop();
+		int broadcasts = stopped.queues.userQueue().size();
+		if (broadcasts > 0 && stopped.table.othersCount() > 0) {
+			logger.warn("This member stops before it has finished gossiping {} broadcasts", broadcasts);
+		}
 	}
 
 	ProtocolExtension getOrCreateExtension(Supplier<? extends ProtocolExtension> factory) {

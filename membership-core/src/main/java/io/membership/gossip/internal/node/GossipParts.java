@@ -81,8 +81,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GossipParts implements FailureDeclarer, PushPullRequests, NameClaims.ClaimHandler {
 
-	private static final int VETO_THREADS = 2;
-
 	public final NodeContext context;
 
 	final LocalAddress localAddress;
@@ -193,12 +191,12 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 		OpenJoins joins = new OpenJoins(this.context);
 
 		// the application
-		VetoRunner vetoes = new VetoRunner(this.context, new LimitedExecutor(runtime.blockingExecutor(), VETO_THREADS));
 		this.members = () -> view.all().stream().map(Member::toClusterMember).toList();
 		if (!layered) {
 			this.table.setRemovalListener((member) -> this.extension.onMemberChanged(member.toClusterMember(), false));
 		}
-		this.delegateDispatcher = new DelegateDispatcher(this.context, delegates, subscribers, vetoes, layered,
+		this.delegateDispatcher = new DelegateDispatcher(this.context, delegates, subscribers,
+				new VetoRunner(this.context), layered,
 				(member) -> this.extension.onMemberChanged(member.toClusterMember(), true));
 
 		this.metadataDelegateExecutor = new LimitedExecutor(runtime.blockingExecutor(), 1);
@@ -212,7 +210,7 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 		this.pinger = new Pinger(this.context, localAddress, this.table, this.acks, this.sender,
 				this.delegateDispatcher);
 		this.nameOwnerCheck = new NameOwnerCheck(this.context, this.pinger,
-				new Streams(transport.delegate(), frames, metrics));
+				new Streams(transport.attachedView(), frames, metrics));
 		Awareness awareness = new Awareness(config.probe().awarenessMaxMultiplier(), metrics);
 		SuspicionLimiter limiter = new SuspicionLimiter(config.suspicion().accusationShare());
 		Suspicions suspicions = new Suspicions(this.context, this.table, limiter, this.pinger, this, this);
@@ -229,8 +227,8 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 		AliveValidator aliveValidator = new AliveValidator(this.context, this.table, capacity, this);
 		this.stateMachine = new StateMachine(this.context, localAddress, this.table, this.queues.membershipUpdates(),
 				suspicions, this.nameClaims, this.stateRepair, capacity, aliveValidator, transitions, this.self);
-		this.aliveGate = new AliveGate(this.context, localAddress, this.table, vetoes, delegates.alive(),
-				this.stateMachine);
+		this.aliveGate = new AliveGate(this.context, localAddress, this.table, new VetoRunner(this.context),
+				delegates.alive(), this.stateMachine);
 
 		// full state synchronization
 		LocalState localState = new LocalState(this.context, this.table, this.nameClaims, delegates.user(), layered);

@@ -91,7 +91,13 @@ record InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, 
 				onDropped(GossipDrop.WRONG_NODE);
 			}
 			if (!this.ignoreRemainingMessages) {
-				dispatchMessage(this.from, message);
+				try {
+					dispatchMessage(this.from, message);
+				}
+				catch (RuntimeException | Error ex) {
+					// the transport would take it for an error of the decoder
+					InboundPackets.this.context.runtime().fail(ex);
+				}
 				this.ignoreRemainingMessages = message instanceof Message.Ack ack
 						&& InboundPackets.this.acks.isDiagnostic(ack.seqNo());
 			}

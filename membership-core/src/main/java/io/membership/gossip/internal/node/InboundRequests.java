@@ -86,6 +86,10 @@ final class InboundRequests {
 			catch (FrameRefusedException ex) {
 				this.context.runtime().execute(() -> rejectFrame(from, ex, reply));
 			}
+			catch (RuntimeException | StackOverflowError | OutOfMemoryError ex) {
+				logger.error("Unexpected error while decoding a request from {}", Addresses.format(from), ex);
+				this.context.runtime().execute(reply::close);
+			}
 		});
 	}
 

@@ -1,5 +1,7 @@
 package io.membership.gossip.internal.node;
 
+import java.util.concurrent.CompletableFuture;
+
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.sync.Reconnector;
@@ -28,6 +30,12 @@ public interface ProtocolLayer extends Reconnector.FirstJoinListener {
 	MailboxMetrics listenerMetrics();
 
 	/**
+	 * Called by {@link Memberlist#start()} on the calling thread, before the sockets are
+	 * bound.
+	 */
+	void onStarting();
+
+	/**
 	 * Called when the sockets of the member are bound, by {@link Memberlist#start()} on
 	 * the calling thread. From then on the layer can run tasks on the event loop.
 	 * @param runtime the member's event loop, clock and randomness
@@ -37,5 +45,17 @@ public interface ProtocolLayer extends Reconnector.FirstJoinListener {
 
 	/** Called on the event loop when the member has started, before any delegate. */
 	void onStarted();
+
+	/**
+	 * Called on any thread when the shutdown begins.
+	 * @return completes when the sockets may be closed
+	 */
+	CompletableFuture<Void> onStopping();
+
+	/**
+	 * Called on the blocking executor when the event loop has stopped, to complete
+	 * pending calls and log what was not sent.
+	 */
+	void onStopped();
 
 }

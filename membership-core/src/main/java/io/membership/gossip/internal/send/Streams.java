@@ -5,12 +5,14 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.LimitedExecutor;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.wire.Message;
@@ -57,6 +59,10 @@ public final class Streams {
 
 	private static final byte[] HTTP_REQUEST_TERMINATOR = { '\r', '\n', '\r', '\n' };
 
+	private static final int CODEC_THREADS = 4;
+
+	private final Executor codecExecutor;
+
 	private final Transport transport;
 
 	private final NodeRuntime runtime;
@@ -68,6 +74,7 @@ public final class Streams {
 	public Streams(Transport transport, StreamCodec codec, MemberlistMetrics metrics) {
 		this.transport = transport;
 		this.runtime = transport.runtime();
+		this.codecExecutor = new LimitedExecutor(this.runtime.blockingExecutor(), CODEC_THREADS);
 		this.codec = codec;
 		this.metrics = metrics;
 	}
@@ -119,7 +126,7 @@ public final class Streams {
 	}
 
 	private void encodeRequestAsync(Message message, Consumer<IOException> failed, Consumer<byte[]> encoded) {
-		this.runtime.blockingExecutor().execute(() -> {
+		this.codecExecutor.execute(() -> {
 			try {
 				byte[] frame = this.codec.encodeRequest(message);
 				this.runtime.execute(() -> {
@@ -134,7 +141,7 @@ public final class Streams {
 	}
 
 	private void decodeReplyAsync(byte[] frame, ReplyHandler handler) {
-		this.runtime.blockingExecutor().execute(() -> {
+		this.codecExecutor.execute(() -> {
 			try {
 				Message reply = this.codec.decodeReply(frame);
 				this.runtime.execute(() -> {
@@ -151,7 +158,7 @@ public final class Streams {
 				this.metrics.increment(ex.reason());
 				this.runtime.execute(() -> handler.onFailure(ex));
 			}
-			catch (OutOfMemoryError ex) {
+			catch (RuntimeException | StackOverflowError | OutOfMemoryError ex) {
 				this.runtime.execute(() -> handler.onFailure(asIoException(ex)));
 			}
 		});

@@ -89,7 +89,7 @@ public final class SuppliedBroadcasts {
 				provided.add(messages.stream().filter(this::acceptOrReportOversized).map(byte[]::clone).toList());
 			}
 		}
-		catch (Exception | StackOverflowError | AssertionError | LinkageError ex) {
+		catch (Throwable ex) {
 			this.context.metrics().listenerMetrics().recordFailure(ex);
 			if (this.warningLimit.tryAcquire(this.context.now())) {
 				logger.warn("A delegate has thrown an exception instead of providing broadcasts", ex);

@@ -116,7 +116,7 @@ public final class LocalState {
 					"The application's state has {} bytes, which exceeds the push/pull limit of {} bytes; {} is sent",
 					state.length, MAX_USER_STATE_BYTES, describeStateSentOnFailure());
 		}
-		catch (Exception | VirtualMachineError | AssertionError | LinkageError ex) {
+		catch (Throwable ex) {
 			this.context.metrics().listenerMetrics().recordFailure(ex);
 			logger.warn("UserDelegate.localState has thrown an exception; {} is sent", describeStateSentOnFailure(),
 					ex);

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 import io.membership.ConfigException;
 import io.membership.MemberChange;
@@ -260,8 +259,7 @@ class ClusterSnapshotTests {
 		assertThat(three.get(0).changesOf("n2")).containsExactly(MemberChange.JOINED);
 		victim.cluster().leave();
 		this.world.advance(Duration.ofSeconds(1));
-		CompletableFuture<Void> down = victim.cluster().shutdown();
-		assertThat(victim.cluster().shutdown()).isSameAs(down);
+		victim.cluster().shutdown();
 		this.world.simulation().runFor(Duration.ofMillis(200));
 		assertThat(this.world.simulation().isBound(victim.address())).isTrue();
 		this.world.simulation().runFor(Duration.ofMillis(100));

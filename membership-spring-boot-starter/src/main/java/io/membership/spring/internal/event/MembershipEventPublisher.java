@@ -96,7 +96,7 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 			if (!this.hasQueryListener.get()) {
 				query.ignore();
 			}
-			return CompletableFuture.completedFuture(null);
+			return CompletableFuture.completedFuture(QueryThreads.NO_REPLY);
 		}, query::recordSkipped);
 	}
 

@@ -105,6 +105,8 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		for (HandlerMethod method : methods.userEventMethods()) {
 			if (method.handlesName(user.name())) {
 				invokeHandler(method, cluster, new UserEvent(user));
+				// an interrupt must not reach the next method
+				Thread.interrupted();
 			}
 		}
 	}
@@ -130,12 +132,13 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 					() -> AsyncResult.toCompletionStage(MessageHandlers.invokeWithPayload(method, event,
 							event::getPayload, this.payloadConverter)));
 		}
-		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
+		catch (Throwable ex) {
 			reportHandlerFailure(method, cluster, event.getName(), ex);
 		}
 	}
 
-	private CompletionStage<?> invokeHandler(HandlerMethod method, InternalCluster cluster, DispatchedQuery query) {
+	private CompletionStage<CompletionStage<?>> invokeHandler(HandlerMethod method, InternalCluster cluster,
+			DispatchedQuery query) {
 		QueryEvent event = new QueryEvent(query);
 		CompletionStage<?> result;
 		try {
@@ -144,7 +147,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 					() -> AsyncResult.toCompletionStage(MessageHandlers.invokeWithPayload(method, event,
 							event::getPayload, this.payloadConverter)));
 		}
-		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
+		catch (Throwable ex) {
 			result = CompletableFuture.failedFuture(ex);
 		}
 		return result.whenComplete((value, failure) -> {
@@ -154,7 +157,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 				// members
 				query.refuse("its handler has failed");
 			}
-		}).thenCompose((value) -> sendAnswer(method, query, value));
+		}).thenApply((value) -> sendAnswer(method, query, value));
 	}
 
 	private CompletableFuture<@Nullable Void> sendAnswer(HandlerMethod method, DispatchedQuery query,

@@ -1,46 +1,45 @@
 package io.membership.spring.internal.handler;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.membership.cluster.internal.DispatchedQuery;
 import io.membership.internal.SettingRules;
+import io.membership.internal.runtime.Futures;
+import io.membership.internal.runtime.SharedTimer;
+import io.membership.internal.runtime.WorkerPool;
 
 import org.springframework.boot.thread.Threading;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
  * Runs the application's query handlers concurrently, with a bulkhead for each handler.
  * <p>
- * Calls above a handler's limit wait, but a queue that does not drain within a second is
- * rejected as a whole. Handlers that call each other could otherwise hold all threads
- * while the calls that they wait for stay queued behind new ones. Thread-safe.
+ * A call above a handler's limit waits for a second, and is then rejected. It waits for
+ * at most half of its timeout, because an overloaded handler would otherwise start every
+ * call too late to answer it. Thread-safe.
  */
 public final class QueryThreads {
 
-	private static final String THREAD_NAME_PREFIX = "membership-query-";
+	/** The reply of a call that sends none. */
+	public static final CompletionStage<?> NO_REPLY = CompletableFuture.completedStage(false);
 
-	private static final long THREAD_KEEP_ALIVE_SECONDS = 10;
+	private static final String THREAD_NAME = "membership-query";
 
-	private static final long MAX_QUEUE_SECONDS = 1;
+	private static final Duration MAX_QUEUE_TIME = Duration.ofSeconds(1);
 
 	/** How long a shutdown accepts the calls of members that have yet to learn of it. */
 	private static final Duration SHUTDOWN_ACCEPT_PERIOD = Duration.ofMillis(250);
@@ -55,8 +54,6 @@ public final class QueryThreads {
 
 	private final Executor executor;
 
-	private final ScheduledThreadPoolExecutor timer;
-
 	private final int maxConcurrentCalls;
 
 	private long acceptedQueryBytes;
@@ -70,14 +67,9 @@ public final class QueryThreads {
 	 */
 	public QueryThreads(Environment environment, int maxConcurrentCalls) {
 		SettingRules.requireBetween("queries.max-concurrent-calls", maxConcurrentCalls, 1, 1_000_000);
-		CustomizableThreadFactory factory = new CustomizableThreadFactory(THREAD_NAME_PREFIX);
-		factory.setDaemon(true);
 		// pooled, because starting a platform thread takes longer than most handlers do
-		this.executor = Threading.VIRTUAL.isActive(environment) ? new VirtualThreadTaskExecutor(THREAD_NAME_PREFIX)
-				: new ThreadPoolExecutor(0, Integer.MAX_VALUE, THREAD_KEEP_ALIVE_SECONDS, TimeUnit.SECONDS,
-						new SynchronousQueue<>(), factory);
-		this.timer = new ScheduledThreadPoolExecutor(1, factory, new ThreadPoolExecutor.DiscardPolicy());
-		this.timer.setRemoveOnCancelPolicy(true);
+		this.executor = Threading.VIRTUAL.isActive(environment) ? new VirtualThreadTaskExecutor(THREAD_NAME + "-")
+				: new WorkerPool(THREAD_NAME);
 		this.maxConcurrentCalls = maxConcurrentCalls;
 	}
 
@@ -85,11 +77,12 @@ public final class QueryThreads {
 	 * Runs, queues or rejects a call. Never blocks.
 	 * @param handler identifies the bulkhead
 	 * @param query the query
-	 * @param work calls the handler; its result completes when the reply has been sent
+	 * @param work calls the handler; its result completes when the handler has, with a
+	 * stage that completes when the reply has been sent
 	 * @param reject receives the reason if the call does not run
 	 */
-	public synchronized void submit(Object handler, DispatchedQuery query, Supplier<CompletionStage<?>> work,
-			Consumer<String> reject) {
+	public synchronized void submit(Object handler, DispatchedQuery query,
+			Supplier<CompletionStage<CompletionStage<?>>> work, Consumer<String> reject) {
 		if (this.rejectingNewCalls || this.acceptedQueryBytes > query.memoryLimit() / 4) {
 			reject.accept(this.rejectingNewCalls ? "the member is shutting down"
 					: "the requests in progress exceed a quarter of membership.limits.memory");
@@ -113,7 +106,7 @@ public final class QueryThreads {
 	 * @param closing false if the context may restart, in which case nothing is rejected
 	 */
 	synchronized CompletableFuture<?> drain(boolean closing) {
-		CompletableFuture<Boolean> grace = completeOnTimeout(new CompletableFuture<>(),
+		CompletableFuture<?> grace = whenDoneOrTimedOut(new CompletableFuture<>(),
 				this.bulkheads.isEmpty() ? Duration.ZERO : SHUTDOWN_ACCEPT_PERIOD);
 		return CompletableFuture.allOf(whenAcceptedCallsFinish(), grace).thenCompose((finished) -> {
 			this.rejectingNewCalls = closing;
@@ -123,19 +116,17 @@ public final class QueryThreads {
 
 	synchronized CompletableFuture<?> whenAcceptedCallsFinish() {
 		return CompletableFuture.allOf(this.acceptedCalls.stream()
-			.map((call) -> completeOnTimeout(call.completion().copy(),
+			.map((call) -> whenDoneOrTimedOut(call.completion(),
 					call.query().remaining().plus(SHUTDOWN_WAIT_AFTER_DEADLINE)))
 			.toArray(CompletableFuture<?>[]::new));
 	}
 
-	/** Avoids the JDK's method of the same name, whose timer thread never ends. */
-	private CompletableFuture<Boolean> completeOnTimeout(CompletableFuture<Boolean> future, Duration time) {
-		if (time.isZero() || future.isDone() || this.timer.isShutdown()) {
-			future.complete(false);
-			return future;
-		}
-		Future<?> timeout = this.timer.schedule(() -> future.complete(false), time.toNanos(), TimeUnit.NANOSECONDS);
-		return future.whenComplete((done, failure) -> timeout.cancel(false));
+	/**
+	 * Returns a future that completes normally when another one completes, or after a
+	 * timeout.
+	 */
+	private static CompletableFuture<?> whenDoneOrTimedOut(CompletableFuture<?> future, Duration time) {
+		return Futures.withTimeout(future, time).handle((result, failure) -> result);
 	}
 
 	/**
@@ -143,30 +134,27 @@ public final class QueryThreads {
 	 */
 	public synchronized void close() {
 		this.rejectingNewCalls = true;
-		this.bulkheads.values().forEach((bulkhead) -> rejectAll(bulkhead.queue, "the member is shutting down"));
-		this.timer.shutdownNow();
-		if (this.executor instanceof ExecutorService pool) {
-			pool.shutdown();
+		this.bulkheads.values().forEach(Bulkhead::rejectQueuedCalls);
+		if (this.executor instanceof WorkerPool pool) {
+			pool.close();
 		}
 	}
 
-	private synchronized void rejectAll(Queue<Call> queue, String reason) {
-		for (Call call = queue.poll(); call != null; call = queue.poll()) {
-			call.rejectionCallback().accept(reason);
-			call.completion().complete(false);
-		}
-	}
-
-	private record Call(DispatchedQuery query, Supplier<CompletionStage<?>> invocation,
+	private record Call(DispatchedQuery query, Supplier<CompletionStage<CompletionStage<?>>> invocation,
 			Consumer<String> rejectionCallback, CompletableFuture<Boolean> completion) {
+
+		void reject(String reason) {
+			this.rejectionCallback.accept(reason);
+			this.completion.complete(false);
+		}
 
 	}
 
 	/** The calls of one handler. Guarded by the enclosing instance. */
 	private final class Bulkhead {
 
-		/** Replaced after it has drained, so that its timer finds it empty. */
-		private Queue<Call> queue = new ArrayDeque<>();
+		/** The waiting calls with their timeouts, oldest first. */
+		private final Map<Call, Future<?>> queue = new LinkedHashMap<>();
 
 		private int runningCalls;
 
@@ -175,40 +163,63 @@ public final class QueryThreads {
 				startCall(call);
 				return;
 			}
-			if (this.queue.isEmpty()) {
-				Queue<Call> next = new ArrayDeque<>();
-				this.queue = next;
-				QueryThreads.this.timer.schedule(
-						() -> rejectAll(next,
-								"its handler is busy with " + QueryThreads.this.maxConcurrentCalls
-										+ " calls, the limit of membership.queries.max-concurrent-calls"),
-						MAX_QUEUE_SECONDS, TimeUnit.SECONDS);
+			Duration wait = Collections.min(List.of(MAX_QUEUE_TIME, call.query().remaining().dividedBy(2)));
+			this.queue.put(call, SharedTimer.schedule(wait,
+					() -> rejectIfQueued(call, "its handler is busy with " + QueryThreads.this.maxConcurrentCalls
+							+ " calls, the limit of membership.queries.max-concurrent-calls")));
+		}
+
+		void rejectQueuedCalls() {
+			List.copyOf(this.queue.keySet()).forEach((call) -> rejectIfQueued(call, "the member is shutting down"));
+		}
+
+		private void rejectIfQueued(Call call, String reason) {
+			if (tryDequeue(call)) {
+				call.reject(reason);
 			}
-			this.queue.add(call);
+		}
+
+		private boolean tryDequeue(Call call) {
+			synchronized (QueryThreads.this) {
+				Future<?> timeout = this.queue.remove(call);
+				if (timeout != null) {
+					timeout.cancel(false);
+				}
+				return timeout != null;
+			}
 		}
 
 		private void startCall(Call call) {
-			QueryThreads.this.executor.execute(() -> {
-				try {
-					if (!call.query().skipIfExpired()) {
-						call.invocation().get().whenComplete((reply, failure) -> call.completion().complete(true));
-					}
+			try {
+				QueryThreads.this.executor.execute(() -> runCall(call));
+				this.runningCalls++;
+			}
+			catch (OutOfMemoryError ex) {
+				// the executor of virtual threads does not wait for a thread
+				call.reject("it cannot start a thread");
+			}
+		}
+
+		private void runCall(Call call) {
+			CompletableFuture<CompletionStage<?>> handled = CompletableFuture.completedFuture(NO_REPLY);
+			try {
+				if (!call.query().skipIfExpired()) {
+					handled = call.invocation().get().toCompletableFuture();
 				}
-				finally {
-					// the result of an asynchronous method may never complete
-					completeOnTimeout(call.completion(), call.query().remaining());
-					releaseSlotAndStartNext();
-				}
-			});
-			this.runningCalls++;
+			}
+			finally {
+				// the result of an asynchronous method may never complete
+				Futures.withTimeout(handled, call.query().remaining())
+					.whenComplete((reply, failure) -> releaseSlotAndStartNext())
+					.thenCompose((reply) -> reply)
+					.whenComplete((sent, failure) -> call.completion().complete(true));
+			}
 		}
 
 		private void releaseSlotAndStartNext() {
 			synchronized (QueryThreads.this) {
 				this.runningCalls--;
-				if (!this.queue.isEmpty()) {
-					startCall(this.queue.remove());
-				}
+				this.queue.keySet().stream().findFirst().filter(this::tryDequeue).ifPresent(this::startCall);
 			}
 		}
 

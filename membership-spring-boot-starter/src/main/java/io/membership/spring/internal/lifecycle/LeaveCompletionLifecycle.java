@@ -25,9 +25,13 @@ public final class LeaveCompletionLifecycle extends MembershipLifecycle {
 	public void start() {
 	}
 
+	/**
+	 * Blocks, because {@code membership.leave.timeout} may be longer than the timeout of
+	 * a phase.
+	 */
 	@Override
 	protected CompletableFuture<?> stopAsync() {
-		return this.leave.complete();
+		return CompletableFuture.completedFuture(this.leave.complete().join());
 	}
 
 	@Override

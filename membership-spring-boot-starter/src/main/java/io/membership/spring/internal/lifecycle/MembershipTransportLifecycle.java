@@ -52,6 +52,12 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	private final Runnable beforeStart;
 
 	/**
+	 * Stays set if the member stops itself, because its seed providers must still be
+	 * closed.
+	 */
+	private volatile boolean started;
+
+	/**
 	 * Configures how startup waits for other members.
 	 * @param joinTimeout longest time that {@link #start()} waits for other members; zero
 	 * to not wait, or {@code null} to wait only for the first attempt to join
@@ -85,6 +91,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		MemberlistConfig config = this.node.memberlist().config();
 		try {
 			this.node.membership().start();
+			this.started = true;
 			portsInUse.add(configuredPort());
 		}
 		catch (IOException ex) {
@@ -113,6 +120,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	/** Completes when the ports are free again, or after a timeout. */
 	@Override
 	protected CompletableFuture<?> stopAsync() {
+		this.started = false;
 		portsInUse.remove(configuredPort());
 		if (this.node.memberlist().config().seeds().provider() instanceof JoinDiscovery discovery) {
 			discovery.close();
@@ -127,7 +135,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 
 	@Override
 	public boolean isRunning() {
-		return this.node.memberlist().isRunning();
+		return this.started || this.node.memberlist().isRunning();
 	}
 
 	/** Waits without a timeout, for the reason given in {@link JoinWait}. */

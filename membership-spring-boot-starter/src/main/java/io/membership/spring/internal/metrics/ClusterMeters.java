@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
@@ -21,6 +20,7 @@ import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.internal.runtime.DropReason;
+import io.membership.internal.runtime.WorkerPool;
 import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.lifecycle.JoinDiscovery;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -249,7 +249,7 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 		});
 		// registering runs the application's meter filters, so it must leave the event
 		// loop
-		this.memberlist.metrics().onNewDropReason(() -> ForkJoinPool.commonPool().execute(register));
+		this.memberlist.metrics().onNewDropReason(() -> WorkerPool.runOnNewThread("membership-meters", register));
 		register.run();
 	}
 

@@ -6,11 +6,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
 import io.membership.internal.runtime.NodeRuntime;
-import org.jspecify.annotations.Nullable;
 
 /*
  * As long as a node is awake, its events happen at the instant they are due. A node that is
@@ -54,7 +55,7 @@ final class SimulatedNode implements NodeRuntime {
 
 	private final List<Runnable> deferredBlockingTasks = new ArrayList<>();
 
-	private @Nullable Runnable uncaughtExceptionHandler;
+	private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
 	private long wallClockOffsetNanos;
 
@@ -195,7 +196,12 @@ final class SimulatedNode implements NodeRuntime {
 			return;
 		}
 		this.timeline.addToTrace(this.number, Timeline.BLOCKING_TASK_TRACE_KIND);
-		task.run();
+		try {
+			task.run();
+		}
+		catch (Throwable ex) {
+			fail(ex);
+		}
 	}
 
 	private void resubmitBlockingTasks() {
@@ -204,14 +210,16 @@ final class SimulatedNode implements NodeRuntime {
 		held.forEach(this::executeBlocking);
 	}
 
-	void setUncaughtExceptionHandler(Runnable action) {
-		this.uncaughtExceptionHandler = action;
+	/** Stops the member as in production. Here it also fails the simulation. */
+	@Override
+	public void fail(Throwable cause) {
+		this.timeline.recordFailure(cause);
+		this.failure.complete(cause);
 	}
 
-	void onUncaughtException() {
-		if (this.uncaughtExceptionHandler != null) {
-			this.uncaughtExceptionHandler.run();
-		}
+	@Override
+	public CompletionStage<Throwable> failure() {
+		return this.failure.minimalCompletionStage();
 	}
 
 	/** Counts a packet; returns how many this node has sent in the present second. */

@@ -56,7 +56,7 @@ final class SimulatedTransport implements Transport {
 		this.simulation = simulation;
 		this.timeline = simulation.timeline();
 		this.node = node;
-		node.setUncaughtExceptionHandler(() -> reportDrop(TransportDrop.INTERNAL_ERROR, null));
+		node.failure().thenRun(this::close);
 		this.options = options;
 		this.budget = new ByteBudget(options.inboundByteBudget());
 	}
@@ -83,7 +83,7 @@ final class SimulatedTransport implements Transport {
 	@Override
 	public void sendPacket(InetSocketAddress to, byte[] packet, @Nullable FailureCallback onFailure) {
 		requireEventLoop("sendPacket");
-		if (!this.closing) {
+		if (!this.node.isDead()) {
 			this.simulation.network().send(this.node, to, packet, onFailure);
 		}
 	}
@@ -117,7 +117,7 @@ final class SimulatedTransport implements Transport {
 
 	void receivePacket(InetSocketAddress from, byte[] packet) {
 		this.node.traffic.recordPacketReceived(packet.length);
-		handler().onPacket(from, packet);
+		tryRunAndReportFailure(() -> handler().onPacket(from, packet));
 	}
 
 	/**

@@ -124,8 +124,7 @@ final class Timeline {
 			event.handle();
 		}
 		catch (Throwable ex) {
-			recordFailure(ex);
-			node.onUncaughtException();
+			node.fail(ex);
 		}
 		finally {
 			this.currentNode = null;

@@ -49,13 +49,10 @@ class FailureTests {
 		this.simulation.keepFailures(true);
 		this.peer.send(this.clumsy, "x");
 		this.peer.send(this.clumsy, "y");
-		this.clumsy.runtime.execute(() -> {
-			throw new IllegalStateException("in a task");
-		});
+
 		this.simulation.runFor(SECOND);
-		assertThat(this.clumsy.log).containsExactly("dropped INTERNAL_ERROR", "dropped INTERNAL_ERROR",
-				"dropped INTERNAL_ERROR");
-		assertThat(this.simulation.takeFailures()).hasSize(3);
+		assertThat(this.clumsy.log).containsExactly("dropped INTERNAL_ERROR", "dropped INTERNAL_ERROR");
+		assertThat(this.simulation.takeFailures()).hasSize(2);
 		assertThat(this.simulation.takeFailures()).isEmpty();
 	}
 

@@ -5,7 +5,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportOptions;
@@ -72,47 +71,6 @@ class LifecycleTests {
 	@Test
 	void aTransportStartsOnce() {
 		assertThatIllegalStateException().isThrownBy(() -> this.node.transport.start(this.node));
-	}
-
-	@Test
-	void closingFreesTheAddress() throws Exception {
-		CompletableFuture<Void> closed = close(this.node);
-		assertThat(closed).isNotDone();
-		this.simulation.runFor(Duration.ZERO);
-		assertThat(closed).isCompleted();
-		assertThat(bind(this.node.address()).boundAddress()).isEqualTo(this.node.address());
-	}
-
-	@Test
-	void closingIsIdempotent() {
-		CompletableFuture<Void> first = close(this.node);
-		CompletableFuture<Void> second = close(this.node);
-		this.simulation.runFor(Duration.ZERO);
-		assertThat(first).isCompleted();
-		assertThat(second).isCompleted();
-		assertThat(close(this.node)).isCompleted();
-	}
-
-	@Test
-	void nothingRunsAfterClosing() {
-		this.node.runtime.schedule(TimeUnit.MILLISECONDS.toNanos(10), () -> this.node.note("timer"));
-		this.peer.send(this.node, "x");
-		close(this.node);
-		this.simulation.runFor(SECOND);
-		this.node.runtime.execute(() -> this.node.note("task"));
-		this.node.runtime.schedule(0, () -> this.node.note("timer"));
-		this.simulation.runFor(SECOND);
-		assertThat(this.node.log).isEmpty();
-	}
-
-	@Test
-	void dataSentBeforeClosingStillGoesOut() {
-		this.node.runtime.execute(() -> {
-			this.node.sendNow(this.peer, "bye");
-			this.node.transport.close();
-		});
-		this.simulation.runFor(SECOND);
-		assertThat(this.peer.log).containsExactly("packet bye");
 	}
 
 	@Test

@@ -13,8 +13,6 @@ import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Connects application threads to a {@link Topic}, with back pressure from the receiver's
@@ -28,8 +26,6 @@ public final class MessageChannel {
 
 	/** Longer than a stuck receiver can delay its senders. */
 	private static final Duration SEND_TIMEOUT = Duration.ofSeconds(10);
-
-	private static final Logger logger = LoggerFactory.getLogger(MessageChannel.class);
 
 	private final NodeRuntime runtime;
 
@@ -45,8 +41,7 @@ public final class MessageChannel {
 		long bytes = Math.max(Mailbox.Limits.of(MAX_PENDING_MESSAGES, InternalCluster.of(cluster).memory()).bytes(),
 				2L * Topic.MAX_MESSAGE_BYTES);
 		this.mailbox = new Mailbox<>(receiver.getClass().getName(),
-				(delivery) -> this.lossTracker.deliver(delivery, receiver),
-				(work) -> this.runtime.blockingExecutor().execute(work),
+				(delivery) -> this.lossTracker.deliver(delivery, receiver), this.runtime.blockingExecutor(),
 				new Mailbox.Limits(MAX_PENDING_MESSAGES, bytes), this.lossTracker,
 				InternalCluster.of(cluster).metrics().listeners(), this.runtime::nanoTime);
 		this.mailbox.pause();
@@ -130,12 +125,7 @@ public final class MessageChannel {
 	 */
 	public CompletableFuture<?> close() {
 		CompletableFuture<?> sent = this.outbox.close();
-		int discarded = this.mailbox.depth();
 		this.mailbox.close();
-		if (discarded > 0) {
-			logger.warn("Discarded {} received remote events that were still waiting for listeners at shutdown",
-					discarded);
-		}
 		return sent;
 	}
 

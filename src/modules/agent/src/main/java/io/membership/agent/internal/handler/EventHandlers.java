@@ -4,18 +4,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.SerfListener;
-import io.membership.internal.runtime.DaemonThreads;
+import io.membership.internal.runtime.LimitedExecutor;
+import io.membership.internal.runtime.WorkerPool;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,15 +37,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventHandlers implements SerfListener, AutoCloseable {
 
-	private static final AtomicInteger threadNumber = new AtomicInteger();
-
 	private final String selfName;
 
 	private final Supplier<Map<String, String>> selfTags;
 
 	private final List<Handler> handlers;
 
-	private final ExecutorService executor;
+	private final WorkerPool workers = new WorkerPool("membership-handler");
 
 	private volatile @Nullable Subscription subscription;
 
@@ -65,8 +60,8 @@ public final class EventHandlers implements SerfListener, AutoCloseable {
 			EventHandlerSettings settings) {
 		this.selfName = selfName;
 		this.selfTags = selfTags;
-		this.executor = createExecutor(settings.concurrency());
-		this.handlers = specs.stream().map((spec) -> new Handler(spec, settings, this.executor)).toList();
+		Executor executor = new LimitedExecutor(this.workers, settings.concurrency());
+		this.handlers = specs.stream().map((spec) -> new Handler(spec, settings, executor)).toList();
 	}
 
 	/**
@@ -126,15 +121,7 @@ public final class EventHandlers implements SerfListener, AutoCloseable {
 			subscribed.close();
 		}
 		this.handlers.forEach(Handler::close);
-		this.executor.shutdown();
-	}
-
-	private static ExecutorService createExecutor(int count) {
-		ThreadPoolExecutor threads = new ThreadPoolExecutor(count, count, 30, TimeUnit.SECONDS,
-				new LinkedBlockingQueue<>(),
-				(task) -> DaemonThreads.create("membership-handler-" + threadNumber.incrementAndGet(), task));
-		threads.allowCoreThreadTimeOut(true);
-		return threads;
+		this.workers.close();
 	}
 
 }

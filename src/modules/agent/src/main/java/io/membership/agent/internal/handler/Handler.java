@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.RateLimit;
@@ -117,6 +116,10 @@ final class Handler {
 		ProgramRun running;
 		synchronized (this.queuedRuns) {
 			this.closed = true;
+			if (!this.queuedRuns.isEmpty() || this.currentRun != null) {
+				logger.warn("Stopping the event handler {}, and discarding {} waiting events", this.spec.script(),
+						this.queuedRuns.size());
+			}
 			this.queuedRuns.clear();
 			running = this.currentRun;
 		}
@@ -136,16 +139,7 @@ final class Handler {
 			}
 			this.queuedBytes -= next.invocation().size();
 		}
-		next.earlierHandlersDone().thenRun(() -> submitRun(next));
-	}
-
-	private void submitRun(QueuedRun turn) {
-		try {
-			this.executor.execute(() -> runAndScheduleNext(turn));
-		}
-		catch (RejectedExecutionException ex) {
-			logger.trace("Skipping a queued event, because the event handlers have been shut down");
-		}
+		next.earlierHandlersDone().thenRun(() -> this.executor.execute(() -> runAndScheduleNext(next)));
 	}
 
 	private void runAndScheduleNext(QueuedRun turn) {
@@ -157,7 +151,7 @@ final class Handler {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
-		catch (IOException | RuntimeException ex) {
+		catch (IOException | RuntimeException | Error ex) {
 			logProblem(this.failureLogLimit, "Event handler failed", String.valueOf(ex));
 		}
 		turn.completion().complete(null);

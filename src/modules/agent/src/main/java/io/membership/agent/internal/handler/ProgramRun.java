@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-import io.membership.internal.runtime.DaemonThreads;
+import io.membership.internal.runtime.WorkerPool;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -108,7 +108,7 @@ final class ProgramRun {
 			writeInput(input);
 			return;
 		}
-		DaemonThreads.create("membership-handler-input", () -> writeInput(input)).start();
+		WorkerPool.runOnNewThread("membership-handler-input", () -> writeInput(input));
 	}
 
 	private void writeInput(byte[] input) {

@@ -12,6 +12,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
+import io.membership.cluster.LifecycleState;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
@@ -129,7 +130,8 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 
 	/** Sets the tag unless it is there. The application may replace all its tags. */
 	private void announceScope() {
-		if (this.cluster.member(this.cluster.name()).filter(this::hasSameScope).isPresent()) {
+		if (this.cluster.state() != LifecycleState.ALIVE
+				|| this.cluster.member(this.cluster.name()).filter(this::hasSameScope).isPresent()) {
 			return;
 		}
 		this.cluster.updateTags(Map.of(SCOPE_TAG, this.scopeHash)).whenComplete((done, failure) -> {
@@ -175,7 +177,7 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 				announceScope();
 				clearIfPausedOrSuspected();
 			}
-			catch (RuntimeException ex) {
+			catch (Throwable ex) {
 				logger.warn("Could not check whether cache evictions were missed", ex);
 			}
 			finally {

@@ -22,6 +22,7 @@ import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceEntry;
 import io.membership.catalog.internal.local.TruncatingBodySubscriber;
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.WorkerPool;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +59,8 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 		this.client = HttpClient.newBuilder()
 			.followRedirects(HttpClient.Redirect.NEVER)
 			.version(HttpClient.Version.HTTP_1_1)
+			// the default executor ends the client if it cannot start a thread
+			.executor(new WorkerPool("membership-consul"))
 			.connectTimeout(config.timeout())
 			.build();
 	}

@@ -44,8 +44,7 @@ public final class CatalogHeartbeat
 	private boolean publishScheduled;
 
 	public CatalogHeartbeat(ApplicationEventPublisher eventPublisher) {
-		this(eventPublisher,
-				new ScheduledThreadPoolExecutor(1, (task) -> DaemonThreads.create("membership-heartbeat", task)));
+		this(eventPublisher, startTimer());
 	}
 
 	CatalogHeartbeat(ApplicationEventPublisher eventPublisher, ScheduledExecutorService timer) {
@@ -98,6 +97,16 @@ public final class CatalogHeartbeat
 		catch (RejectedExecutionException ex) {
 			logger.debug("No HeartbeatEvent is published, because the context is closed");
 		}
+	}
+
+	/**
+	 * Starts the thread in advance, because the process may be unable to start it later.
+	 */
+	private static ScheduledExecutorService startTimer() {
+		ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1,
+				(task) -> DaemonThreads.create("membership-heartbeat", task));
+		timer.prestartCoreThread();
+		return timer;
 	}
 
 }

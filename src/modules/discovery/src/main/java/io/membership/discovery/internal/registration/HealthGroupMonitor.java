@@ -165,7 +165,7 @@ final class HealthGroupMonitor implements AutoCloseable {
 			this.executor.execute(task);
 			return task.get(this.timeout.toNanos(), TimeUnit.NANOSECONDS);
 		}
-		catch (TimeoutException | RejectedExecutionException ex) {
+		catch (TimeoutException | RejectedExecutionException | OutOfMemoryError ex) {
 			return Optional.of("does not respond");
 		}
 		catch (ExecutionException ex) {

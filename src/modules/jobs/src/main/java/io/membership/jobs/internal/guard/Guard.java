@@ -134,11 +134,12 @@ final class Guard implements MethodInterceptor {
 				observer.accept(job);
 			}
 		}
-		this.jobsByMethod.put(method, job);
 		if (this.leaseWatcher == null) {
-			this.leaseWatcher = DaemonThreads.create("membership-guard", this::watchLeasesAndLateRuns);
-			this.leaseWatcher.start();
+			Thread watcher = DaemonThreads.create("membership-guard", this::watchLeasesAndLateRuns);
+			watcher.start();
+			this.leaseWatcher = watcher;
 		}
+		this.jobsByMethod.put(method, job);
 		return job;
 	}
 
@@ -187,7 +188,7 @@ final class Guard implements MethodInterceptor {
 		try {
 			step.run();
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | Error ex) {
 			logger.warn("Could not check the ownership of a job, or schedule its missed run", ex);
 		}
 	}

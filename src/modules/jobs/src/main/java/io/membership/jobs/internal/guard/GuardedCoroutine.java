@@ -4,7 +4,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import io.membership.internal.runtime.DaemonThreads;
+import io.membership.internal.runtime.WorkerPool;
 import io.membership.jobs.internal.guard.GuardedJob.Call;
 import kotlin.coroutines.AbstractCoroutineContextElement;
 import kotlin.coroutines.Continuation;
@@ -68,7 +68,7 @@ final class GuardedCoroutine extends AbstractCoroutineContextElement implements 
 	@SuppressWarnings("FutureReturnValueIgnored") // never fails
 	private static void cancel(CompletableFuture<Job> coroutine) {
 		coroutine.thenAcceptAsync((job) -> job.cancel(new CancellationException("The job was interrupted")),
-				(task) -> DaemonThreads.create("membership-guard-cancel", task).start());
+				(task) -> WorkerPool.runOnNewThread("membership-guard-cancel", task));
 	}
 
 	private void startCoroutine(ProxyMethodInvocation invocation, MonoSink<Object> sink, Runnable end) {

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 
+import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.RateLimit;
 import io.membership.leadership.internal.consensus.ConsensusVoter;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -138,9 +138,8 @@ final class RatisVoter implements ConsensusVoter {
 			.setType(RaftClientRequest.readRequestType())
 			.build();
 		try {
-			return this.server.submitClientRequestAsync(read)
+			return Futures.withTimeout(this.server.submitClientRequestAsync(read), CATCH_UP_TIMEOUT)
 				.handle((reply, failure) -> reply != null && reply.isSuccess())
-				.completeOnTimeout(false, CATCH_UP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
 				.join();
 		}
 		catch (IOException ex) {

@@ -8,12 +8,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.membership.internal.runtime.DaemonThreads;
+import io.membership.internal.runtime.LimitedExecutor;
+import io.membership.internal.runtime.WorkerPool;
 import io.membership.jobs.internal.guard.Lease;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,6 +40,8 @@ final class Candidate {
 
 	private final Worker worker;
 
+	private final WorkerPool listenerThreads;
+
 	private final Executor workExecutor;
 
 	private final Executor eventExecutor;
@@ -60,14 +60,9 @@ final class Candidate {
 		this.listener = listener;
 		this.lease = lease;
 		this.worker = new Worker("membership-leader-" + role, this::competeForRole);
-		this.workExecutor = createSerialExecutor("membership-leader-work-" + role);
-		this.eventExecutor = createSerialExecutor("membership-leader-events-" + role);
-	}
-
-	/** Returns an executor whose only thread ends when it is idle. */
-	private static Executor createSerialExecutor(String name) {
-		return new ThreadPoolExecutor(0, 1, 100, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(),
-				(task) -> DaemonThreads.create(name, task));
+		this.listenerThreads = new WorkerPool("membership-leader-listener-" + role);
+		this.workExecutor = new LimitedExecutor(this.listenerThreads, 1);
+		this.eventExecutor = new LimitedExecutor(this.listenerThreads, 1);
 	}
 
 	void setDrainTimeout(Duration timeout) {
@@ -75,6 +70,7 @@ final class Candidate {
 	}
 
 	void start() {
+		this.listenerThreads.reserveThreads();
 		this.worker.start();
 	}
 
@@ -91,6 +87,7 @@ final class Candidate {
 			if (last != null) {
 				last.whenReleased().join();
 			}
+			this.listenerThreads.close();
 		};
 	}
 

@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 
-import io.membership.internal.runtime.DaemonThreads;
+import io.membership.internal.runtime.Futures;
+import io.membership.internal.runtime.WorkerPool;
 import io.membership.leadership.Consistency;
 import io.membership.leadership.internal.session.HeldLock.Release;
 import io.membership.leadership.internal.table.Answer;
@@ -244,14 +246,10 @@ public final class SessionKeeper implements AutoCloseable {
 	}
 
 	private void sendCloseWithTimeout(MemberSession current) {
-		Thread closing = DaemonThreads.create("membership-session-end", () -> sendClose(current));
-		closing.start();
-		try {
-			closing.join(CLOSE_TIMEOUT_MILLIS);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
+		Futures.await(
+				CompletableFuture.runAsync(() -> sendClose(current),
+						(task) -> WorkerPool.runOnNewThread("membership-session-end", task)),
+				Duration.ofMillis(CLOSE_TIMEOUT_MILLIS));
 	}
 
 	private void sendClose(MemberSession current) {

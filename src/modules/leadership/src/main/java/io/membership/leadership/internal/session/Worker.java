@@ -37,8 +37,8 @@ public final class Worker {
 	public synchronized void start() {
 		if (this.thread == null) {
 			Thread started = DaemonThreads.create(this.name, this::runLoop);
-			this.thread = started;
 			started.start();
+			this.thread = started;
 		}
 	}
 

@@ -3,7 +3,7 @@ package io.membership.leadership.internal.spring;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.internal.runtime.DaemonThreads;
+import io.membership.internal.runtime.WorkerPool;
 import io.membership.leadership.internal.session.Candidacies;
 import io.membership.leadership.internal.voter.VoterRunner;
 import io.membership.spring.internal.lifecycle.MembershipLifecycle;
@@ -44,7 +44,7 @@ public final class CandidacyLifecycle extends MembershipLifecycle {
 			// first, so that the next leaders need not wait for the voters' election
 			this.voter.ifPresent(VoterRunner::transferLeadBeforeStop);
 			this.candidacies.stop();
-		}, (task) -> DaemonThreads.create("membership-leader-stop", task).start());
+		}, (task) -> WorkerPool.runOnNewThread("membership-leader-stop", task));
 	}
 
 	@Override
