@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -91,6 +93,18 @@ class CampaignTests {
 		Campaign campaign = new Campaign(FAILED_SEEDS);
 		campaign.play(campaign.known());
 		campaign.play(LongStream.rangeClosed(1, FEW_SEEDS).boxed().toList());
+		assertThat(campaign.failures()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "SEND_EXCEPTIONS", "TASK_EXCEPTION" })
+	@Tag("ci")
+	@DisabledIfSystemProperty(named = "campaign.seed", matches = ".+")
+	void afterExceptionsEachMemberWorksCompletelyOrHasReportedThatItStopped(Fault fault) {
+		Campaign campaign = new Campaign(FAILED_SEEDS);
+		campaign.playVariants(LongStream.rangeClosed(1, Long.getLong("campaign.seeds", FEW_SEEDS))
+			.mapToObj((seed) -> Variant.of(seed, fault))
+			.toList());
 		assertThat(campaign.failures()).isEmpty();
 	}
 

@@ -111,12 +111,24 @@ enum Fault {
 	TORN_DISK(Processes::tornDisk),
 	/** A machine crashes, and the snapshot is lost. */
 	LOST_DISK(Processes::lostDisk),
+	/** Sends and connections throw exceptions. */
+	SEND_EXCEPTIONS((hit) -> hit.swarm.exceptions.failSends(hit)),
+
+	/** A blocking task throws an exception. */
+	TASK_EXCEPTION((hit) -> hit.swarm.exceptions.failBlockingTask(hit)),
+
 	/** A hostile node lies about members. */
 	POISON(Intruder::poison),
 	/** A hostile node repeats packets of members. */
 	REPLAY(Intruder::replay),
 	/** A hostile node floods a member with garbage. */
 	FLOOD(Intruder::flood);
+
+	/**
+	 * These have separate scenarios, because any other scenario fails at its first
+	 * exception.
+	 */
+	static final Set<Fault> EXCEPTIONS = EnumSet.of(SEND_EXCEPTIONS, TASK_EXCEPTION);
 
 	private static final Set<Fault> HOSTILE = EnumSet.of(POISON, REPLAY, FLOOD);
 
@@ -148,7 +160,10 @@ enum Fault {
 
 	/** The kinds that a scenario may have. */
 	static List<Fault> all(boolean hostile) {
-		return Arrays.stream(values()).filter((fault) -> hostile || !fault.isHostile()).toList();
+		return Arrays.stream(values())
+			.filter((fault) -> !EXCEPTIONS.contains(fault))
+			.filter((fault) -> hostile || !fault.isHostile())
+			.toList();
 	}
 
 	/** Returns a scenario for each of the faults that plain gossip handles well. */

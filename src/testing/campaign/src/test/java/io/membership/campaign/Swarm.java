@@ -55,6 +55,8 @@ final class Swarm {
 
 	final Secrets secrets;
 
+	final InjectedExceptions exceptions = new InjectedExceptions(this);
+
 	private final Reached reached;
 
 	private final List<Node> nodes = new ArrayList<>();

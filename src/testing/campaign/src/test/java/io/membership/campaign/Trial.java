@@ -1,6 +1,7 @@
 package io.membership.campaign;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.campaign.Scenario.Episode;
@@ -17,11 +18,15 @@ final class Trial {
 	Trial(Variant variant, Report report, Reached reached) {
 		this.swarm = new Swarm(variant, reached);
 		this.report = report;
-		this.checkers = List.of(new Presence(this.swarm), new Tags(this.swarm), new Catalogs(this.swarm),
-				new SharedWords(this.swarm), new Balance(this.swarm), new BestEffort(this.swarm),
-				new EventRepair(this.swarm), new LastWord(this.swarm, Way.EVENT),
+		this.checkers = new ArrayList<>(List.of(new Presence(this.swarm), new Tags(this.swarm),
+				new Catalogs(this.swarm), new SharedWords(this.swarm), new Balance(this.swarm),
+				new BestEffort(this.swarm), new EventRepair(this.swarm), new LastWord(this.swarm, Way.EVENT),
 				new LastWord(this.swarm, Way.REMOTE_EVENT), new Verdicts(this.swarm), new EventLists(this.swarm),
-				this.swarm.secrets, new Queries(this.swarm), new Memory(this.swarm));
+				this.swarm.secrets, new Queries(this.swarm), new Memory(this.swarm)));
+		if (Fault.EXCEPTIONS.contains(variant.focus())) {
+			this.swarm.exceptions.decorateTransports();
+			this.checkers.add(this.swarm.exceptions);
+		}
 		this.checkers.forEach(this.swarm::add);
 		this.swarm.add(this.swarm.ledger);
 		this.swarm.add(new FalseFailures(this.swarm, report));
