@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Can veto a join. Called on both sides before another cluster is merged with this one,
  * off the event loop; the join waits for the call to return.
+ * <p>
+ * This is not admission control: a rejected node can still become a member through gossip
+ * or a later state exchange. Use an {@link AliveDelegate} to keep a node out.
  *
  * @since 0.1.0
  */

@@ -195,13 +195,14 @@ public final class AliveGate {
 	 */
 	private boolean canSkipDelegate(Message.Alive alive) {
 		NodeRecord node = this.table.get(alive.node());
-		if (node == null || !node.status().isPresent()) {
+		// a claim from another address is never stale: it counts its own incarnations
+		if (node == null || !node.status().isPresent()
+				|| !node.isAt(this.localAddress.memberAddressOf(alive, this.context.config()))) {
 			return false;
 		}
 		return alive.incarnation() <= node.incarnation()
 				|| (Arrays.equals(WireBytes.orEmpty(alive.meta()), WireBytes.orEmpty(node.state().meta()))
-						&& Arrays.equals(alive.vsn(), node.state().vsn())
-						&& node.isAt(AddressRules.ofWire(alive.addr(), alive.port())));
+						&& Arrays.equals(alive.vsn(), node.state().vsn()));
 	}
 
 }

@@ -32,7 +32,7 @@ class AliveGateTests {
 	private final SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextAddress(),
 			(config) -> config, Delegates.none().withAlive((member) -> {
 				this.asked.add(member);
-				return member.name().equals("b") ? null : "unknown";
+				return (member.name().equals("b") && member.address().getPort() == 9000) ? null : "unknown";
 			}));
 
 	private final ScriptedPeer b = new ScriptedPeer(this.cluster, "b", new InetSocketAddress("10.0.9.9", 9000), "");
@@ -75,6 +75,18 @@ class AliveGateTests {
 			.map(this::drops)
 			.containsOnly(1L);
 		assertThat(this.asked).isEmpty();
+	}
+
+	@Test
+	void aRejectedNodeCannotTakeOverTheNameOfAListedMember() {
+		this.b.tell(this.a, this.b.alive(5));
+		ScriptedPeer rejected = new ScriptedPeer(this.cluster, "b", new InetSocketAddress("10.0.9.8", 9001), "");
+		rejected.tell(this.a, rejected.alive(1));
+		this.cluster.simulation().node(this.b.address).crash();
+		rejected.tell(this.a, new Message.Dead(5, "b", "b"));
+		this.cluster.advance(Duration.ofMinutes(1));
+		assertThat(this.a.memberEvents()).noneMatch((event) -> event.member().address().equals(rejected.address));
+		assertThat(this.asked).map(Member::address).contains(rejected.address);
 	}
 
 	private long drops(DropReason reason) {
