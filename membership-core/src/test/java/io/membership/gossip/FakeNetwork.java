@@ -21,6 +21,9 @@ public final class FakeNetwork implements HostNetwork {
 
 	public @Nullable String podIp;
 
+	/** The number of upcoming lookups that fail, as they do without file descriptors. */
+	int failingLookups;
+
 	public FakeNetwork link(String name, int index, String... addresses) {
 		this.links.add(new Link(name, index, Arrays.stream(addresses).map(FakeNetwork::ip).toList()));
 		return this;
@@ -37,7 +40,7 @@ public final class FakeNetwork implements HostNetwork {
 
 	@Override
 	public List<Link> interfaces() {
-		return this.links;
+		return (this.failingLookups-- > 0) ? List.of() : this.links;
 	}
 
 	@Override

@@ -94,6 +94,24 @@ class LostAddressTests {
 		assertThat(this.log.list).isEmpty();
 	}
 
+	@Test
+	void aFailedLookupDoesNotWithdrawTheMember() throws IOException {
+		start((network) -> network);
+		this.cluster.advance(Duration.ofMinutes(1));
+		this.network.failingLookups = 1;
+		this.cluster.advance(Duration.ofMinutes(1));
+		assertThat(this.log.list).isEmpty();
+	}
+
+	@Test
+	void aFailedLookupDoesNotBringBackALostAddress() throws IOException {
+		Memberlist member = start((network) -> network);
+		moveTo("192.168.1.7");
+		this.network.failingLookups = Integer.MAX_VALUE;
+		this.cluster.advance(Duration.ofMinutes(1));
+		assertThat(InternalMemberlist.of(member).metrics().isAddressLost()).isTrue();
+	}
+
 	private void moveTo(String address) {
 		this.network.interfaces().clear();
 		this.network.link("wlan0", 2, address);

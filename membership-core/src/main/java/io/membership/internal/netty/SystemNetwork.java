@@ -63,7 +63,8 @@ final class SystemNetwork implements HostNetwork {
 			return nic.isUp();
 		}
 		catch (SocketException ex) {
-			return false;
+			// omitting the interface would make its addresses look lost
+			return true;
 		}
 	}
 

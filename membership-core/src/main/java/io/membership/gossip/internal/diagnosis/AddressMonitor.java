@@ -1,6 +1,8 @@
 package io.membership.gossip.internal.diagnosis;
 
+import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 import io.membership.MemberStatus;
@@ -51,10 +53,12 @@ public final class AddressMonitor {
 	private void scheduleCheck() {
 		NodeRuntime runtime = this.context.runtime();
 		runtime.schedule(CHECK_INTERVAL_NANOS, () -> runtime.blockingExecutor().execute(() -> {
-			// no interface at all means that the lookup has failed
-			boolean lost = !this.localAddress.network().isLocalAddress(this.localAddress.advertised().getAddress())
-					&& !this.localAddress.network().interfaces().isEmpty();
-			runtime.execute(() -> updateAddressLost(lost));
+			InetAddress address = this.localAddress.advertised().getAddress();
+			// either lookup can fail, for example without a free file descriptor
+			List<HostNetwork.Link> links = this.localAddress.network().interfaces();
+			boolean found = links.stream().anyMatch((link) -> link.addresses().contains(address))
+					|| this.localAddress.network().isLocalAddress(address);
+			runtime.execute((found || !links.isEmpty()) ? () -> updateAddressLost(!found) : this::scheduleCheck);
 		}));
 	}
 
