@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.membership.Addresses;
+
 /**
  * Replays a snapshot file line by line. A file may hold anything, after a full disk, a
  * crash between two bytes, or a write by another program: invalid lines are skipped and
@@ -24,7 +26,7 @@ final class SnapshotReader {
 	/** Longer lines are skipped; names have at most 255 bytes. */
 	private static final int MAX_LINE_BYTES = 4096;
 
-	private static final Pattern ADDRESS_PATTERN = Pattern.compile("(?:[0-9.]+|\\[[0-9a-fA-F:.]+\\]):([0-9]{1,5})");
+	private static final Pattern ADDRESS_PATTERN = Pattern.compile("([0-9.]+|\\[[0-9a-fA-F:.]+\\]):([0-9]{1,5})");
 
 	private static final Pattern NUMBER_PATTERN = Pattern.compile("[0-9]{1,20}");
 
@@ -160,10 +162,10 @@ final class SnapshotReader {
 
 	private static boolean isAddress(String text) {
 		Matcher matcher = ADDRESS_PATTERN.matcher(text);
-		if (!matcher.matches()) {
+		if (!matcher.matches() || Addresses.literal(matcher.group(1).replaceAll("[\\[\\]]", "")) == null) {
 			return false;
 		}
-		int port = Integer.parseInt(matcher.group(1));
+		int port = Integer.parseInt(matcher.group(2));
 		return port > 0 && port <= 65535;
 	}
 

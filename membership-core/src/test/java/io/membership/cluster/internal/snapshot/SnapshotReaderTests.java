@@ -149,6 +149,13 @@ class SnapshotReaderTests {
 		assertThat(read(snapshot.encode())).isEqualTo(snapshot);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "127.0.1:7009", "300.0.0.1:7009", "7:7009", "[1:2]:7009", "[abc]:7009" })
+	void aMemberWithAMalformedIpAddressIsSkipped(String address) {
+		assertThat(read("alive: old " + address + "\nalive: b 10.0.0.2:1\n").aliveMembers()).containsOnlyKeys("b");
+		assertThat(this.reader.skippedLines()).isOne();
+	}
+
 	private Snapshot read(String text) {
 		return read(text.getBytes(StandardCharsets.UTF_8));
 	}
