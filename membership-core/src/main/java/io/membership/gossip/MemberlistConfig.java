@@ -145,9 +145,11 @@ public interface MemberlistConfig {
 	/** Memory budget for data received from peers. */
 	LimitsConfig limits();
 
-	/** Returns whether a key, or TLS, encrypts all traffic. The keyring can change. */
+	/**
+	 * Returns whether a key or TLS encrypts all outgoing traffic. The keyring can change.
+	 */
 	default boolean isEncrypted() {
-		return !encryption().keyring().isEmpty() || transport().tls() != null;
+		return (!encryption().keyring().isEmpty() && encryption().verifyOutgoing()) || transport().tls() != null;
 	}
 
 	/** Returns a copy with another {@link #name()}. */

@@ -160,4 +160,12 @@ class SettingsTests {
 		}
 	}
 
+	@Test
+	void aMemberThatHasAKeyButSendsPlaintextIsNotEncrypted() {
+		MemberlistConfig config = MemberlistConfig.lan("a")
+			.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(new byte[16]))));
+		assertThat(config.isEncrypted()).isTrue();
+		assertThat(config.withEncryption((encryption) -> encryption.withVerifyOutgoing(false)).isEncrypted()).isFalse();
+	}
+
 }
