@@ -166,6 +166,22 @@ class OutageTests {
 		assertThat(new Outages(1000, 2).vanish(333)).isLessThanOrEqualTo(18);
 	}
 
+	@Test
+	void aMemberReportsNoFailureAfterItsNetworkHasReturned() {
+		assertThat(IntStream.range(0, 12).filter(OutageTests::reportsAFailureAfterItsReturn)).isEmpty();
+	}
+
+	private static boolean reportsAFailureAfterItsReturn(int seed) {
+		Outages outages = new Outages(5, seed);
+		SimulatedMember isolated = outages.pick(1).get(0);
+		outages.world.partition(isolated);
+		outages.world.advance(Duration.ofSeconds(15 + seed % 26));
+		outages.world.heal();
+		isolated.clearEvents();
+		outages.world.advance(Duration.ofSeconds(10));
+		return isolated.memberEvents().stream().anyMatch((event) -> event.type() == MemberChange.FAILED);
+	}
+
 	private static void assertThatNoMemberHasFailed(Outages outages) {
 		assertThat(outages.world.members()).flatMap(SimulatedMember::memberEvents)
 			.noneMatch((event) -> event.type() == MemberChange.FAILED);
