@@ -20,8 +20,6 @@ import io.membership.spring.internal.lifecycle.PendingWorkLifecycle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,7 +48,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
- * The cluster is usable from the first runner until the last task that Spring waits for.
+ * The cluster is usable from the first runner until the thread pools have stopped.
  */
 class StartupAndShutdownTests {
 
@@ -99,17 +97,17 @@ class StartupAndShutdownTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "applicationTaskExecutor, ''", "taskScheduler, " + AWAIT })
+	@CsvSource({ "applicationTaskExecutor, ''", "taskScheduler, ''" })
 	void aTaskThatSpringWaitsForCanCallAnyMember(String executor, String properties) throws Exception {
 		ConfigurableApplicationContext self = join(properties);
 		ClusterTemplate template = self.getBean(ClusterTemplate.class);
 		Thread closing = new Thread(self::close);
+		Lifecycle pending = self.getBean(PendingWorkLifecycle.class);
 		MemberStatus status = properties.contains("on-shutdown=false") ? MemberStatus.ALIVE : MemberStatus.LEAVING;
 		CompletableFuture<List<String>> answers = CompletableFuture.supplyAsync(() -> {
 			closing.start();
-			await("the wait for this task")
-				.until(() -> properties.isEmpty() ? !self.getBean(executor, Lifecycle.class).isRunning()
-						: isIn(closing, "awaitTermination") || isIn(closing, "destroyBeans"));
+			await("the wait for this task").until(() -> properties.isEmpty()
+					? !self.getBean(executor, Lifecycle.class).isRunning() : !pending.isRunning());
 			List<String> names = Stream.of("peer", "self")
 				.map((member) -> template.ask(member, "name").timeout(Duration.ofMinutes(1)).answer(String.class))
 				.toList();
@@ -121,18 +119,11 @@ class StartupAndShutdownTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "taskScheduler, ''", "applicationTaskExecutor, " + AWAIT,
+	@CsvSource({ "taskScheduler, " + AWAIT, "applicationTaskExecutor, " + AWAIT,
 			"taskScheduler, membership.leave.on-shutdown=false " + AWAIT })
 	@Tag("ci")
 	void aTaskCanAlsoCallAnyMemberWithOtherShutdownSettings(String executor, String properties) throws Exception {
 		aTaskThatSpringWaitsForCanCallAnyMember(executor, properties);
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "applicationTaskExecutor", "taskScheduler" })
-	@EnabledForJreRange(min = JRE.JAVA_21)
-	void aTaskOnAVirtualThreadCanCallAnyMember(String executor) throws Exception {
-		aTaskThatSpringWaitsForCanCallAnyMember(executor, "spring.threads.virtual.enabled=true " + AWAIT);
 	}
 
 	@ParameterizedTest
@@ -188,6 +179,23 @@ class StartupAndShutdownTests {
 			.ask("self", "name")
 			.timeout(Duration.ofMinutes(1))
 			.answer(String.class), self.getBean("taskScheduler", Executor.class)), "the task")).isEqualTo("self");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "applicationTaskExecutor", "taskScheduler" })
+	@Tag("ci")
+	void aBusyExecutorStaysOpenUntilADestroyMethodHasStoppedItsTask(String name) {
+		CompletableFuture<Boolean> stopped = new CompletableFuture<>();
+		start("self", AWAIT
+				+ " spring.task.scheduling.pool.size=2 spring.task.execution.shutdown.await-termination-period=5s spring.task.scheduling.shutdown.await-termination-period=5s",
+				(context) -> context.registerBean(DisposableBean.class, () -> {
+					Executor executor = context.getBean(name, Executor.class);
+					executor.execute(stopped::join);
+					return () -> stopped.completeAsync(() -> true, executor).join();
+				}))
+			.close();
+		stopped.complete(false);
+		assertThat(stopped).isCompletedWithValue(true);
 	}
 
 	private static boolean isIn(Thread thread, String method) {
