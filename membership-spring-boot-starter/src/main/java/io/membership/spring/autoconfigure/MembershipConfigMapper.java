@@ -73,7 +73,7 @@ record MembershipConfigMapper(MembershipProperties properties, MembershipConnect
 		return preset.withBindAddress(valueOrDefault(resolveBindAddress(), preset.bindAddress()))
 			.withBindPort(from.bindPort())
 			.withAdvertiseAddress(StringUtils.hasText(advertise)
-					? AddressProperty.resolveNonWildcard("advertise-address", advertise) : preset.advertiseAddress())
+					? AddressProperty.resolveAdvertisable("advertise-address", advertise) : preset.advertiseAddress())
 			.withAdvertisePort(from.advertisePort());
 	}
 

@@ -35,12 +35,21 @@ public final class AddressProperty {
 	}
 
 	/** Parses an address that others must be able to send to. */
-	public static InetAddress resolveNonWildcard(String setting, String text) {
-		InetAddress address = resolve(setting, text);
+	public static InetAddress resolveAdvertisable(String setting, String text) {
+		return requireAdvertisable(setting, text, resolve(setting, text));
+	}
+
+	static InetAddress requireAdvertisable(String setting, String text, InetAddress address) {
 		if (address.isAnyLocalAddress()) {
 			throw new ConfigException(setting,
 					"'" + SafeText.of(text) + "' is the wildcard address, which other members cannot reach.",
 					"Use an address by which other members reach this machine.");
+		}
+		// Debian maps the name of the host to 127.0.1.1; only a literal prints no name
+		if (address.isLoopbackAddress() && !address.toString().matches("(?i)(localhost)?/.*")) {
+			throw new ConfigException(setting,
+					"'" + SafeText.of(text) + "' resolves to the loopback address " + address.getHostAddress() + ".",
+					"Use the IP address by which other members reach this machine, or remove the property.");
 		}
 		return address;
 	}

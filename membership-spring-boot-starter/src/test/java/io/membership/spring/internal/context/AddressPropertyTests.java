@@ -1,5 +1,8 @@
 package io.membership.spring.internal.context;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+
 import io.membership.ConfigException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +41,7 @@ class AddressPropertyTests {
 	@ValueSource(strings = { "0.0.0.0", "::" })
 	void theWildcardAddressCannotBeAdvertised(String text) {
 		assertThatExceptionOfType(ConfigException.class)
-			.isThrownBy(() -> AddressProperty.resolveNonWildcard("advertise-address", text))
+			.isThrownBy(() -> AddressProperty.resolveAdvertisable("advertise-address", text))
 			.withMessageContaining("wildcard address");
 	}
 
@@ -47,6 +50,20 @@ class AddressPropertyTests {
 	void aMulticastAddressIsRefused(String text) {
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> AddressProperty.resolve("bind-address", text))
 			.withMessageContaining("multicast");
+	}
+
+	@Test
+	void aHostNameThatResolvesToLoopbackCannotBeAdvertised() throws UnknownHostException {
+		InetAddress address = InetAddress.getByAddress("host-a", new byte[] { 127, 0, 1, 1 });
+		assertThatExceptionOfType(ConfigException.class)
+			.isThrownBy(() -> AddressProperty.requireAdvertisable("advertise-address", "host-a", address))
+			.withMessageContainingAll("advertise-address", "'host-a'", "127.0.1.1");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "localhost", " localhost ", "127.0.1.1", "::1", "[::1]" })
+	void loopbackCanBeAdvertisedOnPurpose(String text) {
+		assertThat(AddressProperty.resolveAdvertisable("advertise-address", text).isLoopbackAddress()).isTrue();
 	}
 
 }
