@@ -52,6 +52,10 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 		return this.node;
 	}
 
+	Map<String, String> mask(Map<String, String> tags) {
+		return this.sanitizer.sanitize(tags);
+	}
+
 	/**
 	 * Returns the cluster.
 	 * @param status statuses of the members to list; {@code null} for all
@@ -74,7 +78,7 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 			.allMembers()
 			.stream()
 			.filter((member) -> statuses.contains(MemberDescriptor.formatStatus(member.status())))
-			.filter((member) -> member.tags().entrySet().containsAll(tags.entrySet()))
+			.filter((member) -> tags.isEmpty() || mask(member.tags()).entrySet().containsAll(tags.entrySet()))
 			.map((member) -> MemberDescriptor.of(this.node, member, this.sanitizer,
 					Boolean.TRUE.equals(coordinates) ? findCoordinate(member) : null, null))
 			.toList();

@@ -171,6 +171,9 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 			throw new BadRequestException("Names that begin with " + DefaultQueryRequest.INTERNAL_PREFIX
 					+ " are reserved for Serf's internal queries.", List.of());
 		}
+		if (!this.endpoint.mask(request.tags()).equals(request.tags())) {
+			throw new BadRequestException("A query cannot select members by a masked tag.", List.of());
+		}
 		if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(MAX_QUERY_TIMEOUT) > 0) {
 			throw new BadRequestException(
 					"The timeout must be positive and at most " + MAX_QUERY_TIMEOUT.toSeconds() + "s.", List.of());
