@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.X509TrustManager;
 
@@ -100,8 +101,20 @@ final class SslBundleEngines implements TlsEngines {
 			requireStore(stores.getKeyStore(), "has no certificate for this member", "keystore");
 			requireStore(stores.getTrustStore(), "has no trusted certificate authorities", "truststore");
 		}
-		return new LoadedBundle(bundle.createSslContext(), bundle.getOptions(), generation,
+		LoadedBundle loaded = new LoadedBundle(bundle.createSslContext(), bundle.getOptions(), generation,
 				readCertificateChains(bundle), comparableTrustSettings(bundle));
+		try {
+			// the JDK validates ciphers and protocols only when they are used
+			SSLEngine trial = createEngine(loaded, "localhost", 0);
+			trial.setUseClientMode(true);
+			trial.beginHandshake();
+			return loaded;
+		}
+		catch (IllegalArgumentException | SSLException ex) {
+			throw new ConfigException(BUNDLE_PROPERTY,
+					"the SSL bundle '" + this.bundleName + "' allows no handshake: " + ex.getMessage() + ".",
+					"Correct its options.ciphers and options.enabled-protocols.");
+		}
 	}
 
 	/** Returns a value that is equal only for bundles that admit the same peers. */
@@ -159,9 +172,12 @@ final class SslBundleEngines implements TlsEngines {
 
 	@Override
 	public SSLEngine create(InetSocketAddress peer) {
-		LoadedBundle current = this.loadedBundle;
 		String host = (this.peerName != null) ? this.peerName : peer.getAddress().getHostAddress();
-		SSLEngine engine = current.context.createSSLEngine(host, peer.getPort());
+		return createEngine(this.loadedBundle, host, peer.getPort());
+	}
+
+	private SSLEngine createEngine(LoadedBundle current, String host, int port) {
+		SSLEngine engine = current.context.createSSLEngine(host, port);
 		SSLParameters parameters = engine.getSSLParameters();
 		if (current.options.getCiphers() != null) {
 			parameters.setCipherSuites(current.options.getCiphers());

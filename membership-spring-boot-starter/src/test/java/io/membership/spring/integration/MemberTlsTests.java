@@ -188,6 +188,17 @@ class MemberTlsTests {
 			});
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "TLS_TYPO, TLSv1.3", "TLS_AES_128_GCM_SHA256, TLSv9", "TLS_AES_128_GCM_SHA256, TLSv1.2" })
+	void aBundleWhoseOptionsAllowNoHandshakeFailsStartup(String cipher, String protocol) {
+		String options = "spring.ssl.bundle.pem.members.options.";
+		assertThatThrownBy(() -> start("one", TestCertificates.MEMBER, options + "ciphers=" + cipher,
+				options + "enabled-protocols=" + protocol))
+			.rootCause()
+			.isInstanceOf(ConfigException.class)
+			.hasMessageContainingAll("ssl.bundle", "'members'", "options.ciphers");
+	}
+
 	private Cluster start(String name, @Nullable TestCertificates certificate, String... properties) {
 		List<String> arguments = new ArrayList<>(List.of("membership.node-name=" + name,
 				"membership.bind-address=127.0.0.1", "membership.profile=local", "spring.main.banner-mode=off"));

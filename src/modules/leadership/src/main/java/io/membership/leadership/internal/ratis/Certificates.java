@@ -115,6 +115,10 @@ final class Certificates extends X509ExtendedKeyManager {
 						"the bundle has no truststore, so any certificate of a public authority would be accepted.",
 						"Add a truststore with the authority of this cluster.");
 			}
+			if (bundle.getOptions().isSpecified()) {
+				throw new ConfigException("leadership.ssl.bundle", "voters cannot enforce the options of the bundle.",
+						"Use a bundle without options.ciphers and options.enabled-protocols.");
+			}
 			return new Managers(firstOfType(bundle.getManagers().getKeyManagers(), X509ExtendedKeyManager.class),
 					firstOfType(bundle.getManagers().getTrustManagers(), X509TrustManager.class));
 		}
