@@ -166,6 +166,34 @@ tests:
         exp_samples:
           - {labels: '{alertname="MembershipAlone"}', value: 2}
 
+  - name: UDP is blocked for one member, and then allowed again
+    interval: 15s
+    input_series:
+      - series: 'membership_probes_total{job="app",instance="a",membership_cluster="shop",outcome="tcp"}'
+        values: '0+15x40 600x40'
+      - series: 'membership_probes_total{job="app",instance="a",membership_cluster="shop",outcome="direct"}'
+        values: '0x40 15+15x40'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x80'
+      - series: 'membership_members{job="app",instance="a",membership_cluster="shop",status="alive"}'
+        values: '6x80'
+      - series: 'membership_probes_total{job="app",instance="b",membership_cluster="shop",outcome="tcp"}'
+        values: '0+3x80'
+      - series: 'membership_probes_total{job="app",instance="b",membership_cluster="shop",outcome="direct"}'
+        values: '0+12x80'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="b",membership_cluster="shop"}'
+        values: '0x80'
+      - series: 'membership_members{job="app",instance="b",membership_cluster="shop",status="alive"}'
+        values: '6x80'
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="MembershipUdpBlocked",instance="a"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 14m
+        exp_samples: []
+
   - name: A member stays unhealthy
     interval: 15s
     input_series:

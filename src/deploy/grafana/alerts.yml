@@ -64,7 +64,7 @@ groups:
           severity: critical
         annotations:
           summary: "Some members of {{ or $labels.membership_cluster `the cluster` }} do not see {{ $value }} of the others"
-          description: "The cluster is split, and each part may run the same jobs. Find the parts in the logs or in /actuator/cluster, and repair the network between them. If it works, compare their seeds and keys."
+          description: "The cluster is split, and each part may run the same jobs. Find the parts in the logs or in /actuator/cluster, and repair the network between them. If it works, compare their seeds and keys. If the parts are separate environments, give each its own membership.cluster-name."
 
       - alert: MembershipAlone
         expr: >-
@@ -87,6 +87,19 @@ groups:
         annotations:
           summary: "Other members cannot reach {{ $labels.instance }} at its advertised address"
           description: "It runs no jobs, and its log shows the address. Correct membership.advertise-address and restart it, or allow inbound TCP and UDP to that address."
+
+      # The TCP fallback keeps such a member alive, so no other alert fires.
+      - alert: MembershipUdpBlocked
+        expr: >-
+          increase(membership_probes_total{outcome="tcp"}[3m])
+          > ignoring (outcome) increase(membership_probes_total{outcome="direct"}[3m]) + 5
+          and on (membership_cluster, instance) instance:membership_members:present
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} reaches other members by TCP, but not by UDP"
+          description: "Calls fail, events are delayed, and a leave looks like a failure. Allow UDP to the gossip port in both directions, or set membership.transport.packets=tcp on all members."
 
       # NaN is the only value that differs from itself.
       - alert: MembershipStopped

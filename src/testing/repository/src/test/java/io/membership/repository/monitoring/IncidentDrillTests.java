@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 import io.membership.repository.monitoring.RecordedSeries.Ingestion;
 import io.membership.repository.monitoring.Situation.PanelValue;
+import io.membership.simulation.LinkConditions;
 import io.membership.testing.RequiresProgram;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,7 +62,7 @@ class IncidentDrillTests {
 
 	/** A log may name one of these causes only if the situation expects it. */
 	private static final List<String> CAUSES = List.of(EXITED, SILENT, UNREACHABLE, WRONG_KEY, STALLED, BLOCKED,
-			"but not by UDP", "Let TCP pass", "the network drops UDP");
+			"but not by UDP", "cannot be watched", "the network drops UDP");
 
 	static Stream<Situation> incidents() {
 		return Stream.of(
@@ -128,6 +129,13 @@ class IncidentDrillTests {
 					.when((it) -> it.start(5, withAdvertisedAddress("172.17.0.2"))),
 				createWrongAddressIncident("a restart with a wrong advertised address", 3)
 					.when((it) -> it.restart(3, withAdvertisedAddress("172.17.0.2"))),
+				new Situation("a firewall that allows only TCP", 3)
+					.when((it) -> it.network().conditions(LinkConditions.GOOD.withPacketsBlocked()))
+					.raises("MembershipUdpBlocked node-1", "MembershipUdpBlocked node-2", "MembershipUdpBlocked node-3")
+					.shows("Failed", 0)
+					.shows("Alive", 3)
+					.logs(1, "answers by TCP but not by UDP")
+					.recoversBy((it) -> it.network().conditions(LinkConditions.GOOD)),
 				new Situation("a wrong key", 4).when((it) -> it.restart(2, withKeys(2)))
 					.raises("MembershipAlone node-2")
 					.shows("Views differ by", 3)
