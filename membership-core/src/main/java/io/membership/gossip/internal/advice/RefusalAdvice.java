@@ -59,7 +59,7 @@ public final class RefusalAdvice {
 							"Unless the address was just reused, check membership.advertise-address of that member.")),
 			entry(GossipDrop.WATCH_FAILED,
 					new Advice("cannot be watched, so its crash may take seconds to detect",
-							"Let TCP pass between the members in both directions.")),
+							"Check that its advertised address is reachable, and allow TCP in both directions.")),
 			entry(TransportDrop.NOT_ENCRYPTED,
 					new Advice("speaks no TLS, but this member requires it", TLS_MISMATCH_ACTION)),
 			entry(TransportDrop.UNEXPECTED_ENCRYPTION,

@@ -20,9 +20,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * events, queries and key management, and interoperates with serf agents. Choose
  * memberlist for a cluster with Go programs that use memberlist without Serf, or to use
  * custom delegates.
- * @param profile Preset for all properties that you do not set. Choose wan if members are
- * far from each other: it sends less and tolerates delays, but takes longer to detect
- * failures. Choose local if all members are on one machine.
+ * @param profile Preset for all properties that you do not set. Choose wan only if round
+ * trips approach 500 ms: it tolerates delays, but takes about five times as long to
+ * detect a lost host. Choose local if all members are on one machine.
  * @param nodeName Name of this member, unique in the cluster and the same after a
  * restart. Defaults to a name derived from the application name, host name and port. Set
  * it where host names change but the identity should not.

@@ -20,7 +20,7 @@ class LoadDrainTests {
 		starve(2);
 		this.cluster.expect(() -> health(2) == HealthStatus.WARNING, 60);
 		assertThat(this.cluster.node(0).passing("web")).containsExactly("n0", "n1", "n3", "n4", "n5");
-		assertThat(seen(2).reason()).contains("overloaded member");
+		assertThat(seen(2).reason()).contains("unhealthy member");
 		this.cluster.world.advance(Duration.ofMinutes(2));
 		assertThat(health(2)).isEqualTo(HealthStatus.WARNING);
 		recover(2);

@@ -142,14 +142,14 @@ public final class LoadDrain implements SyntheticChecks {
 		this.netOverloadNanos = Math.max(0, Math.min(after, this.netOverloadNanos + (unhealthy ? counted : -counted)));
 		if (!this.overloaded && this.netOverloadNanos == after) {
 			this.overloaded = true;
-			logger.warn("This member is overloaded: traffic is shifted to other instances of its services until it "
-					+ "recovers");
+			logger.warn("This member is often paused, or its probes keep failing: traffic is shifted to other "
+					+ "instances of its services until it recovers");
 		}
 		else if (this.overloaded && this.netOverloadNanos == 0) {
 			this.overloaded = false;
 			this.drainStatesById.clear();
 			this.services.recomputeHealth();
-			logger.info("This member is no longer overloaded: its services are back in rotation");
+			logger.info("This member is healthy again: its services are back in rotation");
 		}
 	}
 
@@ -209,7 +209,7 @@ public final class LoadDrain implements SyntheticChecks {
 		if (state == null || state.status == null) {
 			return List.of();
 		}
-		return List.of(new CheckResult("_load", state.status, "overloaded member", state.statusChangedAt));
+		return List.of(new CheckResult("_load", state.status, "unhealthy member", state.statusChangedAt));
 	}
 
 }
