@@ -186,7 +186,7 @@ class ClusterKeysTests {
 			String name = "n" + i;
 			formed.add(this.world.start(name, (config) -> config.withMemberlist(
 					(gossip) -> gossip.withEncryption((encryption) -> encryption.withKeyring(Keyring.ofBase64(keys))))
-				.withKeyringFile(this.directory.resolve(name))));
+				.withKeyringFile(keys.isEmpty() ? null : this.directory.resolve(name))));
 		}
 		ClusterScenario.formAndSettle(this.world, formed);
 		return formed;

@@ -29,7 +29,6 @@ import io.membership.internal.runtime.TransportFactory;
 import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.context.ApplicationBeans;
 import io.membership.spring.internal.context.ClusterRuntime;
-import io.membership.spring.internal.context.EncryptionKeys;
 import io.membership.spring.internal.context.SeedProviderFactory;
 import io.membership.spring.internal.context.UnresolvedPlaceholders;
 import io.membership.spring.internal.diagnostics.OccupiedDelegateException;
@@ -111,6 +110,12 @@ final class ClusterRuntimeFactory implements ApplicationListener<ApplicationRead
 
 	ClusterRuntime createRuntime() {
 		LocalNode node = createNode();
+		if (this.configBeforeCustomizers == null) {
+			// the modules read their secrets from the properties in any case
+			UnresolvedPlaceholders.requireResolvedValues(this.environment);
+		}
+		List<String> keys = this.beanFactory.getBean(MembershipConnectionDetails.class).getEncryptionKeys();
+		new ProtectionCheck(this.properties, keys, Binder.get(this.environment), node.memberlist()).verify();
 		node.memberlist().whenFailed((cause) -> {
 			this.failure = cause;
 			breakLivenessIfFailed();
@@ -191,9 +196,6 @@ final class ClusterRuntimeFactory implements ApplicationListener<ApplicationRead
 		this.configBeforeCustomizers = config;
 		for (MemberlistConfigCustomizer customizer : getOrderedBeans(MemberlistConfigCustomizer.class)) {
 			config = customizer.customize(config);
-		}
-		if (config.encryption().keyring().isEmpty()) {
-			EncryptionKeys.rejectAccidentallyEmptyKeys(this.environment);
 		}
 		return config;
 	}

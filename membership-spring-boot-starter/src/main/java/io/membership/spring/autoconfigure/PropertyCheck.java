@@ -155,7 +155,7 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 	}
 
 	private static boolean isSecurityProperty(String letters) {
-		return letters.matches("(leadership)?(encrypt|ssl|tls).*");
+		return letters.matches("((leadership)?(encrypt|ssl|tls)|rpcauth|transportcidr).*");
 	}
 
 	/** A key such as {@code MEMBERSHIP_ENCRYPTION_KEY} may feed another property. */

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+import io.membership.ConfigException;
+import io.membership.Keyring;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
@@ -135,7 +137,8 @@ class MembershipAutoConfigurationTests {
 	void anEmptyValueForASerfOnlyPropertyIsIgnored() {
 		this.memberlistRunner
 			.withPropertyValues("membership.seeds.mdns=", "membership.snapshot.path=",
-					"membership.encryption.keyring-file=", "membership.event-handlers=")
+					"membership.encryption.keyring-file=", "membership.encryption.required=false",
+					"membership.event-handlers=")
 			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
@@ -433,6 +436,70 @@ class MembershipAutoConfigurationTests {
 			.withInitializer(
 					(context) -> context.getBeanFactory().registerSingleton("membershipTransportFactory", transports))
 			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("custom transport"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "encryption.required, true", "encryption.keys, AQEBAQEBAQEBAQEBAQEBAQ==",
+			"encryption.keyring-file, keyring", "ssl.bundle, members", "transport.cidrs-allowed, 127.0.0.0/8",
+			"ssl.peer-name, ${UNSET}" })
+	void userDefinedSettingsWithoutAConfiguredProtectionFailStartup(String setting, String value) {
+		MemberlistConfig own = MemberlistConfig.local("own")
+			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
+		assertRefuses(setting,
+				this.runner.withPropertyValues("membership." + setting + "=" + value)
+					.withBean(ClusterConfig.class, () -> ClusterConfig.of(own))
+					.withBean(MemberlistConfig.class, () -> own));
+	}
+
+	@Test
+	void aCustomizerCannotRemoveAConfiguredKey() {
+		assertRefuses("encryption.keys",
+				withKeyring(Keyring.empty()).withPropertyValues("membership.encryption.keys=AQEBAQEBAQEBAQEBAQEBAQ=="));
+	}
+
+	@Test
+	void aCustomizerCanSupplyARequiredKey() {
+		withKeyring(Keyring.of(List.of(new byte[16]))).withPropertyValues("membership.encryption.required=true")
+			.run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "encryption.keyring-file, missing", "encryption.keyring-file, ''", "ssl.bundle, ''" })
+	void aMissingKeyringFileOrBundleNameDoesNotMeanPlaintext(String setting, String value) {
+		assertRefuses(setting, this.runner.withPropertyValues("membership." + setting + "=" + value));
+	}
+
+	@Test
+	void aMaskedTagCannotBeGuessedWithAFilter() {
+		this.runner
+			.withPropertyValues("membership.tags.password=secret", "membership.tags.role=web",
+					"management.endpoints.web.exposure.include=cluster")
+			.run((context) -> {
+				ClusterEndpoint endpoint = context.getBean(ClusterEndpoint.class);
+				assertThat(endpoint.cluster(null, List.of("role=web"), null).members()).hasSize(1);
+				assertThat(endpoint.cluster(null, List.of("password=secret"), null).members()).isEmpty();
+			});
+	}
+
+	@Test
+	void aMaskedTagCannotBeGuessedWithAQuery() {
+		this.runner.withPropertyValues("management.endpoints.web.exposure.include=cluster").run((context) -> {
+			ClusterEndpointWebExtension web = new ClusterEndpointWebExtension(context.getBean(ClusterEndpoint.class));
+			assertThat(
+					web.send("queries", "any", null, null, null, List.of("password=^s"), true, null, null).getStatus())
+				.isEqualTo(400);
+		});
+	}
+
+	private ApplicationContextRunner withKeyring(Keyring keyring) {
+		return this.runner.withBean(ClusterConfigCustomizer.class, () -> (config) -> config
+			.withMemberlist((gossip) -> gossip.withEncryption((encryption) -> encryption.withKeyring(keyring))));
+	}
+
+	private static void assertRefuses(String setting, ApplicationContextRunner runner) {
+		runner.run((context) -> assertThat(context).getFailure()
+			.rootCause()
+			.isInstanceOfSatisfying(ConfigException.class, (ex) -> assertThat(ex.setting()).isEqualTo(setting)));
 	}
 
 	private static void assertBacksOff(AssertableApplicationContext context, Class<?>... types) {

@@ -102,6 +102,7 @@ class PropertyCheckTests {
 			MEMBERSHIP_ENCRYPTION_KEY=s3cret | membership.encryption.keys
 			membership.ssl.bundel=s3cret | membership.ssl.bundle
 			membership.tls.bundle=s3cret | membership.ssl.bundle
+			membership.transport.cidr-allowed=s3cret | membership.transport.cidrs-allowed
 			membership.seeds=s3cret:7946 | membership.join
 			membership.seeds[0]=s3cret:7946 | membership.join
 			MEMBERSHIP_SEEDS=s3cret:7946 | membership.join

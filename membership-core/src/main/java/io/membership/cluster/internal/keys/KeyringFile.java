@@ -43,7 +43,8 @@ public final class KeyringFile {
 	}
 
 	public boolean exists() {
-		return Files.exists(this.path);
+		// a file that cannot be examined may hold newer keys than the configuration
+		return !Files.notExists(this.path);
 	}
 
 	/**

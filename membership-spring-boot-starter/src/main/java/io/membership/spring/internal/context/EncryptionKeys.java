@@ -12,10 +12,6 @@ import io.membership.Keyring;
 import io.membership.cluster.ClusterConfig;
 import io.membership.spring.internal.properties.EncryptionProperties;
 
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.core.env.Environment;
-
 /**
  * Converts the key properties to a keyring. An unusable key is an error and never leads
  * to plaintext; the error gives its position and length but never shows it.
@@ -24,7 +20,7 @@ public final class EncryptionKeys {
 
 	private static final String KEYS_PROPERTY = "encryption.keys";
 
-	private static final String KEY_FORMAT_ADVICE = "Use 16, 24 or 32 random bytes in Base64, for example from "
+	public static final String KEY_FORMAT_ADVICE = "Use 16, 24 or 32 random bytes in Base64, for example from "
 			+ "'openssl rand -base64 32'.";
 
 	private EncryptionKeys() {
@@ -39,7 +35,7 @@ public final class EncryptionKeys {
 		Path file = properties.keyringFile();
 		try {
 			Optional<Keyring> kept = (file != null) ? ClusterConfig.readKeyring(file) : Optional.empty();
-			return kept.orElseGet(() -> parseKeys(configured, properties.required()));
+			return kept.orElseGet(() -> parseKeys(configured));
 		}
 		catch (IOException ex) {
 			throw new ConfigException("encryption.keyring-file", ex.getMessage() + ".",
@@ -48,28 +44,7 @@ public final class EncryptionKeys {
 		}
 	}
 
-	/**
-	 * Checks that a member without a key is meant to have none. Shells and Docker Compose
-	 * turn a missing secret into an empty value, which binds like an absent property.
-	 * @throws ConfigException if the keys are set but empty, unless
-	 * {@code encryption.required} is explicitly false
-	 */
-	public static void rejectAccidentallyEmptyKeys(Environment environment) {
-		Binder binder = Binder.get(environment);
-		boolean empty = binder.bind("membership." + KEYS_PROPERTY, Bindable.listOf(String.class))
-			.map(List::isEmpty)
-			.orElseGet(() -> false);
-		if (empty && binder.bind("membership.encryption.required", Boolean.class).orElseGet(() -> true)) {
-			throw new ConfigException(KEYS_PROPERTY, "it is set, but empty.", KEY_FORMAT_ADVICE
-					+ " To run without a key, remove the property or set membership.encryption.required=false.");
-		}
-	}
-
-	static Keyring parseKeys(List<String> texts, boolean required) {
-		if (texts.isEmpty() && required) {
-			throw new ConfigException("encryption.required", "it is true, but no key is configured.",
-					"Set membership.encryption.keys, or set membership.encryption.required=false.");
-		}
+	static Keyring parseKeys(List<String> texts) {
 		List<byte[]> keys = new ArrayList<>(texts.size());
 		for (int i = 0; i < texts.size(); i++) {
 			keys.add(decodeKey(texts.get(i).strip(), "key " + (i + 1) + " of " + texts.size()));

@@ -61,13 +61,13 @@ final class KeyringRefresher {
 					+ "Rotate the key with the clusterkeys endpoint, which must be exposed with unrestricted access.");
 			return;
 		}
-		List<byte[]> keys = EncryptionKeys.parseKeys(texts, properties.required()).keys();
+		List<byte[]> keys = EncryptionKeys.parseKeys(texts).keys();
 		if (keys.isEmpty() || this.keyring.isEmpty()) {
 			logger.info("Switching encryption on or off requires a restart, which splits the cluster unless you change "
 					+ "membership.encryption.verify-incoming and verify-outgoing in steps. See the security guide.");
 			return;
 		}
-		this.keysToRemove.addAll(EncryptionKeys.parseKeys(this.configuredKeys, false).keys());
+		this.keysToRemove.addAll(EncryptionKeys.parseKeys(this.configuredKeys).keys());
 		this.keysToRemove.removeIf((key) -> keys.stream().anyMatch((kept) -> Arrays.equals(kept, key)));
 		this.configuredKeys = texts;
 		this.primarySwitchPending = true;

@@ -56,10 +56,8 @@ class EncryptionKeysTests {
 	}
 
 	@Test
-	void aMissingKeyMeansPlaintextUnlessEncryptionIsRequired() {
+	void withoutKeysTheKeyringIsEmpty() {
 		assertThat(createKeyring(encryption(false)).isEmpty()).isTrue();
-		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> createKeyring(encryption(true)))
-			.satisfies((ex) -> assertThat(ex.setting()).isEqualTo("encryption.required"));
 	}
 
 	@Test

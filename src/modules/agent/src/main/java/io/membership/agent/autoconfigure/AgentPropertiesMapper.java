@@ -2,6 +2,7 @@ package io.membership.agent.autoconfigure;
 
 import java.util.List;
 
+import io.membership.ConfigException;
 import io.membership.agent.internal.RpcServerConfig;
 import io.membership.agent.internal.handler.EventHandlerSettings;
 import io.membership.agent.internal.handler.EventHandlerSpec;
@@ -36,9 +37,12 @@ final class AgentPropertiesMapper {
 	}
 
 	private static RpcServerConfig mapRpcConfig(RpcProperties from) {
+		if (from.authKey() != null && from.authKey().isBlank()) {
+			throw new ConfigException("rpc.auth-key", "it is set, but empty.", "Set a key, or remove the property.");
+		}
 		return RpcServerConfig.of(
 				PropertyValues.parseHostAndPort("rpc.address", from.address(), RpcServerConfig.DEFAULT_PORT),
-				StringUtils.hasText(from.authKey()) ? from.authKey() : null);
+				from.authKey());
 	}
 
 	static @Nullable MdnsDiscovery createMdnsDiscovery(MembershipAgentProperties from) {
