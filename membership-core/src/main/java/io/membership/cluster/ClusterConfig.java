@@ -102,7 +102,8 @@ public interface ClusterConfig {
 
 	/**
 	 * File in which the member saves its keys whenever they change at runtime; {@code
-	 * null} for none. The member does not read it: see {@link #readKeyring}.
+	 * null} for none. The member does not read it: see {@link #readKeyring}. A member
+	 * with this file must have a key.
 	 */
 	@Nullable Path keyringFile();
 

@@ -11,8 +11,11 @@ import io.membership.ConfigException;
  */
 public final class SettingRules {
 
-	/** About a hundred years. */
-	private static final Duration MAX_DURATION = Duration.ofDays(36_500);
+	/**
+	 * About ten years. A {@code long} holds 292 years of nanoseconds, which leaves room
+	 * for intervals that grow with each doubling of the cluster.
+	 */
+	public static final Duration MAX_DURATION = Duration.ofDays(3650);
 
 	private SettingRules() {
 	}
@@ -39,18 +42,19 @@ public final class SettingRules {
 	public static void requirePositive(String setting, Duration value) {
 		if (value.isZero() || value.isNegative() || value.compareTo(MAX_DURATION) > 0) {
 			throw new ConfigException(setting, value + " is out of range.",
-					"Use a positive duration of at most 100 years.");
+					"Use a positive duration of at most 10 years.");
 		}
 	}
 
 	/**
-	 * Requires a duration that is not negative.
+	 * Requires zero or a positive duration that can be counted in nanoseconds.
 	 * @param setting name of the setting
 	 * @param value its value
 	 */
 	public static void requireNotNegative(String setting, Duration value) {
-		if (value.isNegative()) {
-			throw new ConfigException(setting, value + " is negative.", "Use zero or a positive duration.");
+		if (value.isNegative() || value.compareTo(MAX_DURATION) > 0) {
+			throw new ConfigException(setting, value + " is out of range.",
+					"Use zero or a positive duration of at most 10 years.");
 		}
 	}
 

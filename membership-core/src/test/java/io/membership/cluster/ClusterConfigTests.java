@@ -1,5 +1,6 @@
 package io.membership.cluster;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -54,6 +55,11 @@ class ClusterConfigTests {
 	static Stream<Arguments> invalid() {
 		return Stream.of(row("versions.serf", (config) -> config.withProtocolVersion(6)),
 				row("versions.serf", (config) -> config.withProtocolVersion(1)),
+				row("encryption.keyring-file", (config) -> config.withKeyringFile(Path.of("keyring"))),
+				row("queries.timeout-multiplier",
+						(config) -> config.withQueries((queries) -> queries.withTimeoutMultiplier(1_000_000))
+							.withMemberlist((memberlist) -> memberlist
+								.withGossip((gossip) -> gossip.withInterval(Duration.ofDays(1))))),
 				events("events.size-limit", (events) -> events.withSizeLimit(-1)),
 				events("events.buffer", (events) -> events.withBuffer(0)),
 				events("events.queue-capacity", (events) -> events.withQueueCapacity(0)),

@@ -2,6 +2,7 @@ package io.membership.cluster;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -378,6 +379,15 @@ class MemberLifecycleTests extends ClusterScenario {
 		assertThat(node(0).cluster().tags()).containsExactly(Map.entry("role", "web"));
 		finish(node(0).cluster().replaceTags(Map.of("zone", "b", "role", "db")));
 		assertThat(node(0).cluster().tags()).containsExactly(Map.entry("role", "db"), Map.entry("zone", "b"));
+	}
+
+	@Test
+	void anOverrideCanKeepAFailedMemberForever() {
+		form(3, (config) -> config.withMembers((members) -> members.withReconnectTimeout(Duration.ofMinutes(1))
+			.withReconnectTimeoutOverride((member, usual) -> ChronoUnit.FOREVER.getDuration())));
+		this.simulation.node(node(2).address()).crash();
+		run(3 * 60);
+		assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.FAILED);
 	}
 
 	private void leave(SimulatedMember node) {

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import io.membership.ConfigException;
+import io.membership.internal.SettingRules;
 import io.membership.seeds.internal.AnnouncingSeedProvider;
 import io.membership.spring.internal.context.SeedProviderFactory;
 import io.membership.spring.internal.jdbc.JdbcSeeds;
@@ -77,6 +78,7 @@ final class JdbcSeedsFactory implements SeedProviderFactory, SmartInitializingSi
 		if (jdbc.expiry().compareTo(MIN_EXPIRY) < 0) {
 			throw new ConfigException("seeds.jdbc.expiry", jdbc.expiry() + " is too short.", "Set it to 3s or more.");
 		}
+		SettingRules.requirePositive("seeds.jdbc.expiry", jdbc.expiry());
 		String script = jdbc.schema().replace("@@platform@@", Objects.toString(jdbc.platform(), "").strip());
 		boolean detected = jdbc.schema().contains("@@platform@@") && !StringUtils.hasText(jdbc.platform());
 		if (!detected && jdbc.initializeSchema() != SeedsProperties.InitializeSchema.NEVER

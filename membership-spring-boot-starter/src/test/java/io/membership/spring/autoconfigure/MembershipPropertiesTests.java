@@ -108,8 +108,9 @@ class MembershipPropertiesTests {
 			"advertise-address,0.0.0.0", "probe.timeout,2s", "probe.interval,-1s", "probe.indirect-checks,101",
 			"suspicion.multiplier,0", "gossip.interval,0s", "gossip.nodes,-1", "gossip.udp-buffer-size,64KB",
 			"gossip.udp-buffer-size,3GB", "push-pull.interval,-1s", "transport.cidrs-allowed,10.0.0.0/33",
-			"versions.gossip,6", "encryption.keys,abc", "encryption.required,true", "seeds.retry.max-delay,1ms",
-			"members.max,1", "transport.skip-inbound-label-check,true", "events.queue-capacity,1" })
+			"versions.gossip,6", "encryption.keys,abc", "members.dead-member-retention,999999d",
+			"seeds.retry.max-delay,999999d", "push-pull.interval,36500d", "seeds.retry.max-delay,1ms", "members.max,1",
+			"transport.skip-inbound-label-check,true", "events.queue-capacity,1" })
 	void aBadValueIsAnErrorThatNamesItsProperty(String property, String value) {
 		assertThatExceptionOfType(ConfigException.class)
 			.isThrownBy(() -> map(Map.of("membership." + property, value)).check())

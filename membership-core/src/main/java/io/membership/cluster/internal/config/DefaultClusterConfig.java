@@ -1,5 +1,6 @@
 package io.membership.cluster.internal.config;
 
+import java.time.Duration;
 import java.util.Map;
 
 import io.membership.ConfigException;
@@ -28,6 +29,16 @@ public abstract class DefaultClusterConfig implements ClusterConfig {
 		SettingRules.requireBetween("versions.serf", protocolVersion(), PROTOCOL_MIN, PROTOCOL_MAX);
 		SettingRules.check(members(), events(), queries(), broadcasts(), leave());
 		encodeTags(tags(), protocolVersion());
+		if (keyringFile() != null && memberlist().encryption().keyring().isEmpty()) {
+			throw new ConfigException("encryption.keyring-file",
+					"it is " + keyringFile() + ", but the member has no key.",
+					"Copy the file from another member, or set membership.encryption.keys. In code, load it with ClusterConfig.readKeyring.");
+		}
+		Duration timeout = memberlist().gossip().interval().multipliedBy(queries().timeoutMultiplier());
+		if (timeout.compareTo(SettingRules.MAX_DURATION) > 0) {
+			throw new ConfigException("queries.timeout-multiplier", "it results in a timeout of " + timeout + ".",
+					"Lower it or gossip.interval, so that their product is at most 10 years.");
+		}
 	}
 
 	public static byte[] encodeTags(Map<String, String> tags, int protocol) {

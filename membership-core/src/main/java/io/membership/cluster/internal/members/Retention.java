@@ -4,6 +4,8 @@ import java.time.Duration;
 
 import io.membership.MemberStatus;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.ReconnectTimeoutOverride;
+import io.membership.internal.SettingRules;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,9 +27,9 @@ public final class Retention {
 		}
 		Duration usual = this.config.members().reconnectTimeout();
 		try {
-			return this.config.members()
-				.reconnectTimeoutOverride()
-				.timeout(entry.withReapTimeout(usual).toMember(), usual);
+			ReconnectTimeoutOverride override = this.config.members().reconnectTimeoutOverride();
+			Duration timeout = override.timeout(entry.withReapTimeout(usual).toMember(), usual);
+			return (timeout.compareTo(SettingRules.MAX_DURATION) < 0) ? timeout : SettingRules.MAX_DURATION;
 		}
 		catch (RuntimeException ex) {
 			logger.warn("The override of the reconnect timeout threw an exception", ex);

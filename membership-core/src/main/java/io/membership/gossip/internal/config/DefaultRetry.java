@@ -24,6 +24,7 @@ public abstract class DefaultRetry implements Retry, SettingRules.Group {
 	public void check() {
 		SettingRules.requirePositive("seeds.retry.initial-delay", initialDelay());
 		SettingRules.requirePositive("seeds.retry.interval", interval());
+		SettingRules.requirePositive("seeds.retry.max-delay", maxDelay());
 		if (maxDelay().compareTo(initialDelay()) < 0) {
 			throw new ConfigException("seeds.retry.max-delay",
 					maxDelay() + " is shorter than seeds.retry.initial-delay " + initialDelay() + ".",

@@ -20,7 +20,8 @@ import org.springframework.core.env.Environment;
 final class ConfigFailureAnalyzer extends AbstractFailureAnalyzer<ConfigException> {
 
 	/** Settings that have no property are named by their record and component. */
-	private static final Pattern CODE_ONLY_SETTING_PATTERN = Pattern.compile("[A-Z]\\w*(Config|Limits)\\.\\w+");
+	private static final Pattern CODE_ONLY_SETTING_PATTERN = Pattern
+		.compile("[A-Z]\\w*(Config|Limits|Definition)\\.\\w+");
 
 	private final Environment environment;
 
@@ -32,7 +33,7 @@ final class ConfigFailureAnalyzer extends AbstractFailureAnalyzer<ConfigExceptio
 	protected FailureAnalysis analyze(Throwable rootFailure, ConfigException cause) {
 		if (CODE_ONLY_SETTING_PATTERN.matcher(cause.setting()).matches()) {
 			return new FailureAnalysis("The setting " + cause.setting() + " is invalid: " + cause.problem(),
-					"Change the customizer bean that sets it. " + cause.action(), cause);
+					"Change the bean that sets it. " + cause.action(), cause);
 		}
 		String property = (cause.setting().startsWith("management.") ? "" : "membership.") + cause.setting();
 

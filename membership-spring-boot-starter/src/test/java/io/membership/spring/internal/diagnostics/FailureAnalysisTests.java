@@ -84,7 +84,7 @@ class FailureAnalysisTests {
 	void aBadSettingWithoutAPropertyPointsToTheCustomizer(CapturedOutput output) {
 		assertThatThrownBy(() -> run("--spring.main.sources=" + WithBadCustomizer.class.getName()));
 		assertThat(output).contains("The setting RetentionConfig.reapInterval is invalid: PT0S")
-			.contains("Change the customizer bean that sets it.");
+			.contains("Change the bean that sets it.");
 	}
 
 	@Test

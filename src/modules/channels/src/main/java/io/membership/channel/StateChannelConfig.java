@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 
 import io.membership.internal.SafeText;
+import io.membership.internal.SettingRules;
 
 /**
  * Settings of a {@link StateChannel}. Immutable.
@@ -34,13 +35,8 @@ public record StateChannelConfig(String name, Duration exchangeInterval, int max
 			throw new IllegalArgumentException(
 					"channel name '" + SafeText.of(name) + "' must be 1 to 64 letters, digits, '.', '-' and '_'");
 		}
-		if (exchangeInterval.isNegative()) {
-			throw new IllegalArgumentException("exchangeInterval must not be negative, but is " + exchangeInterval);
-		}
-		if (maxStateBytes < 1 || maxStateBytes > MAX_STATE_BYTES) {
-			throw new IllegalArgumentException(
-					"maxStateBytes must be 1 to " + MAX_STATE_BYTES + ", but is " + maxStateBytes);
-		}
+		SettingRules.requireNotNegative("StateChannelConfig.exchangeInterval", exchangeInterval);
+		SettingRules.requireBetween("StateChannelConfig.maxStateBytes", maxStateBytes, 1, MAX_STATE_BYTES);
 	}
 
 	/**

@@ -3,6 +3,8 @@ package io.membership.catalog;
 import java.time.Duration;
 import java.util.List;
 
+import io.membership.internal.SettingRules;
+
 /**
  * Settings of a {@code ServiceDiscovery}. Immutable; start from {@link #DEFAULT}.
  *
@@ -23,6 +25,7 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 
 	/** Copies the backends. */
 	public CatalogConfig {
+		SettingRules.requireNotNegative("services.exchange-interval", exchangeInterval);
 		backends = List.copyOf(backends);
 	}
 
@@ -100,10 +103,10 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 
 		/** Validates the settings. */
 		public Sync {
-			if (interval.isNegative() || interval.isZero() || retryInterval.isNegative() || retryInterval.isZero()
-					|| triggerStagger.isNegative() || timeout.isNegative() || timeout.isZero()) {
-				throw new IllegalArgumentException("Sync intervals and the timeout must be positive");
-			}
+			SettingRules.requirePositive("services.sync.interval", interval);
+			SettingRules.requirePositive("services.sync.retry-interval", retryInterval);
+			SettingRules.requireNotNegative("CatalogConfig.triggerStagger", triggerStagger);
+			SettingRules.requirePositive("services.sync.timeout", timeout);
 		}
 
 	}
@@ -137,10 +140,9 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 			if (!(share >= 0 && share <= 1)) {
 				throw new IllegalArgumentException("Self-preservation 'share' must be 0 to 1, but is " + share);
 			}
-			if (minimum < 1 || window.isNegative() || limit.isNegative()) {
-				throw new IllegalArgumentException(
-						"Self-preservation 'minimum' must be positive, and 'window' and 'limit' must not be negative");
-			}
+			SettingRules.requireBetween("services.preservation.minimum", minimum, 1, Integer.MAX_VALUE);
+			SettingRules.requireNotNegative("services.preservation.window", window);
+			SettingRules.requireNotNegative("services.preservation.limit", limit);
 		}
 
 	}
@@ -180,17 +182,13 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 			if (status == HealthStatus.PASSING) {
 				throw new IllegalArgumentException("Drain 'status' must be warning or critical");
 			}
-			if (after.isNegative() || after.isZero()) {
-				throw new IllegalArgumentException("Drain delay 'after' must be positive, but is " + after);
-			}
+			SettingRules.requirePositive("services.drain.after", after);
 			if (!(share >= 0 && share <= 1 && stalled >= 0 && stalled <= 1)) {
 				throw new IllegalArgumentException(
 						"Drain 'share' (of instances) and 'stalled' (share of time) must be 0 to 1, but are " + share
 								+ " and " + stalled);
 			}
-			if (healthScore < 1) {
-				throw new IllegalArgumentException("Drain 'healthScore' must be positive, but is " + healthScore);
-			}
+			SettingRules.requireBetween("CatalogConfig.healthScore", healthScore, 1, Integer.MAX_VALUE);
 		}
 
 		/**

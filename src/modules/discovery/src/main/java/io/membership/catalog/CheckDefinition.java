@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Locale;
 
 import io.membership.internal.SafeText;
+import io.membership.internal.SettingRules;
 
 /**
  * A health check of a service, run by its member. The health of a service without checks
@@ -33,7 +34,7 @@ public sealed interface CheckDefinition {
 
 		/** Validates the settings. */
 		public Ttl {
-			requirePositive("timeToLive", timeToLive);
+			SettingRules.requirePositive("CheckDefinition.timeToLive", timeToLive);
 		}
 
 	}
@@ -57,8 +58,8 @@ public sealed interface CheckDefinition {
 				throw new IllegalArgumentException("The URL of a check must be an http or https URL, but is '"
 						+ SafeText.of(url.toString()) + "'");
 			}
-			requirePositive("interval", interval);
-			requirePositive("timeout", timeout);
+			SettingRules.requirePositive("CheckDefinition.interval", interval);
+			SettingRules.requirePositive("CheckDefinition.timeout", timeout);
 		}
 
 	}
@@ -76,19 +77,11 @@ public sealed interface CheckDefinition {
 
 		/** Validates the settings. */
 		public Tcp {
-			if (port < 1 || port > 65535) {
-				throw new IllegalArgumentException("The port of a check must be 1 to 65535, but is " + port);
-			}
-			requirePositive("interval", interval);
-			requirePositive("timeout", timeout);
+			SettingRules.requireBetween("CheckDefinition.port", port, 1, 65535);
+			SettingRules.requirePositive("CheckDefinition.interval", interval);
+			SettingRules.requirePositive("CheckDefinition.timeout", timeout);
 		}
 
-	}
-
-	private static void requirePositive(String name, Duration value) {
-		if (value.isNegative() || value.isZero()) {
-			throw new IllegalArgumentException(name + " of a check must be positive, but is " + value);
-		}
 	}
 
 }

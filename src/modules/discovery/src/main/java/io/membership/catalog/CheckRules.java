@@ -2,6 +2,7 @@ package io.membership.catalog;
 
 import java.time.Duration;
 
+import io.membership.internal.SettingRules;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +30,9 @@ public record CheckRules(int successes, int failures, @Nullable Duration deregis
 			throw new IllegalArgumentException("Check thresholds 'successes' and 'failures' must be positive, but are "
 					+ successes + " and " + failures);
 		}
-		if (deregisterAfter != null && deregisterAfter.compareTo(Duration.ofSeconds(1)) < 0) {
-			throw new IllegalArgumentException("deregisterAfter must be at least 1 s, but is " + deregisterAfter);
+		if (deregisterAfter != null
+				&& (deregisterAfter.toSeconds() < 1 || deregisterAfter.compareTo(SettingRules.MAX_DURATION) > 0)) {
+			throw new IllegalArgumentException("deregisterAfter must be 1 s to 10 years, but is " + deregisterAfter);
 		}
 	}
 

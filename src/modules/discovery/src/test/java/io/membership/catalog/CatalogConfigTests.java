@@ -4,6 +4,7 @@ import java.net.URI;
 import java.time.Duration;
 
 import io.membership.catalog.internal.consul.ConsulConfig;
+import io.membership.channel.StateChannelConfig;
 import io.membership.internal.SafeText;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -82,6 +83,27 @@ class CatalogConfigTests {
 	void theConsulTokenIsNotShown() {
 		assertThat(ConsulConfig.of(URI.create("http://consul")).withToken("secret").toString()).contains("token=***")
 			.doesNotContain("secret");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "3650, true", "3651, false", "999999, false" })
+	void aDurationIsAtMostTenYears(int days, boolean valid) {
+		Duration time = Duration.ofDays(days);
+		URI url = URI.create("https://host/");
+		check(valid, () -> CatalogConfig.DEFAULT.withExchangeInterval(time));
+		check(valid, () -> new CatalogConfig.Drain(true, HealthStatus.WARNING, time, 0.5, 1, 0.5));
+		check(valid, () -> new CheckDefinition.Ttl("check", time));
+		check(valid, () -> new CheckRules(1, 1, time));
+		check(valid, () -> StateChannelConfig.of("state").withExchangeInterval(time));
+		check(valid, () -> new CatalogConfig.Sync(time, SECOND, SECOND, SECOND));
+		check(valid, () -> new CatalogConfig.Sync(SECOND, time, SECOND, SECOND));
+		check(valid, () -> new CatalogConfig.Sync(SECOND, SECOND, time, SECOND));
+		check(valid, () -> new CatalogConfig.Sync(SECOND, SECOND, SECOND, time));
+		check(valid, () -> new CatalogConfig.Preservation(true, 0.5, 1, time, SECOND));
+		check(valid, () -> new CatalogConfig.Preservation(true, 0.5, 1, SECOND, time));
+		check(valid, () -> new ConsulConfig(url, null, time, SECOND, SECOND));
+		check(valid, () -> new ConsulConfig(url, null, SECOND, time, SECOND));
+		check(valid, () -> new ConsulConfig(url, null, SECOND, SECOND, time));
 	}
 
 	private static Duration seconds(int seconds) {

@@ -28,7 +28,8 @@ class AgentFailureAnalysisTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"', value = {
 			"event-handlers=nonsense:x=./a.sh|The property membership.event-handlers is invalid|[FILTER=]SCRIPT",
-			"event-handler.timeout=0s|The property membership.event-handler is invalid|Correct the setting",
+			"event-handler.timeout=999999d|The property membership.event-handler.timeout is invalid|at most 10 years",
+			"rpc.auth-kee=secret|could leave the cluster unprotected|membership.rpc.auth-key",
 			"seeds.mdns=a b|The property membership.seeds.mdns is invalid|the same on all members" })
 	void aBadPropertyIsReportedWithAdvice(String property, String description, String action, CapturedOutput output) {
 		assertThatThrownBy(() -> run("--membership." + property));
@@ -61,6 +62,13 @@ class AgentFailureAnalysisTests {
 				.contains("cannot listen on 127.0.0.1 port " + taken.getLocalPort() + ": ")
 				.contains("membership.rpc.address");
 		}
+	}
+
+	@Test
+	void anEmptyRpcKeyDoesNotTurnOffAuthentication(CapturedOutput output) {
+		assertThatThrownBy(() -> run("--membership.rpc.enabled=true", "--membership.rpc.address=127.0.0.1:0",
+				"--membership.rpc.auth-key="));
+		assertThat(output).contains("membership.rpc.auth-key is invalid: it is set, but empty");
 	}
 
 	private static void run(String... arguments) {

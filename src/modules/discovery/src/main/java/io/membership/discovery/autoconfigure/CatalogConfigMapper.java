@@ -11,6 +11,7 @@ import io.membership.catalog.HealthStatus;
 import io.membership.catalog.internal.consul.ConsulCatalogBackend;
 import io.membership.catalog.internal.consul.ConsulConfig;
 import io.membership.discovery.internal.properties.MembershipServicesProperties;
+import io.membership.internal.SettingRules;
 
 import org.springframework.util.StringUtils;
 
@@ -42,19 +43,13 @@ final class CatalogConfigMapper {
 	}
 
 	private static CatalogConfig.Drain mapDrain(MembershipServicesProperties.Drain properties) {
-		if (properties.after().isNegative() || properties.after().isZero()) {
-			throw new ConfigException("services.drain.after", properties.after() + " is not positive.",
-					"Use a duration such as 30s.");
-		}
 		return new CatalogConfig.Drain(properties.enabled(), HealthStatus.valueOf(properties.status().name()),
 				properties.after(), CatalogConfig.Drain.DEFAULT.stalled(), CatalogConfig.Drain.DEFAULT.healthScore(),
 				percentToFraction("services.drain.share", properties.share()));
 	}
 
 	private static double percentToFraction(String property, int percent) {
-		if (percent < 0 || percent > PERCENT) {
-			throw new ConfigException(property, percent + " is not a percentage.", "Use 0 to 100.");
-		}
+		SettingRules.requireBetween(property, percent, 0, 100);
 		return percent / PERCENT;
 	}
 

@@ -1,6 +1,5 @@
 package io.membership.discovery.autoconfigure;
 
-import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -30,7 +29,8 @@ final class RegistrationSettingsMapper {
 
 	static RegistrationSettings map(Registration properties, Environment environment, ClusterConfig cluster) {
 		String name = firstNonBlank(properties.name(), environment.getProperty("spring.application.name"));
-		Duration delay = requireNonNegative("deregister-delay", properties.deregisterDelay());
+		SettingRules.requireNotNegative("services.registration.deregister-delay", properties.deregisterDelay());
+		SettingRules.requireNotNegative("services.registration.slow-start", properties.slowStart());
 		SettingRules.requirePositive("services.registration.health-interval", properties.healthInterval());
 		String address = validateAddress(firstNonBlank(properties.address(), serverAddress(environment)));
 		return new RegistrationSettings(name.isEmpty() ? DEFAULT_NAME : name,
@@ -38,15 +38,7 @@ final class RegistrationSettingsMapper {
 				address, properties.port(), isSecure(properties.scheme(), environment), properties.tags(),
 				buildMetadata(properties, environment, cluster), properties.followReadiness(),
 				StringUtils.hasText(properties.healthGroup()) ? properties.healthGroup().strip() : null,
-				properties.healthInterval(), delay, requireNonNegative("slow-start", properties.slowStart()));
-	}
-
-	private static Duration requireNonNegative(String property, Duration value) {
-		if (value.isNegative()) {
-			throw new ConfigException("services.registration." + property, value + " is negative.",
-					"Use zero or a positive duration.");
-		}
-		return value;
+				properties.healthInterval(), properties.deregisterDelay(), properties.slowStart());
 	}
 
 	private static String validateAddress(String text) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.internal.SafeText;
+import io.membership.internal.SettingRules;
 
 /**
  * Settings for running the programs of event handlers.
@@ -31,18 +32,9 @@ public record EventHandlerSettings(boolean shell, Duration timeout, int concurre
 			List.of());
 
 	public EventHandlerSettings {
-		if (timeout.isZero() || timeout.isNegative()) {
-			throw new IllegalArgumentException(
-					"The timeout of event handlers is " + timeout + "; use a positive duration, for example 30s");
-		}
-		if (concurrency < 1 || concurrency > 256) {
-			throw new IllegalArgumentException(
-					"The concurrency of event handlers is " + concurrency + "; use a number from 1 to 256");
-		}
-		if (queueCapacity < 1) {
-			throw new IllegalArgumentException(
-					"The queue capacity of event handlers is " + queueCapacity + "; use a positive number");
-		}
+		SettingRules.requirePositive("event-handler.timeout", timeout);
+		SettingRules.requireBetween("event-handler.concurrency", concurrency, 1, 256);
+		SettingRules.requireBetween("event-handler.queue-capacity", queueCapacity, 1, Integer.MAX_VALUE);
 		environment = List.copyOf(environment);
 		for (String name : environment) {
 			if (name.isBlank() || name.indexOf('=') >= 0) {

@@ -3,6 +3,8 @@ package io.membership.catalog.internal.consul;
 import java.net.URI;
 import java.time.Duration;
 
+import io.membership.ConfigException;
+import io.membership.internal.SettingRules;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,10 +34,11 @@ public record ConsulConfig(URI url, @Nullable String token, Duration timeout, Du
 		if (token != null && !token.matches("[!-~]+")) {
 			throw new IllegalArgumentException("The Consul token must consist of visible ASCII characters");
 		}
-		if (timeout.isNegative() || timeout.isZero() || timeToLive.toSeconds() < 1 || deregisterAfter.isNegative()) {
-			throw new IllegalArgumentException("The Consul timeout must be positive, the time to live at least a "
-					+ "second, and the time until deregistration not negative, but they are " + timeout + ", "
-					+ timeToLive + " and " + deregisterAfter);
+		SettingRules.requirePositive("services.consul.timeout", timeout);
+		SettingRules.requireNotNegative("services.consul.deregister-after", deregisterAfter);
+		if (timeToLive.toSeconds() < 1 || timeToLive.compareTo(SettingRules.MAX_DURATION) > 0) {
+			throw new ConfigException("services.consul.time-to-live", timeToLive + " is out of range.",
+					"Use a duration from 1 second to 10 years.");
 		}
 	}
 
