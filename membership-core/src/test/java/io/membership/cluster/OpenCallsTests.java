@@ -83,4 +83,12 @@ class OpenCallsTests extends ClusterScenario {
 		assertThat(heard).containsExactly("down");
 	}
 
+	@Test
+	void anImpossibleNameFailsOnlyItsCall() {
+		form(2);
+		assertThat(failure(node(0).cluster().forceLeave("x".repeat(70_000), false)))
+			.isInstanceOf(IllegalArgumentException.class);
+		assertThat(node(0).cluster().isActive()).isTrue();
+	}
+
 }

@@ -46,6 +46,29 @@ class FailedCallTests {
 				list.sendBestEffort(to, new byte[70_000]), list.sendReliable(to, new byte[21 << 20]));
 	}
 
+	@Test
+	void aSeedProviderThatCannotDescribeItselfDoesNotFailTheDiagnosis() {
+		SeedProvider provider = new SeedProvider() {
+
+			@Override
+			public List<String> seeds() {
+				return List.of();
+			}
+
+			@Override
+			public String description() {
+				throw new AssertionError("provoked by the test");
+			}
+
+		};
+		Memberlist list = this.cluster
+			.startMemberlist("a", (config) -> config.withSeeds((seeds) -> seeds.withProvider(provider)))
+			.memberlist();
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(this.cluster.await(list.diagnose())).isNotNull();
+		assertThat(list.isRunning()).isTrue();
+	}
+
 	private void allFail(Class<? extends Exception> type, CompletableFuture<?>... calls) {
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(calls).allSatisfy((call) -> {

@@ -2,6 +2,7 @@ package io.membership.internal.netty;
 
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +11,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+
+import javax.crypto.Cipher;
 
 import io.membership.Addresses;
 import io.membership.ConfigException;
@@ -131,11 +134,25 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 			requireNettyHandlerLibrary("transport.packets", "packets over TCP need");
 		}
 		this.workers.reserveThreads();
+		this.workers.execute(NettyTransportFactory::loadCryptoPolicy);
 		NettyTransport transport = new NettyTransport(this.loops.next(), this.sockets, options, this.workers);
 		this.transports.add(transport);
 		transport.whenClosed(() -> this.transports.remove(transport));
 		logger.debug("Transport is bound to {} ({})", Addresses.format(transport.boundAddress()), this.sockets);
 		return transport;
+	}
+
+	/**
+	 * The JDK reads it at the first use of a cipher, and never tries again if no file
+	 * could be opened just then.
+	 */
+	private static void loadCryptoPolicy() {
+		try {
+			Cipher.getMaxAllowedKeyLength("AES");
+		}
+		catch (GeneralSecurityException ex) {
+			logger.debug("AES is not available", ex);
+		}
 	}
 
 	private static void requireNettyHandlerLibrary(String setting, String needs) {

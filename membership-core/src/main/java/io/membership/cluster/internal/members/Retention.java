@@ -31,7 +31,7 @@ public final class Retention {
 			Duration timeout = override.timeout(entry.withReapTimeout(usual).toMember(), usual);
 			return (timeout.compareTo(SettingRules.MAX_DURATION) < 0) ? timeout : SettingRules.MAX_DURATION;
 		}
-		catch (RuntimeException ex) {
+		catch (Throwable ex) {
 			logger.warn("The override of the reconnect timeout threw an exception", ex);
 			return usual;
 		}

@@ -14,6 +14,8 @@ import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.events.OutgoingEvents;
 import io.membership.cluster.internal.members.Intents;
 import io.membership.gossip.internal.node.LayerContext;
+import io.membership.gossip.internal.rules.MessageChecks;
+import io.membership.internal.SafeText;
 import io.membership.internal.runtime.LoopCalls;
 import org.jspecify.annotations.Nullable;
 
@@ -138,6 +140,9 @@ final class LeaveCoordinator {
 
 	/** Declares a failed member left, see {@link Cluster#forceLeave}. */
 	CompletableFuture<@Nullable Void> forceLeave(String name, boolean prune) {
+		if (MessageChecks.isNameTooLong(name)) {
+			throw new IllegalArgumentException("'" + SafeText.of(name) + "' is too long for the name of a member");
+		}
 		if (name.equals(this.context.name())) {
 			return CompletableFuture.failedFuture(new IllegalArgumentException(
 					"A member cannot force itself to leave; use leave() on '" + name + "'"));

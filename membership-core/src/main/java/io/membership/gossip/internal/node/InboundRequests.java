@@ -79,15 +79,25 @@ final class InboundRequests {
 
 	void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
 		this.context.metrics().addBytes(Direction.IN, frame.length);
-		this.codecExecutor.execute(() -> {
+		runCodec(reply, () -> {
 			try {
 				reserveMemoryAndDispatch(from, this.codec.decodeRequest(frame), reply);
 			}
 			catch (FrameRefusedException ex) {
 				this.context.runtime().execute(() -> rejectFrame(from, ex, reply));
 			}
+
+		});
+	}
+
+	/** The codec changes no state, so its exception ends only this stream. */
+	private void runCodec(FrameReply reply, Runnable work) {
+		this.codecExecutor.execute(() -> {
+			try {
+				work.run();
+			}
 			catch (RuntimeException | StackOverflowError | OutOfMemoryError ex) {
-				logger.error("Unexpected error while decoding a request from {}", Addresses.format(from), ex);
+				logger.error("Could not decode the request of another member, or encode the response", ex);
 				this.context.runtime().execute(reply::close);
 			}
 		});
@@ -133,7 +143,7 @@ final class InboundRequests {
 	}
 
 	private void sendReply(FrameReply reply, Message message) {
-		this.codecExecutor.execute(() -> {
+		runCodec(reply, () -> {
 			byte[] frame = this.codec.encodeReply(message);
 			this.context.runtime().execute(() -> {
 				this.context.metrics().addBytes(Direction.OUT, frame.length);

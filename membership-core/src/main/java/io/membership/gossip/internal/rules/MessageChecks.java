@@ -7,6 +7,7 @@ import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.config.DefaultMemberlistConfig;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.wire.Message;
+import io.membership.internal.wire.WireBytes;
 import io.membership.internal.wire.WireDrop;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public final class MessageChecks {
 
 	private static final char REPLACEMENT_CHARACTER = '\ufffd';
+
+	/** Leaves room for later versions of memberlist, which sends six. */
+	private static final int MAX_VERSION_VECTOR_BYTES = 64;
 
 	private MessageChecks() {
 	}
@@ -28,7 +32,8 @@ public final class MessageChecks {
 		if (alive.node().isEmpty() || isNameTooLong(alive.node()) || alive.node().indexOf(REPLACEMENT_CHARACTER) >= 0) {
 			return GossipDrop.NAME_INVALID;
 		}
-		if (VersionRules.findIncompatibility(alive.vsn(), own) != null) {
+		if (WireBytes.orEmpty(alive.vsn()).length > MAX_VERSION_VECTOR_BYTES
+				|| VersionRules.findIncompatibility(alive.vsn(), own) != null) {
 			return WireDrop.VERSION_INVALID;
 		}
 		byte[] meta = alive.meta();

@@ -11,6 +11,7 @@ import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.PacketCodec;
@@ -155,7 +156,15 @@ public final class PacketSender {
 
 	private void sendEncoded(InetSocketAddress to, List<byte[]> parts, boolean crc,
 			Transport.@Nullable FailureCallback onFailure) {
-		for (byte[] packet : this.codec.encode(parts, crc)) {
+		List<byte[]> packets = List.of();
+		try {
+			packets = this.codec.encode(parts, crc);
+		}
+		catch (IllegalArgumentException ex) {
+			// a part can echo what a peer has sent, so its size must not stop this member
+			this.metrics.increment(TransportDrop.TOO_LARGE);
+		}
+		for (byte[] packet : packets) {
 			this.metrics.addBytes(Direction.OUT, packet.length);
 			this.transport.sendPacket(to, packet, onFailure);
 		}

@@ -114,12 +114,18 @@ public final class SeedSource {
 		if (this.provider == null) {
 			return List.of();
 		}
-		List<Diagnosis.Provider> parts = this.provider.answers();
-		if (!parts.isEmpty()) {
-			return parts;
+		try {
+			List<Diagnosis.Provider> parts = this.provider.answers();
+			if (!parts.isEmpty()) {
+				return parts;
+			}
+			return (this.lastProviderAttempt != null) ? List.of(new Diagnosis.Provider(this.provider.description(),
+					this.lastDiscoveredSeeds.size(), this.lastProviderAttempt)) : List.of();
 		}
-		return (this.lastProviderAttempt != null) ? List.of(new Diagnosis.Provider(this.provider.description(),
-				this.lastDiscoveredSeeds.size(), this.lastProviderAttempt)) : List.of();
+		catch (Throwable ex) {
+			logProviderFailure(String.valueOf(ex));
+			return List.of();
+		}
 	}
 
 	/** Adds all seeds to a run and seals it; the configured ones start immediately. */

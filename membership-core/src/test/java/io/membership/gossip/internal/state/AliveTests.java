@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -284,6 +285,13 @@ class AliveTests {
 		this.cluster.advance(Duration.ofSeconds(3));
 		assertThat(slow.statusOf("b")).isEqualTo(MemberStatus.LEFT);
 		assertThat(slow.memberEvents("b")).containsExactly(MemberChange.JOINED, MemberChange.LEFT);
+	}
+
+	@Test
+	void aNodeWithAnOversizedVersionVectorIsNotAdmitted() {
+		this.b.vsn = Arrays.copyOf(ScriptedPeer.VSN, 1000);
+		this.b.tell(this.a, this.b.alive(1));
+		assertThat(this.a.memberlist().member("b")).isEmpty();
 	}
 
 	@Test

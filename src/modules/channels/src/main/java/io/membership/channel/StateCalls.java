@@ -157,7 +157,7 @@ final class StateCalls {
 		try {
 			call.work().accept(this.state);
 		}
-		catch (RuntimeException ex) {
+		catch (Throwable ex) {
 			if (this.warningRateLimit.tryAcquire(this.runtime.nanoTime())) {
 				logger.warn("The state of channel {} threw an exception", this.channelName, ex);
 			}

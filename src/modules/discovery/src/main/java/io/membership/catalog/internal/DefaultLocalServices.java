@@ -55,19 +55,22 @@ public final class DefaultLocalServices implements LocalServices {
 
 	@Override
 	public CompletableFuture<@Nullable Void> setHealth(String id, HealthStatus health) {
-		return runOnEventLoop((parts) -> parts.localState().setHealth(requireService(parts, id), health, null));
+		return runOnEventLoop((parts) -> parts.localState()
+			.setHealth(requireService(parts, id), Objects.requireNonNull(health, "health"), null));
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> setHealth(String id, HealthStatus health, String reason) {
-		return runOnEventLoop(
-				(parts) -> parts.localState().setHealth(requireService(parts, id), health, SafeText.of(reason)));
+		return runOnEventLoop((parts) -> parts.localState()
+			.setHealth(requireService(parts, id), Objects.requireNonNull(health, "health"), SafeText.of(reason)));
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> report(String id, String checkId, HealthStatus status, String output) {
 		return runOnEventLoop((parts) -> {
-			if (!parts.checks().reportTtlResult(requireService(parts, id), checkId, status, SafeText.of(output))) {
+			if (!parts.checks()
+				.reportTtlResult(requireService(parts, id), checkId, Objects.requireNonNull(status, "status"),
+						SafeText.of(output))) {
 				throw new IllegalArgumentException(
 						"Service '" + SafeText.of(id) + "' has no TTL check '" + SafeText.of(checkId) + "'");
 			}

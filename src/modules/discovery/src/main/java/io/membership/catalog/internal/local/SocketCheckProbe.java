@@ -77,14 +77,14 @@ public final class SocketCheckProbe implements CheckProbe {
 									: new Result(HealthStatus.CRITICAL, describeFailure(failure, timeout))),
 					this.executor);
 		this.scheduler.accept(timeout, () -> result.completeExceptionally(new TimeoutException()));
-		this.hostLookup.resolveAsync(host).whenCompleteAsync((address, failure) -> {
-			if (failure != null) {
-				result.completeExceptionally(failure);
-			}
-			else if (!result.isDone()) {
+		this.hostLookup.resolveAsync(host).thenAcceptAsync((address) -> {
+			if (!result.isDone()) {
 				attempt.accept(address, result);
 			}
-		}, this.executor);
+		}, this.executor).exceptionally((failure) -> {
+			result.completeExceptionally(failure);
+			return null;
+		});
 	}
 
 	private void probeHttp(CheckDefinition.Http check, CompletableFuture<Result> result) {
