@@ -12,7 +12,7 @@
 
 	<artifactId>membership-workload</artifactId>
 	<name>Membership Workload</name>
-	<description>Runs busy Spring applications through a rolling update; never deployed</description>
+	<description>Runs busy Spring applications through a rolling update and resource exhaustion; never deployed</description>
 
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
@@ -26,12 +26,32 @@
 		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>
+			<artifactId>membership-agent</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
 			<artifactId>membership-bus</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>
+			<artifactId>membership-console</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-discovery</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
 			<artifactId>membership-jobs</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-leadership</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -46,7 +66,12 @@
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
-			<artifactId>spring-boot-starter-jackson</artifactId>
+			<artifactId>spring-boot-starter-webmvc</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.netty</groupId>
+			<artifactId>netty-handler</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

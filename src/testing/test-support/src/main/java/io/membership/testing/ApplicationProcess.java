@@ -65,6 +65,11 @@ public class ApplicationProcess extends MemberProcess {
 		return this.properties;
 	}
 
+	/** Returns the command that executes its JVM, such as {@code setpriv}, if any. */
+	protected List<String> launcher() {
+		return List.of();
+	}
+
 	/** Returns further options of its JVM. */
 	protected List<String> jvmOptions() {
 		return List.of();
@@ -80,6 +85,7 @@ public class ApplicationProcess extends MemberProcess {
 		all.put("membership.bind-port", port());
 		all.putAll(resolveSuppliers(properties()));
 		List<String> command = JavaCommand.ofApplication(this.classPath);
+		command.addAll(0, launcher());
 		command.addAll(jvmOptions());
 		command.add(this.mainClass);
 		all.forEach((name, value) -> command.add("--" + name + "=" + value));

@@ -35,6 +35,10 @@ class WorkloadTests {
 	private static final Pattern LIBRARY_JAR = Pattern
 		.compile("membership-(core|spring-boot-starter|channels|bus|jobs)-\\d.*(?<!-sources|-javadoc|-tests)\\.jar");
 
+	/** The shop does not use these modules, which may not work with the previous core. */
+	private static final Pattern UNUSED_MODULE = Pattern
+		.compile("(modules.|membership-)(agent|console|discovery|leadership)\\b");
+
 	private final List<Path> previousJars = findPreviousJars();
 
 	private final List<ApplicationProcess> all = new ArrayList<>();
@@ -108,7 +112,7 @@ class WorkloadTests {
 		Map<String, Object> properties = new HashMap<>(Map.of("spring.application.name", "shop",
 				"spring.profiles.active", version, "spring.task.scheduling.pool.size", 8, "membership.node-name", name,
 				"membership.remote-events.enabled", true, "membership.remote-events.caches", "stock", "shop.database",
-				this.database, "shop.peers", this.running.size()));
+				this.database, "shop.peers", this.running.size(), "spring.main.web-application-type", "none"));
 		if (!this.running.isEmpty()) {
 			properties.put("membership.join", this.running.get(0).address());
 		}
@@ -118,7 +122,9 @@ class WorkloadTests {
 			properties.put("spring.task.scheduling.shutdown.await-termination-period", "1m");
 		}
 		boolean previous = version.equals("v1") && !this.previousJars.isEmpty();
-		String classPath = System.getProperty("java.class.path");
+		String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+			.filter(UNUSED_MODULE.asPredicate().negate())
+			.collect(Collectors.joining(File.pathSeparator));
 		ApplicationProcess application = new ApplicationProcess(this.logs, name, ShopApplication.class.getName(),
 				previous ? replaceLibraryIn(classPath) : classPath, properties);
 		this.all.add(application);
