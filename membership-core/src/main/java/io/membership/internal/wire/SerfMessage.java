@@ -202,6 +202,12 @@ public sealed interface SerfMessage {
 			return SerfMessageType.QUERY;
 		}
 
+		/** Returns a copy with another timeout. */
+		public Query withTimeout(long nanos) {
+			return new Query(this.ltime, this.id, this.addr, this.port, this.sourceNode, this.filters, this.flags,
+					this.relayFactor, nanos, this.name, this.payload, this.traceParent, this.run, this.toRun);
+		}
+
 		/** Returns a copy that belongs to no trace. */
 		public Query withoutTrace() {
 			return untracedCopyForRun(this.toRun);

@@ -150,6 +150,17 @@ class AnnotatedMethodTests {
 	}
 
 	@Test
+	void unsentAnswersDoNotFloodTheLog(CapturedOutput output) {
+		with(QueryMethods.class, (template, methods) -> {
+			for (int i = 0; i < 20; i++) {
+				assertThat(template.query("large").timeout(DEADLINE).answers(String.class)).isEmpty();
+			}
+			eventually(() -> assertThat(output.getAll().lines().filter((line) -> line.contains("'large' was not sent")))
+				.hasSizeBetween(1, 10));
+		});
+	}
+
+	@Test
 	void anAnswerThatIsTooLargeOrCannotBeProducedIsLogged(CapturedOutput output) {
 		with(QueryMethods.class, (template, methods) -> {
 			eventually(() -> {

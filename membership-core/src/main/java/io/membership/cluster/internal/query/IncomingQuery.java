@@ -173,8 +173,9 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 		if (remaining().isZero()) {
 			return CompletableFuture.failedFuture(new IllegalStateException("response is past the deadline"));
 		}
+		SerfMessage.Query query = this.message.withTimeout(remaining().toNanos());
 		CompletableFuture<@Nullable Void> sent = (packet || this.replies.fitsDirectReplyPacket(this.message, encoded))
-				? this.replies.send(this.message, encoded) : this.replies.sendReliable(this.message, encoded);
+				? this.replies.send(query, encoded) : this.replies.sendReliable(query, encoded);
 		return sent.whenComplete((ok, failure) -> {
 			if (failure != null) {
 				this.answered.set(false);
@@ -185,7 +186,7 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 	@Override
 	public void refuse(String reason) {
 		if (!this.answered.get()) {
-			this.replies.sendRefusal(this.message, SafeText.of(reason));
+			this.replies.sendRefusal(this.message.withTimeout(remaining().toNanos()), SafeText.of(reason));
 		}
 	}
 

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -194,7 +195,8 @@ public final class QuerySender {
 	}
 
 	private void registerAndTransmit(OutgoingQuery query, SerfMessage.Query message) {
-		byte[] traced = SerfCodec.encode(message);
+		// a query on a stream is encoded when its turn comes
+		byte[] traced = message.isOnStream() ? new byte[0] : SerfCodec.encode(message);
 		byte[] encoded = (message.isOnStream() || fitsInPacket(message, traced)) ? traced
 				: SerfCodec.encode(message.withoutTrace());
 		long id = message.id();
@@ -227,12 +229,16 @@ public final class QuerySender {
 			.interval()
 			.dividedBy(GOSSIP_TO_RETRANSMIT_INTERVAL_RATIO);
 		if (message.isOnStream()) {
-			CompletableFuture<@Nullable Void> sent = this.streams.send(target.address(), encoded);
+			// the time in the queue counts toward the recipient's deadline
+			CompletableFuture<Void> sent = this.streams.send(target.address(), message.timeoutNanos(),
+					(left) -> SerfCodec.encode(message.withTimeout(left)));
 			query.whenClosed(() -> sent.cancel(false));
-			sent.exceptionally((failure) -> {
-				query.fail(failure);
-				this.pendingQueries.close(query);
-				return null;
+			sent.whenComplete((nothing, failure) -> {
+				// an expired query is closed by its timer
+				if (failure != null && !(failure instanceof TimeoutException)) {
+					query.fail(failure);
+					this.pendingQueries.close(query);
+				}
 			});
 			scheduleRetransmission(query.id(), delay, null);
 			return;

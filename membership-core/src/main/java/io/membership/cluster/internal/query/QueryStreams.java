@@ -1,77 +1,100 @@
 package io.membership.cluster.internal.query;
 
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongFunction;
 
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.gossip.Memberlist;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the queries and answers that are too large for a packet, a few at a time to each
  * member, because a member refuses connections beyond its limit for one address. A call
  * takes no connection while its handler runs. Confined to the event loop.
+ * <p>
+ * Messages wait in order, so a burst does not starve its first calls. Under overload,
+ * that would make every message late. The newest therefore goes first while the oldest is
+ * in the last quarter of its timeout (adaptive LIFO), and expired messages are dropped.
  */
 public final class QueryStreams {
 
-	/** The unfinished messages by recipient. Only the first few are being sent. */
-	private final Map<InetSocketAddress, List<Transfer>> transfers = new HashMap<>();
+	private final Map<InetSocketAddress, Recipient> recipients = new HashMap<>();
 
 	private final Memberlist memberlist;
 
-	private final Executor eventLoop;
+	private final ClusterContext context;
 
 	private final int maxStreamsPerRecipient;
 
 	public QueryStreams(ClusterContext context, Memberlist memberlist) {
 		this.memberlist = memberlist;
-		this.eventLoop = context.runtime()::execute;
+		this.context = context;
 		this.maxStreamsPerRecipient = Math.max(1,
 				context.config().memberlist().transport().maxInboundStreamsPerAddress() / 4);
 	}
 
 	/**
 	 * Sends a message when its turn comes.
-	 * @return completes when the recipient has read it; canceling it withdraws a message
-	 * that is still waiting
+	 * @param timeoutNanos how much longer the caller waits
+	 * @param message encodes the message, given the nanoseconds that are left by then
+	 * @return completes when the recipient has read it, or fails with a
+	 * {@link TimeoutException} if it was dropped; canceling it withdraws a message that
+	 * is still waiting
 	 */
-	CompletableFuture<@Nullable Void> send(InetSocketAddress to, byte[] message) {
-		List<Transfer> queue = this.transfers.computeIfAbsent(to, (address) -> new ArrayList<>());
-		Transfer transfer = new Transfer(message, new CompletableFuture<>());
-		queue.add(transfer);
-		transfer.sent().whenComplete((sent, failure) -> {
-			if (transfer.sent().isCancelled() && queue.indexOf(transfer) >= this.maxStreamsPerRecipient) {
-				queue.remove(transfer);
-			}
-		});
-		if (queue.size() <= this.maxStreamsPerRecipient) {
-			startTransfer(to, queue, transfer);
-		}
+	CompletableFuture<Void> send(InetSocketAddress to, long timeoutNanos, LongFunction<byte[]> message) {
+		Recipient recipient = this.recipients.computeIfAbsent(to, (address) -> new Recipient());
+		Transfer transfer = new Transfer(message, this.context.now(), timeoutNanos, new CompletableFuture<>());
+		recipient.waiting.add(transfer);
+		transfer.sent().handle((sent, failure) -> transfer.sent().isCancelled() && recipient.waiting.remove(transfer));
+		startTransfers(to, recipient);
 		return transfer.sent();
 	}
 
-	private void startTransfer(InetSocketAddress to, List<Transfer> queue, Transfer transfer) {
-		// asynchronously, because a member that is stopping fails each message
-		// immediately
-		this.memberlist.sendReliable(to, transfer.message()).whenCompleteAsync((sent, failure) -> {
-			queue.remove(transfer);
-			if (queue.size() >= this.maxStreamsPerRecipient) {
-				startTransfer(to, queue, queue.get(this.maxStreamsPerRecipient - 1));
+	private void startTransfers(InetSocketAddress to, Recipient recipient) {
+		while (recipient.streams < this.maxStreamsPerRecipient && !recipient.waiting.isEmpty()) {
+			long now = this.context.now();
+			Transfer oldest = recipient.waiting.getFirst();
+			boolean overloaded = oldest.nanosLeft(now) > 0 && oldest.nanosLeft(now) < oldest.timeoutNanos() / 4;
+			Transfer next = overloaded ? recipient.waiting.removeLast() : recipient.waiting.removeFirst();
+			if (next.nanosLeft(now) <= 0) {
+				next.sent().completeExceptionally(new TimeoutException("the call timed out waiting for a connection"));
+				continue;
 			}
-			this.transfers.remove(to, List.of());
-			if (failure != null) {
-				transfer.sent().completeExceptionally(failure);
-			}
-			transfer.sent().complete(null);
-		}, this.eventLoop);
+			// asynchronously, because a stopping member fails each message immediately
+			this.memberlist.sendReliable(to, next.message().apply(next.nanosLeft(now)))
+				.whenCompleteAsync((sent, ex) -> {
+					recipient.streams--;
+					if (ex != null) {
+						next.sent().completeExceptionally(ex);
+					}
+					next.sent().complete(null);
+					startTransfers(to, recipient);
+				}, this.context.runtime()::execute);
+			recipient.streams++;
+		}
+		this.recipients.computeIfPresent(to, (address, current) -> (current.streams > 0) ? current : null);
 	}
 
-	private record Transfer(byte[] message, CompletableFuture<@Nullable Void> sent) {
+	private static final class Recipient {
+
+		private final Deque<Transfer> waiting = new ArrayDeque<>();
+
+		private int streams;
+
+	}
+
+	private record Transfer(LongFunction<byte[]> message, long queuedAt, long timeoutNanos,
+			CompletableFuture<Void> sent) {
+
+		long nanosLeft(long now) {
+			return this.timeoutNanos - (now - this.queuedAt);
+		}
+
 	}
 
 }

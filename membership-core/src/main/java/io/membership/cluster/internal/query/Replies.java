@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -98,7 +99,7 @@ public final class Replies {
 	/**
 	 * Sends an answer that is too large for a packet on a stream, once. If that fails,
 	 * the sender of the query gets a refusal instead. Any thread.
-	 * @param request the query
+	 * @param request the query, with the time that its sender still waits as the timeout
 	 * @param encoded the answer
 	 * @return completes off the event loop when it was sent
 	 */
@@ -113,9 +114,9 @@ public final class Replies {
 				return CompletableFuture
 					.failedFuture(new IOException("There is " + reason + "; raise membership.limits.memory"));
 			}
-			return this.streams.send(address, encoded).whenComplete((sent, failure) -> {
+			return this.streams.send(address, query.timeoutNanos(), (left) -> encoded).whenComplete((sent, failure) -> {
 				memory.adjustUsed(-size);
-				if (failure != null) {
+				if (failure != null && !(failure instanceof TimeoutException)) {
 					sendPacket(query, encodeRefusal(query, "the response could not be sent over TCP: "
 							+ SafeText.of(String.valueOf(failure.getMessage()))));
 				}

@@ -1,5 +1,6 @@
 package io.membership.spring.internal.handler;
 
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -11,6 +12,7 @@ import io.membership.cluster.internal.DispatchedQuery;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.Futures;
+import io.membership.internal.runtime.RateLimit;
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.event.QueryEvent;
@@ -36,6 +38,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 public final class HandlerMethodDispatcher extends ContextSubscriber implements SmartInitializingSingleton {
 
 	private static final Logger logger = LoggerFactory.getLogger(HandlerMethodDispatcher.class);
+
+	private final RateLimit unsentAnswerWarnings = new RateLimit(Duration.ofSeconds(10));
 
 	private final ConfigurableApplicationContext context;
 
@@ -179,10 +183,11 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 			sent = CompletableFuture.failedFuture(ex);
 		}
 		return sent.whenComplete((nothing, failure) -> {
-			if (failure != null) {
-				Throwable cause = Futures.unwrapCompletionException(failure);
-				logger.warn("The answer of {} to the query '{}' was not sent: {}", method, SafeText.of(query.name()),
-						SafeText.of(String.valueOf(cause.getMessage())));
+			// under overload, thousands of answers are dropped
+			if (failure != null && this.unsentAnswerWarnings.tryAcquire(System.nanoTime())) {
+				String reason = String.valueOf(Futures.unwrapCompletionException(failure).getMessage());
+				logger.warn("The answer of {} to the query '{}' was not sent: {} ({} more not logged)", method,
+						SafeText.of(query.name()), SafeText.of(reason), this.unsentAnswerWarnings.takeSuppressed());
 			}
 		});
 	}
