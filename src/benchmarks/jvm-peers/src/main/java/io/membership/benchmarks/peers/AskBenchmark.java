@@ -40,7 +40,7 @@ import org.springframework.web.client.RestClient;
  */
 public final class AskBenchmark {
 
-	private static final String CALLEE = "callee";
+	static final String CALLEE = "callee";
 
 	private static final int HTTP_PORT = TcpPeer.port(2);
 
@@ -99,7 +99,7 @@ public final class AskBenchmark {
 				"--membership.join=" + TcpPeer.address(TcpPeer.port(0)));
 	}
 
-	private static Process startCallee() throws IOException {
+	static Process startCallee() throws IOException {
 		List<String> command = new ArrayList<>(List.of(Files.readString(Path.of("/proc/self/cmdline")).split("\0")));
 		command.add(CALLEE);
 		Process callee = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();

@@ -1,0 +1,39 @@
+#!/bin/sh
+# Measures the capacity of ClusterTemplate.ask between two Spring Boot applications, offers twice as much for 30 seconds,
+# and prints a Markdown table of the throughput and the recovery. Each row takes about 50 seconds.
+#
+#   src/benchmarks/run-overload.sh [ROUND_TRIPS_MS] [CALLS]      default: "0 250" "large-answer slow small"
+#
+# CALLS     large-answer (2 KB), large-request (2 KB), slow (a handler of 200 ms), small
+# TLS=1     uses mutual TLS
+# BUILD=0   skips the Maven build
+# JAVA_OPTS (of both applications; default: -Xmx1g)
+#
+# Requires Linux, root, ip, unshare, and Go.
+set -eu
+cd "$(dirname "$0")"
+if [ "${1:-}" = --in-namespace ]; then
+  ip link set lo up
+  address=127.0.0.1
+  if [ "$2" -gt 0 ]; then
+    address=10.0.0.2
+    ip tuntap add wan mode tun
+    ip address add 10.0.0.1 peer $address dev wan
+    ip link set wan txqueuelen 10000 up
+    jmh/target/delay wan "$2ms" &
+    trap 'kill $!' EXIT
+    trap 'exit 1' INT TERM
+  fi
+  # shellcheck disable=SC2086
+  "${JAVA_HOME:+$JAVA_HOME/bin/}java" ${JAVA_OPTS:--Xmx1g} \
+    -cp "jvm-peers/target/classes:$(cat jvm-peers/target/class-path):jmh/target/classes" \
+    io.membership.benchmarks.peers.OverloadBenchmark $address "$2" "$3"
+  exit
+fi
+[ "${BUILD:-1}" = 0 ] || (cd ../.. && ./mvnw -q package -Pbenchmarks -pl src/benchmarks/jvm-peers -am -DskipTests >&2)
+go build -o jmh/target/delay delay/main.go
+echo "| round trip, ms | calls | one call, ms | capacity/s | offered/s | answered/s | of capacity | recovery, s | load average |"
+echo "| ---: | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |"
+for round_trip in ${1:-0 250}; do
+  unshare --net sh run-overload.sh --in-namespace "$round_trip" "${2:-large-answer slow small}"
+done
