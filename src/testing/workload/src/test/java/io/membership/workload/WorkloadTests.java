@@ -116,11 +116,6 @@ class WorkloadTests {
 		if (!this.running.isEmpty()) {
 			properties.put("membership.join", this.running.get(0).address());
 		}
-		// Spring waits for tasks in two different ways
-		if (this.all.size() % 2 == 1) {
-			properties.put("spring.task.scheduling.shutdown.await-termination", true);
-			properties.put("spring.task.scheduling.shutdown.await-termination-period", "1m");
-		}
 		boolean previous = version.equals("v1") && !this.previousJars.isEmpty();
 		String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
 			.filter(UNUSED_MODULE.asPredicate().negate())
