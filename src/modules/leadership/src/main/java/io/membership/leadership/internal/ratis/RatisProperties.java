@@ -30,6 +30,8 @@ final class RatisProperties {
 	 */
 	private static final TimeDuration UNLIMITED_DURATION = TimeDuration.valueOf(36500, TimeUnit.DAYS);
 
+	private static final int SERVER_THREADS = 4;
+
 	private RatisProperties() {
 	}
 
@@ -49,6 +51,9 @@ final class RatisProperties {
 		GrpcConfigKeys.Server.setPort(properties, port);
 		configureElections(properties, settings.electionTimeout());
 		configureLog(properties);
+		// a follower appends nothing more once a cached pool has failed to start a thread
+		RaftServerConfigKeys.ThreadPool.setServerCached(properties, false);
+		RaftServerConfigKeys.ThreadPool.setServerSize(properties, SERVER_THREADS);
 		settings.customizer().accept(properties);
 		return properties;
 	}
