@@ -24,6 +24,10 @@ public final class PendingQueries {
 		this.localName = localName;
 	}
 
+	int size() {
+		return this.queriesById.size();
+	}
+
 	void add(OutgoingQuery query) {
 		this.queriesById.put(query.id(), query);
 	}

@@ -47,6 +47,9 @@ public final class QuerySender {
 	 */
 	private static final int GOSSIP_TO_RETRANSMIT_INTERVAL_RATIO = 4;
 
+	/** Limits retransmissions to 4,000 a second, or they would multiply an overload. */
+	private static final long RETRANSMIT_NANOS_PER_QUERY = 250_000;
+
 	private final ClusterContext context;
 
 	private final Clocks clocks;
@@ -256,7 +259,8 @@ public final class QuerySender {
 	 * query when its member is gone.
 	 */
 	private void scheduleRetransmission(long id, Duration delay, @Nullable Supplier<byte[]> packet) {
-		this.context.schedule(delay, () -> {
+		long nanos = Math.max(delay.toNanos(), this.pendingQueries.size() * RETRANSMIT_NANOS_PER_QUERY);
+		this.context.runtime().schedule(nanos, () -> {
 			OutgoingQuery query = this.pendingQueries.get(id);
 			Member target = (query != null) ? findRecipient(query) : null;
 			if (target == null) {

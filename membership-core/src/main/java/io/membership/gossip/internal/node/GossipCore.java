@@ -428,7 +428,7 @@ public final class GossipCore {
 	private void warnIfPlaintext(LocalAddress local) {
 		if (!this.config.isEncrypted() && isReachableFromOtherHosts(local)) {
 			logger.warn("Gossip is not encrypted: every host that reaches this port can read and forge the membership. "
-					+ "Set membership.encryption.keys, or bind to a loopback address");
+					+ "Set membership.encryption.keys and leave verify-outgoing on, or bind to a loopback address");
 		}
 	}
 

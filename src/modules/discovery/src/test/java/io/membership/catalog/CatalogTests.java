@@ -358,6 +358,7 @@ class CatalogTests {
 		this.cluster.world.advance(Duration.ofSeconds(5));
 		assertThat(inSync).isNotDone();
 		services.close();
+		this.cluster.world.await(inSync::isDone, Duration.ofSeconds(1));
 		assertThatThrownBy(inSync::join).hasMessageContaining("are not running");
 		assertThatThrownBy(services.local().whenSpread()::join).hasMessageContaining("are not running");
 		assertThatThrownBy(services.local().deregister("web")::join).hasMessageContaining("are not running");
