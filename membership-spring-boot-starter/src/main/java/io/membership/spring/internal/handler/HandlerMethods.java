@@ -58,7 +58,7 @@ public final class HandlerMethods {
 	}
 
 	/** Returns the annotated methods of all beans, without checking them. */
-	List<Method> findAnnotatedMethods() {
+	public List<Method> findAnnotatedMethods() {
 		List<Method> methods = new ArrayList<>();
 		forEachCandidateBean((name, type) -> methods.addAll(findAnnotatedMethods(type)));
 		return methods;

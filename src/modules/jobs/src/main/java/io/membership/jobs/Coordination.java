@@ -128,7 +128,7 @@ public final class Coordination {
 		this.jobRegistry.enableMemberReports();
 		Poller current = this.memberListPoller;
 		if (current != null) {
-			current.broadcastReportSoon();
+			current.broadcastRunSoon(task);
 		}
 	}
 
@@ -142,6 +142,16 @@ public final class Coordination {
 	public Optional<Instant> lastRun(String task) {
 		this.jobRegistry.enableMemberReports();
 		return Optional.ofNullable(this.jobRegistry.lastRuns.get(MemberReports.hash(task))).map(Instant::ofEpochMilli);
+	}
+
+	/**
+	 * Returns whether {@link #lastRun} includes the runs of the other members.
+	 * @return {@code false} until this member has fetched them after its start, a long
+	 * pause, or the loss of its quorum
+	 */
+	public boolean isCaughtUp() {
+		Poller current = this.memberListPoller;
+		return current != null && current.isCaughtUp();
 	}
 
 	/**

@@ -124,6 +124,13 @@ final class MemberReports implements ReplicatedState {
 			changed = Map.of(this.membership.name(), this.localReport);
 			this.reports.putAll(changed);
 		}
+		broadcastRuns(channel, changed);
+	}
+
+	/**
+	 * Broadcasts the runs that have not been sent yet, along with any changed reports.
+	 */
+	void broadcastRuns(StateChannel channel, Map<String, Report> changed) {
 		Map<Long, Long> runs = this.lastRuns.takeUnsent();
 		if (!changed.isEmpty() || !runs.isEmpty()) {
 			channel.broadcast(encode(runs, changed));

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -36,8 +38,8 @@ final class Poller {
 	 * @param takenAtNanos when it was taken
 	 * @param quorum the quorum
 	 * @param alone whether no other member was present
-	 * @param readyToRunJobs whether the other members have had time to learn that this
-	 * one has a quorum
+	 * @param readyToRunJobs whether this member has the records of the others, and they
+	 * know that it has a quorum
 	 * @param quorumLossCount how often the quorum has been lost
 	 * @param membersWithoutQuorum the members that report that they have no quorum
 	 */
@@ -87,13 +89,23 @@ final class Poller {
 
 	private final AtomicInteger reportsSinceLastPoll = new AtomicInteger();
 
+	private final Map<String, Integer> runsSinceLastPoll = new ConcurrentHashMap<>();
+
 	private final long startedAtNanos;
 
 	private @Nullable StateChannel channel;
 
 	private boolean hasSeenOtherMember;
 
-	private boolean catchUpStarted;
+	private boolean hadEnoughMembers;
+
+	private @Nullable CompletableFuture<?> pendingCatchUp;
+
+	/**
+	 * Completes when the peers know that this member has a quorum; {@code null} while it
+	 * has none.
+	 */
+	private @Nullable CompletableFuture<?> quorumAnnouncement;
 
 	private volatile boolean caughtUp;
 
@@ -193,7 +205,21 @@ final class Poller {
 		return member.name().equals(this.membership.name());
 	}
 
-	/** Reports a run now, or with the next poll if there are many. */
+	/**
+	 * Broadcasts the time of a run now, so that no leave overtakes it, or with the next
+	 * poll if this task runs very often.
+	 */
+	void broadcastRunSoon(String task) {
+		if (this.runsSinceLastPoll.merge(task, 1, Integer::sum) <= MAX_REPORTS_BETWEEN_POLLS) {
+			this.runtime.execute(() -> {
+				if (this.channel != null) {
+					this.reports.broadcastRuns(this.channel, Map.of());
+				}
+			});
+		}
+	}
+
+	/** Reports that a job is running now, or with the next poll if there are many. */
 	void broadcastReportSoon() {
 		if (this.reportsSinceLastPoll.incrementAndGet() <= MAX_REPORTS_BETWEEN_POLLS) {
 			this.runtime.execute(() -> broadcastReport(false));
@@ -206,7 +232,7 @@ final class Poller {
 		long now = this.runtime.nanoTime();
 		List<ClusterMember> members = this.membership.allMembers();
 		Poll before = this.lastPoll;
-		boolean reported = this.quorumTracker.stateWithoutGrace() == QuorumState.PRESENT;
+
 		int answering = (int) members.stream()
 			.filter((member) -> member.isPresent() && !MemberDetails.of(member).suspect())
 			.count();
@@ -214,11 +240,12 @@ final class Poller {
 		QuorumStatus status = new QuorumStatus(this.quorumTracker.updateState(now, observation), answering,
 				this.config.size());
 		this.reportsSinceLastPoll.set(0);
+		this.runsSinceLastPoll.clear();
 		broadcastReport(true);
 		Set<String> withoutQuorum = this.reports.membersWithoutQuorum(members);
 		boolean changed = status.state() != before.quorum().state();
 		this.lastPoll = new Poll(now, status, observation.alone(),
-				this.quorumTracker.stateWithoutGrace() == QuorumState.PRESENT && (reported || observation.alone()),
+				tryAnnounceQuorum(observation.alone()) && this.caughtUp,
 				before.quorumLossCount() + ((changed && status.state() == QuorumState.LOST) ? 1 : 0),
 				withoutQuorum.equals(before.membersWithoutQuorum()) ? before.membersWithoutQuorum() : withoutQuorum);
 		if (changed) {
@@ -236,10 +263,16 @@ final class Poller {
 		boolean undisturbed = members.stream()
 			.noneMatch((member) -> MemberDetails.of(member).suspect() || isInFailureGracePeriod(member));
 		this.hasSeenOtherMember |= answering > 1;
-		boolean formed = this.hasSeenOtherMember ? tryCatchUp()
-				: !this.expectsOtherMembers || now - this.startedAtNanos >= this.config.grace().toNanos();
-		int reachable = isLocallyUnhealthy() ? 1 : answering;
-		return new QuorumTracker.Observation(reachable >= this.config.size(), undisturbed, alone, formed,
+		boolean enough = (isLocallyUnhealthy() ? 1 : answering) >= this.config.size();
+		boolean doneWaiting = this.hasSeenOtherMember || !this.expectsOtherMembers
+				|| now - this.startedAtNanos >= this.config.grace().toNanos();
+		if ((enough && !this.hadEnoughMembers) || now - this.lastPoll.takenAtNanos() > this.maxPauseNanos) {
+			// others may have run jobs since the last fetch
+			this.caughtUp = false;
+			this.pendingCatchUp = null;
+		}
+		this.hadEnoughMembers = enough;
+		return new QuorumTracker.Observation(enough, undisturbed, alone, doneWaiting && tryCatchUp(alone),
 				this.membership.memberlist().isActive());
 	}
 
@@ -261,14 +294,47 @@ final class Poller {
 	}
 
 	/**
-	 * Returns whether this member has fetched the reports of the others, or needs none.
+	 * Returns whether this member has fetched the records of the others, or needs none.
+	 * While it waits for its quorum to be restored, it keeps fetching, because a peer may
+	 * have been cut off with it.
 	 */
-	private boolean tryCatchUp() {
-		if (this.channel != null && !this.catchUpStarted) {
-			this.catchUpStarted = true;
-			this.channel.catchUp(CATCH_UP_TIMEOUT).whenComplete((merged, failure) -> this.caughtUp = true);
+	private boolean tryCatchUp(boolean alone) {
+		if (this.channel == null) {
+			return true;
 		}
-		return this.caughtUp || this.channel == null;
+		if (this.pendingCatchUp != null && this.pendingCatchUp.isDone()) {
+			this.caughtUp = !this.pendingCatchUp.isCompletedExceptionally();
+			this.pendingCatchUp = null;
+		}
+		this.caughtUp |= alone;
+		boolean returning = this.hadEnoughMembers && this.lastPoll.quorum().state() == QuorumState.LOST
+				&& this.membership.isActive();
+		if (this.pendingCatchUp == null && (!this.caughtUp || returning)) {
+			this.pendingCatchUp = this.channel.catchUp(CATCH_UP_TIMEOUT);
+		}
+		return this.caughtUp;
+	}
+
+	/**
+	 * Returns whether the previous owners know that this member takes jobs. One that does
+	 * not acknowledge it gets the grace period.
+	 */
+	private boolean tryAnnounceQuorum(boolean alone) {
+		if (this.channel == null || this.quorumTracker.stateWithoutGrace() != QuorumState.PRESENT) {
+			this.quorumAnnouncement = null;
+			return false;
+		}
+		if (this.quorumAnnouncement == null) {
+			CompletableFuture<?> acknowledged = this.channel.flush();
+			this.runtime.schedule(this.config.grace().toNanos(), () -> acknowledged.complete(null));
+			this.quorumAnnouncement = acknowledged;
+			return alone;
+		}
+		return this.quorumAnnouncement.isDone();
+	}
+
+	boolean isCaughtUp() {
+		return this.caughtUp;
 	}
 
 	private void broadcastReport(boolean release) {

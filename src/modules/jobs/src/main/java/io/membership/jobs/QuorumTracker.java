@@ -6,8 +6,9 @@ package io.membership.jobs;
  * The quorum is lost when it is missing and the grace period has passed since the first
  * member stopped answering, so that the smaller side of a partition gives up before the
  * larger one takes over. After a pause so long that peers may have declared the member
- * failed, it is lost immediately, and is restored only after the member has seen a quorum
- * for the grace period.
+ * failed, it is lost immediately. However it was lost, it is restored only after the
+ * member has seen a quorum for the grace period, because its view of the others recovers
+ * one member at a time.
  */
 final class QuorumTracker {
 
@@ -17,12 +18,11 @@ final class QuorumTracker {
 	 * @param enoughReachable whether enough members are reachable
 	 * @param allReachable whether no member is suspected or has just stopped responding
 	 * @param alone whether no other member is present
-	 * @param discoveryFinished whether the member has found the cluster, or has stopped
-	 * waiting for it
+	 * @param caughtUp whether the member has the records of its peers, or has stopped
+	 * waiting for a peer
 	 * @param active whether the member is running and has not left
 	 */
-	record Observation(boolean enoughReachable, boolean allReachable, boolean alone, boolean discoveryFinished,
-			boolean active) {
+	record Observation(boolean enoughReachable, boolean allReachable, boolean alone, boolean caughtUp, boolean active) {
 	}
 
 	private final long graceNanos;
@@ -86,16 +86,14 @@ final class QuorumTracker {
 	private QuorumState nextState(Observation observation, boolean slept, boolean settled) {
 		return switch (this.state) {
 			case FORMING ->
-				(this.enoughReachable && observation.discoveryFinished()) ? QuorumState.PRESENT : QuorumState.FORMING;
+				(this.enoughReachable && observation.caughtUp()) ? QuorumState.PRESENT : QuorumState.FORMING;
 			case PRESENT -> {
 				this.wasPaused = slept;
 				yield (slept || !observation.active() || (!this.enoughReachable && settled)) ? QuorumState.LOST
 						: QuorumState.PRESENT;
 			}
-			case LOST -> {
-				this.wasPaused |= slept;
-				yield (this.enoughReachable && (!this.wasPaused || settled)) ? QuorumState.PRESENT : QuorumState.LOST;
-			}
+			case LOST ->
+				(this.enoughReachable && settled && observation.caughtUp()) ? QuorumState.PRESENT : QuorumState.LOST;
 		};
 	}
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import io.membership.simulation.cluster.SimulatedMember;
 
 /** Coordinations of the members of a simulated cluster, with the events of each. */
-final class Coordinations {
+public final class Coordinations {
 
 	private final Map<SimulatedMember, Coordination> all = new HashMap<>();
 
@@ -16,14 +16,14 @@ final class Coordinations {
 
 	private final QuorumConfig config;
 
-	Coordinations(QuorumConfig config) {
+	public Coordinations(QuorumConfig config) {
 		this.config = config;
 	}
 
 	/**
 	 * Starts the coordination of members that have started, for the first time or again.
 	 */
-	void start(List<SimulatedMember> members) {
+	public void start(List<SimulatedMember> members) {
 		for (SimulatedMember member : members) {
 			Coordination coordination = Coordination.of(member.cluster(), this.config);
 			List<CoordinationEvent> received = this.events.computeIfAbsent(member, (key) -> new ArrayList<>());
@@ -33,7 +33,7 @@ final class Coordinations {
 		}
 	}
 
-	Coordination of(SimulatedMember member) {
+	public Coordination of(SimulatedMember member) {
 		return this.all.get(member);
 	}
 

@@ -127,7 +127,7 @@ class JobTests {
 						(config) -> config.withMemberlist((gossip) -> gossip
 							.withNetwork((network) -> network.withAdvertiseAddress(nowhere))
 							.withSeeds((seeds) -> seeds.withAddresses(List.of(reachable.get(0).joinAddress()))))));
-		this.cluster.advance(Duration.ofSeconds(30));
+		watch(30);
 		for (int second = 0; second < 400; second++) {
 			assertThat(allRunOnce(reachable)).as("after %d s", second).isTrue();
 			this.cluster.advance(Duration.ofSeconds(1));

@@ -25,6 +25,7 @@ class QuorumTrackerTests {
 		assertThat(poll(1, ALL)).isEqualTo(QuorumState.PRESENT);
 		assertThat(poll(10, MINORITY)).isEqualTo(QuorumState.PRESENT);
 		assertThat(poll(1, MINORITY)).isEqualTo(QuorumState.LOST);
+		assertThat(poll(10, observation(3, 5))).isEqualTo(QuorumState.LOST);
 		assertThat(poll(1, observation(3, 5))).isEqualTo(QuorumState.PRESENT);
 	}
 

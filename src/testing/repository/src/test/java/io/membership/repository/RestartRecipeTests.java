@@ -1,109 +1,123 @@
 package io.membership.repository;
 
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 
-import io.membership.Addresses;
-import io.membership.cluster.Cluster;
-import io.membership.jobs.Owners;
-import io.membership.jobs.autoconfigure.MembershipJobsAutoConfiguration;
-import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.event.MemberEvent;
+import io.membership.MemberChange;
+import io.membership.jobs.Coordination;
+import io.membership.jobs.QuorumConfig;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.spring.ClusterTemplate;
+import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.event.MemberFailedEvent;
-import io.membership.spring.event.MemberUpdatedEvent;
 import io.membership.testing.DocumentExamples;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.test.util.TestPropertyValues;
-import org.springframework.context.annotation.AnnotationConfigApplicationContext;
-import org.springframework.context.event.EventListener;
+import org.springframework.beans.BeanUtils;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.test.util.ReflectionTestUtils;
 
-import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Runs the example {@code Restarts} of the guide to scheduled jobs in a cluster. */
+/**
+ * Runs the example {@code Restarts} of the guide to scheduled jobs in a simulated
+ * cluster.
+ */
 @Tag("checks")
 class RestartRecipeTests {
 
-	private final List<AnnotationConfigApplicationContext> members = new ArrayList<>();
+	private static URLClassLoader loader;
 
-	private final List<Object> restarted = new CopyOnWriteArrayList<>();
+	private final List<String> requests = new ArrayList<>();
 
-	@AfterEach
-	void stop() {
-		this.members.forEach(AnnotationConfigApplicationContext::close);
-	}
+	private SimulatedCluster cluster;
 
-	@Test
-	void oneOfTheSurvivorsRestartsAFailedMember(@TempDir Path classes) throws Exception {
+	@BeforeAll
+	static void compileExample(@TempDir Path classes) throws Exception {
 		DocumentExamples.compile(DocumentExamples.all()
 			.stream()
 			.filter((example) -> example.getName().endsWith("/Restarts.java"))
 			.toList(), classes);
-		try (URLClassLoader loader = new URLClassLoader(new URL[] { classes.toUri().toURL() },
-				getClass().getClassLoader())) {
-			Cluster first = start("a", "", loader);
-			String seed = Addresses.format(first.memberlist().localMember().address());
-			start("b", seed, loader);
-			Cluster failing = start("c", seed, loader);
-			await("three owners").until(() -> this.members.stream()
-				.allMatch((member) -> member.getBean(Owners.class).owners("c", 3).size() == 3));
+		loader = new URLClassLoader(new URL[] { classes.toUri().toURL() }, RestartRecipeTests.class.getClassLoader());
+	}
 
-			failing.shutdown().join();
-			awaitAtTheSurvivors(MemberFailedEvent.class);
-			// events are sequential, so all listeners have handled the failure after this
-			// one
-			this.members.forEach((member) -> member.getBean(Application.class).events.clear());
-			first.updateTags(Map.of("done", "true")).join();
-			awaitAtTheSurvivors(MemberUpdatedEvent.class);
+	@AfterAll
+	static void closeLoader() throws IOException {
+		loader.close();
+	}
 
-			assertThat(this.restarted).containsExactly("c");
+	@Test
+	void oneOfTheSurvivorsStartsAMemberThatHasExited() throws Exception {
+		SimulatedMember failing = startCluster(1);
+		failing.crash();
+		this.cluster.advance(Duration.ofMinutes(2));
+		assertThat(this.requests).containsExactly("startUnlessRunning " + failing.name());
+	}
+
+	@Test
+	void onlyAMemberThatStaysCutOffIsRestarted() throws Exception {
+		for (int seconds = 1; seconds <= 130; seconds++) {
+			SimulatedMember cutOff = startCluster(seconds);
+			this.cluster.partition(cutOff);
+			this.cluster.advance(Duration.ofSeconds(seconds));
+			this.cluster.heal();
+			this.cluster.advance(Duration.ofSeconds(90));
+			assertThat(this.requests).as("after an outage of %d s", seconds)
+				.isSubsetOf("restart " + cutOff.name())
+				.hasSizeBetween((seconds > 90) ? 1 : 0, 1);
 		}
 	}
 
-	private void awaitAtTheSurvivors(Class<?> event) {
-		await(event.getSimpleName()).until(() -> this.members.stream()
-			.limit(2)
-			.allMatch((member) -> member.getBean(Application.class).events.contains(event)));
-	}
-
-	private Cluster start(String name, String seed, ClassLoader loader) throws ClassNotFoundException {
-		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
-		this.members.add(context);
-		TestPropertyValues
-			.of("membership.node-name=" + name, "membership.join=" + seed, "membership.bind-address=127.0.0.1",
-					"membership.bind-port=0", "membership.tags.supervisor=true", "membership.quorum.size=2")
-			.applyTo(context);
-		context.getBeanFactory()
-			.registerSingleton("platform",
-					Proxy.newProxyInstance(loader, new Class<?>[] { loader.loadClass("Restarts$Platform") },
-							(proxy, method, arguments) -> (method.getDeclaringClass() != Object.class)
-									? this.restarted.add(arguments[0]) : method.invoke(this, arguments)));
-		context.register(Application.class, loader.loadClass("Restarts"));
-		context.refresh();
-		return context.getBean(Cluster.class);
-	}
-
-	@ImportAutoConfiguration({ MembershipAutoConfiguration.class, MembershipJobsAutoConfiguration.class })
-	static class Application {
-
-		private final List<Class<?>> events = new CopyOnWriteArrayList<>();
-
-		@EventListener
-		void record(MemberEvent event) {
-			this.events.add(event.getClass());
+	private SimulatedMember startCluster(long seed) throws Exception {
+		this.requests.clear();
+		this.cluster = SimulatedCluster.of(3)
+			.seed(seed)
+			.settings((config) -> config.withTags(Map.of("supervisor", "true")))
+			.start();
+		TaskScheduler scheduler = proxy(TaskScheduler.class, (proxy, method, arguments) -> {
+			if (method.getName().equals("getClock")) {
+				return Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
+			}
+			this.cluster.simulation()
+				.after(Duration.between(Instant.EPOCH, (Instant) arguments[1]), (Runnable) arguments[0]);
+			return null;
+		});
+		Object platform = proxy(loader.loadClass("Restarts$Platform"),
+				(proxy, method, arguments) -> this.requests.add(method.getName() + " " + arguments[0]));
+		for (SimulatedMember member : this.cluster.members()) {
+			Coordination coordination = Coordination.of(member.cluster(), QuorumConfig.DEFAULT.withSize(2));
+			coordination.start();
+			Object restarts = BeanUtils.instantiateClass(loader.loadClass("Restarts").getDeclaredConstructors()[0],
+					ClusterTemplate.create(member.cluster(), new JacksonPayloadCodec()), coordination.owners(),
+					scheduler, platform);
+			member.cluster().subscribeToMembers((change, changed) -> {
+				if (change == MemberChange.FAILED) {
+					ReflectionTestUtils.invokeMethod(restarts, "onFailure", new MemberFailedEvent(changed));
+				}
+			});
 		}
+		this.cluster.advance(Duration.ofSeconds(15));
+		return this.cluster.member(3);
+	}
 
+	private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+		return type.cast(Proxy.newProxyInstance(loader, new Class<?>[] { type }, handler));
 	}
 
 }

@@ -90,6 +90,11 @@ public final class MembershipJobsAutoConfiguration {
 	}
 
 	@Bean
+	JobInterruptLifecycle membershipJobInterruptLifecycle(ApplicationContext context) {
+		return new JobInterruptLifecycle(context);
+	}
+
+	@Bean
 	@Lazy(false)
 	@ConditionalOnMissingBean
 	CoordinationEventPublisher membershipCoordinationEventPublisher(ApplicationContext context, JobsRuntime runtime) {

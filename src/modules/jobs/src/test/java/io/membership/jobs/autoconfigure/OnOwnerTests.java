@@ -2,11 +2,15 @@ package io.membership.jobs.autoconfigure;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
+import io.membership.cluster.LifecycleState;
 import io.membership.jobs.OnOwner;
 import io.membership.jobs.Owners;
 import io.membership.jobs.event.OwnersChangedEvent;
@@ -25,9 +29,11 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -98,6 +104,16 @@ class OnOwnerTests {
 			parent.getBean(Cluster.class).updateTags(Map.of("role", "worker")).join();
 			await("the event").until(() -> work.heard().size() > before);
 		}
+	}
+
+	@Test
+	void aRunIsInterruptedAfterOneShutdownTimeoutWhileItsMemberStillOwnsTheJob() {
+		ConfigurableApplicationContext context = run(Stuck.class, "one");
+		BlockingQueue<Object> events = context.getBean(Stuck.class).events();
+		await("the run").until(() -> !events.isEmpty());
+		context.getBean(DefaultLifecycleProcessor.class).setTimeoutForShutdownPhase(SmartLifecycle.DEFAULT_PHASE, 1);
+		context.close();
+		assertThat(events).containsExactly("started", LifecycleState.LEAVING);
 	}
 
 	@Test
@@ -209,6 +225,37 @@ class OnOwnerTests {
 		@EventListener
 		void ownersChanged(OwnersChangedEvent event) {
 			this.heard.add(event.getCandidates().stream().map(ClusterMember::name).toList().toString());
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	@EnableScheduling
+	static class Stuck {
+
+		private final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
+
+		private final Cluster cluster;
+
+		Stuck(Cluster cluster) {
+			this.cluster = cluster;
+		}
+
+		BlockingQueue<Object> events() {
+			return this.events;
+		}
+
+		@OnOwner("billing")
+		@Scheduled(fixedRateString = "1h")
+		void bill() {
+			this.events.add("started");
+			try {
+				new CountDownLatch(1).await();
+			}
+			catch (InterruptedException ex) {
+				this.events.add(this.cluster.state());
+			}
 		}
 
 	}

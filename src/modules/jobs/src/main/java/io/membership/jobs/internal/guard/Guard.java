@@ -47,9 +47,11 @@ final class Guard implements MethodInterceptor {
 
 	private final Function<Method, Lease> leaseFactory;
 
-	private final Map<Method, GuardedJob> jobsByMethod = new ConcurrentHashMap<>();
+	private final Function<Method, String> keyResolver;
 
-	private final Map<String, GuardedJob> jobsByName = new ConcurrentHashMap<>();
+	private final Map<Method, String> keysByMethod = new ConcurrentHashMap<>();
+
+	private final Map<String, GuardedJob> jobsByKey = new ConcurrentHashMap<>();
 
 	private final List<Consumer<GuardedJob>> jobObservers = new CopyOnWriteArrayList<>();
 
@@ -63,7 +65,9 @@ final class Guard implements MethodInterceptor {
 
 	private volatile boolean closed;
 
-	Guard(Class<? extends Annotation> annotation, Function<Method, Lease> leaseFactory) {
+	Guard(Class<? extends Annotation> annotation, Function<Method, String> keyResolver,
+			Function<Method, Lease> leaseFactory) {
+		this.keyResolver = keyResolver;
 		this.annotation = annotation;
 		this.leaseFactory = leaseFactory;
 	}
@@ -71,7 +75,11 @@ final class Guard implements MethodInterceptor {
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		Method method = targetMethodOf(invocation);
-		GuardedJob job = getOrRegisterJob(method);
+		GuardedJob job = this.jobsByKey.get(keyOf(method));
+		if (job == null) {
+			logger.debug("{} does not run, because this member is not a candidate for '{}'", method, keyOf(method));
+			return null;
+		}
 		TriggerInterceptor.Trigger trigger = TriggerInterceptor.triggerOf(invocation);
 		if (job.isCurrentThreadInCall()) {
 			return invocation.proceed();
@@ -115,21 +123,25 @@ final class Guard implements MethodInterceptor {
 		return AopUtils.getMostSpecificMethod(invocation.getMethod(), (target != null) ? target.getClass() : null);
 	}
 
+	String keyOf(Method method) {
+		return this.keysByMethod.computeIfAbsent(method, this.keyResolver);
+	}
+
 	/** Returns the job of a method, and makes this member a candidate for it. */
 	GuardedJob getOrRegisterJob(Method method) {
-		GuardedJob job = this.jobsByMethod.get(method);
+		GuardedJob job = this.jobsByKey.get(keyOf(method));
 		return (job != null) ? job : registerJob(method, this.leaseFactory.apply(method));
 	}
 
 	private synchronized GuardedJob registerJob(Method method, Lease lease) {
 
-		GuardedJob job = this.jobsByName.get(lease.name());
+		GuardedJob job = this.jobsByKey.get(keyOf(method));
 		if (job == null) {
 			job = new GuardedJob(lease);
 			if (this.draining) {
 				job.drain().join();
 			}
-			this.jobsByName.put(lease.name(), job);
+			this.jobsByKey.put(keyOf(method), job);
 			for (Consumer<GuardedJob> observer : this.jobObservers) {
 				observer.accept(job);
 			}
@@ -139,13 +151,12 @@ final class Guard implements MethodInterceptor {
 			watcher.start();
 			this.leaseWatcher = watcher;
 		}
-		this.jobsByMethod.put(method, job);
 		return job;
 	}
 
 	synchronized void addJobObserver(Consumer<GuardedJob> observer) {
 		this.jobObservers.add(observer);
-		this.jobsByName.values().forEach(observer);
+		this.jobsByKey.values().forEach(observer);
 	}
 
 	void setTaskRegistrar(ScheduledTaskRegistrar registrar) {
@@ -174,7 +185,7 @@ final class Guard implements MethodInterceptor {
 
 	private void watchLeasesAndLateRuns() {
 		while (!this.closed) {
-			this.jobsByName.values().forEach((job) -> runAndLogFailure(() -> job.interruptCalls(false)));
+			this.jobsByKey.values().forEach((job) -> runAndLogFailure(() -> job.interruptCalls(false)));
 			ScheduledTaskRegistrar current = this.registrar;
 			if (current != null) {
 				this.triggerInterceptorsByBean.values()
@@ -195,20 +206,24 @@ final class Guard implements MethodInterceptor {
 
 	synchronized void acceptCalls() {
 		this.draining = false;
-		this.jobsByName.values().forEach(GuardedJob::acceptCalls);
+		this.jobsByKey.values().forEach(GuardedJob::acceptCalls);
 	}
 
 	/** Rejects new calls; the result completes when the running ones have returned. */
 	synchronized CompletableFuture<?> drain() {
 		this.draining = true;
 		return CompletableFuture
-			.allOf(this.jobsByName.values().stream().map(GuardedJob::drain).toArray(CompletableFuture<?>[]::new));
+			.allOf(this.jobsByKey.values().stream().map(GuardedJob::drain).toArray(CompletableFuture<?>[]::new));
 	}
 
 	/** Interrupts the calls that have outlasted the shutdown timeout. */
+	void interruptCalls() {
+		this.jobsByKey.values().forEach((job) -> job.interruptCalls(true));
+	}
+
 	synchronized void close() {
 		this.closed = true;
-		this.jobsByName.values().forEach((job) -> job.interruptCalls(true));
+		interruptCalls();
 		LockSupport.unpark(this.leaseWatcher);
 	}
 

@@ -4,17 +4,22 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.membership.jobs.OnOwner;
 import io.membership.spring.internal.handler.AnnotatedTypes;
+import io.membership.spring.internal.handler.HandlerMethods;
 import io.membership.spring.internal.handler.InvalidHandlerMethodException;
 import io.membership.spring.internal.handler.SuspendingFunctions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;
@@ -25,9 +30,11 @@ import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.context.annotation.Bean;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -52,6 +59,8 @@ import org.springframework.util.ReflectionUtils;
 public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
 		implements SmartInitializingSingleton, SchedulingConfigurer, SmartLifecycle, DisposableBean {
 
+	private static final Logger logger = LoggerFactory.getLogger(GuardPostProcessor.class);
+
 	private static final int UNPROXYABLE_MODIFIERS = Modifier.FINAL | Modifier.PRIVATE | Modifier.STATIC;
 
 	private static final String KOTLIN_OPEN_HINT = "Declare the class and the function open, and not private.";
@@ -66,6 +75,9 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 
 	/** What remains to be done for each singleton when scheduling starts. */
 	private final Set<Runnable> actionsBeforeScheduling = ConcurrentHashMap.newKeySet();
+
+	/** Whether Spring has a task for each scheduled method of a singleton. */
+	private final Map<Method, BooleanSupplier> taskChecks = new ConcurrentHashMap<>();
 
 	private final Guard guard;
 
@@ -87,9 +99,11 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 		this.annotation = annotation;
 		this.context = context;
 		this.annotated = new AnnotatedTypes(List.of(annotation));
-		this.guard = new Guard(annotation, (method) -> leases.apply(method, (name) -> context.getEnvironment()
+		BiFunction<Method, String, String> attribute = (method, name) -> context.getEnvironment()
 			.resolveRequiredPlaceholders(
-					MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).get(annotation).getString(name))));
+					MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).get(annotation).getString(name));
+		this.guard = new Guard(annotation, (method) -> attribute.apply(method, "value"),
+				(method) -> leases.apply(method, (name) -> attribute.apply(method, name)));
 		this.guardAdvisor = new DefaultPointcutAdvisor(new GuardedMethods(false), this.guard);
 		this.advisor = this.guardAdvisor;
 		setBeforeExistingAdvisors(true);
@@ -115,10 +129,24 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 		return MethodIntrospector.selectMethods(type, (ReflectionUtils.MethodFilter) this::isGuarded);
 	}
 
-	/** On a factory method, an annotation other than {@link OnOwner} is for the bean. */
 	private boolean isGuarded(Method method) {
-		return AnnotatedElementUtils.hasAnnotation(method, this.annotation)
-				&& (this.annotation == OnOwner.class || !AnnotatedElementUtils.hasAnnotation(method, Bean.class));
+		return AnnotatedElementUtils.hasAnnotation(method, this.annotation);
+	}
+
+	@Override
+	public Object postProcessBeforeInitialization(Object bean, String beanName) {
+		if (isEligible(bean.getClass())) {
+			// before a callback can run without the guard
+			BeanDefinition definition = beanFactory().containsBeanDefinition(beanName)
+					? beanFactory().getMergedBeanDefinition(beanName) : null;
+			findGuardedMethods(bean.getClass())
+				.forEach((method) -> UnsupportedUses.reject(method, bean.getClass(), definition, this.annotation));
+		}
+		return bean;
+	}
+
+	private ConfigurableListableBeanFactory beanFactory() {
+		return ((ConfigurableApplicationContext) this.context).getBeanFactory();
 	}
 
 	@Override
@@ -143,7 +171,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 		}
 		this.guardedMethods.addAll(methods);
 		if (this.singletonsInstantiated) {
-			methods.forEach(this.guard::getOrRegisterJob);
+			registerUnscheduledJobs(methods);
 		}
 		return proxy;
 	}
@@ -152,6 +180,8 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 		Advisor triggers = new DefaultPointcutAdvisor(new GuardedMethods(true), interceptor);
 		proxy.addAdvisor(0, triggers);
 		if (!this.running) {
+			methods.forEach((method) -> this.taskChecks.put(method,
+					() -> interceptor.hasTask(proxy, AopUtils.selectInvocableMethod(method, proxy.getClass()))));
 			this.actionsBeforeScheduling.add(() -> {
 				proxy.removeAdvisor(triggers);
 				proxy.addAdvisor(0, triggers);
@@ -233,11 +263,45 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 			.toList();
 	}
 
-	/** Registers the local member as a candidate before it starts. */
+	/**
+	 * Before the member starts, makes it a candidate for the jobs that it will run,
+	 * including those of lazy beans.
+	 */
 	@Override
 	public void afterSingletonsInstantiated() {
 		this.singletonsInstantiated = true;
-		this.guardedMethods.forEach(this.guard::getOrRegisterJob);
+		this.guardedMethods.addAll(new HandlerMethods(beanFactory(), List.of(this.annotation)).findAnnotatedMethods());
+		this.guardedMethods
+			.forEach((method) -> UnsupportedUses.reject(method, method.getDeclaringClass(), null, this.annotation));
+		registerUnscheduledJobs(this.guardedMethods);
+		this.taskChecks.forEach((method, hasTask) -> {
+			if (hasTask.getAsBoolean()) {
+				this.guard.getOrRegisterJob(method);
+			}
+			else {
+				logger.info("{}.{} is not scheduled on this instance, so it does not make it a candidate for '{}'",
+						method.getDeclaringClass().getSimpleName(), method.getName(), this.guard.keyOf(method));
+			}
+		});
+	}
+
+	/**
+	 * Only a scheduled task can register a job that has a scheduled method, or this
+	 * member could own the job and never run it.
+	 */
+	private void registerUnscheduledJobs(Set<Method> methods) {
+		List<String> scheduled = this.guardedMethods.stream()
+			.filter(GuardPostProcessor::isScheduled)
+			.map(this.guard::keyOf)
+			.toList();
+		methods.stream()
+			.filter((method) -> !scheduled.contains(this.guard.keyOf(method)))
+			.forEach(this.guard::getOrRegisterJob);
+	}
+
+	/** Interrupts the calls that have outlasted the shutdown timeout. */
+	public void interruptCalls() {
+		this.guard.interruptCalls();
 	}
 
 	/** Called before the first trigger, when all other advice has been added. */

@@ -3,7 +3,9 @@ package io.membership.jobs.internal.guard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLongArray;
 
@@ -20,6 +22,8 @@ public final class GuardedJob {
 	private static final Logger logger = LoggerFactory.getLogger(GuardedJob.class);
 
 	private final Lease lease;
+
+	private final Set<String> scheduledMethods = ConcurrentHashMap.newKeySet();
 
 	private final AtomicLongArray runCountsByOutcome = new AtomicLongArray(Outcome.values().length);
 
@@ -39,6 +43,20 @@ public final class GuardedJob {
 	/** Returns the number of runs on this member since startup. */
 	public long runCount(Outcome outcome) {
 		return this.runCountsByOutcome.get(outcome.ordinal());
+	}
+
+	void addScheduledMethod(String method) {
+		this.scheduledMethods.add(method);
+	}
+
+	/**
+	 * Returns the names under which members share the runs of a method. The only
+	 * scheduled method of a job is identified by the job, so it can be renamed. Its Java
+	 * name is kept as well, for the deployment that adds a second method.
+	 */
+	List<String> taskNamesOf(String method) {
+		String qualified = name() + "/" + method;
+		return (this.scheduledMethods.size() == 1) ? List.of(name() + "/", qualified) : List.of(qualified);
 	}
 
 	void recordRuns(Outcome outcome, long runs) {

@@ -48,6 +48,13 @@ public interface Lease {
 	 */
 	Optional<Instant> lastRun(String task);
 
+	/**
+	 * Returns whether {@link #lastRun} can be trusted while this member holds the lease.
+	 */
+	default boolean knowsLastRuns() {
+		return true;
+	}
+
 	/** The permission for one call. It is not bound to a thread. */
 	interface Permit {
 

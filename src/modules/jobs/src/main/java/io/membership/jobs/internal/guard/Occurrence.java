@@ -5,10 +5,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.Trigger;
+import org.springframework.scheduling.config.FixedRateTask;
 import org.springframework.scheduling.config.IntervalTask;
 import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.config.TriggerTask;
@@ -71,8 +73,26 @@ record Occurrence(Instant time, Instant redundantIfRunSince) {
 		return early ? next : previous;
 	}
 
+	/**
+	 * Spring's trigger may not advance where daylight saving time moves the clock by half
+	 * an hour.
+	 */
 	private static @Nullable Instant nextFireTime(Trigger cron, Instant after, ZoneId zone) {
-		return cron.nextExecution(new SimpleTriggerContext(Clock.fixed(after, zone)));
+		Instant next = cron.nextExecution(new SimpleTriggerContext(Clock.fixed(after, zone)));
+		return (next == null || next.isAfter(after)) ? next : nextFireTime(cron, after.plusSeconds(60), zone);
+	}
+
+	/**
+	 * Returns the first time after another at which a schedule fires, or
+	 * {@link Instant#MAX}.
+	 */
+	static Instant nextTime(List<Task> schedules, Instant after, ZoneId zone) {
+		return schedules.stream().map((task) -> {
+			if (task instanceof TriggerTask cron) {
+				return nextFireTime(cron.getTrigger(), after, zone);
+			}
+			return (task instanceof FixedRateTask rate) ? after.plus(rate.getIntervalDuration()) : null;
+		}).filter(Objects::nonNull).min(Instant::compareTo).orElse(Instant.MAX);
 	}
 
 	private static Instant laterOf(Instant one, Instant other) {

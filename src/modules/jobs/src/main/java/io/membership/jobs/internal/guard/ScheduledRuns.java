@@ -5,8 +5,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 
 import io.membership.jobs.internal.guard.GuardedJob.Call;
 import io.membership.jobs.internal.guard.GuardedJob.Outcome;
@@ -29,6 +31,14 @@ final class ScheduledRuns {
 	/** How long the owner has to report a run before the trigger is shared. */
 	private static final Duration OVERDUE_THRESHOLD = Duration.ofSeconds(1);
 
+	/** How long a trigger may be overdue, beyond its interval, before that is logged. */
+	private static final Duration OVERDUE_WARNING_DELAY = Duration.ofMinutes(1);
+
+	/** The suffix of the name under which the latest overdue trigger is shared. */
+	private static final String OVERDUE_SUFFIX = "/overdue";
+
+	private static final int MAX_COUNTED_TRIGGERS = 100_000;
+
 	private static final Logger logger = LoggerFactory.getLogger(ScheduledRuns.class);
 
 	/** Not a monitor, because waiting on one pins a virtual thread. */
@@ -39,11 +49,6 @@ final class ScheduledRuns {
 	private final GuardedJob job;
 
 	private final String methodName;
-
-	private final String lastRunKey;
-
-	/** The name under which the latest overdue trigger is shared. */
-	private final String overdueTriggerKey;
 
 	private final boolean skipIfMissed;
 
@@ -58,8 +63,12 @@ final class ScheduledRuns {
 
 	private @Nullable Occurrence pendingOccurrence;
 
-	/** The number of triggers that the pending one stands for. */
-	private long missedTriggers;
+	/** The oldest trigger that the pending one stands for. */
+	private @Nullable Occurrence firstPendingOccurrence;
+
+	private boolean overdueLogged;
+
+	private Instant previousTriggerTime;
 
 	/** Whether this member held the lease at its previous trigger. */
 	private boolean heldLeaseAtLastTrigger;
@@ -76,12 +85,12 @@ final class ScheduledRuns {
 	ScheduledRuns(GuardedJob job, String methodName, boolean skipIfMissed, List<Task> schedules, Clock clock) {
 		this.job = job;
 		this.methodName = methodName;
-		this.lastRunKey = job.name() + "/" + methodName;
-		this.overdueTriggerKey = this.lastRunKey + "/overdue";
+		job.addScheduledMethod(methodName);
 		this.skipIfMissed = skipIfMissed;
 		this.schedules = schedules;
 		this.clock = clock;
 		this.createdAt = clock.instant();
+		this.previousTriggerTime = this.createdAt;
 	}
 
 	/**
@@ -89,7 +98,7 @@ final class ScheduledRuns {
 	 * @return ends the run; {@code null} if the method must not run
 	 */
 	@Nullable Runnable tryBeginRun() {
-		Occurrence occurrence = Occurrence.of(this.schedules, this.clock);
+		Occurrence fired = Occurrence.of(this.schedules, this.clock);
 		this.lock.lock();
 		try {
 			while (this.lateRunActive) {
@@ -97,7 +106,9 @@ final class ScheduledRuns {
 			}
 			this.lateRunSubmitted = false;
 			this.overdueHandledUntil = this.createdAt;
-			Call call = this.job.tryBeginCall(this.methodName);
+			Occurrence occurrence = correctForClockStep(fired);
+			this.previousTriggerTime = occurrence.time();
+			Call call = this.job.lease().knowsLastRuns() ? this.job.tryBeginCall(this.methodName) : null;
 			Instant last = lastRun();
 			clearPendingIfAlreadyRun(last);
 			if (call == null) {
@@ -113,7 +124,7 @@ final class ScheduledRuns {
 				call.close();
 				return null;
 			}
-			clearPendingAndReportSkipped(hasFixedDelay() ? 0 : this.missedTriggers);
+			clearPendingAndReportSkipped(takesOver ? countMissedTriggersBefore(occurrence) : 0);
 			return startRun(call, occurrence.time(), Outcome.STARTED);
 		}
 		finally {
@@ -121,18 +132,50 @@ final class ScheduledRuns {
 		}
 	}
 
+	/**
+	 * A cron trigger fires once for each time, so one that seems to repeat has fired
+	 * early: the clock was set back while it was waiting.
+	 */
+	private Occurrence correctForClockStep(Occurrence fired) {
+		if (!isCron() || fired.time().isAfter(this.previousTriggerTime)) {
+			return fired;
+		}
+		Instant next = nextTime(fired.time());
+		Instant halfway = fired.time().plus(Duration.between(fired.time(), next).dividedBy(2));
+		return this.clock.instant().isAfter(halfway) ? new Occurrence(next, next) : fired;
+	}
+
+	private Instant nextTime(Instant after) {
+		return Occurrence.nextTime(this.schedules, after, this.clock.getZone());
+	}
+
 	private void deferOccurrence(Occurrence occurrence) {
 		if (this.pendingOccurrence == null && this.job.lease().isVacant()) {
 			logger.info("{} cannot run now, because job '{}' has no owner", this.methodName, this.job.name());
 		}
 		this.heldLeaseAtLastTrigger = false;
-		this.pendingOccurrence = occurrence;
-		this.missedTriggers = hasFixedDelay() ? 1 : this.missedTriggers + 1;
+		setPending(occurrence);
 	}
 
-	/** Such a schedule has no fixed times, so a later run makes up for all triggers. */
-	private boolean hasFixedDelay() {
-		return this.schedules.stream().allMatch(FixedDelayTask.class::isInstance);
+	private void setPending(Occurrence occurrence) {
+		this.pendingOccurrence = occurrence;
+		if (this.firstPendingOccurrence == null || this.firstPendingOccurrence.isCoveredBy(lastRun())) {
+			this.firstPendingOccurrence = occurrence;
+		}
+	}
+
+	/**
+	 * Counts the triggers since the latest run of any member. A fixed delay has no fixed
+	 * times, so it misses none.
+	 */
+	private long countMissedTriggersBefore(Occurrence occurrence) {
+		Instant last = lastRun();
+		Instant first = (last != null) ? nextTime(last)
+				: Objects.requireNonNullElse(this.firstPendingOccurrence, occurrence).time();
+		return this.schedules.stream().allMatch(FixedDelayTask.class::isInstance) ? 0
+				: Stream.iterate(first, (time) -> !occurrence.isCoveredBy(time), this::nextTime)
+					.limit(MAX_COUNTED_TRIGGERS)
+					.count();
 	}
 
 	/**
@@ -149,12 +192,16 @@ final class ScheduledRuns {
 			}
 			clearPendingIfAlreadyRun(lastRun());
 			publishOverdueTrigger();
-			if (this.pendingOccurrence == null || this.lateRunSubmitted || this.activeRuns > 0
+			warnIfOverdue();
+			Occurrence due = this.pendingOccurrence;
+			if (due == null || this.lateRunSubmitted || this.activeRuns > 0 || !this.job.lease().knowsLastRuns()
 					|| !this.job.canStartCall()) {
 				return false;
 			}
 			if (this.skipIfMissed) {
-				clearPendingAndReportSkipped(this.missedTriggers);
+				clearPendingAndReportSkipped(countMissedTriggersBefore(due) + 1);
+				// or each later owner would count it again
+				shareTime("", due.time());
 				return false;
 			}
 			this.lateRunSubmitted = true;
@@ -171,8 +218,7 @@ final class ScheduledRuns {
 				: Instant.MIN;
 		if (due.isAfter(this.overdueHandledUntil) && due.isBefore(this.createdAt)) {
 			this.overdueHandledUntil = due;
-			this.pendingOccurrence = new Occurrence(due, due);
-			this.missedTriggers = 1;
+			setPending(new Occurrence(due, due));
 		}
 	}
 
@@ -180,12 +226,27 @@ final class ScheduledRuns {
 		Occurrence due = this.pendingOccurrence;
 		if (due != null && isCron() && due.time().plus(OVERDUE_THRESHOLD).isBefore(this.clock.instant())
 				&& due.time().isAfter(latestOverdueTrigger())) {
-			this.job.lease().recordRun(this.overdueTriggerKey, due.time());
+			shareTime(OVERDUE_SUFFIX, due.time());
+		}
+	}
+
+	private void warnIfOverdue() {
+		Occurrence due = this.firstPendingOccurrence;
+		if (due != null && !this.overdueLogged
+				&& due.time()
+					.plus(Duration.between(due.redundantIfRunSince(), due.time()).multipliedBy(2))
+					.plus(OVERDUE_WARNING_DELAY)
+					.isBefore(this.clock.instant())) {
+			this.overdueLogged = true;
+			logger.warn(
+					"No member has reported the run of {} of job '{}' that was due at {}. Check that the job has an owner, "
+							+ "and that its scheduler is not busy",
+					this.methodName, this.job.name(), due.time());
 		}
 	}
 
 	private Instant latestOverdueTrigger() {
-		return this.job.lease().lastRun(this.overdueTriggerKey).orElse(Instant.MIN);
+		return sharedTime(OVERDUE_SUFFIX).orElse(Instant.MIN);
 	}
 
 	private boolean isCron() {
@@ -212,7 +273,7 @@ final class ScheduledRuns {
 				return null;
 			}
 			logger.info("{} of job '{}' runs late; it was due at {}", this.methodName, this.job.name(), due.time());
-			clearPendingAndReportSkipped(this.missedTriggers - 1);
+			clearPendingAndReportSkipped(countMissedTriggersBefore(due));
 			return startRun(call, isCron() ? due.time() : this.clock.instant(), Outcome.LATE);
 		}
 		finally {
@@ -222,7 +283,7 @@ final class ScheduledRuns {
 
 	private Runnable startRun(Call call, Instant time, Outcome outcome) {
 		try {
-			this.job.lease().recordRun(this.lastRunKey, time);
+			shareTime("", time);
 		}
 		catch (RuntimeException ex) {
 			logger.warn("Could not record the run of {} of job '{}'; the next owner may repeat it", this.methodName,
@@ -262,11 +323,23 @@ final class ScheduledRuns {
 					this.methodName, this.job.name());
 		}
 		this.pendingOccurrence = null;
-		this.missedTriggers = 0;
+		this.firstPendingOccurrence = null;
+		this.overdueLogged = false;
 	}
 
 	private @Nullable Instant lastRun() {
-		return this.job.lease().lastRun(this.lastRunKey).orElse(null);
+		return sharedTime("").orElse(null);
+	}
+
+	private void shareTime(String suffix, Instant time) {
+		this.job.taskNamesOf(this.methodName).forEach((task) -> this.job.lease().recordRun(task + suffix, time));
+	}
+
+	private Optional<Instant> sharedTime(String suffix) {
+		return this.job.taskNamesOf(this.methodName)
+			.stream()
+			.flatMap((task) -> this.job.lease().lastRun(task + suffix).stream())
+			.max(Instant::compareTo);
 	}
 
 }

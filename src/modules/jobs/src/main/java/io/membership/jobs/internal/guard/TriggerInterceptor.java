@@ -75,9 +75,22 @@ final class TriggerInterceptor implements MethodInterceptor {
 		return invocation.proceed();
 	}
 
-	/** Tracks the runs of a method, which can run late from now on. */
+	/**
+	 * Tracks the runs of a method if Spring has scheduled it. It can run late from now
+	 * on.
+	 */
 	void trackMethod(Object proxy, Method method) {
-		this.trackedMethods.computeIfAbsent(method.getName(), (name) -> createTrackedMethod(proxy, method));
+		if (hasTask(proxy, method)) {
+			this.trackedMethods.computeIfAbsent(method.getName(), (name) -> createTrackedMethod(proxy, method));
+		}
+	}
+
+	/**
+	 * Returns whether Spring has scheduled a method: scheduling may be off, or its cron
+	 * expression disabled.
+	 */
+	boolean hasTask(Object proxy, Method method) {
+		return !findScheduledTasks(proxy, method).isEmpty();
 	}
 
 	/** A bean that is created after startup is tracked from its first execution on. */
@@ -99,9 +112,8 @@ final class TriggerInterceptor implements MethodInterceptor {
 
 	private TrackedMethod createTrackedMethod(Object proxy, Method method) {
 		List<Task> schedules = findScheduledTasks(proxy, method);
-		String qualifier = (!schedules.isEmpty()
-				&& schedules.get(0).getRunnable() instanceof SchedulingAwareRunnable runnable) ? runnable.getQualifier()
-						: null;
+		String qualifier = (schedules.get(0).getRunnable() instanceof SchedulingAwareRunnable runnable)
+				? runnable.getQualifier() : null;
 		return new TrackedMethod(proxy, method, qualifier, schedules,
 				this.scheduledRunsFactory.apply(method, schedules), new ConcurrentHashMap<>());
 	}

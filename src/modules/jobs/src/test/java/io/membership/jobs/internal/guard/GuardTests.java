@@ -1,7 +1,10 @@
 package io.membership.jobs.internal.guard;
 
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,20 +15,30 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 
 import io.membership.jobs.OnOwner;
+import io.membership.spring.internal.handler.InvalidHandlerMethodException;
+import jakarta.annotation.PostConstruct;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.boot.CommandLineRunner;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.event.EventListener;
 import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.resilience.annotation.Retryable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
@@ -41,6 +54,7 @@ import org.springframework.transaction.support.SimpleTransactionStatus;
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.willAnswer;
@@ -174,6 +188,45 @@ class GuardTests {
 	}
 
 	@Test
+	void anInstanceWithSchedulingOffIsNoCandidateEvenThroughAnotherMethodOfTheJob() {
+		this.lease.held = true;
+		this.probe.finish.countDown();
+		start(Yearly.class, LazyListener.class);
+		this.context.getBean(Yearly.class).run();
+		this.context.publishEvent("event");
+		assertThat(candidacies()).isEmpty();
+		assertThat(this.probe.events).isEmpty();
+	}
+
+	@Test
+	void aDisabledCronExpressionMakesNoCandidate() {
+		start(Scheduling.class, DisabledCron.class);
+		assertThat(candidacies()).isEmpty();
+	}
+
+	@Test
+	void aLazyListenerIsACandidateBeforeItsFirstEvent() {
+		start(LazyListener.class);
+		assertThat(candidacies()).containsExactly("billing");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "Initializing, during startup", "Runner, during startup", "ReadyListener, during startup",
+			"Factory, defines a bean", "Retrying, is retried", "Consumer, consumes messages" })
+	void aMethodThatAGuardCannotProtectIsRejected(String bean, String reason) {
+		assertThat(NestedExceptionUtils
+			.getMostSpecificCause(catchThrowable(() -> start(Class.forName(GuardTests.class.getName() + "$" + bean)))))
+			.isInstanceOf(InvalidHandlerMethodException.class)
+			.hasMessageContaining(reason);
+	}
+
+	private List<String> candidacies() {
+		List<String> names = new ArrayList<>();
+		this.context.getBean(GuardPostProcessor.class).addJobObserver((job) -> names.add(job.name()));
+		return names;
+	}
+
+	@Test
 	void aFinalClassIsRejected() {
 		assertThatThrownBy(() -> start(Sealed.class)).rootCause().hasMessageContaining("belongs to a final class");
 	}
@@ -188,7 +241,7 @@ class GuardTests {
 
 	private CompletableFuture<Boolean> callInBackground() {
 		this.lease.held = true;
-		start(Yearly.class);
+		start(Scheduling.class, Yearly.class);
 		Yearly work = this.context.getBean(Yearly.class);
 		CompletableFuture<Boolean> call = CompletableFuture.supplyAsync(() -> {
 			work.run();
@@ -327,6 +380,86 @@ class GuardTests {
 		@OnOwner("billing")
 		public void bill() {
 		}
+
+	}
+
+	@Lazy
+	static class LazyListener {
+
+		@EventListener
+		@OnOwner("billing")
+		void on(String event) {
+		}
+
+	}
+
+	static class DisabledCron {
+
+		@Scheduled(cron = Scheduled.CRON_DISABLED)
+		@OnOwner("billing")
+		void run() {
+		}
+
+	}
+
+	static class Initializing {
+
+		@PostConstruct
+		@OnOwner("billing")
+		void init() {
+			throw new AssertionError("must not run");
+		}
+
+	}
+
+	static class Runner implements CommandLineRunner {
+
+		@Override
+		@OnOwner("billing")
+		public void run(String... arguments) {
+		}
+
+	}
+
+	static class ReadyListener {
+
+		@EventListener(ApplicationReadyEvent.class)
+		@OnOwner("billing")
+		void ready() {
+		}
+
+	}
+
+	static class Factory {
+
+		@Bean
+		@OnOwner("billing")
+		String text() {
+			return "";
+		}
+
+	}
+
+	static class Retrying {
+
+		@Retryable
+		@OnOwner("billing")
+		void run() {
+		}
+
+	}
+
+	static class Consumer {
+
+		@AnyBrokerListener
+		@OnOwner("billing")
+		void on(String message) {
+		}
+
+	}
+
+	@Retention(RetentionPolicy.RUNTIME)
+	@interface AnyBrokerListener {
 
 	}
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 
 import io.membership.jobs.internal.guard.GuardedJob.Outcome;
 import org.jspecify.annotations.Nullable;
@@ -171,6 +172,75 @@ class ScheduledRunsTests {
 		assertThat(member.catchUp("10:00:05")).isFalse();
 		assertThat(member.job.runCount(Outcome.SKIPPED)).isOne();
 		assertThat(member.trigger("11:00:00")).isTrue();
+	}
+
+	@Test
+	void aTriggerThatFiresEarlyAfterAClockCorrectionStillRuns() {
+		Member member = new Member(ON_THE_HOUR, false);
+		member.trigger("10:00:00");
+		member.lease.held = true;
+		assertThat(member.catchUp("10:00:02")).isTrue();
+		assertThat(member.trigger("10:59:58")).isTrue();
+		assertThat(member.lease.lastRun("billing/work.run")).contains(time("11:00:00"));
+	}
+
+	@Test
+	void theNominalTimeIsFoundWhereDaylightSavingTimeIsHalfAnHour() {
+		ZoneId zone = ZoneId.of("Australia/Lord_Howe");
+		for (String cron : List.of("0 0 * * * *", "0 0 2 * * *", "0 15 1,3 * * *", "0 0 0 * * *")) {
+			for (String day : List.of("2030-04-06", "2030-10-05")) {
+				for (int hour = 12; hour < 40; hour++) {
+					Instant now = Instant.parse(day + "T00:00:00Z").plus(Duration.ofHours(hour));
+					assertThat(Occurrence.of(List.of(new CronTask(NOTHING, cron)), Clock.fixed(now, zone)).time())
+						.isBetween(now.minus(Duration.ofDays(2)), now);
+				}
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, false", "2, true" })
+	void theOnlyScheduledMethodOfAJobCanBeRenamed(int methods, boolean runs) {
+		Member old = new Member(HOURLY, false);
+		old.lease.held = true;
+		assertThat(old.trigger("10:00:00")).isTrue();
+		GuardedJob job = new GuardedJob(old.lease);
+		List<ScheduledRuns> renamed = IntStream.range(0, methods)
+			.mapToObj((i) -> new ScheduledRuns(job, "renamed.run" + i, false, List.of(HOURLY), old))
+			.toList();
+		assertThat(old.finish(renamed.get(0).tryBeginRun())).isEqualTo(runs);
+	}
+
+	@Test
+	void triggersThatAnotherMemberRanAreNotCountedAsSkipped() {
+		Member cutOff = new Member(ON_THE_HOUR, false);
+		List.of("10:00:00", "11:00:00", "12:00:00").forEach(cutOff::trigger);
+		cutOff.lease.recordRun("billing/work.run", time("11:00:00"));
+		cutOff.lease.held = true;
+		assertThat(cutOff.catchUp("12:00:05")).isTrue();
+		assertThat(cutOff.job.runCount(Outcome.SKIPPED)).isZero();
+	}
+
+	@Test
+	void aTriggerThatNoMemberRunsIsLoggedOnce(CapturedOutput output) {
+		Member member = new Member(ON_THE_HOUR, false);
+		member.trigger("10:00:00");
+		member.catchUp("10:00:59");
+		assertThat(output).doesNotContain("No member has reported");
+		member.catchUp("10:01:01");
+		member.catchUp("10:02:00");
+		assertThat(output).containsOnlyOnce("No member has reported the run of work.run of job 'billing'");
+	}
+
+	@Test
+	void aNewLeaderWaitsForTheRecordsOfItsPeers() {
+		Member member = new Member(HOURLY, false);
+		member.lease.held = true;
+		member.lease.caughtUp = false;
+		assertThat(member.trigger("10:00:00")).isFalse();
+		assertThat(member.catchUp("10:00:01")).isFalse();
+		member.lease.caughtUp = true;
+		assertThat(member.catchUp("10:00:02")).isTrue();
 	}
 
 	@Test

@@ -12,6 +12,8 @@ final class TestLease implements Lease {
 
 	volatile boolean held;
 
+	volatile boolean caughtUp = true;
+
 	private final String name;
 
 	private final Map<String, Instant> history;
@@ -65,6 +67,11 @@ final class TestLease implements Lease {
 	@Override
 	public Optional<Instant> lastRun(String task) {
 		return Optional.ofNullable(this.history.get(task));
+	}
+
+	@Override
+	public boolean knowsLastRuns() {
+		return this.caughtUp;
 	}
 
 }

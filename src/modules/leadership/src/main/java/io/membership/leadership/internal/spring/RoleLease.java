@@ -62,4 +62,9 @@ public final class RoleLease implements Lease {
 		return this.runHistory.flatMap((coordination) -> coordination.lastRun(task));
 	}
 
+	@Override
+	public boolean knowsLastRuns() {
+		return this.runHistory.map(Coordination::isCaughtUp).orElse(true);
+	}
+
 }
