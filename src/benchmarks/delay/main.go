@@ -1,8 +1,8 @@
 // Command delay simulates a distant network for real sockets, without netem. It returns each IPv4 packet of a tun
 // device after half a round trip, with its addresses swapped. Local programs then reach each other at the address of
-// the device's peer.
+// the device's peer. With "forward", the addresses are unchanged, so the kernel routes the packet on to another host.
 //
-//	delay DEVICE ROUND_TRIP
+//	delay DEVICE ROUND_TRIP [forward]
 package main
 
 import (
@@ -21,6 +21,7 @@ type packet struct {
 func main() {
 	roundTrip, err := time.ParseDuration(os.Args[2])
 	check(err)
+	forward := len(os.Args) > 3 && os.Args[3] == "forward"
 	device := open(os.Args[1])
 	inTransit := make(chan packet, 1<<18)
 	go func() {
@@ -35,10 +36,12 @@ func main() {
 		size, err := syscall.Read(device, buffer)
 		check(err)
 		if buffer[0]>>4 == 4 {
-			// Swapping the addresses does not change any checksum.
 			data := append([]byte(nil), buffer[:size]...)
-			copy(data[12:16], buffer[16:20])
-			copy(data[16:20], buffer[12:16])
+			if !forward {
+				// Swapping the addresses does not change any checksum.
+				copy(data[12:16], buffer[16:20])
+				copy(data[16:20], buffer[12:16])
+			}
 			inTransit <- packet{time.Now().Add(roundTrip / 2), data}
 		}
 	}

@@ -11,13 +11,12 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
 
 /**
  * The executable of the Go peer. It is compiled when a test first asks for it, into the
@@ -33,7 +32,7 @@ final class GoPeerBinary {
 
 	private static final Path MODULE_FOLDER = Path.of(System.getProperty("basedir", "")).toAbsolutePath();
 
-	private static @Nullable Path executable;
+	private static final Map<Path, Path> executables = new HashMap<>();
 
 	private GoPeerBinary() {
 	}
@@ -72,28 +71,35 @@ final class GoPeerBinary {
 	 * Compiles the peer if need be.
 	 * @return the executable
 	 */
-	static synchronized Path path() {
-		if (executable == null) {
+	static Path path() {
+		return compile("src/testing/interop/go-memberlist");
+	}
+
+	/**
+	 * Compiles any Go program of this repository if necessary.
+	 * @param sourceFolder its folder, relative to the root of the repository
+	 * @return the executable
+	 */
+	static synchronized Path compile(String sourceFolder) {
+		return executables.computeIfAbsent(findSources(sourceFolder), (sources) -> {
 			try {
-				executable = build();
+				return build(sources);
 			}
 			catch (IOException ex) {
 				throw new UncheckedIOException(ex);
 			}
-		}
-		return executable;
+		});
 	}
 
-	private static Path build() throws IOException {
-		Path sources = findSources();
+	private static Path build(Path sources) throws IOException {
 		Path folder = workFolder();
-		Path binary = folder.resolve("go-memberlist-" + hashSources(sources));
+		Path binary = folder.resolve(sources.getFileName() + "-" + hashSources(sources));
 		// Test runs of one checkout may overlap: one compiles, the others wait and find
 		// it done.
 		try (FileChannel channel = FileChannel.open(folder.resolve("build.lock"), StandardOpenOption.CREATE,
 				StandardOpenOption.WRITE); FileLock lock = channel.lock()) {
 			if (lock.isValid() && !Files.isExecutable(binary)) {
-				Path fresh = folder.resolve("go-memberlist.new");
+				Path fresh = folder.resolve(sources.getFileName() + ".new");
 				runGo(sources, "build", "-o", fresh.toString(), ".");
 				Files.move(fresh, binary, StandardCopyOption.ATOMIC_MOVE);
 			}
@@ -101,14 +107,14 @@ final class GoPeerBinary {
 		return binary;
 	}
 
-	private static Path findSources() {
+	private static Path findSources(String sourceFolder) {
 		for (Path folder = MODULE_FOLDER; folder != null; folder = folder.getParent()) {
-			Path sources = folder.resolve("src/testing/interop/go-memberlist");
+			Path sources = folder.resolve(sourceFolder);
 			if (Files.isRegularFile(sources.resolve("main.go"))) {
 				return sources;
 			}
 		}
-		throw new IllegalStateException("src/testing/interop/go-memberlist not found above " + MODULE_FOLDER);
+		throw new IllegalStateException(sourceFolder + " not found above " + MODULE_FOLDER);
 	}
 
 	private static String hashSources(Path sources) throws IOException {
