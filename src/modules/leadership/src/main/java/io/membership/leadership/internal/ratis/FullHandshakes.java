@@ -5,7 +5,6 @@ import javax.net.ssl.SSLSessionContext;
 
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
-import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.DelegatingSslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.OpenSslSessionContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
@@ -23,11 +22,9 @@ final class FullHandshakes extends DelegatingSslContext {
 		disableCache(context.sessionContext());
 	}
 
-	/**
-	 * Returns a customizer that makes a server neither cache sessions nor issue tickets.
-	 */
-	static GrpcServices.Customizer serverCustomizer(GrpcTlsConfig tls) {
-		return (server, types) -> server.sslContext(new FullHandshakes(GrpcUtil.buildSslContextForServer(tls)));
+	/** Returns a context that neither caches sessions nor issues tickets. */
+	static SslContext forServer(GrpcTlsConfig tls) {
+		return new FullHandshakes(GrpcUtil.buildSslContextForServer(tls));
 	}
 
 	/** Called during a handshake, since Ratis does not expose the context of a client. */

@@ -91,7 +91,7 @@ public final class RatisEngine implements ConsensusEngine {
 			.setOption(exists ? StartupOption.RECOVER : StartupOption.FORMAT)
 			.setStateMachine(stateMachine)
 			.setProperties(properties)
-			.setParameters(tlsParameters())
+			.setParameters(serverParameters(start.id()))
 			.build();
 		try {
 			server.start();
@@ -122,13 +122,21 @@ public final class RatisEngine implements ConsensusEngine {
 		return new RatisClient(toRaftGroup(group), RatisProperties.forClient(this.settings), tlsParameters());
 	}
 
+	private Parameters serverParameters(String id) {
+		Parameters parameters = tlsParameters();
+		GrpcTlsConfig tls = GrpcConfigKeys.TLS.conf(parameters);
+		GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, types) -> {
+			server.intercept(new AddresseeCheck(VoterResolvers.authorityOf(id)));
+			return (tls != null) ? server.sslContext(FullHandshakes.forServer(tls)) : server;
+		});
+		return parameters;
+	}
+
 	private Parameters tlsParameters() {
 		Parameters parameters = new Parameters();
 		Certificates current = this.certificates;
 		if (current != null) {
-			GrpcTlsConfig tls = new GrpcTlsConfig(current, current.trustManager(), true);
-			GrpcConfigKeys.TLS.setConf(parameters, tls);
-			GrpcConfigKeys.Server.setServicesCustomizer(parameters, FullHandshakes.serverCustomizer(tls));
+			GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(current, current.trustManager(), true));
 		}
 		return parameters;
 	}

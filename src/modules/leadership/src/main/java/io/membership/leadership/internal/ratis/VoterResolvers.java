@@ -6,6 +6,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
@@ -52,6 +53,11 @@ final class VoterResolvers extends NameResolverProvider {
 		return SCHEME + ":///" + URLEncoder.encode(voter, StandardCharsets.UTF_8).replace("+", "%20");
 	}
 
+	/** Encodes an ID as a valid host name, which gRPC sends with every call. */
+	static String authorityOf(String voter) {
+		return SCHEME + "-" + UUID.nameUUIDFromBytes(voter.getBytes(StandardCharsets.UTF_8));
+	}
+
 	private static @Nullable InetSocketAddress findAddress(String voter) {
 		return addressBooks.stream().map((book) -> book.find(voter)).filter(Objects::nonNull).findFirst().orElse(null);
 	}
@@ -96,10 +102,10 @@ final class VoterResolvers extends NameResolverProvider {
 			this.voter = voter;
 		}
 
-		/** The name for TLS, which no certificate needs to contain. */
+		/** For the {@link AddresseeCheck}. No certificate needs to contain this name. */
 		@Override
 		public String getServiceAuthority() {
-			return SCHEME;
+			return authorityOf(this.voter);
 		}
 
 		@Override

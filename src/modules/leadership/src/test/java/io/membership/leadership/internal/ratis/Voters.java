@@ -69,6 +69,11 @@ final class Voters implements AutoCloseable {
 		return this.ports.get(voter);
 	}
 
+	/** Resolves a voter to the address of another, as outdated gossip can. */
+	void misdirect(String voter, String actual) {
+		this.ports.put(voter, port(actual));
+	}
+
 	void reload(SslBundle ssl) {
 		this.engine.reloadCertificates(ssl);
 	}
@@ -130,7 +135,11 @@ final class Voters implements AutoCloseable {
 	}
 
 	ConsensusClient connect() {
-		return this.engine.connect(this.group);
+		return connect(this.group);
+	}
+
+	ConsensusClient connect(VoterGroup known) {
+		return this.engine.connect(known);
 	}
 
 	@Override
