@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.membership.leadership.history.LeaseHistory.Tenure;
@@ -26,7 +27,7 @@ import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Three voters and other members, each a {@link LeaderProgram} on a host of its own, with
+ * Voters and other members, each a {@link LeaderProgram} on a host of its own, with
  * certificates. They talk through {@code eth0}; {@code eth1} leads to whoever watches
  * them.
  */
@@ -56,21 +57,27 @@ final class VotersOnHosts implements AutoCloseable {
 
 	private final Map<String, String> changedAddresses = new TreeMap<>();
 
-	private List<String> voters = List.of(name(1), name(2), name(3));
+	private List<String> voters;
 
 	private int nextAddress = 100;
+
+	VotersOnHosts(Path directory, int others, String... arguments) {
+		this(directory, VOTERS, others, arguments);
+	}
 
 	/**
 	 * Creates the hosts.
 	 * @param directory for their files
+	 * @param voters number of voters
 	 * @param others number of members that do not vote
 	 * @param arguments further properties
 	 */
-	VotersOnHosts(Path directory, int others, String... arguments) {
+	VotersOnHosts(Path directory, int voters, int others, String... arguments) {
 		this.directory = directory;
+		this.voters = IntStream.rangeClosed(1, voters).mapToObj(VotersOnHosts::name).toList();
 		this.arguments = List.of(arguments);
 		createCertificate();
-		for (int i = 1; i <= VOTERS + others; i++) {
+		for (int i = 1; i <= voters + others; i++) {
 			this.hosts.put(name(i),
 					this.network.addHost(name(i))
 						.connect("eth0", "lan", ADDRESS + i + "/24")
@@ -101,9 +108,25 @@ final class VotersOnHosts implements AutoCloseable {
 
 	/** Gives a host a new address. Nothing responds at the old one. */
 	void changeAddress(String member) {
-		host(member).ip("address", "del", address(member) + "/24", "dev", "eth0");
-		this.changedAddresses.put(member, ADDRESS + this.nextAddress++);
-		host(member).ip("address", "add", address(member) + "/24", "dev", "eth0");
+		setAddress(member, ADDRESS + this.nextAddress++);
+	}
+
+	/** Gives a host an address, which another host may have had before. */
+	void setAddress(String member, String address) {
+		removeAddress(member);
+		this.changedAddresses.put(member, address);
+		host(member).ip("address", "add", address + "/24", "dev", "eth0");
+		this.hosts.values().forEach((host) -> host.ip("neighbor", "flush", "to", address));
+	}
+
+	/** Silences a host without closing its connections. */
+	void removeAddress(String member) {
+		host(member).ip("-4", "address", "flush", "dev", "eth0");
+	}
+
+	/** Delays the packets that a member sends to the others. */
+	void delay(String member, Duration oneWay) {
+		host(member).delayPacketsTo(ADDRESS + "0/24", oneWay);
 	}
 
 	/** Changes the list for the members that start from now on. */
@@ -237,9 +260,18 @@ final class VotersOnHosts implements AutoCloseable {
 
 	/** Waits until the voters have accepted a new command of a member. */
 	void awaitWrite(String member) {
-		long before = Writes.read(process(member).log()).confirmed();
-		await("a write by " + member).pollInterval(POLL)
-			.until(() -> Writes.read(process(member).log()).confirmed() > before + 1);
+		awaitWrites(List.of(member));
+	}
+
+	void awaitWrites(List<String> some) {
+		some.stream()
+			.collect(Collectors.toMap((member) -> member, this::confirmedWrites))
+			.forEach((member, before) -> await("a write by " + member).pollInterval(POLL)
+				.until(() -> confirmedWrites(member) > before + 1));
+	}
+
+	private long confirmedWrites(String member) {
+		return Writes.read(process(member).log()).confirmed();
 	}
 
 	void awaitRunningVoters() {

@@ -31,7 +31,7 @@ public interface ConsensusVoter extends AutoCloseable {
 
 	/**
 	 * Reconnects to the other voters, which the engine's backoff can otherwise delay for
-	 * minutes. Can take a few seconds.
+	 * minutes. Does nothing if it has reconnected recently. Can take a few seconds.
 	 */
 	void reconnect();
 

@@ -98,6 +98,10 @@ final class RatisVoter implements ConsensusVoter {
 	/** In-flight requests are answered before their connection is closed. */
 	@Override
 	public void reconnect() {
+		// a distant voter answers in time only on a connection that is already open
+		if (!this.reconnectLimit.tryAcquire(System.nanoTime())) {
+			return;
+		}
 		IOException cause = new IOException("There is no leading voter");
 		status().voters()
 			.stream()
