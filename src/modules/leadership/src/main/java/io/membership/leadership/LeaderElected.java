@@ -18,16 +18,16 @@ import java.lang.annotation.Target;
  * member keeps the role until running calls have returned. If it loses its lease, they
  * are interrupted.
  * <p>
- * On the class or the {@code @Bean} method of a
- * {@link org.springframework.context.Lifecycle}, the bean is started when this member
- * becomes the leader and stopped when it loses the role.
+ * The annotation is not supported on {@code @Bean} methods, message listeners, or
+ * initialization callbacks. To run a message consumer only on the leader, start it on
+ * {@link LeadershipGrantedEvent} and stop it on {@link LeadershipRevokedEvent}.
  * <p>
  * Can also be used as a meta-annotation.
  *
  * @since 0.1.0
  */
 @Documented
-@Target({ ElementType.METHOD, ElementType.TYPE })
+@Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
 @Retention(RetentionPolicy.RUNTIME)
 public @interface LeaderElected {
 

@@ -3,7 +3,7 @@ package io.membership.leadership;
 /**
  * Published when this member no longer holds a role. If its lease has expired, another
  * member can acquire the role after {@code membership.leadership.lock-delay}; otherwise
- * not before all listeners have returned.
+ * not before all listeners have returned or the shutdown timeout has expired.
  *
  * @since 0.1.0
  */

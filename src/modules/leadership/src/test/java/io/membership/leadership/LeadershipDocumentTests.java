@@ -88,6 +88,12 @@ class LeadershipDocumentTests {
 		assertThat(compiled).as("%s", errors).isTrue();
 	}
 
+	@Test
+	void theConsumerExampleIsTheTestedOne() throws IOException {
+		String source = Files.readString(Path.of("src/test/java/io/membership/leadership/autoconfigure/OrderConsumer.java"));
+		assertThat(this.page).contains(source.substring(source.indexOf("import ")));
+	}
+
 	/** An example in memory. */
 	private static final class Source extends SimpleJavaFileObject {
 

@@ -24,7 +24,6 @@ import io.membership.leadership.internal.session.LeaseClock;
 import io.membership.leadership.internal.session.SessionKeeper;
 import io.membership.leadership.internal.session.VoterConnection;
 import io.membership.leadership.internal.spring.CandidacyLifecycle;
-import io.membership.leadership.internal.spring.ElectedBeanPostProcessor;
 import io.membership.leadership.internal.spring.LeaderNotifier;
 import io.membership.leadership.internal.spring.RoleLease;
 import io.membership.leadership.internal.spring.SessionLifecycle;
@@ -44,7 +43,6 @@ import org.springframework.boot.autoconfigure.context.LifecycleProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 
@@ -196,11 +194,6 @@ public final class MembershipLeadershipAutoConfiguration {
 						Optional.ofNullable(jobs.getIfAvailable()).map(JobsRuntime::coordination)));
 	}
 
-	@Bean
-	static ElectedBeanPostProcessor membershipElectedBeanPostProcessor(ConfigurableApplicationContext context) {
-		return new ElectedBeanPostProcessor(context);
-	}
-
 	/**
 	 * Scoped to one context, like the roles: a child context is a candidate for the roles
 	 * of its own beans while it runs.
@@ -213,9 +206,9 @@ public final class MembershipLeadershipAutoConfiguration {
 
 	@Bean
 	LeadershipRuntime membershipLeadershipRuntime(ApplicationContext context, SessionKeeper sessions,
-			VoterConnection connection, ElectedBeanPostProcessor elected, ObjectProvider<Leadership> leadership) {
+			VoterConnection connection, ObjectProvider<Leadership> leadership) {
 		return new LeadershipRuntime(new Candidacies(sessions, connection,
-				new LeaderNotifier(context, elected.beans(), leadership::getObject), this.properties.lease()));
+				new LeaderNotifier(context, leadership::getObject), this.properties.lease()));
 	}
 
 	@Bean
@@ -227,11 +220,11 @@ public final class MembershipLeadershipAutoConfiguration {
 	}
 
 	@Bean
-	CandidacyLifecycle membershipCandidacyLifecycle(LeadershipRuntime runtime, ElectedBeanPostProcessor elected,
+	CandidacyLifecycle membershipCandidacyLifecycle(LeadershipRuntime runtime,
 			ObjectProvider<LifecycleProperties> lifecycle, Optional<VoterRunner> voter) {
 		lifecycle
 			.ifAvailable((shutdown) -> runtime.candidacies().setDrainTimeout(shutdown.getTimeoutPerShutdownPhase()));
-		return new CandidacyLifecycle(runtime.candidacies(), elected.beans(), voter);
+		return new CandidacyLifecycle(runtime.candidacies(), voter);
 	}
 
 	/** Separate, because Javadoc 17 fails on this annotation in a documented class. */

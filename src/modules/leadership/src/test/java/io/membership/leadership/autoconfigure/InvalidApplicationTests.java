@@ -16,6 +16,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.jms.annotation.JmsListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -39,9 +40,15 @@ class InvalidApplicationTests {
 	}
 
 	@Test
-	void anElectedBeanThatCannotStartAndStopIsRefused(CapturedOutput output) {
-		assertRefused(NoLifecycle.class);
-		assertThat(output).contains("Implement SmartLifecycle");
+	void anElectedBeanMethodIsRefused(CapturedOutput output) {
+		assertRefused(BeanMethod.class);
+		assertThat(output).contains("APPLICATION FAILED TO START", "@Bean", "LeadershipGrantedEvent");
+	}
+
+	@Test
+	void anElectedMessageListenerIsRefused(CapturedOutput output) {
+		assertRefused(Listening.class);
+		assertThat(output).contains("APPLICATION FAILED TO START", "JmsListener", "LeadershipGrantedEvent");
 	}
 
 	@Test
@@ -91,16 +98,23 @@ class InvalidApplicationTests {
 
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
-	static class NoLifecycle {
+	static class BeanMethod {
 
 		@Bean
-		Reports reports() {
-			return new Reports();
+		@LeaderElected("reports")
+		Object consumer() {
+			return new Object();
 		}
 
-		@LeaderElected("reports")
-		static class Reports {
+	}
 
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Listening {
+
+		@LeaderElected("orders")
+		@JmsListener(destination = "orders")
+		void receive(String order) {
 		}
 
 	}

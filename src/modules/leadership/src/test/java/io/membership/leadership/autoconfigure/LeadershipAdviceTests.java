@@ -2,7 +2,6 @@ package io.membership.leadership.autoconfigure;
 
 import java.nio.file.Path;
 
-import io.membership.leadership.LeaderElected;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.Advice;
 import org.junit.jupiter.api.Tag;
@@ -16,8 +15,6 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.context.SmartLifecycle;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /** Follows the advice of each failure analysis in {@code advice.txt}. */
@@ -37,62 +34,6 @@ class LeadershipAdviceTests {
 	@ImportAutoConfiguration({ MembershipAutoConfiguration.class, SslAutoConfiguration.class,
 			MembershipLeadershipAutoConfiguration.class })
 	static class Application {
-
-	}
-
-	@LeaderElected("role")
-	static class NoLifecycle {
-
-	}
-
-	static class Job {
-
-		@LeaderElected("role")
-		void work() {
-		}
-
-	}
-
-	@LeaderElected("role")
-	static class Consumer implements SmartLifecycle {
-
-		@Override
-		public void start() {
-		}
-
-		@Override
-		public void stop() {
-		}
-
-		@Override
-		public boolean isRunning() {
-			return false;
-		}
-
-	}
-
-	@LeaderElected("role")
-	static final class FinalConsumer extends Consumer {
-
-	}
-
-	@LeaderElected("role")
-	static final class ManualConsumer extends Consumer {
-
-		@Override
-		public boolean isAutoStartup() {
-			return false;
-		}
-
-	}
-
-	static class ConsumerFactory {
-
-		@Bean
-		@LeaderElected("role")
-		SmartLifecycle consumer() {
-			return new FinalConsumer();
-		}
 
 	}
 

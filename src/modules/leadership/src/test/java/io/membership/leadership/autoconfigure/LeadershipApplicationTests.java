@@ -24,7 +24,6 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
@@ -52,24 +51,21 @@ class LeadershipApplicationTests {
 			running.add(run("three", join, "--" + Applications.VOTERS));
 			running.add(run("client", join));
 			ConfigurableApplicationContext first = leader(running);
-			await("its work").until(() -> first.getBean(Work.class).runs() > 0
-					&& first.getBean(Engine.class).isRunning() && first.getBean(Work.class).heard().size() == 1);
+			await("its work")
+				.until(() -> first.getBean(Work.class).runs() > 0 && first.getBean(Work.class).heard().size() == 1);
 			String name = name(first);
 			for (ConfigurableApplicationContext context : running) {
 				Leadership leadership = context.getBean(Leadership.class);
 				assertThat(leadership.leader("reports", Consistency.CONSISTENT)).contains(name);
 				assertThat(leadership.isLeader("reports")).isEqualTo(context == first);
-				assertThat(context.getBean(Engine.class).isRunning()).isEqualTo(context == first);
 				assertThat(context.getBean(Work.class).runs() > 0).isEqualTo(context == first);
 			}
 			long token = first.getBean(Leadership.class).token("reports").orElseThrow();
 			Work work = first.getBean(Work.class);
-			Engine engine = first.getBean(Engine.class);
 			running.remove(first);
 			first.close();
 			assertThat(work.heard()).containsExactly("LeadershipGrantedEvent[reports, " + token + "]",
 					"LeadershipRevokedEvent[reports, " + token + "]");
-			assertThat(engine.isRunning()).isFalse();
 			ConfigurableApplicationContext second = leader(running);
 			assertThat(second.getBean(Leadership.class).token("reports").orElseThrow()).isGreaterThan(token);
 		}
@@ -91,11 +87,9 @@ class LeadershipApplicationTests {
 					.parent(parent)
 					.run(arguments);
 				Work work = child.getBean(Work.class);
-				Engine engine = child.getBean(Engine.class);
-				await("the work of the child").until(() -> work.runs() > 0 && engine.isRunning());
+				await("the work of the child").until(() -> work.runs() > 0);
 				assertThat(leads(child)).isTrue();
 				child.close();
-				assertThat(engine.isRunning()).isFalse();
 				assertThat(work.heard()).hasSize(2);
 			}
 		}
@@ -222,11 +216,6 @@ class LeadershipApplicationTests {
 			return new Work();
 		}
 
-		@Bean
-		Engine engine() {
-			return new Engine();
-		}
-
 	}
 
 	/** Counts what this member does. */
@@ -253,29 +242,6 @@ class LeadershipApplicationTests {
 
 		List<String> heard() {
 			return this.heard;
-		}
-
-	}
-
-	/** Runs on the leader. */
-	@LeaderElected("reports")
-	static class Engine implements SmartLifecycle {
-
-		private volatile boolean running;
-
-		@Override
-		public void start() {
-			this.running = true;
-		}
-
-		@Override
-		public void stop() {
-			this.running = false;
-		}
-
-		@Override
-		public boolean isRunning() {
-			return this.running;
 		}
 
 	}

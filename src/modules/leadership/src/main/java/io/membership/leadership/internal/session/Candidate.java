@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -42,8 +41,6 @@ final class Candidate {
 
 	private final WorkerPool listenerThreads;
 
-	private final Executor workExecutor;
-
 	private final Executor eventExecutor;
 
 	private volatile @Nullable Term term;
@@ -61,7 +58,6 @@ final class Candidate {
 		this.lease = lease;
 		this.worker = new Worker("membership-leader-" + role, this::competeForRole);
 		this.listenerThreads = new WorkerPool("membership-leader-listener-" + role);
-		this.workExecutor = new LimitedExecutor(this.listenerThreads, 1);
 		this.eventExecutor = new LimitedExecutor(this.listenerThreads, 1);
 	}
 
@@ -156,35 +152,18 @@ final class Candidate {
 	private void leadUntilTermEnds(Term current) {
 		long token = current.lock().token();
 		logger.info("This member leads '{}' with fencing token {}", this.role, token);
-		CompletableFuture<Boolean> started = new CompletableFuture<>();
-		Future<?> starting = submitListenerTask(this.workExecutor, current, () -> {
-			this.listener.startWork(this.role);
-			started.complete(true);
-		});
-		this.workExecutor.execute(() -> started.complete(false));
-		Future<?> granting = submitListenerTask(this.eventExecutor, current, () -> {
-			if (started.join()) {
-				this.listener.onGranted(this.role, token);
-			}
-		});
+		Future<?> granting = submitListenerTask(current, () -> this.listener.onGranted(this.role, token));
 		current.awaitCondition(current::isResigning, FOREVER);
 		Duration timeout = this.drainTimeout;
-		current.awaitCondition(() -> current.isIdle() && starting.isDone(), timeout);
+		current.awaitCondition(current::isIdle, timeout);
 		current.end();
 		reportEndOfTerm(current, timeout);
-		starting.cancel(true);
-		CompletableFuture<?> stopped = CompletableFuture
-			.runAsync(createListenerTask(current, () -> this.listener.stopWork(this.role)), this.workExecutor);
-		Future<?> revoking = submitListenerTask(this.eventExecutor, current, () -> {
-			stopped.join();
-			this.listener.onRevoked(this.role, token);
-		});
+		Future<?> revoking = submitListenerTask(current, () -> this.listener.onRevoked(this.role, token));
 		// calls that have timed out get one lease period to react to their interrupt
 		current.awaitCondition(current::isIdle, this.lease);
 		current.awaitCondition(revoking::isDone, timeout);
 		granting.cancel(true);
 		current.lock().close();
-		stopped.join();
 	}
 
 	private void reportEndOfTerm(Term current, Duration timeout) {
@@ -200,9 +179,9 @@ final class Candidate {
 					: "This member gives up the role '{}'", this.role);
 	}
 
-	private Future<?> submitListenerTask(Executor executor, Term current, Runnable action) {
+	private Future<?> submitListenerTask(Term current, Runnable action) {
 		FutureTask<Boolean> task = createListenerTask(current, action);
-		executor.execute(task);
+		this.eventExecutor.execute(task);
 		return task;
 	}
 

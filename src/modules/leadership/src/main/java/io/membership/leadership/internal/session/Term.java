@@ -34,7 +34,7 @@ final class Term {
 		return this.lock;
 	}
 
-	/** Completes when the role is released and its beans have stopped. */
+	/** Completes when the role is released. */
 	CompletableFuture<Boolean> whenReleased() {
 		return this.roleReleased;
 	}

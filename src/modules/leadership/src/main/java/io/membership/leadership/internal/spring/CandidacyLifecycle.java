@@ -16,22 +16,18 @@ public final class CandidacyLifecycle extends MembershipLifecycle {
 
 	private final Candidacies candidacies;
 
-	private final ElectedBeans beans;
-
 	private final Optional<VoterRunner> voter;
 
 	private volatile boolean running;
 
-	public CandidacyLifecycle(Candidacies candidacies, ElectedBeans beans, Optional<VoterRunner> voter) {
+	public CandidacyLifecycle(Candidacies candidacies, Optional<VoterRunner> voter) {
 		super(DEFAULT_PHASE);
 		this.candidacies = candidacies;
-		this.beans = beans;
 		this.voter = voter;
 	}
 
 	@Override
 	public void start() {
-		this.beans.roles().forEach(this.candidacies::stand);
 		this.candidacies.start();
 		this.running = true;
 	}

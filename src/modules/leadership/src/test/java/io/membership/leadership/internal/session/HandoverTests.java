@@ -67,13 +67,13 @@ class HandoverTests implements RoleListener {
 	}
 
 	@Test
-	void aBlockedListenerDoesNotDelayTheStopAfterTheLeaseIsLost() throws IOException {
+	void aBlockedListenerDoesNotKeepACallValidAfterTheLeaseIsLost() throws IOException {
 		Lease.Permit call = lead();
 		this.voter.reachable = false;
 		this.voter.advance(LocalVoter.LEASE);
 		assertThat(call.isValid()).isFalse();
-		await("the stop").until(() -> this.events.contains("stop"));
-		assertThat(this.events).containsExactly("start", "granted", "stop");
+		await("the end of the term").until(() -> this.candidate.expiredLeaseCount() == 1);
+		assertThat(this.events).containsExactly("granted");
 		this.listener.release();
 		await("the event").until(() -> this.events.contains("revoked"));
 	}
@@ -90,17 +90,7 @@ class HandoverTests implements RoleListener {
 		assertThat(this.rival.tryLock("reports")).isEmpty();
 		call.close();
 		await("the handover").until(() -> this.rival.tryLock("reports").isPresent());
-		assertThat(this.events).containsExactly("start", "granted", "stop", "revoked");
-	}
-
-	@Override
-	public void startWork(String role) {
-		this.events.add("start");
-	}
-
-	@Override
-	public void stopWork(String role) {
-		this.events.add("stop");
+		assertThat(this.events).containsExactly("granted", "revoked");
 	}
 
 	@Override
