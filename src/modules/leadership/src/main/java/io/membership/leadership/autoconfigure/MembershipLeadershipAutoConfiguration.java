@@ -59,7 +59,7 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 public final class MembershipLeadershipAutoConfiguration {
 
 	/**
-	 * Lets an election finish within half a lease, and a member try several voters before
+	 * Lets an election finish within half a lease, and a member try another voter before
 	 * its lease expires.
 	 */
 	private static final int TIMEOUTS_PER_LEASE = 5;
@@ -127,7 +127,11 @@ public final class MembershipLeadershipAutoConfiguration {
 			ObjectProvider<RatisPropertiesCustomizer> customizers) {
 		String bundle = this.cluster.isPresent() ? this.properties.ssl().bundle() : null;
 		Duration timeout = this.properties.lease().dividedBy(TIMEOUTS_PER_LEASE);
-		RatisEngine engine = new RatisEngine(new RatisSettings(voters, timeout, timeout,
+		// The first request on a connection takes five round trips. If it times out,
+		// Ratis
+		// closes the connection, so a distant member would never get an answer.
+		Duration requestTimeout = timeout.multipliedBy(2);
+		RatisEngine engine = new RatisEngine(new RatisSettings(voters, timeout, requestTimeout,
 				(bundle != null) ? bundles.getObject().getBundle(bundle) : null,
 				(changed) -> customizers.orderedStream().forEach((customizer) -> customizer.customize(changed))));
 		if (bundle != null) {

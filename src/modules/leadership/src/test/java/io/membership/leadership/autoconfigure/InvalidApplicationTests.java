@@ -42,13 +42,13 @@ class InvalidApplicationTests {
 	@Test
 	void anElectedBeanMethodIsRefused(CapturedOutput output) {
 		assertRefused(BeanMethod.class);
-		assertThat(output).contains("APPLICATION FAILED TO START", "@Bean", "LeadershipGrantedEvent");
+		assertThat(output).contains("APPLICATION FAILED TO START", "defines a bean", "LeadershipGrantedEvent");
 	}
 
 	@Test
 	void anElectedMessageListenerIsRefused(CapturedOutput output) {
 		assertRefused(Listening.class);
-		assertThat(output).contains("APPLICATION FAILED TO START", "JmsListener", "LeadershipGrantedEvent");
+		assertThat(output).contains("APPLICATION FAILED TO START", "consumes messages", "LeadershipGrantedEvent");
 	}
 
 	@Test

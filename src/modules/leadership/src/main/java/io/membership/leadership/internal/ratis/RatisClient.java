@@ -9,14 +9,18 @@ import java.util.concurrent.locks.LockSupport;
 import io.membership.leadership.Consistency;
 import io.membership.leadership.internal.consensus.ConsensusClient;
 import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.client.RaftClientConfigKeys;
+import org.apache.ratis.client.retry.RequestTypeDependentRetryPolicy;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto.TypeCase;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.retry.RetryPolicies;
+import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
 import org.slf4j.Logger;
@@ -43,9 +47,19 @@ final class RatisClient implements ConsensusClient {
 			.setRaftGroup(group)
 			.setProperties(properties)
 			.setParameters(parameters)
-			.setRetryPolicy(RetryPolicies.retryUpToMaximumCountWithFixedSleep(MAX_ATTEMPTS, RETRY_DELAY))
+			.setRetryPolicy(createRetryPolicy(RaftClientConfigKeys.Rpc.requestTimeout(properties)))
 			.build();
 		this.voters = group.getPeers().stream().map((peer) -> peer.getId()).toList();
+	}
+
+	/** Also limits the time, so that silent voters do not block a caller for long. */
+	private static RetryPolicy createRetryPolicy(TimeDuration requestTimeout) {
+		RequestTypeDependentRetryPolicy.Builder policy = RequestTypeDependentRetryPolicy.newBuilder();
+		for (TypeCase type : TypeCase.values()) {
+			policy.setRetryPolicy(type, RetryPolicies.retryUpToMaximumCountWithFixedSleep(MAX_ATTEMPTS, RETRY_DELAY))
+				.setTimeout(type, requestTimeout.multiply(2));
+		}
+		return policy.build();
 	}
 
 	@Override

@@ -54,7 +54,7 @@ final class Voters implements AutoCloseable {
 	Voters(Path directory, int count, @Nullable SslBundle ssl, Consumer<RaftProperties> customizer, Clock clock) {
 		this.directory = directory;
 		this.engine = new RatisEngine(
-				new RatisSettings(this::find, Duration.ofMillis(500), Duration.ofSeconds(1), ssl, customizer), clock,
+				new RatisSettings(this::find, Duration.ofMillis(500), Duration.ofSeconds(2), ssl, customizer), clock,
 				Duration.ofMillis(200));
 		this.group = new VoterGroup(UUID.randomUUID(),
 				IntStream.range(0, count).mapToObj((i) -> "voter " + i + "/" + i).toList());
