@@ -16,7 +16,6 @@ import io.membership.leadership.internal.table.Lock;
 import io.membership.leadership.internal.table.LockTable;
 import io.membership.leadership.internal.table.Session;
 import io.membership.leadership.internal.voter.VoterRunner;
-import io.membership.leadership.internal.voter.VoterRunner;
 import io.membership.spring.internal.actuate.ErrorDescriptor;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +28,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
+import org.springframework.util.Assert;
 
 /**
  * Exposes voters, sessions and roles, and transfers leadership. Read-only unless {@code
@@ -84,7 +84,7 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 	public WebEndpointResponse<OperationResponseBody> change(@Selector String operation, String name) {
 		try {
 			switch (operation) {
-				case "yield" -> this.candidacies.yield(name);
+				case "yield" -> yieldRole(name);
 				case "transfer" -> requireVoter().transferLead(name);
 				default -> {
 					return badRequest("Unknown operation.", "yield", "transfer");
@@ -98,6 +98,12 @@ public final class ClusterLeadershipEndpoint implements AopInfrastructureBean {
 		catch (IOException ex) {
 			return serviceUnavailable("The voters did not confirm the operation: " + ex.getMessage());
 		}
+	}
+
+	private void yieldRole(String role) {
+		Assert.isTrue(this.candidacies.isLeader(role),
+				"This member does not hold that role. Send the request to its leader.");
+		this.candidacies.yield(role);
 	}
 
 	private VoterRunner requireVoter() {

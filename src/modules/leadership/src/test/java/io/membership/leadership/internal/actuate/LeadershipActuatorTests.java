@@ -65,6 +65,7 @@ class LeadershipActuatorTests {
 		assertThat(body(this.endpoint.leadership("perfect"), 400)).asString().contains("consistent");
 		assertThat(body(this.endpoint.change("explode", "a"), 400)).asString().contains("transfer");
 		assertThat(body(this.endpoint.change("transfer", "a"), 400)).asString().contains("not a voter");
+		assertThat(body(this.endpoint.change("yield", "a"), 400)).asString().contains("does not hold");
 		this.voter.reachable = false;
 		assertThat(body(this.endpoint.leadership("consistent"), 503)).isInstanceOf(ErrorDescriptor.class);
 		this.voter.reachable = true;
