@@ -311,6 +311,44 @@ tests:
           - {labels: '{alertname="MembershipNoLeadingVoter"}', value: 1}
           - {labels: '{alertname="MembershipVotersMissing"}', value: 1}
 
+  - name: All voters stop gracefully, and another member keeps running
+    interval: 15s
+    input_series:
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x7 NaN'
+      - series: 'membership_leadership_voter_leading{job="app",instance="a",membership_cluster="shop"}'
+        values: '1x7 0'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="b",membership_cluster="shop"}'
+        values: '0x40'
+      - series: 'membership_leadership_voter_leading{job="app",instance="b",membership_cluster="shop"}'
+        values: '0x40'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="MembershipNoLeadingVoter"}', value: 1}
+
+  - name: Only the certificate for the voters expires within a week
+    interval: 15s
+    input_series:
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x40'
+      - series: 'membership_certificate_expiry_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '7000000x40'
+      - series: 'membership_leadership_certificate_expiry_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '500000x40'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="MembershipCertificateExpiring"}', value: 1}
+
   - name: Voters that two jobs scrape count once
     interval: 15s
     input_series:

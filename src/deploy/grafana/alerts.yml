@@ -185,7 +185,7 @@ groups:
 
       - alert: MembershipCertificateExpiring
         expr: >-
-          membership_certificate_expiry_seconds < 604800
+          (membership_certificate_expiry_seconds < 604800 or membership_leadership_certificate_expiry_seconds < 604800)
           and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
         for: 5m
         labels:
@@ -221,6 +221,7 @@ groups:
           description: "Restart failed members or repair the network to restore the quorum. For a name that starts with leader:, check the voters."
 
       # A normal election can look like a whole scrape interval without a leading voter.
+      # Members that do not vote report 0, so this also fires when all voters have stopped.
       - alert: MembershipNoLeadingVoter
         expr: >-
           max by (membership_cluster) (membership_leadership_voter_leading

@@ -6,6 +6,7 @@ import java.lang.reflect.RecordComponent;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +20,7 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
 import io.membership.leadership.internal.actuate.LeadershipMeters;
+import io.membership.leadership.internal.consensus.ConsensusEngine;
 import io.membership.leadership.internal.properties.MembershipLeadershipProperties;
 import io.membership.leadership.internal.session.Candidacies;
 import io.membership.leadership.internal.voter.VoterRunner;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /** The reference lists every property and meter, and the guide's example compiles. */
@@ -55,7 +58,10 @@ class LeadershipDocumentTests {
 		Set<String> expected = new TreeSet<>();
 		addProperties(PREFIX, MembershipLeadershipProperties.class, expected);
 		SimpleMeterRegistry registry = new SimpleMeterRegistry();
-		new LeadershipMeters(mock(Candidacies.class), Optional.of(mock(VoterRunner.class)), Tags.empty())
+		ConsensusEngine engine = mock();
+		given(engine.certificateExpiry()).willReturn(Optional.of(Instant.EPOCH));
+		new LeadershipMeters(mock(Candidacies.class), Optional.of(mock(VoterRunner.class)), mock(), engine,
+				Tags.empty())
 			.bindTo(registry);
 		registry.getMeters().forEach((meter) -> expected.add(meter.getId().getName()));
 		assertThat(new TreeSet<>(NAME.matcher(reference).results().map((name) -> name.group(1)).toList()))
@@ -90,7 +96,8 @@ class LeadershipDocumentTests {
 
 	@Test
 	void theConsumerExampleIsTheTestedOne() throws IOException {
-		String source = Files.readString(Path.of("src/test/java/io/membership/leadership/autoconfigure/OrderConsumer.java"));
+		String source = Files
+			.readString(Path.of("src/test/java/io/membership/leadership/autoconfigure/OrderConsumer.java"));
 		assertThat(this.page).contains(source.substring(source.indexOf("import ")));
 	}
 

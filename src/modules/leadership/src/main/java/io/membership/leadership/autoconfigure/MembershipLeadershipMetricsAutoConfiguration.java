@@ -4,6 +4,8 @@ import java.util.Optional;
 
 import io.membership.leadership.Leadership;
 import io.membership.leadership.internal.actuate.LeadershipMeters;
+import io.membership.leadership.internal.consensus.ConsensusEngine;
+import io.membership.leadership.internal.voter.StandaloneVoter;
 import io.membership.leadership.internal.voter.VoterRunner;
 import io.membership.spring.internal.metrics.ClusterNameTag;
 import io.membership.spring.internal.properties.MembershipProperties;
@@ -32,9 +34,9 @@ public final class MembershipLeadershipMetricsAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	LeadershipMeters membershipLeadershipMeters(LeadershipRuntime runtime, ObjectProvider<VoterRunner> voter,
-			Optional<MembershipProperties> properties) {
-		return new LeadershipMeters(runtime.candidacies(), Optional.ofNullable(voter.getIfAvailable()),
-				properties.map(ClusterNameTag::of).orElseGet(Tags::empty));
+			StandaloneVoter standalone, ConsensusEngine engine, Optional<MembershipProperties> properties) {
+		return new LeadershipMeters(runtime.candidacies(), Optional.ofNullable(voter.getIfAvailable()), standalone,
+				engine, properties.map(ClusterNameTag::of).orElseGet(Tags::empty));
 	}
 
 }

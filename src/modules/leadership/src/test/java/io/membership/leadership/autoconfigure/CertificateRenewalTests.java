@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 
 import io.membership.leadership.internal.session.SessionKeeper;
 import io.membership.testing.ProgramResult;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,14 +31,18 @@ class CertificateRenewalTests {
 
 	@Test
 	void aVoterUsesARenewedCertificateAndAuthorityWithoutARestart(CapturedOutput output) throws IOException {
-		Path old = store("old");
-		Path renewed = store("renewed");
+		Path old = store("old", 2);
+		Path renewed = store("renewed", 30);
 		Path mounted = Files.copy(old, Files.createDirectory(this.directory.resolve("mount")).resolve("tls.p12"));
 		try (Applications applications = new Applications(this.directory)) {
-			start(applications, "voter", mounted);
+			Gauge expiry = start(applications, "voter", mounted).getBean(MeterRegistry.class)
+				.get("membership.leadership.certificate.expiry")
+				.gauge();
+			assertThat(Duration.ofSeconds((long) expiry.value()).toDays()).isOne();
 			await("a leader").until(() -> applications.token() > 0);
 			Files.copy(renewed, mounted, StandardCopyOption.REPLACE_EXISTING);
 			await("the reload").until(() -> output.getAll().contains("Reloaded the certificates for connections"));
+			assertThat(Duration.ofSeconds((long) expiry.value()).toDays()).isEqualTo(29);
 			SessionKeeper sessions = start(applications, "new", renewed).getBean(SessionKeeper.class);
 			await("a lock").ignoreExceptionsInstanceOf(IOException.class)
 				.until(() -> sessions.tryLock("free").isPresent());
@@ -54,11 +61,11 @@ class CertificateRenewalTests {
 				bundle + "truststore.location=file:" + store, bundle + "truststore.password=secret");
 	}
 
-	private Path store(String name) {
+	private Path store(String name, int days) {
 		Path file = this.directory.resolve(name + ".p12");
 		ProgramResult made = ProgramResult.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-				"-genkeypair", "-alias", name, "-keyalg", "EC", "-dname", "CN=" + name, "-validity", "2", "-storetype",
-				"PKCS12", "-keystore", file.toString(), "-storepass", "secret");
+				"-genkeypair", "-alias", name, "-keyalg", "EC", "-dname", "CN=" + name, "-validity",
+				String.valueOf(days), "-storetype", "PKCS12", "-keystore", file.toString(), "-storepass", "secret");
 		assertThat(made.isSuccess()).as(made.output()).isTrue();
 		return file;
 	}

@@ -3,8 +3,10 @@ package io.membership.repository.monitoring;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +21,7 @@ import io.membership.cluster.SerfEvent;
 import io.membership.cluster.SerfListener;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.repository.LeadershipModule;
 import io.membership.simulation.Network;
 import io.membership.simulation.Simulation;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -39,6 +42,10 @@ final class Deployment implements AutoCloseable {
 	private UnaryOperator<ClusterConfig> settings = UnaryOperator.identity();
 
 	private int quorumSize = 1;
+
+	private int voters;
+
+	private Duration voterCertificateValidity = Duration.ofDays(90);
 
 	private BiConsumer<Integer, Instance> stopListener = (number, instance) -> {
 	};
@@ -74,6 +81,18 @@ final class Deployment implements AutoCloseable {
 		this.quorumSize = quorumSize;
 	}
 
+	/**
+	 * Adds the meters of leader election. The first instances are the voters, and the
+	 * very first leads them.
+	 */
+	void setVoters(int voters) {
+		this.voters = voters;
+	}
+
+	void setVoterCertificateValidity(Duration remaining) {
+		this.voterCertificateValidity = remaining;
+	}
+
 	void onGracefulStop(BiConsumer<Integer, Instance> listener) {
 		this.stopListener = listener;
 	}
@@ -93,6 +112,11 @@ final class Deployment implements AutoCloseable {
 		SimulatedMember member = this.cluster.create(nameOf(number), addressOf(number),
 				(config) -> this.settings.apply(config.withMemberlist(this::applyDefaults)).withMemberlist(overrides));
 		Instance instance = new Instance(member, this.quorumSize);
+		if (this.voters > 0) {
+			instance.addMeters(LeadershipModule.createMeters(number <= this.voters,
+					() -> Map.of("leading", number == 1, "problem", "", "groupSize", this.voters, "certificateExpiry",
+							Optional.of(Instant.now().plus(this.voterCertificateValidity)))));
+		}
 		this.running.put(number, instance);
 		this.logs.runAs(addressOf(number), instance::start);
 	}

@@ -1,5 +1,6 @@
 package io.membership.repository.monitoring;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ForkJoinPool;
@@ -39,7 +40,7 @@ final class Instance {
 	private final Coordination coordination;
 
 	/** Retained because a registry refers to the sources of its meters weakly. */
-	private final List<MeterBinder> binders;
+	private final List<MeterBinder> binders = new ArrayList<>();
 
 	Instance(SimulatedMember member, int quorumSize) {
 		LocalNode node = new LocalNode(member.cluster());
@@ -49,10 +50,15 @@ final class Instance {
 				(method, attributes) -> new JobLease(attributes.apply("value"), this.coordination, node));
 		guard.postProcessAfterInitialization(new Billing(), "billing");
 		guard.afterSingletonsInstantiated();
-		this.binders = List.of(new ClusterMeters(node, Tags.empty()),
+		List.of(new ClusterMeters(node, Tags.empty()),
 				new TopicMeters(InternalChannels.of(Channels.of(member.cluster())).metrics(), Tags.empty()),
-				new JobMeters(this.coordination.quorum(), List.of(guard), Tags.empty()));
-		this.binders.forEach((binder) -> binder.bindTo(this.registry));
+				new JobMeters(this.coordination.quorum(), List.of(guard), Tags.empty()))
+			.forEach(this::addMeters);
+	}
+
+	void addMeters(MeterBinder binder) {
+		this.binders.add(binder);
+		binder.bindTo(this.registry);
 	}
 
 	void start() {

@@ -17,17 +17,21 @@ final class LeadershipMeterDefinitions {
 			"1 while the voter of this member is the leading voter or has caught up with it, otherwise 0.");
 
 	static final MeterDefinition VOTER_LEADING = defineMeter("voter.leading", Type.GAUGE,
-			"1 while the voter of this member leads the voters, otherwise 0.");
+			"1 on the leading voter and on a standalone instance, and 0 on all other members.");
 
 	static final MeterDefinition VOTER_TERM = defineMeter("voter.term", Type.GAUGE,
 			"Number of the latest election, which rises with each one. Frequent elections indicate a fault.");
 
 	static final MeterDefinition VOTERS_EXPECTED = defineMeter("voter.expected", Type.GAUGE,
-			"Number of voters that the group should have, as the threshold for alerts. Like all voter meters, it exists only on voters.");
+			"Number of voters that the group should have, as the threshold for alerts. Only on voters.");
+
+	static final MeterDefinition CERTIFICATE_EXPIRY = MeterDefinition.gauge(
+			LeadershipMeters.PREFIX + "certificate.expiry", "seconds",
+			"Time until the certificate chain for connections to and from voters expires. Only with TLS.");
 
 	/** The reference documentation is generated from this list. */
 	static final List<MeterDefinition> ALL = List.of(ROLES_HELD, ROLES_LOST, VOTER_RUNNING, VOTER_LEADING, VOTER_TERM,
-			VOTERS_EXPECTED);
+			VOTERS_EXPECTED, CERTIFICATE_EXPIRY);
 
 	private LeadershipMeterDefinitions() {
 	}

@@ -1,11 +1,15 @@
 package io.membership.leadership.internal.actuate;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.ToDoubleFunction;
 
+import io.membership.leadership.internal.consensus.ConsensusEngine;
 import io.membership.leadership.internal.consensus.ConsensusVoter;
 import io.membership.leadership.internal.session.Candidacies;
+import io.membership.leadership.internal.voter.StandaloneVoter;
 import io.membership.leadership.internal.voter.VoterRunner;
 import io.membership.spring.internal.metrics.MeterDefinition;
 import io.membership.spring.internal.metrics.MeterRegistrar;
@@ -25,11 +29,18 @@ public final class LeadershipMeters implements MeterBinder, AopInfrastructureBea
 
 	private final Optional<VoterRunner> voter;
 
+	private final StandaloneVoter standalone;
+
+	private final ConsensusEngine engine;
+
 	private final Tags tags;
 
-	public LeadershipMeters(Candidacies candidacies, Optional<VoterRunner> voter, Tags tags) {
+	public LeadershipMeters(Candidacies candidacies, Optional<VoterRunner> voter, StandaloneVoter standalone,
+			ConsensusEngine engine, Tags tags) {
 		this.candidacies = candidacies;
 		this.voter = voter;
+		this.standalone = standalone;
+		this.engine = engine;
 		this.tags = tags;
 	}
 
@@ -40,14 +51,29 @@ public final class LeadershipMeters implements MeterBinder, AopInfrastructureBea
 				(now) -> (double) now.tokensByRole().values().stream().filter(OptionalLong::isPresent).count());
 		meters.counter(LeadershipMeterDefinitions.ROLES_LOST, Tags.empty(), this.candidacies,
 				Candidacies::lostRoleCount);
+		// on every member, so that an alert can fire when no voter is left to report it
+		meters.gauge(LeadershipMeterDefinitions.VOTER_LEADING, Tags.empty(), this.standalone,
+				(now) -> grantsRoles() ? 1 : 0);
+		if (this.engine.certificateExpiry().isPresent()) {
+			meters.gauge(LeadershipMeterDefinitions.CERTIFICATE_EXPIRY, Tags.empty(), this.engine,
+					LeadershipMeters::secondsUntilExpiry);
+		}
 		this.voter.ifPresent((runner) -> {
 			registerVoterGauge(meters, runner, LeadershipMeterDefinitions.VOTER_RUNNING,
 					(status) -> runner.problem().isEmpty() ? 1 : 0);
-			registerVoterGauge(meters, runner, LeadershipMeterDefinitions.VOTER_LEADING,
-					(status) -> status.leading() ? 1 : 0);
 			registerVoterGauge(meters, runner, LeadershipMeterDefinitions.VOTER_TERM, ConsensusVoter.Status::term);
 			meters.gauge(LeadershipMeterDefinitions.VOTERS_EXPECTED, Tags.empty(), runner, VoterRunner::groupSize);
 		});
+	}
+
+	private boolean grantsRoles() {
+		return this.voter.map((runner) -> runner.status().leading()).orElseGet(this.standalone::isActive);
+	}
+
+	private static double secondsUntilExpiry(ConsensusEngine engine) {
+		return engine.certificateExpiry()
+			.map((expiry) -> (double) Duration.between(Instant.now(), expiry).toSeconds())
+			.orElse(Double.NaN);
 	}
 
 	private static void registerVoterGauge(MeterRegistrar meters, VoterRunner runner, MeterDefinition meter,

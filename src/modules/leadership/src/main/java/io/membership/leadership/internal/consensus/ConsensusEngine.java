@@ -2,6 +2,8 @@ package io.membership.leadership.internal.consensus;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
 
 /**
  * A consensus engine, in which a few voters elect a leader and replicate a log. Define a
@@ -24,6 +26,11 @@ public interface ConsensusEngine extends AutoCloseable {
 	 * @return the client, to be closed
 	 */
 	ConsensusClient connect(VoterGroup group);
+
+	/** Returns when the certificate chain in use expires; empty without TLS. */
+	default Optional<Instant> certificateExpiry() {
+		return Optional.empty();
+	}
 
 	/** Closes the engine. Its voters and clients must be closed first. */
 	@Override

@@ -6,11 +6,14 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -61,6 +64,16 @@ final class Certificates extends X509ExtendedKeyManager {
 		catch (RuntimeException ex) {
 			logger.error("Could not reload the certificates for voters; the previous ones remain in use", ex);
 		}
+	}
+
+	/** Returns the earliest expiry in the chains that this member can present. */
+	Optional<Instant> expiry() {
+		X509ExtendedKeyManager keys = this.managers.keyManager();
+		return Stream.of("RSA", "RSASSA-PSS", "EC", "EdDSA")
+			.flatMap((keyType) -> Stream.ofNullable(keys.getClientAliases(keyType, null)).flatMap(Arrays::stream))
+			.flatMap((alias) -> Arrays.stream(keys.getCertificateChain(alias)))
+			.map((certificate) -> certificate.getNotAfter().toInstant())
+			.min(Instant::compareTo);
 	}
 
 	X509TrustManager trustManager() {

@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 import io.membership.leadership.internal.consensus.ConsensusClient;
 import io.membership.leadership.internal.consensus.ConsensusEngine;
@@ -61,6 +63,11 @@ public final class RatisEngine implements ConsensusEngine {
 		if (this.certificates != null) {
 			this.certificates.reload(bundle);
 		}
+	}
+
+	@Override
+	public Optional<Instant> certificateExpiry() {
+		return Optional.ofNullable(this.certificates).flatMap(Certificates::expiry);
 	}
 
 	/**

@@ -10,6 +10,7 @@ import io.membership.leadership.internal.session.LocalVoter;
 import io.membership.leadership.internal.session.RoleListener;
 import io.membership.leadership.internal.session.SessionKeeper;
 import io.membership.leadership.internal.voter.LeaderMonitor;
+import io.membership.leadership.internal.voter.StandaloneVoter;
 import io.membership.spring.internal.actuate.ErrorDescriptor;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -85,11 +86,22 @@ class LeadershipActuatorTests {
 		assertThat(health.getStatus()).isEqualTo(Status.UP);
 		assertThat(health.getDetails()).hasToString("{roles={reports=true}}");
 		SimpleMeterRegistry registry = new SimpleMeterRegistry();
-		new LeadershipMeters(this.candidacies, Optional.empty(), Tags.of("membership.cluster", "shop"))
+		new LeadershipMeters(this.candidacies, Optional.empty(), mock(), this.voter,
+				Tags.of("membership.cluster", "shop"))
 			.bindTo(registry);
 		assertThat(registry.get("membership.leadership.roles").tag("membership.cluster", "shop").gauge().value())
 			.isOne();
 		assertThat(registry.get("membership.leadership.lost").functionCounter().count()).isZero();
+	}
+
+	@Test
+	void aMemberThatDoesNotVoteReportsThatItIsNotTheLeadingVoterUnlessItIsStandalone() {
+		StandaloneVoter standalone = mock();
+		SimpleMeterRegistry registry = new SimpleMeterRegistry();
+		new LeadershipMeters(this.candidacies, Optional.empty(), standalone, this.voter, Tags.empty()).bindTo(registry);
+		assertThat(registry.get("membership.leadership.voter.leading").gauge().value()).isZero();
+		given(standalone.isActive()).willReturn(true);
+		assertThat(registry.get("membership.leadership.voter.leading").gauge().value()).isOne();
 	}
 
 	private static OperationResponseBody body(WebEndpointResponse<OperationResponseBody> response, int status) {

@@ -13,6 +13,7 @@ import io.membership.leadership.Leadership;
 import io.membership.testing.PrometheusQuery;
 import io.membership.testing.PrometheusServer;
 import io.membership.testing.RequiresProgram;
+import io.membership.testing.TestCertificates;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Test;
@@ -48,10 +49,15 @@ class LeadershipDashboardTests {
 			.toList();
 		assertThat(panels).isNotEmpty();
 		assertThat(rules).isNotEmpty();
+		Path tls = TestCertificates.MEMBER.writeTo(this.folder.resolve("tls"));
 		try (ServletWebServerApplicationContext voter = (ServletWebServerApplicationContext) SpringApplication.run(
 				Voter.class, "--server.port=0", "--management.endpoints.web.exposure.include=prometheus",
 				"--membership.bind-address=127.0.0.1", "--membership.bind-port=0", "--membership.leadership.voters=one",
 				"--membership.node-name=one", "--membership.leadership.port=0", "--membership.leadership.lease=2s",
+				"--membership.leadership.ssl.bundle=voters", "--membership.leadership.bind-address=127.0.0.1",
+				"--spring.ssl.bundle.pem.voters.keystore.certificate=" + tls.resolve("cert.pem").toUri(),
+				"--spring.ssl.bundle.pem.voters.keystore.private-key=" + tls.resolve("key.pem").toUri(),
+				"--spring.ssl.bundle.pem.voters.truststore.certificate=" + tls.resolve("ca.pem").toUri(),
 				"--membership.leadership.storage=" + this.folder.resolve("voter"));
 				PrometheusServer prometheus = new PrometheusServer(this.folder,
 						List.of(voter.getWebServer().getPort()))) {
@@ -79,7 +85,8 @@ class LeadershipDashboardTests {
 			.stream()
 			.map(Meter::getId)
 			.filter((id) -> id.getName().startsWith(LeadershipMeters.PREFIX))
-			.map((id) -> id.getName().replace('.', '_') + ((id.getType() == Meter.Type.COUNTER) ? "_total" : ""))
+			.map((id) -> id.getName().replace('.', '_') + ((id.getBaseUnit() != null) ? "_" + id.getBaseUnit() : "")
+					+ ((id.getType() == Meter.Type.COUNTER) ? "_total" : ""))
 			.collect(Collectors.toCollection(TreeSet::new));
 	}
 

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import io.membership.gossip.Memberlist;
 import io.membership.leadership.Leadership;
 import io.membership.spring.internal.metrics.MeterDefinition;
+import io.membership.testing.TestCertificates;
 import io.membership.testing.WatchedSeries;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
@@ -42,7 +43,7 @@ class LeadershipMetersTests {
 	@org.junit.jupiter.api.Tag("slow")
 	void eachSeriesFollowsItsCondition() {
 		WatchedSeries series = watch();
-		series.assertRise(() -> start("one"), "leadership.voter.expected");
+		series.assertRise(() -> start("one"), "leadership.voter.expected", "leadership.certificate.expiry");
 		assertThat(series.value("leadership.voter.expected")).isEqualTo(3);
 		series.assertRise(() -> List.of("two", "three").forEach(this::start), "leadership.voter.running",
 				"leadership.voter.term", "leadership.voter.leading");
@@ -57,6 +58,7 @@ class LeadershipMetersTests {
 	}
 
 	private void start(String name) {
+		Path tls = TestCertificates.MEMBER.writeTo(this.folder.resolve(name + "-tls"));
 		String seeds = this.applications.stream()
 			.map((other) -> "127.0.0.1:" + other.getBean(Memberlist.class).localMember().address().getPort())
 			.collect(Collectors.joining(","));
@@ -65,6 +67,10 @@ class LeadershipMetersTests {
 					"membership.profile=local", "membership.join=" + seeds,
 					"membership.leadership.voters=one,two,three", "membership.leadership.port=0",
 					"membership.leadership.lease=2s", "membership.leadership.storage=" + this.folder.resolve(name),
+					"membership.leadership.ssl.bundle=voters", "membership.leadership.bind-address=127.0.0.1",
+					"spring.ssl.bundle.pem.voters.keystore.certificate=" + tls.resolve("cert.pem").toUri(),
+					"spring.ssl.bundle.pem.voters.keystore.private-key=" + tls.resolve("key.pem").toUri(),
+					"spring.ssl.bundle.pem.voters.truststore.certificate=" + tls.resolve("ca.pem").toUri(),
 					"spring.main.banner-mode=off")
 			.run());
 	}
