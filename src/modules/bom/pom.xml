@@ -48,11 +48,6 @@
 			</dependency>
 			<dependency>
 				<groupId>io.membership</groupId>
-				<artifactId>membership-leadership</artifactId>
-				<version>${project.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>io.membership</groupId>
 				<artifactId>membership-agent</artifactId>
 				<version>${project.version}</version>
 			</dependency>

@@ -12,10 +12,12 @@
 
 	<artifactId>membership-leadership</artifactId>
 	<name>Membership Leadership</name>
-	<description>Leader election by consensus among a few members of the cluster (incubating)</description>
+	<description>Leader election by consensus among a few members of the cluster (experimental)</description>
 
 	<properties>
 		<module.name>io.membership.leadership</module.name>
+		<!-- Not published until an independent review finds no safety fault. -->
+		<maven.deploy.skip>true</maven.deploy.skip>
 	</properties>
 
 	<dependencies>
