@@ -30,8 +30,6 @@ final class RatisProperties {
 	 */
 	private static final TimeDuration UNLIMITED_DURATION = TimeDuration.valueOf(36500, TimeUnit.DAYS);
 
-	private static final int SERVER_THREADS = 4;
-
 	private RatisProperties() {
 	}
 
@@ -51,9 +49,6 @@ final class RatisProperties {
 		GrpcConfigKeys.Server.setPort(properties, port);
 		configureElections(properties, settings.electionTimeout());
 		configureLog(properties);
-		// a follower appends nothing more once a cached pool has failed to start a thread
-		RaftServerConfigKeys.ThreadPool.setServerCached(properties, false);
-		RaftServerConfigKeys.ThreadPool.setServerSize(properties, SERVER_THREADS);
 		settings.customizer().accept(properties);
 		return properties;
 	}
@@ -76,6 +71,8 @@ final class RatisProperties {
 	}
 
 	private static void configureLog(RaftProperties properties) {
+		// the chain of composed appends fails for good if one of them gets no thread
+		RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
 		RaftServerConfigKeys.Log.setSegmentSizeMax(properties, LOG_SEGMENT_SIZE);
 		RaftServerConfigKeys.Log.setPreallocatedSize(properties, LOG_PREALLOCATED_SIZE);
 		RaftServerConfigKeys.Log.setWriteBufferSize(properties, LOG_SEGMENT_SIZE);
