@@ -15,7 +15,7 @@ import java.lang.annotation.Target;
  * </pre> The method must return {@code void}, and neither it nor its class may be final.
  * It must not be private or static. Startup also fails for a message listener, a startup
  * or shutdown callback, and a method with {@code @Retryable}. If methods with the key are
- * {@code @Scheduled}, only members on which one of them is scheduled can own it.
+ * {@code @Scheduled}, only members on which they are scheduled can own it.
  * <p>
  * A scheduled run that no member could start, for example during startup or a failover,
  * runs late unless {@link #skipIfMissed()} is set. Direct calls are never deferred. The

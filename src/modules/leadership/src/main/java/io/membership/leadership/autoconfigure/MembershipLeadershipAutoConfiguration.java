@@ -128,8 +128,7 @@ public final class MembershipLeadershipAutoConfiguration {
 		String bundle = this.cluster.isPresent() ? this.properties.ssl().bundle() : null;
 		Duration timeout = this.properties.lease().dividedBy(TIMEOUTS_PER_LEASE);
 		// The first request on a connection takes five round trips. If it times out,
-		// Ratis
-		// closes the connection, so a distant member would never get an answer.
+		// Ratis closes the connection, so a distant member would never be answered.
 		Duration requestTimeout = timeout.multipliedBy(2);
 		RatisEngine engine = new RatisEngine(new RatisSettings(voters, timeout, requestTimeout,
 				(bundle != null) ? bundles.getObject().getBundle(bundle) : null,

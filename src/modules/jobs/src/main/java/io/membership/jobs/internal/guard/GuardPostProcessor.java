@@ -265,7 +265,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 
 	/**
 	 * Before the member starts, makes it a candidate for the jobs that it will run,
-	 * including those of lazy beans.
+	 * including the listeners of lazy beans.
 	 */
 	@Override
 	public void afterSingletonsInstantiated() {
@@ -274,15 +274,30 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 		this.guardedMethods
 			.forEach((method) -> UnsupportedUses.reject(method, method.getDeclaringClass(), null, this.annotation));
 		registerUnscheduledJobs(this.guardedMethods);
-		this.taskChecks.forEach((method, hasTask) -> {
-			if (hasTask.getAsBoolean()) {
-				this.guard.getOrRegisterJob(method);
-			}
-			else {
-				logger.info("{}.{} is not scheduled on this instance, so it does not make it a candidate for '{}'",
-						method.getDeclaringClass().getSimpleName(), method.getName(), this.guard.keyOf(method));
-			}
-		});
+		this.guardedMethods.stream().filter(GuardPostProcessor::isScheduled).forEach(this::registerScheduledJob);
+	}
+
+	/** The methods of a key have one owner, so they must be available together. */
+	private void registerScheduledJob(Method method) {
+		if (hasTask(method)) {
+			this.guard.getOrRegisterJob(method);
+			return;
+		}
+		String key = this.guard.keyOf(method);
+		boolean lazy = !this.taskChecks.containsKey(method);
+		if (this.guardedMethods.stream()
+			.anyMatch((other) -> this.guard.keyOf(other).equals(key)
+					&& (hasTask(other) || (lazy && !isScheduled(other))))) {
+			throw invalidMethodException(method,
+					"is " + (lazy ? "lazy" : "disabled") + ", but shares '" + key + "' with a method that is not.",
+					"Give it a separate key or role.");
+		}
+		logger.info("{}.{} is not scheduled, so this instance does not run the methods and listeners of '{}'",
+				method.getDeclaringClass().getSimpleName(), method.getName(), key);
+	}
+
+	private boolean hasTask(Method method) {
+		return this.taskChecks.getOrDefault(method, () -> false).getAsBoolean();
 	}
 
 	/**

@@ -9,6 +9,7 @@ import io.membership.spring.internal.handler.InvalidHandlerMethodException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.context.event.SpringApplicationEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.ApplicationContextEvent;
@@ -19,13 +20,13 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Rejects the methods on which a guard would lose messages, do nothing, or be bypassed.
- * Types of other libraries are recognized by name, so that any broker is covered.
+ * Types of other libraries are recognized by name, so that no broker needs a dependency.
  */
 final class UnsupportedUses {
 
 	private static final String CONSUMER_TYPES = ".*(Message|Stream)Listener.*|MessageHandler|RocketMQListener|MessageMapping|ServiceActivator";
 
-	private static final String CALLBACK_TYPES = "PostConstruct|PreDestroy|InitializingBean|DisposableBean|SmartInitializingSingleton|Lifecycle|ApplicationRunner|CommandLineRunner";
+	private static final String CALLBACK_TYPES = "PostConstruct|PreDestroy|InitializingBean|DisposableBean|(Auto)?Closeable|SmartInitializingSingleton|Lifecycle|ApplicationRunner|CommandLineRunner";
 
 	private static final String USE_EVENTS = "Remove the annotation. With leader election, start the consumer on LeadershipGrantedEvent, "
 			+ "and stop it on LeadershipRevokedEvent.";
@@ -82,6 +83,7 @@ final class UnsupportedUses {
 			.orElse(new Class<?>[0]);
 		return Stream.concat(Stream.of(declared), Stream.of(method.getParameterTypes()))
 			.anyMatch((event) -> SpringApplicationEvent.class.isAssignableFrom(event)
+					|| AvailabilityChangeEvent.class.isAssignableFrom(event)
 					|| ApplicationContextEvent.class.isAssignableFrom(event));
 	}
 

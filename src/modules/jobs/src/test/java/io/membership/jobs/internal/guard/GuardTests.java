@@ -205,6 +205,19 @@ class GuardTests {
 	}
 
 	@Test
+	void aJobThatIsOnlyPartlyScheduledIsRejected() {
+		assertThatThrownBy(() -> start(Scheduling.class, Yearly.class, DisabledCron.class))
+			.hasMessageContaining("is disabled, but shares 'billing'");
+	}
+
+	@Test
+	void aLazyScheduledMethodThatWouldSilenceAListenerIsRejected() {
+		this.context.registerBean(Yearly.class, (definition) -> definition.setLazyInit(true));
+		assertThatThrownBy(() -> start(Scheduling.class, LazyListener.class))
+			.hasMessageContaining("is lazy, but shares 'billing'");
+	}
+
+	@Test
 	void aLazyListenerIsACandidateBeforeItsFirstEvent() {
 		start(LazyListener.class);
 		assertThat(candidacies()).containsExactly("billing");

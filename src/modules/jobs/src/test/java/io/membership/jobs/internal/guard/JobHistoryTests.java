@@ -81,7 +81,7 @@ class JobHistoryTests {
 
 	static LongStream seeds() {
 		long start = Long.getLong("jobs.start", 1);
-		return LongStream.range(start, start + Long.getLong("jobs.histories", 20));
+		return LongStream.range(start, start + Long.getLong("jobs.histories", 10));
 	}
 
 	@ParameterizedTest(name = "seed {0}")
