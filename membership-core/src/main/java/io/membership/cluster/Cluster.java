@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 
 import io.membership.ClusterMember;
@@ -177,7 +178,8 @@ public interface Cluster extends Membership {
 	 * @param listener receives acks and answers; not called if the query is invalid or
 	 * this member is not running
 	 * @return the query; its futures fail with an {@link IllegalStateException} if this
-	 * member is not running
+	 * member is not running, and with a {@link RejectedExecutionException} if it is for
+	 * one member that already has 2,000 of this member's calls to answer
 	 */
 	PendingQuery query(QueryRequest request, QueryListener listener);
 

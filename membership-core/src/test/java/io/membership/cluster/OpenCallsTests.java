@@ -6,6 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +91,24 @@ class OpenCallsTests extends ClusterScenario {
 		assertThat(failure(node(0).cluster().forceLeave("x".repeat(70_000), false)))
 			.isInstanceOf(IllegalArgumentException.class);
 		assertThat(node(0).cluster().isActive()).isTrue();
+	}
+
+	@Test
+	void callsBeyondTheLimitForOneMemberAreRefusedUntilEarlierOnesHaveEnded() {
+		form(3);
+		answerWithName(node(2));
+		Function<String, PendingQuery> call = (member) -> node(0).cluster()
+			.query(QueryRequest.of("question", new byte[0])
+				.toNodes(List.of(member))
+				.withTimeout(Duration.ofMillis(100)), new Answers());
+		for (int i = 0; i < 2000; i++) {
+			assertThat(call.apply("n1").result()).isNotDone();
+		}
+		assertThat(failure(call.apply("n1").result())).isInstanceOf(RejectedExecutionException.class);
+		assertThat(finish(call.apply("n2").result()).answers()).hasSize(1);
+		run(1);
+		answerWithName(node(1));
+		assertThat(finish(call.apply("n1").result()).answers()).hasSize(1);
 	}
 
 }

@@ -4,8 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when {@linkplain ClusterTemplate#ask asking a member} yields no answer. It is
- * thrown directly if the connection for a large request fails, the answer cannot be
- * converted, or the local member stops; subclasses stand for the other causes.
+ * thrown directly if the connection for a large request fails, too many calls to the
+ * member are open, the answer cannot be converted, or the local member stops; subclasses
+ * stand for the other causes.
  *
  * @since 0.1.0
  */

@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -169,8 +170,10 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 		PendingQuery pending = this.observer.observeQuery(request.name(),
 				(span) -> sender.apply(request.withTraceParent(span)));
 		// callers often ignore a future, so an error that is known now must not be left
-		// in it
-		if (pending.sent().isCompletedExceptionally()) {
+		// in it, unless it is an overload
+		if (pending.sent()
+			.handle((nothing, failure) -> failure != null && !(failure instanceof RejectedExecutionException))
+			.getNow(false)) {
 			await(pending.sent());
 		}
 		return pending;

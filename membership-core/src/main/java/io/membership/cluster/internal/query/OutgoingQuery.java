@@ -74,8 +74,7 @@ final class OutgoingQuery implements PendingQuery {
 
 	private boolean closed;
 
-	private Runnable onClosed = () -> {
-	};
+	private final List<Runnable> closeActions = new ArrayList<>(2);
 
 	private long lamportTime;
 
@@ -123,9 +122,9 @@ final class OutgoingQuery implements PendingQuery {
 		this.maxReplies = 2 * members + EXTRA_REPLIES_ALLOWED;
 	}
 
-	/** Sets the action that runs on the event loop when the query ends. */
+	/** Adds an action that runs on the event loop when the query ends. */
 	void whenClosed(Runnable action) {
-		this.onClosed = action;
+		this.closeActions.add(action);
 	}
 
 	/** Called when the send queue has accepted the query. */
@@ -212,7 +211,7 @@ final class OutgoingQuery implements PendingQuery {
 	void fail(Throwable why) {
 		if (!this.closed) {
 			this.closed = true;
-			this.onClosed.run();
+			this.closeActions.forEach(Runnable::run);
 			this.mailbox.put(this.listener::closed);
 			this.loopCalls.untrack(this.result);
 			this.mailbox.put(() -> this.result.completeExceptionally(why));
@@ -223,7 +222,7 @@ final class OutgoingQuery implements PendingQuery {
 	void close() {
 		if (!this.closed) {
 			this.closed = true;
-			this.onClosed.run();
+			this.closeActions.forEach(Runnable::run);
 			this.memory.adjustUsed(-this.reservedBytes);
 			this.refusals.values().removeIf(String::isEmpty);
 			QueryResult all = new QueryResult(List.copyOf(this.acks), this.answers, this.refusals);

@@ -4,8 +4,11 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -49,6 +52,14 @@ public final class QuerySender {
 
 	/** Limits retransmissions to 4,000 a second, or they would multiply an overload. */
 	private static final long RETRANSMIT_NANOS_PER_QUERY = 250_000;
+
+	/**
+	 * Without a limit, a caller that outpaces a member fills its own heap and event loop,
+	 * and every call is late.
+	 */
+	private static final int MAX_OPEN_CALLS_PER_MEMBER = 2000;
+
+	private final Map<List<String>, Integer> openCallsByRecipient = new ConcurrentHashMap<>();
 
 	private final ClusterContext context;
 
@@ -104,6 +115,10 @@ public final class QuerySender {
 
 	/** Sends a query. An invalid one has failed when this method returns. Any thread. */
 	public PendingQuery sendQuery(QueryRequest request, QueryListener listener) {
+		if (this.openCallsByRecipient.getOrDefault(request.nodes(), 0) >= MAX_OPEN_CALLS_PER_MEMBER) {
+			return new RefusedQuery(new RejectedExecutionException(MAX_OPEN_CALLS_PER_MEMBER
+					+ " calls to that member are waiting for an answer. Wait for them before you make more"));
+		}
 		Duration wanted = request.timeout();
 		Duration timeout = (wanted != null && !wanted.isZero()) ? wanted
 				: defaultTimeout(this.context.config(), this.memberlist);
@@ -123,6 +138,11 @@ public final class QuerySender {
 					| (needsStreamOrThrowIfTooLarge(request, filters, timeout) ? SerfMessage.Query.FLAG_ON_STREAM : 0);
 			OutgoingQuery query = new OutgoingQuery(request, listener, this.loopCalls, this.context,
 					(cancelled) -> this.context.runtime().execute(() -> this.pendingQueries.close(cancelled)));
+			if (request.isDirect()) {
+				this.openCallsByRecipient.merge(request.nodes(), 1, Integer::sum);
+				query.whenClosed(() -> this.openCallsByRecipient.computeIfPresent(request.nodes(),
+						(name, count) -> (count > 1) ? count - 1 : null));
+			}
 			this.context.runtime().execute(() -> {
 				long toRun = request.isDirect() ? this.runIdLookup.applyAsLong(request.nodes().get(0)) : 0;
 				registerAndTransmit(query,
