@@ -115,11 +115,11 @@ final class Handler {
 	void close() {
 		ProgramRun running;
 		synchronized (this.queuedRuns) {
-			this.closed = true;
-			if (!this.queuedRuns.isEmpty() || this.currentRun != null) {
+			if (!this.closed && (!this.queuedRuns.isEmpty() || this.currentRun != null)) {
 				logger.warn("Stopping the event handler {}, and discarding {} waiting events", this.spec.script(),
 						this.queuedRuns.size());
 			}
+			this.closed = true;
 			this.queuedRuns.clear();
 			running = this.currentRun;
 		}

@@ -238,7 +238,7 @@ class EventHandlersTests {
 		publish(handlers, "late");
 		eventually().until(() -> recorded().stream().noneMatch(EventHandlersTests::isRunning));
 		assertThat(lines(Level.DEBUG)).filteredOn((line) -> line.startsWith("Running")).hasSize(1);
-		assertThat(lines(Level.WARN)).isEmpty();
+		assertThat(lines(Level.WARN)).singleElement().asString().endsWith("discarding 1 waiting events");
 	}
 
 	@Test
