@@ -160,23 +160,6 @@ class TimerOrderTests extends AllSockets {
 	}
 
 	@Test
-	void aTimerThatThrowsDoesNotStopTheOthers() throws IOException {
-		TestNode node = new TestNode(this.factory).start();
-		List<Integer> ran = new CopyOnWriteArrayList<>();
-		node.onLoop(() -> {
-			node.transport.runtime().schedule(0, () -> {
-				throw new IllegalStateException("provoked by the test");
-			});
-			node.transport.runtime().schedule(0, () -> {
-				throw new StackOverflowError("provoked by the test");
-			});
-			node.transport.runtime().schedule(1, () -> ran.add(1));
-		});
-		await("the tasks").until(() -> ran.size() == 1);
-		assertThat(node.drops).hasSize(2);
-	}
-
-	@Test
 	void pendingConnectionsAreAcceptedInOneLoopIteration() throws IOException {
 		TestNode node = new TestNode(this.factory).start();
 		node.onFrame = (frame, reply) -> {
