@@ -99,8 +99,13 @@ final class LoopRuntime implements NodeRuntime {
 
 	@Override
 	public void awaitQueuedTasks() {
-		this.loop.submit(() -> {
-		}).awaitUninterruptibly();
+		try {
+			this.loop.submit(() -> {
+			}).awaitUninterruptibly();
+		}
+		catch (RejectedExecutionException ex) {
+			// One of the tasks has failed the member, and the loop has terminated.
+		}
 	}
 
 	TimerQueue timers() {

@@ -3,6 +3,7 @@ package io.membership.internal.netty;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
@@ -112,6 +114,17 @@ class RuntimeContractTests {
 		finish(later);
 		assertThat(this.ran).containsExactly("earlier task");
 		expect(() -> assertThat(peer.packets).extracting(TestNode.Packet::bytes).containsExactly(new byte[] { 7 }));
+	}
+
+	@Test
+	void waitingForQueuedTasksReturnsAfterTheLoopHasTerminated() throws IOException {
+		Transport transport;
+		try (NettyTransportFactory netty = new NettyTransportFactory()) {
+			transport = (this.simulated ? this.simulation.transportFactory() : netty)
+				.bind(TransportOptions.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Duration.ofSeconds(1)));
+			finish(transport.close());
+		}
+		assertThatNoException().isThrownBy(transport.runtime()::awaitQueuedTasks);
 	}
 
 	@Test
