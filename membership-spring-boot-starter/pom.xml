@@ -90,17 +90,6 @@
 			<artifactId>spring-jdbc</artifactId>
 			<optional>true</optional>
 		</dependency>
-		<!-- The member to join runs in a container. -->
-		<dependency>
-			<groupId>org.springframework.boot</groupId>
-			<artifactId>spring-boot-docker-compose</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.boot</groupId>
-			<artifactId>spring-boot-testcontainers</artifactId>
-			<optional>true</optional>
-		</dependency>
 		<!-- For the compiler only: Boot's health types carry these annotations, and javac warns of one it cannot find. -->
 		<dependency>
 			<groupId>com.fasterxml.jackson.core</groupId>

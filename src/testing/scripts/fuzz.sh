@@ -14,7 +14,7 @@ else
 fi
 
 # Jazzer scans the whole class path many times at each start. No property needs these large libraries.
-CLASSPATH=$(tr : '\n' <<< "$3" | grep -vE '/(archunit|byte-buddy|guava|jimfs|testcontainers|docker-java|tomcat|aspectjweaver)-[^/]*\.jar$' | paste -sd:)
+CLASSPATH=$(tr : '\n' <<< "$3" | grep -vE '/(archunit|byte-buddy|guava|jimfs|tomcat|aspectjweaver)-[^/]*\.jar$' | paste -sd:)
 export CLASSPATH
 # Tracing comparisons allocates ten times as much as some decoders, which would exceed their allocation limits.
 export JAZZER_TRACE=cov

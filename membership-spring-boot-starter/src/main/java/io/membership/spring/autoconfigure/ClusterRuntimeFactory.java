@@ -114,8 +114,7 @@ final class ClusterRuntimeFactory implements ApplicationListener<ApplicationRead
 			// the modules read their secrets from the properties in any case
 			UnresolvedPlaceholders.requireResolvedValues(this.environment);
 		}
-		List<String> keys = this.beanFactory.getBean(MembershipConnectionDetails.class).getEncryptionKeys();
-		new ProtectionCheck(this.properties, keys, Binder.get(this.environment), node.memberlist()).verify();
+		new ProtectionCheck(this.properties, Binder.get(this.environment), node.memberlist()).verify();
 		node.memberlist().whenFailed((cause) -> {
 			this.failure = cause;
 			breakLivenessIfFailed();
@@ -191,8 +190,7 @@ final class ClusterRuntimeFactory implements ApplicationListener<ApplicationRead
 	private MemberlistConfig createMemberlistConfig() {
 		UnresolvedPlaceholders.requireResolvedValues(this.environment);
 		String name = NodeName.of(this.properties, this.environment);
-		MembershipConnectionDetails connection = this.beanFactory.getBean(MembershipConnectionDetails.class);
-		MemberlistConfig config = withSeedsAndTls(new MembershipConfigMapper(this.properties, connection).map(name));
+		MemberlistConfig config = withSeedsAndTls(new MembershipConfigMapper(this.properties).map(name));
 		this.configBeforeCustomizers = config;
 		for (MemberlistConfigCustomizer customizer : getOrderedBeans(MemberlistConfigCustomizer.class)) {
 			config = customizer.customize(config);

@@ -36,12 +36,6 @@ class MemberConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnMissingBean(MembershipConnectionDetails.class)
-	PropertiesMembershipConnectionDetails membershipConnectionDetails(MembershipProperties properties) {
-		return new PropertiesMembershipConnectionDetails(properties);
-	}
-
-	@Bean
 	ClusterRuntimeFactory membershipClusterRuntimeFactory(ConfigurableListableBeanFactory beans,
 			Environment environment, ApplicationEventPublisher events, MembershipProperties properties) {
 		return new ClusterRuntimeFactory(beans, environment, events, properties);

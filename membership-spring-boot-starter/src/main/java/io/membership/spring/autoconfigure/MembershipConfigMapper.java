@@ -32,11 +32,7 @@ import org.springframework.util.StringUtils;
  * Maps the properties to the core's settings. An unset property has the profile's
  * default.
  */
-record MembershipConfigMapper(MembershipProperties properties, MembershipConnectionDetails connectionDetails) {
-
-	MembershipConfigMapper(MembershipProperties properties) {
-		this(properties, new PropertiesMembershipConnectionDetails(properties));
-	}
+record MembershipConfigMapper(MembershipProperties properties) {
 
 	MemberlistConfig map(String nodeName) {
 		MembershipProperties from = this.properties;
@@ -86,7 +82,7 @@ record MembershipConfigMapper(MembershipProperties properties, MembershipConnect
 
 	private SeedsConfig mapSeeds(SeedsConfig preset) {
 		SeedsProperties.Retry from = this.properties.seeds().retry();
-		return preset.withAddresses(PropertyValues.stripAndDropBlanks(this.connectionDetails.getJoin()))
+		return preset.withAddresses(PropertyValues.stripAndDropBlanks(this.properties.join()))
 			.withRetry((retry) -> retry.withEnabled(from.enabled())
 				.withInitialDelay(from.initialDelay())
 				.withMaxDelay(from.maxDelay())
@@ -95,7 +91,7 @@ record MembershipConfigMapper(MembershipProperties properties, MembershipConnect
 
 	private EncryptionConfig mapEncryption(EncryptionConfig preset) {
 		EncryptionProperties from = this.properties.encryption();
-		return preset.withKeyring(EncryptionKeys.loadKeyring(from, this.connectionDetails.getEncryptionKeys()))
+		return preset.withKeyring(EncryptionKeys.loadKeyring(from))
 			.withVerifyIncoming(from.verifyIncoming())
 			.withVerifyOutgoing(from.verifyOutgoing());
 	}

@@ -18,14 +18,14 @@ import org.springframework.util.StringUtils;
  * inspects the member itself, because customizers and the application's beans can replace
  * the settings that were derived from the properties.
  */
-record ProtectionCheck(MembershipProperties properties, List<String> keys, Binder binder, Memberlist member) {
+record ProtectionCheck(MembershipProperties properties, Binder binder, Memberlist member) {
 
 	void verify() {
 		if (this.properties.encryption().required() && lacksKey()) {
 			throw new ConfigException("encryption.required", "it is true, but no key is configured.",
 					"Set membership.encryption.keys, or set membership.encryption.required=false.");
 		}
-		rejectIf("encryption.keys", !this.keys.isEmpty() && lacksKey());
+		rejectIf("encryption.keys", !this.properties.encryption().keys().isEmpty() && lacksKey());
 		rejectIf("encryption.keyring-file", this.properties.encryption().keyringFile() != null && lacksKey());
 		rejectIf("ssl.bundle", hasValue("ssl.bundle", false) && this.member.config().transport().tls() == null);
 		rejectIf("transport.cidrs-allowed", hasValue("transport.cidrs-allowed", false)

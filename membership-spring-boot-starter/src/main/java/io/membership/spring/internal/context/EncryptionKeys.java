@@ -29,13 +29,12 @@ public final class EncryptionKeys {
 	/**
 	 * Returns the keys. Those of the keyring file take precedence: it holds the current
 	 * keys of the cluster.
-	 * @param configured the keys to use without such a file
 	 */
-	public static Keyring loadKeyring(EncryptionProperties properties, List<String> configured) {
+	public static Keyring loadKeyring(EncryptionProperties properties) {
 		Path file = properties.keyringFile();
 		try {
 			Optional<Keyring> kept = (file != null) ? ClusterConfig.readKeyring(file) : Optional.empty();
-			return kept.orElseGet(() -> parseKeys(configured));
+			return kept.orElseGet(() -> parseKeys(properties.keys()));
 		}
 		catch (IOException ex) {
 			throw new ConfigException("encryption.keyring-file", ex.getMessage() + ".",

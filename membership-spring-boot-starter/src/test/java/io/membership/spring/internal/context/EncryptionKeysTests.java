@@ -66,7 +66,7 @@ class EncryptionKeysTests {
 	}
 
 	private static Keyring createKeyring(EncryptionProperties properties) {
-		return EncryptionKeys.loadKeyring(properties, properties.keys());
+		return EncryptionKeys.loadKeyring(properties);
 	}
 
 	private static EncryptionProperties encryption(boolean required, String... keys) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Derives coordination state from one member's view of the cluster: whether there is a
- * {@link Quorum}, whether the cluster has split, and which members are the
+ * {@link Quorum}, and which members are the
  * {@link Owners}. Polls once per second on the member's event loop. Works with either
  * protocol. Thread-safe.
  *

@@ -21,22 +21,6 @@ public sealed interface CoordinationEvent {
 	}
 
 	/**
-	 * Many members have failed together: the network is split, or they have crashed.
-	 *
-	 * @param members the members that failed, sorted by name
-	 */
-	record Split(List<ClusterMember> members) implements CoordinationEvent {
-	}
-
-	/**
-	 * Members that had failed together are back.
-	 *
-	 * @param members the members that came back, sorted by name
-	 */
-	record Merged(List<ClusterMember> members) implements CoordinationEvent {
-	}
-
-	/**
 	 * The members that can own keys, or their tags, have changed, so {@link Owners} may
 	 * give different answers.
 	 *

@@ -83,8 +83,6 @@ final class Poller {
 
 	private final QuorumTracker quorumTracker;
 
-	private final SplitTracker splitTracker = new SplitTracker();
-
 	private final MemberReports reports;
 
 	private final AtomicInteger reportsSinceLastPoll = new AtomicInteger();
@@ -253,7 +251,6 @@ final class Poller {
 			this.listener.accept(new CoordinationEvent.QuorumChanged(status));
 		}
 		warnIfAloneOrStillForming(status, now);
-		this.splitTracker.detectSplitOrMerge(members, now).forEach(this.listener);
 		publishCandidatesIfChanged((status.state() == QuorumState.PRESENT)
 				? new Rendezvous(members, Map.of(), withoutQuorum).candidates() : List.of());
 	}

@@ -1,6 +1,6 @@
 /**
  * Advisory coordination based on the membership: whether a member sees enough of the
- * cluster (quorum), whether the cluster has split, which member is the oldest, and which
+ * cluster (quorum), which member is the oldest, and which
  * member owns a key.
  * <p>
  * Each member decides from its own view without consulting the others, so each side of a

@@ -4,10 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import ch.qos.logback.classic.Level;
-import io.membership.ClusterMember;
-import io.membership.jobs.CoordinationEvent.Merged;
 import io.membership.jobs.CoordinationEvent.QuorumChanged;
-import io.membership.jobs.CoordinationEvent.Split;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
@@ -42,8 +39,6 @@ class QuorumTests {
 			assertThat(this.coordinations.events(member, QuorumChanged.class))
 				.extracting((change) -> change.status().state())
 				.doesNotContain(QuorumState.LOST);
-			assertThat(this.coordinations.events(member, Split.class)).singleElement()
-				.satisfies((split) -> assertThat(names(split.members())).containsExactly("member-1", "member-2"));
 			this.coordinations.of(member).quorum().require();
 		}
 		assertThatExceptionOfType(NoQuorumException.class)
@@ -52,10 +47,7 @@ class QuorumTests {
 		cluster.heal();
 		cluster.awaitAgreement(Duration.ofMinutes(5));
 		cluster.advance(MINUTE);
-		assertThat(cluster.members()).allSatisfy((member) -> {
-			assertThat(this.coordinations.stateOf(member)).isEqualTo(QuorumState.PRESENT);
-			assertThat(this.coordinations.events(member, Merged.class)).isNotEmpty();
-		});
+		assertThat(cluster.members()).allSatisfy((member) -> assertThat(this.coordinations.stateOf(member)).isEqualTo(QuorumState.PRESENT));
 	}
 
 	@Test
@@ -159,10 +151,6 @@ class QuorumTests {
 		cluster.advance(Duration.ofSeconds(5));
 		assertThat(cluster.members()).extracting(this.coordinations::stateOf).containsOnly(QuorumState.PRESENT);
 		return cluster;
-	}
-
-	private static List<String> names(List<ClusterMember> members) {
-		return members.stream().map(ClusterMember::name).toList();
 	}
 
 }

@@ -14,7 +14,7 @@ import org.springframework.context.ApplicationEvent;
  */
 @ModuleEvent
 public abstract sealed class CoordinationApplicationEvent extends ApplicationEvent
-		permits QuorumLostEvent, QuorumRestoredEvent, ClusterSplitEvent, ClusterMergedEvent, OwnersChangedEvent {
+		permits QuorumLostEvent, QuorumRestoredEvent, OwnersChangedEvent {
 
 	CoordinationApplicationEvent(Object source) {
 		super(source);

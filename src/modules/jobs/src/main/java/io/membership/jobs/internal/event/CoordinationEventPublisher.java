@@ -3,8 +3,6 @@ package io.membership.jobs.internal.event;
 import io.membership.jobs.Coordination;
 import io.membership.jobs.CoordinationEvent;
 import io.membership.jobs.QuorumState;
-import io.membership.jobs.event.ClusterMergedEvent;
-import io.membership.jobs.event.ClusterSplitEvent;
 import io.membership.jobs.event.CoordinationApplicationEvent;
 import io.membership.jobs.event.OwnersChangedEvent;
 import io.membership.jobs.event.QuorumLostEvent;
@@ -28,13 +26,7 @@ public final class CoordinationEventPublisher extends ContextSubscriber {
 			return (changed.status().state() == QuorumState.PRESENT) ? new QuorumRestoredEvent(changed.status())
 					: new QuorumLostEvent(changed.status());
 		}
-		if (event instanceof CoordinationEvent.Split split) {
-			return new ClusterSplitEvent(split.members());
-		}
-		if (event instanceof CoordinationEvent.CandidatesChanged changed) {
-			return new OwnersChangedEvent(changed.candidates());
-		}
-		return new ClusterMergedEvent(((CoordinationEvent.Merged) event).members());
+		return new OwnersChangedEvent(((CoordinationEvent.CandidatesChanged) event).candidates());
 	}
 
 }
