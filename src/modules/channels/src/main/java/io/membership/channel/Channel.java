@@ -72,6 +72,8 @@ final class Channel implements StateChannel, Topic.Listener {
 
 	private boolean closed;
 
+	private volatile boolean closeRequested;
+
 	Channel(ExtensionHost context, ChannelMetrics metrics, Map<String, ClusterMember> members,
 			StateChannelConfig config, ReplicatedState state, Consumer<Channel> onClose) {
 		this.localName = context.nodeContext().name();
@@ -194,6 +196,13 @@ final class Channel implements StateChannel, Topic.Listener {
 				this.onClose.accept(this);
 			}
 		});
+		// set last, so that a successor opens after the task above
+		this.closeRequested = true;
+	}
+
+	/** Returns whether another channel may take this name. Any thread. */
+	boolean isCloseRequested() {
+		return this.closeRequested;
 	}
 
 	@Override
@@ -201,6 +210,7 @@ final class Channel implements StateChannel, Topic.Listener {
 		byte[] message = delivery.payload();
 		String sender = delivery.sender();
 		this.metrics.add(Counter.BYTES_RECEIVED, message.length);
+		this.exchange.reconsiderPeer(sender);
 		if (message.length == 1 && message[0] == TYPE_RESYNC) {
 			this.exchange.exchangeSoon(sender);
 		}
@@ -253,6 +263,7 @@ final class Channel implements StateChannel, Topic.Listener {
 		if (member.name().equals(this.localName)) {
 			this.localMember = member;
 		}
+		this.exchange.reconsiderPeer(member.name());
 		this.stateCalls.onMemberChanged(member, known);
 	}
 

@@ -2,6 +2,7 @@ package io.membership.channel;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -91,7 +92,12 @@ final class ChannelExchange {
 	/** Members to exchange states with when they appear. */
 	private final Set<String> awaitedMembers = new LinkedHashSet<>();
 
+	/** Members that have declined an exchange. One that opens the channel later asks in turn. */
+	private final Set<String> membersWithoutChannel = new HashSet<>();
+
 	private final CatchUp catchUp;
+
+	private long latestExchange;
 
 	private boolean earlyExchangeScheduled;
 
@@ -185,8 +191,22 @@ final class ChannelExchange {
 			onRequest(request);
 		}
 		else if (message instanceof Unavailable unavailable) {
-			this.catchUp.onUnavailable(unavailable.exchange(), unavailable.sender());
+			onUnavailable(unavailable);
 		}
+	}
+
+	/** Moves on to the next member, until one has the channel or all have declined. */
+	private void onUnavailable(Unavailable reply) {
+		this.catchUp.onUnavailable(reply.exchange(), reply.sender());
+		if (reply.exchange() == this.latestExchange && this.initiatedExchanges.take(reply.exchange(), reply.sender()) != null
+				&& this.members.containsKey(reply.sender()) && this.membersWithoutChannel.add(reply.sender())) {
+			beginExchange();
+		}
+	}
+
+	/** Forgets that a member has declined, because it has changed or used the channel. */
+	void reconsiderPeer(String member) {
+		this.membersWithoutChannel.remove(member);
 	}
 
 	private void scheduleEarlyExchange(long withinNanos) {
@@ -252,7 +272,9 @@ final class ChannelExchange {
 			scheduleRetry();
 		}
 		else {
-			beginExchange(peers.get(this.runtime.random().nextInt(peers.size())));
+			List<ClusterMember> likely = peers.stream().filter((each) -> !this.membersWithoutChannel.contains(each.name())).toList();
+			List<ClusterMember> choices = likely.isEmpty() ? peers : likely;
+			beginExchange(choices.get(this.runtime.random().nextInt(choices.size())));
 		}
 	}
 
@@ -281,6 +303,7 @@ final class ChannelExchange {
 
 	private void beginExchange(ClusterMember peer) {
 		long exchange = this.runtime.random().nextLong();
+		this.latestExchange = exchange;
 		this.initiatedExchanges.tryAdd(exchange, peer.name(), false);
 		this.channel.metrics().increment(Counter.EXCHANGES);
 		computeDigest((digest, hash) -> send(peer, new Summary(this.channel.name(), this.localName, exchange, hash)));
@@ -307,6 +330,8 @@ final class ChannelExchange {
 	}
 
 	private void onSummary(Summary summary) {
+		reconsiderPeer(summary.sender());
+		deferExchangeIfAbsent(summary.sender());
 		ClusterMember peer = this.members.get(summary.sender());
 		// during a transfer, the peer would send the same page again
 		if (peer == null || !supportsChannels(peer) || this.catchUp.isTransferring()) {

@@ -23,6 +23,10 @@ sealed interface ChannelMessage {
 
 	String channel();
 
+	String sender();
+
+	long exchange();
+
 	/**
 	 * Begins an exchange. The receiver answers with a {@link Digest} unless the hash
 	 * equals that of its own digest.
@@ -73,7 +77,7 @@ sealed interface ChannelMessage {
 	}
 
 	/**
-	 * Reports that the sender has no state to catch up with.
+	 * Reports that the sender has not opened the channel, or has no state to catch up with.
 	 *
 	 * @param channel name of the channel
 	 * @param sender name of the sender

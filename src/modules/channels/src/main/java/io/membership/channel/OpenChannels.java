@@ -3,7 +3,6 @@ package io.membership.channel;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.membership.ClusterMember;
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The topics and open channels of one run of a member. Confined to the event loop, except
- * for {@link #channelsByName}.
+ * for {@link #latestByName}.
  */
 final class OpenChannels implements ExtensionHandler, TopicNetwork {
 
@@ -46,8 +45,8 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 
 	private final Map<String, Channel> channelsByName = new LinkedHashMap<>();
 
-	/** Names of the open channels. Any thread. */
-	private final Set<String> openChannelNames = ConcurrentHashMap.newKeySet();
+	/** The channel that was last opened under each name. Any thread. */
+	private final Map<String, Channel> latestByName = new ConcurrentHashMap<>();
 
 	OpenChannels(ExtensionHost context, TopicMetrics metrics) {
 		this.localName = context.nodeContext().name();
@@ -69,12 +68,12 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	/** Opens a channel. Any thread. */
 	StateChannel open(StateChannelConfig settings, ReplicatedState state, ChannelMetrics metrics) {
 		this.channelSupport.checkTagFits();
-		if (!this.openChannelNames.add(settings.name())) {
+		Channel channel = new Channel(this.host, metrics, this.peersWithChannels, settings, state, this::close);
+		if (!channel.equals(this.latestByName.merge(settings.name(), channel, (old, next) -> old.isCloseRequested() ? next : old))) {
 			throw new IllegalStateException("Channel '" + settings.name() + "' is already open");
 		}
 		// tags that the application sets from now on must leave room
 		this.channelSupport.setTagRequired(true);
-		Channel channel = new Channel(this.host, metrics, this.peersWithChannels, settings, state, this::close);
 		this.runtime.execute(() -> open(channel));
 		return channel;
 	}
@@ -103,7 +102,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	}
 
 	private void close(Channel channel) {
-		this.openChannelNames.remove(channel.name());
+		this.latestByName.remove(channel.name(), channel);
 		this.channelsByName.remove(channel.name(), channel);
 		if (this.channelsByName.isEmpty()) {
 			this.peersWithChannels.clear();
@@ -144,10 +143,10 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	}
 
 	/** A member that waits for the state must learn that this one does not have it. */
-	private void replyUnavailable(ChannelMessage.Request request) {
-		ClusterMember sender = this.peersWithChannels.get(request.sender());
-		if (sender != null && this.host.isSupportedBy(sender.name())) {
-			this.host.sendOnStream(sender.address(),
+	private void replyUnavailable(ChannelMessage request) {
+		InetSocketAddress sender = this.topics.addressOf(request.sender());
+		if (sender != null) {
+			this.host.sendOnStream(sender,
 					new Message.Extension(Message.Extension.Kind.CHANNEL, ChannelMessage
 						.encode(new ChannelMessage.Unavailable(request.channel(), this.localName, request.exchange()))),
 					() -> {
@@ -172,8 +171,8 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 			if (channel != null) {
 				channel.receive(decoded, message.length);
 			}
-			else if (decoded instanceof ChannelMessage.Request request) {
-				replyUnavailable(request);
+			else if (decoded instanceof ChannelMessage.Request || decoded instanceof ChannelMessage.Summary) {
+replyUnavailable(decoded);
 			}
 		}
 		catch (WireException ex) {

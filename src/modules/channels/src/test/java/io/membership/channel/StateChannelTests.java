@@ -168,6 +168,36 @@ class StateChannelTests {
 	}
 
 	@Test
+	void aLateMemberFindsTheOnlyOneWithItsChannelAmongManyWithAnother() {
+		form(1);
+		this.nodes.get(0).add("old");
+		for (int i = 1; i < 30; i++) {
+			Node node = new Node("n" + i, false);
+			Channels.of(node.cluster).open(StateChannelConfig.of("other"), new Node.Words());
+			node.join(this.nodes.get(0));
+			this.nodes.add(node);
+		}
+		run(10);
+		Node late = this.nodes.get(29);
+		late.open();
+		expect(() -> late.words.contains("old"), 1);
+	}
+
+	@Test
+	void aChannelCanBeOpenedAgainImmediatelyAfterItWasClosed() {
+		form(2);
+		Node node = this.nodes.get(0);
+		StateChannel first = node.channel;
+		first.close();
+		node.open();
+		first.close();
+		node.add("sent");
+		this.nodes.get(1).add("received");
+		expect(() -> all("sent") && all("received"), 2);
+		assertThatIllegalStateException().isThrownBy(node::open).withMessageContaining("already open");
+	}
+
+	@Test
 	void aMemberWithoutChannelsIsSentNoneOfTheirMessagesAndDelaysNoFlush() {
 		form(2);
 		SimulatedMember plain = this.world.start("plain");

@@ -18,6 +18,7 @@ import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.WireException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reliable, ordered, flow-controlled broadcast over unicast packets, between the members
@@ -224,6 +225,12 @@ public final class Topics {
 	 */
 	public BacklogCounter backlog() {
 		return this.peers.network.backlog();
+	}
+
+	/** Returns the address of a present member that has channels, or {@code null}. */
+	public @Nullable InetSocketAddress addressOf(String member) {
+		Peer peer = this.peers.latestRunOf(member);
+		return (peer != null && peer.status.isPresent()) ? peer.address : null;
 	}
 
 }
