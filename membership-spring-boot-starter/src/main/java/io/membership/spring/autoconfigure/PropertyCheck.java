@@ -25,7 +25,7 @@ import org.springframework.core.env.PropertySource;
 
 /**
  * Reports the {@code membership.*} settings that Spring Boot would ignore silently:
- * unknown keys, and keys whose module is missing or which belong to the other protocol.
+ * unknown keys, values of the wrong shape, and keys whose module is missing or which belong to the other protocol.
  * An unknown key is a warning, unless it concerns security; the others fail the startup.
  * Values are never reported.
  */
@@ -78,11 +78,6 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 			}
 		}
 		rejectSettingsOfOtherProtocol(settings);
-		if (effectiveSettingMatches("tags", settings,
-				(setting) -> setting.nameElements().size() == 1 && !setting.value().isEmpty())) {
-			throw new ConfigException("tags", "it is a map, not a single value.",
-					"Set one property for each tag, such as membership.tags.zone=eu-1.");
-		}
 		List<String> warnings = new ArrayList<>();
 		for (Setting setting : settings) {
 			if (namesAreComplete && names.findProperty(setting) == null
@@ -140,10 +135,7 @@ final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructure
 		if (isReferencedByPlaceholder(setting)) {
 			return;
 		}
-		List<String> rest = setting.elementsAfter(nearest);
-		if (rest != null && PropertyNames.isIndex(rest)) {
-			throw new ConfigException(nearest, "it is a list.", "Set a single value.");
-		}
+		names.rejectWrongShape(setting);
 		String suggestion = "The nearest valid name is membership." + nearest + ".";
 		if (isSecurityProperty(String.join("", setting.nameElements())) || (isSecurityProperty(nearest.replace(".", ""))
 				&& PropertyNames.typoDistance(setting, nearest) < 300)) {

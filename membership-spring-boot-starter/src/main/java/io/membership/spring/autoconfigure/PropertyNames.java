@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
+import io.membership.ConfigException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.io.Resource;
@@ -29,6 +30,8 @@ final class PropertyNames {
 	 */
 	private static final Pattern METADATA_ITEM_PATTERN = Pattern
 		.compile("\"name\": \"membership\\.([^\"]+)\",\\s*\"type\": \"([^\"]+)\"");
+
+	private static final String LIST_TYPE = "java\\.util\\.(List|Set).*";
 
 	private static final String METADATA_LOCATION = "classpath*:META-INF/spring-configuration-metadata.json";
 
@@ -67,12 +70,32 @@ final class PropertyNames {
 	@Nullable String findProperty(Setting setting) {
 		for (Map.Entry<String, String> entry : this.typesByName.entrySet()) {
 			List<String> rest = setting.elementsAfter(entry.getKey());
-			if (rest != null && (rest.isEmpty() || entry.getValue().startsWith("java.util.Map")
-					|| (entry.getValue().matches("java\\.util\\.(List|Set).*") && isIndex(rest)))) {
+			if (rest != null && hasShape(entry.getValue(), setting, rest)) {
 				return entry.getKey();
 			}
 		}
 		return null;
+	}
+
+	/** Spring Boot would bind a list in a map to keys such as {@code default.0}. */
+	private static boolean hasShape(String type, Setting setting, List<String> rest) {
+		if (type.startsWith("java.util.Map")) {
+			return rest.isEmpty() ? setting.value().isEmpty() : !setting.name().contains("[0]");
+		}
+		return rest.isEmpty() || (type.matches(LIST_TYPE) && isIndex(rest));
+	}
+
+	/** Fails if a setting that cannot be bound begins with the name of a property. */
+	void rejectWrongShape(Setting setting) {
+		this.typesByName.forEach((name, type) -> {
+			if (setting.elementsAfter(name) != null) {
+				String form = type.matches(LIST_TYPE) ? "a list: membership.%s[0]=<value>." : "a single value: membership.%s=<value>.";
+				if (type.startsWith("java.util.Map")) {
+					form = "a single value for each key: membership.%s.<key>=<value>. Separate the parts of a value with commas.";
+				}
+				throw new ConfigException(name, "it cannot be written as " + setting + ".", "Set " + form.formatted(name));
+			}
+		});
 	}
 
 	/** Returns the group that a setting assigns a value to, or {@code null} for none. */

@@ -113,6 +113,25 @@ class PropertyCheckTests {
 			.withMessageNotContaining("s3cret");
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			membership.tags=a | tags | membership.tags.<key>=<value>
+			membership.tags[0]=a | tags | membership.tags.<key>=<value>
+			membership.tags[0].role=a | tags | membership.tags.<key>=<value>
+			membership.tags.role[0]=a | tags | membership.tags.<key>=<value>
+			MEMBERSHIP_TAGS_ROLE_0=a | tags | membership.tags.<key>=<value>
+			membership.join.host=7946 | join | membership.join[0]=<value>
+			membership.join[0].host=7946 | join | membership.join[0]=<value>
+			membership.cluster-name[0]=a | cluster-name | membership.cluster-name=<value>
+			membership.cluster-name.prod=a | cluster-name | membership.cluster-name=<value>
+			""")
+	void aValueOfTheWrongShapeFailsStartupWithTheRightForm(String property, String setting, String form) {
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(property)).satisfies((ex) -> {
+			assertThat(ex.setting()).isEqualTo(setting);
+			assertThat(ex.action()).contains(form);
+		});
+	}
+
 	@Test
 	void anApplicationWithAddressesAsSeedsFailsWithTheAdviceToUseJoin() {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(MembershipAutoConfiguration.class))

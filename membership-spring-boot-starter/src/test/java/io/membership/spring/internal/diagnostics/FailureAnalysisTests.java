@@ -46,8 +46,8 @@ class FailureAnalysisTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"', value = {
 			"probe.interval=2|is not shorter than probe.interval|A number without a unit is in milliseconds",
-			"bind-address[0]=127.0.0.1|The property membership.bind-address is invalid: it is a list|Set a single value",
-			"tags=role=web|The property membership.tags is invalid: it is a map|membership.tags.zone=eu-1",
+			"bind-address[0]=127.0.0.1|The property membership.bind-address is invalid: it cannot be written as membership.bind-address[0]|Set a single value",
+			"tags=role=web|The property membership.tags is invalid: it cannot be written as membership.tags|membership.tags.<key>=<value>",
 			"probe.timeout=2s|The property membership.probe.timeout is invalid|Shorten",
 			"bind-address=nowhere.invalid|'nowhere.invalid' is neither an IP address|Use an address without a port",
 			"encryption.keys=c2VjcmV0|The property membership.encryption.keys is invalid: key 1 of 1 has 6 bytes|openssl",
