@@ -33,6 +33,13 @@ public interface InternalMemberlist extends Memberlist, InternalMembership {
 	boolean isJoining();
 
 	/**
+	 * Registers an action for each later start, so that a module misses no message.
+	 * @param action runs on the starting thread, when the member has its runtime but has
+	 * not sent or received anything. An exception fails the start
+	 */
+	void whenStarting(Runnable action);
+
+	/**
 	 * Returns the extension of this member, for the module that provides channels.
 	 * @param factory creates the extension if the member has none yet
 	 * @return the extension, which survives a restart

@@ -104,6 +104,11 @@ public final class DefaultMemberlist implements InternalMemberlist {
 	}
 
 	@Override
+	public void whenStarting(Runnable action) {
+		this.core.startActions.add(action);
+	}
+
+	@Override
 	public boolean isRunning() {
 		return this.core.isRunning();
 	}

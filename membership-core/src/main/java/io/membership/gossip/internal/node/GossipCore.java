@@ -104,6 +104,8 @@ public final class GossipCore {
 
 	private final Subscribers<Notice> subscribers;
 
+	final List<Runnable> startActions = new CopyOnWriteArrayList<>();
+
 	private final List<Consumer<Throwable>> failureActions = new CopyOnWriteArrayList<>();
 
 	private volatile @Nullable GossipParts parts;
@@ -244,6 +246,7 @@ public final class GossipCore {
 		this.memberView.put(new DefaultMember(this.config.name(), local.advertised(), MemberStatus.ALIVE,
 				(provided != null) ? provided : this.config.metadata(), 1, VersionRules.localVersions(this.config),
 				transport.runtime().wallClock()));
+		this.startActions.forEach(Runnable::run);
 		transport.runtime().execute(() -> startOnEventLoop(started, provided));
 		warnIfPlaintext(local);
 		logger.info("Cluster member {} started at {} ({}) in {}", this.config.name(),

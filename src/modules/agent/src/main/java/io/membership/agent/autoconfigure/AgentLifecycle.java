@@ -10,17 +10,20 @@ import io.membership.agent.internal.RpcServer;
 import io.membership.agent.internal.RpcServerConfig;
 import io.membership.agent.internal.handler.EventHandlers;
 import io.membership.cluster.Cluster;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.spring.internal.lifecycle.MembershipLifecycle;
 import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.factory.DisposableBean;
+
 /**
- * Starts the agent features (RPC server, event handlers) after the member, and stops them
+ * Starts the event handlers with the member and the RPC server after it, and stops both
  * before the member but after the web server.
  */
-final class AgentLifecycle extends MembershipLifecycle {
+final class AgentLifecycle extends MembershipLifecycle implements DisposableBean {
 
 	/** Directly above the phase of the member. */
 	public static final int PHASE = MembershipTransportLifecycle.PHASE + 1;
@@ -48,6 +51,14 @@ final class AgentLifecycle extends MembershipLifecycle {
 		this.settings = settings;
 		this.agentLog = agentLog;
 		this.afterLeave = afterLeave;
+		InternalMemberlist.of(cluster.memberlist()).whenStarting(this::attachHandlers);
+	}
+
+	private void attachHandlers() {
+		if (this.handlers == null && !this.settings.handlers().isEmpty()) {
+			this.handlers = EventHandlers.attach(this.cluster, this.settings.handlers(),
+					this.settings.handlerSettings());
+		}
 	}
 
 	/**
@@ -58,17 +69,14 @@ final class AgentLifecycle extends MembershipLifecycle {
 	@Override
 	public void start() {
 		this.running = true;
-		if (!this.settings.handlers().isEmpty()) {
-			this.handlers = EventHandlers.attach(this.cluster, this.settings.handlers(),
-					this.settings.handlerSettings());
-		}
+		attachHandlers();
 		RpcServerConfig rpc = this.settings.rpc();
 		if (rpc != null) {
 			try {
 				this.server = RpcServer.start(rpc, this.cluster, this.agentLog, new Application(this.handlers));
 			}
 			catch (IOException ex) {
-				closeServerAndHandlers();
+				destroy();
 				throw new RpcStartException(rpc.address(), ex);
 			}
 		}
@@ -76,17 +84,20 @@ final class AgentLifecycle extends MembershipLifecycle {
 
 	@Override
 	protected CompletableFuture<?> stopAsync() {
-		closeServerAndHandlers();
+		destroy();
 		return CompletableFuture.completedFuture(null);
 	}
 
-	private void closeServerAndHandlers() {
+	/** Also called if the join has failed the startup, when only the handlers run. */
+	@Override
+	public void destroy() {
 		this.running = false;
 		if (this.server != null) {
 			this.server.close();
 		}
 		if (this.handlers != null) {
 			this.handlers.close();
+			this.handlers = null;
 		}
 	}
 

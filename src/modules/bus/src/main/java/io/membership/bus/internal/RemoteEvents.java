@@ -3,6 +3,7 @@ package io.membership.bus.internal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,6 +13,7 @@ import io.membership.bus.RemoteEvent;
 import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.RateLimit;
@@ -72,6 +74,9 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	private final RemoteEventTypes allowedTypes;
 
+	/** Receives from the start of the member until {@link #start()} takes it over. */
+	private volatile @Nullable MessageChannel channelBeforeStart;
+
 	private volatile @Nullable MessageChannel channel;
 
 	private volatile boolean contextRefreshed;
@@ -84,11 +89,18 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 		this.observer = observer;
 		this.allowedTypes = allowedTypes;
 		this.format = new EventFormat(payloads);
+		InternalMemberlist.of(cluster.memberlist())
+			.whenStarting(() -> this.channelBeforeStart = isRunning() ? null : openChannel());
+	}
+
+	private MessageChannel openChannel() {
+		return MessageChannel.open(CHANNEL_NAME, this.cluster, new Receiver());
 	}
 
 	@Override
 	public void start() {
-		MessageChannel opened = MessageChannel.open(CHANNEL_NAME, this.cluster, new Receiver());
+		MessageChannel opened = Objects.requireNonNullElseGet(this.channelBeforeStart, this::openChannel);
+		this.channelBeforeStart = null;
 		synchronized (this.eventsBeforeStart) {
 			this.channel = opened;
 			this.eventsBeforeStart.forEach(OutgoingEvent::sendOrLogFailure);
