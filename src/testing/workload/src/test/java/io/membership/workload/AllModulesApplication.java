@@ -43,11 +43,14 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.web.SecurityFilterChain;
 
 /**
  * An application that uses each feature on command, and writes what it observes to a
@@ -69,6 +72,11 @@ public class AllModulesApplication {
 	public static void main(String[] arguments) {
 		Commands commands = SpringApplication.run(AllModulesApplication.class, arguments).getBean(Commands.class);
 		new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines().forEach(commands::submit);
+	}
+
+	@Bean
+	SecurityFilterChain permitEverything(HttpSecurity http) {
+		return http.build();
 	}
 
 	record Part(String burst, int index) {

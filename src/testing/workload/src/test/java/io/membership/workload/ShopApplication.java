@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -30,6 +31,7 @@ import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ApplicationEventPublisher;
@@ -40,6 +42,7 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.annotation.Transactional;
 
 /**
  * An application in two versions that uses the cluster continuously. It prints a
@@ -72,7 +75,7 @@ public class ShopApplication {
 		return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
 	}
 
-	private static void print(String... words) {
+	static void print(String... words) {
 		System.out.println(String.join(" ", words));
 	}
 
@@ -239,7 +242,7 @@ public class ShopApplication {
 		/** Changes this member's row, and waits until no cache has the old value. */
 		@Scheduled(fixedDelay = 200)
 		synchronized void restock() throws IOException, InterruptedException {
-			long count = this.stock.add(this.name);
+			long count = ThreadLocalRandom.current().nextBoolean() ? this.stock.add(this.name) : this.stock.addAndCache(this.name);
 			for (String member : ready()) {
 				Instant deadline = Instant.now().plus(TIMEOUT);
 				while (this.cluster.ask(member, "stock")
@@ -310,6 +313,13 @@ public class ShopApplication {
 			return Files.size(Path.of(this.database, row));
 		}
 
+		@Transactional
+		@CachePut("stock")
+		public long addAndCache(String row) throws IOException {
+			return add(row);
+		}
+
+		@Transactional
 		@CacheEvict("stock")
 		public long add(String row) throws IOException {
 			return Files.size(Files.write(Path.of(this.database, row), new byte[1], StandardOpenOption.CREATE,

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.membership.testing.ApplicationProcess;
+import io.membership.testing.Ports;
 import io.membership.testing.TestProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -25,17 +26,16 @@ import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Replaces three busy instances of {@link ShopApplication} with its next version. With
- * {@code -Dworkload.previous=DIRECTORY}, the first version uses the library's jars from
- * that directory, and the update is then rolled back.
+ * Replaces three busy instances of {@link ShopApplication} with its next version. They have all modules, and share the cluster with an instance that their selector excludes. With
+ * {@code -Dworkload.previous=DIRECTORY}, the first version uses the library's jars from that directory, there is no {@link WebShop}, and the update is then rolled back.
  */
-@Tag("slow")
+@Tag("ci")
 class WorkloadTests {
 
 	private static final Pattern LIBRARY_JAR = Pattern
 		.compile("membership-(core|spring-boot-starter|channels|bus|jobs)-\\d.*(?<!-sources|-javadoc|-tests)\\.jar");
 
-	/** The shop does not use these modules, which may not work with the previous core. */
+	/** Only the web shop uses these modules, which may not work with the previous core. */
 	private static final Pattern UNUSED_MODULE = Pattern
 		.compile("(modules.|membership-)(agent|console|discovery|leadership)\\b");
 
@@ -50,6 +50,9 @@ class WorkloadTests {
 	@TempDir
 	private Path database;
 
+	/** The excluded instance, which is also the voter. */
+	private ApplicationProcess production;
+
 	WorkloadTests() throws IOException {
 		this.logs = TestProcess.newLogFolder("workload");
 	}
@@ -61,6 +64,10 @@ class WorkloadTests {
 
 	@Test
 	void aRollingUpdateCausesNoWrongAnswerDoubleRunStaleCacheOrError() {
+		if (this.previousJars.isEmpty()) {
+			this.production = launch("production", "production");
+			assertThat(this.production.http().send("POST", "store/orders", "no CSRF token").statusCode()).isEqualTo(403);
+		}
 		for (int i = 0; i < 3; i++) {
 			start("v1");
 		}
@@ -108,7 +115,11 @@ class WorkloadTests {
 	}
 
 	private void start(String version) {
-		String name = version + "-" + this.all.size();
+		this.running.add(launch(version + "-" + this.all.size(), version));
+		awaitWork();
+	}
+
+	private ApplicationProcess launch(String name, String version) {
 		Map<String, Object> properties = new HashMap<>(Map.of("spring.application.name", "shop",
 				"spring.profiles.active", version, "spring.task.scheduling.pool.size", 8, "membership.node-name", name,
 				"membership.remote-events.enabled", true, "membership.remote-events.caches", "stock", "shop.database",
@@ -116,19 +127,47 @@ class WorkloadTests {
 		if (!this.running.isEmpty()) {
 			properties.put("membership.join", this.running.get(0).address());
 		}
-		boolean previous = version.equals("v1") && !this.previousJars.isEmpty();
+		if (this.previousJars.isEmpty()) {
+addWebProperties(properties);
+}
+boolean previous = version.equals("v1") && !this.previousJars.isEmpty();
 		String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-			.filter(UNUSED_MODULE.asPredicate().negate())
+			.filter((entry) -> this.previousJars.isEmpty() || !UNUSED_MODULE.matcher(entry).find())
 			.collect(Collectors.joining(File.pathSeparator));
 		ApplicationProcess application = new ApplicationProcess(this.logs, name, ShopApplication.class.getName(),
 				previous ? replaceLibraryIn(classPath) : classPath, properties);
 		this.all.add(application);
-		this.running.add(application);
 		application.start();
 		for (Path jar : this.previousJars) {
 			assertThat(application.log().contains("LOADED " + jar)).as("%s uses %s", name, jar).isEqualTo(previous);
 		}
-		awaitWork();
+		return application;
+	}
+
+	private void addWebProperties(Map<String, Object> properties) {
+		properties.put("spring.main.web-application-type", "servlet");
+		properties.put("spring.main.sources", WebShop.class.getName());
+		properties.put("server.servlet.context-path", WebShop.CONTEXT_PATH);
+		properties.put("management.endpoints.web.exposure.include", "health,cluster,clusterconsole");
+		properties.put("management.endpoint.clusterconsole.access", "read-only");
+		properties.put("membership.rpc.enabled", true);
+		properties.put("membership.rpc.address", "127.0.0.1:0");
+		properties.put("membership.leadership.voters", "production");
+		properties.put("membership.services.registration.metadata.env", (this.production != null) ? "staging" : "production");
+		// the JVMs share few cores, so a caller can take long between choosing and connecting
+		properties.put("membership.services.registration.deregister-delay", "2s");
+		if (this.production == null) {
+			properties.put("membership.leadership.port", Ports.reserve());
+			properties.put("membership.leadership.storage", this.database.resolve("voter"));
+			return;
+		}
+		properties.putIfAbsent("membership.join", this.production.address());
+		properties.put("membership.services.selector.default", "env=staging");
+		Map.of("shop", "production", "billing", "production", "mail", "staging").forEach((service, environment) -> {
+			String instance = "spring.cloud.discovery.client.simple.instances." + service + "[0].";
+			properties.put(instance + "uri", this.production.http().baseUrl());
+			properties.put(instance + "metadata.env", environment);
+		});
 	}
 
 	private void stopOldest() {
@@ -144,13 +183,15 @@ class WorkloadTests {
 	/** Waits for a run of the job, and for each kind of message between each pair. */
 	private void awaitWork() {
 		long jobs = lines("RAN job").count();
+long reports = lines("RAN report").count();
 		await("work on all members").until(() -> problems().findAny().isPresent()
-				|| (lines("RAN job").count() > jobs && this.running.stream().allMatch(this::hasHeardFromAll)));
+				|| (lines("RAN job").count() > jobs && (this.production == null || lines("RAN report").count() > reports) && this.running.stream().allMatch(this::hasHeardFromAll)));
 	}
 
 	private boolean hasHeardFromAll(ApplicationProcess receiver) {
 		String log = receiver.log();
-		return Stream.of("call", "confirm", "event", "shipped")
+		Stream<String> web = (this.production != null) ? Stream.of("request", "paid") : Stream.empty();
+return Stream.concat(web, Stream.of("call", "confirm", "event", "shipped"))
 			.allMatch((kind) -> this.running.stream()
 				.allMatch((sender) -> log.contains(String.join(" ", "RAN", kind, receiver.name(), sender.name()))));
 	}
