@@ -231,6 +231,22 @@ tests:
         eval_time: 10m
         exp_samples: []
 
+  - name: The member list fills its share of the memory, first briefly and then for good
+    interval: 15s
+    input_series:
+      - series: 'membership_memory_usage_ratio{job="app",instance="a",membership_cluster="shop"}'
+        values: '0.99x8 0.6x10 0.99x40'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x80'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="MembershipMemoryUsageHigh"}', value: 1}
+
   - name: The key approaches its usage limit
     interval: 15s
     input_series:

@@ -173,6 +173,17 @@ groups:
           summary: "{{ $labels.instance }} is losing application messages ({{ $labels.reason }})"
           description: "Publish less, or fix the slow listener or unreachable member. The log has the details."
 
+      - alert: MembershipMemoryUsageHigh
+        expr: >-
+          membership_memory_usage_ratio > 0.9
+          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} is running out of memory for cluster data, and may omit members"
+          description: "Increase the heap, or raise membership.limits.memory."
+
       - alert: MembershipKeyUsageHigh
         expr: >-
           max by (membership_cluster) (membership_encryption_key_usage_ratio

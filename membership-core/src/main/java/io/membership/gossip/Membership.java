@@ -55,9 +55,7 @@ public interface Membership extends AutoCloseable {
 	 * local one.
 	 * @return an immutable snapshot, sorted by name
 	 */
-	default List<ClusterMember> members() {
-		return allMembers().stream().filter((member) -> member.status().isEligibleForWork()).toList();
-	}
+	List<ClusterMember> members();
 
 	/**
 	 * Returns all known members, including the local one, and failed and left ones that

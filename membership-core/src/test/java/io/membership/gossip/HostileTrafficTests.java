@@ -84,7 +84,7 @@ class HostileTrafficTests {
 		assertThat(late.heard(Message.Ack.class)).as("it serves those that it knows").hasSize(1);
 		late.tell(a, late.alive(1));
 		assertThat(a.statusOf("late")).as("it replaces one that has never answered").isEqualTo(MemberStatus.ALIVE);
-		assertThat(a.memberEvents("forged-0")).containsExactly(MemberChange.JOINED, MemberChange.FAILED);
+		assertThat(a.memberEvents("forged-0")).containsExactly(MemberChange.JOINED, MemberChange.REAPED);
 		assertThat(a.statusOf("forged-0")).isNull();
 	}
 

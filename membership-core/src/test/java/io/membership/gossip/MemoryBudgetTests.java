@@ -134,7 +134,8 @@ class MemoryBudgetTests {
 		this.cluster.await(late.join(a));
 		assertThat(a.statusOf("late")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(InternalMemberlist.of(a.memberlist()).metrics().memoryUsed())
-			.isLessThan(InternalMemberlist.of(a.memberlist()).metrics().memoryLimit());
+			.isLessThan(4 << 20);
+assertThat(InternalMemberlist.of(a.memberlist()).metrics().memoryUsage()).isBetween(0.9, 1.0);
 	}
 
 	@Test

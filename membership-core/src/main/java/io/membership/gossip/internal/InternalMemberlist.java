@@ -33,6 +33,12 @@ public interface InternalMemberlist extends Memberlist, InternalMembership {
 	boolean isJoining();
 
 	/**
+	 * Returns whether this member is adding the initial members of a large cluster.
+	 * @return whether the member list is still incomplete for that reason
+	 */
+	boolean isJoiningLargeCluster();
+
+	/**
 	 * Registers an action for each later start, so that a module misses no message.
 	 * @param action runs on the starting thread, when the member has its runtime but has
 	 * not sent or received anything. An exception fails the start

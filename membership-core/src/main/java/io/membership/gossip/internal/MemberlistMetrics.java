@@ -234,11 +234,11 @@ public final class MemberlistMetrics {
 	}
 
 	/**
-	 * Returns the limit of {@link #memoryUsed()}.
-	 * @return the size in bytes; 0 before the start
+	 * Returns how full the fullest share of the memory budget is.
+	 * @return the ratio; 0 before the start
 	 */
-	public long memoryLimit() {
-		return this.memoryBudget.limit();
+	public double memoryUsage() {
+		return this.memoryBudget.fullestShareUsage();
 	}
 
 	public void setMemoryBudget(MemoryBudget budget) {

@@ -4,6 +4,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * A member's memory budget for data received from peers, in bytes. It is divided into
@@ -120,6 +121,17 @@ public final class MemoryBudget {
 			.filter((share) -> share != share(Use.SERVICES))
 			.mapToLong(Share::used)
 			.sum();
+	}
+
+	/**
+	 * Returns the usage of the fullest share that rejects data when it is full. The others
+	 * are meant to fill up and replace their oldest entries, or have their own gauge.
+	 * @return the ratio of used to available memory
+	 */
+	public double fullestShareUsage() {
+		return Stream.of(Use.MEMBERS, Use.ANSWERS, Use.BROADCASTS, Use.TOPIC_REORDER, Use.TOPIC_REASSEMBLY, Use.STREAMS)
+			.mapToDouble((use) -> share(use).used() / (double) Math.max(1, share(use).limit()))
+			.reduce(0, Math::max);
 	}
 
 	/** The memory for one use. */

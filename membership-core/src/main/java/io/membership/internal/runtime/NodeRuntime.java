@@ -1,9 +1,11 @@
 package io.membership.internal.runtime;
 
 import java.time.Instant;
+import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -17,6 +19,9 @@ import java.util.random.RandomGenerator;
  * ignores a stale firing.
  */
 public interface NodeRuntime {
+
+	/** The number of items in a {@linkplain #forEachInSlices slice}. */
+	int SLICE_SIZE = 128;
 
 	/**
 	 * Returns the monotonic time. Not related to the wall clock; only differences are
@@ -62,6 +67,26 @@ public interface NodeRuntime {
 	 * @param task the task
 	 */
 	void schedule(long delayNanos, Runnable task);
+
+	/**
+	 * Does work that grows with the cluster in slices, between which the event loop
+	 * handles packets and timers. For use on the event loop only.
+	 * @param <T> the type of the items
+	 * @param items the items; the first slice is processed before this method returns
+	 * @param action processes one item
+	 * @param done called after the last item
+	 */
+	default <T> void forEachInSlices(Iterator<T> items, Consumer<T> action, Runnable done) {
+		for (int i = 0; i < SLICE_SIZE && items.hasNext(); i++) {
+			action.accept(items.next());
+		}
+		if (items.hasNext()) {
+			schedule(1, () -> forEachInSlices(items, action, done));
+		}
+		else {
+			done.run();
+		}
+	}
 
 	/**
 	 * Returns how long the event loop has been prevented from running, in many short

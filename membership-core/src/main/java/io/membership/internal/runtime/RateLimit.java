@@ -29,8 +29,13 @@ public final class RateLimit {
 	 * @param nanoTime the time, on the same monotonic clock in every call
 	 * @return whether the caller may go ahead
 	 */
-	public synchronized boolean tryAcquire(long nanoTime) {
-		if (this.everAcquired && nanoTime - this.lastAcquiredNanos < this.intervalNanos) {
+	public boolean tryAcquire(long nanoTime) {
+		return tryAcquire(nanoTime, 1);
+	}
+
+	/** Takes the permit of an interval that is longer by a factor. */
+	public synchronized boolean tryAcquire(long nanoTime, int factor) {
+		if (this.everAcquired && nanoTime - this.lastAcquiredNanos < factor * this.intervalNanos) {
 			this.suppressedCount++;
 			return false;
 		}

@@ -1,80 +1,80 @@
 package io.membership.cluster.internal.members;
 
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 
+import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.internal.AnnouncedTags;
 import io.membership.gossip.Member;
+import io.membership.internal.SortedMembers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of members, for the event loop and for readers on other threads. It survives
- * a restart of this member. Thread-safe; only the event loop writes, except for
- * {@link #addLocalMember}.
+ * This layer's member table, together with the finished members that it publishes to
+ * applications. It survives a restart of this member. Thread-safe; only the event loop
+ * writes, except for {@link #addLocalMember}.
  */
 public final class ClusterView {
 
-	private final Map<String, MemberEntry> members = Collections.synchronizedMap(new LinkedHashMap<>());
+	private final Map<String, MemberEntry> entries = new LinkedHashMap<>();
 
-	private final AtomicLong version = new AtomicLong();
+	private final Map<MemberStatus, Integer> countsByState = new EnumMap<>(MemberStatus.class);
 
-	void put(MemberEntry member) {
-		this.members.put(member.name(), member);
-		this.version.incrementAndGet();
+	private final SortedMembers published = new SortedMembers();
+
+	synchronized void put(MemberEntry entry, ClusterMember finished) {
+		adjustCount(this.entries.put(entry.name(), entry), -1);
+		adjustCount(entry, 1);
+		this.published.put(finished);
 	}
 
 	/**
 	 * Adds the local member as soon as it has started, unless the event loop has added it
 	 * already. It keeps the status time of its previous run.
 	 */
-	public void addLocalMember(Member self, Map<String, String> tags) {
-		this.members.compute(self.name(), (name, before) -> (before != null && before.isPresent()) ? before
-				: MemberEntry.alive(self, AnnouncedTags.of(tags), (before != null) ? before.statusTime() : 0));
-		this.version.incrementAndGet();
-	}
-
-	void remove(String name) {
-		this.members.remove(name);
-		this.version.incrementAndGet();
-	}
-
-	/** Returns a number that grows after each change. */
-	long version() {
-		return this.version.get();
-	}
-
-	public @Nullable MemberEntry get(String name) {
-		return this.members.get(name);
-	}
-
-	/** Returns a copy, in the order in which the members became known. */
-	public Collection<MemberEntry> all() {
-		return List.copyOf(this.members.values());
-	}
-
-	boolean anyMatch(Predicate<MemberEntry> condition) {
-		synchronized (this.members) {
-			return this.members.values().stream().anyMatch(condition);
+	public synchronized void addLocalMember(Member self, Map<String, String> tags) {
+		MemberEntry before = get(self.name());
+		if (before == null || !before.isPresent()) {
+			MemberEntry entry = MemberEntry.alive(self, AnnouncedTags.of(tags), (before != null) ? before.statusTime() : 0);
+			put(entry, entry.toMember());
 		}
 	}
 
-	int size() {
-		return this.members.size();
+	synchronized void remove(String name) {
+		adjustCount(this.entries.remove(name), -1);
+		this.published.remove(name);
 	}
 
-	public List<MemberEntry> sortedByName() {
-		return all().stream().sorted(Comparator.comparing(MemberEntry::name)).toList();
+	private void adjustCount(@Nullable MemberEntry entry, int change) {
+		if (entry != null) {
+			this.countsByState.merge(entry.state(), change, Integer::sum);
+		}
 	}
 
-	public int count(MemberStatus state) {
-		return (int) all().stream().filter((member) -> member.state() == state).count();
+	/** Returns the members as applications see them. */
+	public SortedMembers published() {
+		return this.published;
+	}
+
+	public synchronized @Nullable MemberEntry get(String name) {
+		return this.entries.get(name);
+	}
+
+	/** Returns a copy, in the order in which the members became known. */
+	public synchronized Collection<MemberEntry> all() {
+		return List.copyOf(this.entries.values());
+	}
+
+	synchronized int size() {
+		return this.entries.size();
+	}
+
+	public synchronized int count(MemberStatus state) {
+		return this.countsByState.getOrDefault(state, 0);
 	}
 
 }

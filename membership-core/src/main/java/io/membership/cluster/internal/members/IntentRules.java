@@ -2,7 +2,10 @@ package io.membership.cluster.internal.members;
 
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Iterator;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
@@ -30,6 +33,8 @@ public final class IntentRules {
 	private final IntentBuffer earlyIntents;
 
 	private final Runnable refuteAction;
+
+	private boolean mergingInSlices;
 
 	public IntentRules(ClusterContext context, LamportClock clock, Lifecycle lifecycle, Members members,
 			IntentBuffer earlyIntents, Runnable refuteAction) {
@@ -126,20 +131,30 @@ public final class IntentRules {
 	public void merge(SerfMessage.PushPull remote) {
 		// not an immutable set: many names with one hash would make it slow
 		Set<String> left = new HashSet<>(remote.leftMembers());
-		remote.statusLtimes().forEach((name, time) -> {
-			if (!mayChangeStatus(name, time)) {
-				return;
-			}
-			if (name.equals(this.context.name()) && this.lifecycle.isAlive()) {
-				refuteIfSuperseded(time, left.contains(name));
-			}
-			else if (left.contains(name)) {
-				mergeLeftMember(name, time);
-			}
-			else {
-				applyJoin(new SerfMessage.Join(time, name));
-			}
-		});
+		Iterator<Map.Entry<String, Long>> times = remote.statusLtimes().entrySet().iterator();
+		Consumer<Map.Entry<String, Long>> action = (time) -> mergeStatusTime(time.getKey(), time.getValue(), left.contains(time.getKey()));
+		if (this.mergingInSlices) {
+			// the memory budget does not cover states that wait here
+			times.forEachRemaining(action);
+			return;
+		}
+		this.mergingInSlices = true;
+		this.context.runtime().forEachInSlices(times, action, () -> this.mergingInSlices = false);
+	}
+
+	private void mergeStatusTime(String name, long time, boolean left) {
+		if (!mayChangeStatus(name, time)) {
+			return;
+		}
+		if (name.equals(this.context.name()) && this.lifecycle.isAlive()) {
+			refuteIfSuperseded(time, left);
+		}
+		else if (left) {
+			mergeLeftMember(name, time);
+		}
+		else {
+			applyJoin(new SerfMessage.Join(time, name));
+		}
 	}
 
 	private void refuteIfSuperseded(long time, boolean left) {

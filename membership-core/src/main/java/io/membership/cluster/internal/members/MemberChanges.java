@@ -7,36 +7,47 @@ import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.base.EventDispatcher;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.MemberDetails;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes membership changes to readers, the extension and listeners. Confined to the
  * event loop.
  */
-public record MemberChanges(ClusterView view, MemberReader reader, BiConsumer<ClusterMember, Boolean> extensionListener,
+public record MemberChanges(ClusterView view, InternalMemberlist memberlist, BiConsumer<ClusterMember, Boolean> extensionListener,
 		@Nullable Coordinates coordinates, EventDispatcher eventDispatcher) {
 
 	/** Publishes the current state of a member without notifying the listeners. */
-	void updateView(MemberEntry member) {
-		this.view.put(member);
-		this.extensionListener.accept(member.toMember(), true);
+	ClusterMember updateView(MemberEntry entry) {
+		MemberDetails member = entry.toMember();
+		ClusterMember finished = store(entry, member);
+		this.extensionListener.accept(member, true);
+		return finished;
+	}
+
+	/** Adds whether gossip suspects the member, for which Serf has no status. */
+	private ClusterMember store(MemberEntry entry, MemberDetails member) {
+		ClusterMember finished = this.memberlist.member(entry.name())
+			.map((seen) -> member.withSuspicion(seen.status(), seen.since()))
+			.orElse(member);
+		this.view.put(entry, finished);
+		return finished;
 	}
 
 	/** Publishes the current state of a member and notifies the listeners. */
 	void publishChange(MemberEntry member, MemberChange type) {
-		updateView(member);
-		this.eventDispatcher.dispatch(new SerfEvent.MembersChanged(type, List.of(member.toMember())));
+		this.eventDispatcher.dispatch(new SerfEvent.MembersChanged(type, List.of(updateView(member))));
 	}
 
 	/** Notifies the listeners that a member has announced or withdrawn its leave. */
-	void publishStatusOnlyUpdate(String name) {
-		ClusterMember member = this.reader.findByName(name).orElseThrow();
+	void publishStatusOnlyUpdate(ClusterMember member) {
 		this.eventDispatcher.dispatch(new SerfEvent.MembersChanged(MemberChange.UPDATED, List.of(member), true));
 	}
 
 	/** Notifies the listeners that gossip suspects a member, or no longer does. */
-	void publishSuspicionChange(MemberChange type, ClusterMember member) {
-		this.eventDispatcher.dispatch(new SerfEvent.MembersChanged(type, List.of(member)));
+	void publishSuspicionChange(MemberChange type, MemberEntry entry) {
+this.eventDispatcher.dispatch(new SerfEvent.MembersChanged(type, List.of(store(entry, entry.toMember()))));
 	}
 
 	/** Removes a member and notifies the listeners. */

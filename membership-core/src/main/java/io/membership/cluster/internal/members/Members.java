@@ -15,7 +15,6 @@ import io.membership.cluster.internal.AnnouncedTags;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.gossip.Member;
 import io.membership.gossip.internal.DefaultMember;
-import io.membership.internal.MemberDetails;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.LruMap;
 import io.membership.internal.runtime.MemoryBudget;
@@ -76,7 +75,7 @@ public final class Members {
 
 	/** Returns the number of members that are alive or leaving. */
 	public int presentCount() {
-		return (int) this.entries.all().stream().filter(MemberEntry::isPresent).count();
+		return this.entries.count(MemberStatus.ALIVE) + this.entries.count(MemberStatus.LEAVING);
 	}
 
 	public int size() {
@@ -85,7 +84,8 @@ public final class Members {
 
 	/** Returns whether any member but the local one is alive or leaving. */
 	public boolean hasOtherMembers() {
-		return this.entries.anyMatch((entry) -> entry.isPresent() && !entry.name().equals(this.context.name()));
+		MemberEntry self = get(this.context.name());
+return presentCount() > ((self != null && self.isPresent()) ? 1 : 0);
 	}
 
 	/**
@@ -157,9 +157,17 @@ public final class Members {
 	/** Reports that gossip suspects a node, or no longer does. */
 	public void onSuspicionChanged(MemberChange type, Member member) {
 		MemberEntry entry = this.entries.get(member.name());
-		ClusterMember known = (entry != null) ? entry.toMember() : member.toClusterMember();
-		this.changes.publishSuspicionChange(type,
-				MemberDetails.of(known).withSuspicion(member.status(), member.since()));
+		if (entry != null) {
+			this.changes.publishSuspicionChange(type, entry);
+		}
+	}
+
+	/** Removes a member for which gossip has no room, without reporting a failure. */
+	public void onEvicted(Member member) {
+		MemberEntry entry = this.entries.get(member.name());
+		if (entry != null) {
+			reapMember(entry.withState(member.status()));
+		}
 	}
 
 	/**
@@ -251,16 +259,16 @@ public final class Members {
 	 */
 	void storeAndPublishIfStateChanged(MemberEntry entry) {
 		MemberEntry before = this.entries.get(entry.name());
-		this.changes.updateView(this.retention.withReapTime(entry));
+		ClusterMember member = this.changes.updateView(this.retention.withReapTime(entry));
 		if (before != null && before.state() != entry.state()) {
-			this.changes.publishStatusOnlyUpdate(entry.name());
+			this.changes.publishStatusOnlyUpdate(member);
 			logger.info("Member {} ({}) {}", SafeText.of(entry.name()), Addresses.format(entry.address()),
 					(entry.state() == MemberStatus.LEAVING) ? "is leaving" : "is no longer leaving");
 		}
 	}
 
-	private static void logChange(MemberEntry entry, MemberChange type) {
-		if (!logger.isInfoEnabled()) {
+	private void logChange(MemberEntry entry, MemberChange type) {
+		if (!logger.isInfoEnabled() || (type == MemberChange.JOINED && this.changes.memberlist().isJoiningLargeCluster())) {
 			return;
 		}
 		String tags = LoggedTags.format(entry.tags());

@@ -206,7 +206,7 @@ final class ClusterCore implements ProtocolLayer {
 				requireParts().outgoingEvents.onMemberGone();
 			}
 			case SUSPECTED, RECOVERED -> requireParts().members.onSuspicionChanged(event.type(), member);
-			case REAPED -> throw new IllegalStateException("The gossip layer does not report reaped members");
+			case REAPED -> requireParts().members.onEvicted(member);
 		}
 	}
 

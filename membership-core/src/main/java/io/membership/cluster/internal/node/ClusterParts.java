@@ -27,7 +27,6 @@ import io.membership.cluster.internal.members.Intents;
 import io.membership.cluster.internal.members.LeaveTimeout;
 import io.membership.cluster.internal.members.MemberChanges;
 import io.membership.cluster.internal.members.MemberEntry;
-import io.membership.cluster.internal.members.MemberReader;
 import io.membership.cluster.internal.members.Members;
 import io.membership.cluster.internal.members.Retention;
 import io.membership.cluster.internal.members.TagAnnouncer;
@@ -121,8 +120,7 @@ final class ClusterParts {
 		this.tagAnnouncer = new TagAnnouncer(context, memberlist, persistent.view(), persistent.tags());
 		this.coordinates = config.coordinates() ? new Coordinates(context.name(), context.runtime().random(),
 				memberlist::setAckPayload, context.metrics()) : null;
-		MemberReader reader = new MemberReader(persistent.view(), memberlist);
-		MemberChanges changes = new MemberChanges(persistent.view(), reader,
+		MemberChanges changes = new MemberChanges(persistent.view(), memberlist,
 				gossip.exposeMembersToExtension(
 						() -> persistent.view().all().stream().<ClusterMember>map(MemberEntry::toMember).toList(),
 						this.tagAnnouncer),
@@ -154,7 +152,7 @@ final class ClusterParts {
 		this.queryReceiver.registerInternalHandler("ping", (query) -> {
 			// for an ordinary ping, the ack is the answer
 			if (Arrays.equals(query.payload(), ViewReport.REQUEST.payload())) {
-				query.respond(ViewReport.of(reader.all(), Objects.requireNonNull(persistent.consoleLocation().get()))
+				query.respond(ViewReport.of(persistent.view().published().all(), Objects.requireNonNull(persistent.consoleLocation().get()))
 					.encode());
 			}
 		});

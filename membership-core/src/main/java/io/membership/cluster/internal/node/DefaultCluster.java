@@ -37,7 +37,6 @@ import io.membership.cluster.internal.events.EventContent;
 import io.membership.cluster.internal.keys.ClusterKeys;
 import io.membership.cluster.internal.members.Coordinates;
 import io.membership.cluster.internal.members.MemberEntry;
-import io.membership.cluster.internal.members.MemberReader;
 import io.membership.cluster.internal.query.IncomingQuery;
 import io.membership.cluster.internal.query.QueryKeyTransport;
 import io.membership.cluster.internal.query.QuerySender;
@@ -48,6 +47,7 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.DefaultMemberlist;
+import io.membership.internal.SortedMembers;
 import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.LoopCalls;
 import io.membership.internal.runtime.MemoryBudget;
@@ -66,14 +66,14 @@ public final class DefaultCluster implements InternalCluster {
 
 	private final InternalMemberlist memberlist;
 
-	private final MemberReader memberReader;
+	private final SortedMembers members;
 
 	private final KeyManager keys;
 
 	private DefaultCluster(ClusterCore core, InternalMemberlist memberlist) {
 		this.core = core;
 		this.memberlist = memberlist;
-		this.memberReader = new MemberReader(core.persistentParts().view(), memberlist);
+		this.members = core.persistentParts().view().published();
 		this.keys = new ClusterKeys(new QueryKeyTransport(this::query, memberlist.config().encryption()),
 				this::presentMemberNames, this::failedMemberNames, this::hasLeftOrIsUnknown);
 	}
@@ -109,7 +109,12 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public List<ClusterMember> allMembers() {
-		return this.memberReader.all();
+		return this.members.all();
+	}
+
+	@Override
+	public List<ClusterMember> members() {
+		return this.members.eligible();
 	}
 
 	@Override
@@ -130,7 +135,7 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public Optional<ClusterMember> member(String name) {
-		return this.memberReader.findByName(name);
+		return this.members.find(name);
 	}
 
 	@Override
@@ -337,12 +342,7 @@ public final class DefaultCluster implements InternalCluster {
 	}
 
 	private Set<String> failedMemberNames() {
-		return this.core.persistentParts()
-			.view()
-			.sortedByName()
-			.stream()
-			.filter((member) -> member.state() == MemberStatus.FAILED)
-			.map(MemberEntry::name)
+		return allMembers().stream().filter(ClusterMember::hasFailed).map(ClusterMember::name)
 			.collect(Collectors.toCollection(LinkedHashSet::new));
 	}
 

@@ -57,6 +57,8 @@ public final class DelegateDispatcher {
 	/** Receives each change on the event loop, unless there is a layer. */
 	private final Consumer<Member> extensionMemberListener;
 
+	private volatile boolean joiningLargeCluster;
+
 	public DelegateDispatcher(NodeContext context, Delegates delegates, Subscribers<Notice> subscribers,
 			VetoRunner vetoRunner, boolean hasProtocolLayer, Consumer<Member> extensionMemberListener) {
 		this.context = context;
@@ -76,6 +78,15 @@ public final class DelegateDispatcher {
 	/** Returns the level for changes of members; a layer logs them itself. */
 	public Level memberChangeLogLevel() {
 		return this.hasProtocolLayer ? Level.DEBUG : Level.INFO;
+	}
+
+	/** Returns whether joins are not logged individually at present. Thread-safe. */
+	public boolean isJoiningLargeCluster() {
+		return this.joiningLargeCluster;
+	}
+
+	public void setJoiningLargeCluster(boolean joining) {
+		this.joiningLargeCluster = joining;
 	}
 
 	public void publishMemberEvent(MemberChange type, Member member) {

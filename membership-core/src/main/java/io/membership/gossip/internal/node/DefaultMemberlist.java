@@ -5,7 +5,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -58,8 +57,6 @@ public final class DefaultMemberlist implements InternalMemberlist {
 	private static final int MAX_PACKET_MESSAGE_BYTES = 65507 - 512;
 
 	private final GossipCore core;
-
-	private volatile SortedMembers sortedMembersCache = new SortedMembers(List.of(), List.of());
 
 	private final LoopCalls loopCalls;
 
@@ -131,19 +128,13 @@ public final class DefaultMemberlist implements InternalMemberlist {
 	}
 
 	@Override
-	@SuppressWarnings("ReferenceEquality") // The view replaces its list on every change.
 	public List<ClusterMember> allMembers() {
-		List<Member> all = this.core.memberView().all();
-		SortedMembers current = this.sortedMembersCache;
-		if (current.source() != all) {
-			current = new SortedMembers(all,
-					all.stream()
-						.map(Member::toClusterMember)
-						.sorted(Comparator.comparing(ClusterMember::name))
-						.toList());
-			this.sortedMembersCache = current;
-		}
-		return current.members();
+		return this.core.memberView().published().all();
+	}
+
+	@Override
+	public List<ClusterMember> members() {
+		return this.core.memberView().published().eligible();
 	}
 
 	@Override
@@ -292,6 +283,11 @@ public final class DefaultMemberlist implements InternalMemberlist {
 	}
 
 	@Override
+	public boolean isJoiningLargeCluster() {
+		return isRunning() && parts().delegateDispatcher.isJoiningLargeCluster();
+	}
+
+	@Override
 	public ProtocolExtension getOrCreateExtension(Supplier<? extends ProtocolExtension> factory) {
 		return this.core.getOrCreateExtension(factory);
 	}
@@ -416,9 +412,6 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	private GossipParts parts() {
 		return this.core.parts();
-	}
-
-	private record SortedMembers(List<Member> source, List<ClusterMember> members) {
 	}
 
 }

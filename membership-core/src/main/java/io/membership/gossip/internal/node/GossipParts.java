@@ -9,7 +9,6 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.gossip.BroadcastDelegate;
 import io.membership.gossip.Delegates;
-import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.address.LocalAddress;
@@ -191,7 +190,7 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 		OpenJoins joins = new OpenJoins(this.context);
 
 		// the application
-		this.members = () -> view.all().stream().map(Member::toClusterMember).toList();
+		this.members = () -> view.published().all();
 		if (!layered) {
 			this.table.setRemovalListener((member) -> this.extension.onMemberChanged(member.toClusterMember(), false));
 		}
@@ -233,7 +232,7 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 		// full state synchronization
 		LocalState localState = new LocalState(this.context, this.table, this.nameClaims, delegates.user(), layered);
 		this.pushPull = new PushPull(this.context, this.table, this.streams, localState, new StateMerger(this.context,
-				this.table, this.aliveGate, aliveValidator, this.queues, this.delegateDispatcher));
+				this.table, this.aliveGate, aliveValidator, this.queues.membershipUpdates(), this.delegateDispatcher));
 		this.joiner = new Joiner(this.context, localAddress, this.table, resolver, this.pushPull, this.lostMembers,
 				joins, this.self);
 		this.leaveAnnouncement = new LeaveAnnouncement(this.context, joins, this.self, this.table);
@@ -250,7 +249,7 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 				this.stateMachine, this.pushPull);
 		this.socketFailureDetector = new SocketFailureDetector(this.context, this.table, this.pinger, this.streams,
 				this);
-		this.table.addPublishListener(new NeighborProber(this.context, this.table, this.acks, this.pinger,
+		this.table.addPublishListener(new NeighborProber(this.context, this.acks, this.pinger,
 				indirectPinger, suspicionPolicy, this.socketFailureDetector)::onNodeChanged);
 		this.prober = new Prober(this.context, this.table,
 				(target, observer) -> new ProbeRound(this.context, this.acks, this.pinger, indirectPinger, awareness,

@@ -1,6 +1,5 @@
 package io.membership.gossip.internal.probe;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
@@ -9,7 +8,6 @@ import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.probe.IndirectPinger.PingProgress;
 import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.Pinger;
-import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +33,6 @@ public final class NeighborProber {
 
 	private final NodeContext context;
 
-	private final MemberTable table;
-
 	private final AckHandlers acks;
 
 	private final Pinger pinger;
@@ -45,7 +41,7 @@ public final class NeighborProber {
 
 	private final SuspicionPolicy suspicionPolicy;
 
-	private final Comparator<NodeRecord> ringOrder;
+	private final SocketFailureDetector ring;
 
 	/** The suspect that triggered the latest probes, until its suspicion ends. */
 	private @Nullable NodeRecord triggeringSuspect;
@@ -54,15 +50,14 @@ public final class NeighborProber {
 
 	private long backoffEndNanos;
 
-	public NeighborProber(NodeContext context, MemberTable table, AckHandlers acks, Pinger pinger,
+	public NeighborProber(NodeContext context, AckHandlers acks, Pinger pinger,
 			IndirectPinger indirectPinger, SuspicionPolicy suspicionPolicy, SocketFailureDetector exits) {
 		this.context = context;
-		this.table = table;
 		this.acks = acks;
 		this.pinger = pinger;
 		this.indirectPinger = indirectPinger;
 		this.suspicionPolicy = suspicionPolicy;
-		this.ringOrder = Comparator.comparingLong(exits::ringDistance);
+		this.ring = exits;
 		this.backoffEndNanos = context.now();
 	}
 
@@ -84,12 +79,7 @@ public final class NeighborProber {
 
 	/** Probes the nearest neighbors, and continues past the silent ones. */
 	private void probeNeighbors(int count) {
-		List<Probe> probes = this.table.all()
-			.stream()
-			.filter((node) -> node.status().isPresent() && !this.context.isSelf(node.name)
-					&& (node.suspicion() == null || !node.suspicion().wasProbedAsNeighbor()))
-			.sorted(this.ringOrder)
-			.limit(count)
+		List<Probe> probes = this.ring.nearestPredecessors(count, (node) -> node.suspicion() == null || !node.suspicion().wasProbedAsNeighbor()).stream()
 			.map(Probe::new)
 			.toList();
 		long pauses = this.context.pauseDetector().totalPauseNanos();

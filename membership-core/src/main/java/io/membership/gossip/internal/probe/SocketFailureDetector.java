@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.internal.GossipDrop;
@@ -102,7 +103,8 @@ public final class SocketFailureDetector {
 			this.watcherConnections.forEach(FrameReply::close);
 			this.watcherConnections.clear();
 		}
-		if (!this.watchUpdatePending && ringDistance(node) <= this.farthestNeighborDistance) {
+		boolean relevant = node.supportsExtension(Message.Alive.CAPABILITY_EXIT_WATCH) || this.watchedNeighbors.containsKey(node.name);
+		if (relevant && !this.watchUpdatePending && ringDistance(node) <= this.farthestNeighborDistance) {
 			this.watchUpdatePending = true;
 			updateWatchesWhenStable(MAX_UPDATE_DEFERRALS);
 		}
@@ -130,7 +132,7 @@ public final class SocketFailureDetector {
 
 	private void updateWatches() {
 		this.watchUpdatePending = false;
-		List<NodeRecord> nearest = this.table.isSelfPresent() ? nearestWatchablePredecessors() : List.of();
+		List<NodeRecord> nearest = this.table.isSelfPresent() ? nearestPredecessors(WATCHERS_PER_MEMBER, (node) -> node.supportsExtension(Message.Alive.CAPABILITY_EXIT_WATCH)) : List.of();
 		this.farthestNeighborDistance = (nearest.size() == WATCHERS_PER_MEMBER)
 				? ringDistance(nearest.get(WATCHERS_PER_MEMBER - 1)) : Long.MAX_VALUE;
 		for (Neighbor neighbor : List.copyOf(this.watchedNeighbors.values())) {
@@ -145,19 +147,17 @@ public final class SocketFailureDetector {
 		}
 	}
 
-	/** Returns the nearest members before this one on the ring that can be watched. */
-	private List<NodeRecord> nearestWatchablePredecessors() {
+	/** Returns the nearest present members before this one on the ring that match. */
+	List<NodeRecord> nearestPredecessors(int count, Predicate<NodeRecord> condition) {
 		Comparator<NodeRecord> distance = Comparator.comparingLong(this::ringDistance)
 			.thenComparing((other) -> other.name);
 		List<NodeRecord> nearest = new ArrayList<>();
 		for (NodeRecord other : this.table.all()) {
 			// the distance comes first, because it rules out most nodes
-			boolean nearer = nearest.size() < WATCHERS_PER_MEMBER
-					|| distance.compare(other, nearest.get(WATCHERS_PER_MEMBER - 1)) < 0;
-			if (nearer && !this.context.isSelf(other.name) && other.status().isPresent()
-					&& other.supportsExtension(Message.Alive.CAPABILITY_EXIT_WATCH)) {
-				if (nearest.size() == WATCHERS_PER_MEMBER) {
-					nearest.remove(WATCHERS_PER_MEMBER - 1);
+			boolean nearer = nearest.size() < count || distance.compare(other, nearest.get(count - 1)) < 0;
+			if (nearer && !this.context.isSelf(other.name) && other.status().isPresent() && condition.test(other)) {
+				if (nearest.size() == count) {
+					nearest.remove(count - 1);
 				}
 				nearest.add(other);
 				nearest.sort(distance);
@@ -167,7 +167,7 @@ public final class SocketFailureDetector {
 	}
 
 	/** Returns how far a node is before this member on the ring. */
-	long ringDistance(NodeRecord node) {
+	private long ringDistance(NodeRecord node) {
 		// names often differ in their last character only
 		return Integer.toUnsignedLong((this.context.name().hashCode() - node.name.hashCode()) * 0x9e3779b9);
 	}

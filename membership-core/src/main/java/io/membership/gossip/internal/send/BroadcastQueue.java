@@ -20,6 +20,8 @@ public final class BroadcastQueue {
 
 	private final Runnable onQueued;
 
+	private boolean gossipSuppressed;
+
 	BroadcastQueue(DefaultTransmitLimitedQueue gossipQueue, @Nullable DefaultTransmitLimitedQueue directCopyQueue,
 			Runnable onQueued) {
 		this.gossipQueue = gossipQueue;
@@ -32,7 +34,14 @@ public final class BroadcastQueue {
 	 * @param name replaces a queued message of the same name; {@code null} for none
 	 */
 	public void gossip(byte[] encoded, @Nullable String name) {
-		gossip(encoded, name, null, null);
+		if (!this.gossipSuppressed) {
+			gossip(encoded, name, null, null);
+		}
+	}
+
+	/** Makes {@link #gossip(byte[], String)} skip messages that the cluster already has. */
+	public void setGossipSuppressed(boolean suppressed) {
+		this.gossipSuppressed = suppressed;
 	}
 
 	/**

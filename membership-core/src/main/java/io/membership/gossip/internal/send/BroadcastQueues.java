@@ -98,11 +98,6 @@ public final class BroadcastQueues {
 		return this.membershipUpdates;
 	}
 
-	/** Returns the membership updates that wait to be gossiped. */
-	public DefaultTransmitLimitedQueue membershipQueue() {
-		return this.membershipQueue;
-	}
-
 	/**
 	 * Creates a queue for the upper layer whose copies stay in order with those of the
 	 * membership updates.

@@ -173,15 +173,6 @@ public final class BroadcastTiers {
 		return this.items.size();
 	}
 
-	/** Removes all items. Returns how many there were. */
-	public int clear() {
-		int before = this.items.size();
-		while (this.items.size() > 0) {
-			removeAndCollectCallback(this.items.last());
-		}
-		return before;
-	}
-
 	/** Drops the most transmitted, shortest, oldest items down to a number. */
 	public void prune(int max) {
 		while (this.items.size() > max || estimatedMemoryBytes() > this.maxBytes) {

@@ -102,11 +102,6 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 		return modifyAndRunCallbacks(BroadcastTiers::removeExpiredAndCountRemaining);
 	}
 
-	/** Removes all broadcasts, which do not count as dropped. */
-	public void clear() {
-		modifyAndRunCallbacks(BroadcastTiers::clear);
-	}
-
 	@Override
 	public List<byte[]> take(int overhead, int limit) {
 		return take(overhead, limit, true);

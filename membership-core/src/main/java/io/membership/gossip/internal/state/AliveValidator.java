@@ -102,7 +102,7 @@ public final class AliveValidator {
 			verifyByPushPull(address);
 			return GossipDrop.INCARNATION_RESERVED;
 		}
-		return this.capacity.makeRoomOrRefuse(alive, address);
+		return this.capacity.makeRoomOrRefuse(alive);
 	}
 
 	private boolean isAddressAllowed(InetSocketAddress address) {

@@ -104,7 +104,7 @@ public final class Transitions {
 		if (!before.isPresent()) {
 			publishChange(node, before, MemberChange.JOINED);
 			this.lostMembers.onMemberReturned(node.name);
-			if (logger.isEnabledForLevel(this.delegateDispatcher.memberChangeLogLevel())) {
+			if (!this.delegateDispatcher.isJoiningLargeCluster() && logger.isEnabledForLevel(this.delegateDispatcher.memberChangeLogLevel())) {
 				logger.atLevel(this.delegateDispatcher.memberChangeLogLevel())
 					.log("Member {} has joined", node.describe());
 			}
@@ -210,12 +210,12 @@ public final class Transitions {
 		return applies;
 	}
 
-	/** Evicts a node to make room, and reports it as failed. */
+	/** Evicts a node to make room, and reports it as reaped, because it may be healthy. */
 	public void evict(NodeRecord node) {
 		MemberStatus before = node.status();
 		node.endSuspicion();
 		changeState(node, MemberStatus.FAILED, node.incarnation());
-		publishChange(node, before, MemberChange.FAILED);
+		publishChange(node, before, MemberChange.REAPED);
 		this.table.remove(node);
 	}
 

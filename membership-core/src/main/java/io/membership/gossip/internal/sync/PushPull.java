@@ -95,6 +95,8 @@ public final class PushPull {
 
 	private static final int FOLLOW_UP_ATTEMPTS = 3;
 
+	private static final int REQUESTED_NODES_PER_SECOND = 500;
+
 	private final NodeContext context;
 
 	private final MemberTable table;
@@ -107,7 +109,7 @@ public final class PushPull {
 
 	private int inboundExchanges;
 
-	private long lastImmediateExchangeNanos;
+	private final RateLimit randomExchangeLimit = new RateLimit(Duration.ofSeconds(1));
 
 	private long followUpGeneration;
 
@@ -136,9 +138,7 @@ public final class PushPull {
 	 * @param members the number of members to contact
 	 */
 	public void exchangeNowWithRandomMembers(int members) {
-		long now = this.context.now();
-		if (this.lastImmediateExchangeNanos == 0 || now - this.lastImmediateExchangeNanos > 1_000_000_000L) {
-			this.lastImmediateExchangeNanos = now;
+		if (tryAcquire(this.randomExchangeLimit)) {
 			exchangeWithRandomMembers(members, PushPull::noRetry);
 		}
 	}
@@ -148,9 +148,18 @@ public final class PushPull {
 	 * second.
 	 */
 	public void exchangeNowWith(InetSocketAddress address) {
-		if (this.targetedExchangeLimit.tryAcquire(this.context.now())) {
+		if (tryAcquire(this.targetedExchangeLimit)) {
 			exchangeInBackground(address, PushPull::noRetry);
 		}
+	}
+
+	/**
+	 * A starved member asks for a state at each stall, and a large state starves it
+	 * further, so the interval grows with the state.
+	 */
+	private boolean tryAcquire(RateLimit limit) {
+		return !this.merger.isMerging()
+				&& limit.tryAcquire(this.context.now(), 1 + this.table.size() / REQUESTED_NODES_PER_SECOND);
 	}
 
 	/**
@@ -242,8 +251,7 @@ public final class PushPull {
 		this.inboundExchanges++;
 		this.localState.collect(remote.join(), (state) -> {
 			this.inboundExchanges--;
-			boolean merging = false;
-			try {
+			
 				// an empty request only checks who is at this address
 				answer.accept(remote.nodes().isEmpty() ? state : withoutUnreachableSelf(state));
 				this.merger.merge(remote, new StateMerger.Source(from, false, false), remote.join(),
@@ -253,13 +261,6 @@ public final class PushPull {
 								this.context.metrics().recordPushPullSuccess(this.context.now());
 							}
 						}, (cause) -> logRejectedMerge(peer, cause)), done);
-				merging = true;
-			}
-			finally {
-				if (!merging) {
-					done.run();
-				}
-			}
 		});
 	}
 

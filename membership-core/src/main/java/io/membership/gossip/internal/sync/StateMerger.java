@@ -2,9 +2,12 @@ package io.membership.gossip.internal.sync;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import io.membership.MemberStatus;
@@ -14,7 +17,7 @@ import io.membership.gossip.internal.address.AddressRules;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.delegate.DelegateDispatcher;
 import io.membership.gossip.internal.rules.VersionRules;
-import io.membership.gossip.internal.send.BroadcastQueues;
+import io.membership.gossip.internal.send.BroadcastQueue;
 import io.membership.gossip.internal.state.AliveGate;
 import io.membership.gossip.internal.state.AliveValidator;
 import io.membership.gossip.internal.table.MemberTable;
@@ -27,10 +30,12 @@ import io.membership.internal.wire.WireBytes;
 import io.membership.internal.wire.WireDrop;
 import io.membership.internal.wire.WireException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Merges the state of another node into that of this member, if versions and the
- * application allow it. Confined to the event loop.
+ * application allow it. A large state is merged in slices, so that this member keeps answering pings. Confined to the event loop.
  */
 public final class StateMerger {
 
@@ -46,6 +51,14 @@ public final class StateMerger {
 
 	}
 
+	private static final Logger logger = LoggerFactory.getLogger(StateMerger.class);
+
+	/** The initial members of a larger cluster are logged as one line. */
+	private static final int MAX_LOGGED_INITIAL_MEMBERS = 100;
+
+	/** The merge in progress, followed by those that wait for it. */
+	private final Deque<Merge> merges = new ArrayDeque<>();
+
 	private final NodeContext context;
 
 	private final MemberTable table;
@@ -54,17 +67,17 @@ public final class StateMerger {
 
 	private final AliveValidator aliveValidator;
 
-	private final BroadcastQueues queues;
+	private final BroadcastQueue updates;
 
 	private final DelegateDispatcher delegateDispatcher;
 
 	public StateMerger(NodeContext context, MemberTable table, AliveGate aliveGate, AliveValidator aliveValidator,
-			BroadcastQueues queues, DelegateDispatcher delegateDispatcher) {
+			BroadcastQueue updates, DelegateDispatcher delegateDispatcher) {
 		this.context = context;
 		this.table = table;
 		this.aliveGate = aliveGate;
 		this.aliveValidator = aliveValidator;
-		this.queues = queues;
+		this.updates = updates;
 		this.delegateDispatcher = delegateDispatcher;
 	}
 
@@ -82,70 +95,79 @@ public final class StateMerger {
 			done.run();
 			return;
 		}
-		if (!join) {
-			applyRemoteState(remote, source, false, outcome);
+		Merge merge = new Merge(remote, source, join, (result) -> {
+			outcome.onSuccess(result);
 			done.run();
+		});
+		if (!join) {
+			enqueue(merge);
 			return;
 		}
 		this.delegateDispatcher.checkMergeVeto(() -> membersOf(remote.nodes()), (veto) -> {
-			try {
-				if (veto != null) {
-					outcome.onFailure(new IOException("Merge vetoed: " + SafeText.of(veto)));
-				}
-				else {
-					applyRemoteState(remote, source, true, outcome);
-				}
-			}
-			finally {
+			if (veto != null) {
+				outcome.onFailure(new IOException("Merge vetoed: " + SafeText.of(veto)));
 				done.run();
+			}
+			else {
+				enqueue(merge);
 			}
 		});
 	}
 
-	private void applyRemoteState(Message.PushPull remote, Source source, boolean join,
-			PushPull.ExchangeListener outcome) {
-		List<Message.NodeState> different = remote.nodes().stream().filter(this::differsFromLocalState).toList();
-		PushPull.MergeResult merged = compareWithLocalState(remote.nodes(), different);
-		boolean first = join && source.localMemberWasAlone() && this.table.othersCount() == 0;
-		if (join && source.localMemberWasAlone() && !first) {
-			gossipMembersMissingFrom(remote.nodes());
-		}
-		mergeNodes(different, source);
-		if (first && merged.foundNewMembers() && this.context.config().gossip().direct()) {
-			// The seed's cluster already has this state. Only the local member is new
-			// to it, and announces itself next.
-			this.queues.membershipQueue().clear();
-		}
-		if (remote.userState().length > 0) {
-			this.delegateDispatcher.mergeUserState(remote.userState(), join);
-		}
-		outcome.onSuccess(merged);
+	boolean isMerging() {
+		return !this.merges.isEmpty();
 	}
 
-	private PushPull.MergeResult compareWithLocalState(List<Message.NodeState> nodes,
-			List<Message.NodeState> different) {
-		boolean disagreement = false;
-		boolean news = false;
-		for (Message.NodeState node : different) {
-			boolean present = isPresent(node);
-			NodeRecord known = this.table.get(node.name());
-			boolean presentHere = known != null && known.status().isPresent();
-			disagreement |= known != null && presentHere != present;
-			news |= present && !presentHere;
+	private void enqueue(Merge merge) {
+		this.merges.add(merge);
+		if (this.merges.size() == 1) {
+			startMerge(merge);
 		}
-		boolean onlySelf = nodes.stream()
-			.allMatch((node) -> !isPresent(node) || isSelf(node, this.table.get(node.name())));
-		return new PushPull.MergeResult(disagreement, news, onlySelf);
 	}
 
-	private void mergeNodes(List<Message.NodeState> different, Source source) {
-		for (Message.NodeState node : different) {
-			if (source.initiatedLocally() && isPresent(node)
-					&& source.address().equals(AddressRules.ofWire(node.addr(), node.port()))
-					&& !this.context.isSelf(node.name())) {
-				this.aliveValidator.trustPeersOwnIncarnation(node);
-			}
-			this.aliveGate.mergeEntry(node);
+	private void startMerge(Merge merge) {
+		List<Message.NodeState> nodes = merge.remote.nodes();
+		merge.first = merge.join && merge.source.localMemberWasAlone() && this.table.othersCount() == 0;
+		merge.onlySelf = nodes.stream().allMatch((node) -> !isPresent(node) || isSelf(node, this.table.get(node.name())));
+		if (merge.join && merge.source.localMemberWasAlone() && !merge.first) {
+			gossipMembersMissingFrom(nodes);
+		}
+		this.delegateDispatcher.setJoiningLargeCluster(merge.join && nodes.size() > MAX_LOGGED_INITIAL_MEMBERS + this.table.size());
+		this.context.runtime().forEachInSlices(nodes.iterator(), (node) -> mergeNode(merge, node), () -> finishMerge(merge));
+	}
+
+	private void mergeNode(Merge merge, Message.NodeState node) {
+		NodeRecord known = this.table.get(node.name());
+		if (known != null && known.isAliveWithSameState(node)) {
+			return;
+		}
+		boolean presentHere = known != null && known.status().isPresent();
+		merge.livenessDiffers |= known != null && presentHere != isPresent(node);
+		merge.foundNewMembers |= isPresent(node) && !presentHere;
+		boolean other = !this.context.isSelf(node.name());
+		if (other && merge.source.initiatedLocally() && isPresent(node)
+				&& merge.source.address().equals(AddressRules.ofWire(node.addr(), node.port()))) {
+			this.aliveValidator.trustPeersOwnIncarnation(node);
+		}
+		// The seed's cluster already has this state. Only the local member is new to it,
+		// and announces itself next.
+		this.updates.setGossipSuppressed(merge.first && other && this.context.config().gossip().direct());
+		this.aliveGate.mergeEntry(node);
+		this.updates.setGossipSuppressed(false);
+	}
+
+	private void finishMerge(Merge merge) {
+		if (this.delegateDispatcher.isJoiningLargeCluster()) {
+			this.delegateDispatcher.setJoiningLargeCluster(false);
+			logger.info("The cluster has {} members, which are not logged individually", this.table.clusterSize());
+		}
+		if (merge.remote.userState().length > 0) {
+			this.delegateDispatcher.mergeUserState(merge.remote.userState(), merge.join);
+		}
+		merge.onMerged.accept(new PushPull.MergeResult(merge.livenessDiffers, merge.foundNewMembers, merge.onlySelf));
+		this.merges.remove();
+		if (isMerging()) {
+			this.context.runtime().execute(() -> startMerge(this.merges.element()));
 		}
 	}
 
@@ -157,14 +179,9 @@ public final class StateMerger {
 		Set<String> known = nodes.stream().map(Message.NodeState::name).collect(Collectors.toSet());
 		for (NodeRecord node : this.table.all()) {
 			if (node.status() == MemberStatus.ALIVE && !known.contains(node.name)) {
-				this.queues.membershipUpdates().gossip(MessageCodec.encode(node.state().toAlive()), node.name);
+				this.updates.gossip(MessageCodec.encode(node.state().toAlive()), node.name);
 			}
 		}
-	}
-
-	private boolean differsFromLocalState(Message.NodeState entry) {
-		NodeRecord known = this.table.get(entry.name());
-		return known == null || !known.isAliveWithSameState(entry);
 	}
 
 	static boolean isPresent(Message.NodeState node) {
@@ -187,6 +204,35 @@ public final class StateMerger {
 			}
 		}
 		return members;
+	}
+
+	/** One state, and what its merge has found so far. */
+	private static final class Merge {
+
+		private final Message.PushPull remote;
+
+		private final Source source;
+
+		private final boolean join;
+
+		private final Consumer<PushPull.MergeResult> onMerged;
+
+		/** Whether this member learns of its first peers from this state. */
+		private boolean first;
+
+		private boolean onlySelf;
+
+		private boolean livenessDiffers;
+
+		private boolean foundNewMembers;
+
+		Merge(Message.PushPull remote, Source source, boolean join, Consumer<PushPull.MergeResult> onMerged) {
+			this.remote = remote;
+			this.source = source;
+			this.join = join;
+			this.onMerged = onMerged;
+		}
+
 	}
 
 }

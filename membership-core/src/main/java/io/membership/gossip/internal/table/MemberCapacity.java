@@ -1,14 +1,11 @@
 package io.membership.gossip.internal.table;
 
-import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
 
-import io.membership.Addresses;
 import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.context.NodeContext;
-import io.membership.internal.SafeText;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.wire.Message;
@@ -55,20 +52,19 @@ public final class MemberCapacity {
 	/**
 	 * Makes room for an unknown node.
 	 * @param alive its announcement
-	 * @param address its address
 	 * @return why there is none, or {@code null} if there is
 	 */
-	public @Nullable DropReason makeRoomOrRefuse(Message.Alive alive, InetSocketAddress address) {
+	public @Nullable DropReason makeRoomOrRefuse(Message.Alive alive) {
 		int cost = estimateBytes(alive.node(), alive.meta());
-		if (findExceededLimit(cost) != null) {
-			this.table.forgetGone();
+		for (NodeRecord gone = this.table.longestGone(); gone != null && findExceededLimit(cost) != null; gone = this.table.longestGone()) {
+			this.table.remove(gone);
 		}
 		DropReason full = findExceededLimit(cost);
 		while (full != null && !this.evictionCandidates.isEmpty()) {
 			NodeRecord oldest = this.evictionCandidates.remove();
 			if (isEvictable(oldest)) {
 				this.context.refusals()
-					.recordDrop(full, SafeText.of(alive.node()) + " (" + Addresses.format(address) + ")");
+					.recordDrop(full, oldest.describe());
 				this.evictNode.accept(oldest);
 				full = findExceededLimit(cost);
 			}

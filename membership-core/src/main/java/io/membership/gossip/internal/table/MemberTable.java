@@ -3,14 +3,13 @@ package io.membership.gossip.internal.table;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,9 +53,9 @@ public final class MemberTable {
 	private final List<NodeRecord> probeOrder = new ArrayList<>();
 
 	/**
-	 * Failed and left nodes, the longest gone first; may hold some that have returned.
+	 * Failed and left nodes, the longest gone first.
 	 */
-	private final Deque<NodeRecord> goneNodes = new ArrayDeque<>();
+	private final Set<NodeRecord> goneNodes = new LinkedHashSet<>();
 
 	private Consumer<Member> removalListener = (member) -> {
 	};
@@ -176,6 +175,7 @@ public final class MemberTable {
 
 	public void remove(NodeRecord node) {
 		this.byName.remove(node.name);
+		this.goneNodes.remove(node);
 		chargeMemory(-estimateBytes(node));
 		int last = this.probeOrder.size() - 1;
 		swapInProbeOrder(node.probeIndex, last);
@@ -226,7 +226,8 @@ public final class MemberTable {
 	public Member publish(NodeRecord node, MemberStatus before) {
 		if (before.isPresent() != node.status().isPresent()) {
 			this.presentCount += node.status().isPresent() ? 1 : -1;
-			if (!node.status().isPresent() && !this.context.isSelf(node.name)) {
+this.goneNodes.remove(node);
+if (!node.status().isPresent() && !this.context.isSelf(node.name)) {
 				this.goneNodes.add(node);
 			}
 		}
@@ -265,10 +266,9 @@ public final class MemberTable {
 		this.context.memory().share(MemoryBudget.Use.MEMBERS).adjustUsed(bytes);
 	}
 
-	/** Drops all gone nodes, but none that is still gossiped to. */
-	void forgetGone() {
-		// in a flood this happens for every message, so it must not search the table
-		trimGone(0);
+	/** Returns the node that has been gone for the longest time, if any. */
+	@Nullable NodeRecord longestGone() {
+		return this.goneNodes.isEmpty() ? null : this.goneNodes.iterator().next();
 	}
 
 	/**
@@ -276,25 +276,13 @@ public final class MemberTable {
 	 * none that is still gossiped to.
 	 */
 	public void trimGone() {
-		trimGone(Math.max(MIN_GONE_KEPT, 2 * this.presentCount));
-	}
-
-	/**
-	 * Drops the longest gone nodes down to a limit. Looks only at those that it drops.
-	 */
-	private void trimGone(int limit) {
-		long now = this.context.now();
 		long youngestNanos = this.context.config().gossip().toTheDeadTime().toNanos();
-		while (this.goneNodes.size() > limit) {
-			NodeRecord oldest = this.goneNodes.peek();
-			boolean stillGone = this.byName.get(oldest.name) == oldest && !oldest.status().isPresent();
-			if (stillGone && now - oldest.statusChangedNanos < youngestNanos) {
+		while (this.goneNodes.size() > Math.max(MIN_GONE_KEPT, 2 * this.presentCount)) {
+			NodeRecord oldest = this.goneNodes.iterator().next();
+			if (this.context.now() - oldest.statusChangedNanos < youngestNanos) {
 				break;
 			}
-			this.goneNodes.poll();
-			if (stillGone && !this.goneNodes.contains(oldest)) {
-				remove(oldest);
-			}
+			remove(oldest);
 		}
 	}
 
@@ -309,7 +297,6 @@ public final class MemberTable {
 					&& now - node.statusChangedNanos > (node.hidden ? gossiped.toNanos() : olderThanNanos))
 			.toList();
 		expired.forEach(this::remove);
-		this.goneNodes.removeIf((node) -> node.status().isPresent() || this.byName.get(node.name) != node);
 	}
 
 	public void shuffleProbeOrder() {

@@ -1,79 +1,75 @@
 package io.membership.gossip.internal.table;
 
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicIntegerArray;
-import java.util.concurrent.atomic.AtomicLong;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.Member;
+import io.membership.internal.SortedMembers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The membership as readers on other threads see it. The event loop puts immutable
- * members in and keeps counts; a reader rebuilds the lists, at most once per change.
+ * The members of gossip as readers on other threads see them. Thread-safe; only the event
+ * loop writes.
  */
 public final class MemberView {
 
-	private record Lists(long version, List<Member> present, List<Member> all) {
-	}
+	private final Map<String, Member> members = new LinkedHashMap<>();
 
-	private final Map<String, Member> members = Collections.synchronizedMap(new LinkedHashMap<>());
+	private final int[] countsByStatus = new int[MemberStatus.values().length];
 
-	private final AtomicIntegerArray countsByStatus = new AtomicIntegerArray(MemberStatus.values().length);
+	/** {@code null} after a change. */
+	private @Nullable List<Member> present;
 
-	private final AtomicLong version = new AtomicLong();
+	/** Maintained from the first read on, because Serf's layer publishes its own. */
+	private @Nullable SortedMembers published;
 
-	private volatile Lists cachedLists = new Lists(0, List.of(), List.of());
-
-	/** Adds or replaces a member. Called by the event loop only. */
-	public void put(Member member) {
-		Member before = this.members.put(member.name(), member);
-		if (before != null) {
-			this.countsByStatus.decrementAndGet(before.status().ordinal());
+	/** Adds or replaces a member. */
+	public synchronized void put(Member member) {
+		this.countsByStatus[member.status().ordinal()]++;
+		onReplaced(this.members.put(member.name(), member));
+		if (this.published != null) {
+			this.published.put(member.toClusterMember());
 		}
-		this.countsByStatus.incrementAndGet(member.status().ordinal());
-		this.version.incrementAndGet();
 	}
 
-	/** Removes a member. Called by the event loop only. */
-	void remove(String name) {
-		Member before = this.members.remove(name);
-		if (before != null) {
-			this.countsByStatus.decrementAndGet(before.status().ordinal());
+	synchronized void remove(String name) {
+		onReplaced(this.members.remove(name));
+		if (this.published != null) {
+			this.published.remove(name);
 		}
-		this.version.incrementAndGet();
 	}
 
-	public @Nullable Member get(String name) {
+	private void onReplaced(@Nullable Member before) {
+		if (before != null) {
+			this.countsByStatus[before.status().ordinal()]--;
+		}
+		this.present = null;
+	}
+
+	public synchronized @Nullable Member get(String name) {
 		return this.members.get(name);
 	}
 
-	public List<Member> present() {
-		return currentLists().present();
-	}
-
-	public List<Member> all() {
-		return currentLists().all();
-	}
-
-	public int count(MemberStatus status) {
-		return this.countsByStatus.get(status.ordinal());
-	}
-
-	private Lists currentLists() {
-		Lists current = this.cachedLists;
-		// read first: a change while the lists are built makes the next reader rebuild
-		long wanted = this.version.get();
-		if (current.version() == wanted) {
-			return current;
+	public synchronized List<Member> present() {
+		if (this.present == null) {
+			this.present = this.members.values().stream().filter((member) -> member.status().isPresent()).toList();
 		}
-		List<Member> all = List.copyOf(this.members.values());
-		Lists built = new Lists(wanted, all.stream().filter((member) -> member.status().isPresent()).toList(), all);
-		this.cachedLists = built;
-		return built;
+		return this.present;
+	}
+
+	/** Returns the members as applications see them with memberlist's protocol. */
+	public synchronized SortedMembers published() {
+		if (this.published == null) {
+			this.published = new SortedMembers();
+			this.members.values().stream().map(Member::toClusterMember).forEach(this.published::put);
+		}
+		return this.published;
+	}
+
+	public synchronized int count(MemberStatus status) {
+		return this.countsByStatus[status.ordinal()];
 	}
 
 }

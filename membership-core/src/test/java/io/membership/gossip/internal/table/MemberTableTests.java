@@ -15,8 +15,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.context.NodeContext;
@@ -122,7 +122,7 @@ class MemberTableTests {
 		this.runtime.now = 40 * SECOND;
 		this.table.purgeExpired();
 		assertThat(names()).containsExactlyInAnyOrder("self", "n3", "n4", "n5");
-		assertThat(this.view.all()).extracting(Member::name).containsExactlyInAnyOrder("self", "n3", "n4", "n5");
+		assertThat(this.view.published().all()).extracting(ClusterMember::name).containsExactlyInAnyOrder("self", "n3", "n4", "n5");
 		assertThat(this.table.clusterSize()).isEqualTo(2);
 	}
 

@@ -28,7 +28,10 @@ final class JoinWait {
 	 * @throws InterruptedException if the application stops meanwhile
 	 */
 	static boolean await(BooleanSupplier condition, Duration limit) throws InterruptedException {
-		CompletableFuture<Boolean> joined = new CompletableFuture<>();
+		if (condition.getAsBoolean()) {
+return true;
+}
+CompletableFuture<Boolean> joined = new CompletableFuture<>();
 		CustomizableThreadFactory threads = new CustomizableThreadFactory("membership-join-wait-");
 		threads.setDaemon(true);
 		ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(threads);

@@ -33,6 +33,8 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	/** Reached only if the seeds, or their provider, do not respond. */
 	private static final Duration FIRST_JOIN_ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
 
+	private static final Duration MERGE_TIMEOUT = Duration.ofMinutes(1);
+
 	/** Limits the wait, because the phase must end in any case. */
 	private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
@@ -105,7 +107,15 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		if (config.seeds().provider() instanceof JoinDiscovery discovery) {
 			discovery.announce(config.name(), this.node.memberlist().localMember().address());
 		}
-		awaitJoin();
+		try {
+			awaitJoin();
+			// a seed has responded, so only a lack of CPU time delays the rest of its list
+			JoinWait.await(() -> !this.node.memberlist().isJoiningLargeCluster(), MERGE_TIMEOUT);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw MembershipJoinException.interrupted();
+		}
 	}
 
 	private int configuredPort() {
@@ -149,8 +159,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		}
 	}
 
-	private void awaitJoin() {
-		try {
+	private void awaitJoin() throws InterruptedException {
 			if (this.joinTimeout == null) {
 				JoinWait.await(() -> !this.node.memberlist().isJoining(), FIRST_JOIN_ATTEMPT_TIMEOUT);
 				return;
@@ -169,11 +178,6 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 			logger.warn("{} within membership.wait-for-join={}, continuing {}",
 					MembershipJoinException.describeShortfall(present, this.minMembers), this.joinTimeout,
 					(present <= 1) ? "alone" : "with them");
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw MembershipJoinException.interrupted();
-		}
 	}
 
 }

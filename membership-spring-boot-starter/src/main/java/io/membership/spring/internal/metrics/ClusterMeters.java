@@ -108,7 +108,7 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 			"Claims of a known member's name by another address.");
 
 	private static final MeterDefinition MEMORY_USAGE = MeterDefinition.gauge("membership.memory.usage", "ratio",
-			"Share of membership.limits.memory that is in use. The member rejects data that exceeds the limit.");
+			"Usage of the fullest share of membership.limits.memory, usually that of the member list. At 1, the member drops data.");
 
 	private static final MeterDefinition KEY_USAGE = MeterDefinition.gauge("membership.encryption.key.usage", "ratio",
 			"Estimated share of the primary key's usage limit that the cluster has consumed since this member "
@@ -255,7 +255,7 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 
 	private void bindResources(MeterRegistrar meters) {
 		registerGauge(meters, MEMORY_USAGE,
-				(member) -> member.metrics().memoryUsed() / (double) Math.max(1, member.metrics().memoryLimit()));
+				(member) -> member.metrics().memoryUsage());
 		// all members use the same key, and send about as much as this one
 		registerGauge(meters, KEY_USAGE, (member) -> member.keyring().encryptions() / MAX_ENCRYPTIONS_PER_KEY
 				* Math.max(1, this.node.memberCounts().present()));

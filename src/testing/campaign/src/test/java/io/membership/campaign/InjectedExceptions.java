@@ -89,7 +89,7 @@ final class InjectedExceptions implements Checker {
 		throw this.injected;
 	}
 
-	private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+	static <T> T proxy(Class<T> type, InvocationHandler handler) {
 		return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] { type }, handler));
 	}
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The list of members that callers share. */
-class MemberReaderTests extends ClusterScenario {
+class ClusterViewTests extends ClusterScenario {
 
 	@Test
 	void repeatedReadsShareOneList() {
