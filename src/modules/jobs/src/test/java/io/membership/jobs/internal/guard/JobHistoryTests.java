@@ -93,9 +93,10 @@ class JobHistoryTests {
 		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(this.maxSize / 2 + 1));
 		Runnable nothing = () -> {
 		};
-		for (int i = 0; i < 16; i++) {
+		int jobs = (this.random.nextInt(4) == 0) ? 48 : 16;
+		for (int i = 0; i < jobs; i++) {
 			// most of them are due together
-			String seconds = (i < 12) ? "0" : this.random.nextInt(20) + "/20";
+			String seconds = (i >= 4) ? "0" : this.random.nextInt(20) + "/20";
 			this.schedules.put("job-" + i, new CronTask(nothing, seconds + " * * * * *"));
 		}
 		this.schedules.put("daily", new FixedRateTask(nothing, Duration.ofDays(1), Duration.ZERO));
@@ -111,7 +112,7 @@ class JobHistoryTests {
 		}
 		advance(90, 91);
 		Instant end = running().get(0).instant().minusSeconds(10);
-		this.schedules.keySet().forEach((job) -> judge(job, end));
+		assertThat(this.schedules.keySet()).allSatisfy((job) -> judge(job, end));
 	}
 
 	private void deploy() {
