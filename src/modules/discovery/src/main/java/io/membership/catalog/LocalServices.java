@@ -78,6 +78,16 @@ public interface LocalServices {
 	CompletableFuture<@Nullable Void> setHealth(String id, HealthStatus health, String reason);
 
 	/**
+	 * Sets the status that an operator has chosen for a service, until it is
+	 * deregistered. The worst of this status, the application's health, the checks and
+	 * any maintenance is published, so a passing status never overrides the others.
+	 * @param id its id
+	 * @param status the status according to the operator
+	 * @return a future that completes as for {@link #setHealth(String, HealthStatus)}
+	 */
+	CompletableFuture<@Nullable Void> setStatus(String id, HealthStatus status);
+
+	/**
 	 * Reports the result of a {@linkplain CheckDefinition.Ttl TTL check}.
 	 * @param id id of the service
 	 * @param checkId id of the check

@@ -47,20 +47,6 @@ public interface ServiceCatalog {
 	List<CatalogInstance> passing(String name);
 
 	/**
-	 * Returns an index that changes whenever the catalog changes, to detect whether an
-	 * earlier result is still current. Read the index before the services.
-	 * @return the index, or 0 before the start
-	 */
-	long index();
-
-	/**
-	 * Returns an index that changes whenever the instances of a service change.
-	 * @param name name of the service
-	 * @return the index, or that of the whole catalog if the service is unknown
-	 */
-	long index(String name);
-
-	/**
 	 * Returns whether self-preservation is active for any service, or the local member
 	 * was paused recently.
 	 * @return whether the catalog may be out of date

@@ -19,11 +19,12 @@ import org.springframework.aot.hint.annotation.Reflective;
  * void}. Names, tags and metadata of services come from the network and are untrusted
  * text.
  * <p>
- * Methods are called sequentially on the thread that publishes {@code ServiceEvent}s, and
- * only between the refresh of the application context and the start of its shutdown.
- * After the refresh, they are called for each instance that is already known. A slow
- * method delays other {@code ServiceEvent} listeners, and an instance's pending changes
- * are coalesced. Exceptions are logged.
+ * Methods are called sequentially on the thread that publishes {@code ServiceEvent}s,
+ * from the refresh of the application context until its shutdown has completed the
+ * requests and tasks in progress, which may still depend on current instances. After the
+ * refresh, they are called for each instance that is already known. A slow method delays
+ * other {@code ServiceEvent} listeners, and an instance's pending changes are coalesced.
+ * Exceptions are logged.
  * <p>
  * Can also be used as a meta-annotation.
  *

@@ -10,9 +10,10 @@ import org.springframework.context.ApplicationEvent;
  * Published when an instance of a service, possibly one of this application, has changed.
  * <p>
  * Events of one instance are published in order, to one listener at a time. Events are
- * published only between the refresh and the close of the application context; instances
- * known at the refresh are published as registered. Listeners run on a separate thread;
- * if they are slow, changes of one instance are merged into their net effect.
+ * published from the refresh of the application context until its shutdown has completed
+ * the requests and tasks in progress; instances known at the refresh are published as
+ * registered. Listeners run on a separate thread; if they are slow, changes of one
+ * instance are merged into their net effect.
  *
  * @since 0.1.0
  */

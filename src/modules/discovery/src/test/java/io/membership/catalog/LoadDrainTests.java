@@ -78,6 +78,16 @@ class LoadDrainTests {
 	}
 
 	@Test
+	void onlyOneOfFiveInstancesDrains() {
+		formWithWeb(5);
+		starve(0);
+		this.cluster.expect(() -> health(0) == HealthStatus.WARNING, 60);
+		starve(1);
+		this.cluster.world.advance(Duration.ofMinutes(2));
+		assertThat(changesOf("n1")).isEmpty();
+	}
+
+	@Test
 	void aMemberThatMayBecomeCriticalWarnsFirst() {
 		this.cluster = new CatalogCluster(12,
 				CatalogConfig.DEFAULT.withDrain(CatalogConfig.Drain.DEFAULT.withStatus(HealthStatus.CRITICAL)));

@@ -24,15 +24,6 @@ class ServiceCatalogTests {
 	}
 
 	@Test
-	void theIndexOfAServiceRisesOnlyWithItsOwnChanges() {
-		long web = this.catalog.index("web");
-		register(ServiceDefinition.of("db", 5432));
-		assertThat(this.catalog.index("web")).isPositive().isEqualTo(web);
-		assertThat(this.catalog.index("db")).isGreaterThan(web).isEqualTo(this.catalog.index());
-		assertThat(this.catalog.index("unknown")).isEqualTo(this.catalog.index());
-	}
-
-	@Test
 	void aLookupReturnsTheSameObjectsUntilThatServiceChanges() {
 		CatalogService web = this.catalog.service("web");
 		CatalogService unknown = this.catalog.service("unknown");

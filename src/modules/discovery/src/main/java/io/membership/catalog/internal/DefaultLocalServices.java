@@ -66,6 +66,12 @@ public final class DefaultLocalServices implements LocalServices {
 	}
 
 	@Override
+	public CompletableFuture<@Nullable Void> setStatus(String id, HealthStatus status) {
+		Objects.requireNonNull(status, "status");
+		return runOnEventLoop((parts) -> parts.localState().setStatus(requireService(parts, id), status));
+	}
+
+	@Override
 	public CompletableFuture<@Nullable Void> report(String id, String checkId, HealthStatus status, String output) {
 		return runOnEventLoop((parts) -> {
 			if (!parts.checks()

@@ -85,18 +85,6 @@ public final class DefaultServiceCatalog implements ServiceCatalog {
 	}
 
 	@Override
-	public long index() {
-		RunningState current = this.runningState;
-		return (current != null) ? current.view().version() : 0;
-	}
-
-	@Override
-	public long index(String name) {
-		RunningState current = this.runningState;
-		return (current != null) ? current.view().version(name) : 0;
-	}
-
-	@Override
 	public boolean isStale() {
 		RunningState current = this.runningState;
 		return current != null && (current.view().isAnyServicePreserved() || current.recentlyStalled().getAsBoolean());

@@ -165,9 +165,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 				// the view holds the known members by now, so readers see no empty
 				// catalog
 				opened.run();
-				before.localState()
-					.allServices()
-					.forEach((service) -> checks.startChecks(local.register(service.currentRegistration())));
+				before.localState().allServices().forEach((service) -> checks.startChecks(local.restore(service)));
 			}
 			syncers.forEach(StateSyncer::start);
 			drain.start();

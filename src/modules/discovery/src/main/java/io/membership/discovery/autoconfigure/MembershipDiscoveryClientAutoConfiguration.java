@@ -7,13 +7,10 @@ import io.membership.discovery.cloud.MembershipServiceRegistry;
 import io.membership.discovery.internal.cloud.CatalogHeartbeat;
 import io.membership.discovery.internal.cloud.DefaultMembershipRegistration;
 import io.membership.discovery.internal.cloud.InstanceListSupplierPostProcessor;
-import io.membership.discovery.internal.cloud.LoadBalancerCacheEviction;
 import io.membership.discovery.internal.cloud.MembershipAutoServiceRegistration;
 import io.membership.discovery.internal.cloud.MembershipDiscoveryClient;
 import io.membership.discovery.internal.cloud.MembershipReactiveDiscoveryClient;
-import io.membership.discovery.internal.cloud.NoLoadBalancerCache;
 import io.membership.discovery.internal.cloud.RegistrationRefresher;
-import io.membership.discovery.internal.cloud.RoundTrips;
 import io.membership.discovery.internal.cloud.UnusableInstances;
 import io.membership.discovery.internal.properties.MembershipServicesProperties;
 import io.membership.discovery.internal.registration.ApplicationService;
@@ -24,7 +21,6 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -47,7 +43,6 @@ import org.springframework.context.annotation.Fallback;
  * @since 0.1.0
  */
 @AutoConfiguration(after = { MembershipServicesAutoConfiguration.class, MembershipRegistrationAutoConfiguration.class },
-		afterName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration",
 		beforeName = { "org.springframework.cloud.client.CommonsClientAutoConfiguration",
 				"org.springframework.cloud.client.ReactiveCommonsClientAutoConfiguration",
 				"org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClientAutoConfiguration",
@@ -153,34 +148,11 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 	@ConditionalOnClass(LoadBalancerCacheManager.class)
 	static class LoadBalancerConfiguration {
 
-		@Bean
-		@ConditionalOnMissingBean
-		LoadBalancerCacheEviction membershipLoadBalancerCacheEviction(
-				ObjectProvider<LoadBalancerCacheManager> managers) {
-			return new LoadBalancerCacheEviction(managers);
-		}
-
-		@Bean
-		@ConditionalOnMissingBean
-		@ConditionalOnBooleanProperty("membership.services.nearest")
-		RoundTrips membershipRoundTrips(ClusterRuntime runtime) {
-			return new RoundTrips(runtime.cluster());
-		}
-
 		/** The {@code default.} prefix applies it to all services. */
 		@Bean
 		LoadBalancerClientSpecification membershipLoadBalancerClientSpecification() {
 			return new LoadBalancerClientSpecification("default.membership",
 					new Class<?>[] { InstanceListSupplierPostProcessor.class });
-		}
-
-		/** Excluded from autowiring as the cache manager of the application. */
-		@Bean(autowireCandidate = false)
-		@ConditionalOnMissingBean(LoadBalancerCacheManager.class)
-		@ConditionalOnProperty(name = SpringCloudDefaultsEnvironmentPostProcessor.LOAD_BALANCER_CACHE_PROPERTY,
-				havingValue = "false")
-		NoLoadBalancerCache membershipNoLoadBalancerCache() {
-			return new NoLoadBalancerCache();
 		}
 
 	}

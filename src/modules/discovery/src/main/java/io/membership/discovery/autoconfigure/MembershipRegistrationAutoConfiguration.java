@@ -26,7 +26,7 @@ import org.springframework.core.env.Environment;
 
 /**
  * Auto-configuration of the registration of the application itself. Spring Cloud's
- * property for disabling it is respected, too.
+ * properties for disabling it are respected, too.
  *
  * @since 0.1.0
  */
@@ -37,6 +37,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnMissingBean(ApplicationService.class)
 @ConditionalOnBooleanProperty(name = "membership.services.registration.enabled", matchIfMissing = true)
 @ConditionalOnBooleanProperty(name = "spring.cloud.service-registry.auto-registration.enabled", matchIfMissing = true)
+@ConditionalOnBooleanProperty(name = "spring.cloud.discovery.enabled", matchIfMissing = true)
 public final class MembershipRegistrationAutoConfiguration {
 
 	@Bean

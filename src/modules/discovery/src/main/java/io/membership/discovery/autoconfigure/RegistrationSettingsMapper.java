@@ -32,6 +32,11 @@ final class RegistrationSettingsMapper {
 		SettingRules.requireNotNegative("services.registration.deregister-delay", properties.deregisterDelay());
 		SettingRules.requireNotNegative("services.registration.slow-start", properties.slowStart());
 		SettingRules.requirePositive("services.registration.health-interval", properties.healthInterval());
+		if (!properties.followReadiness() && StringUtils.hasText(properties.healthGroup())) {
+			throw new ConfigException("services.registration.health-group",
+					"'" + properties.healthGroup() + "' has no effect with follow-readiness=false.",
+					"Remove one of the two properties.");
+		}
 		String address = validateAddress(firstNonBlank(properties.address(), serverAddress(environment)));
 		return new RegistrationSettings(name.isEmpty() ? DEFAULT_NAME : name,
 				StringUtils.hasText(properties.id()) ? properties.id().strip() : null, cluster.memberlist().name(),

@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.LocalServices;
-import io.membership.catalog.Maintenance;
 import io.membership.catalog.ServiceRegistration;
 import io.membership.discovery.internal.cloud.DefaultMembershipRegistration;
 import io.membership.discovery.internal.registration.UriHost;
@@ -22,9 +21,10 @@ import org.springframework.util.Assert;
 /**
  * Registers services of this member. A status is one of the catalog's, {@code passing},
  * {@code warning} and {@code critical}, or one of those that Spring Cloud's endpoint
- * uses: {@code UP}, {@code DOWN}, {@code OUT_OF_SERVICE}. The last one is a
- * {@linkplain LocalServices#startMaintenance maintenance}: the service stays out of
- * rotation, whatever the application and its checks say, until it gets another status.
+ * uses: {@code UP}, {@code DOWN}, {@code OUT_OF_SERVICE}. It is
+ * {@linkplain LocalServices#setStatus independent} of health and maintenance: {@code UP}
+ * does not return an unhealthy service to rotation, and a recovery does not undo
+ * {@code DOWN}.
  *
  * @since 0.1.0
  */
@@ -34,9 +34,7 @@ public final class MembershipServiceRegistry implements ServiceRegistry<Membersh
 
 	private static final Map<String, HealthStatus> HEALTH_BY_STATUS_NAME = Map.of("passing", HealthStatus.PASSING, "up",
 			HealthStatus.PASSING, "warning", HealthStatus.WARNING, "critical", HealthStatus.CRITICAL, "down",
-			HealthStatus.CRITICAL);
-
-	private static final String OUT_OF_SERVICE = "out_of_service";
+			HealthStatus.CRITICAL, "out_of_service", HealthStatus.CRITICAL);
 
 	private final LocalServices services;
 
@@ -69,7 +67,8 @@ public final class MembershipServiceRegistry implements ServiceRegistry<Membersh
 	@Override
 	public void deregister(@Nullable MembershipRegistration registration) {
 		Assert.notNull(registration, "'registration' must not be null");
-		this.services.deregister(localServiceIdOf(registration));
+		String id = localServiceIdOf(registration);
+		logOnFailure("deregister", id, this.services.deregister(id));
 	}
 
 	/** Does nothing: the services are removed when the member leaves. */
@@ -78,23 +77,16 @@ public final class MembershipServiceRegistry implements ServiceRegistry<Membersh
 	}
 
 	/**
-	 * Sets the health of a service, or takes it out of rotation.
+	 * Sets the operator's status of a service asynchronously.
 	 * @throws IllegalArgumentException if the status is not known
 	 */
 	@Override
 	public void setStatus(MembershipRegistration registration, String status) {
 		String id = localServiceIdOf(registration);
-		String wanted = status.strip().toLowerCase(Locale.ROOT);
-		if (wanted.equals(OUT_OF_SERVICE)) {
-			logOnFailure("set the status of", id,
-					this.services.startMaintenance(id, Maintenance.of("status OUT_OF_SERVICE")));
-			return;
-		}
-		HealthStatus health = HEALTH_BY_STATUS_NAME.get(wanted);
-		Assert.notNull(health, () -> "'status' must be one of " + new TreeSet<>(HEALTH_BY_STATUS_NAME.keySet()) + " or "
-				+ OUT_OF_SERVICE + ", but is '" + status + "'");
-		this.services.endMaintenance(id);
-		logOnFailure("set the status of", id, this.services.setHealth(id, health));
+		HealthStatus health = HEALTH_BY_STATUS_NAME.get(status.strip().toLowerCase(Locale.ROOT));
+		Assert.notNull(health, () -> "'status' must be one of " + new TreeSet<>(HEALTH_BY_STATUS_NAME.keySet())
+				+ ", but is '" + status + "'");
+		logOnFailure("set the status of", id, this.services.setStatus(id, health));
 	}
 
 	/**

@@ -19,11 +19,9 @@ import io.membership.discovery.internal.actuate.ClusterServicesEndpoint;
 import io.membership.discovery.internal.actuate.ClusterServicesEndpointWebExtension;
 import io.membership.discovery.internal.actuate.ServiceMeters;
 import io.membership.discovery.internal.cloud.CatalogHeartbeat;
-import io.membership.discovery.internal.cloud.LoadBalancerCacheEviction;
 import io.membership.discovery.internal.cloud.MembershipAutoServiceRegistration;
 import io.membership.discovery.internal.cloud.MembershipDiscoveryClient;
 import io.membership.discovery.internal.cloud.MembershipReactiveDiscoveryClient;
-import io.membership.discovery.internal.cloud.NoLoadBalancerCache;
 import io.membership.discovery.internal.event.ServiceEventPublisher;
 import io.membership.discovery.internal.properties.MembershipServicesProperties;
 import io.membership.discovery.internal.registration.ApplicationService;
@@ -54,7 +52,6 @@ import org.springframework.cloud.client.serviceregistry.AutoServiceRegistrationA
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistryAutoConfiguration;
-import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
@@ -98,9 +95,7 @@ class MembershipServicesAutoConfigurationTests {
 			.hasSingleBean(MembershipServiceRegistry.class)
 			.hasSingleBean(MembershipRegistration.class)
 			.hasSingleBean(AutoServiceRegistration.class)
-			.hasSingleBean(CatalogHeartbeat.class)
-			.hasSingleBean(LoadBalancerCacheEviction.class)
-			.doesNotHaveBean(NoLoadBalancerCache.class));
+			.hasSingleBean(CatalogHeartbeat.class));
 	}
 
 	@Test
@@ -118,7 +113,7 @@ class MembershipServicesAutoConfigurationTests {
 			.run((context) -> assertThat(context).hasNotFailed()
 				.hasSingleBean(MembershipDiscoveryClient.class)
 				.doesNotHaveBean(MembershipReactiveDiscoveryClient.class)
-				.doesNotHaveBean("membershipLoadBalancerCacheEviction"));
+				.doesNotHaveBean("membershipLoadBalancerClientSpecification"));
 	}
 
 	@Test
@@ -208,14 +203,6 @@ class MembershipServicesAutoConfigurationTests {
 		withCommons.run((context) -> {
 			assertThat(context).hasNotFailed();
 			assertThat(context.getBean(Registration.class)).isInstanceOf(MembershipRegistration.class);
-		});
-	}
-
-	@Test
-	void aLoadBalancerWithoutACacheGetsANoOpCache() {
-		this.runner.withPropertyValues("spring.cloud.loadbalancer.cache.enabled=false").run((context) -> {
-			assertThat(context).hasSingleBean(NoLoadBalancerCache.class);
-			assertThat(context.getBeanProvider(LoadBalancerCacheManager.class).getIfAvailable()).isNotNull();
 		});
 	}
 

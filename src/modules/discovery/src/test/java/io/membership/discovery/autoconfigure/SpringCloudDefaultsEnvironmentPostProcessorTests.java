@@ -3,6 +3,7 @@ package io.membership.discovery.autoconfigure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 import io.membership.discovery.internal.properties.MembershipServicesProperties;
@@ -18,6 +19,8 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -33,16 +36,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class SpringCloudDefaultsEnvironmentPostProcessorTests {
 
-	private static final String PROPERTY = "spring.cloud.loadbalancer.cache.enabled";
+	private static final String PROPERTY = "spring.cloud.loadbalancer.zone";
 
-	private final MockEnvironment environment = new MockEnvironment();
+	private final MockEnvironment environment = new MockEnvironment().withProperty("membership.tags.zone", "a");
 
 	@Test
-	void theCacheIsDisabledUnlessTheApplicationEnablesIt() {
+	void theZoneThatEurekaSuppliesIsKept() {
+		this.environment.setProperty("eureka.instance.metadata-map.zone", "b");
 		process(new SpringApplication());
-		assertThat(this.environment.getProperty(PROPERTY)).isEqualTo("false");
-		this.environment.setProperty(PROPERTY, "true");
-		assertThat(this.environment.getProperty(PROPERTY)).isEqualTo("true");
+		assertThat(this.environment.containsProperty(PROPERTY)).isFalse();
 	}
 
 	@ParameterizedTest
@@ -54,19 +56,11 @@ class SpringCloudDefaultsEnvironmentPostProcessorTests {
 	}
 
 	@Test
-	void theZoneOfCallersDefaultsToTheMembersZone() {
+	void theZoneOfCallersIsTheOnlyLoadBalancerSettingThatChanges() {
 		process(new SpringApplication());
-		assertThat(this.environment.containsProperty("spring.cloud.loadbalancer.zone")).isFalse();
-		this.environment.setProperty("membership.tags.zone", "a");
-		process(new SpringApplication());
-		assertThat(this.environment.getProperty("spring.cloud.loadbalancer.zone")).isEqualTo("a");
-	}
-
-	@Test
-	void healthChecksOfTheLoadBalancerFetchTheInstancesAgain() {
-		process(new SpringApplication());
-		assertThat(this.environment.getProperty("spring.cloud.loadbalancer.health-check.refetch-instances"))
-			.isEqualTo("true");
+		assertThat(Binder.get(this.environment)
+			.bind("spring.cloud.loadbalancer", Bindable.mapOf(String.class, String.class))
+			.get()).isEqualTo(Map.of("zone", "a"));
 	}
 
 	@Test
@@ -101,18 +95,19 @@ class SpringCloudDefaultsEnvironmentPostProcessorTests {
 	@Test
 	@Tag("ci")
 	void everyWayToSetThePropertyWins(@TempDir Path folder) throws IOException {
-		Path file = Files.writeString(folder.resolve("cache.properties"), PROPERTY + "=true");
-		assertThat(cache(new SpringApplicationBuilder(Empty.class))).isEqualTo("false");
-		assertThat(cache(new SpringApplicationBuilder(Empty.class).properties(PROPERTY + "=true"))).isEqualTo("true");
-		assertThat(cache(new SpringApplicationBuilder(Empty.class), "--" + PROPERTY + "=true")).isEqualTo("true");
-		assertThat(cache(new SpringApplicationBuilder(Empty.class), "--spring.config.location=" + file.toUri()))
-			.isEqualTo("true");
-		assertThat(cache(new SpringApplicationBuilder(WithPropertySource.class), "--source=" + file.toUri()))
-			.isEqualTo("true");
+		Path file = Files.writeString(folder.resolve("zone.properties"), PROPERTY + "=b");
+		assertThat(zone(new SpringApplicationBuilder(Empty.class))).isEqualTo("a");
+		assertThat(zone(new SpringApplicationBuilder(Empty.class).properties(PROPERTY + "=b"))).isEqualTo("b");
+		assertThat(zone(new SpringApplicationBuilder(Empty.class), "--" + PROPERTY + "=b")).isEqualTo("b");
+		assertThat(zone(new SpringApplicationBuilder(Empty.class), "--spring.config.location=" + file.toUri()))
+			.isEqualTo("b");
+		assertThat(zone(new SpringApplicationBuilder(WithPropertySource.class), "--source=" + file.toUri()))
+			.isEqualTo("b");
 	}
 
-	private static String cache(SpringApplicationBuilder application, String... arguments) {
+	private static String zone(SpringApplicationBuilder application, String... arguments) {
 		try (ConfigurableApplicationContext context = application.web(WebApplicationType.NONE)
+			.properties("membership.tags.zone=a")
 			.bannerMode(Banner.Mode.OFF)
 			.run(arguments)) {
 			return context.getEnvironment().getProperty(PROPERTY);

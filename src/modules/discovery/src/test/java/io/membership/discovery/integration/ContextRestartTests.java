@@ -10,6 +10,7 @@ import java.util.Map;
 
 import io.membership.MemberStatus;
 import io.membership.catalog.CatalogInstance;
+import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.cluster.Cluster;
 import org.junit.jupiter.api.AfterEach;
@@ -42,12 +43,18 @@ class ContextRestartTests {
 	}
 
 	@Test
-	void serviceDiscoveryWorksAgainAfterAStopAndAStart() throws Exception {
+	void serviceDiscoveryWorksAgainAfterAPauseAndAfterAStop() throws Exception {
 		ConfigurableApplicationContext stays = start("stays");
 		ConfigurableApplicationContext restarts = start("restarts", "--membership.join=" + address(stays));
 		Cluster cluster = restarts.getBean(Cluster.class);
 		ServiceCatalog seenByOther = stays.getBean(ServiceCatalog.class);
 		await("the service").until(() -> seenByOther.passing("restarts").size() == 1);
+
+		restarts.pause();
+		assertThat(restarts.getBean(LocalServices.class).services()).hasSize(1);
+		assertThat(health(restarts).statusCode()).as("a registered instance responds").isEqualTo(200);
+		restarts.restart();
+		assertThat(seenByOther.passing("restarts").get(0).service().port()).isEqualTo(port(restarts));
 
 		restarts.stop();
 		assertThat(cluster.memberlist().isRunning()).isFalse();

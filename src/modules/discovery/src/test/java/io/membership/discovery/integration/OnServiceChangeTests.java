@@ -5,8 +5,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.membership.catalog.CatalogService;
 import io.membership.catalog.LocalServices;
+import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceRegistration;
+import io.membership.cluster.Cluster;
 import io.membership.discovery.OnServiceChange;
 import io.membership.discovery.ServiceEvent;
 import io.membership.discovery.autoconfigure.MembershipServiceChangeAutoConfiguration;
@@ -25,6 +27,8 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
 
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,6 +50,33 @@ class OnServiceChangeTests {
 			register(context, "stock");
 			register(context, "shop");
 			eventually(() -> assertThat(context.getBean(Watcher.class).calls).containsExactly("shop has 1 on self"));
+		});
+	}
+
+	@Test
+	void aMethodReceivesTheInstancesThatArriveBeforeTheContextIsRefreshed() {
+		this.runner.withPropertyValues("membership.node-name=seed").run((seed) -> {
+			register(seed, "shop");
+			int port = seed.getBean(Cluster.class).memberlist().localMember().address().getPort();
+			this.runner.withPropertyValues("membership.join=127.0.0.1:" + port)
+				.withInitializer((context) -> context.addApplicationListener((event) -> {
+					if (event instanceof ContextRefreshedEvent) {
+						seed.getBean(LocalServices.class)
+							.register(ServiceRegistration.of(ServiceDefinition.of("shop", 81).withId("late")));
+						eventually(
+								() -> assertThat(context.getBean(ServiceCatalog.class).instances("shop")).hasSize(2));
+					}
+				}))
+				.run((context) -> eventually(() -> assertThat(context.getBean(Watcher.class).calls).hasSize(2)));
+		});
+	}
+
+	@Test
+	void aMethodIsStillCalledWhileTheShutdownCompletesRequests() {
+		this.runner.run((context) -> {
+			context.publishEvent(new ContextClosedEvent(context.getSourceApplicationContext()));
+			register(context, "shop");
+			eventually(() -> assertThat(context.getBean(Watcher.class).calls).hasSize(1));
 		});
 	}
 

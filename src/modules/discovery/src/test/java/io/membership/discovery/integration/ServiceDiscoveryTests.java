@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import com.jayway.jsonpath.JsonPath;
@@ -53,7 +52,6 @@ import org.springframework.web.client.RestClient;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
-import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Applications with real web servers that find each other over real sockets. */
@@ -146,9 +144,6 @@ class ServiceDiscoveryTests {
 			.hasSize(1);
 
 		assertThat(get(port, "/actuator/clusterservices/catalog/none").statusCode()).isEqualTo(404);
-		String none = get(port, "/actuator/clusterservices/catalog/none?index=0").body();
-		assertThat(JsonPath.<List<?>>read(none, "$.instances")).isEmpty();
-		assertThat(JsonPath.<Number>read(none, "$.index").longValue()).as("the index to wait with").isPositive();
 
 		assertThat(delete(port, path)).isEqualTo(204);
 		assertThat(delete(port, path)).isEqualTo(404);
@@ -166,8 +161,7 @@ class ServiceDiscoveryTests {
 	@Test
 	@Tag("slow")
 	void theLoadBalancerCallsThroughTheSupplierOfTheStarter() {
-		ConfigurableApplicationContext shop = start("shop", "--membership.services.nearest=true",
-				"--membership.services.selector.default=env=test");
+		ConfigurableApplicationContext shop = start("shop", "--membership.services.selector.default=env=test");
 		ConfigurableApplicationContext stock = start("stock", join(shop),
 				"--membership.services.registration.metadata.env=test");
 		awaitCallable(shop, "stock", 1);
@@ -176,24 +170,6 @@ class ServiceDiscoveryTests {
 		assertThat(
 				shop.getBean(LoadBalancerClientFactory.class).getInstance("stock", ServiceInstanceListSupplier.class))
 			.isInstanceOf(MembershipInstanceListSupplier.class);
-	}
-
-	@Test
-	@Tag("ci")
-	void aReadWithAnIndexWaitsForTheNextChangeOfTheService() throws Exception {
-		ConfigurableApplicationContext shop = start("shop");
-		awaitCallable(shop, "shop", 1);
-		String path = "/actuator/clusterservices/catalog/shop";
-		Number index = JsonPath.read(get(port(shop), path).body(), "$.index");
-		assertThat(JsonPath.<Number>read(get(port(shop), path + "?wait=10ms&index=" + index).body(), "$.index"))
-			.isEqualTo(index);
-		CompletableFuture<HttpResponse<String>> next = this.http.sendAsync(
-				HttpRequest.newBuilder(uri(port(shop), path + "?wait=60s&index=" + index)).build(),
-				HttpResponse.BodyHandlers.ofString());
-		AvailabilityChangeEvent.publish(shop, ReadinessState.REFUSING_TRAFFIC);
-		assertThat(JsonPath.<String>read(result(next, "the change").body(), "$.instances[0].status"))
-			.isEqualTo("critical");
-		assertThat(get(port(shop), path + "?wait=2m&index=" + index).statusCode()).isEqualTo(400);
 	}
 
 	@Tag("ci")

@@ -1,21 +1,28 @@
 package io.membership.compatibility;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import io.membership.catalog.ServiceCatalog;
+import jakarta.servlet.http.HttpServletRequest;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.context.support.WebApplicationContextUtils;
 
 /** Tells which beans of Spring Cloud it was injected, and what it discovers. */
 @SpringBootConfiguration(proxyBeanMethods = false)
@@ -68,6 +75,19 @@ public class DiscoveryApplication {
 	@GetMapping("/catalog")
 	Object catalog() {
 		return this.catalog.services();
+	}
+
+	/** Returns the ports that the load balancer chooses for ten calls. */
+	@GetMapping("/calls")
+	Set<String> calls(HttpServletRequest request) {
+		LoadBalancerClient balancer = WebApplicationContextUtils
+			.getRequiredWebApplicationContext(request.getServletContext())
+			.getBean(LoadBalancerClient.class);
+		return IntStream.range(0, 10)
+			.mapToObj((call) -> balancer.choose("stock"))
+			.filter(Objects::nonNull)
+			.map((instance) -> Integer.toString(instance.getPort()))
+			.collect(Collectors.toSet());
 	}
 
 }

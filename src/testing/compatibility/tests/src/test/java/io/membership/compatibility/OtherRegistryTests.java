@@ -1,10 +1,13 @@
 package io.membership.compatibility;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 import io.membership.testing.ApplicationProcess;
@@ -13,6 +16,7 @@ import io.membership.testing.RequiresProgram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 import org.springframework.web.client.RestClient;
 
@@ -42,6 +46,51 @@ class OtherRegistryTests {
 			ApplicationProcess eureka = startEureka(servers);
 			assertRegistrations("eureka", "Eureka", "eureka.client.register-with-eureka", clientOf(eureka),
 					() -> List.of(registry(eureka)));
+		}
+	}
+
+	/** Follows the migration guide, with a caller at each of its three steps. */
+	@Test
+	void noStepOfTheMigrationFromEurekaChoosesAnExcludedInstance() {
+		try (Applications applications = new Applications()) {
+			ApplicationProcess eureka = startEureka(applications);
+			Map<String, Object> properties = new HashMap<>(clientOf(eureka));
+			properties.putAll(Map.of("spring.application.name", "stock", "eureka.instance.hostname", "localhost",
+					"eureka.instance.metadata-map.env", "production", "spring.cloud.loadbalancer.cache.ttl", "1s",
+					"eureka.client.initial-instance-info-replication-interval-seconds", 1));
+			ApplicationProcess production = applications.start("eureka", StockApplication.class,
+					with(properties, "membership.enabled"));
+			eventually(() -> assertThat(registry(eureka)).contains("production"));
+
+			properties
+				.putAll(Map.of("membership.join", "", "membership.cluster-name", "shop", "membership.encryption.keys",
+						Base64.getEncoder().encodeToString("migration-secret".getBytes(StandardCharsets.UTF_8)),
+						"membership.seeds.discovery-client", "stock", "membership.seeds.retry.max-delay", "2s",
+						"membership.services.discovery-order", 1, "membership.services.selector.default", "env=staging",
+						"membership.services.registration.metadata.env", "staging", "eureka.instance.metadata-map.env",
+						"staging", "management.endpoint.clusterservices.access", "unrestricted"));
+			ApplicationProcess staging = applications.start("eureka", DiscoveryApplication.class, properties);
+
+			properties.putAll(Map.of("spring.application.name", "orders", "membership.services.discovery-order", -1));
+			ApplicationProcess switched = applications.start("eureka", DiscoveryApplication.class, properties);
+			eventually(() -> assertThat(switched.http().get("catalog").toString()).contains("stock"));
+
+			properties.putAll(Map.of("membership.seeds.discovery-client", "", "membership.join", staging.address()));
+			ApplicationProcess migrated = applications.start("eureka", DiscoveryApplication.class,
+					with(properties, "eureka.client.enabled"));
+
+			for (boolean maintenance : List.of(false, true, false)) {
+				staging.actuator().post("clusterservices", Map.of("maintenance", maintenance, "reason", "test"));
+				for (ApplicationProcess caller : List.of(staging, switched, migrated)) {
+					List<String> all = new CopyOnWriteArrayList<>();
+					eventually(() -> {
+						List<String> chosen = caller.http().get("calls").valueStream().map(JsonNode::asString).toList();
+						all.addAll(chosen);
+						assertThat(chosen).isEqualTo(maintenance ? List.of() : List.of("" + staging.httpPort()));
+					});
+					assertThat(all).doesNotContain("" + production.httpPort());
+				}
+			}
 		}
 	}
 

@@ -199,7 +199,7 @@ public final class LoadDrain implements SyntheticChecks {
 				unhealthy++;
 			}
 		}
-		long maxOutOfRotation = Math.max(1, Math.round(this.config.share() * (own + healthy + unhealthy)));
+		double maxOutOfRotation = Math.max(1, this.config.share() * (own + healthy + unhealthy));
 		return healthy > 0 && own + unhealthy <= maxOutOfRotation;
 	}
 

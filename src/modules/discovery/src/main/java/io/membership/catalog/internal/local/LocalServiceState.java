@@ -38,6 +38,8 @@ public final class LocalServiceState {
 		/** The reason that the application gave for that health. */
 		private @Nullable String reportedReason;
 
+		private HealthStatus operatorStatus = HealthStatus.PASSING;
+
 		private final Map<String, LocalCheck> checks = new LinkedHashMap<>();
 
 		private List<CheckResult> syntheticResults = List.of();
@@ -75,11 +77,6 @@ public final class LocalServiceState {
 
 		@Nullable LocalCheck findCheck(String checkId) {
 			return this.checks.get(checkId);
-		}
-
-		/** Returns the registration with the latest health set by the application. */
-		public ServiceRegistration currentRegistration() {
-			return this.registration.withHealth(this.reportedHealth);
 		}
 
 	}
@@ -161,6 +158,7 @@ public final class LocalServiceState {
 		if (before != null) {
 			// an unchanged entry stays in sync
 			local.entry = before.entry;
+			local.operatorStatus = before.operatorStatus;
 			if (registration.health() == before.registration.health()) {
 				local.reportedHealth = before.reportedHealth;
 			}
@@ -197,6 +195,19 @@ public final class LocalServiceState {
 		local.reportedHealth = health;
 		local.reportedReason = reason;
 		recomputeEntry(local, false);
+	}
+
+	/** Sets the status of a service on behalf of an operator. */
+	public void setStatus(RegisteredService local, HealthStatus status) {
+		local.operatorStatus = status;
+		recomputeEntry(local, false);
+	}
+
+	/** Registers a service of the previous run, with its latest health and status. */
+	public RegisteredService restore(RegisteredService before) {
+		RegisteredService local = register(before.registration.withHealth(before.reportedHealth));
+		setStatus(local, before.operatorStatus);
+		return local;
 	}
 
 	public void recordCheckResult(RegisteredService local, LocalCheck check, HealthStatus status, String output) {
@@ -242,7 +253,7 @@ public final class LocalServiceState {
 	}
 
 	private void recomputeEntry(RegisteredService local, boolean isNew) {
-		HealthStatus health = local.reportedHealth;
+		HealthStatus health = local.reportedHealth.worse(local.operatorStatus);
 		for (LocalCheck check : local.checks.values()) {
 			health = health.worse(check.result().status());
 		}
@@ -253,8 +264,9 @@ public final class LocalServiceState {
 		for (CheckResult check : local.syntheticResults) {
 			health = health.worse(check.status());
 		}
+		String reason = (local.operatorStatus != HealthStatus.PASSING) ? "set by an operator" : local.reportedReason;
 		ServiceEntry entry = this.entryBudget.buildEntryAndReserveBytes(local.registration.service(), health,
-				local.syntheticResults.isEmpty() ? local.reportedReason : local.syntheticResults.get(0).output());
+				local.syntheticResults.isEmpty() ? reason : local.syntheticResults.get(0).output());
 		if (isNew || !entry.equals(local.entry)) {
 			local.entry = entry;
 			local.revision = ++this.lastRevision;

@@ -15,7 +15,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicIntegerArray;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 import io.membership.ClusterMember;
@@ -82,9 +81,6 @@ public final class CatalogView {
 
 	private final AtomicIntegerArray instanceCountsByHealth = new AtomicIntegerArray(HealthStatus.values().length);
 
-	/** Increases with each change, including across process restarts. */
-	private final AtomicLong version;
-
 	private final List<CatalogSubscription> listeners = new CopyOnWriteArrayList<>();
 
 	private final String localMemberName;
@@ -96,7 +92,6 @@ public final class CatalogView {
 	public CatalogView(NodeRuntime runtime, CatalogConfig.Preservation preservation, String localMemberName,
 			BooleanSupplier recentlyStalled) {
 		this.runtime = runtime;
-		this.version = new AtomicLong(runtime.wallClock().toEpochMilli());
 		this.preservation = new SelfPreservation(preservation);
 		this.localMemberName = localMemberName;
 		this.recentlyStalled = recentlyStalled;
@@ -191,11 +186,10 @@ public final class CatalogView {
 		if (Objects.equals(before, now)) {
 			return;
 		}
-		long next = this.version.get() + 1;
 		if (now != null) {
 			this.instances.put(key, now);
 			this.instanceCountsByHealth.incrementAndGet(now.health().ordinal());
-			updateServiceIndex(now.service().name(), key, now, next);
+			updateServiceIndex(now.service().name(), key, now);
 		}
 		else {
 			this.instances.remove(key);
@@ -203,10 +197,9 @@ public final class CatalogView {
 		if (before != null) {
 			this.instanceCountsByHealth.decrementAndGet(before.health().ordinal());
 			if (now == null || !now.service().name().equals(before.service().name())) {
-				updateServiceIndex(before.service().name(), key, null, next);
+				updateServiceIndex(before.service().name(), key, null);
 			}
 		}
-		this.version.set(next);
 		this.listeners.forEach((listener) -> listener.onInstanceChanged(key));
 	}
 
@@ -217,11 +210,11 @@ public final class CatalogView {
 				instance.health(), stale, instance.published());
 	}
 
-	private void updateServiceIndex(String name, Key key, @Nullable CatalogInstance instance, long changedIn) {
+	private void updateServiceIndex(String name, Key key, @Nullable CatalogInstance instance) {
 		ServiceInstances service = Objects.requireNonNullElseGet(this.services.get(name),
 				() -> new ServiceInstances(name));
 		this.servicesBySize.remove(service);
-		service.putOrRemoveInstance(key, instance, this.preservation.isServicePreserved(name), changedIn);
+		service.putOrRemoveInstance(key, instance, this.preservation.isServicePreserved(name));
 		if (service.size() > 0) {
 			this.servicesBySize.add(service);
 			this.services.put(name, service);
@@ -265,9 +258,8 @@ public final class CatalogView {
 			.forEach((key) -> putOrRemoveInstance(key, this.instances.get(key)));
 		ServiceInstances service = this.services.get(name);
 		if (service != null) {
-			service.startRevision(this.preservation.isServicePreserved(name), this.version.get() + 1);
+			service.startRevision(this.preservation.isServicePreserved(name));
 		}
-		this.version.incrementAndGet();
 	}
 
 	/** Returns a failed member that has instances, if there is one. */
@@ -306,17 +298,6 @@ public final class CatalogView {
 	public @Nullable CatalogService service(String name) {
 		ServiceInstances service = this.services.get(name);
 		return (service != null) ? service.snapshot(this.recentlyStalled.getAsBoolean()) : null;
-	}
-
-	/** Returns a number that changes whenever the catalog changes. */
-	public long version() {
-		return this.version.get();
-	}
-
-	/** Returns a number that changes whenever a service changes. */
-	public long version(String name) {
-		ServiceInstances service = this.services.get(name);
-		return (service != null) ? service.version() : this.version.get();
 	}
 
 	public boolean isAnyServicePreserved() {

@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 final class ServiceInstances {
 
 	/** One version of the service, with the snapshots that readers have built of it. */
-	private record Revision(long version, boolean preserved, AtomicReference<@Nullable CatalogService> freshSnapshot,
+	private record Revision(boolean preserved, AtomicReference<@Nullable CatalogService> freshSnapshot,
 			AtomicReference<@Nullable CatalogService> staleSnapshot) {
 
-		Revision(long version, boolean preserved) {
-			this(version, preserved, new AtomicReference<>(), new AtomicReference<>());
+		Revision(boolean preserved) {
+			this(preserved, new AtomicReference<>(), new AtomicReference<>());
 		}
 
 	}
@@ -32,7 +32,7 @@ final class ServiceInstances {
 
 	private final NavigableMap<Key, CatalogInstance> instances = new ConcurrentSkipListMap<>();
 
-	private volatile Revision revision = new Revision(0, false);
+	private volatile Revision revision = new Revision(false);
 
 	ServiceInstances(String name) {
 		this.name = name;
@@ -42,26 +42,22 @@ final class ServiceInstances {
 		return this.name;
 	}
 
-	long version() {
-		return this.revision.version();
-	}
-
 	int size() {
 		return this.instances.size();
 	}
 
-	void putOrRemoveInstance(Key key, @Nullable CatalogInstance instance, boolean held, long version) {
+	void putOrRemoveInstance(Key key, @Nullable CatalogInstance instance, boolean held) {
 		if (instance != null) {
 			this.instances.put(key, instance);
 		}
 		else {
 			this.instances.remove(key);
 		}
-		startRevision(held, version);
+		startRevision(held);
 	}
 
-	void startRevision(boolean held, long version) {
-		this.revision = new Revision(version, held);
+	void startRevision(boolean held) {
+		this.revision = new Revision(held);
 	}
 
 	/** Returns an instance that is not on {@code member}, preferably on {@code owner}. */

@@ -59,7 +59,7 @@ public record ClusterServicesDescriptor(Local local, Catalog catalog) implements
 
 	/**
 	 * A service of this member.
-	 * 
+	 *
 	 * @param id identifies it among the services of this member
 	 * @param name name of the service
 	 * @param address host name or IP address; empty for that of the member
@@ -118,16 +118,14 @@ public record ClusterServicesDescriptor(Local local, Catalog catalog) implements
 
 	/**
 	 * The services of all members, in this member's catalog.
-	 * 
-	 * @param index changes with every update; used for long polling
+	 *
 	 * @param stale whether this member's view may be outdated
 	 * @param services the services, by name
 	 */
-	public record Catalog(long index, boolean stale,
-			List<ServiceDescriptor> services) implements OperationResponseBody {
+	public record Catalog(boolean stale, List<ServiceDescriptor> services) implements OperationResponseBody {
 
 		static Catalog of(ServiceCatalog catalog, boolean passing) {
-			return new Catalog(catalog.index(), catalog.isStale(),
+			return new Catalog(catalog.isStale(),
 					catalog.services().stream().map((name) -> ServiceDescriptor.of(catalog, name, passing)).toList());
 		}
 
@@ -135,19 +133,17 @@ public record ClusterServicesDescriptor(Local local, Catalog catalog) implements
 
 	/**
 	 * A service in the catalog.
-	 * 
+	 *
 	 * @param name its name
-	 * @param index changes with every update; used for long polling
 	 * @param stale whether this is the last known list, at least in part
 	 * @param instances its instances
 	 */
-	public record ServiceDescriptor(String name, long index, boolean stale,
+	public record ServiceDescriptor(String name, boolean stale,
 			List<InstanceDescriptor> instances) implements OperationResponseBody {
 
 		static ServiceDescriptor of(ServiceCatalog catalog, String name, boolean passing) {
-			long index = catalog.index(name);
 			CatalogService service = catalog.service(name);
-			return new ServiceDescriptor(name, index, service.stale(),
+			return new ServiceDescriptor(name, service.stale(),
 					(passing ? service.passing() : service.instances()).stream().map(InstanceDescriptor::of).toList());
 		}
 
@@ -155,7 +151,7 @@ public record ClusterServicesDescriptor(Local local, Catalog catalog) implements
 
 	/**
 	 * An instance of a service in the catalog.
-	 * 
+	 *
 	 * @param member name of the member that runs it
 	 * @param id identifies it among the services of its member
 	 * @param address host name or IP address

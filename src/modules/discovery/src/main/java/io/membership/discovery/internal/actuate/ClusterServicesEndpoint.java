@@ -41,9 +41,9 @@ import org.springframework.util.StringUtils;
 @Endpoint(id = "clusterservices", defaultAccess = Access.READ_ONLY)
 public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 
-	static final String LOCAL_VIEW = "local";
+	private static final String LOCAL_VIEW = "local";
 
-	static final String CATALOG_VIEW = "catalog";
+	private static final String CATALOG_VIEW = "catalog";
 
 	/** The view for Prometheus' HTTP service discovery. */
 	private static final String PROMETHEUS_VIEW = "prometheus";
@@ -186,10 +186,6 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 		}
 		EndpointFutures.await(this.discovery.local().deregister(id), OPERATION_TIMEOUT, FAILURE_MESSAGE);
 		return true;
-	}
-
-	ServiceCatalog catalog() {
-		return this.discovery.catalog();
 	}
 
 	private static boolean isTrue(@Nullable Boolean value) {

@@ -2,11 +2,7 @@ package io.membership.discovery.internal.actuate;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
-import java.util.function.LongSupplier;
 
-import io.membership.catalog.ServiceCatalog;
-import io.membership.discovery.internal.actuate.ClusterServicesDescriptor.ServiceDescriptor;
 import io.membership.spring.internal.actuate.EndpointResponses;
 import io.membership.spring.internal.actuate.ErrorDescriptor;
 import org.jspecify.annotations.Nullable;
@@ -20,35 +16,16 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
-import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationContextAware;
-import org.springframework.context.ApplicationListener;
-import org.springframework.context.event.ContextClosedEvent;
 
 /** Maps the outcomes of {@link ClusterServicesEndpoint} to HTTP statuses. */
 @EndpointWebExtension(endpoint = ClusterServicesEndpoint.class)
 @RegisterReflectionForBinding({ ClusterServicesDescriptor.class, ErrorDescriptor.class })
-public final class ClusterServicesEndpointWebExtension
-		implements ApplicationListener<ContextClosedEvent>, ApplicationContextAware, AopInfrastructureBean {
+public final class ClusterServicesEndpointWebExtension implements AopInfrastructureBean {
 
 	private final ClusterServicesEndpoint endpoint;
 
-	private final BlockingReads blockingReads = new BlockingReads();
-
-	private @Nullable ApplicationContext context;
-
 	public ClusterServicesEndpointWebExtension(ClusterServicesEndpoint endpoint) {
 		this.endpoint = endpoint;
-	}
-
-	/**
-	 * Returns both views.
-	 * @param passing whether to list only passing instances; {@code null} for all
-	 * @return 200 with the local services and the catalog
-	 */
-	@ReadOperation
-	public WebEndpointResponse<OperationResponseBody> services(@Nullable Boolean passing) {
-		return EndpointResponses.okOrNotFound(() -> this.endpoint.services(passing));
 	}
 
 	/**
@@ -58,72 +35,13 @@ public final class ClusterServicesEndpointWebExtension
 	 * local one, as an alternative to the path variable for names with special
 	 * characters, such as slashes; {@code null} for all
 	 * @param passing whether to list only passing instances; {@code null} for all
-	 * @param index index of the catalog, or of the service, that the client knows: the
-	 * answer waits for the next change; {@code null} to respond immediately
-	 * @param wait how long to wait for a change, up to a minute; {@code null} for 30
-	 * seconds
-	 * @return 200 with the view or the service, 404 if there is none and the request has
-	 * no index, or 429 if too many requests wait
+	 * @return 200 with the view or the service, or 404 if there is none
 	 */
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> view(@Selector String view, @Nullable String name,
-			@Nullable Boolean passing, @Nullable Long index, @Nullable Duration wait) {
-		if (index != null && view.equals(ClusterServicesEndpoint.CATALOG_VIEW)) {
-			return respondAfterChange(name, index, wait,
-					(catalog) -> (name != null) ? ServiceDescriptor.of(catalog, name, Boolean.TRUE.equals(passing))
-							: ClusterServicesDescriptor.Catalog.of(catalog, Boolean.TRUE.equals(passing)));
-		}
+			@Nullable Boolean passing) {
 		return EndpointResponses.okOrNotFound(
 				() -> (name != null) ? this.endpoint.service(view, name, passing) : this.endpoint.view(view, passing));
-	}
-
-	/**
-	 * Returns one service in a view.
-	 * @param view {@code local}, {@code catalog} or {@code prometheus}
-	 * @param name name of a service in the catalog, or id of a local one
-	 * @param passing whether to list only passing instances; {@code null} for all
-	 * @param index index of the service that the client knows: the answer waits for the
-	 * next change; {@code null} to respond immediately
-	 * @param wait how long to wait for a change, up to a minute; {@code null} for 30
-	 * seconds
-	 * @return 200 with the service, 404 if it is not known and the request has no index,
-	 * or 429 if too many requests wait
-	 */
-	@ReadOperation
-	public WebEndpointResponse<OperationResponseBody> service(@Selector String view, @Selector String name,
-			@Nullable Boolean passing, @Nullable Long index, @Nullable Duration wait) {
-		return view(view, name, passing, index, wait);
-	}
-
-	/**
-	 * Waits for a change. The index is returned even for a service without instances, so
-	 * that a client can wait for the first one.
-	 */
-	private WebEndpointResponse<OperationResponseBody> respondAfterChange(@Nullable String name, long index,
-			@Nullable Duration wait, Function<ServiceCatalog, OperationResponseBody> read) {
-		return EndpointResponses.respondOrBadRequest(() -> {
-			ServiceCatalog catalog = this.endpoint.catalog();
-			LongSupplier current = (name != null) ? () -> catalog.index(name) : catalog::index;
-			return this.blockingReads
-				.tryAwaitChange(catalog, current, index, wait)
-						? new WebEndpointResponse<>(read.apply(catalog))
-						: new WebEndpointResponse<>(new ErrorDescriptor(
-								"Too many requests are waiting for a catalog change. Try again later.", List.of()),
-								WebEndpointResponse.STATUS_TOO_MANY_REQUESTS);
-		});
-	}
-
-	/** Answers all requests that wait, before the web server stops. */
-	@Override
-	public void onApplicationEvent(ContextClosedEvent event) {
-		if (event.getApplicationContext() == this.context) {
-			this.blockingReads.close();
-		}
-	}
-
-	@Override
-	public void setApplicationContext(ApplicationContext applicationContext) {
-		this.context = applicationContext;
 	}
 
 	/**

@@ -21,7 +21,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
  */
 public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
 
-	private static final String ADDRESS_METADATA_KEY = "membership-address";
+	static final String ADDRESS_METADATA_KEY = "membership-address";
 
 	/** The key under which Spring Cloud Kubernetes lists a named port of a Service. */
 	private static final String PORT_METADATA_KEY = "port.gossip";

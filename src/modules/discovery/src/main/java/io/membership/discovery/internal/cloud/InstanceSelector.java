@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+import io.membership.ConfigException;
 
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.util.StringUtils;
@@ -17,11 +20,24 @@ import org.springframework.util.StringUtils;
  */
 final class InstanceSelector implements Predicate<ServiceInstance> {
 
+	/** Other negations, such as two without a comma, would match every instance. */
+	private static final Pattern VALID_TERM = Pattern
+		.compile("[^!]+|! *@( *= *@)?|@ *!= *@".replace("@", "[^\\s!=;&|$*'\"]+"));
+
 	private final List<Predicate<Map<String, String>>> terms = new ArrayList<>();
 
 	InstanceSelector(String text) {
 		for (String term : StringUtils.tokenizeToStringArray(text, ",")) {
 			this.terms.add(term.startsWith("!") ? parseTerm(term.substring(1).strip()).negate() : parseTerm(term));
+		}
+	}
+
+	/** Rejects a configured selector that would not restrict what it appears to. */
+	static void validate(String service, String text) {
+		List<String> terms = List.of(StringUtils.tokenizeToStringArray(text, ","));
+		if (terms.isEmpty() ? service.equals("default") : !terms.stream().allMatch(VALID_TERM.asMatchPredicate())) {
+			throw new ConfigException("services.selector." + service, "'" + text + "' is empty or malformed.",
+					"Use comma-separated terms, such as env=staging,!canary, or remove the property.");
 		}
 	}
 

@@ -1,14 +1,21 @@
 package io.membership.discovery.internal.cloud;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.CatalogService;
+import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.discovery.internal.registration.ApplicationService;
 import io.membership.discovery.internal.registration.InstanceSelection;
@@ -25,8 +32,7 @@ import org.springframework.util.Assert;
 
 /**
  * Finds the instances of services in the catalog of this member. Lookups are in-memory
- * and cannot fail, so a cache on top would only make results stale. The list of a service
- * is built once for each change of that service.
+ * and cannot fail. The list of a service is built once for each change of that service.
  */
 public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfrastructureBean {
 
@@ -34,11 +40,13 @@ public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfr
 
 	private static final int MIN_PURGE_THRESHOLD = 64;
 
+	private static final Pattern SEPARATORS = Pattern.compile("[-_.]");
+
 	private static final Logger logger = LoggerFactory.getLogger(MembershipDiscoveryClient.class);
 
 	private final Map<String, Snapshot> snapshots = new ConcurrentHashMap<>();
 
-	private final Map<String, String> selectorsByService;
+	private final Map<String, String> selectorsByService = new HashMap<>();
 
 	private final ServiceCatalog catalog;
 
@@ -55,7 +63,9 @@ public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfr
 	 * name of the service, or {@code default}
 	 */
 	public MembershipDiscoveryClient(ServiceCatalog catalog, int order, Map<String, String> selectorsByService) {
-		this.selectorsByService = Map.copyOf(selectorsByService);
+		selectorsByService.forEach(InstanceSelector::validate);
+		selectorsByService.forEach((service, text) -> this.selectorsByService.putIfAbsent(relax(service), text));
+		this.selectorsByService.putAll(selectorsByService);
 		this.catalog = catalog;
 		this.order = order;
 	}
@@ -72,41 +82,79 @@ public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfr
 	@Override
 	public List<ServiceInstance> getInstances(@Nullable String serviceId) {
 		Assert.notNull(serviceId, "'serviceId' must not be null: it is the name of a service");
-		CatalogService service = this.catalog.service(serviceId);
-		Snapshot snapshot = this.snapshots.get(serviceId);
-		return (snapshot != null && snapshot.isBuiltFrom(service)) ? snapshot.instances()
-				: refreshSnapshot(serviceId, service);
+		return snapshotOf(this.catalog.service(serviceId)).instances();
 	}
 
-	private List<ServiceInstance> refreshSnapshot(String name, CatalogService service) {
+	/** Returns the current state of a service; the same object until it changes. */
+	CatalogService stateOf(String name) {
+		CatalogService service = this.catalog.service(name);
+		// Eureka also resolves names in uppercase
+		return service.instances().isEmpty() ? this.catalog.service(name.toLowerCase(Locale.ROOT)) : service;
+	}
+
+	/**
+	 * Returns a filter for instances from any source. One from another registry must
+	 * match the selector, and must not be an instance that the catalog excludes.
+	 */
+	Predicate<ServiceInstance> restrictionsOf(String name) {
+		InstanceSelector selector = new InstanceSelector(selectorOf(name));
+		Set<String> excluded = snapshotOf(stateOf(name)).excludedAddresses();
+		return (instance) -> instance instanceof MembershipServiceInstance
+				|| (selector.test(instance) && !isAtAnyOf(excluded, instance));
+	}
+
+	/** Also tries the member's address, because Eureka lists host names by default. */
+	private static boolean isAtAnyOf(Set<String> addresses, ServiceInstance instance) {
+		Map<String, String> metadata = Objects.requireNonNullElse(instance.getMetadata(), Map.of());
+		String member = metadata.getOrDefault(DiscoveryClientSeeds.ADDRESS_METADATA_KEY, "");
+		return addresses.contains(instance.getHost() + ":" + instance.getPort())
+				|| addresses.contains(member.substring(0, member.lastIndexOf(':') + 1) + instance.getPort());
+	}
+
+	private String selectorOf(String service) {
+		return this.selectorsByService.getOrDefault(service, this.selectorsByService.getOrDefault(relax(service),
+				this.selectorsByService.getOrDefault("default", "")));
+	}
+
+	/** An environment variable preserves neither the case nor the hyphens of a name. */
+	private static String relax(String service) {
+		return SEPARATORS.matcher(service).replaceAll("").toLowerCase(Locale.ROOT);
+	}
+
+	private Snapshot snapshotOf(CatalogService service) {
+		Snapshot snapshot = this.snapshots.get(service.name());
+		if (snapshot != null && snapshot.isBuiltFrom(service)) {
+			return snapshot;
+		}
 		if (service.instances().isEmpty()) {
-			this.snapshots.remove(name);
-			return List.of();
+			this.snapshots.remove(service.name());
+			return new Snapshot(service, new IdentityHashMap<>(0), List.of(), Set.of());
 		}
 		if (this.snapshots.size() > this.snapshotPurgeThreshold) {
 			this.snapshots.entrySet()
 				.removeIf((entry) -> !entry.getValue().isBuiltFrom(this.catalog.service(entry.getKey())));
 			this.snapshotPurgeThreshold = Math.max(MIN_PURGE_THRESHOLD, 2 * this.snapshots.size());
 		}
-		return this.snapshots
-			.compute(name,
-					(key, last) -> (last != null && last.isBuiltFrom(service)) ? last : buildSnapshot(service, last))
-			.instances();
+		return this.snapshots.compute(service.name(),
+				(key, last) -> (last != null && last.isBuiltFrom(service)) ? last : buildSnapshot(service, last));
 	}
 
 	private Snapshot buildSnapshot(CatalogService service, @Nullable Snapshot last) {
-		String selector = this.selectorsByService.getOrDefault(service.name(),
-				this.selectorsByService.getOrDefault("default", ""));
+		String selector = selectorOf(service.name());
 		InstanceSelector required = new InstanceSelector(selector);
 		IdentityHashMap<CatalogInstance, MembershipServiceInstance> views = new IdentityHashMap<>(
 				service.instances().size());
 		List<CatalogInstance> matching = new ArrayList<>();
+		Set<String> excluded = new HashSet<>();
 		for (CatalogInstance instance : service.instances()) {
 			MembershipServiceInstance known = (last != null) ? last.convertedInstances().get(instance) : null;
 			MembershipServiceInstance view = (known != null) ? known : MembershipServiceInstance.of(instance);
 			if (view.isCallable() && required.test(view)) {
 				views.put(instance, view);
 				matching.add(instance);
+			}
+			if (!views.containsKey(instance) || instance.published() == HealthStatus.CRITICAL) {
+				excluded.add(view.host() + ":" + view.port());
 			}
 		}
 		if (matching.isEmpty() && (last == null || !last.convertedInstances().isEmpty())) {
@@ -119,11 +167,12 @@ public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfr
 		int full = selected.stream()
 			.anyMatch((instance) -> instance.service().metadata().containsKey(ApplicationService.SLOW_START_KEY))
 					? SLOW_START_WEIGHT_SCALE : 1;
-		return new Snapshot(service, views,
-				selected.stream()
-					.<ServiceInstance>map(
-							(instance) -> Objects.requireNonNull(views.get(instance)).withScaledWeight(full))
-					.toList());
+		List<ServiceInstance> callable = selected.stream()
+			.<ServiceInstance>map((instance) -> Objects.requireNonNull(views.get(instance)).withScaledWeight(full))
+			.toList();
+		// a new instance may have taken over the address of a crashed one
+		callable.forEach((instance) -> excluded.remove(instance.getHost() + ":" + instance.getPort()));
+		return new Snapshot(service, views, callable, excluded);
 	}
 
 	@Override
@@ -144,10 +193,12 @@ public final class MembershipDiscoveryClient implements DiscoveryClient, AopInfr
 	 * @param convertedInstances the matching instances of any health, which the next
 	 * snapshot reuses
 	 * @param instances the instances to call
+	 * @param excludedAddresses host and port of the instances that are out of rotation or
+	 * do not match the selector
 	 */
 	private record Snapshot(CatalogService service,
 			IdentityHashMap<CatalogInstance, MembershipServiceInstance> convertedInstances,
-			List<ServiceInstance> instances) {
+			List<ServiceInstance> instances, Set<String> excludedAddresses) {
 
 		@SuppressWarnings("ReferenceEquality") // the catalog replaces it at each change
 		boolean isBuiltFrom(CatalogService current) {

@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.membership.catalog.CatalogService;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 
@@ -22,6 +24,8 @@ import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
+import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.HealthCheckServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.RequestBasedStickySessionServiceInstanceListSupplier;
@@ -35,7 +39,7 @@ import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.util.StringUtils;
 
 /**
- * Applies hints, round trips and weights, in that order, to the instances of any other
+ * Applies the selector, hints and weights, in that order, to the instances of any other
  * supplier. It decorates instead of replacing that supplier, so these features combine
  * with Spring Cloud's configurations and with the application's.
  */
@@ -47,7 +51,8 @@ public final class MembershipInstanceListSupplier extends DelegatingServiceInsta
 
 	/**
 	 * Suppliers that only prefer some instances. They are bypassed if none of those
-	 * matches a hint. Any other supplier may have excluded instances for a reason.
+	 * matches the selector and the hint. Any other supplier may have excluded instances
+	 * for a reason.
 	 */
 	private static final Set<Class<?>> BYPASSABLE_SUPPLIER_TYPES = Set.of(
 			ZonePreferenceServiceInstanceListSupplier.class, SubsetServiceInstanceListSupplier.class,
@@ -57,19 +62,23 @@ public final class MembershipInstanceListSupplier extends DelegatingServiceInsta
 
 	private final LoadBalancerClientFactory clientFactory;
 
-	private final @Nullable RoundTrips roundTrips;
+	private final @Nullable LoadBalancerCacheManager cacheManager;
 
-	/** Present if health checks keep a list that may be older than the catalog. */
 	private final @Nullable MembershipDiscoveryClient discoveryClient;
 
+	/** Whether health checks keep a list that may be older than the catalog. */
+	private final boolean healthChecked;
+
 	private final boolean avoidsPreviousInstanceOnRetry;
+
+	private volatile @Nullable CatalogService stateAtLastEviction;
 
 	public MembershipInstanceListSupplier(ServiceInstanceListSupplier delegate, BeanFactory beans) {
 		super(delegate);
 		this.clientFactory = beans.getBean(LoadBalancerClientFactory.class);
-		this.roundTrips = beans.getBeanProvider(RoundTrips.class).getIfAvailable();
-		this.discoveryClient = hasSupplierOfType(delegate, HealthCheckServiceInstanceListSupplier.class)
-				? findDiscoveryClient(beans) : null;
+		this.cacheManager = beans.getBeanProvider(LoadBalancerCacheManager.class).getIfUnique();
+		this.discoveryClient = findDiscoveryClient(beans);
+		this.healthChecked = hasSupplierOfType(delegate, HealthCheckServiceInstanceListSupplier.class);
 		this.avoidsPreviousInstanceOnRetry = hasSupplierOfType(delegate, RetryAwareServiceInstanceListSupplier.class);
 	}
 
@@ -97,10 +106,28 @@ public final class MembershipInstanceListSupplier extends DelegatingServiceInsta
 	}
 
 	private Flux<List<ServiceInstance>> selectInstances(SupplierQuery source, @Nullable Object context) {
-		return filterByFirstMatchingHint(source, collectHints(context)).map((instances) -> {
-			List<ServiceInstance> others = withoutPreviouslyTriedInstance(instances, context);
-			return WeightedInstances.of((this.roundTrips != null) ? this.roundTrips.selectNearest(others) : others);
+		MembershipDiscoveryClient client = this.discoveryClient;
+		return (client == null) ? source.apply(getDelegate()) : Flux.defer(() -> {
+			CatalogService state = evictIfChangedSince(this.stateAtLastEviction, client);
+			List<String> hints = state.instances().isEmpty() ? List.of() : collectHints(context);
+			return filterByFirstMatchingHint(source, client.restrictionsOf(getServiceId()), hints)
+				// a lookup that overlaps a change may have cached an outdated list
+				.doOnNext((instances) -> evictIfChangedSince(state, client))
+				.map((instances) -> WeightedInstances.of(withoutPreviouslyTriedInstance(instances, context)));
 		});
+	}
+
+	/** Evicts this service from the load balancer's cache, and returns its state. */
+	@SuppressWarnings("ReferenceEquality") // the catalog replaces it at each change
+	private CatalogService evictIfChangedSince(@Nullable CatalogService before, MembershipDiscoveryClient client) {
+		CatalogService now = client.stateOf(getServiceId());
+		if (now != before) {
+			Optional.ofNullable(this.cacheManager)
+				.map((manager) -> manager.getCache(CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME))
+				.ifPresent((cache) -> cache.evict(getServiceId()));
+			this.stateAtLastEviction = now;
+		}
+		return now;
 	}
 
 	/** Returns the hint of the header, that of the request and the configured one. */
@@ -122,34 +149,32 @@ public final class MembershipInstanceListSupplier extends DelegatingServiceInsta
 	}
 
 	/** Returns the instances of the first hint that matches any, or else all. */
-	private Flux<List<ServiceInstance>> filterByFirstMatchingHint(SupplierQuery source, List<String> hints) {
+	private Flux<List<ServiceInstance>> filterByFirstMatchingHint(SupplierQuery source,
+			Predicate<ServiceInstance> allowed, List<String> hints) {
 		if (hints.isEmpty()) {
-			return findMatchingInstances(source, getDelegate(), null);
+			return findMatchingInstances(source, getDelegate(), allowed);
 		}
-		return findMatchingInstances(source, getDelegate(), new InstanceSelector(hints.get(0)))
-			.switchMap((found) -> found.isEmpty() ? filterByFirstMatchingHint(source, hints.subList(1, hints.size()))
-					: Flux.just(found));
+		return findMatchingInstances(source, getDelegate(), allowed.and(new InstanceSelector(hints.get(0))))
+			.switchMap((found) -> found.isEmpty()
+					? filterByFirstMatchingHint(source, allowed, hints.subList(1, hints.size())) : Flux.just(found));
 	}
 
 	private Flux<List<ServiceInstance>> findMatchingInstances(SupplierQuery source,
-			ServiceInstanceListSupplier supplier, @Nullable Predicate<ServiceInstance> hint) {
-		if (hint == null && this.discoveryClient == null) {
-			return source.apply(supplier);
-		}
+			ServiceInstanceListSupplier supplier, Predicate<ServiceInstance> filter) {
 		return source.apply(supplier).switchMap((supplied) -> {
 			List<ServiceInstance> current = refreshFromCatalog(supplied);
-			List<ServiceInstance> found = (hint != null) ? current.stream().filter(hint).toList() : current;
+			List<ServiceInstance> found = current.stream().filter(filter).toList();
 			// all checked instances may have been replaced since the last check
 			boolean bypass = BYPASSABLE_SUPPLIER_TYPES.contains(supplier.getClass())
 					|| (supplier instanceof HealthCheckServiceInstanceListSupplier && current.isEmpty());
 			return (found.isEmpty() && !supplied.isEmpty() && bypass) ? findMatchingInstances(source,
-					((DelegatingServiceInstanceListSupplier) supplier).getDelegate(), hint) : Flux.just(found);
+					((DelegatingServiceInstanceListSupplier) supplier).getDelegate(), filter) : Flux.just(found);
 		});
 	}
 
 	/** Updates health-checked instances, and drops those that are out of rotation. */
 	private List<ServiceInstance> refreshFromCatalog(List<ServiceInstance> instances) {
-		if (this.discoveryClient == null) {
+		if (this.discoveryClient == null || !this.healthChecked) {
 			return instances;
 		}
 		Map<String, ServiceInstance> latest = this.discoveryClient.getInstances(getServiceId())

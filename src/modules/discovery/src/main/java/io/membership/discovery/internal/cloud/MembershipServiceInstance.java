@@ -15,7 +15,6 @@ import org.springframework.cloud.client.ServiceInstance;
  * An instance of a service as Spring Cloud sees it. Two are equal if they are called in
  * the same way, so that a retry recognizes the instance to avoid.
  *
- * @param member name of the member that runs it
  * @param instanceId identifies it among all instances
  * @param serviceId name of the service
  * @param host host name or IP address, IPv6 in brackets; empty if there is no usable one
@@ -23,8 +22,8 @@ import org.springframework.cloud.client.ServiceInstance;
  * @param secure whether callers must use HTTPS
  * @param metadata its metadata, and its tags as {@code tags}; untrusted text
  */
-record MembershipServiceInstance(String member, String instanceId, String serviceId, String host, int port,
-		boolean secure, Map<String, String> metadata) implements ServiceInstance {
+record MembershipServiceInstance(String instanceId, String serviceId, String host, int port, boolean secure,
+		Map<String, String> metadata) implements ServiceInstance {
 
 	static final String TAGS_METADATA_KEY = "tags";
 
@@ -44,11 +43,11 @@ record MembershipServiceInstance(String member, String instanceId, String servic
 		ServiceDefinition service = instance.service();
 		Map<String, String> metadata = new TreeMap<>(service.metadata());
 		if (!service.tags().isEmpty()) {
-			metadata.putIfAbsent(TAGS_METADATA_KEY, String.join(",", service.tags()));
+			metadata.merge(TAGS_METADATA_KEY, String.join(",", service.tags()), (own, tags) -> tags + "," + own);
 		}
-		return new MembershipServiceInstance(instance.member(), clusterWideIdOf(instance), service.name(),
-				UriHost.of(service.address()), service.port(),
-				Boolean.parseBoolean(metadata.get(ApplicationService.SECURE_KEY)), Map.copyOf(metadata));
+		return new MembershipServiceInstance(clusterWideIdOf(instance), service.name(), UriHost.of(service.address()),
+				service.port(), Boolean.parseBoolean(metadata.get(ApplicationService.SECURE_KEY)),
+				Map.copyOf(metadata));
 	}
 
 	/**
@@ -65,8 +64,8 @@ record MembershipServiceInstance(String member, String instanceId, String servic
 		}
 		Map<String, String> weighted = new TreeMap<>(this.metadata);
 		weighted.put(WEIGHT_METADATA_KEY, Integer.toString(weight));
-		return new MembershipServiceInstance(this.member, this.instanceId, this.serviceId, this.host, this.port,
-				this.secure, Map.copyOf(weighted));
+		return new MembershipServiceInstance(this.instanceId, this.serviceId, this.host, this.port, this.secure,
+				Map.copyOf(weighted));
 	}
 
 	int weight() {

@@ -21,10 +21,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Lower it to repair lost changes faster; two catalogs that agree exchange only a hash.
  * @param discoveryOrder Order of this catalog among several discovery clients of Spring
  * Cloud. The lowest value is queried first.
- * @param nearest Whether Spring Cloud LoadBalancer calls the instances with the shortest
- * round trip, as the network coordinates of the members estimate it. Set it to true if
- * the cluster spans several sites; the nearest instances must then be able to take all
- * calls of their site.
  * @param selector Map of the service tags and metadata that instances must have to be
  * found through Spring Cloud, by service name, or "default" for all other services. A
  * value is a comma-separated list such as "env=staging,!canary". Set it to separate
@@ -39,8 +35,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("membership.services")
 public record MembershipServicesProperties(@DefaultValue("true") boolean enabled,
 		@DefaultValue("30s") Duration exchangeInterval, @DefaultValue("0") int discoveryOrder,
-		@DefaultValue("false") boolean nearest, @DefaultValue Map<String, String> selector, Registration registration,
-		Sync sync, Preservation preservation, Drain drain, Consul consul) {
+		@DefaultValue Map<String, String> selector, Registration registration, Sync sync, Preservation preservation,
+		Drain drain, Consul consul) {
 
 	/** Gives the groups of which no property is set their defaults. */
 	public MembershipServicesProperties {
@@ -160,8 +156,8 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 	 * how long it must then be healthy before it returns. Raise it if short peaks take
 	 * instances out of rotation; callers then reach an overloaded instance for longer.
 	 * @param share Largest share of the instances of a service, in percent, that may be
-	 * out of rotation together. One is always allowed. Raise it if the others can take
-	 * the load.
+	 * out of rotation together. The number is rounded down, but one is always allowed.
+	 * Raise it if the others can take the load.
 	 */
 	public record Drain(@DefaultValue("true") boolean enabled, @DefaultValue("warning") DrainStatus status,
 			@DefaultValue("30s") Duration after, @DefaultValue("33") int share) {

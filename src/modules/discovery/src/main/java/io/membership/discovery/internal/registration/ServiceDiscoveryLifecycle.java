@@ -53,6 +53,9 @@ public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
 
 	@Override
 	public void start() {
+		if (this.running) {
+			return;
+		}
 		this.discovery.start();
 		this.running = true;
 		if (!this.subscribed) {

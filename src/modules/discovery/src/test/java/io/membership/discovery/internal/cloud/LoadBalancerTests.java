@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -17,7 +16,6 @@ import io.membership.catalog.CatalogService;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
-import io.membership.cluster.internal.InternalCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,13 +47,10 @@ import org.springframework.web.client.RestClient;
 
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.BDDMockito.given;
-import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.spy;
 
-/** Hints, round trips and weights in the real contexts of Spring Cloud LoadBalancer. */
+/** Hints and weights in the real contexts of Spring Cloud LoadBalancer. */
 class LoadBalancerTests {
 
 	private final AnnotationConfigApplicationContext parent = new AnnotationConfigApplicationContext();
@@ -75,7 +70,7 @@ class LoadBalancerTests {
 	@ValueSource(strings = { "default", "zone-preference", "weighted", "subset", "request-based-sticky-session",
 			"health-check" })
 	@Tag("ci")
-	void weightsRoundTripsAndHintsCombineWithEachConfiguration(String configuration) {
+	void weightsAndHintsCombineWithEachConfiguration(String configuration) {
 		allFeatures();
 		start(configuration);
 		eventually(this::assertAllFeatures);
@@ -84,7 +79,7 @@ class LoadBalancerTests {
 	@ParameterizedTest
 	@ValueSource(classes = { OwnSupplier.class, ReactiveWithRetry.class })
 	@Tag("ci")
-	void weightsRoundTripsAndHintsCombineWithTheSupplierOfTheApplication(Class<?> configuration) {
+	void weightsAndHintsCombineWithTheSupplierOfTheApplication(Class<?> configuration) {
 		allFeatures();
 		start("default", configuration);
 		assertAllFeatures();
@@ -101,7 +96,7 @@ class LoadBalancerTests {
 
 	private void allFeatures() {
 		stock(passing("a"), instance("overloaded", HealthStatus.WARNING), passing("heavy", "weight=2"),
-				passing("cold", "slow-start=30"), passing("far"), passing("canary", "version=2"));
+				passing("cold", "slow-start=30"), passing("canary", "version=2"));
 		this.properties.getHint().put("stock", "version!=2");
 	}
 
@@ -149,11 +144,11 @@ class LoadBalancerTests {
 	}
 
 	@Test
-	void aRetryAvoidsTheFailedInstanceRegardlessOfItsWeightAndRoundTrip() {
-		stock(passing("heavy", "weight=9"), passing("far"));
+	void aRetryAvoidsTheFailedInstanceRegardlessOfItsWeight() {
+		stock(passing("heavy", "weight=9"), passing("light"));
 		start("default", ReactiveWithRetry.class);
-		ServiceInstance failed = choose(request(null));
-		assertThat(calls(10, () -> new RetryableRequestContext(failed))).containsOnlyKeys("far");
+		ServiceInstance failed = MembershipServiceInstance.of(this.stock.instances().get(0));
+		assertThat(calls(10, () -> new RetryableRequestContext(failed))).containsOnlyKeys("light");
 	}
 
 	@Test
@@ -193,10 +188,7 @@ class LoadBalancerTests {
 	private void start(String configuration, Class<?>... own) {
 		ServiceCatalog catalog = mock(ServiceCatalog.class);
 		given(catalog.service("stock")).willAnswer((call) -> this.stock);
-		RoundTrips roundTrips = spy(new RoundTrips(mock(InternalCluster.class)));
-		willAnswer((call) -> Optional.of(Duration.ofMillis("far".equals(call.getArgument(0)) ? 80 : 1)))
-			.given(roundTrips)
-			.estimateToMember(anyString());
+
 		MembershipDiscoveryClient client = new MembershipDiscoveryClient(catalog, 0, Map.of());
 		// an empty path passes without a request
 		this.properties.getHealthCheck().getPath().put("stock", "");
@@ -204,7 +196,6 @@ class LoadBalancerTests {
 		this.parent.registerBean(MembershipDiscoveryClient.class, () -> client);
 		this.parent.registerBean(MembershipReactiveDiscoveryClient.class,
 				() -> new MembershipReactiveDiscoveryClient(client));
-		this.parent.registerBean(RoundTrips.class, () -> roundTrips);
 		this.parent.registerBean(RestClient.class, () -> mock(RestClient.class));
 		this.parent.registerBean(LoadBalancerZoneConfig.class, () -> new LoadBalancerZoneConfig("east"));
 		this.parent.registerBean(LoadBalancerClientFactory.class, () -> this.clients);
@@ -217,7 +208,7 @@ class LoadBalancerTests {
 	private Map<String, Integer> calls(int count, Supplier<Object> request) {
 		Map<String, Integer> calls = new TreeMap<>();
 		for (int i = 0; i < count; i++) {
-			calls.merge(((MembershipServiceInstance) choose(request.get())).member(), 1, Integer::sum);
+			calls.merge(choose(request.get()).getInstanceId().replace(":stock", ""), 1, Integer::sum);
 		}
 		return calls;
 	}

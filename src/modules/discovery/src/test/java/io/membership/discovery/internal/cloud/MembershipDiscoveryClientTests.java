@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
+import io.membership.ConfigException;
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.CatalogService;
 import io.membership.catalog.HealthStatus;
@@ -24,6 +25,7 @@ import org.mockito.BDDMockito.BDDMyOngoingStubbing;
 import org.springframework.cloud.client.ServiceInstance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.Mockito.mock;
@@ -152,11 +154,11 @@ class MembershipDiscoveryClientTests {
 		given("stock", instance("a", prod, HealthStatus.PASSING),
 				instance("b", prod.withTags(List.of("eu", "canary")), HealthStatus.PASSING),
 				instance("c", service.withMetadata(Map.of("env", "staging")), HealthStatus.WARNING));
-		for (Map<String, String> selectors : List.of(Map.of("default", selector),
+		for (Map<String, String> selectors : List.of(Map.of(selector.isEmpty() ? "stock" : "default", selector),
 				Map.of("default", "x", "stock", selector))) {
 			assertThat(new MembershipDiscoveryClient(this.catalog, 0, selectors).getInstances("stock")
 				.stream()
-				.map((instance) -> ((MembershipServiceInstance) instance).member())
+				.map((instance) -> instance.getInstanceId().replace(":stock", ""))
 				.collect(Collectors.joining(" "))).isEqualTo(members);
 		}
 	}
@@ -170,6 +172,14 @@ class MembershipDiscoveryClientTests {
 						ServiceDefinition.of("stock", 80).withAddress("10.0.0.1").withMetadata(Map.of(key, value)),
 						HealthStatus.PASSING));
 		assertThat(this.client.getInstances("stock").get(0).getMetadata()).containsEntry("weight", weight);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", ",", "!", "!!a", "!a !b", "!a;b", "a!==b", "a!=", "a!=${UNSET}", "a!='b'", "!a*" })
+	void aSelectorThatWouldMatchEveryInstanceByMistakeIsRefused(String selector) {
+		assertThatExceptionOfType(ConfigException.class)
+			.isThrownBy(() -> new MembershipDiscoveryClient(this.catalog, 0, Map.of("default", selector)))
+			.withMessageContainingAll("services.selector.default", selector);
 	}
 
 	@Test

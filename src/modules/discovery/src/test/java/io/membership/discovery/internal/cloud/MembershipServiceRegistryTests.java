@@ -10,7 +10,6 @@ import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.LocalService;
 import io.membership.catalog.LocalServices;
-import io.membership.catalog.Maintenance;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceRegistration;
 import io.membership.discovery.Members;
@@ -60,17 +59,16 @@ class MembershipServiceRegistryTests {
 	@Test
 	void aRejectedRegistrationOrStatusIsLogged() {
 		given(this.services.register(this.service)).willReturn(failure("too large"));
-		given(this.services.setHealth("stock-1", HealthStatus.CRITICAL)).willReturn(failure("no service"));
-		given(this.services.startMaintenance("stock-1", Maintenance.of("status OUT_OF_SERVICE")))
-			.willReturn(failure("not running"));
+		given(this.services.setStatus("stock-1", HealthStatus.CRITICAL)).willReturn(failure("no service"));
+		given(this.services.deregister("stock-1")).willReturn(failure("not running"));
 		try (RecordedLog log = new RecordedLog(MembershipServiceRegistry.class.getName())) {
 			this.registry.register(this.registration);
 			this.registry.setStatus(this.registration, "DOWN");
-			this.registry.setStatus(this.registration, "OUT_OF_SERVICE");
+			this.registry.deregister(this.registration);
 			assertThat(log.messagesAt(Level.WARN)).satisfiesExactly(
 					(line) -> assertThat(line).contains("register", "stock-1", "too large"),
 					(line) -> assertThat(line).contains("status", "stock-1", "no service"),
-					(line) -> assertThat(line).contains("status", "stock-1", "not running"));
+					(line) -> assertThat(line).contains("deregister", "stock-1", "not running"));
 		}
 	}
 
@@ -113,18 +111,11 @@ class MembershipServiceRegistryTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "UP, PASSING", "passing, PASSING", "warning, WARNING", "DOWN, CRITICAL", "critical, CRITICAL" })
+	@CsvSource({ "UP, PASSING", "passing, PASSING", "warning, WARNING", "DOWN, CRITICAL", "critical, CRITICAL",
+			"OUT_OF_SERVICE, CRITICAL" })
 	void aStatusMapsToAHealthStatus(String status, HealthStatus health) {
 		this.registry.setStatus(this.registration, status);
-		verify(this.services).endMaintenance("stock-1");
-		verify(this.services).setHealth("stock-1", health);
-	}
-
-	@Test
-	void outOfServiceStartsMaintenanceThatAReadinessChangeDoesNotEnd() {
-		this.registry.setStatus(this.registration, "OUT_OF_SERVICE");
-		verify(this.services).startMaintenance("stock-1", Maintenance.of("status OUT_OF_SERVICE"));
-		verifyNoMoreInteractions(this.services);
+		verify(this.services).setStatus("stock-1", health);
 	}
 
 	@Test
