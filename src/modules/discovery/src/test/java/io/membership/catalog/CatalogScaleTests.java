@@ -87,14 +87,14 @@ class CatalogScaleTests {
 		MemoryBudget.Share memory = InternalCluster.of(joiner).memory().share(MemoryBudget.Use.SERVICES);
 		System.out.printf(
 				"Joined in %s; longest work on an event loop %s; heap %d bytes, estimated %d of %d; catalog %d bytes, received %d, sent %d%n",
-				took, blocked, heap, memory.used(), memory.limit(), encoded, services.metrics().bytesReceived(),
-				services.metrics().bytesSent());
+				took, blocked, heap, memory.used(), memory.limit(), encoded,
+				services.metrics().channelMetrics().bytesReceived(), services.metrics().channelMetrics().bytesSent());
 		assertThat(InternalCluster.of(joiner).metrics().members(MemberStatus.ALIVE)).isEqualTo(MEMBERS + 2);
 		assertThat(services.metrics().omittedInstanceCount()).isZero();
 		assertThat(heap).isLessThan(memory.used());
 		assertThat(blocked).isLessThan(joiner.config().memberlist().probe().timeout());
-		assertThat(services.metrics().bytesSent()).as("digests only").isLessThan(encoded / 4);
-		assertThat(services.metrics().bytesReceived()).isLessThan(5 * encoded);
+		assertThat(services.metrics().channelMetrics().bytesSent()).as("digests only").isLessThan(encoded / 4);
+		assertThat(services.metrics().channelMetrics().bytesReceived()).isLessThan(5 * encoded);
 	}
 
 	private Cluster start(String name) throws IOException {

@@ -71,7 +71,7 @@ class LargeCatalogTests {
 		assertThat(instances()).isEqualTo(15_000);
 		this.cluster.world.advance(Duration.ofMinutes(2));
 		assertThat(received()).isLessThan(bytes * 11 / 10);
-		assertThat(this.reader.services.metrics().bytesSent()).isLessThan(bytes / 20);
+		assertThat(this.reader.services.metrics().channelMetrics().bytesSent()).isLessThan(bytes / 20);
 	}
 
 	@Test

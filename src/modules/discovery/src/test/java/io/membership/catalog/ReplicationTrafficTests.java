@@ -85,7 +85,7 @@ class ReplicationTrafficTests {
 	}
 
 	private static long sent(CatalogCluster cluster) {
-		return cluster.nodes.stream().mapToLong((node) -> node.services.metrics().bytesSent()).sum();
+		return cluster.nodes.stream().mapToLong((node) -> node.services.metrics().channelMetrics().bytesSent()).sum();
 	}
 
 	private static long sum(CatalogCluster cluster, Counter counter) {

@@ -43,8 +43,8 @@ class ServiceCatalogTests {
 		assertThat(this.catalog.count(HealthStatus.PASSING)).isOne()
 			.isEqualTo(metrics.instanceCount(HealthStatus.PASSING));
 		assertThat(this.catalog.count(HealthStatus.CRITICAL)).isZero();
-		assertThat(metrics.bytesReceived()).isPositive().isEqualTo(metrics.channelMetrics().bytesReceived());
-		assertThat(this.cluster.node(0).services.metrics().bytesSent()).isPositive();
+		assertThat(metrics.channelMetrics().bytesReceived()).isPositive();
+		assertThat(this.cluster.node(0).services.metrics().channelMetrics().bytesSent()).isPositive();
 	}
 
 	@Test

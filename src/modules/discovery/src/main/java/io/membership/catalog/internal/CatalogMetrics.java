@@ -108,17 +108,6 @@ public final class CatalogMetrics {
 		return this.omittedInstanceGauge.getAsInt();
 	}
 
-	/** Returns the bytes sent for replication, including anti-entropy exchanges. */
-	public long bytesSent() {
-		ChannelMetrics current = this.channelMetrics;
-		return (current != null) ? current.bytesSent() : 0;
-	}
-
-	public long bytesReceived() {
-		ChannelMetrics current = this.channelMetrics;
-		return (current != null) ? current.bytesReceived() : 0;
-	}
-
 	/** Returns {@code null} until service discovery has started. */
 	public @Nullable ChannelMetrics channelMetrics() {
 		return this.channelMetrics;

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
@@ -111,14 +112,8 @@ public final class ServiceDiscovery implements AutoCloseable {
 		Path snapshot = this.cluster.config().snapshot().path();
 		MaintenanceFile file = (snapshot != null) ? new MaintenanceFile(snapshot) : null;
 		Maintenances maintenances = new Maintenances(runtime, local, file);
-		Map<String, Maintenances.Active> maintained = Map.of();
-		if (before != null) {
-			maintained = before.maintenances().snapshot();
-		}
-		else if (file != null) {
-			maintained = file.load();
-		}
-		Map<String, Maintenances.Active> resumed = maintained;
+		Map<String, Maintenances.Active> resumed = (before != null) ? before.maintenances().snapshot()
+				: Optional.ofNullable(file).map(MaintenanceFile::load).orElseGet(Map::of);
 		local.addSyntheticChecks(maintenances);
 		MemberlistMetrics health = this.cluster.memberlist().metrics();
 		LoadDrain drain = new LoadDrain(this.config.drain(), runtime, local, this::instancesOnPresentMembers, self,

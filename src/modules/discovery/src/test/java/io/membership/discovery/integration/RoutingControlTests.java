@@ -262,7 +262,7 @@ class RoutingControlTests {
 			LoadBalancerAutoConfiguration.class })
 	static class Application {
 
-		@Bean
+		@Bean(autowireCandidate = false)
 		@ConditionalOnBooleanProperty(name = "spring.cloud.loadbalancer.cache.enabled", matchIfMissing = true)
 		LoadBalancerCacheManager cacheManager() {
 			return new CacheWithoutExpiry();

@@ -72,6 +72,7 @@ class OtherRegistryTests {
 			ApplicationProcess staging = applications.start("eureka", DiscoveryApplication.class, properties);
 
 			properties.putAll(Map.of("spring.application.name", "orders", "membership.services.discovery-order", -1));
+			properties.put("spring.cloud.loadbalancer.cache.ttl", "1h");
 			ApplicationProcess switched = applications.start("eureka", DiscoveryApplication.class, properties);
 			eventually(() -> assertThat(switched.http().get("catalog").toString()).contains("stock"));
 

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.membership.catalog.CatalogService;
+import io.membership.catalog.CatalogInstance;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 
@@ -71,7 +71,7 @@ public final class MembershipInstanceListSupplier extends DelegatingServiceInsta
 
 	private final boolean avoidsPreviousInstanceOnRetry;
 
-	private volatile @Nullable CatalogService stateAtLastEviction;
+	private volatile @Nullable List<CatalogInstance> stateAtLastEviction;
 
 	public MembershipInstanceListSupplier(ServiceInstanceListSupplier delegate, BeanFactory beans) {
 		super(delegate);
@@ -108,8 +108,8 @@ public final class MembershipInstanceListSupplier extends DelegatingServiceInsta
 	private Flux<List<ServiceInstance>> selectInstances(SupplierQuery source, @Nullable Object context) {
 		MembershipDiscoveryClient client = this.discoveryClient;
 		return (client == null) ? source.apply(getDelegate()) : Flux.defer(() -> {
-			CatalogService state = evictIfChangedSince(this.stateAtLastEviction, client);
-			List<String> hints = state.instances().isEmpty() ? List.of() : collectHints(context);
+			List<CatalogInstance> state = evictIfChangedSince(this.stateAtLastEviction, client);
+			List<String> hints = state.isEmpty() ? List.of() : collectHints(context);
 			return filterByFirstMatchingHint(source, client.restrictionsOf(getServiceId()), hints)
 				// a lookup that overlaps a change may have cached an outdated list
 				.doOnNext((instances) -> evictIfChangedSince(state, client))
@@ -118,9 +118,10 @@ public final class MembershipInstanceListSupplier extends DelegatingServiceInsta
 	}
 
 	/** Evicts this service from the load balancer's cache, and returns its state. */
-	@SuppressWarnings("ReferenceEquality") // the catalog replaces it at each change
-	private CatalogService evictIfChangedSince(@Nullable CatalogService before, MembershipDiscoveryClient client) {
-		CatalogService now = client.stateOf(getServiceId());
+	@SuppressWarnings("ReferenceEquality") // each change replaces the list
+	private List<CatalogInstance> evictIfChangedSince(@Nullable List<CatalogInstance> before,
+			MembershipDiscoveryClient client) {
+		List<CatalogInstance> now = client.stateOf(getServiceId()).instances();
 		if (now != before) {
 			Optional.ofNullable(this.cacheManager)
 				.map((manager) -> manager.getCache(CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME))
