@@ -63,12 +63,12 @@ class RuntimeMetadataTests {
 
 	@Test
 	void aChangeNeitherResetsTheStatusNorUndoesADeregistration() {
-		this.runner.run((context) -> {
+		this.runner.withPropertyValues(PREFIX + "follow-readiness=false").run((context) -> {
 			MembershipServiceRegistry registry = context.getBean(MembershipServiceRegistry.class);
 			MembershipRegistration registration = context.getBean(MembershipRegistration.class);
 			registry.setStatus(registration, "warning");
 			registration.getMetadata().put("weight", "3");
-			awaitMetadata(context, Map.of("weight", "3"));
+			awaitMetadata(context, Map.of("weight", "3", "_reason", "set by an operator"));
 			assertThat(instance(context).health()).isEqualTo(HealthStatus.WARNING);
 			registry.deregister(registration);
 			registration.getMetadata().put("weight", "4");
