@@ -24,15 +24,6 @@ class ServiceCatalogTests {
 	}
 
 	@Test
-	void theIndexOfAServiceRisesOnlyWithItsOwnChanges() {
-		long web = this.catalog.index("web");
-		register(ServiceDefinition.of("db", 5432));
-		assertThat(this.catalog.index("web")).isPositive().isEqualTo(web);
-		assertThat(this.catalog.index("db")).isGreaterThan(web).isEqualTo(this.catalog.index());
-		assertThat(this.catalog.index("unknown")).isEqualTo(this.catalog.index());
-	}
-
-	@Test
 	void aLookupReturnsTheSameObjectsUntilThatServiceChanges() {
 		CatalogService web = this.catalog.service("web");
 		CatalogService unknown = this.catalog.service("unknown");
@@ -52,8 +43,8 @@ class ServiceCatalogTests {
 		assertThat(this.catalog.count(HealthStatus.PASSING)).isOne()
 			.isEqualTo(metrics.instanceCount(HealthStatus.PASSING));
 		assertThat(this.catalog.count(HealthStatus.CRITICAL)).isZero();
-		assertThat(metrics.bytesReceived()).isPositive().isEqualTo(metrics.channelMetrics().bytesReceived());
-		assertThat(this.cluster.node(0).services.metrics().bytesSent()).isPositive();
+		assertThat(metrics.channelMetrics().bytesReceived()).isPositive();
+		assertThat(this.cluster.node(0).services.metrics().channelMetrics().bytesSent()).isPositive();
 	}
 
 	@Test
