@@ -1,10 +1,13 @@
 package io.membership.bus.internal.cache;
 
+import java.lang.StackWalker.StackFrame;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -13,10 +16,14 @@ import org.springframework.cache.Cache;
 
 /**
  * Decorates a listed cache: sends its evictions to the other members, and discards values
- * whose keys were evicted while they were being loaded. Each call of {@code getCache}
- * creates a handle. Spring makes that call for every cache operation of an invocation, so
- * a handle can match a {@code put} to the preceding miss, even on another thread. A
- * {@code put} without such a miss is an update, as from {@code @CachePut}. Thread-safe.
+ * whose keys were evicted while they were being loaded. Every {@code put} evicts the key
+ * on the other members, unless it is Spring that stores the result of a
+ * {@code @Cacheable} method.
+ * <p>
+ * Each call of {@code getCache} creates a handle, and Spring makes that call for every
+ * cache operation of an invocation. The handle of a {@code @Cacheable} method therefore
+ * sees exactly one miss and then the {@code put}, possibly on another thread.
+ * Thread-safe.
  */
 final class CacheHandle implements Cache {
 
@@ -26,6 +33,8 @@ final class CacheHandle implements Cache {
 	/** The thread ID of a miss whose value may be stored by any thread. */
 	private static final long ANY_THREAD = 0;
 
+	private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
 	private final Cache target;
 
 	private final ListedCache listedCache;
@@ -34,8 +43,11 @@ final class CacheHandle implements Cache {
 
 	private final long createdAtLogicalTime;
 
-	/** Whether an operation has used this handle. */
-	private volatile boolean used;
+	/** The number of operations that have used this handle. */
+	private final AtomicLong uses = new AtomicLong();
+
+	/** Whether the first operation was a miss of a {@code @Cacheable} method. */
+	private volatile boolean loading;
 
 	/** The times of the misses, oldest first. Guarded by itself. */
 	private final Map<Miss, Long> missTimes = new LinkedHashMap<>();
@@ -80,17 +92,11 @@ final class CacheHandle implements Cache {
 	@Override
 	public <T> @Nullable T get(Object key, Callable<T> loader) {
 		long time = recordUseAndGetLogicalTime(key);
-		AtomicBoolean loaded = new AtomicBoolean();
 		T value = this.target.get(key, () -> {
-			loaded.set(true);
+			revalidateAfterTransaction(key, time);
 			return loader.call();
 		});
-		if (loaded.get()) {
-			discardIfChangedOrRolledBack(key, time);
-		}
-		else {
-			discardIfChanged(key, time);
-		}
+		discardIfChanged(key, time);
 		return value;
 	}
 
@@ -107,11 +113,14 @@ final class CacheHandle implements Cache {
 	@Override
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
 		long time = recordUseAndGetLogicalTime(key);
-		return this.target.retrieve(key, loader).whenComplete((value, failure) -> discardIfChanged(key, time));
+		return this.target.retrieve(key, () -> {
+			revalidateAfterTransaction(key, time);
+			return loader.get();
+		}).whenComplete((value, failure) -> discardIfChanged(key, time));
 	}
 
 	private long recordUseAndGetLogicalTime(Object key) {
-		this.used = true;
+		this.uses.incrementAndGet();
 		this.caches.keyCodec().registerTypesOf(key);
 		return this.listedCache.logicalTime();
 	}
@@ -126,7 +135,20 @@ final class CacheHandle implements Cache {
 		}
 	}
 
+	/**
+	 * Returns whether this is the first operation, and an annotation has caused it. Only
+	 * the caller reveals that: an application that misses a key and then updates it makes
+	 * the same calls as {@code @Cacheable}. Never runs for a hit.
+	 */
+	private boolean isFirstUseByAnnotation() {
+		return this.uses.get() == 1 && STACK.walk((frames) -> frames.map(StackFrame::getDeclaringClass)
+			.dropWhile(Cache.class::isAssignableFrom)
+			.limit(1)
+			.anyMatch((caller) -> caller.getName().startsWith("org.springframework.cache.")));
+	}
+
 	private void recordMiss(Miss miss, long time) {
+		this.loading = isFirstUseByAnnotation();
 		synchronized (this.missTimes) {
 			// asynchronous loads cannot be distinguished, so the earliest one counts
 			this.missTimes.merge(miss, time, (miss.threadId() == ANY_THREAD) ? Math::min : Math::max);
@@ -145,19 +167,20 @@ final class CacheHandle implements Cache {
 
 	@Override
 	public void put(Object key, @Nullable Object value) {
-		// @CachePut gets a new handle before it computes the value
-		boolean fresh = !this.used;
 		long now = recordUseAndGetLogicalTime(key);
 		Long missed = takeMissTime(key);
 		if (this.listedCache.isPropagationSuppressed()) {
 			this.target.put(key, value);
 		}
-		else if (missed == null) {
-			replaceAndEvictRemotely(key, value, fresh ? this.createdAtLogicalTime : now);
+		else if (missed == null || !this.loading || this.uses.get() > 2) {
+			// @CachePut gets its handle before it computes the value
+			long since = isFirstUseByAnnotation() ? this.createdAtLogicalTime : now;
+			replaceAndEvictRemotely(key, value, (missed != null) ? missed : since);
 		}
 		else if (!this.listedCache.hasChangedSince(key, missed)) {
 			putLocally(key, value);
-			discardIfChangedOrRolledBack(key, missed);
+			discardIfChanged(key, missed);
+			revalidateAfterTransaction(key, missed);
 		}
 	}
 
@@ -190,26 +213,23 @@ final class CacheHandle implements Cache {
 	}
 
 	private void putLocally(Object key, @Nullable Object value) {
-		this.listedCache.runWithoutPropagation(() -> {
-			this.target.put(key, value);
-			return true;
-		});
+		this.listedCache.runWithoutPropagation(() -> this.target.put(key, value));
 	}
 
 	@Override
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
 		long now = recordUseAndGetLogicalTime(key);
-		Long missed = takeMissTime(key);
+		long since = Objects.requireNonNullElse(takeMissTime(key), now);
 		ValueWrapper existing = this.target.putIfAbsent(key, value);
 		if (existing == null) {
-			discardIfChangedOrRolledBack(key, (missed != null) ? missed : now);
+			discardIfChanged(key, since);
+			revalidateAfterTransaction(key, since);
 		}
 		return existing;
 	}
 
 	/** A value from a transaction that rolls back may never have been committed. */
-	private void discardIfChangedOrRolledBack(Object key, long time) {
-		discardIfChanged(key, time);
+	private void revalidateAfterTransaction(Object key, long time) {
 		Transactions.afterCompletion((committed) -> {
 			if (!committed || this.listedCache.hasChangedSince(key, time)) {
 				this.listedCache.evictWithoutRecording(key);
@@ -225,40 +245,38 @@ final class CacheHandle implements Cache {
 
 	@Override
 	public void evict(Object key) {
-		evictAndPropagate(key, () -> {
-			this.target.evict(key);
-			return true;
-		});
+		evictAndPropagate(key, () -> this.target.evict(key));
 	}
 
 	@Override
 	public boolean evictIfPresent(Object key) {
-		return evictAndPropagate(key, () -> this.target.evictIfPresent(key));
+		AtomicBoolean present = new AtomicBoolean();
+		evictAndPropagate(key, () -> present.set(this.target.evictIfPresent(key)));
+		return present.get();
 	}
 
 	@Override
 	public void clear() {
-		evictAndPropagate(null, () -> {
-			this.target.clear();
-			return true;
-		});
+		evictAndPropagate(null, this.target::clear);
 	}
 
 	@Override
 	public boolean invalidate() {
-		return evictAndPropagate(null, this.target::invalidate);
+		AtomicBoolean present = new AtomicBoolean();
+		evictAndPropagate(null, () -> present.set(this.target.invalidate()));
+		return present.get();
 	}
 
-	private boolean evictAndPropagate(@Nullable Object key, Supplier<Boolean> eviction) {
+	private void evictAndPropagate(@Nullable Object key, Runnable eviction) {
 		if (this.listedCache.isPropagationSuppressed()) {
-			return eviction.get();
+			eviction.run();
+			return;
 		}
-		this.used = true;
+		this.uses.incrementAndGet();
 		this.listedCache.recordChange(key);
 		try {
-			boolean present = this.listedCache.runWithoutPropagation(eviction);
+			this.listedCache.runWithoutPropagation(eviction);
 			this.listedCache.evictWithoutRecording(key, this.target);
-			return present;
 		}
 		finally {
 			this.caches.onLocalEviction(this.listedCache.name(), key);

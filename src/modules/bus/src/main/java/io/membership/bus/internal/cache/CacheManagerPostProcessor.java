@@ -14,19 +14,11 @@ import org.springframework.cache.CacheManager;
 /**
  * Proxies the application's cache managers so that they decorate the listed caches. A
  * proxy keeps the class of its manager unless that class is final.
+ *
+ * @param caches supplies the caches; called only if there is a cache manager
  */
-public final class CacheManagerPostProcessor implements BeanPostProcessor, AopInfrastructureBean {
-
-	private final Supplier<DefaultClusterCaches> caches;
-
-	/**
-	 * Creates the post-processor.
-	 * @param caches supplies the {@link DefaultClusterCaches}; called only if there is a
-	 * cache manager
-	 */
-	public CacheManagerPostProcessor(Supplier<DefaultClusterCaches> caches) {
-		this.caches = caches;
-	}
+public record CacheManagerPostProcessor(
+		Supplier<DefaultClusterCaches> caches) implements BeanPostProcessor, AopInfrastructureBean {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {

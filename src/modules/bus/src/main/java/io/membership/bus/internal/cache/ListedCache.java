@@ -5,7 +5,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -111,7 +110,6 @@ final class ListedCache {
 					cache.clear();
 				}
 			}
-			return true;
 		});
 	}
 
@@ -137,11 +135,11 @@ final class ListedCache {
 	 * Changes a cache. Its manager may delegate to other managers, whose nested changes
 	 * must not be sent.
 	 */
-	boolean runWithoutPropagation(Supplier<Boolean> change) {
+	void runWithoutPropagation(Runnable change) {
 		boolean nested = isPropagationSuppressed();
 		this.propagationSuppressed.set(true);
 		try {
-			return change.get();
+			change.run();
 		}
 		finally {
 			this.propagationSuppressed.set(nested);

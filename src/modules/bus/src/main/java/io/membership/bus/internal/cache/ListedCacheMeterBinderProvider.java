@@ -16,14 +16,13 @@ import org.springframework.cache.Cache;
 /**
  * Binds Spring Boot's meters for the cache behind a decorator. Spring Boot selects them
  * by the class of a cache, which the decorator hides.
+ *
+ * @param providers supplies all providers of the application
  */
-public final class ListedCacheMeterBinderProvider implements CacheMeterBinderProvider<Cache>, AopInfrastructureBean {
-
-	private final Supplier<List<CacheMeterBinderProvider<?>>> providers;
-
-	public ListedCacheMeterBinderProvider(Supplier<List<CacheMeterBinderProvider<?>>> providers) {
-		this.providers = providers;
-	}
+public record ListedCacheMeterBinderProvider(Supplier<List<CacheMeterBinderProvider<?>>> providers)
+		implements
+			CacheMeterBinderProvider<Cache>,
+			AopInfrastructureBean {
 
 	@Override
 	public @Nullable MeterBinder getMeterBinder(Cache cache, Iterable<Tag> tags) {

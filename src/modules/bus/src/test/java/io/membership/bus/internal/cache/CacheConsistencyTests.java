@@ -266,6 +266,37 @@ class CacheConsistencyTests {
 	}
 
 	@Test
+	void aCacheableMethodBehindADecoratorEvictsNothing() {
+		Shops.Shop shop = join("aware", "shop", new TransactionAwareCacheManagerProxy(this.one.manager()));
+		this.two.price(0);
+		this.shops.inTransaction(true, () -> shop.price(0));
+		this.shops.settle();
+		assertThat(List.of(shop.has(0), this.two.has(0))).containsOnly(true);
+	}
+
+	@Test
+	void aPutInsideACacheableMethodIsAnUpdate() {
+		this.two.price(0);
+		this.one.prices().get(Prices.key(1), () -> {
+			Cache cache = this.one.cache();
+			assertThat(cache.get(KEY)).isNull();
+			cache.put(KEY, 1);
+		});
+		this.shops.settle();
+		assertThat(this.two.has(0)).isFalse();
+	}
+
+	@Test
+	void anAsynchronousLoadOfATransactionThatRollsBackIsNotKept() {
+		CaffeineCacheManager manager = new CaffeineCacheManager();
+		manager.setAsyncCacheMode(true);
+		Shops.Shop shop = join("async", "shop", manager);
+		this.shops.inTransaction(false,
+				() -> shop.prices().getOnceLater(KEY, CompletableFuture.completedFuture("open")));
+		assertThat(shop.has(0)).isFalse();
+	}
+
+	@Test
 	void aCacheThatWasFilledBeforeTheFirstJoinIsCleared() {
 		Shops.Shop late = this.shops.start(this.world.start("late"));
 		late.price(0);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEventsLostEvent;
@@ -149,16 +150,32 @@ class DefaultClusterCachesTests {
 	}
 
 	@Test
-	void aPutIsAnUpdateUnlessItFollowsAMissOnTheSameCacheInstance() {
+	void aPutByTheApplicationIsAnUpdateEvenAfterAMiss() {
 		Cache cache = cache(this.manager);
 		assertThat(cache.get("tea")).isNull();
 		cache.put("tea", 3);
 		cache.putIfAbsent("milk", 2);
 		cache.get("rice", () -> 1);
-		assertThat(this.sent).isEmpty();
-		cache.put("tea", 4);
 		assertThat(this.sent).containsExactly(eviction("tea"));
-		assertThat(cache.get("tea", Integer.class)).isEqualTo(4);
+		assertThat(cache.get("tea", Integer.class)).isEqualTo(3);
+	}
+
+	@Test
+	void aPutLongAfterAMissRemovesTheValueOfAnotherThread() {
+		Cache cache = cache(this.manager);
+		assertThat(cache.get("tea")).isNull();
+		CompletableFuture.runAsync(() -> cache.put("tea", 100)).join();
+		cache.put("tea", 200);
+		assertThat(cache.get("tea")).isNull();
+		assertThat(this.sent).containsExactly(eviction("tea"), eviction("tea"));
+	}
+
+	@Test
+	void aCacheThatWasObtainedBeforeTheMemberStartedStoresItsFirstValue() {
+		Cache cache = cache(this.manager);
+		this.caches.onMemberStarted("one", (name) -> false);
+		cache.put("tea", 3);
+		assertThat(cache.get("tea", Integer.class)).isEqualTo(3);
 	}
 
 	@Test
