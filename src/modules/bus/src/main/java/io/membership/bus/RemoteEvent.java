@@ -2,6 +2,7 @@ package io.membership.bus;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
@@ -20,18 +21,20 @@ import org.springframework.context.event.EventListener;
  * }
  * </pre>
  *
- * The type must not extend {@code ApplicationEvent}, because an event source cannot be
- * serialized. In a transaction, the event is sent after the commit, and not at all after
- * a rollback. It is sent as JSON, regardless of the application's JSON settings, and is
- * limited to 1 MiB. A member receives it if it has
- * {@code membership.remote-events.enabled=true} and the same type in one of its
- * {@code membership.remote-events.packages}. The receiver publishes it as a
- * {@link ReceivedRemoteEvent} and does not forward it. Serf agents do not receive remote
- * events.
+ * On an interface or a superclass, the annotation applies to all subtypes. The class of
+ * an event must not have type parameters or extend {@code ApplicationEvent}, because a
+ * receiver could restore neither the type arguments nor the event source. In a
+ * transaction, the event is sent after the commit, and not at all after a rollback. It is
+ * sent as JSON, regardless of the application's JSON settings, and is limited to 1 MiB. A
+ * member receives it if it has {@code membership.remote-events.enabled=true} and the same
+ * type in one of its {@code membership.remote-events.packages}. The receiver publishes it
+ * as a {@link ReceivedRemoteEvent} and does not forward it. Serf agents do not receive
+ * remote events.
  *
  * @since 0.1.0
  */
 @Documented
+@Inherited
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface RemoteEvent {

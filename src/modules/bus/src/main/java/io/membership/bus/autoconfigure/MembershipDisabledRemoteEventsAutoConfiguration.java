@@ -5,6 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEvent;
+import io.membership.bus.internal.RemoteEventTypes;
 import io.membership.bus.internal.RemoteEvents;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +45,7 @@ public final class MembershipDisabledRemoteEventsAutoConfiguration {
 		public void onApplicationEvent(ApplicationEvent event) {
 			Class<?> type = ((event instanceof PayloadApplicationEvent<?> published) ? published.getPayload() : event)
 				.getClass();
-			if (type.isAnnotationPresent(RemoteEvent.class) && !(event instanceof ReceivedRemoteEvent)
+			if (RemoteEventTypes.isRemote(type) && !(event instanceof ReceivedRemoteEvent)
 					&& this.loggedTypes.add(type)) {
 				logger.warn(
 						"Remote events of type {} reach only the listeners of this application. To send them to other "

@@ -4,6 +4,7 @@ import java.util.Objects;
 
 import io.membership.bus.internal.RemoteEventTypes;
 import io.membership.bus.internal.RemoteEvents;
+import io.membership.bus.internal.RemoteEventsCheck;
 import io.membership.bus.internal.TransactionManagerPostProcessor;
 import io.membership.bus.internal.cache.CacheManagerPostProcessor;
 import io.membership.bus.internal.cache.CacheMeters;
@@ -27,6 +28,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -60,6 +62,11 @@ public final class MembershipRemoteEventsAutoConfiguration {
 				getClass().getClassLoader());
 		return new RemoteEvents(context, runtime.cluster(), observer.getIfAvailable(() -> MessageObserver.NONE),
 				new RemoteEventTypes(classes, RemoteEventPackages.of(properties.packages(), context)), payloads);
+	}
+
+	@Bean
+	RemoteEventsCheck membershipRemoteEventsCheck(ApplicationContext context, RemoteEventsProperties properties) {
+		return new RemoteEventsCheck(context, RemoteEventPackages.of(properties.packages(), context));
 	}
 
 	@Bean

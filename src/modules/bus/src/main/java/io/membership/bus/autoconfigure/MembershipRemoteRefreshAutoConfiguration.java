@@ -36,14 +36,10 @@ public final class MembershipRemoteRefreshAutoConfiguration {
 	}
 
 	/** Translates a {@link ClusterRefreshEvent} into Spring Cloud's refresh event. */
-	static final class RemoteRefresh
-			implements ApplicationListener<PayloadApplicationEvent<ClusterRefreshEvent>>, AopInfrastructureBean {
-
-		private final ApplicationEventPublisher eventPublisher;
-
-		RemoteRefresh(ApplicationEventPublisher eventPublisher) {
-			this.eventPublisher = eventPublisher;
-		}
+	record RemoteRefresh(ApplicationEventPublisher eventPublisher)
+			implements
+				ApplicationListener<PayloadApplicationEvent<ClusterRefreshEvent>>,
+				AopInfrastructureBean {
 
 		@Override
 		public void onApplicationEvent(PayloadApplicationEvent<ClusterRefreshEvent> event) {

@@ -14,7 +14,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
-import org.springframework.util.ClassUtils;
+import org.springframework.core.io.DefaultResourceLoader;
 
 /**
  * Contributes reflection hints for remote event types, which are loaded by name and
@@ -35,9 +35,8 @@ final class RemoteEventsAotProcessor implements BeanFactoryInitializationAotProc
 		List<String> configured = Binder.get(environment)
 			.bind("membership.remote-events.packages", Bindable.listOf(String.class))
 			.orElse(List.of());
-		Class<?>[] types = RemoteEventTypes.scan(RemoteEventPackages.of(configured, beans), beans.getBeanClassLoader())
-			.stream()
-			.map((name) -> ClassUtils.resolveClassName(name, beans.getBeanClassLoader()))
+		Class<?>[] types = RemoteEventTypes
+			.scan(RemoteEventPackages.of(configured, beans), new DefaultResourceLoader(beans.getBeanClassLoader()))
 			.toArray(Class<?>[]::new);
 		return (generated, code) -> this.bindingHintsRegistrar
 			.registerReflectionHints(generated.getRuntimeHints().reflection(), types);

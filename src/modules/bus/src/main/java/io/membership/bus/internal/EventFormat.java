@@ -40,12 +40,14 @@ final class EventFormat {
 
 	/** Encodes an event, or throws an {@link IllegalArgumentException}. */
 	byte[] encode(Object event, @Nullable String traceParent) {
-		byte[] body = payloadsFor(event.getClass()).encode(event);
+		Class<?> eventClass = (event instanceof Enum<?> constant) ? constant.getDeclaringClass() : event.getClass();
+		RemoteEventTypes.requireSendable(eventClass);
+		byte[] body = payloadsFor(eventClass).encode(event);
 		if (body.length > MAX_EVENT_BYTES) {
 			throw new IllegalArgumentException(
 					"A remote event of " + body.length + " bytes is over the limit of " + MAX_EVENT_BYTES + " bytes");
 		}
-		String type = event.getClass().getName().replace(CACHE_PACKAGE, CACHE_PACKAGE_ON_WIRE);
+		String type = eventClass.getName().replace(CACHE_PACKAGE, CACHE_PACKAGE_ON_WIRE);
 		return new ByteWriter().text((TraceParent.validOrNull(traceParent) != null) ? type + " " + traceParent : type)
 			.raw(body)
 			.toByteArray();

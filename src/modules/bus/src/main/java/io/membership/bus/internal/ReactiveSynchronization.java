@@ -14,13 +14,7 @@ import org.springframework.transaction.reactive.TransactionSynchronizationManage
  * {@code TransactionalEventPublisher} passes the transaction as the source of the event.
  * Loaded only if spring-tx and Reactor are on the class path.
  */
-final class ReactiveSynchronization implements TransactionSynchronization {
-
-	private final Message message;
-
-	private ReactiveSynchronization(Message message) {
-		this.message = message;
-	}
+record ReactiveSynchronization(Message message) implements TransactionSynchronization {
 
 	/** Returns {@code false} if there is no commit to wait for. */
 	static boolean deferUntilCommit(Message message, @Nullable Object source) {

@@ -4,6 +4,8 @@ import io.membership.bus.RemoteEvent;
 import io.membership.cluster.Cluster;
 import io.membership.spring.internal.PayloadConverter;
 
+import org.springframework.util.Assert;
+
 /**
  * Sends remote events from a member that has no application context, such as a member of
  * a test. It discards the events that it receives, and ends with the member.
@@ -26,9 +28,7 @@ public final class RemoteEventSender {
 	 * @throws IllegalArgumentException if its type is not a {@link RemoteEvent}
 	 */
 	public void send(Object event) {
-		if (!RemoteEventTypes.isRemote(event.getClass())) {
-			throw new IllegalArgumentException(event.getClass().getName() + " is not annotated with @RemoteEvent");
-		}
+		Assert.isTrue(RemoteEventTypes.isRemote(event.getClass()), () -> event.getClass() + " is not a @RemoteEvent");
 		this.channel.send(this.format.encode(event, null));
 	}
 

@@ -9,10 +9,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.membership.bus.RemoteEvent;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.NativeDetector;
+import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.io.DefaultResourceLoader;
+import org.springframework.core.io.ResourceLoader;
 import org.springframework.core.type.filter.AnnotationTypeFilter;
+import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -34,8 +38,8 @@ public final class RemoteEventTypes {
 
 	private final Set<String> unknownNames = ConcurrentHashMap.newKeySet();
 
-	/** The only names that are loaded after too many unknown ones. */
-	private final SingletonSupplier<Set<String>> scannedNames;
+	/** The only types that are accepted after too many unknown names. */
+	private final SingletonSupplier<List<Class<?>>> scannedTypes;
 
 	/**
 	 * Creates the allowlist.
@@ -46,19 +50,20 @@ public final class RemoteEventTypes {
 	public RemoteEventTypes(ClassLoader classLoader, List<String> packages) {
 		this.classLoader = classLoader;
 		this.packages = List.copyOf(packages);
-		this.scannedNames = SingletonSupplier.of(() -> scan(this.packages, classLoader));
+		this.scannedTypes = SingletonSupplier.of(() -> scan(this.packages, new DefaultResourceLoader(classLoader)));
 	}
 
 	/**
 	 * Scans the class path for event types.
 	 * @param packages the names of packages or of individual types
-	 * @param classes the class loader, or {@code null} for the default one
-	 * @return the class names
+	 * @param resources provides the class files
+	 * @return the types
 	 */
-	public static Set<String> scan(List<String> packages, @Nullable ClassLoader classes) {
+	public static List<Class<?>> scan(List<String> packages, ResourceLoader resources) {
 		ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
-		scanner.setResourceLoader(new DefaultResourceLoader(classes));
-		scanner.addIncludeFilter(new AnnotationTypeFilter(RemoteEvent.class));
+		scanner.setResourceLoader(resources);
+		scanner.addIncludeFilter(new AnnotationTypeFilter(RemoteEvent.class, true, true));
+		ClassLoader classes = resources.getClassLoader();
 		Set<String> names = new TreeSet<>();
 		for (String name : packages) {
 			if (ClassUtils.isPresent(name, classes)) {
@@ -67,7 +72,7 @@ public final class RemoteEventTypes {
 			scanner.findCandidateComponents(name)
 				.forEach((found) -> names.add(String.valueOf(found.getBeanClassName())));
 		}
-		return names;
+		return names.stream().<Class<?>>map((name) -> ClassUtils.resolveClassName(name, classes)).toList();
 	}
 
 	/**
@@ -80,7 +85,8 @@ public final class RemoteEventTypes {
 		if (type == null && this.packages.stream().anyMatch((it) -> name.equals(it) || name.startsWith(it + "."))) {
 			boolean full = this.unknownNames.size() >= MAX_UNKNOWN_NAMES;
 			// a native image has no class path to scan
-			if (full && !NativeDetector.inNativeImage() && !this.scannedNames.obtain().contains(name)) {
+			if (full && !NativeDetector.inNativeImage()
+					&& this.scannedTypes.obtain().stream().noneMatch((it) -> it.getName().equals(name))) {
 				return null;
 			}
 			type = loadEventType(name);
@@ -104,9 +110,18 @@ public final class RemoteEventTypes {
 		}
 	}
 
-	/** Returns whether a type is annotated with {@link RemoteEvent}. */
-	static boolean isRemote(Class<?> type) {
-		return type.isAnnotationPresent(RemoteEvent.class);
+	/** Returns whether a type or a supertype is annotated with {@link RemoteEvent}. */
+	public static boolean isRemote(Class<?> type) {
+		return AnnotationUtils.findAnnotation(type, RemoteEvent.class) != null;
+	}
+
+	/** Rejects a class whose instances a receiver cannot restore. */
+	static void requireSendable(Class<?> type) {
+		Assert.isTrue(!ApplicationEvent.class.isAssignableFrom(type), () -> type.getName()
+				+ " is annotated with @RemoteEvent and extends ApplicationEvent, whose source cannot be serialized. "
+				+ "Use a record or a plain class instead");
+		Assert.isTrue(type.getTypeParameters().length == 0, () -> type.getName()
+				+ " is a @RemoteEvent with type parameters, which receivers cannot restore. Use concrete types");
 	}
 
 }

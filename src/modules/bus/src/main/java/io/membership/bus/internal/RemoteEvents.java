@@ -29,15 +29,20 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 
 /**
  * Sends {@link RemoteEvent remote events} to the other members and publishes the events
  * received from them. Received events are held back until the context has been refreshed,
- * and are never forwarded. Starts and stops with the member. Thread-safe.
+ * and are never forwarded. An event is sent before the local listeners run, so that it
+ * precedes the events that they publish. Starts and stops with the member. Thread-safe.
  */
+@Order(Ordered.HIGHEST_PRECEDENCE)
 public final class RemoteEvents extends MembershipLifecycle implements ApplicationListener<ApplicationEvent> {
 
 	private static final Logger logger = LoggerFactory.getLogger(RemoteEvents.class);
@@ -76,7 +81,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	private volatile boolean contextRefreshed;
 
-	public RemoteEvents(ApplicationContext context, Cluster cluster, MessageObserver observer,
+	public RemoteEvents(ConfigurableApplicationContext context, Cluster cluster, MessageObserver observer,
 			RemoteEventTypes allowedTypes, PayloadConverter payloads) {
 		super(MembershipTransportLifecycle.PHASE + 1);
 		this.context = context;
@@ -84,6 +89,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 		this.observer = observer;
 		this.allowedTypes = allowedTypes;
 		this.format = new EventFormat(payloads);
+		context.addApplicationListener(this::resumeIfRefreshed);
 	}
 
 	@Override
@@ -135,24 +141,25 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	 */
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
-		if (RemoteEventTypes.isRemote(event.getClass())) {
-			throw new IllegalArgumentException(event.getClass().getName()
-					+ " is annotated with @RemoteEvent and extends ApplicationEvent, whose source cannot be serialized. "
-					+ "Use a record or a plain class instead");
+		Object payload = (event instanceof PayloadApplicationEvent<?> published) ? published.getPayload() : event;
+		if (!(event instanceof ReceivedRemoteEvent) && RemoteEventTypes.isRemote(payload.getClass())) {
+			send(payload, event.getSource());
 		}
-		if (event instanceof PayloadApplicationEvent<?> published && !(event instanceof ReceivedRemoteEvent)
-				&& RemoteEventTypes.isRemote(published.getPayload().getClass())) {
-			send(published.getPayload(), published.getSource());
+		else if (event instanceof ContextClosedEvent close && close.getApplicationContext() == this.context) {
+			awaitReleaseOfHeldEvents();
 		}
-		else if (event instanceof ContextRefreshedEvent refresh && refresh.getApplicationContext() == this.context) {
+	}
+
+	/**
+	 * A separate listener, because it must not precede the application's ordered ones.
+	 */
+	private void resumeIfRefreshed(ApplicationEvent event) {
+		if (event instanceof ContextRefreshedEvent refresh && refresh.getApplicationContext() == this.context) {
 			this.contextRefreshed = true;
 			MessageChannel open = this.channel;
 			if (open != null) {
 				open.resume();
 			}
-		}
-		else if (event instanceof ContextClosedEvent close && close.getApplicationContext() == this.context) {
-			awaitReleaseOfHeldEvents();
 		}
 	}
 

@@ -1,5 +1,7 @@
 package io.membership.bus.internal;
 
+import java.util.ArrayList;
+
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -18,6 +20,8 @@ public final class TransactionManagerPostProcessor implements BeanPostProcessor,
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
 		if (bean instanceof AbstractPlatformTransactionManager manager) {
+			// the application's collection may be immutable or shared
+			manager.setTransactionExecutionListeners(new ArrayList<>(manager.getTransactionExecutionListeners()));
 			manager.addListener(new TransactionExecutionListener() {
 
 				@Override
