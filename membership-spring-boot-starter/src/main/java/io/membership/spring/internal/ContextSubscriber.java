@@ -2,6 +2,7 @@ package io.membership.spring.internal;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 import io.membership.Subscription;
 import org.slf4j.Logger;
@@ -41,6 +42,9 @@ public abstract class ContextSubscriber
 
 	private Phase phase = Phase.STARTING;
 
+	private volatile Consumer<ApplicationEvent> recorder = (event) -> {
+	};
+
 	protected ContextSubscriber(ApplicationContext context) {
 		this.context = context;
 
@@ -71,7 +75,7 @@ public abstract class ContextSubscriber
 	 */
 	protected final void publish(LocalNode node, ApplicationEvent event) {
 		try {
-			this.context.publishEvent(event);
+			publishOrThrow(event);
 		}
 		catch (Throwable ex) {
 			node.memberlist().metrics().listenerMetrics().recordFailure(ex);
@@ -79,6 +83,25 @@ public abstract class ContextSubscriber
 		}
 		// an interrupt must not reach the next event of the same batch
 		Thread.interrupted();
+	}
+
+	/** Publishes an application event, and passes on an exception from a listener. */
+	protected final void publishOrThrow(ApplicationEvent event) {
+		try {
+			this.context.publishEvent(event);
+		}
+		finally {
+			this.recorder.accept(event);
+		}
+	}
+
+	/**
+	 * Lets the test starter record each event after its listeners, even if one has
+	 * failed.
+	 * @param recorder receives the events; must not throw an exception
+	 */
+	public final void setRecorder(Consumer<ApplicationEvent> recorder) {
+		this.recorder = recorder;
 	}
 
 	/**

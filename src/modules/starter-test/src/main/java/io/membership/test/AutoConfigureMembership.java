@@ -13,7 +13,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
  * Runs real members in the JVM of a test, in one cluster with the application. Control
  * them through the {@link TestCluster} bean; the events that the application receives are
  * recorded in the {@link ClusterEvents} bean. Each test method begins with all members
- * running, in agreement, and with an empty record.
+ * running and in agreement, with no tags on the added members, and with an empty record.
  * <p>
  * In a slice test such as {@code @WebMvcTest}, it also imports the auto-configuration of
  * the member, service discovery, remote events and leadership. Requires Serf's protocol,

@@ -1,6 +1,5 @@
 package io.membership.test;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,13 +46,11 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 	synchronized void recordEvent(ApplicationEvent event) {
 		if (event instanceof MemberEvent change) {
 			this.latestByMember.put(change.getMember().name(), change);
+		}
+		if (event instanceof MemberEvent || event instanceof UserEvent || event instanceof QueryEvent
+				|| event instanceof NameConflictEvent || isServiceEvent(event)) {
 			this.events.add(event);
 		}
-		else if (event instanceof UserEvent || event instanceof QueryEvent || event instanceof NameConflictEvent
-				|| isServiceEvent(event)) {
-			this.events.add(event);
-		}
-		notifyAll();
 	}
 
 	/**
@@ -117,32 +114,6 @@ public final class ClusterEvents implements AssertProvider<ClusterEventsAssert> 
 	/** Clears the recorded events. This also happens before each test method. */
 	public synchronized void clear() {
 		this.events.clear();
-	}
-
-	/**
-	 * Waits until the given events have been recorded in this order, possibly with other
-	 * events in between.
-	 */
-	synchronized boolean awaitInOrder(List<String> wanted, Duration limit) throws InterruptedException {
-		long end = System.nanoTime() + limit.toNanos();
-		while (!containsInOrder(wanted)) {
-			long left = (end - System.nanoTime()) / 1_000_000;
-			if (left <= 0) {
-				return false;
-			}
-			wait(left);
-		}
-		return true;
-	}
-
-	private boolean containsInOrder(List<String> wanted) {
-		int found = 0;
-		for (String text : texts()) {
-			if (found < wanted.size() && text.equals(wanted.get(found))) {
-				found++;
-			}
-		}
-		return found == wanted.size();
 	}
 
 	@Override

@@ -7,6 +7,8 @@ import java.util.regex.Pattern;
 
 import io.membership.spring.event.UserEvent;
 import org.assertj.core.api.AbstractAssert;
+import org.assertj.core.api.Assertions;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Assertions about the events of the cluster. Those that expect an event wait for it, for
@@ -124,14 +126,13 @@ public final class ClusterEventsAssert extends AbstractAssert<ClusterEventsAsser
 		List<String> wanted = List.of(texts);
 		wanted.forEach(ClusterEventsAssert::requireValidDescription);
 		try {
-			if (!this.actual.awaitInOrder(wanted, this.timeout)) {
-				failWithMessage("Expected the events%n  %s%nwithin %s, but these arrived:%n  %s", wanted, this.timeout,
-						this.actual.texts());
-			}
+			TestCluster.poll(this.timeout)
+				.dontCatchUncaughtExceptions()
+				.untilAsserted(() -> Assertions.assertThat(this.actual.texts()).containsSubsequence(wanted));
 		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			failWithMessage("Interrupted while waiting for the events %s", wanted);
+		catch (ConditionTimeoutException ex) {
+			failWithMessage("Expected the events%n  %s%nwithin %s, but these arrived:%n  %s", wanted, this.timeout,
+					this.actual.texts());
 		}
 		return this;
 	}

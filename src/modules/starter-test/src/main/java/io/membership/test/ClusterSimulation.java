@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Runs a test method in a simulated cluster once for each seed. The method has a
  * parameter of type {@link SimulatedCluster} for a cluster that is running and has
  * converged, or of type {@link SimulatedCluster.Builder} to change the settings before
- * the start.
+ * the start. Its {@code @BeforeEach} and {@code @AfterEach} methods get the same cluster.
  * <p>
  * When the method fails, the error names the seed and shows the timeline of the cluster;
  * the remaining seeds are skipped. The system property {@code membership.simulation.seed}

@@ -1,11 +1,10 @@
 package io.membership.test;
 
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.extension.Extension;
+import io.membership.simulation.cluster.SimulatedCluster;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
@@ -28,29 +27,13 @@ final class ClusterSimulationExtension implements TestTemplateInvocationContextP
 			.orElseThrow();
 		AtomicBoolean failed = new AtomicBoolean();
 		return seedsToRun(context, simulation).takeWhile((seed) -> !failed.get())
-			.mapToObj((seed) -> new SeedInvocation(seed, simulation.members(), failed));
+			.mapToObj((seed) -> new SeedRun(seed, SimulatedCluster.of(simulation.members()).seed(seed), failed));
 	}
 
 	private static LongStream seedsToRun(ExtensionContext context, ClusterSimulation simulation) {
 		return context.getConfigurationParameter(SEED_PROPERTY)
 			.map((seed) -> LongStream.of(Long.parseLong(seed.strip())))
 			.orElseGet(() -> LongStream.rangeClosed(1, simulation.seeds()));
-	}
-
-	/** The invocation with one seed. */
-	private record SeedInvocation(long seed, int memberCount,
-			AtomicBoolean anySeedFailed) implements TestTemplateInvocationContext {
-
-		@Override
-		public String getDisplayName(int invocationIndex) {
-			return "seed " + this.seed;
-		}
-
-		@Override
-		public List<Extension> getAdditionalExtensions() {
-			return List.of(new SeedRun(this.seed, this.memberCount, this.anySeedFailed));
-		}
-
 	}
 
 }

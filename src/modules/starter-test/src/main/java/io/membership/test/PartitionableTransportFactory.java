@@ -62,20 +62,16 @@ final class PartitionableTransportFactory implements TransportFactory, AutoClose
 			this.transport = transport;
 		}
 
-		private boolean canReach(InetSocketAddress to) {
-			return isReachable(boundAddress(), to);
-		}
-
 		@Override
 		public void sendPacket(InetSocketAddress to, byte[] packet, @Nullable FailureCallback onFailure) {
-			if (canReach(to)) {
+			if (isReachable(boundAddress(), to)) {
 				this.transport.sendPacket(to, packet, onFailure);
 			}
 		}
 
 		@Override
 		public void sendFrame(InetSocketAddress to, byte[] frame, Duration timeout, ExchangeCallback callback) {
-			if (canReach(to)) {
+			if (isReachable(boundAddress(), to)) {
 				this.transport.sendFrame(to, frame, timeout, callback);
 			}
 			else {
@@ -85,7 +81,7 @@ final class PartitionableTransportFactory implements TransportFactory, AutoClose
 
 		@Override
 		public void exchange(InetSocketAddress to, byte[] request, Duration timeout, ExchangeCallback callback) {
-			if (canReach(to)) {
+			if (isReachable(boundAddress(), to)) {
 				this.transport.exchange(to, request, timeout, callback);
 			}
 			else {

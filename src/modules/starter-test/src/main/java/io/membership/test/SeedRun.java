@@ -1,28 +1,35 @@
 package io.membership.test;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
 import io.membership.simulation.cluster.SimulatedCluster;
+import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.opentest4j.TestAbortedException;
 
-/** Gives a method its cluster, and reports how to replay it when it fails. */
-final class SeedRun implements ParameterResolver, TestExecutionExceptionHandler {
+/**
+ * The run of a test with one seed: provides its cluster, and reports how to replay it.
+ */
+record SeedRun(long seed, SimulatedCluster.Builder builder, AtomicBoolean anySeedFailed)
+		implements
+			TestTemplateInvocationContext,
+			ParameterResolver,
+			TestExecutionExceptionHandler {
 
-	private final long seed;
+	@Override
+	public String getDisplayName(int invocationIndex) {
+		return "seed " + this.seed;
+	}
 
-	private final AtomicBoolean anySeedFailed;
-
-	private final SimulatedCluster.Builder builder;
-
-	SeedRun(long seed, int members, AtomicBoolean anySeedFailed) {
-		this.seed = seed;
-		this.anySeedFailed = anySeedFailed;
-		this.builder = SimulatedCluster.of(members).seed(seed);
+	@Override
+	public List<Extension> getAdditionalExtensions() {
+		return List.of(this);
 	}
 
 	@Override
@@ -34,7 +41,7 @@ final class SeedRun implements ParameterResolver, TestExecutionExceptionHandler 
 	@Override
 	public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
 		return (parameter.getParameter().getType() == SimulatedCluster.Builder.class) ? this.builder
-				: this.builder.start();
+				: this.builder.started().stream().findFirst().orElseGet(this.builder::start);
 	}
 
 	@Override

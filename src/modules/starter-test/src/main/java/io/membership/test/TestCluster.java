@@ -23,14 +23,14 @@ import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberLeftEvent;
 import io.membership.spring.event.MemberReapedEvent;
+import io.membership.spring.internal.ContextSubscriber;
 import io.membership.spring.internal.PayloadConverter;
 import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.context.ApplicationEvent;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
@@ -59,8 +59,6 @@ public final class TestCluster implements SmartLifecycle {
 
 	private final ConfigurableApplicationContext context;
 
-	private final ApplicationListener<ApplicationEvent> eventRecorder;
-
 	private final int otherMemberCount;
 
 	private final Map<String, TestMember> members = new LinkedHashMap<>();
@@ -72,7 +70,6 @@ public final class TestCluster implements SmartLifecycle {
 			ConfigurableApplicationContext context) {
 		this.otherMemberCount = members;
 		this.context = context;
-		this.eventRecorder = new Recorder(events);
 		this.applicationRuntime = applicationRuntime;
 		this.transportFactory = transportFactory;
 		this.events = events;
@@ -81,8 +78,8 @@ public final class TestCluster implements SmartLifecycle {
 	/** Starts the members and joins them to the application's member. */
 	@Override
 	public void start() {
-		// as the last listener, so that those of the application have run
-		this.context.addApplicationListener(this.eventRecorder);
+		this.context.getBeanProvider(ContextSubscriber.class)
+			.forEach((publisher) -> publisher.setRecorder(this.events::recordEvent));
 		ClusterConfig config = applicationCluster().config();
 		for (int number = 1; number <= this.otherMemberCount; number++) {
 			TestMember member = new TestMember(createMemberConfig("member-" + number, config), this.transportFactory,
@@ -116,11 +113,16 @@ public final class TestCluster implements SmartLifecycle {
 			.toList();
 	}
 
-	/** Heals any partition, restarts stopped members, and waits until all agree. */
+	/** Heals any partition, restarts stopped members, and clears tags and events. */
 	void reset() {
 		heal();
 		this.members.values().stream().filter((member) -> !member.isRunning()).forEach(TestMember::restart);
 		awaitAgreement();
+		// only now, or an update that is still in transit could reach the next test
+		runningMembers().filter((member) -> !member.cluster().tags().isEmpty())
+			.forEach((member) -> member.setTags(Map.of()));
+		awaitAgreement();
+		this.events.clear();
 	}
 
 	/** Stops the members without notifying the cluster. */
@@ -133,6 +135,12 @@ public final class TestCluster implements SmartLifecycle {
 	@Override
 	public boolean isRunning() {
 		return this.running;
+	}
+
+	/** Keeps running while the context is cached, as the application's member does. */
+	@Override
+	public boolean isPauseable() {
+		return false;
 	}
 
 	/** Starts after the application's member and stops before it. */
@@ -188,18 +196,19 @@ public final class TestCluster implements SmartLifecycle {
 	/**
 	 * Waits until the application and every running member see exactly the running
 	 * members of their side of a partition alive and suspect none of them, and until the
-	 * application has published its events about that.
+	 * application has published its events about that and about their tags.
 	 * @param limit longest time to wait
 	 * @throws org.awaitility.core.ConditionTimeoutException if they do not agree in time;
 	 * its message shows what each member sees
 	 */
 	public void awaitAgreement(Duration limit) {
-		Awaitility.await("agreement of the application and all running members")
-			.pollInSameThread()
-			.pollDelay(Duration.ZERO)
-			.pollInterval(POLL_INTERVAL)
-			.atMost(limit)
-			.untilAsserted(this::requireAgreement);
+		poll(limit).alias("agreement of the application and all running members").untilAsserted(this::requireAgreement);
+	}
+
+	static ConditionFactory poll(Duration limit) {
+		// Awaitility rejects a limit of zero
+		ConditionFactory wait = Awaitility.await().atMost(limit.isZero() ? POLL_INTERVAL : limit);
+		return wait.pollInSameThread().pollDelay(Duration.ZERO).pollInterval(POLL_INTERVAL);
 	}
 
 	private void requireAgreement() {
@@ -244,7 +253,8 @@ public final class TestCluster implements SmartLifecycle {
 		// after a quick restart, the events about the previous run may be the latest ones
 		TestMember actual = member(member.name());
 		boolean stale = member.isPresent() && actual.isRunning()
-				&& latest.getMember().since().toEpochMilli() < actual.cluster().runId();
+				&& (latest.getMember().since().toEpochMilli() < actual.cluster().runId()
+						|| !latest.getMember().tags().equals(actual.cluster().tags()));
 		return gone != member.isPresent() && !stale;
 	}
 
@@ -268,15 +278,6 @@ public final class TestCluster implements SmartLifecycle {
 	@Override
 	public String toString() {
 		return "TestCluster" + this.members.keySet();
-	}
-
-	private record Recorder(ClusterEvents events) implements ApplicationListener<ApplicationEvent> {
-
-		@Override
-		public void onApplicationEvent(ApplicationEvent event) {
-			this.events.recordEvent(event);
-		}
-
 	}
 
 }

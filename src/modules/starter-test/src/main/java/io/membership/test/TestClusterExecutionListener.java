@@ -1,6 +1,5 @@
 package io.membership.test;
 
-import org.springframework.context.ApplicationContext;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
@@ -12,11 +11,7 @@ final class TestClusterExecutionListener implements TestExecutionListener {
 	@Override
 	public void beforeTestMethod(TestContext test) {
 		if (test.hasApplicationContext()) {
-			ApplicationContext context = test.getApplicationContext();
-			context.getBeanProvider(TestCluster.class).ifAvailable((cluster) -> {
-				cluster.reset();
-				context.getBean(ClusterEvents.class).clear();
-			});
+			test.getApplicationContext().getBeanProvider(TestCluster.class).ifAvailable(TestCluster::reset);
 		}
 	}
 

@@ -1,5 +1,6 @@
 package io.membership.test;
 
+import java.io.File;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
@@ -17,7 +19,6 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
-import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -36,6 +37,9 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 
 	private static final AtomicInteger APPLICATION_COUNTER = new AtomicInteger();
 
+	/** A single instance, so that it does not prevent tests from sharing a context. */
+	private static final ContextCustomizer CUSTOMIZER = (context, merged) -> applyDefaults(context.getEnvironment());
+
 	/** Without the prefix {@code membership.}. */
 	private static final Map<String, Object> ISOLATION_PROPERTIES = Map.ofEntries(
 			Map.entry("bind-address", "127.0.0.1"), Map.entry("bind-interface", ""), Map.entry("bind-port", "0"),
@@ -50,10 +54,13 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 			// the one second of the local profile is too short for a busy build server
 			Map.entry("transport.tcp-timeout", "10s"));
 
+	/** The properties of the features that the defaults turn off. */
+	private static final String IGNORED = "(join|seeds|encryption|transport.cidrs|rpc|services.consul|leadership).*";
+
 	@Override
 	public ContextCustomizer createContextCustomizer(Class<?> testClass,
 			List<ContextConfigurationAttributes> attributes) {
-		return new Customizer();
+		return CUSTOMIZER;
 	}
 
 	private static void applyDefaults(ConfigurableEnvironment environment) {
@@ -63,7 +70,7 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 		logger.info("Applying the membership test defaults: loopback address, free port, no seeds and no encryption. "
 				+ "Set {}=false to use the application's configuration", ENABLED_PROPERTY);
 		MutablePropertySources sources = environment.getPropertySources();
-		MapPropertySource defaults = new MapPropertySource(PROPERTY_SOURCE_NAME, createDefaults());
+		MapPropertySource defaults = new MapPropertySource(PROPERTY_SOURCE_NAME, createDefaults(environment));
 		if (sources.contains(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME)) {
 			sources.addBefore(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, defaults);
 		}
@@ -72,9 +79,22 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 		}
 	}
 
-	private static Map<String, Object> createDefaults() {
-
+	private static Map<String, Object> createDefaults(ConfigurableEnvironment environment) {
 		Map<String, Object> defaults = new LinkedHashMap<>();
+		var configured = Binder.get(environment).bind("membership", Bindable.mapOf(String.class, String.class));
+		configured.orElseGet(Map::of).forEach((name, value) -> {
+			if (value.contains("${") && name.matches(IGNORED)) {
+				defaults.put("membership." + name, name.endsWith(".port") ? "0" : "");
+			}
+			// Spring Boot opens the files of a bundle even if nothing uses it
+			for (String file : List.of("keystore.certificate", "keystore.private-key", "truststore.certificate")) {
+				String key = "spring.ssl.bundle.pem." + value + "." + file;
+				String path = name.endsWith("ssl.bundle") ? environment.resolvePlaceholders("${" + key + "}") : "";
+				if (path.matches("(file:)?/.*") && !new File(path.replace("file:", "")).exists()) {
+					defaults.put(key, "");
+				}
+			}
+		});
 		ISOLATION_PROPERTIES.forEach((name, value) -> defaults.put("membership." + name, value));
 		defaults.put("membership.node-name", "application-" + APPLICATION_COUNTER.incrementAndGet());
 		// the startup fails if a property is set without its module
@@ -91,16 +111,6 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 			defaults.put("membership.leadership.ssl.bundle", "");
 		}
 		return defaults;
-	}
-
-	/** A record, so that it does not prevent tests from sharing a context. */
-	private record Customizer() implements ContextCustomizer {
-
-		@Override
-		public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration merged) {
-			applyDefaults(context.getEnvironment());
-		}
-
 	}
 
 }

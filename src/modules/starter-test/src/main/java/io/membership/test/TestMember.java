@@ -22,6 +22,8 @@ import io.membership.internal.runtime.TransportFactory;
 import io.membership.spring.internal.PayloadConverter;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 /**
  * A real member in the JVM of a test. It keeps its name and its port across restarts. Its
  * methods block until the operation is complete.
@@ -58,9 +60,7 @@ public final class TestMember {
 
 	/** Starts the member again after it was stopped or has crashed, and joins it. */
 	public void restart() {
-		if (isRunning()) {
-			throw new IllegalStateException(name() + " is already running");
-		}
+		Assert.state(!isRunning(), () -> name() + " is already running");
 		start();
 	}
 

@@ -11,7 +11,6 @@ import io.membership.discovery.ServiceUpdatedEvent;
 import io.membership.spring.internal.ContextSubscriber;
 
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationEventPublisher;
 
 /**
  * Publishes changes of the catalog as {@link ServiceEvent}s. Events that arrive before
@@ -19,13 +18,10 @@ import org.springframework.context.ApplicationEventPublisher;
  */
 public final class ServiceEventPublisher extends ContextSubscriber {
 
-	private final ApplicationEventPublisher eventPublisher;
-
 	private volatile boolean contextClosing;
 
 	public ServiceEventPublisher(ApplicationContext context) {
 		super(context);
-		this.eventPublisher = context;
 	}
 
 	/**
@@ -34,8 +30,7 @@ public final class ServiceEventPublisher extends ContextSubscriber {
 	 * @return a subscription that stops publishing when it is closed
 	 */
 	public Subscription subscribe(ServiceCatalog catalog) {
-		return addSubscription(catalog
-			.subscribePaused((event) -> this.eventPublisher.publishEvent(toApplicationEvent(catalog, event))));
+		return addSubscription(catalog.subscribePaused((event) -> publishOrThrow(toApplicationEvent(catalog, event))));
 	}
 
 	/** Keeps publishing, because requests in progress may depend on the events. */
