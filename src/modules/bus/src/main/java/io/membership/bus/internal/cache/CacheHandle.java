@@ -1,6 +1,5 @@
 package io.membership.bus.internal.cache;
 
-import java.lang.StackWalker.StackFrame;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -33,8 +32,6 @@ final class CacheHandle implements Cache {
 	/** The thread ID of a miss whose value may be stored by any thread. */
 	private static final long ANY_THREAD = 0;
 
-	private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
-
 	private final Cache target;
 
 	private final ListedCache listedCache;
@@ -46,8 +43,8 @@ final class CacheHandle implements Cache {
 	/** The number of operations that have used this handle. */
 	private final AtomicLong uses = new AtomicLong();
 
-	/** Whether the first operation was a miss of a {@code @Cacheable} method. */
-	private volatile boolean loading;
+	/** Whether Spring has obtained this handle for a caching annotation. */
+	private final boolean forAnnotation = CacheAdviceMarker.isInCacheAdvice();
 
 	/** The times of the misses, oldest first. Guarded by itself. */
 	private final Map<Miss, Long> missTimes = new LinkedHashMap<>();
@@ -135,20 +132,7 @@ final class CacheHandle implements Cache {
 		}
 	}
 
-	/**
-	 * Returns whether this is the first operation, and an annotation has caused it. Only
-	 * the caller reveals that: an application that misses a key and then updates it makes
-	 * the same calls as {@code @Cacheable}. Never runs for a hit.
-	 */
-	private boolean isFirstUseByAnnotation() {
-		return this.uses.get() == 1 && STACK.walk((frames) -> frames.map(StackFrame::getDeclaringClass)
-			.dropWhile(Cache.class::isAssignableFrom)
-			.limit(1)
-			.anyMatch((caller) -> caller.getName().startsWith("org.springframework.cache.")));
-	}
-
 	private void recordMiss(Miss miss, long time) {
-		this.loading = isFirstUseByAnnotation();
 		synchronized (this.missTimes) {
 			// asynchronous loads cannot be distinguished, so the earliest one counts
 			this.missTimes.merge(miss, time, (miss.threadId() == ANY_THREAD) ? Math::min : Math::max);
@@ -172,9 +156,9 @@ final class CacheHandle implements Cache {
 		if (this.listedCache.isPropagationSuppressed()) {
 			this.target.put(key, value);
 		}
-		else if (missed == null || !this.loading || this.uses.get() > 2) {
+		else if (missed == null || !this.forAnnotation || this.uses.get() > 2) {
 			// @CachePut gets its handle before it computes the value
-			long since = isFirstUseByAnnotation() ? this.createdAtLogicalTime : now;
+			long since = (this.forAnnotation && this.uses.get() == 1) ? this.createdAtLogicalTime : now;
 			replaceAndEvictRemotely(key, value, (missed != null) ? missed : since);
 		}
 		else if (!this.listedCache.hasChangedSince(key, missed)) {

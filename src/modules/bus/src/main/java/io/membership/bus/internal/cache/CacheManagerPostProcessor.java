@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 
 import org.aopalliance.intercept.MethodInterceptor;
 
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -22,7 +23,10 @@ public record CacheManagerPostProcessor(
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		if (!(bean instanceof CacheManager manager) || this.caches.get().cacheNames().isEmpty()) {
+		if (bean instanceof Advised proxy && !proxy.isFrozen()) {
+CacheAdviceMarker.addTo(proxy);
+}
+if (!(bean instanceof CacheManager manager) || this.caches.get().cacheNames().isEmpty()) {
 			return bean;
 		}
 		DefaultClusterCaches all = this.caches.get();

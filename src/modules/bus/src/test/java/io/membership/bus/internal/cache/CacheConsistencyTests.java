@@ -74,6 +74,19 @@ class CacheConsistencyTests {
 	}
 
 	@Test
+	void aCacheableMethodEvictsNothingButAPutInsideItDoes() {
+		this.two.price(0);
+		this.two.price(1);
+		this.one.prices().get(KEY, () -> {
+			Cache cache = this.one.cache();
+			assertThat(cache.get(Prices.key(1))).isNull();
+			cache.put(Prices.key(1), 5);
+		});
+		this.shops.settle();
+		assertThat(Shops.caffeine(this.two.cache()).asMap()).containsOnlyKeys(KEY);
+	}
+
+	@Test
 	void aCachePutEvictsTheSameNameInOtherLocalManagers() {
 		Cache other = ((CacheManager) new CacheManagerPostProcessor(this.one::caches)
 			.postProcessAfterInitialization(new CaffeineCacheManager(), "other")).getCache("prices");

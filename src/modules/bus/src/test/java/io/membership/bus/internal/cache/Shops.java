@@ -67,7 +67,7 @@ final class Shops implements AutoCloseable {
 		DefaultClusterCaches caches = new DefaultClusterCaches(scope, Set.of("prices"), events::send);
 		context.addApplicationListener(events);
 		context.addApplicationListener(caches);
-		context.getBeanFactory().addBeanPostProcessor(new CacheManagerPostProcessor(() -> caches));
+		context.registerBean(CacheManagerPostProcessor.class, () -> new CacheManagerPostProcessor(() -> caches));
 		context.registerBean(CacheManager.class, () -> manager);
 		context.registerBean(Prices.class, () -> new Prices(this.database));
 		context.register(Caching.class);

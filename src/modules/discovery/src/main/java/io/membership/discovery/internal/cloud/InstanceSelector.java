@@ -34,6 +34,10 @@ final class InstanceSelector implements Predicate<ServiceInstance> {
 
 	/** Rejects a configured selector that would not restrict what it appears to. */
 	static void validate(String service, String text) {
+		if (service.contains(".") && !text.contains("=")) {
+			throw new ConfigException("services.selector." + service, "'" + text + "' is an entry of a nested map.",
+					"Set one text for each service, such as default: env=staging. Omit any dots in the service's name.");
+		}
 		List<String> terms = List.of(StringUtils.tokenizeToStringArray(text, ","));
 		if (terms.isEmpty() ? service.equals("default") : !terms.stream().allMatch(VALID_TERM.asMatchPredicate())) {
 			throw new ConfigException("services.selector." + service, "'" + text + "' is empty or malformed.",
