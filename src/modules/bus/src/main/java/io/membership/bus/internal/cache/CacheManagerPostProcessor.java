@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 
 import org.aopalliance.intercept.MethodInterceptor;
 
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -14,23 +15,18 @@ import org.springframework.cache.CacheManager;
 /**
  * Proxies the application's cache managers so that they decorate the listed caches. A
  * proxy keeps the class of its manager unless that class is final.
+ *
+ * @param caches supplies the caches; called only if there is a cache manager
  */
-public final class CacheManagerPostProcessor implements BeanPostProcessor, AopInfrastructureBean {
-
-	private final Supplier<DefaultClusterCaches> caches;
-
-	/**
-	 * Creates the post-processor.
-	 * @param caches supplies the {@link DefaultClusterCaches}; called only if there is a
-	 * cache manager
-	 */
-	public CacheManagerPostProcessor(Supplier<DefaultClusterCaches> caches) {
-		this.caches = caches;
-	}
+public record CacheManagerPostProcessor(
+		Supplier<DefaultClusterCaches> caches) implements BeanPostProcessor, AopInfrastructureBean {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		if (!(bean instanceof CacheManager manager) || this.caches.get().cacheNames().isEmpty()) {
+		if (bean instanceof Advised proxy && !proxy.isFrozen()) {
+CacheAdviceMarker.addTo(proxy);
+}
+if (!(bean instanceof CacheManager manager) || this.caches.get().cacheNames().isEmpty()) {
 			return bean;
 		}
 		DefaultClusterCaches all = this.caches.get();

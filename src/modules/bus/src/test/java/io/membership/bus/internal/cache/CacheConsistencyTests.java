@@ -74,6 +74,19 @@ class CacheConsistencyTests {
 	}
 
 	@Test
+	void aCacheableMethodEvictsNothingButAPutInsideItDoes() {
+		this.two.price(0);
+		this.two.price(1);
+		this.one.prices().get(KEY, () -> {
+			Cache cache = this.one.cache();
+			assertThat(cache.get(Prices.key(1))).isNull();
+			cache.put(Prices.key(1), 5);
+		});
+		this.shops.settle();
+		assertThat(Shops.caffeine(this.two.cache()).asMap()).containsOnlyKeys(KEY);
+	}
+
+	@Test
 	void aCachePutEvictsTheSameNameInOtherLocalManagers() {
 		Cache other = ((CacheManager) new CacheManagerPostProcessor(this.one::caches)
 			.postProcessAfterInitialization(new CaffeineCacheManager(), "other")).getCache("prices");
@@ -263,6 +276,37 @@ class CacheConsistencyTests {
 		});
 		assertThat(shop.has(1)).isTrue();
 		assertThat(shop.price(0)).isEqualTo(1);
+	}
+
+	@Test
+	void aCacheableMethodBehindADecoratorEvictsNothing() {
+		Shops.Shop shop = join("aware", "shop", new TransactionAwareCacheManagerProxy(this.one.manager()));
+		this.two.price(0);
+		this.shops.inTransaction(true, () -> shop.price(0));
+		this.shops.settle();
+		assertThat(List.of(shop.has(0), this.two.has(0))).containsOnly(true);
+	}
+
+	@Test
+	void aPutInsideACacheableMethodIsAnUpdate() {
+		this.two.price(0);
+		this.one.prices().get(Prices.key(1), () -> {
+			Cache cache = this.one.cache();
+			assertThat(cache.get(KEY)).isNull();
+			cache.put(KEY, 1);
+		});
+		this.shops.settle();
+		assertThat(this.two.has(0)).isFalse();
+	}
+
+	@Test
+	void anAsynchronousLoadOfATransactionThatRollsBackIsNotKept() {
+		CaffeineCacheManager manager = new CaffeineCacheManager();
+		manager.setAsyncCacheMode(true);
+		Shops.Shop shop = join("async", "shop", manager);
+		this.shops.inTransaction(false,
+				() -> shop.prices().getOnceLater(KEY, CompletableFuture.completedFuture("open")));
+		assertThat(shop.has(0)).isFalse();
 	}
 
 	@Test
