@@ -3,15 +3,15 @@ package io.membership.benchmarks;
 import java.util.Arrays;
 
 import io.membership.benchmarks.cluster.ClusterBenchmark;
+import io.membership.benchmarks.crowd.CrowdBenchmark;
 import io.membership.benchmarks.growth.GrowthBenchmark;
-import io.membership.benchmarks.growth.GrowthPlot;
 import io.membership.benchmarks.micro.MicroBenchmarks;
 import io.membership.benchmarks.startup.StartupBenchmark;
 
 /**
  * The main program, with the commands {@code micro}, {@code cluster}, {@code startup},
- * {@code growth}, {@code plot} and {@code compare}. Records go to standard output,
- * messages to standard error.
+ * {@code growth}, {@code crowd}, {@code plot} and {@code compare}. Records go to standard
+ * output, messages to standard error.
  */
 public final class Benchmarks {
 
@@ -21,7 +21,8 @@ public final class Benchmarks {
 			  cluster [options]      a cluster on loopback; -h lists the options
 			  startup PLAIN MEMBER   an application without and with the starter, in turns
 			  growth VARIANT N       a simulated cluster of N members: starter, plain-gossip or discovery-and-jobs
-			  plot FILE...           a picture (SVG) of the records of growth
+			  crowd ...              one real member in a large cluster; use run-crowd.sh
+			  plot FILE...           a picture (SVG) of the records of growth or crowd
 			  compare FILE...        a table of the records in the files, with ratios of medians
 			""";
 
@@ -44,7 +45,8 @@ public final class Benchmarks {
 			case "cluster" -> ClusterBenchmark.run(options, System.out);
 			case "startup" -> StartupBenchmark.run(options, System.out);
 			case "growth" -> GrowthBenchmark.run(options, System.out);
-			case "plot" -> GrowthPlot.print(Arrays.asList(options), System.out);
+			case "crowd" -> CrowdBenchmark.run(options, System.out);
+			case "plot" -> Plot.print(Arrays.asList(options), System.out);
 			case "compare" -> Comparison.print(Arrays.asList(options), System.out);
 			default -> {
 				System.err.print(USAGE);

@@ -10,7 +10,6 @@ import java.util.List;
 
 import io.membership.benchmarks.cluster.ClusterBenchmark;
 import io.membership.benchmarks.growth.GrowthBenchmark;
-import io.membership.benchmarks.growth.GrowthPlot;
 import io.membership.benchmarks.micro.MicroBenchmarks;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,7 +76,7 @@ class BenchmarksTests {
 		Path file = folder.resolve("records.jsonl");
 		Files.write(file, this.printed.toByteArray());
 		this.printed.reset();
-		GrowthPlot.print(List.of(file.toString()), this.out);
+		Plot.print(List.of(file.toString()), this.out);
 		assertThat(this.printed.toString(StandardCharsets.UTF_8)).contains("Idle: packets a second", "</svg>");
 	}
 

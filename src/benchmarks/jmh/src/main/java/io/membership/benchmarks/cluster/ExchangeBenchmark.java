@@ -5,10 +5,14 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
+import io.membership.MemberStatus;
+import io.membership.ProtocolVersions;
 import io.membership.benchmarks.Percentiles;
+import io.membership.benchmarks.crowd.CrowdStreams;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.internal.InternalCluster;
@@ -19,6 +23,8 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.StatusCodes;
 
 /**
  * Whole push/pull exchanges between two members that agree about a large cluster, and the
@@ -30,6 +36,8 @@ final class ExchangeBenchmark {
 	private static final int ENTRIES = 1_000_000;
 
 	private static final int MAX_EXCHANGES = 1000;
+
+	private static final int DISCARD_PORT = 9;
 
 	private final ClusterOptions options;
 
@@ -50,9 +58,9 @@ final class ExchangeBenchmark {
 			// an event loop allocates fixed arrays at its first packet
 			second.ping(second.localMember()).get();
 			int others = this.options.n - 2;
-			MadeUpSeed.tell(first, others);
+			introduceOthers(first, others);
 			double heap = quietHeapKibibytes();
-			MadeUpSeed.tell(second, others);
+			introduceOthers(second, others);
 			record("heap_bytes_per_known_member", 1024 * (quietHeapKibibytes() - heap) / others, "B");
 
 			long warm = System.nanoTime() + TimeUnit.SECONDS.toNanos(this.options.settleSeconds);
@@ -66,6 +74,19 @@ final class ExchangeBenchmark {
 						"A member knows " + second.gossipMembers().size() + " of " + this.options.n);
 			}
 		}
+	}
+
+	/** Adds the same members as the Go program does. */
+	private static void introduceOthers(Memberlist member, int count) throws Exception {
+		ProtocolVersions own = member.localMember().versions();
+		byte[] versions = { (byte) own.protocolMin(), (byte) own.protocolMax(), (byte) own.protocolCurrent(),
+				(byte) own.delegateMin(), (byte) own.delegateMax(), (byte) own.delegateCurrent() };
+		CrowdStreams.introduce(member,
+				(i) -> new Message.NodeState(String.format(Locale.ROOT, "node-%05d", i),
+						new byte[] { 127, 1, (byte) (i >> 8), (byte) i }, DISCARD_PORT, null, 1 + i % 7,
+						StatusCodes.toMemberlistCode(MemberStatus.ALIVE), versions,
+						Message.Alive.CAPABILITY_RECIPIENT_CHECK, 1),
+				count);
 	}
 
 	/**

@@ -1,4 +1,4 @@
-package io.membership.benchmarks.growth;
+package io.membership.benchmarks;
 
 import java.io.IOException;
 import java.io.PrintStream;
@@ -10,18 +10,35 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Collectors;
 
-import io.membership.benchmarks.Measurement;
-
-/** Draws the records of {@link GrowthBenchmark} as charts with logarithmic axes. */
-public final class GrowthPlot {
+/** Draws the records of the growth or crowd suite as charts with logarithmic axes. */
+final class Plot {
 
 	private record Chart(String phase, String metric, String title) {
 	}
 
-	private static final List<Chart> CHARTS = List.of(new Chart("idle", "packets", "Idle: packets a second"),
+	private record Series(String impl, String style, String title) {
+	}
+
+	private static final List<Series> GROWTH_SERIES = List.of(new Series("starter", "solid", "starter"),
+			new Series("plain-gossip", "dotted", "plain gossip"),
+			new Series("discovery-and-jobs", "dashed", "discovery and jobs"));
+
+	private static final List<Series> CROWD_SERIES = List.of(new Series("ours", "solid", "application"),
+			new Series("ours-among-serf", "dashed", "application among Serf agents"),
+			new Series("serf", "dotted", "Serf agent"));
+
+	private static final List<Chart> CROWD_CHARTS = List.of(
+			new Chart("all", "longest_ack_ms", "Longest wait for an ack: ms"),
+			new Chart("join", "known_s", "Start and join: seconds"), new Chart("heap", "heap_mb", "Live heap: MB"),
+			new Chart("replace", "cpu_per_change_us", "A change, cold: &#181;s of CPU"),
+			new Chart("replace warm", "cpu_per_change_us", "A change, warm: &#181;s of CPU"),
+			new Chart("lose", "cpu_ms", "A third is lost: ms of CPU"));
+
+	private static final List<Chart> GROWTH_CHARTS = List.of(new Chart("idle", "packets", "Idle: packets a second"),
 			new Chart("idle", "kb", "Idle: KB a second"), new Chart("idle", "heap", "Idle: KB of heap"),
 			new Chart("join", "packets", "All join: packets"), new Chart("join", "kb", "All join: KB"),
 			new Chart("join", "converged_s", "All join: seconds after the last"),
@@ -50,9 +67,9 @@ public final class GrowthPlot {
 			    .card { fill: var(--card); stroke: var(--edge); }
 			    .axis { stroke: var(--edge); }
 			    path { fill: none; }
-			    .starter { stroke: #2f81f7; stroke-width: 2.5; }
-			    .plain-gossip { stroke: #848d97; stroke-width: 2; stroke-dasharray: 2 3; }
-			    .discovery-and-jobs { stroke: #db6d28; stroke-width: 2; stroke-dasharray: 7 3; }
+			    .solid { stroke: #2f81f7; stroke-width: 2.5; }
+			    .dotted { stroke: #848d97; stroke-width: 2; stroke-dasharray: 2 3; }
+			    .dashed { stroke: #db6d28; stroke-width: 2; stroke-dasharray: 7 3; }
 			  </style>
 			""";
 
@@ -60,7 +77,7 @@ public final class GrowthPlot {
 
 	private final PrintStream out;
 
-	private GrowthPlot(PrintStream out) {
+	private Plot(PrintStream out) {
 		this.out = out;
 	}
 
@@ -70,8 +87,8 @@ public final class GrowthPlot {
 	 * @param out receives the picture as SVG
 	 * @throws IOException if a file cannot be read
 	 */
-	public static void print(List<String> files, PrintStream out) throws IOException {
-		GrowthPlot plot = new GrowthPlot(out);
+	static void print(List<String> files, PrintStream out) throws IOException {
+		Plot plot = new Plot(out);
 		for (String file : files) {
 			Files.readAllLines(Path.of(file))
 				.stream()
@@ -80,30 +97,31 @@ public final class GrowthPlot {
 				.forEach(plot.records::add);
 		}
 		plot.records.sort(Comparator.comparingInt(Measurement::n));
-		plot.draw();
+		boolean crowd = plot.records.stream().anyMatch((point) -> point.suite().equals("crowd"));
+		plot.draw(crowd ? CROWD_CHARTS : GROWTH_CHARTS, crowd ? CROWD_SERIES : GROWTH_SERIES);
 	}
 
-	private void draw() {
+	private void draw(List<Chart> charts, List<Series> allSeries) {
 		int width = COLUMNS * WIDTH;
-		int height = LEGEND + (CHARTS.size() + COLUMNS - 1) / COLUMNS * HEIGHT;
+		int height = LEGEND + (charts.size() + COLUMNS - 1) / COLUMNS * HEIGHT;
 		line("<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 %1$d %2$d' width='%1$d' height='%2$d' role='img'>",
 				width, height);
 		this.out.print(HEAD);
 		line("  <rect class='card' x='0.5' y='0.5' width='%d' height='%d' rx='6'/>", width - 1, height - 1);
-		for (Variant variant : Variant.values()) {
-			int left = 14 + variant.ordinal() * WIDTH;
-			line("  <path class='%s' d='M%d 20h34'/>", variant.label(), left);
-			line("  <text x='%d' y='24'>%s</text>", left + 42, variant.label().replace('-', ' '));
+		for (Series series : allSeries) {
+			int left = 14 + allSeries.indexOf(series) * WIDTH;
+			line("  <path class='%s' d='M%d 20h34'/>", series.style(), left);
+			line("  <text x='%d' y='24'>%s</text>", left + 42, series.title());
 		}
-		for (int i = 0; i < CHARTS.size(); i++) {
+		for (int i = 0; i < charts.size(); i++) {
 			line("  <g transform='translate(%d,%d)'>", i % COLUMNS * WIDTH, LEGEND + i / COLUMNS * HEIGHT);
-			draw(CHARTS.get(i));
+			draw(charts.get(i), allSeries);
 			line("  </g>");
 		}
 		line("</svg>");
 	}
 
-	private void draw(Chart chart) {
+	private void draw(Chart chart, List<Series> allSeries) {
 		List<Measurement> points = this.records.stream()
 			.filter((point) -> point.testCase().equals(chart.phase()) && point.metric().equals(chart.metric())
 					&& point.value() > 0)
@@ -126,16 +144,20 @@ public final class GrowthPlot {
 		points.stream()
 			.mapToInt(Measurement::n)
 			.distinct()
-			.forEach((n) -> line("    <text class='quiet' text-anchor='middle' x='%.1f' y='%d'>%,d</text>",
-					x.applyAsDouble(n), HEIGHT - 16, n));
-		for (Variant variant : Variant.values()) {
+			.forEach((n) -> line("    <text class='quiet' text-anchor='middle' x='%.1f' y='%d'>%s</text>",
+					x.applyAsDouble(n), HEIGHT - 16, (n % 1000 == 0) ? n / 1000 + "k" : String.valueOf(n)));
+		for (Series series : allSeries) {
 			String path = points.stream()
-				.filter((point) -> point.impl().equals(variant.label()))
-				.map((point) -> String.format(Locale.ROOT, "%.1f %.1f", x.applyAsDouble(point.n()),
-						y.applyAsDouble(point.value())))
+				.filter((point) -> point.impl().equals(series.impl()))
+				.collect(Collectors.groupingBy(Measurement::n, TreeMap::new,
+						Collectors.mapping(Measurement::value, Collectors.toList())))
+				.entrySet()
+				.stream()
+				.map((point) -> String.format(Locale.ROOT, "%.1f %.1f", x.applyAsDouble(point.getKey()),
+						y.applyAsDouble(Comparison.median(point.getValue()))))
 				.collect(Collectors.joining("L"));
 			if (!path.isEmpty()) {
-				line("    <path class='%s' d='M%s'/>", variant.label(), path);
+				line("    <path class='%s' d='M%s'/>", series.style(), path);
 			}
 		}
 	}
