@@ -67,7 +67,7 @@ final class Crowd implements AutoCloseable {
 		this.pingTimer.scheduleAtFixedRate(this.acks::tick, 0, AckTimer.TICK_MILLIS, TimeUnit.MILLISECONDS);
 	}
 
-	/** Replaces the oldest members, and returns the number of joins and leaves. */
+	/** Replaces members, and returns the number of joins and leaves. */
 	int replace(ListenerLog listener) throws IOException, InterruptedException {
 		int count = this.options.replacements();
 		// a member leaves a quarter of a second after announcing it

@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -171,7 +172,7 @@ public final class CrowdBenchmark {
 	}
 
 	private void query() throws IOException {
-		Map<String, String> expected = this.crowd.roster.runningHosts();
+		Map<String, String> expected = new HashMap<>(this.crowd.roster.runningHosts());
 		int queries = this.crowd.receivedQueries();
 		Map<String, String> answers = this.subject.query(expected.size());
 		boolean unsent = this.crowd.receivedQueries() == queries;
@@ -181,6 +182,11 @@ public final class CrowdBenchmark {
 			return;
 		}
 		this.results.put("answered_s", elapsedSeconds());
+		if (this.options.measuresSerf()) {
+			// on a busy machine, the serf tool does not print every answer
+			this.results.put("missing_answers", (double) expected.size() - answers.size());
+			expected.keySet().retainAll(answers.keySet());
+		}
 		compare("wrong_answers", expected.entrySet(), answers.entrySet());
 		endPhase();
 	}

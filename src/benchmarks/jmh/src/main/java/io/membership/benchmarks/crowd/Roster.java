@@ -3,6 +3,7 @@ package io.membership.benchmarks.crowd;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -55,6 +57,11 @@ final class Roster {
 			add();
 		}
 		this.seed = Objects.requireNonNullElse(this.replaceable.poll(), "");
+		// in the order of the state, leaves would hide the eviction of the oldest entries
+		List<String> shuffled = new ArrayList<>(this.replaceable);
+		Collections.shuffle(shuffled, new Random(1));
+		this.replaceable.clear();
+		this.replaceable.addAll(shuffled);
 	}
 
 	private Message.NodeState add() {
@@ -66,7 +73,7 @@ final class Roster {
 		return member;
 	}
 
-	/** Adds a member, and lets the oldest one announce that it will leave. */
+	/** Adds a member, and lets an older one announce that it will leave. */
 	synchronized List<Message> beginReplacement() {
 		Message.NodeState fresh = add();
 		SerfMessage.Join join = new SerfMessage.Join(this.clock, fresh.name());
