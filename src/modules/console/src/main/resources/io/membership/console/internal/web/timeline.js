@@ -24,8 +24,6 @@ const KINDS = {
   conflict: ['failed', 'cluster', 'is a name that two nodes use'],
   quorum: ['alive', 'cluster', 'The quorum is present'],
   'quorum-lost': ['failed', 'cluster', 'The quorum is lost'],
-  split: ['failed', 'cluster', 'The cluster has split'],
-  merged: ['alive', 'cluster', 'The parts of the cluster have merged'],
 };
 const GROUPS = ['all', 'members', 'suspicions', 'messages', 'cluster'];
 const SELF_EXPLAINING = ['key', 'stalled'];
