@@ -50,33 +50,52 @@ export function history() {
 }
 
 export function post(endpoint, path, body, limit) {
-  return request(address(endpoint, path), {method: 'POST', headers: {'Content-Type': 'application/json', ...token()},
-    body: JSON.stringify(body)}, limit);
+  return write(address(endpoint, path), {method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify(body)}, limit);
 }
 
 export function remove(endpoint, path, parameters) {
-  return request(address(endpoint, path, parameters), {method: 'DELETE', headers: token()});
+  return write(address(endpoint, path, parameters), {method: 'DELETE'});
 }
 
-/** Returns Spring Security's CSRF token, from its cookie or from the page. */
-function token() {
-  const cookie = document.cookie.split('; ').find((it) => it.startsWith('XSRF-TOKEN='));
-  if (cookie) {
-    return {'X-XSRF-TOKEN': decodeURIComponent(cookie.slice('XSRF-TOKEN='.length))};
-  }
-  const header = document.querySelector('meta[name=_csrf_header]');
-  const value = document.querySelector('meta[name=_csrf]');
-  return header && value ? {[header.content]: value.content} : {};
-}
-
-async function request(url, options, limit = LIMIT_MILLIS) {
-  const headers = {Accept: 'application/json', ...options.headers};
+/** Sends a request with each form of the CSRF token until one is accepted. A rejected request never reaches the endpoint. */
+async function write(url, options, limit) {
   let response;
+  for (const token of await csrfHeaders()) {
+    // With HTTP Basic, a rejected token ends in a 401. X-Requested-With keeps it from opening the browser's login dialog.
+    response = await send(url, {...options, headers: {...options.headers, ...token, 'X-Requested-With': 'XMLHttpRequest'}}, limit);
+    if (![401, 403].includes(response.status) && !response.redirected) {
+      break;
+    }
+  }
+  return read(response);
+}
+
+/**
+ * Returns the CSRF headers to try. By default, Spring Security accepts only the masked token of a page, and with csrf.spa() only the
+ * raw one of its cookie. The page is requested again because each login or new session replaces the token.
+ */
+async function csrfHeaders() {
+  const page = await (await send(`${here}/`, {headers: {Accept: 'text/html'}})).text();
+  const meta = (name) => page.match(`<meta name="${name}" content="([^"]*)"`)?.[1];
+  const cookie = document.cookie.match(/(?:^|; )XSRF-TOKEN=([^;]+)/)?.[1];
+  const tokens = [...new Set([meta('_csrf'), cookie && decodeURIComponent(cookie)])].filter(Boolean);
+  return tokens.length ? tokens.map((token) => ({[meta('_csrf_header') ?? 'X-XSRF-TOKEN']: token})) : [{}];
+}
+
+async function request(url, options) {
+  return read(await send(url, options));
+}
+
+async function send(url, options, limit = LIMIT_MILLIS) {
+  const headers = {Accept: 'application/json', ...options.headers};
   try {
-    response = await fetch(url, {cache: 'no-store', credentials: 'same-origin', signal: AbortSignal.timeout(limit), ...options, headers});
+    return await fetch(url, {cache: 'no-store', credentials: 'same-origin', signal: AbortSignal.timeout(limit), ...options, headers});
   } catch (error) {
     throw new Refused(error.name === 'TimeoutError' ? 'The application did not answer in time.' : 'The application does not answer.');
   }
+}
+
+async function read(response) {
   if (response.status === 204) {
     return null;
   }
