@@ -40,6 +40,9 @@ function warnings() {
     ownerless && `${count(ownerless, 'job has', 'jobs have')} no owner.`,
     voter && (voter.problem ? 'The voter of this member is not running.' : !voter.leadingVoter && 'There is no leading voter.'),
     losesMessages() && 'Messages were lost in the last five minutes.',
+    store.diagnosis?.error && `The diagnosis is unavailable. ${store.diagnosis.error}`,
+    store.leadership?.error && `The state of the voters is unavailable. ${store.leadership.error}`,
+    store.overview?.error && `The comparison of the member lists is unavailable. ${store.overview.error}`,
     findings && `The diagnosis has ${count(findings, 'finding')}.`,
   ].filter(Boolean);
 }

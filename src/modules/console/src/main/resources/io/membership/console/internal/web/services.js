@@ -14,6 +14,7 @@ const MAINTENANCE = 'maintenance';
 
 let parts = null;
 let asked = 0;
+let local = [];
 
 export function show(root) {
   parts = {stale: el('p', {class: 'hint', hidden: true}, 'This member cannot reach some others, so it may show an old state.'),
@@ -31,13 +32,13 @@ export async function update() {
   let services = [];
   let stale = false;
   try {
-    ({services, stale} = await get('clusterservices', '/catalog'));
+    ({catalog: {services, stale}, local: {services: local}} = await get('clusterservices'));
   } catch (error) {
     parts.empty.textContent = error.message;
   }
   parts.stale.hidden = !stale;
   parts.empty.hidden = services.length > 0;
-  list(parts.services, services.map((service) => ({key: service.name, version: JSON.stringify([service, store.cluster?.self.name]),
+  list(parts.services, services.map((service) => ({key: service.name, version: JSON.stringify([service, service.instances.map(scopeOf), store.cluster?.self.name]),
     render: () => card(service)})));
 }
 
@@ -60,17 +61,24 @@ export function condition(instance) {
   return badge(isMaintained(instance) ? MAINTENANCE : instance.status);
 }
 
+/** Returns whether a local instance is held back by a maintenance of the 'member' or of the 'service'. Its reason does not tell. */
+function scopeOf({member, id}) {
+  const checks = member === store.cluster?.self.name ? local.find((service) => service.id === id)?.checks : null;
+  const has = (name) => checks?.some((check) => check.id === name);
+  return has('_node_maintenance') ? 'member' : has(`_service_maintenance:${id}`) ? 'service' : null;
+}
+
 function row(instance) {
   const own = instance.member === store.cluster?.self.name;
-  const maintained = isMaintained(instance);
+  const scope = scopeOf(instance);
   const reason = instance.metadata?.[REASON]?.replace(/^maintenance:? /, '');
   return el('tr', {}, el('th', {scope: 'row', class: 'name'}, memberLink(instance.member), own && el('span', {class: 'tag'}, 'this member')),
     el('td', {}, condition(instance), instance.stale && el('span', {class: 'tag'}, 'last known'),
       reason && el('span', {class: 'note'}, reason)),
     el('td', {class: 'address'}, `${instance.address}:${instance.port}`),
     el('td', {}, instance.tags.join(', ')),
-    el('td', {class: 'actions'}, own && can('clusterservices', 'POST') && (maintained
-      ? el('button', {type: 'button', click: () => end(instance)}, 'End maintenance')
+    el('td', {class: 'actions'}, own && can('clusterservices', 'POST') && (scope
+      ? el('button', {type: 'button', click: () => end(scope === 'service' ? instance.id : undefined)}, scope === 'service' ? 'End maintenance' : 'End member maintenance')
       : el('button', {type: 'button', click: () => begin(instance)}, 'Maintenance\u2026'))));
 }
 
@@ -83,9 +91,11 @@ async function begin({id}) {
   }
 }
 
-async function end({id}) {
-  if (await confirmed({title: 'End the maintenance?', text: `Other members may call ${id} on this member again.`, action: 'End maintenance'})) {
-    await change(() => post('clusterservices', '', {maintenance: false, id}), `${id} is out of maintenance, unless the whole member is in maintenance.`);
+/** Ends the maintenance of a service, or without an ID that of the whole member. */
+async function end(id) {
+  const text = id ? `Other members may call ${id} on this member again.` : 'Other members may call the services of this member again, except those with a separate maintenance.';
+  if (await confirmed({title: 'End the maintenance?', text, action: 'End maintenance'})) {
+    await change(() => post('clusterservices', '', {maintenance: false, id}), `The maintenance of ${id ?? 'this member'} has ended.`);
   }
 }
 

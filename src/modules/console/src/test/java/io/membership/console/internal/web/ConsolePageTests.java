@@ -199,16 +199,31 @@ class ConsolePageTests {
 	void onlyAMaintenanceCanBeEnded() {
 		this.stub.showMembers(3);
 		this.stub.reason = "maintenance: a new disk";
+		this.stub.check = "_service_maintenance:shop";
 		try (BrowserTab page = browser.open(this.stub.address() + "#services", 1280, 900, "light")) {
 			page.await("document.querySelector('.actions button')?.textContent === 'End maintenance'");
 			assertThat(page.evaluate("document.querySelector('main .badge').textContent").asString())
 				.isEqualTo("maintenance");
 			assertThat(page.evaluate("document.querySelector('.note').textContent").asString()).isEqualTo("a new disk");
 		}
-		this.stub.reason = "overloaded member";
+		this.stub.reason = "maintenance: set by the application";
+		this.stub.check = "http";
 		try (BrowserTab page = browser.open(this.stub.address() + "#services", 1280, 900, "light")) {
-			page.await("document.querySelector('.note')?.textContent === 'overloaded member'");
+			page.await("document.querySelector('.note')?.textContent === 'set by the application'");
 			page.await("document.querySelector('.actions button')?.textContent === 'Maintenance\u2026'");
+		}
+	}
+
+	@Test
+	void aMaintenanceOfTheWholeMemberIsEndedForTheWholeMember() {
+		this.stub.showMembers(3);
+		this.stub.reason = "maintenance: a new kernel";
+		this.stub.check = "_node_maintenance";
+		try (BrowserTab page = browser.open(this.stub.address() + "#services", 1280, 900, "light")) {
+			page.await("document.querySelector('.actions button') !== null");
+			page.evaluate(clickOn("End") + "document.querySelector('#dialog-yes').click()");
+			page.await("document.querySelector('.notice') !== null");
+			assertThat(this.stub.changes).containsExactly("POST clusterservices null {\"maintenance\":false}");
 		}
 	}
 

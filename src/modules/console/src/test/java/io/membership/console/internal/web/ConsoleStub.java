@@ -66,6 +66,12 @@ final class ConsoleStub implements AutoCloseable {
 	/** Why the first instance of each service is out of rotation, if it is. */
 	volatile String reason = "";
 
+	/** The ID of the check of the local service {@code shop}. */
+	volatile String check = "http";
+
+	/** The path that responds with an error. */
+	volatile String broken = "";
+
 	volatile boolean encrypted = true;
 
 	volatile boolean findings = true;
@@ -153,6 +159,10 @@ final class ConsoleStub implements AutoCloseable {
 			send(exchange, ConsoleFile.of("application/json", "no-store",
 					JsonMapper.shared().writeValueAsBytes(answer(path))));
 		}
+		else if (path.equals(this.broken)) {
+			exchange.sendResponseHeaders(500, -1);
+			exchange.close();
+		}
 		else if (path.equals("clusterconsole/")) {
 			send(exchange, this.files.renderIndexPage(null));
 		}
@@ -187,7 +197,9 @@ final class ConsoleStub implements AutoCloseable {
 								.collect(Collectors.toMap(MemberDescriptor::name,
 										(member) -> "Keyring is empty (encryption not enabled)")),
 							List.of());
-			case "clusterservices/catalog" -> Map.of("index", 1, "stale", false, "services",
+			case "clusterservices" -> Map.of("catalog", answer("clusterservices/catalog"), "local",
+					Map.of("services", List.of(Map.of("id", "shop", "checks", List.of(Map.of("id", this.check))))));
+			case "clusterservices/catalog" -> Map.of("stale", false, "services",
 					List.of(service("shop", all), service("stock", all.subList(0, all.size() / 2))));
 			case "clusterdiagnosis" -> !this.findings ? Map.of("findings", List.of()) : JsonMapper.shared().readTree("""
 					{"findings": [{"problem": "The seed 10.20.0.9:7946 does not answer by UDP.",
@@ -248,7 +260,7 @@ final class ConsoleStub implements AutoCloseable {
 	}
 
 	private Map<String, Object> service(String name, List<MemberDescriptor> members) {
-		return Map.of("name", name, "index", 1, "stale", false, "instances", members.stream()
+		return Map.of("name", name, "stale", false, "instances", members.stream()
 			.limit(12)
 			.map((member) -> Map.of("member", member.name(), "id", name, "address", "10.20.0.7", "port", 8080, "tags",
 					List.of("v2"), "metadata",

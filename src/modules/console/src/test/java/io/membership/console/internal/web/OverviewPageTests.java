@@ -16,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,6 +65,16 @@ class OverviewPageTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "clusterdiagnosis", "clusterleadership", "clusterconsole/overview" })
+	void aFailedRequestIsNotTakenForGoodHealth(String path) {
+		show(3, 3);
+		this.stub.broken = path;
+		try (BrowserTab page = open("")) {
+			awaitText(page, ".verdict.warning", "is unavailable", "status 500");
+		}
+	}
+
 	@Test
 	void emptyCardsAreHidden() {
 		show(5, 5);
@@ -106,7 +118,7 @@ class OverviewPageTests {
 		try (BrowserTab page = open("")) {
 			page.await("document.querySelector('.verdict.passing') !== null");
 			this.stub.queue = new BroadcastQueue(11_133, 450_000, 20);
-			this.stub.history.add("event", null, "flood", null);
+			this.stub.history.add("updated", "shop-2", null, null);
 			awaitText(page, ".tile.warning", "11,133 queued", "450 kB, 20 dropped");
 			awaitText(page, ".verdict.warning", "Messages were lost");
 		}
@@ -130,7 +142,7 @@ class OverviewPageTests {
 		try (BrowserTab page = open("")) {
 			page.await("document.querySelector('.verdict.passing') !== null");
 			page.evaluate("window.fetch = () => Promise.reject(new Error()); true");
-			this.stub.history.add("event", null, "deploy", null);
+			this.stub.history.add("updated", "shop-2", null, null);
 			awaitText(page, ".verdict.critical", "No connection");
 		}
 	}
