@@ -1,7 +1,7 @@
 import {el, svg} from './dom.js';
 
 const HEIGHT = 170;
-const [LEFT, RIGHT, TOP, BOTTOM] = [34, 6, 10, 24];
+const [LEFT, RIGHT, TOP, BOTTOM] = [46, 6, 10, 24];
 const MINUTES = [2, 5, 10, 20, 30, 60];
 
 /** Draws the numbers of alive and failed members as stacked steps. Each sample holds until the next one. */

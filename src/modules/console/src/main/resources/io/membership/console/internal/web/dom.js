@@ -67,6 +67,29 @@ export function list(parent, items) {
   known.set(parent, after);
 }
 
+/** The number of rows that a view draws at a time. */
+export const PAGE = 100;
+
+/** Creates the controls of a long list. page(items) returns the items to draw, and turning the page calls redraw. */
+export function pager(redraw) {
+  let first = 0;
+  const button = (label, step) => el('button', {type: 'button', click: () => {
+    first += step;
+    redraw();
+  }}, label);
+  const [range, previous, next] = [el('span', {class: 'quiet'}), button('Previous', -PAGE), button('Next', PAGE)];
+  const node = el('div', {class: 'pager', role: 'group', 'aria-label': 'Pages', hidden: true}, range, previous, next);
+  return {node, reset: () => first = 0, page: (items) => {
+    first = Math.max(0, Math.min(first, Math.floor((items.length - 1) / PAGE) * PAGE));
+    const last = Math.min(first + PAGE, items.length);
+    node.hidden = items.length <= PAGE;
+    range.textContent = `${first + 1}\u2013${last} of ${items.length}`;
+    previous.disabled = first === 0;
+    next.disabled = last === items.length;
+    return items.slice(first, last);
+  }};
+}
+
 function focusables(node) {
   return [...node.querySelectorAll('a, button, input, select, textarea')];
 }

@@ -1,5 +1,5 @@
 import {can, get, hasHistory, post} from './api.js';
-import {badge, confirmed, el, list, memberLink, notice} from './dom.js';
+import {badge, confirmed, el, list, memberLink, notice, PAGE, pager} from './dom.js';
 import {store} from './store.js';
 import {eventItems} from './timeline.js';
 
@@ -15,17 +15,18 @@ const WATCH_MILLIS = 1500;
 const NO_KEY = 'encryption not enabled';
 
 let parts = null;
+let problems = [];
 let rotating = false;
 
 export function show(root) {
   parts = {summary: el('p', {class: 'quiet', role: 'status'}, 'Asking all members\u2026'), keys: el('tbody'), problems: el('ul', {class: 'answers'}),
-    steps: el('ol', {class: 'steps'}), events: el('ol', {class: 'events'})};
+    steps: el('ol', {class: 'steps'}), events: el('ol', {class: 'events'}), pages: pager(showProblems)};
   parts.table = el('table', {hidden: true}, el('caption', {class: 'hidden'}, 'Encryption keys'),
     el('thead', {}, el('tr', {}, ['Fingerprint', 'Members that have it', 'Members that encrypt with it'].map((label) => el('th', {scope: 'col'}, label)))), parts.keys);
   parts.rotation = el('section', {class: 'card form', hidden: true}, el('h3', {}, 'Rotate the key'), rotation(), parts.steps);
   root.append(el('div', {class: 'stack'},
     el('section', {class: 'card table', 'aria-label': 'Keys'}, el('header', {class: 'head'}, parts.summary,
-      el('button', {type: 'button', click: ask}, 'Ask again')), parts.table, parts.problems),
+      el('button', {type: 'button', click: ask}, 'Ask again')), parts.table, parts.pages.node, parts.problems),
     parts.rotation,
     hasHistory() && el('section', {class: 'card', 'aria-label': 'Changes of keys'}, parts.events)));
   ask();
@@ -46,12 +47,17 @@ async function ask() {
       el('tr', {}, el('th', {scope: 'row', class: 'name'}, el('code', {}, key.fingerprint), key.primary > 0 && el('span', {class: 'tag'}, 'in use')),
         el('td', {}, meter(key.members, answer.members)), el('td', {}, meter(key.primary, answer.members)))})));
     const texts = {...Object.fromEntries(answer.missing.map((name) => [name, 'did not answer'])), ...(plaintext ? {} : answer.messages)};
-    list(parts.problems, Object.entries(texts).map(([name, text]) => ({key: name, version: text,
-      render: () => el('li', {}, memberLink(name), el('span', {class: 'text'}, text))})));
+    problems = Object.entries(texts);
+    showProblems();
   } catch (error) {
     parts.rotation.hidden = !can('clusterkeys', 'POST');
     parts.summary.textContent = error.message;
   }
+}
+
+function showProblems() {
+  list(parts.problems, parts.pages.page(problems).map(([name, text]) => ({key: name, version: text,
+    render: () => el('li', {}, memberLink(name), el('span', {class: 'text'}, text))})));
 }
 
 function meter(value, all) {
@@ -116,7 +122,7 @@ function steps(done, current, problem, because = []) {
     const stopped = phase === current && problem;
     return el('li', {}, badge(stopped ? 'failed' : step ? 'passing' : phase === current ? 'warning' : 'info', label),
       el('span', {class: 'quiet'}, step && `${step.answers - step.errors} of ${step.members} members`, stopped && ` ${problem}`),
-      stopped && because.map((name) => memberLink(name)));
+      stopped && because.slice(0, PAGE).map((name) => memberLink(name)), stopped && because.length > PAGE && `and ${because.length - PAGE} more`);
   }));
 }
 

@@ -1,5 +1,6 @@
 import {get} from './api.js';
-import {badge, el, milliseconds, svg} from './dom.js';
+import {badge, el, milliseconds, pager, svg} from './dom.js';
+import {worstFirst} from './members.js';
 import {store} from './store.js';
 
 export const title = 'Map';
@@ -19,8 +20,8 @@ let coordinates = new Map();
 let asked = 0;
 
 export function show(root) {
-  parts = {picture: el('div', {class: 'map'}), legend: el('p', {class: 'quiet'})};
-  root.append(el('div', {class: 'card chart'}, parts.picture, parts.legend));
+  parts = {picture: el('div', {class: 'map'}), legend: el('p', {class: 'quiet'}), pages: pager(draw)};
+  root.append(el('div', {class: 'card chart'}, parts.pages.node, parts.picture, parts.legend));
   asked = 0;
   update();
 }
@@ -39,7 +40,8 @@ export async function update() {
 
 function draw() {
   const self = store.members.find((member) => member.isSelf);
-  const others = directions(store.members.filter((member) => !member.isSelf && member.status !== 'left'), coordinates.get(self?.name));
+  const page = parts.pages.page(store.members.filter((member) => !member.isSelf && member.status !== 'left').sort(worstFirst));
+  const others = directions(page, coordinates.get(self?.name));
   const known = others.filter((member) => typeof member.rttMillis === 'number');
   const longest = Math.max(STEPS[0], ...known.map((member) => member.rttMillis));
   const edge = STEPS.find((step) => step >= longest) ?? longest;

@@ -1,8 +1,8 @@
 import {can, get, hasHistory, remove, speaksSerf} from './api.js';
-import {badge, confirmed, consoleLink, dateTime, duration, el, list, memberLink, milliseconds, notice} from './dom.js';
+import {badge, confirmed, consoleLink, dateTime, duration, el, list, memberLink, milliseconds, notice, pager} from './dom.js';
 import {consoleOf} from './health.js';
 import {condition} from './services.js';
-import {refreshSoon, store} from './store.js';
+import {natural, refreshSoon, store} from './store.js';
 import {eventItems, isMessage} from './timeline.js';
 
 export const title = 'Members';
@@ -10,7 +10,8 @@ export const needs = ['cluster'];
 
 const ASK_MILLIS = 4000;
 const STATES = ['alive', 'suspect', 'leaving', 'failed', 'left'];
-export const WORST_FIRST = ['failed', 'suspect', 'leaving', 'alive', 'left'];
+const WORST_FIRST = ['failed', 'suspect', 'leaving', 'alive', 'left'];
+export const worstFirst = (one, other) => WORST_FIRST.indexOf(one.status) - WORST_FIRST.indexOf(other.status);
 const COLUMNS = [
   {id: 'name', label: 'Name', by: (member) => member.name},
   {id: 'state', label: 'Status', by: (member) => WORST_FIRST.indexOf(member.status)},
@@ -20,8 +21,8 @@ const COLUMNS = [
   {id: 'tags', label: 'Tags', by: (member) => tags(member), serf: true},
 ];
 
-const natural = new Intl.Collator('en', {numeric: true});
 const chosen = {text: '', state: 'all', column: 'state', up: true};
+const pages = pager(update);
 let parts = null;
 let shown = null;
 let services = [];
@@ -36,6 +37,7 @@ export function show(root, name) {
   const search = el('input', {type: 'search', value: chosen.text, 'aria-label': 'Search members', list: 'tags', spellcheck: 'false',
     placeholder: speaksSerf() ? 'Name, address or tag=value' : 'Name or address', input: () => {
       chosen.text = search.value;
+      pages.reset();
       update();
     }});
   const columns = COLUMNS.filter((column) => speaksSerf() || !column.serf);
@@ -44,7 +46,7 @@ export function show(root, name) {
   parts.heads = columns.map((column) => el('th', {scope: 'col', class: column.id, 'data-column': column.id},
     el('button', {type: 'button', click: () => sortBy(column.id)}, column.label)));
   root.append(
-    el('div', {class: 'toolbar'}, search, parts.known, el('label', {class: 'sort'}, 'Sort by ', sort), parts.counts),
+    el('div', {class: 'toolbar'}, search, parts.known, el('label', {class: 'sort'}, 'Sort by ', sort), parts.counts, pages.node),
     el('div', {class: 'split'},
       el('div', {class: 'card table'}, el('table', {class: 'members'}, el('caption', {class: 'hidden'}, 'Members of the cluster'),
         el('thead', {}, el('tr', {}, parts.heads, speaksSerf() && el('th', {scope: 'col', class: 'link'}, el('span', {class: 'hidden'}, 'Console')))), parts.body), parts.empty),
@@ -74,6 +76,7 @@ async function loadDetail() {
 function sortBy(column, always = false) {
   chosen.up = always || chosen.column !== column || !chosen.up;
   chosen.column = column;
+  pages.reset();
   update();
 }
 
@@ -101,13 +104,13 @@ export function update() {
   const column = COLUMNS.find(({id}) => id === chosen.column);
   const members = found.filter((member) => chosen.state === 'all' || member.status === chosen.state)
     .map((member) => ({member, by: column.by(member)}))
-    .sort((one, other) => (chosen.up ? 1 : -1) * (typeof one.by === 'number' ? one.by - other.by : natural.compare(one.by, other.by))
-      || natural.compare(one.member.name, other.member.name))
+    .sort((one, other) => (chosen.up ? 1 : -1) * (typeof one.by === 'number' ? one.by - other.by : natural.compare(one.by, other.by)))
     .map(({member}) => member);
-  list(parts.body, members.map(row));
+  const page = pages.page(members);
+  list(parts.body, page.map(row));
   parts.empty.hidden = members.length > 0 || !store.cluster;
   parts.empty.textContent = 'No member matches.';
-  const known = new Set(store.members.flatMap((member) => Object.entries(member.tags ?? {}).map(([name, value]) => `${name}=${value}`)));
+  const known = new Set(page.flatMap((member) => Object.entries(member.tags ?? {}).map(([name, value]) => `${name}=${value}`)));
   list(parts.known, [...known].sort().slice(0, 50).map((tag) => ({key: tag, version: '', render: () => el('option', {value: tag})})));
   showDetail();
   loadDetail();
@@ -119,6 +122,7 @@ function showCounts(found) {
   list(parts.counts, states.map((state) => ({key: state, version: `${count(state)} ${chosen.state === state}`,
     render: () => el('button', {type: 'button', class: `chip ${state}`, 'aria-pressed': String(chosen.state === state), click: () => {
       chosen.state = state;
+      pages.reset();
       update();
     }}, el('b', {}, count(state)), ` ${state}`)})));
 }

@@ -1,5 +1,5 @@
 import {can, post} from './api.js';
-import {confirmed, el, list, memberLink, notice} from './dom.js';
+import {confirmed, el, list, memberLink, notice, pager} from './dom.js';
 import {store} from './store.js';
 import {eventItems} from './timeline.js';
 
@@ -17,10 +17,10 @@ let question = null;
 
 export function show(root) {
   parts = {answers: el('ul', {class: 'answers'}), progress: el('p', {class: 'quiet', role: 'status'}), events: el('ol', {class: 'events'}),
-    none: el('p', {class: 'empty'}, 'No events yet.')};
+    none: el('p', {class: 'empty'}, 'No events yet.'), pages: pager(showAnswers)};
   root.append(el('div', {class: 'pair-of-cards'},
     el('section', {class: 'card form'}, el('h3', {}, 'Send a query'), can('cluster', 'POST') ? queryForm() : closed(),
-      parts.progress, parts.answers),
+      parts.progress, parts.pages.node, parts.answers),
     el('section', {class: 'card form'}, el('h3', {}, 'Publish an event'), can('cluster', 'POST') ? eventForm() : closed(),
       parts.events, parts.none)));
   showAnswers();
@@ -85,13 +85,14 @@ function showAnswers() {
   }
   const {name, open, acks, answers, refusals, problem} = question;
   parts.progress.textContent = problem ?? (open ? `${name}: waiting for answers\u2026` : `${name}: ${answers.length} answered, ${acks.length} received it.`);
-  const silent = acks.filter((from) => !refusals[from] && !answers.some((answer) => answer.from === from));
-  list(parts.answers, [
+  const answered = new Set(answers.map(({from}) => from));
+  const silent = acks.filter((from) => !refusals[from] && !answered.has(from));
+  list(parts.answers, parts.pages.page([
     ...answers.map((answer) => ({key: `a${answer.from}`, version: answer.payload, render: () => el('li', {}, memberLink(answer.from),
       el('span', {class: 'text'}, answer.payload || '(empty)'))})),
     ...Object.entries(refusals).map(([from, reason]) => ({key: `r${from}`, version: reason, render: () => el('li', {}, memberLink(from), el('span', {class: 'text quiet'}, reason))})),
     ...silent.map((from) => ({key: `s${from}`, version: '', render: () => el('li', {}, memberLink(from), el('span', {class: 'text quiet'}, 'received it and did not answer'))})),
-  ]);
+  ]));
 }
 
 export function update() {

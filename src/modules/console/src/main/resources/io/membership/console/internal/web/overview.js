@@ -1,9 +1,9 @@
 import {can, speaksSerf} from './api.js';
 import {chart} from './chart.js';
 import {finding} from './diagnosis.js';
-import {badge, consoleLink, count, el, list, memberLink} from './dom.js';
+import {badge, consoleLink, count, el, list, memberLink, PAGE} from './dom.js';
 import {consoleOf, health, losesMessages, viewsThat} from './health.js';
-import {tagPairs, WORST_FIRST} from './members.js';
+import {tagPairs, worstFirst} from './members.js';
 import {store} from './store.js';
 import {eventItems, isMessage} from './timeline.js';
 
@@ -39,8 +39,9 @@ export function update() {
   const roles = store.leadership?.roles ?? [];
   list(parts.panels, known ? [
     found.length > 0 && item(findings, found),
-    deviating.length > 0 && item(deviations, deviating, store.overview.agreement.members),
-    item(memberList, store.members.map(({name, status, address, tags, isSelf}) => ({name, status, address, tags, isSelf}))),
+    deviating.length > 0 && item(deviations, deviating.slice(0, PAGE), deviating.length, store.overview.agreement.members),
+    item(memberList, [...store.members].sort(worstFirst).slice(0, PAGE).map(({name, status, address, tags, isSelf}) => ({name, status, address, tags, isSelf})),
+      store.members.length),
     store.overview?.counts?.length > 1 && item(trend),
     events.length > 0 && item(changes, events),
     jobs.length + roles.length > 0 && item(owners, jobs, roles),
@@ -98,26 +99,25 @@ function panel(name, extra, content, wide = false) {
   return el('section', {class: wide ? 'card table wide' : 'card table', 'aria-label': name}, el('header', {class: 'head'}, el('h3', {}, name), extra), content);
 }
 
-function rows(name, columns, all) {
+function rows(name, columns, all, total = all.length) {
   const table = (some) => el('table', {class: 'rows'}, el('caption', {class: 'hidden'}, name),
     el('thead', {}, el('tr', {}, columns.map((label) => el('th', {scope: 'col'}, label)))),
     el('tbody', {}, some.map(([first, ...rest]) => el('tr', {}, el('th', {scope: 'row', class: 'name'}, first), rest.map((cell) => el('td', {}, cell))))));
-  return [table(all.slice(0, ROWS)), all.length > ROWS && el('details', {}, el('summary', {}, `${all.length - ROWS} more`), table(all.slice(ROWS)))];
+  return [table(all.slice(0, ROWS)), all.length > ROWS && el('details', {}, el('summary', {}, `${total - ROWS} more`), table(all.slice(ROWS)),
+    total > all.length && el('p', {class: 'empty'}, `The other ${total - all.length} are not shown here.`))];
 }
 
 function findings(found) {
   return panel('Findings', el('a', {href: '#diagnosis'}, 'Diagnosis'), found.map((it) => el('div', {class: 'found'}, finding(it))), true);
 }
 
-function memberList(all) {
-  const sorted = [...all].sort((one, other) => WORST_FIRST.indexOf(one.status) - WORST_FIRST.indexOf(other.status)
-    || one.name.localeCompare(other.name, 'en', {numeric: true}));
+function memberList(sorted, total) {
   return panel('Members', el('a', {href: '#members'}, 'Details'), rows('Members', ['Name', 'Status', 'Address', ...(speaksSerf() ? ['Tags'] : [])],
     sorted.map((member) => [el('span', {}, memberLink(member.name), member.isSelf && el('span', {class: 'tag'}, 'this member')), badge(member.status),
-      el('span', {class: 'address'}, member.address), ...(speaksSerf() ? [el('span', {class: 'tags'}, tagPairs(member))] : [])])), true);
+      el('span', {class: 'address'}, member.address), ...(speaksSerf() ? [el('span', {class: 'tags'}, tagPairs(member))] : [])]), total), true);
 }
 
-function deviations(views, expected) {
+function deviations(views, total, expected) {
   const name = 'Members that disagree or do not answer';
   return panel(name, el('span', {class: 'quiet'}, `The most common list has ${count(expected, 'member')}`),
     rows(name, ['Member', 'Result', 'Its member list', 'Console'], views.map((view) => {
@@ -126,7 +126,7 @@ function deviations(views, expected) {
       return [memberLink(view.name), badge('warning', differs ? 'differs' : 'no answer'),
         differs && [count(view.members, 'member'), view.members === expected && ', with other names, addresses or tags', el('span', {class: 'tag'}, `hash ${view.hash.slice(0, 8)}`)],
         url && consoleLink(url, view.name)];
-    }).map((cells) => cells.map((cell) => Array.isArray(cell) ? el('span', {}, cell) : cell))), true);
+    }).map((cells) => cells.map((cell) => Array.isArray(cell) ? el('span', {}, cell) : cell)), total), true);
 }
 
 function trend() {

@@ -1,5 +1,5 @@
 import {can, get, post} from './api.js';
-import {badge, confirmed, el, list, memberLink, notice} from './dom.js';
+import {badge, confirmed, el, list, memberLink, notice, pager} from './dom.js';
 import {store} from './store.js';
 
 export const title = 'Services';
@@ -15,41 +15,48 @@ const MAINTENANCE = 'maintenance';
 let parts = null;
 let asked = 0;
 let local = [];
+let services = [];
 
 export function show(root) {
   parts = {stale: el('p', {class: 'hint', hidden: true}, 'This member cannot reach some others, so it may show an old state.'),
-    services: el('div', {class: 'stack'}), empty: el('p', {class: 'card empty', hidden: true}, 'No member runs a service.')};
-  root.append(parts.stale, parts.services, parts.empty);
+    services: el('div', {class: 'stack'}), empty: el('p', {class: 'card empty', hidden: true}), pages: pager(draw)};
+  root.append(parts.stale, parts.pages.node, parts.services, parts.empty);
   asked = 0;
+  services = [];
   update();
 }
 
 export async function update() {
-  if (Date.now() - asked < ASK_MILLIS) {
-    return;
+  if (Date.now() - asked >= ASK_MILLIS) {
+    asked = Date.now();
+    const answer = await get('clusterservices').catch((error) => ({error: error.message}));
+    services = answer.catalog?.services ?? [];
+    local = answer.local?.services ?? [];
+    parts.stale.hidden = !answer.catalog?.stale;
+    parts.empty.textContent = answer.error ?? 'No member runs a service.';
+    parts.empty.hidden = services.length > 0;
   }
-  asked = Date.now();
-  let services = [];
-  let stale = false;
-  try {
-    ({catalog: {services, stale}, local: {services: local}} = await get('clusterservices'));
-  } catch (error) {
-    parts.empty.textContent = error.message;
-  }
-  parts.stale.hidden = !stale;
-  parts.empty.hidden = services.length > 0;
-  list(parts.services, services.map((service) => ({key: service.name, version: JSON.stringify([service, service.instances.map(scopeOf), store.cluster?.self.name]),
-    render: () => card(service)})));
+  draw();
 }
 
-function card(service) {
-  const passing = service.instances.filter((instance) => instance.status === 'passing').length;
+/** The local instances are on the first page, because only they can be changed here. */
+function draw() {
+  const self = store.cluster?.self.name;
+  const page = new Set(parts.pages.page(services.flatMap(({instances}) => instances).sort((one, other) => (other.member === self) - (one.member === self))));
+  list(parts.services, services.flatMap((service) => {
+    const shown = service.instances.filter((instance) => page.has(instance));
+    const summary = `${service.instances.filter(({status}) => status === 'passing').length} of ${service.instances.length} passing`;
+    return shown.length ? {key: service.name, version: JSON.stringify([shown, shown.map(scopeOf), summary, self]), render: () => card(service, shown, summary)} : [];
+  }));
+}
+
+function card(service, shown, summary) {
   return el('section', {class: 'card table', 'aria-label': service.name},
-    el('header', {class: 'head'}, el('h3', {class: 'name'}, service.name), el('span', {class: 'quiet'}, `${passing} of ${service.instances.length} passing`)),
+    el('header', {class: 'head'}, el('h3', {class: 'name'}, service.name), el('span', {class: 'quiet'}, summary)),
     el('table', {class: 'rows'}, el('caption', {class: 'hidden'}, `Instances of ${service.name}`),
       el('thead', {}, el('tr', {}, ['Member', 'Status', 'Address', 'Tags'].map((label) => el('th', {scope: 'col'}, label)),
         el('th', {scope: 'col'}, el('span', {class: 'hidden'}, 'Actions')))),
-      el('tbody', {}, service.instances.map((instance) => row(instance)))));
+      el('tbody', {}, shown.map((instance) => row(instance)))));
 }
 
 function isMaintained(instance) {

@@ -14,6 +14,8 @@ const DIAGNOSIS_MILLIS = 15000;
 export const store = {cluster: null, members: [], events: [], live: false, problem: null, overview: null, consoles: new Map(), leadership: null,
   diagnosis: undefined, lossAt: 0, kinds: new Map()};
 
+export const natural = new Intl.Collator('en', {numeric: true});
+
 const listeners = new Set();
 let timer = null;
 let soon = false;
@@ -79,7 +81,7 @@ async function refresh() {
       store.lossAt = Date.now();
     }
     store.cluster = answer;
-    store.members = answer.members.map((member) => ({...member, isSelf: member.name === answer.self.name}));
+    store.members = answer.members.map((member) => ({...member, isSelf: member.name === answer.self.name})).sort((one, other) => natural.compare(one.name, other.name));
     store.problem = null;
   } catch (error) {
     store.problem = error.message;

@@ -70,7 +70,7 @@ class ConsolePageTests {
 		this.stub.showMembers(members);
 		this.stub.deviations.putAll(Map.of("shop-2", "differs", "shop-4", "silent"));
 		try (BrowserTab page = browser.open(this.stub.address() + "#members", width, 900, colorScheme)) {
-			page.await("document.querySelectorAll('.members tbody tr').length === " + members);
+			page.await("document.querySelectorAll('.members tbody tr').length === " + Math.min(members, 100));
 			for (String view : VIEWS) {
 				open(page, view);
 				page.screenshot(Files.createDirectories(Path.of("target", "console"))
