@@ -1,6 +1,6 @@
 import {can, connect, speaksSerf} from './api.js';
 import * as diagnosis from './diagnosis.js';
-import {el, list} from './dom.js';
+import {duration, el, list} from './dom.js';
 import {health} from './health.js';
 import * as keys from './keys.js';
 import * as leaders from './leaders.js';
@@ -9,7 +9,7 @@ import * as members from './members.js';
 import * as messages from './messages.js';
 import * as overview from './overview.js';
 import * as services from './services.js';
-import {onChange, start, store} from './store.js';
+import {onChange, pollingMillis, start, store} from './store.js';
 import * as timeline from './timeline.js';
 
 const VIEWS = {overview, members, map, timeline, services, messages, leaders, keys, diagnosis};
@@ -57,7 +57,7 @@ function explain(missing) {
 function update() {
   const connection = document.getElementById('connection');
   const state = store.problem ? 'lost' : store.live ? 'live' : 'polling';
-  const text = store.problem ? 'Disconnected' : store.live ? 'Live' : 'Updated every 2 s';
+  const text = store.problem ? 'Disconnected' : store.live ? 'Live' : `Updated every ${duration(pollingMillis())}`;
   if (connection.textContent !== text) {
     connection.textContent = text;
   }

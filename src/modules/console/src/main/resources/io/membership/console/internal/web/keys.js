@@ -1,6 +1,6 @@
 import {can, get, hasHistory, post} from './api.js';
 import {badge, confirmed, el, list, memberLink, notice, PAGE, pager} from './dom.js';
-import {store} from './store.js';
+import {paced, store} from './store.js';
 import {eventItems} from './timeline.js';
 
 export const title = 'Keys';
@@ -112,7 +112,7 @@ async function rotate(key, button) {
 async function watch() {
   while (rotating && parts.keys.isConnected) {
     await ask();
-    await new Promise((resolve) => setTimeout(resolve, WATCH_MILLIS));
+    await new Promise((resolve) => setTimeout(resolve, paced(WATCH_MILLIS)));
   }
 }
 

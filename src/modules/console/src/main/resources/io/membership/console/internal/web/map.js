@@ -1,7 +1,7 @@
 import {get} from './api.js';
 import {badge, el, milliseconds, pager, svg} from './dom.js';
 import {worstFirst} from './members.js';
-import {store} from './store.js';
+import {PACE, paced, store} from './store.js';
 
 export const title = 'Map';
 export const needs = ['cluster'];
@@ -28,7 +28,7 @@ export function show(root) {
 
 /** Coordinates change slowly, and most requests do not need them. */
 export async function update() {
-  if (Date.now() - asked > ASK_MILLIS) {
+  if (Date.now() - asked > paced(ASK_MILLIS, PACE.unchanged)) {
     asked = Date.now();
     const answer = await get('cluster', '', {coordinates: true}).catch(() => null);
     coordinates = new Map((answer?.members ?? []).map((member) => [member.name, member.coordinate]));

@@ -2,8 +2,8 @@ import {can, get, hasHistory, remove, speaksSerf} from './api.js';
 import {badge, confirmed, consoleLink, dateTime, duration, el, list, memberLink, milliseconds, notice, pager} from './dom.js';
 import {consoleOf} from './health.js';
 import {condition} from './services.js';
-import {natural, refreshSoon, store} from './store.js';
-import {eventItems, isMessage} from './timeline.js';
+import {isMessage, natural, paced, refreshSoon, store} from './store.js';
+import {eventItems} from './timeline.js';
 
 export const title = 'Members';
 export const needs = ['cluster'];
@@ -28,6 +28,7 @@ let shown = null;
 let services = [];
 let protocol = null;
 let asked = 0;
+let catalogAsked = 0;
 
 export function show(root, name) {
   shown = name ?? null;
@@ -63,13 +64,18 @@ async function loadDetail() {
   if (shown && Date.now() - asked > ASK_MILLIS) {
     asked = Date.now();
     const name = shown;
-    const [member, catalog] = await Promise.all([get('cluster', '', {name}).catch(() => null),
-      can('clusterservices') && get('clusterservices', '/catalog').catch(() => null)]);
+    const [member] = await Promise.all([get('cluster', '', {name}).catch(() => null), loadCatalog()]);
     if (name === shown) {
       protocol = member?.protocol;
-      services = catalog?.services ?? [];
       update();
     }
+  }
+}
+
+async function loadCatalog() {
+  if (can('clusterservices') && Date.now() - catalogAsked >= paced(0)) {
+    catalogAsked = Date.now();
+    services = (await get('clusterservices', '/catalog').catch(() => null))?.services ?? [];
   }
 }
 

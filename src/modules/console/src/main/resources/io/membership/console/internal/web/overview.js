@@ -1,17 +1,18 @@
 import {can, speaksSerf} from './api.js';
 import {chart} from './chart.js';
 import {finding} from './diagnosis.js';
-import {badge, consoleLink, count, el, list, memberLink, PAGE} from './dom.js';
+import {badge, clock, consoleLink, count, el, list, memberLink, PAGE} from './dom.js';
 import {consoleOf, health, losesMessages, viewsThat} from './health.js';
 import {tagPairs, worstFirst} from './members.js';
-import {store} from './store.js';
-import {eventItems, isMessage} from './timeline.js';
+import {isMessage, store} from './store.js';
+import {eventItems} from './timeline.js';
 
 export const title = 'Overview';
 export const needs = ['cluster'];
 
 const ROWS = 8;
 const CHANGES = 6;
+const FRESH_SECONDS = 30;
 const REPETITIVE = ['stalled', 'updated', 'suspected', 'recovered'];
 
 let parts = null;
@@ -83,8 +84,10 @@ function agreement() {
   const failed = store.members.filter(({status}) => status === 'failed').length;
   const notes = [differ && count(differ, 'differs', 'differ'), silent && `${silent} not answering`, pending && `${pending} catching up`,
     unsupported && `${count(unsupported, 'Serf agent')} not compared`, failed && `${failed} failed (not asked)`].filter(Boolean);
+  const {checkedAt} = store.overview.agreement;
+  const age = store.overview.now - Date.parse(checkedAt) / 1000 > FRESH_SECONDS ? `, as of ${clock(checkedAt)}` : '';
   return {label, level: differ || silent ? 'warning' : 'plain', value: agree, unit: `of ${agree + differ + silent + pending} agree`,
-    note: notes.join(', ') || 'Same member list everywhere'};
+    note: (notes.join(', ') || 'Same member list everywhere') + age};
 }
 
 function broadcasts() {

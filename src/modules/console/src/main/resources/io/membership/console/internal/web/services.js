@@ -1,6 +1,6 @@
 import {can, get, post} from './api.js';
 import {badge, confirmed, el, list, memberLink, notice, pager} from './dom.js';
-import {store} from './store.js';
+import {paced, store} from './store.js';
 
 export const title = 'Services';
 export const needs = ['clusterservices'];
@@ -27,7 +27,7 @@ export function show(root) {
 }
 
 export async function update() {
-  if (Date.now() - asked >= ASK_MILLIS) {
+  if (Date.now() - asked >= paced(ASK_MILLIS)) {
     asked = Date.now();
     const answer = await get('clusterservices').catch((error) => ({error: error.message}));
     services = answer.catalog?.services ?? [];

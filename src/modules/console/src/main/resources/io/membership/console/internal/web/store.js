@@ -1,4 +1,4 @@
-// Client-side cluster state. Server-sent events trigger a reload; without them, the page polls every two seconds.
+// Client-side cluster state. Server-sent events update it immediately. The member list is reloaded after changes, less often the longer it is.
 
 import {can, get, hasHistory, history, overview} from './api.js';
 
@@ -10,16 +10,47 @@ const SOON_MILLIS = 200;
 const RECONNECT_MILLIS = 5000;
 const DIAGNOSIS_MILLIS = 15000;
 
-/** The diagnosis is undefined until it has been loaded, and null if its endpoint is closed. */
+/** Milliseconds per member between two requests or drawings. The work grows with the cluster, so its share of the time stays the same. */
+export const PACE = {drawing: 0.1, summary: 1, list: 6, unchanged: 60};
+
+/** The status of a member after each kind of event. */
+const STATUS_AFTER = {joined: 'alive', recovered: 'alive', suspected: 'suspect', leaving: 'leaving', left: 'left', failed: 'failed'};
+
+/** The members are sorted by name. The diagnosis is undefined until it has been loaded, and null if its endpoint is closed. */
 export const store = {cluster: null, members: [], events: [], live: false, problem: null, overview: null, consoles: new Map(), leadership: null,
   diagnosis: undefined, lossAt: 0, kinds: new Map()};
 
 export const natural = new Intl.Collator('en', {numeric: true});
 
+const byNaturalName = (one, other) => natural.compare(one.name, other.name);
 const listeners = new Set();
-let timer = null;
-let soon = false;
+let byName = new Map();
 let shown = true;
+
+/** The time of the latest change in the loaded list, by the server's clock. Older events are history. */
+let newest = 0;
+
+/** The events that have arrived since the running request began, or null if none is running. */
+let meanwhile = null;
+let outdated = true;
+let urgent = true;
+let listedAt = 0;
+let askedAt = 0;
+
+/** Returns an interval, extended according to the size of the cluster. */
+export function paced(millis, perMember = PACE.list) {
+  return Math.max(millis, byName.size * perMember);
+}
+
+/** Returns how often the members are reloaded without the event stream. */
+export function pollingMillis() {
+  return paced(FAST_MILLIS);
+}
+
+/** Returns whether an event is a user event or query, of which there may be very many. */
+export function isMessage(event) {
+  return event.kind === 'event' || event.kind === 'query';
+}
 
 /** Calls a listener after each change. */
 export function onChange(listener) {
@@ -27,19 +58,21 @@ export function onChange(listener) {
 }
 
 function changed() {
+  store.members = [...byName.values()].sort(byNaturalName);
   listeners.forEach((listener) => listener());
 }
 
 /** Starts loading the cluster. */
 export function start() {
-  refresh();
+  refreshIfDue();
+  setInterval(refreshIfDue, SOON_MILLIS);
   listen();
-  poll(FAST_MILLIS, can('cluster'), overview, (answer) => {
+  poll(() => paced(FAST_MILLIS, store.overview?.agreement ? PACE.list : PACE.summary), can('cluster'), overview, (answer) => {
     store.overview = answer;
     store.consoles = new Map(answer?.agreement?.views.map((view) => [view.name, view.console]));
   });
-  poll(SLOW_MILLIS, can('clusterleadership'), () => get('clusterleadership'), (answer) => store.leadership = answer);
-  poll(DIAGNOSIS_MILLIS, can('clusterdiagnosis'), () => get('clusterdiagnosis'), (answer) => store.diagnosis = answer);
+  poll(() => paced(SLOW_MILLIS, PACE.summary), can('clusterleadership'), () => get('clusterleadership'), (answer) => store.leadership = answer);
+  poll(() => DIAGNOSIS_MILLIS, can('clusterdiagnosis'), () => get('clusterdiagnosis'), (answer) => store.diagnosis = answer);
 }
 
 /** Loads something repeatedly. These requests cause traffic in the cluster, so a hidden page pauses them. */
@@ -49,46 +82,74 @@ async function poll(millis, permitted, load, keep) {
   if (permitted) {
     changed();
     const again = () => document.hidden ? document.addEventListener('visibilitychange', again, {once: true}) : poll(millis, true, load, keep);
-    setTimeout(again, millis);
+    setTimeout(again, millis());
   }
 }
 
 /** Reloads the members immediately, after a user operation. */
 export function refreshSoon() {
-  if (!soon) {
-    soon = true;
-    clearTimeout(timer);
-    timer = setTimeout(refresh, SOON_MILLIS);
-  }
+  urgent = true;
 }
 
-/** Coalesces a burst of events into one reload. */
+/** Coalesces a burst of events into one drawing. */
 function showSoon() {
   if (shown) {
     shown = false;
-    requestAnimationFrame(() => {
+    setTimeout(() => requestAnimationFrame(() => {
       shown = true;
       changed();
-    });
+    }), paced(SOON_MILLIS, PACE.drawing));
   }
 }
 
-async function refresh() {
-  soon = false;
+/** Round-trip times, the quorum and the queues change without an event, so a quiet cluster is polled too. */
+function refreshIfDue() {
+  if (meanwhile || (document.hidden && !urgent)) {
+    return;
+  }
+  const listMillis = !store.live ? pollingMillis() : outdated ? paced(SOON_MILLIS) : paced(SLOW_MILLIS, PACE.unchanged);
+  const summaryDue = Date.now() - askedAt >= paced(store.problem ? FAST_MILLIS : SLOW_MILLIS, PACE.summary);
+  const listDue = urgent || (store.problem ? summaryDue : Date.now() - listedAt >= listMillis);
+  if (listDue || summaryDue) {
+    refresh(listDue);
+  }
+}
+
+async function refresh(withMembers) {
+  meanwhile = [];
+  urgent = false;
+  outdated &&= !withMembers;
   try {
-    const answer = await get('cluster');
-    if (store.cluster && answer.broadcastQueue.dropped > store.cluster.broadcastQueue.dropped) {
+    // The endpoint always lists members, so a summary asks for the rarest status.
+    const {members, counts, ...summary} = await get('cluster', '', withMembers ? {} : {status: 'leaving'});
+    if (store.cluster && summary.broadcastQueue.dropped > store.cluster.broadcastQueue.dropped) {
       store.lossAt = Date.now();
     }
-    store.cluster = answer;
-    store.members = answer.members.map((member) => ({...member, isSelf: member.name === answer.self.name})).sort((one, other) => natural.compare(one.name, other.name));
+    store.cluster = summary;
     store.problem = null;
+    if (withMembers) {
+      byName = new Map(members.sort(byNaturalName).map((member) => [member.name, {...member, isSelf: member.name === summary.self.name}]));
+      newest = members.reduce((latest, {since}) => Math.max(latest, Date.parse(since)), 0);
+      meanwhile.forEach(apply);
+      listedAt = Date.now();
+    }
   } catch (error) {
     store.problem = error.message;
   }
+  askedAt = Date.now();
+  meanwhile = null;
   changed();
-  if (!soon) {
-    timer = setTimeout(refresh, store.live ? SLOW_MILLIS : FAST_MILLIS);
+}
+
+/** Shows a change of status ahead of the next reload, which adds what an event lacks, such as the tags. */
+function apply({kind, member: name, time, text}) {
+  if (!store.cluster || Date.parse(time) < newest) {
+    return;
+  }
+  if (kind === 'forgotten') {
+    byName.delete(name);
+  } else if (STATUS_AFTER[kind]) {
+    byName.set(name, {...byName.get(name), name, address: text, status: STATUS_AFTER[kind], since: time, reapAt: undefined});
   }
 }
 
@@ -99,6 +160,7 @@ function listen() {
   const source = history();
   source.addEventListener('open', () => {
     store.live = true;
+    outdated = true;
     changed();
   });
   source.addEventListener('message', ({data}) => {
@@ -113,8 +175,12 @@ function listen() {
     } else {
       store.events.splice(store.events.findIndex(({kind}) => kind === event.kind), 1);
     }
+    if (!isMessage(event)) {
+      outdated = true;
+      meanwhile?.push(event);
+      apply(event);
+    }
     showSoon();
-    refreshSoon();
   });
   source.addEventListener('error', () => {
     store.live = false;

@@ -35,11 +35,6 @@ function group(event) {
   return KINDS[event.kind]?.[1] ?? 'cluster';
 }
 
-/** Returns whether an event is a user event or query, of which there may be very many. */
-export function isMessage(event) {
-  return event.kind === 'event' || event.kind === 'query';
-}
-
 /** Creates the items of a list of events. */
 export function eventItems(events, named = true) {
   return events.map((event) => ({key: event.id, version: '', render: () => {

@@ -72,6 +72,9 @@ final class ConsoleStub implements AutoCloseable {
 	/** The path that responds with an error. */
 	volatile String broken = "";
 
+	/** The maximum number of instances of a service. */
+	volatile int instances = 12;
+
 	volatile boolean encrypted = true;
 
 	volatile boolean findings = true;
@@ -216,7 +219,7 @@ final class ConsoleStub implements AutoCloseable {
 					"fingerprints": {"keys": ["5f3a9c01"], "clusterName": null}}
 					""");
 			case "cluster/queries" ->
-				new QueryResultDescriptor(List.of(SELF, "shop-2"), List.of(new Answer(SELF, "0.4", "text")), Map.of());
+				new QueryResultDescriptor(all.stream().map(MemberDescriptor::name).toList(), List.of(new Answer(SELF, "0.4", "text")), Map.of());
 			case "clusterleadership" -> leadership(all);
 			default -> Map.of();
 		};
@@ -261,7 +264,7 @@ final class ConsoleStub implements AutoCloseable {
 
 	private Map<String, Object> service(String name, List<MemberDescriptor> members) {
 		return Map.of("name", name, "stale", false, "instances", members.stream()
-			.limit(12)
+			.limit(this.instances)
 			.map((member) -> Map.of("member", member.name(), "id", name, "address", "10.20.0.7", "port", 8080, "tags",
 					List.of("v2"), "metadata",
 					(member.name().equals(SELF) && !this.reason.isEmpty()) ? Map.of("_reason", this.reason) : Map.of(),
