@@ -35,13 +35,16 @@ final class AgreementCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(AgreementCheck.class);
 
-	private static final Duration QUERY_INTERVAL = Duration.ofSeconds(5);
+	private static final Duration MIN_QUERY_INTERVAL = Duration.ofSeconds(5);
+
+	/** Every member hashes its whole list and responds, so the cost grows with the size. */
+	private static final Duration QUERY_INTERVAL_PER_MEMBER = Duration.ofMillis(30);
 
 	/** Lists differ briefly after every change, and a single answer may be lost. */
 	private static final Duration DEVIATION_GRACE_PERIOD = Duration.ofSeconds(10);
 
-	/** Older results are discarded as outdated. */
-	private static final Duration MAX_RESULT_AGE = Duration.ofSeconds(30);
+	/** A result is discarded when it is older than two intervals by this much. */
+	private static final Duration RESULT_AGE_MARGIN = Duration.ofSeconds(20);
 
 	private final InternalCluster cluster;
 
@@ -54,7 +57,8 @@ final class AgreementCheck {
 
 	private long queryEndNanos;
 
-	private boolean everQueried;
+	/** Zero until the first query. */
+	private long intervalNanos;
 
 	private boolean queryInProgress;
 
@@ -71,12 +75,11 @@ final class AgreementCheck {
 			return null;
 		}
 		long now = this.cluster.runtime().nanoTime();
-		if (!this.queryInProgress && now - this.queryEndNanos > MAX_RESULT_AGE.toNanos()) {
+		if (!this.queryInProgress && now - this.queryEndNanos > 2 * this.intervalNanos + RESULT_AGE_MARGIN.toNanos()) {
 			this.latestResult = null;
 			this.deviatingSinceNanos = Map.of();
 		}
-		if (!this.queryInProgress && (!this.everQueried || now - this.queryStartNanos >= QUERY_INTERVAL.toNanos())) {
-			this.everQueried = true;
+		if (!this.queryInProgress && (this.intervalNanos == 0 || now - this.queryStartNanos >= this.intervalNanos)) {
 			this.queryInProgress = true;
 			this.queryStartNanos = now;
 			queryMemberLists();
@@ -86,10 +89,9 @@ final class AgreementCheck {
 
 	private void queryMemberLists() {
 		Set<String> missing = ConcurrentHashMap.newKeySet();
-		this.cluster.allMembers()
-			.stream()
-			.filter(ClusterMember::isPresent)
-			.forEach((member) -> missing.add(member.name()));
+		List<ClusterMember> present = this.cluster.allMembers().stream().filter(ClusterMember::isPresent).toList();
+		present.forEach((member) -> missing.add(member.name()));
+		this.intervalNanos = Math.max(MIN_QUERY_INTERVAL.toNanos(), QUERY_INTERVAL_PER_MEMBER.toNanos() * present.size());
 		CompletableFuture<Boolean> complete = new CompletableFuture<>();
 		PendingQuery query = this.cluster.query(ViewReport.REQUEST, new QueryListener() {
 
