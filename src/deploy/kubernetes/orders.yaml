@@ -3,7 +3,7 @@
 # First create the key, once:
 #   kubectl create secret generic orders-gossip --from-literal=key="$(openssl rand -base64 32)"
 ---
-# Only members of the cluster reach its ports. The web server is open to all.
+# Only members of the cluster reach its ports. The listed ports of the application are open to all, and any other port is blocked.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -150,13 +150,19 @@ spec:
             - name: "SERVER_PORT"
               value: "8080"
           startupProbe:
-            httpGet: {path: /actuator/health/liveness, port: http}
-            periodSeconds: 2
             failureThreshold: 60
+            httpGet:
+              path: /actuator/health/liveness
+              port: http
+            periodSeconds: 2
           livenessProbe:
-            httpGet: {path: /actuator/health/liveness, port: http}
+            httpGet:
+              path: /actuator/health/liveness
+              port: http
           readinessProbe:
-            httpGet: {path: /actuator/health/readiness, port: http}
+            httpGet:
+              path: /actuator/health/readiness
+              port: http
           # The pod keeps serving until it has been removed from the Service on every node.
           lifecycle:
             preStop:

@@ -4,10 +4,28 @@
 image: ""
 imagePullSecrets: []
 
+# Ignored with autoscaling. Set it to null if another autoscaler, such as KEDA, scales the Deployment.
 replicas: 3
+
+# Scales the Deployment, but not the voters.
+autoscaling:
+  enabled: false
+  minReplicas: 3
+  maxReplicas: 100
+  targetCPUUtilizationPercentage: 80
+  # targetMemoryUtilizationPercentage: 80
 
 # Port of the web server and the probes.
 port: 8080
+# Other ports of the application, such as {name: grpc, containerPort: 9090}. The Service and the network policy open them.
+extraPorts: []
+
+# Fields that override those of the default probes, such as {timeoutSeconds: 3}.
+# The defaults request the actuator's health groups, and follow the ports and the context path in env.
+livenessProbe: {}
+readinessProbe: {}
+# Defaults to the check of the liveness probe, for up to two minutes. Voters use only its delay, period and timeout.
+startupProbe: {}
 
 # Releases in one namespace with the same value form one cluster. Defaults to the release name.
 cluster: ""
@@ -48,6 +66,8 @@ networkPolicy:
   enabled: true
   # Members outside this namespace or this chart, as entries of a NetworkPolicy's "from".
   additionalPeers: []
+  # Clients of a separate management port besides the cluster's pods, such as Prometheus, in the same form.
+  managementPeers: []
 
 # Requires the Prometheus Operator, and an application that exposes /actuator/prometheus.
 podMonitor:

@@ -49,6 +49,43 @@ app.kubernetes.io/component: {{ last . }}
 {{- toJson $ports }}
 {{- end }}
 
+{{/* The path of the actuator. It follows the path of the liveness probe, or else the paths in env. */}}
+{{- define "membership.actuatorPath" -}}
+{{- $liveness := dig "httpGet" "path" "" (.Values.livenessProbe | default dict) }}
+{{- if hasSuffix "/health/liveness" $liveness }}
+  {{- trimSuffix "/health/liveness" $liveness }}
+{{- else }}
+  {{- $properties := list "SERVERSERVLETCONTEXTPATH" "SPRINGMVCSERVLETPATH" "SPRINGWEBFLUXBASEPATH" }}
+  {{- if hasKey (include "membership.ports" . | fromJson) "management" }}
+    {{- $properties = list "MANAGEMENTSERVERBASEPATH" }}
+  {{- end }}
+  {{- range $property := append $properties "MANAGEMENTENDPOINTSWEBBASEPATH" }}
+    {{- $path := eq $property "MANAGEMENTENDPOINTSWEBBASEPATH" | ternary "actuator" "" }}
+    {{- range $variable, $value := $.Values.env }}
+      {{- if eq (include "membership.property" $variable) $property }}
+        {{- if or (kindIs "map" $value) (contains "$" (toString $value)) }}
+          {{- fail (printf "The chart cannot resolve env.%s. Set it to a literal path, or set livenessProbe.httpGet.path to the full path that ends in /health/liveness." $variable) }}
+        {{- end }}
+        {{- $path = toString $value }}
+      {{- end }}
+    {{- end }}
+    {{- with trimAll "/" $path }}/{{ . }}{{ end }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* A probe. Takes its defaults and the settings that override them. A probe can have only one kind of check. */}}
+{{- define "membership.probe" -}}
+{{- $probe := deepCopy (first .) }}
+{{- $settings := last . | default dict }}
+{{- range pick $settings "httpGet" "tcpSocket" "exec" "grpc" | keys }}
+  {{- if get $settings . }}
+    {{- $probe = pick $probe . "periodSeconds" "failureThreshold" }}
+  {{- end }}
+{{- end }}
+{{- mergeOverwrite $probe $settings | toYaml }}
+{{- end }}
+
 {{/* The container's variables. Those of env come last, so that they can refer to the others as $(NAME). */}}
 {{- define "membership.env" -}}
 {{- $root := first . }}

@@ -6,7 +6,10 @@
 {{- $selector := include "membership.selector" . }}
 {{- $labels := merge (fromYaml $selector) (include "membership.clusterSelector" $root | fromYaml) ($values.podLabels | default dict) }}
 {{- $ports := include "membership.ports" $root | fromJson }}
-{{- $probed := hasKey $ports "management" | ternary "management" "http" -}}
+{{- $probed := hasKey $ports "management" | ternary "management" "http" }}
+{{- $health := printf "%s/health/" (include "membership.actuatorPath" $root) }}
+{{- $liveness := include "membership.probe" (list (dict "httpGet" (dict "path" (print $health "liveness") "port" $probed)) $values.livenessProbe) | fromYaml }}
+{{- $request := merge (dict "port" $probed) (pick ($liveness.httpGet | default dict) "scheme" "httpHeaders") -}}
 metadata:
   labels: {{- toYaml $labels | nindent 4 }}
   {{- with $values.podAnnotations }}
@@ -50,6 +53,9 @@ spec:
         {{- if $voter }}
         - {name: voter, containerPort: {{ $ports.voter }}}
         {{- end }}
+        {{- with $values.extraPorts }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       env: {{- include "membership.env" . | trim | nindent 8 }}
       {{- with $values.envFrom }}
       envFrom: {{- toYaml . | nindent 8 }}
@@ -57,18 +63,16 @@ spec:
       startupProbe:
         {{- if $voter }}
         # Holds an update until this voter has caught up. It never gives up, because a restart cannot restore a majority.
-        httpGet: {path: /actuator/health/voter, port: {{ $probed }}}
-        periodSeconds: 2
-        failureThreshold: 1000000000
+        {{- $caughtUp := dict "httpGet" (merge (dict "path" (print $health "voter")) $request) "periodSeconds" 2 "failureThreshold" 1000000000 }}
+        {{- $timing := pick ($values.startupProbe | default dict) "initialDelaySeconds" "periodSeconds" "timeoutSeconds" }}
+        {{- include "membership.probe" (list $caughtUp $timing) | nindent 8 }}
         {{- else }}
-        httpGet: {path: /actuator/health/liveness, port: {{ $probed }}}
-        periodSeconds: 2
-        failureThreshold: 60
+        {{- $started := merge (dict "periodSeconds" 2 "failureThreshold" 60) (pick $liveness "httpGet" "tcpSocket" "exec" "grpc") }}
+        {{- include "membership.probe" (list $started $values.startupProbe) | nindent 8 }}
         {{- end }}
-      livenessProbe:
-        httpGet: {path: /actuator/health/liveness, port: {{ $probed }}}
-      readinessProbe:
-        httpGet: {path: /actuator/health/readiness, port: {{ $probed }}}
+      livenessProbe: {{- toYaml $liveness | nindent 8 }}
+      {{- $ready := dict "httpGet" (merge (dict "path" (print $health "readiness")) $request) }}
+      readinessProbe: {{- include "membership.probe" (list $ready $values.readinessProbe) | nindent 8 }}
       {{- with $values.preStopSeconds }}
       # The pod keeps serving until it has been removed from the Service on every node.
       lifecycle:

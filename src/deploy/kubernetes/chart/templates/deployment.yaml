@@ -4,7 +4,9 @@ kind: Deployment
 metadata:
   name: {{ .Release.Name | quote }}
 spec:
+  {{- if not (or .Values.autoscaling.enabled (kindIs "invalid" .Values.replicas)) }}
   replicas: {{ .Values.replicas }}
+  {{- end }}
   selector:
     matchLabels: {{- include "membership.selector" $members | nindent 6 }}
   strategy:

@@ -13,6 +13,6 @@ spec:
   jobLabel: app.kubernetes.io/name
   podMetricsEndpoints:
     - port: {{ hasKey $ports "management" | ternary "management" "http" }}
-      path: /actuator/prometheus
+      path: {{ include "membership.actuatorPath" . }}/prometheus
       interval: 30s
 {{- end }}

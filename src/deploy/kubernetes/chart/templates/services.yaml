@@ -21,3 +21,6 @@ spec:
   selector: {{- include "membership.releaseSelector" . | nindent 4 }}
   ports:
     - {name: http, port: 80, targetPort: http}
+    {{- range .Values.extraPorts }}
+    - {name: {{ quote .name }}, port: {{ .containerPort }}, protocol: {{ .protocol | default "TCP" }}}
+    {{- end }}

@@ -57,6 +57,8 @@ class HelmChartTests {
 
 	private static final String CHART = FOLDER.resolve("chart").toString();
 
+	private static final String PROMETHEUS = "networkPolicy.managementPeers[0].namespaceSelector.matchLabels.team=monitoring";
+
 	private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
 	private static KubernetesControlPlane kubernetes;
@@ -188,13 +190,77 @@ class HelmChartTests {
 		assertThat(properties.bindPort()).isEqualTo(gossip);
 		assertThat(properties.join()).containsExactly("orders-gossip:" + gossip);
 		assertThat(policy.path(0).findValues("port")).map(JsonNode::asInt).containsOnly(gossip);
-		assertThat(policy.path(1).findValues("port")).map(JsonNode::asInt).containsOnly(http, probed);
+		assertThat(policy.path(1).findValues("port")).map(JsonNode::asInt).containsOnly(http);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			env.SERVER_SERVLET_CONTEXT_PATH=/shop/,env.SPRING_MVC_SERVLET_PATH=/api | /shop/api/actuator
+			env.SPRING_WEBFLUX_BASEPATH=shop,env.MANAGEMENT_ENDPOINTS_WEB_BASEPATH=/ | /shop
+			env.SERVER_SERVLET_CONTEXTPATH=/shop,env.MANAGEMENT_SERVER_PORT=9092 | /actuator
+			env.MANAGEMENT_SERVER_BASEPATH=/admin,env.MANAGEMENT_SERVER_PORT=9092 | /admin/actuator
+			livenessProbe.httpGet.path=/shop/manage/health/liveness | /shop/manage
+			""")
+	void probesAndThePodMonitorFollowThePathOfTheActuator(String values, String base) {
+		String manifests = kubernetes.helm("template", "orders", CHART, "--set",
+				"image=orders:1,leadership.enabled=true,podMonitor.enabled=true,networkPolicy.enabled=false," + values);
+		List<String> paths = new ArrayList<>();
+		new Yaml().loadAll(manifests)
+			.forEach((it) -> paths.addAll(JsonMapper.shared().valueToTree(it).findValuesAsString("path")));
+
+		assertThat(paths).containsOnly(base + "/health/liveness", base + "/health/readiness", base + "/health/voter",
+				base + "/prometheus");
+	}
+
+	@Test
+	void probeSettingsOverrideTheDefaultsButAnUpdateStillWaitsForAVoter() {
+		install("orders", "leadership.enabled=true", "livenessProbe.httpGet.path=/livez",
+				"livenessProbe.httpGet.scheme=HTTPS", "readinessProbe.tcpSocket.port=http",
+				"startupProbe.failureThreshold=300", "startupProbe.timeoutSeconds=4");
+		JsonNode member = container(get("deployment/orders").at("/spec/template"));
+		JsonNode voter = container(get("statefulset/orders-voter").at("/spec/template")).path("startupProbe");
+
+		assertThat(member.findValuesAsString("path")).containsExactly("/livez", "/livez");
+		assertThat(member.at("/readinessProbe/tcpSocket/port").asString()).isEqualTo("http");
+		assertThat(member.at("/startupProbe/failureThreshold").asInt()).isEqualTo(300);
+		assertThat(voter.at("/httpGet/path").asString()).isEqualTo("/actuator/health/voter");
+		assertThat(voter.at("/httpGet/scheme").asString()).isEqualTo("HTTPS");
+		assertThat(voter.path("timeoutSeconds").asInt()).isEqualTo(4);
+		assertThat(voter.path("failureThreshold").asInt()).isEqualTo(1_000_000_000);
+	}
+
+	@Test
+	void extraPortsAreOpenToAllAndTheManagementPortOnlyToItsPeers() {
+		install("orders", "replicas=1", "env.MANAGEMENT_SERVER_PORT=9092", "extraPorts[0].name=grpc",
+				"extraPorts[0].containerPort=9090", PROMETHEUS);
+		JsonNode rules = get("networkpolicy/orders").at("/spec/ingress");
+
+		assertThat(port(pods("orders", 1).get(0), "grpc")).isEqualTo(9090);
+		assertThat(get("service/orders").path("spec").findValuesAsString("port")).containsExactly("80", "9090");
+		assertThat(rules.valueStream().filter((rule) -> !rule.has("from")))
+			.flatMap((rule) -> rule.findValuesAsString("port"))
+			.containsExactly("8080", "9090");
+		assertThat(rules.path(2).findValuesAsString("port")).containsExactly("9092");
+		assertThat(rules.path(2).findValues("matchLabels")).map(JsonNode::toString)
+			.containsExactly("{\"membership.io/cluster\":\"orders\"}", "{\"team\":\"monitoring\"}");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "autoscaling.enabled=true, 1", "replicas=null, 0" })
+	void anUpgradeKeepsTheReplicasThatAnAutoscalerChose(String value, int autoscalers) {
+		install("orders", value);
+		kubectl("scale", "deployment/orders", "--replicas=2");
+		helm("upgrade", "orders", CHART, "--set", "image=orders:2," + value);
+
+		assertThat(get("deployment/orders").at("/spec/replicas").asInt()).isEqualTo(2);
+		assertThat(get("hpa").findValues("scaleTargetRef")).hasSize(autoscalers)
+			.allMatch((target) -> target.path("name").asString().equals("orders"));
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "port=9090, 9090", "env.MANAGEMENT_SERVER_PORT=9092, 9092" })
 	void thePodMonitorSelectsMembersAndVotersAtTheActuatorPort(String setting, int actuatorPort) {
-		String values = "replicas=1,leadership.enabled=true,leadership.voters=1," + setting;
+		String values = "replicas=1,leadership.enabled=true,leadership.voters=1," + PROMETHEUS + "," + setting;
 		install("orders", values);
 		JsonNode monitor = JsonMapper.shared()
 			.valueToTree(new Yaml()
@@ -208,18 +274,27 @@ class HelmChartTests {
 		});
 	}
 
-	@Test
-	void unknownAndInvalidValuesFailTheInstallation() {
-		Map.of("replicaCount=2", "replicaCount", "encryption.secret=own", "secret", "resources.limit.cpu=1", "limit",
-				"port=70000", "port", "leadership.voters=2", "voters", "cluster=My_Shop", "cluster",
-				"env.KEY.secretRef.name=own", "secretRef", "env.SERVER_PORT=0", "env.SERVER_PORT", "image=",
-				"Set image")
-			.forEach((value, hint) -> {
-				ProgramResult result = kubernetes.tryHelm("install", "orders", CHART, "--namespace", this.namespace,
-						"--set", "image=orders:1," + value);
-				assertThat(result.isSuccess()).as(value).isFalse();
-				assertThat(result.output()).contains(hint);
-			});
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			replicaCount=2 | replicaCount
+			encryption.secret=own | secret
+			resources.limit.cpu=1 | limit
+			port=70000 | port
+			leadership.voters=2 | voters
+			cluster=My_Shop | cluster
+			env.KEY.secretRef.name=own | secretRef
+			env.SERVER_PORT=0 | env.SERVER_PORT
+			image= | Set image
+			livenessProbe.timeout=3 | timeout
+			env.SERVER_SERVLET_CONTEXTPATH.configMapKeyRef.name=own | livenessProbe.httpGet.path
+			podMonitor.enabled=true,env.MANAGEMENT_SERVER_PORT=9092 | networkPolicy.managementPeers
+			""")
+	void unknownAndInvalidValuesFailTheInstallation(String value, String hint) {
+		ProgramResult result = kubernetes.tryHelm("install", "orders", CHART, "--namespace", this.namespace, "--set",
+				"image=orders:1," + value);
+
+		assertThat(result.isSuccess()).isFalse();
+		assertThat(result.output()).contains(hint);
 	}
 
 	@Test

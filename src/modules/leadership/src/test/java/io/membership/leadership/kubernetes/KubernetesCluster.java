@@ -91,7 +91,8 @@ final class KubernetesCluster implements AutoCloseable {
 	}
 
 	void helm(String action, String release, List<String> values) {
-		this.controlPlane.helm(action, release, CHART.toString(), "--set", String.join(",", values));
+		this.controlPlane.helm(action, release, CHART.toString(), "--set", String.join(",", values), "--set",
+				"env.SERVER_SERVLET_CONTEXT_PATH=" + PodApplication.CONTEXT_PATH);
 	}
 
 	void kubectl(String... arguments) {
@@ -100,7 +101,8 @@ final class KubernetesCluster implements AutoCloseable {
 
 	/** Returns the response of a pod's web server, or an empty text. */
 	String get(Pod pod, String path) {
-		List<String> curl = List.of("curl", "-sf", "--noproxy", "*", "-m", "20", pod.address() + ":8080" + path);
+		List<String> curl = List.of("curl", "-sf", "--noproxy", "*", "-m", "20",
+				pod.address() + ":8080" + PodApplication.CONTEXT_PATH + path);
 		return ProgramResult.of(new ProcessBuilder(this.gateway.command(curl))).output();
 	}
 

@@ -42,6 +42,9 @@ import org.springframework.web.bind.annotation.RestController;
 @Import({ PodApplication.Jobs.class, PodApplication.Caller.class })
 class PodApplication {
 
+	/** Every release is installed with this context path. */
+	static final String CONTEXT_PATH = "/app";
+
 	private final Cluster cluster;
 
 	private final ObjectProvider<VoterRunner> voter;
@@ -150,7 +153,8 @@ class PodApplication {
 			try (Socket socket = new Socket()) {
 				socket.connect(target.call(), TIMEOUT);
 				socket.setSoTimeout(TIMEOUT);
-				socket.getOutputStream().write("GET /name HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+				socket.getOutputStream()
+					.write(("GET " + CONTEXT_PATH + "/name HTTP/1.0\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
 				String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
 				if (!response.startsWith("HTTP/1.1 200")) {
 					throw new IOException("Response: " + response.lines().findFirst());
