@@ -1,6 +1,7 @@
 // Client for the actuator endpoints. All URLs are relative to this page, so that it works behind a reverse proxy.
 
 const LIMIT_MILLIS = 30000;
+const ACCEPTED_TOKEN = 'membership-console.csrf-source';
 
 const here = location.pathname.replace(/\/+$/, '');
 let settings = {path: '', serf: true, endpoints: {}};
@@ -57,29 +58,36 @@ export function remove(endpoint, path, parameters) {
   return write(address(endpoint, path, parameters), {method: 'DELETE'});
 }
 
-/** Sends a request with each form of the CSRF token until one is accepted. A rejected request never reaches the endpoint. */
+/**
+ * Sends a request with each form of the CSRF token until one is accepted. A rejected request never reaches the endpoint. With HTTP
+ * Basic, it can end in a 401, which makes the browser forget the password, so the accepted form is tried first from then on.
+ */
 async function write(url, options, limit) {
-  let response;
-  for (const token of await csrfHeaders()) {
-    // With HTTP Basic, a rejected token ends in a 401. X-Requested-With keeps it from opening the browser's login dialog.
-    response = await send(url, {...options, headers: {...options.headers, ...token, 'X-Requested-With': 'XMLHttpRequest'}}, limit);
-    if (![401, 403].includes(response.status) && !response.redirected) {
-      break;
+  const [first, second] = await csrfTokens();
+  const attempt = (headers) => send(url, {...options, headers: {...options.headers, ...headers}}, limit);
+  const rejected = (response) => [401, 403].includes(response.status) || response.redirected;
+  // X-Requested-With suppresses the login dialog, because no password helps with the wrong token.
+  let response = await attempt({...first?.header, ...(second && {'X-Requested-With': 'XMLHttpRequest'})});
+  if (second && rejected(response)) {
+    response = await attempt(second.header);
+    if (!rejected(response)) {
+      localStorage.setItem(ACCEPTED_TOKEN, second.source);
     }
   }
   return read(response);
 }
 
 /**
- * Returns the CSRF headers to try. By default, Spring Security accepts only the masked token of a page, and with csrf.spa() only the
+ * Returns the CSRF tokens to try. By default, Spring Security accepts only the masked token of a page, and with csrf.spa() only the
  * raw one of its cookie. The page is requested again because each login or new session replaces the token.
  */
-async function csrfHeaders() {
+async function csrfTokens() {
   const page = await (await send(`${here}/`, {headers: {Accept: 'text/html'}})).text();
   const meta = (name) => page.match(`<meta name="${name}" content="([^"]*)"`)?.[1];
-  const cookie = document.cookie.match(/(?:^|; )XSRF-TOKEN=([^;]+)/)?.[1];
-  const tokens = [...new Set([meta('_csrf'), cookie && decodeURIComponent(cookie)])].filter(Boolean);
-  return tokens.length ? tokens.map((token) => ({[meta('_csrf_header') ?? 'X-XSRF-TOKEN']: token})) : [{}];
+  const cookie = decodeURIComponent(document.cookie.match(/(?:^|; )XSRF-TOKEN=([^;]+)/)?.[1] ?? '');
+  const tokens = Object.entries({cookie, page: meta('_csrf')}).filter(([, token]) => token)
+    .map(([source, token]) => ({source, header: {[meta('_csrf_header') ?? 'X-XSRF-TOKEN']: token}}));
+  return cookie && localStorage.getItem(ACCEPTED_TOKEN) === 'page' ? tokens.reverse() : tokens;
 }
 
 async function request(url, options) {

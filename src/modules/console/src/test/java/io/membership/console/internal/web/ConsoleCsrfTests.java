@@ -74,7 +74,8 @@ class ConsoleCsrfTests {
 		Map<String, Customizer<CsrfConfigurer<HttpSecurity>>> setups = new TreeMap<>();
 		setups.put("cookie", (csrf) -> csrf.csrfTokenRepository(cookie));
 		setups.put("cookie-http-only", (csrf) -> csrf.csrfTokenRepository(renamed));
-		setups.put("cookie-plain", (csrf) -> csrf.csrfTokenRepository(cookie).csrfTokenRequestHandler(new CsrfTokenRequestAttributeHandler()));
+		setups.put("cookie-plain", (csrf) -> csrf.csrfTokenRepository(cookie)
+			.csrfTokenRequestHandler(new CsrfTokenRequestAttributeHandler()));
 		setups.put("disabled", CsrfConfigurer::disable);
 		setups.put("session", Customizer.withDefaults());
 		setups.put("spa", CsrfConfigurer::spa);
@@ -85,12 +86,12 @@ class ConsoleCsrfTests {
 			setups.forEach((name, setup) -> {
 				HttpSecurity http = application.getBean(HttpSecurity.class);
 				if (name.startsWith("stateless")) {
-					http.sessionManagement((sessions) -> sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS));
+					http.sessionManagement(
+							(sessions) -> sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS));
 				}
 				application.getBean(ServletChain.class).filters = http.csrf(setup)
 					.authorizeHttpRequests((requests) -> requests.anyRequest().authenticated())
 					.httpBasic(Customizer.withDefaults())
-					.formLogin(Customizer.withDefaults())
 					.build()
 					.getFilters();
 				publish(page, name);
@@ -104,9 +105,11 @@ class ConsoleCsrfTests {
 		CookieServerCsrfTokenRepository cookie = CookieServerCsrfTokenRepository.withHttpOnlyFalse();
 		Map<String, Customizer<ServerHttpSecurity.CsrfSpec>> setups = new TreeMap<>();
 		setups.put("cookie", (csrf) -> csrf.csrfTokenRepository(cookie));
-		setups.put("cookie-plain", (csrf) -> csrf.csrfTokenRepository(cookie).csrfTokenRequestHandler(new ServerCsrfTokenRequestAttributeHandler()));
+		setups.put("cookie-plain", (csrf) -> csrf.csrfTokenRepository(cookie)
+			.csrfTokenRequestHandler(new ServerCsrfTokenRequestAttributeHandler()));
 		setups.put("session", Customizer.withDefaults());
-		setups.put("spa", (csrf) -> csrf.csrfTokenRepository(cookie).csrfTokenRequestHandler(new XorServerCsrfTokenRequestAttributeHandler()::handle));
+		setups.put("spa", (csrf) -> csrf.csrfTokenRepository(cookie)
+			.csrfTokenRequestHandler(new XorServerCsrfTokenRequestAttributeHandler()::handle));
 		try (ConfigurableApplicationContext application = start(WebApplicationType.REACTIVE, ReactiveChain.class);
 				BrowserTab page = open(application)) {
 			setups.forEach((name, setup) -> {
@@ -121,11 +124,16 @@ class ConsoleCsrfTests {
 	}
 
 	private void publish(BrowserTab page, String name) {
+		submit(page, name);
+		submit(page, name + "-again");
+		assertThat(page.evaluate("writes").asInt()).as("requests for the second operation with %s", name).isOne();
+	}
+
+	private void submit(BrowserTab page, String name) {
 		page.evaluate("""
 				{
-					const login = new XMLHttpRequest();
-					login.open('GET', '../clusterconsole', false, 'user', 'secret');
-					login.send();
+					login();
+					window.writes = 0;
 					document.querySelector('#notices').replaceChildren();
 					const name = document.querySelector('[placeholder=deploy]');
 					name.value = '%s';
@@ -148,10 +156,28 @@ class ConsoleCsrfTests {
 
 	private static BrowserTab open(ConfigurableApplicationContext application) {
 		String port = application.getEnvironment().getProperty("local.server.port");
-		BrowserTab page = browser.open("http://127.0.0.1:" + port + "/shop/actuator/clusterconsole/#messages", 1280, 900, "light");
-		page.await("document.querySelector('#connection')?.textContent === 'Live' && document.querySelector('#health').textContent !== 'Checking'");
-		// a hidden page does not poll, so no request meets a setup before the login
-		page.evaluate("Object.defineProperty(document, 'hidden', {value: true}); true");
+		BrowserTab page = browser.open("http://127.0.0.1:" + port + "/shop/actuator/clusterconsole/#messages", 1280,
+				900, "light");
+		page.await(
+				"document.querySelector('#connection')?.textContent === 'Live' && document.querySelector('#health').textContent !== 'Checking'");
+		page.evaluate("""
+				// a hidden page does not poll, so no request meets a setup before the login
+				Object.defineProperty(document, 'hidden', {value: true});
+				// stands in for the browser's login dialog
+				function login() {
+					const request = new XMLHttpRequest();
+					request.open('GET', '../clusterconsole', false, 'user', 'secret');
+					request.setRequestHeader('Accept', 'application/json');
+					request.send();
+				}
+				const send = fetch;
+				window.fetch = async (url, options) => {
+					window.writes += options.method ? 1 : 0;
+					const response = await send(url, options);
+					response.status === 401 && login();
+					return response;
+				};
+				""");
 		return page;
 	}
 
@@ -187,7 +213,7 @@ class ConsoleCsrfTests {
 	@EnableWebFluxSecurity
 	static class ReactiveChain implements SecurityWebFilterChain {
 
-		private volatile Flux<WebFilter> filters = Flux.empty();
+		private volatile Flux<WebFilter> filters = Flux.just((exchange, chain) -> chain.filter(exchange));
 
 		@Override
 		public Mono<Boolean> matches(ServerWebExchange exchange) {
