@@ -37,7 +37,9 @@ final class AgreementCheck {
 
 	private static final Duration MIN_QUERY_INTERVAL = Duration.ofSeconds(5);
 
-	/** Every member hashes its whole list and responds, so the cost grows with the size. */
+	/**
+	 * Every member hashes its whole list and responds, so the cost grows with the size.
+	 */
 	private static final Duration QUERY_INTERVAL_PER_MEMBER = Duration.ofMillis(30);
 
 	/** Lists differ briefly after every change, and a single answer may be lost. */
@@ -91,7 +93,8 @@ final class AgreementCheck {
 		Set<String> missing = ConcurrentHashMap.newKeySet();
 		List<ClusterMember> present = this.cluster.allMembers().stream().filter(ClusterMember::isPresent).toList();
 		present.forEach((member) -> missing.add(member.name()));
-		this.intervalNanos = Math.max(MIN_QUERY_INTERVAL.toNanos(), QUERY_INTERVAL_PER_MEMBER.toNanos() * present.size());
+		this.intervalNanos = Math.max(MIN_QUERY_INTERVAL.toNanos(),
+				QUERY_INTERVAL_PER_MEMBER.toNanos() * present.size());
 		CompletableFuture<Boolean> complete = new CompletableFuture<>();
 		PendingQuery query = this.cluster.query(ViewReport.REQUEST, new QueryListener() {
 

@@ -64,7 +64,8 @@ public final class OverviewProvider
 
 	private synchronized void onMemberChanged(MemberChange change, ClusterMember member) {
 		this.failedNames.remove(member.name());
-		if (this.node.cluster().isPresent() && member.status() == MemberStatus.FAILED && change != MemberChange.REAPED) {
+		if (this.node.cluster().isPresent() && member.status() == MemberStatus.FAILED
+				&& change != MemberChange.REAPED) {
 			this.failedNames.add(member.name());
 		}
 		recordMemberCounts();

@@ -29,7 +29,8 @@ class OverviewCostTests {
 
 	@Test
 	void membersAreCountedWithoutReadingTheListForEachEvent() {
-		OverviewProvider provider = new OverviewProvider(new GenericApplicationContext(), new LocalNode(observed(this.self.allMembers())), () -> null);
+		OverviewProvider provider = new OverviewProvider(new GenericApplicationContext(),
+				new LocalNode(observed(this.self.allMembers())), () -> null);
 		SimulatedMember other = this.cluster.members().get(3);
 		this.calls.clear();
 		other.crash();

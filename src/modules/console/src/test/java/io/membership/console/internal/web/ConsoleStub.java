@@ -218,8 +218,8 @@ final class ConsoleStub implements AutoCloseable {
 					"condition": {"clock": "2026-12-01T10:00:00Z", "healthScore": 0, "stalls": 0},
 					"fingerprints": {"keys": ["5f3a9c01"], "clusterName": null}}
 					""");
-			case "cluster/queries" ->
-				new QueryResultDescriptor(all.stream().map(MemberDescriptor::name).toList(), List.of(new Answer(SELF, "0.4", "text")), Map.of());
+			case "cluster/queries" -> new QueryResultDescriptor(all.stream().map(MemberDescriptor::name).toList(),
+					List.of(new Answer(SELF, "0.4", "text")), Map.of());
 			case "clusterleadership" -> leadership(all);
 			default -> Map.of();
 		};

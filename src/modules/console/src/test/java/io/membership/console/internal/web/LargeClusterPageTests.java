@@ -52,7 +52,8 @@ class LargeClusterPageTests {
 			assertOnePage(page, "services", "td.actions");
 			page.evaluate("location.hash = 'messages'");
 			type(page, "[placeholder=load]", "load");
-			page.evaluate("document.querySelector('main form').requestSubmit(); document.querySelector('#dialog-yes').click()");
+			page.evaluate(
+					"document.querySelector('main form').requestSubmit(); document.querySelector('#dialog-yes').click()");
 			assertOnePage(page, "messages", ".answers li");
 			assertOnePage(page, "members", ".members tbody tr");
 
@@ -116,7 +117,9 @@ class LargeClusterPageTests {
 				""");
 	}
 
-	/** Advances the clock, and returns the requests for the cluster since the last call. */
+	/**
+	 * Advances the clock, and returns the requests for the cluster since the last call.
+	 */
 	private static List<String> requestsAfter(BrowserTab page, int seconds) {
 		page.evaluate("now += " + seconds * 1000);
 		page.await("requests.length > 0 && store.cluster !== before");
