@@ -69,7 +69,8 @@ async function write(url, options, limit) {
   // X-Requested-With suppresses the login dialog, because no password helps with the wrong token.
   let response = await attempt({...first?.header, ...(second && {'X-Requested-With': 'XMLHttpRequest'})});
   if (second && rejected(response)) {
-    response = await attempt(second.header);
+    // A stateless application replaces the token with each authenticated request.
+    response = await attempt((await csrfTokens()).find(({source}) => source === second.source)?.header);
     if (!rejected(response)) {
       localStorage.setItem(ACCEPTED_TOKEN, second.source);
     }
