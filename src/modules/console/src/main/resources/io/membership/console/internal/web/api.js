@@ -1,6 +1,7 @@
 // Client for the actuator endpoints. All URLs are relative to this page, so that it works behind a reverse proxy.
 
 const LIMIT_MILLIS = 30000;
+const ACCEPTED_TOKEN = 'membership-console.csrf-source';
 
 const here = location.pathname.replace(/\/+$/, '');
 let settings = {path: '', serf: true, endpoints: {}};
@@ -50,33 +51,60 @@ export function history() {
 }
 
 export function post(endpoint, path, body, limit) {
-  return request(address(endpoint, path), {method: 'POST', headers: {'Content-Type': 'application/json', ...token()},
-    body: JSON.stringify(body)}, limit);
+  return write(address(endpoint, path), {method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify(body)}, limit);
 }
 
 export function remove(endpoint, path, parameters) {
-  return request(address(endpoint, path, parameters), {method: 'DELETE', headers: token()});
+  return write(address(endpoint, path, parameters), {method: 'DELETE'});
 }
 
-/** Returns Spring Security's CSRF token, from its cookie or from the page. */
-function token() {
-  const cookie = document.cookie.split('; ').find((it) => it.startsWith('XSRF-TOKEN='));
-  if (cookie) {
-    return {'X-XSRF-TOKEN': decodeURIComponent(cookie.slice('XSRF-TOKEN='.length))};
+/**
+ * Sends a request with each form of the CSRF token until one is accepted. A rejected request never reaches the endpoint. With HTTP
+ * Basic, it can end in a 401, which makes the browser forget the password, so the accepted form is tried first from then on.
+ */
+async function write(url, options, limit) {
+  const [first, second] = await csrfTokens();
+  const attempt = (headers) => send(url, {...options, headers: {...options.headers, ...headers}}, limit);
+  const rejected = (response) => [401, 403].includes(response.status) || response.redirected;
+  // X-Requested-With suppresses the login dialog, because no password helps with the wrong token.
+  let response = await attempt({...first?.header, ...(second && {'X-Requested-With': 'XMLHttpRequest'})});
+  if (second && rejected(response)) {
+    // A stateless application replaces the token with each authenticated request.
+    response = await attempt((await csrfTokens()).find(({source}) => source === second.source)?.header);
+    if (!rejected(response)) {
+      localStorage.setItem(ACCEPTED_TOKEN, second.source);
+    }
   }
-  const header = document.querySelector('meta[name=_csrf_header]');
-  const value = document.querySelector('meta[name=_csrf]');
-  return header && value ? {[header.content]: value.content} : {};
+  return read(response);
 }
 
-async function request(url, options, limit = LIMIT_MILLIS) {
+/**
+ * Returns the CSRF tokens to try. By default, Spring Security accepts only the masked token of a page, and with csrf.spa() only the
+ * raw one of its cookie. The page is requested again because each login or new session replaces the token.
+ */
+async function csrfTokens() {
+  const page = await (await send(`${here}/`, {headers: {Accept: 'text/html'}})).text();
+  const meta = (name) => page.match(`<meta name="${name}" content="([^"]*)"`)?.[1];
+  const cookie = decodeURIComponent(document.cookie.match(/(?:^|; )XSRF-TOKEN=([^;]+)/)?.[1] ?? '');
+  const tokens = Object.entries({cookie, page: meta('_csrf')}).filter(([, token]) => token)
+    .map(([source, token]) => ({source, header: {[meta('_csrf_header') ?? 'X-XSRF-TOKEN']: token}}));
+  return cookie && localStorage.getItem(ACCEPTED_TOKEN) === 'page' ? tokens.reverse() : tokens;
+}
+
+async function request(url, options) {
+  return read(await send(url, options));
+}
+
+async function send(url, options, limit = LIMIT_MILLIS) {
   const headers = {Accept: 'application/json', ...options.headers};
-  let response;
   try {
-    response = await fetch(url, {cache: 'no-store', credentials: 'same-origin', signal: AbortSignal.timeout(limit), ...options, headers});
+    return await fetch(url, {cache: 'no-store', credentials: 'same-origin', signal: AbortSignal.timeout(limit), ...options, headers});
   } catch (error) {
     throw new Refused(error.name === 'TimeoutError' ? 'The application did not answer in time.' : 'The application does not answer.');
   }
+}
+
+async function read(response) {
   if (response.status === 204) {
     return null;
   }

@@ -1,6 +1,7 @@
 import {get} from './api.js';
-import {badge, el, milliseconds, svg} from './dom.js';
-import {store} from './store.js';
+import {badge, el, milliseconds, pager, svg} from './dom.js';
+import {worstFirst} from './members.js';
+import {PACE, paced, store} from './store.js';
 
 export const title = 'Map';
 export const needs = ['cluster'];
@@ -19,15 +20,15 @@ let coordinates = new Map();
 let asked = 0;
 
 export function show(root) {
-  parts = {picture: el('div', {class: 'map'}), legend: el('p', {class: 'quiet'})};
-  root.append(el('div', {class: 'card chart'}, parts.picture, parts.legend));
+  parts = {picture: el('div', {class: 'map'}), legend: el('p', {class: 'quiet'}), pages: pager(draw)};
+  root.append(el('div', {class: 'card chart'}, parts.pages.node, parts.picture, parts.legend));
   asked = 0;
   update();
 }
 
 /** Coordinates change slowly, and most requests do not need them. */
 export async function update() {
-  if (Date.now() - asked > ASK_MILLIS) {
+  if (Date.now() - asked > paced(ASK_MILLIS, PACE.unchanged)) {
     asked = Date.now();
     const answer = await get('cluster', '', {coordinates: true}).catch(() => null);
     coordinates = new Map((answer?.members ?? []).map((member) => [member.name, member.coordinate]));
@@ -39,7 +40,8 @@ export async function update() {
 
 function draw() {
   const self = store.members.find((member) => member.isSelf);
-  const others = directions(store.members.filter((member) => !member.isSelf && member.status !== 'left'), coordinates.get(self?.name));
+  const page = parts.pages.page(store.members.filter((member) => !member.isSelf && member.status !== 'left').sort(worstFirst));
+  const others = directions(page, coordinates.get(self?.name));
   const known = others.filter((member) => typeof member.rttMillis === 'number');
   const longest = Math.max(STEPS[0], ...known.map((member) => member.rttMillis));
   const edge = STEPS.find((step) => step >= longest) ?? longest;

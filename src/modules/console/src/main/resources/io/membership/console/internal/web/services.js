@@ -1,6 +1,6 @@
 import {can, get, post} from './api.js';
-import {badge, confirmed, el, list, memberLink, notice} from './dom.js';
-import {store} from './store.js';
+import {badge, confirmed, el, list, memberLink, notice, pager} from './dom.js';
+import {paced, store} from './store.js';
 
 export const title = 'Services';
 export const needs = ['clusterservices'];
@@ -14,41 +14,49 @@ const MAINTENANCE = 'maintenance';
 
 let parts = null;
 let asked = 0;
+let local = [];
+let services = [];
 
 export function show(root) {
   parts = {stale: el('p', {class: 'hint', hidden: true}, 'This member cannot reach some others, so it may show an old state.'),
-    services: el('div', {class: 'stack'}), empty: el('p', {class: 'card empty', hidden: true}, 'No member runs a service.')};
-  root.append(parts.stale, parts.services, parts.empty);
+    services: el('div', {class: 'stack'}), empty: el('p', {class: 'card empty', hidden: true}), pages: pager(draw)};
+  root.append(parts.stale, parts.pages.node, parts.services, parts.empty);
   asked = 0;
+  services = [];
   update();
 }
 
 export async function update() {
-  if (Date.now() - asked < ASK_MILLIS) {
-    return;
+  if (Date.now() - asked >= paced(ASK_MILLIS)) {
+    asked = Date.now();
+    const answer = await get('clusterservices').catch((error) => ({error: error.message}));
+    services = answer.catalog?.services ?? [];
+    local = answer.local?.services ?? [];
+    parts.stale.hidden = !answer.catalog?.stale;
+    parts.empty.textContent = answer.error ?? 'No member runs a service.';
+    parts.empty.hidden = services.length > 0;
   }
-  asked = Date.now();
-  let services = [];
-  let stale = false;
-  try {
-    ({services, stale} = await get('clusterservices', '/catalog'));
-  } catch (error) {
-    parts.empty.textContent = error.message;
-  }
-  parts.stale.hidden = !stale;
-  parts.empty.hidden = services.length > 0;
-  list(parts.services, services.map((service) => ({key: service.name, version: JSON.stringify([service, store.cluster?.self.name]),
-    render: () => card(service)})));
+  draw();
 }
 
-function card(service) {
-  const passing = service.instances.filter((instance) => instance.status === 'passing').length;
+/** The local instances are on the first page, because only they can be changed here. */
+function draw() {
+  const self = store.cluster?.self.name;
+  const page = new Set(parts.pages.page(services.flatMap(({instances}) => instances).sort((one, other) => (other.member === self) - (one.member === self))));
+  list(parts.services, services.flatMap((service) => {
+    const shown = service.instances.filter((instance) => page.has(instance));
+    const summary = `${service.instances.filter(({status}) => status === 'passing').length} of ${service.instances.length} passing`;
+    return shown.length ? {key: service.name, version: JSON.stringify([shown, shown.map(scopeOf), summary, self]), render: () => card(service, shown, summary)} : [];
+  }));
+}
+
+function card(service, shown, summary) {
   return el('section', {class: 'card table', 'aria-label': service.name},
-    el('header', {class: 'head'}, el('h3', {class: 'name'}, service.name), el('span', {class: 'quiet'}, `${passing} of ${service.instances.length} passing`)),
+    el('header', {class: 'head'}, el('h3', {class: 'name'}, service.name), el('span', {class: 'quiet'}, summary)),
     el('table', {class: 'rows'}, el('caption', {class: 'hidden'}, `Instances of ${service.name}`),
       el('thead', {}, el('tr', {}, ['Member', 'Status', 'Address', 'Tags'].map((label) => el('th', {scope: 'col'}, label)),
         el('th', {scope: 'col'}, el('span', {class: 'hidden'}, 'Actions')))),
-      el('tbody', {}, service.instances.map((instance) => row(instance)))));
+      el('tbody', {}, shown.map((instance) => row(instance)))));
 }
 
 function isMaintained(instance) {
@@ -60,17 +68,24 @@ export function condition(instance) {
   return badge(isMaintained(instance) ? MAINTENANCE : instance.status);
 }
 
+/** Returns whether a local instance is held back by a maintenance of the 'member' or of the 'service'. Its reason does not tell. */
+function scopeOf({member, id}) {
+  const checks = member === store.cluster?.self.name ? local.find((service) => service.id === id)?.checks : null;
+  const has = (name) => checks?.some((check) => check.id === name);
+  return has('_node_maintenance') ? 'member' : has(`_service_maintenance:${id}`) ? 'service' : null;
+}
+
 function row(instance) {
   const own = instance.member === store.cluster?.self.name;
-  const maintained = isMaintained(instance);
+  const scope = scopeOf(instance);
   const reason = instance.metadata?.[REASON]?.replace(/^maintenance:? /, '');
   return el('tr', {}, el('th', {scope: 'row', class: 'name'}, memberLink(instance.member), own && el('span', {class: 'tag'}, 'this member')),
     el('td', {}, condition(instance), instance.stale && el('span', {class: 'tag'}, 'last known'),
       reason && el('span', {class: 'note'}, reason)),
     el('td', {class: 'address'}, `${instance.address}:${instance.port}`),
     el('td', {}, instance.tags.join(', ')),
-    el('td', {class: 'actions'}, own && can('clusterservices', 'POST') && (maintained
-      ? el('button', {type: 'button', click: () => end(instance)}, 'End maintenance')
+    el('td', {class: 'actions'}, own && can('clusterservices', 'POST') && (scope
+      ? el('button', {type: 'button', click: () => end(scope === 'service' ? instance.id : undefined)}, scope === 'service' ? 'End maintenance' : 'End member maintenance')
       : el('button', {type: 'button', click: () => begin(instance)}, 'Maintenance\u2026'))));
 }
 
@@ -83,9 +98,11 @@ async function begin({id}) {
   }
 }
 
-async function end({id}) {
-  if (await confirmed({title: 'End the maintenance?', text: `Other members may call ${id} on this member again.`, action: 'End maintenance'})) {
-    await change(() => post('clusterservices', '', {maintenance: false, id}), `${id} is out of maintenance, unless the whole member is in maintenance.`);
+/** Ends the maintenance of a service, or without an ID that of the whole member. */
+async function end(id) {
+  const text = id ? `Other members may call ${id} on this member again.` : 'Other members may call the services of this member again, except those with a separate maintenance.';
+  if (await confirmed({title: 'End the maintenance?', text, action: 'End maintenance'})) {
+    await change(() => post('clusterservices', '', {maintenance: false, id}), `The maintenance of ${id ?? 'this member'} has ended.`);
   }
 }
 

@@ -24,8 +24,6 @@ const KINDS = {
   conflict: ['failed', 'cluster', 'is a name that two nodes use'],
   quorum: ['alive', 'cluster', 'The quorum is present'],
   'quorum-lost': ['failed', 'cluster', 'The quorum is lost'],
-  split: ['failed', 'cluster', 'The cluster has split'],
-  merged: ['alive', 'cluster', 'The parts of the cluster have merged'],
 };
 const GROUPS = ['all', 'members', 'suspicions', 'messages', 'cluster'];
 const SELF_EXPLAINING = ['key', 'stalled'];
@@ -35,11 +33,6 @@ let parts = null;
 
 function group(event) {
   return KINDS[event.kind]?.[1] ?? 'cluster';
-}
-
-/** Returns whether an event is a user event or query, of which there may be very many. */
-export function isMessage(event) {
-  return event.kind === 'event' || event.kind === 'query';
 }
 
 /** Creates the items of a list of events. */

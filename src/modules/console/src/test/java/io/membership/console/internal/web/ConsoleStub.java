@@ -66,6 +66,15 @@ final class ConsoleStub implements AutoCloseable {
 	/** Why the first instance of each service is out of rotation, if it is. */
 	volatile String reason = "";
 
+	/** The ID of the check of the local service {@code shop}. */
+	volatile String check = "http";
+
+	/** The path that responds with an error. */
+	volatile String broken = "";
+
+	/** The maximum number of instances of a service. */
+	volatile int instances = 12;
+
 	volatile boolean encrypted = true;
 
 	volatile boolean findings = true;
@@ -153,6 +162,10 @@ final class ConsoleStub implements AutoCloseable {
 			send(exchange, ConsoleFile.of("application/json", "no-store",
 					JsonMapper.shared().writeValueAsBytes(answer(path))));
 		}
+		else if (path.equals(this.broken)) {
+			exchange.sendResponseHeaders(500, -1);
+			exchange.close();
+		}
 		else if (path.equals("clusterconsole/")) {
 			send(exchange, this.files.renderIndexPage(null));
 		}
@@ -187,7 +200,9 @@ final class ConsoleStub implements AutoCloseable {
 								.collect(Collectors.toMap(MemberDescriptor::name,
 										(member) -> "Keyring is empty (encryption not enabled)")),
 							List.of());
-			case "clusterservices/catalog" -> Map.of("index", 1, "stale", false, "services",
+			case "clusterservices" -> Map.of("catalog", answer("clusterservices/catalog"), "local",
+					Map.of("services", List.of(Map.of("id", "shop", "checks", List.of(Map.of("id", this.check))))));
+			case "clusterservices/catalog" -> Map.of("stale", false, "services",
 					List.of(service("shop", all), service("stock", all.subList(0, all.size() / 2))));
 			case "clusterdiagnosis" -> !this.findings ? Map.of("findings", List.of()) : JsonMapper.shared().readTree("""
 					{"findings": [{"problem": "The seed 10.20.0.9:7946 does not answer by UDP.",
@@ -203,8 +218,8 @@ final class ConsoleStub implements AutoCloseable {
 					"condition": {"clock": "2026-12-01T10:00:00Z", "healthScore": 0, "stalls": 0},
 					"fingerprints": {"keys": ["5f3a9c01"], "clusterName": null}}
 					""");
-			case "cluster/queries" ->
-				new QueryResultDescriptor(List.of(SELF, "shop-2"), List.of(new Answer(SELF, "0.4", "text")), Map.of());
+			case "cluster/queries" -> new QueryResultDescriptor(all.stream().map(MemberDescriptor::name).toList(),
+					List.of(new Answer(SELF, "0.4", "text")), Map.of());
 			case "clusterleadership" -> leadership(all);
 			default -> Map.of();
 		};
@@ -248,8 +263,8 @@ final class ConsoleStub implements AutoCloseable {
 	}
 
 	private Map<String, Object> service(String name, List<MemberDescriptor> members) {
-		return Map.of("name", name, "index", 1, "stale", false, "instances", members.stream()
-			.limit(12)
+		return Map.of("name", name, "stale", false, "instances", members.stream()
+			.limit(this.instances)
 			.map((member) -> Map.of("member", member.name(), "id", name, "address", "10.20.0.7", "port", 8080, "tags",
 					List.of("v2"), "metadata",
 					(member.name().equals(SELF) && !this.reason.isEmpty()) ? Map.of("_reason", this.reason) : Map.of(),
