@@ -22,7 +22,10 @@ public enum MemberChange {
 	LEFT("member-leave"),
 	/** Exited, restarted, or was suspected and did not refute in time. */
 	FAILED("member-failed"),
-	/** Was forgotten after it had failed or left, which only Serf's protocol reports, or was dropped from a full member list. */
+	/**
+	 * Was forgotten after it had failed or left, which only Serf's protocol reports, or
+	 * was dropped from a full member list.
+	 */
 	REAPED("member-reap");
 
 	private final String serfName;

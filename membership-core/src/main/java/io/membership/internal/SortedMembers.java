@@ -75,8 +75,8 @@ public final class SortedMembers {
 		}
 
 		private int indexOf(String name) {
-			return Collections.<Object>binarySearch(this.members, name,
-					Comparator.comparing((each) -> (each instanceof ClusterMember member) ? member.name() : (String) each));
+			return Collections.<Object>binarySearch(this.members, name, Comparator
+				.comparing((each) -> (each instanceof ClusterMember member) ? member.name() : (String) each));
 		}
 
 		List<ClusterMember> snapshot() {

@@ -66,7 +66,8 @@ class LargeMemberListTests {
 			while (!joined.isDone()) {
 				int before = member.memberlist().count(MemberStatus.ALIVE);
 				this.world.simulation().step();
-				assertThat(member.memberlist().count(MemberStatus.ALIVE) - before).as("members in one task").isLessThan(200);
+				assertThat(member.memberlist().count(MemberStatus.ALIVE) - before).as("members in one task")
+					.isLessThan(200);
 			}
 			assertThat(log.messagesAt(Level.INFO)).noneMatch((line) -> line.startsWith("Member m999 "))
 				.contains("The cluster has 1001 members, which are not logged individually");
@@ -116,8 +117,8 @@ class LargeMemberListTests {
 	}
 
 	private SimulatedMember start(int maxMembers) {
-		return this.world.start("a", (config) -> config
-			.withMemberlist((gossip) -> Memberlists.quiet(gossip).withMembers((members) -> members.withMax(maxMembers))));
+		return this.world.start("a", (config) -> config.withMemberlist(
+				(gossip) -> Memberlists.quiet(gossip).withMembers((members) -> members.withMax(maxMembers))));
 	}
 
 	private CompletableFuture<?> join(SimulatedMember member, int size) {
@@ -126,7 +127,8 @@ class LargeMemberListTests {
 	}
 
 	private Message.NodeState entry(int number) {
-		return new Message.NodeState("m" + number, this.peer.address.getAddress().getAddress(), this.peer.address.getPort(), null, 1, 0, VERSIONS);
+		return new Message.NodeState("m" + number, this.peer.address.getAddress().getAddress(),
+				this.peer.address.getPort(), null, 1, 0, VERSIONS);
 	}
 
 	private static Message leave(int number) {

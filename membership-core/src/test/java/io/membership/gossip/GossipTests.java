@@ -253,8 +253,9 @@ class GossipTests {
 				new MemberlistMetrics(0, new MailboxMetrics()), Runnable::run,
 				new MemoryBudget(1L << 30).share(MemoryBudget.Use.BROADCASTS));
 		for (int i = 0; i < 5000; i++) {
-			queues.membershipUpdates().gossip(MessageCodec.encode(
-						new Message.Alive(1, "n" + i, new byte[4], 7946, new byte[100], new byte[6])), "n" + i);
+			queues.membershipUpdates()
+				.gossip(MessageCodec
+					.encode(new Message.Alive(1, "n" + i, new byte[4], 7946, new byte[100], new byte[6])), "n" + i);
 		}
 		return queues;
 	}

@@ -133,9 +133,8 @@ class MemoryBudgetTests {
 		SimulatedMember late = this.cluster.start("late");
 		this.cluster.await(late.join(a));
 		assertThat(a.statusOf("late")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(InternalMemberlist.of(a.memberlist()).metrics().memoryUsed())
-			.isLessThan(4 << 20);
-assertThat(InternalMemberlist.of(a.memberlist()).metrics().memoryUsage()).isBetween(0.9, 1.0);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().memoryUsed()).isLessThan(4 << 20);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().memoryUsage()).isBetween(0.9, 1.0);
 	}
 
 	@Test

@@ -124,8 +124,9 @@ public final class MemoryBudget {
 	}
 
 	/**
-	 * Returns the usage of the fullest share that rejects data when it is full. The others
-	 * are meant to fill up and replace their oldest entries, or have their own gauge.
+	 * Returns the usage of the fullest share that rejects data when it is full. The
+	 * others are meant to fill up and replace their oldest entries, or have their own
+	 * gauge.
 	 * @return the ratio of used to available memory
 	 */
 	public double fullestShareUsage() {

@@ -120,8 +120,8 @@ class RuntimeContractTests {
 	void waitingForQueuedTasksReturnsAfterTheLoopHasTerminated() throws IOException {
 		Transport transport;
 		try (NettyTransportFactory netty = new NettyTransportFactory()) {
-			transport = (this.simulated ? this.simulation.transportFactory() : netty)
-				.bind(TransportOptions.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Duration.ofSeconds(1)));
+			transport = (this.simulated ? this.simulation.transportFactory() : netty).bind(TransportOptions
+				.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Duration.ofSeconds(1)));
 			finish(transport.close());
 		}
 		assertThatNoException().isThrownBy(transport.runtime()::awaitQueuedTasks);

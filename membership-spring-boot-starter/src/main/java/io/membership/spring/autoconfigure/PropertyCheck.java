@@ -25,9 +25,9 @@ import org.springframework.core.env.PropertySource;
 
 /**
  * Reports the {@code membership.*} settings that Spring Boot would ignore silently:
- * unknown keys, values of the wrong shape, and keys whose module is missing or which belong to the other protocol.
- * An unknown key is a warning, unless it concerns security; the others fail the startup.
- * Values are never reported.
+ * unknown keys, values of the wrong shape, and keys whose module is missing or which
+ * belong to the other protocol. An unknown key is a warning, unless it concerns security;
+ * the others fail the startup. Values are never reported.
  */
 final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructureBean {
 

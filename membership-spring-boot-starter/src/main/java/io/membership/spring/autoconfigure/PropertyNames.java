@@ -89,11 +89,13 @@ final class PropertyNames {
 	void rejectWrongShape(Setting setting) {
 		this.typesByName.forEach((name, type) -> {
 			if (setting.elementsAfter(name) != null) {
-				String form = type.matches(LIST_TYPE) ? "a list: membership.%s[0]=<value>." : "a single value: membership.%s=<value>.";
+				String form = type.matches(LIST_TYPE) ? "a list: membership.%s[0]=<value>."
+						: "a single value: membership.%s=<value>.";
 				if (type.startsWith("java.util.Map")) {
 					form = "a single value for each key: membership.%s.<key>=<value>. Separate the parts of a value with commas.";
 				}
-				throw new ConfigException(name, "it cannot be written as " + setting + ".", "Set " + form.formatted(name));
+				throw new ConfigException(name, "it cannot be written as " + setting + ".",
+						"Set " + form.formatted(name));
 			}
 		});
 	}

@@ -39,7 +39,8 @@ public final class ClusterView {
 	public synchronized void addLocalMember(Member self, Map<String, String> tags) {
 		MemberEntry before = get(self.name());
 		if (before == null || !before.isPresent()) {
-			MemberEntry entry = MemberEntry.alive(self, AnnouncedTags.of(tags), (before != null) ? before.statusTime() : 0);
+			MemberEntry entry = MemberEntry.alive(self, AnnouncedTags.of(tags),
+					(before != null) ? before.statusTime() : 0);
 			put(entry, entry.toMember());
 		}
 	}

@@ -132,7 +132,8 @@ public final class IntentRules {
 		// not an immutable set: many names with one hash would make it slow
 		Set<String> left = new HashSet<>(remote.leftMembers());
 		Iterator<Map.Entry<String, Long>> times = remote.statusLtimes().entrySet().iterator();
-		Consumer<Map.Entry<String, Long>> action = (time) -> mergeStatusTime(time.getKey(), time.getValue(), left.contains(time.getKey()));
+		Consumer<Map.Entry<String, Long>> action = (time) -> mergeStatusTime(time.getKey(), time.getValue(),
+				left.contains(time.getKey()));
 		if (this.mergingInSlices) {
 			// the memory budget does not cover states that wait here
 			times.forEachRemaining(action);

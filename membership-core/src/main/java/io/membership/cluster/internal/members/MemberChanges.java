@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Publishes membership changes to readers, the extension and listeners. Confined to the
  * event loop.
  */
-public record MemberChanges(ClusterView view, InternalMemberlist memberlist, BiConsumer<ClusterMember, Boolean> extensionListener,
-		@Nullable Coordinates coordinates, EventDispatcher eventDispatcher) {
+public record MemberChanges(ClusterView view, InternalMemberlist memberlist,
+		BiConsumer<ClusterMember, Boolean> extensionListener, @Nullable Coordinates coordinates,
+		EventDispatcher eventDispatcher) {
 
 	/** Publishes the current state of a member without notifying the listeners. */
 	ClusterMember updateView(MemberEntry entry) {
@@ -47,7 +48,7 @@ public record MemberChanges(ClusterView view, InternalMemberlist memberlist, BiC
 
 	/** Notifies the listeners that gossip suspects a member, or no longer does. */
 	void publishSuspicionChange(MemberChange type, MemberEntry entry) {
-this.eventDispatcher.dispatch(new SerfEvent.MembersChanged(type, List.of(store(entry, entry.toMember()))));
+		this.eventDispatcher.dispatch(new SerfEvent.MembersChanged(type, List.of(store(entry, entry.toMember()))));
 	}
 
 	/** Removes a member and notifies the listeners. */

@@ -85,7 +85,7 @@ public final class Members {
 	/** Returns whether any member but the local one is alive or leaving. */
 	public boolean hasOtherMembers() {
 		MemberEntry self = get(this.context.name());
-return presentCount() > ((self != null && self.isPresent()) ? 1 : 0);
+		return presentCount() > ((self != null && self.isPresent()) ? 1 : 0);
 	}
 
 	/**
@@ -268,7 +268,8 @@ return presentCount() > ((self != null && self.isPresent()) ? 1 : 0);
 	}
 
 	private void logChange(MemberEntry entry, MemberChange type) {
-		if (!logger.isInfoEnabled() || (type == MemberChange.JOINED && this.changes.memberlist().isJoiningLargeCluster())) {
+		if (!logger.isInfoEnabled()
+				|| (type == MemberChange.JOINED && this.changes.memberlist().isJoiningLargeCluster())) {
 			return;
 		}
 		String tags = LoggedTags.format(entry.tags());

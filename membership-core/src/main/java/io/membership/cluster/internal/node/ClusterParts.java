@@ -152,7 +152,8 @@ final class ClusterParts {
 		this.queryReceiver.registerInternalHandler("ping", (query) -> {
 			// for an ordinary ping, the ack is the answer
 			if (Arrays.equals(query.payload(), ViewReport.REQUEST.payload())) {
-				query.respond(ViewReport.of(persistent.view().published().all(), Objects.requireNonNull(persistent.consoleLocation().get()))
+				query.respond(ViewReport
+					.of(persistent.view().published().all(), Objects.requireNonNull(persistent.consoleLocation().get()))
 					.encode());
 			}
 		});

@@ -342,7 +342,9 @@ public final class DefaultCluster implements InternalCluster {
 	}
 
 	private Set<String> failedMemberNames() {
-		return allMembers().stream().filter(ClusterMember::hasFailed).map(ClusterMember::name)
+		return allMembers().stream()
+			.filter(ClusterMember::hasFailed)
+			.map(ClusterMember::name)
 			.collect(Collectors.toCollection(LinkedHashSet::new));
 	}
 

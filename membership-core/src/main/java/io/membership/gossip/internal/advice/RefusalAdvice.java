@@ -53,7 +53,7 @@ public final class RefusalAdvice {
 					new Advice("does not fit into the list of members", "Raise membership.members.max.")),
 			entry(GossipDrop.MEMORY_LIMIT,
 					new Advice("is not listed because the memory budget for members is exhausted",
-"Increase the heap, or raise membership.limits.memory.")),
+							"Increase the heap, or raise membership.limits.memory.")),
 			entry(GossipDrop.WATCH_REFUSED,
 					new Advice("tries to watch another member at this address",
 							"Unless the address was just reused, check membership.advertise-address of that member.")),

@@ -249,8 +249,8 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 				this.stateMachine, this.pushPull);
 		this.socketFailureDetector = new SocketFailureDetector(this.context, this.table, this.pinger, this.streams,
 				this);
-		this.table.addPublishListener(new NeighborProber(this.context, this.acks, this.pinger,
-				indirectPinger, suspicionPolicy, this.socketFailureDetector)::onNodeChanged);
+		this.table.addPublishListener(new NeighborProber(this.context, this.acks, this.pinger, indirectPinger,
+				suspicionPolicy, this.socketFailureDetector)::onNodeChanged);
 		this.prober = new Prober(this.context, this.table,
 				(target, observer) -> new ProbeRound(this.context, this.acks, this.pinger, indirectPinger, awareness,
 						suspicionPolicy, this.delegateDispatcher, target,

@@ -50,8 +50,8 @@ public final class NeighborProber {
 
 	private long backoffEndNanos;
 
-	public NeighborProber(NodeContext context, AckHandlers acks, Pinger pinger,
-			IndirectPinger indirectPinger, SuspicionPolicy suspicionPolicy, SocketFailureDetector exits) {
+	public NeighborProber(NodeContext context, AckHandlers acks, Pinger pinger, IndirectPinger indirectPinger,
+			SuspicionPolicy suspicionPolicy, SocketFailureDetector exits) {
 		this.context = context;
 		this.acks = acks;
 		this.pinger = pinger;
@@ -79,7 +79,9 @@ public final class NeighborProber {
 
 	/** Probes the nearest neighbors, and continues past the silent ones. */
 	private void probeNeighbors(int count) {
-		List<Probe> probes = this.ring.nearestPredecessors(count, (node) -> node.suspicion() == null || !node.suspicion().wasProbedAsNeighbor()).stream()
+		List<Probe> probes = this.ring
+			.nearestPredecessors(count, (node) -> node.suspicion() == null || !node.suspicion().wasProbedAsNeighbor())
+			.stream()
 			.map(Probe::new)
 			.toList();
 		long pauses = this.context.pauseDetector().totalPauseNanos();

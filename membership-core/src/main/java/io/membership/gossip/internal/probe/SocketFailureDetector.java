@@ -103,7 +103,8 @@ public final class SocketFailureDetector {
 			this.watcherConnections.forEach(FrameReply::close);
 			this.watcherConnections.clear();
 		}
-		boolean relevant = node.supportsExtension(Message.Alive.CAPABILITY_EXIT_WATCH) || this.watchedNeighbors.containsKey(node.name);
+		boolean relevant = node.supportsExtension(Message.Alive.CAPABILITY_EXIT_WATCH)
+				|| this.watchedNeighbors.containsKey(node.name);
 		if (relevant && !this.watchUpdatePending && ringDistance(node) <= this.farthestNeighborDistance) {
 			this.watchUpdatePending = true;
 			updateWatchesWhenStable(MAX_UPDATE_DEFERRALS);
@@ -132,7 +133,8 @@ public final class SocketFailureDetector {
 
 	private void updateWatches() {
 		this.watchUpdatePending = false;
-		List<NodeRecord> nearest = this.table.isSelfPresent() ? nearestPredecessors(WATCHERS_PER_MEMBER, (node) -> node.supportsExtension(Message.Alive.CAPABILITY_EXIT_WATCH)) : List.of();
+		List<NodeRecord> nearest = this.table.isSelfPresent() ? nearestPredecessors(WATCHERS_PER_MEMBER,
+				(node) -> node.supportsExtension(Message.Alive.CAPABILITY_EXIT_WATCH)) : List.of();
 		this.farthestNeighborDistance = (nearest.size() == WATCHERS_PER_MEMBER)
 				? ringDistance(nearest.get(WATCHERS_PER_MEMBER - 1)) : Long.MAX_VALUE;
 		for (Neighbor neighbor : List.copyOf(this.watchedNeighbors.values())) {

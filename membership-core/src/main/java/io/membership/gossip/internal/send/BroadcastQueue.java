@@ -39,7 +39,9 @@ public final class BroadcastQueue {
 		}
 	}
 
-	/** Makes {@link #gossip(byte[], String)} skip messages that the cluster already has. */
+	/**
+	 * Makes {@link #gossip(byte[], String)} skip messages that the cluster already has.
+	 */
 	public void setGossipSuppressed(boolean suppressed) {
 		this.gossipSuppressed = suppressed;
 	}

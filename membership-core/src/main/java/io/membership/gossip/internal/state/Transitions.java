@@ -104,7 +104,8 @@ public final class Transitions {
 		if (!before.isPresent()) {
 			publishChange(node, before, MemberChange.JOINED);
 			this.lostMembers.onMemberReturned(node.name);
-			if (!this.delegateDispatcher.isJoiningLargeCluster() && logger.isEnabledForLevel(this.delegateDispatcher.memberChangeLogLevel())) {
+			if (!this.delegateDispatcher.isJoiningLargeCluster()
+					&& logger.isEnabledForLevel(this.delegateDispatcher.memberChangeLogLevel())) {
 				logger.atLevel(this.delegateDispatcher.memberChangeLogLevel())
 					.log("Member {} has joined", node.describe());
 			}
@@ -210,7 +211,9 @@ public final class Transitions {
 		return applies;
 	}
 
-	/** Evicts a node to make room, and reports it as reaped, because it may be healthy. */
+	/**
+	 * Evicts a node to make room, and reports it as reaped, because it may be healthy.
+	 */
 	public void evict(NodeRecord node) {
 		MemberStatus before = node.status();
 		node.endSuspicion();

@@ -251,16 +251,16 @@ public final class PushPull {
 		this.inboundExchanges++;
 		this.localState.collect(remote.join(), (state) -> {
 			this.inboundExchanges--;
-			
-				// an empty request only checks who is at this address
-				answer.accept(remote.nodes().isEmpty() ? state : withoutUnreachableSelf(state));
-				this.merger.merge(remote, new StateMerger.Source(from, false, false), remote.join(),
-						ExchangeListener.of((merged) -> {
-							// an empty request synchronizes nothing
-							if (!remote.nodes().isEmpty()) {
-								this.context.metrics().recordPushPullSuccess(this.context.now());
-							}
-						}, (cause) -> logRejectedMerge(peer, cause)), done);
+
+			// an empty request only checks who is at this address
+			answer.accept(remote.nodes().isEmpty() ? state : withoutUnreachableSelf(state));
+			this.merger.merge(remote, new StateMerger.Source(from, false, false), remote.join(),
+					ExchangeListener.of((merged) -> {
+						// an empty request synchronizes nothing
+						if (!remote.nodes().isEmpty()) {
+							this.context.metrics().recordPushPullSuccess(this.context.now());
+						}
+					}, (cause) -> logRejectedMerge(peer, cause)), done);
 		});
 	}
 

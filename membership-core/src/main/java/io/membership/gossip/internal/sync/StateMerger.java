@@ -35,7 +35,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Merges the state of another node into that of this member, if versions and the
- * application allow it. A large state is merged in slices, so that this member keeps answering pings. Confined to the event loop.
+ * application allow it. A large state is merged in slices, so that this member keeps
+ * answering pings. Confined to the event loop.
  */
 public final class StateMerger {
 
@@ -128,12 +129,15 @@ public final class StateMerger {
 	private void startMerge(Merge merge) {
 		List<Message.NodeState> nodes = merge.remote.nodes();
 		merge.first = merge.join && merge.source.localMemberWasAlone() && this.table.othersCount() == 0;
-		merge.onlySelf = nodes.stream().allMatch((node) -> !isPresent(node) || isSelf(node, this.table.get(node.name())));
+		merge.onlySelf = nodes.stream()
+			.allMatch((node) -> !isPresent(node) || isSelf(node, this.table.get(node.name())));
 		if (merge.join && merge.source.localMemberWasAlone() && !merge.first) {
 			gossipMembersMissingFrom(nodes);
 		}
-		this.delegateDispatcher.setJoiningLargeCluster(merge.join && nodes.size() > MAX_LOGGED_INITIAL_MEMBERS + this.table.size());
-		this.context.runtime().forEachInSlices(nodes.iterator(), (node) -> mergeNode(merge, node), () -> finishMerge(merge));
+		this.delegateDispatcher
+			.setJoiningLargeCluster(merge.join && nodes.size() > MAX_LOGGED_INITIAL_MEMBERS + this.table.size());
+		this.context.runtime()
+			.forEachInSlices(nodes.iterator(), (node) -> mergeNode(merge, node), () -> finishMerge(merge));
 	}
 
 	private void mergeNode(Merge merge, Message.NodeState node) {

@@ -56,15 +56,15 @@ public final class MemberCapacity {
 	 */
 	public @Nullable DropReason makeRoomOrRefuse(Message.Alive alive) {
 		int cost = estimateBytes(alive.node(), alive.meta());
-		for (NodeRecord gone = this.table.longestGone(); gone != null && findExceededLimit(cost) != null; gone = this.table.longestGone()) {
+		for (NodeRecord gone = this.table.longestGone(); gone != null
+				&& findExceededLimit(cost) != null; gone = this.table.longestGone()) {
 			this.table.remove(gone);
 		}
 		DropReason full = findExceededLimit(cost);
 		while (full != null && !this.evictionCandidates.isEmpty()) {
 			NodeRecord oldest = this.evictionCandidates.remove();
 			if (isEvictable(oldest)) {
-				this.context.refusals()
-					.recordDrop(full, oldest.describe());
+				this.context.refusals().recordDrop(full, oldest.describe());
 				this.evictNode.accept(oldest);
 				full = findExceededLimit(cost);
 			}

@@ -226,8 +226,8 @@ public final class MemberTable {
 	public Member publish(NodeRecord node, MemberStatus before) {
 		if (before.isPresent() != node.status().isPresent()) {
 			this.presentCount += node.status().isPresent() ? 1 : -1;
-this.goneNodes.remove(node);
-if (!node.status().isPresent() && !this.context.isSelf(node.name)) {
+			this.goneNodes.remove(node);
+			if (!node.status().isPresent() && !this.context.isSelf(node.name)) {
 				this.goneNodes.add(node);
 			}
 		}

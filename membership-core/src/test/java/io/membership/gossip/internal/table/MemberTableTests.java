@@ -122,7 +122,8 @@ class MemberTableTests {
 		this.runtime.now = 40 * SECOND;
 		this.table.purgeExpired();
 		assertThat(names()).containsExactlyInAnyOrder("self", "n3", "n4", "n5");
-		assertThat(this.view.published().all()).extracting(ClusterMember::name).containsExactlyInAnyOrder("self", "n3", "n4", "n5");
+		assertThat(this.view.published().all()).extracting(ClusterMember::name)
+			.containsExactlyInAnyOrder("self", "n3", "n4", "n5");
 		assertThat(this.table.clusterSize()).isEqualTo(2);
 	}
 

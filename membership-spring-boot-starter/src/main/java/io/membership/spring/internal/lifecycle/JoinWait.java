@@ -29,9 +29,9 @@ final class JoinWait {
 	 */
 	static boolean await(BooleanSupplier condition, Duration limit) throws InterruptedException {
 		if (condition.getAsBoolean()) {
-return true;
-}
-CompletableFuture<Boolean> joined = new CompletableFuture<>();
+			return true;
+		}
+		CompletableFuture<Boolean> joined = new CompletableFuture<>();
 		CustomizableThreadFactory threads = new CustomizableThreadFactory("membership-join-wait-");
 		threads.setDaemon(true);
 		ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(threads);

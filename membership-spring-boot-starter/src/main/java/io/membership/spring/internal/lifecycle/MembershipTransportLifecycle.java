@@ -109,7 +109,8 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		}
 		try {
 			awaitJoin();
-			// a seed has responded, so only a lack of CPU time delays the rest of its list
+			// a seed has responded, so only a lack of CPU time delays the rest of its
+			// list
 			JoinWait.await(() -> !this.node.memberlist().isJoiningLargeCluster(), MERGE_TIMEOUT);
 		}
 		catch (InterruptedException ex) {
@@ -160,24 +161,24 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	}
 
 	private void awaitJoin() throws InterruptedException {
-			if (this.joinTimeout == null) {
-				JoinWait.await(() -> !this.node.memberlist().isJoining(), FIRST_JOIN_ATTEMPT_TIMEOUT);
-				return;
-			}
-			boolean expectsOthers = this.failFast || this.minMembers > 2
-					|| !this.node.memberlist().config().seeds().isEmpty();
-			if (this.joinTimeout.isZero() || !expectsOthers
-					|| JoinWait.await(() -> this.node.memberCounts().present() >= this.minMembers, this.joinTimeout)) {
-				return;
-			}
-			int present = this.node.memberCounts().present();
-			if (this.failFast) {
-				throw MembershipJoinException.tooFewMembers(present, this.minMembers, this.joinTimeout,
-						awaitDiagnosisFindings());
-			}
-			logger.warn("{} within membership.wait-for-join={}, continuing {}",
-					MembershipJoinException.describeShortfall(present, this.minMembers), this.joinTimeout,
-					(present <= 1) ? "alone" : "with them");
+		if (this.joinTimeout == null) {
+			JoinWait.await(() -> !this.node.memberlist().isJoining(), FIRST_JOIN_ATTEMPT_TIMEOUT);
+			return;
+		}
+		boolean expectsOthers = this.failFast || this.minMembers > 2
+				|| !this.node.memberlist().config().seeds().isEmpty();
+		if (this.joinTimeout.isZero() || !expectsOthers
+				|| JoinWait.await(() -> this.node.memberCounts().present() >= this.minMembers, this.joinTimeout)) {
+			return;
+		}
+		int present = this.node.memberCounts().present();
+		if (this.failFast) {
+			throw MembershipJoinException.tooFewMembers(present, this.minMembers, this.joinTimeout,
+					awaitDiagnosisFindings());
+		}
+		logger.warn("{} within membership.wait-for-join={}, continuing {}",
+				MembershipJoinException.describeShortfall(present, this.minMembers), this.joinTimeout,
+				(present <= 1) ? "alone" : "with them");
 	}
 
 }

@@ -254,8 +254,7 @@ public final class ClusterMeters implements MeterBinder, AopInfrastructureBean {
 	}
 
 	private void bindResources(MeterRegistrar meters) {
-		registerGauge(meters, MEMORY_USAGE,
-				(member) -> member.metrics().memoryUsage());
+		registerGauge(meters, MEMORY_USAGE, (member) -> member.metrics().memoryUsage());
 		// all members use the same key, and send about as much as this one
 		registerGauge(meters, KEY_USAGE, (member) -> member.keyring().encryptions() / MAX_ENCRYPTIONS_PER_KEY
 				* Math.max(1, this.node.memberCounts().present()));

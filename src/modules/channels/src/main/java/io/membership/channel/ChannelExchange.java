@@ -92,7 +92,10 @@ final class ChannelExchange {
 	/** Members to exchange states with when they appear. */
 	private final Set<String> awaitedMembers = new LinkedHashSet<>();
 
-	/** Members that have declined an exchange. One that opens the channel later asks in turn. */
+	/**
+	 * Members that have declined an exchange. One that opens the channel later asks in
+	 * turn.
+	 */
 	private final Set<String> membersWithoutChannel = new HashSet<>();
 
 	private final CatchUp catchUp;
@@ -198,7 +201,8 @@ final class ChannelExchange {
 	/** Moves on to the next member, until one has the channel or all have declined. */
 	private void onUnavailable(Unavailable reply) {
 		this.catchUp.onUnavailable(reply.exchange(), reply.sender());
-		if (reply.exchange() == this.latestExchange && this.initiatedExchanges.take(reply.exchange(), reply.sender()) != null
+		if (reply.exchange() == this.latestExchange
+				&& this.initiatedExchanges.take(reply.exchange(), reply.sender()) != null
 				&& this.members.containsKey(reply.sender()) && this.membersWithoutChannel.add(reply.sender())) {
 			beginExchange();
 		}
@@ -272,7 +276,9 @@ final class ChannelExchange {
 			scheduleRetry();
 		}
 		else {
-			List<ClusterMember> likely = peers.stream().filter((each) -> !this.membersWithoutChannel.contains(each.name())).toList();
+			List<ClusterMember> likely = peers.stream()
+				.filter((each) -> !this.membersWithoutChannel.contains(each.name()))
+				.toList();
 			List<ClusterMember> choices = likely.isEmpty() ? peers : likely;
 			beginExchange(choices.get(this.runtime.random().nextInt(choices.size())));
 		}

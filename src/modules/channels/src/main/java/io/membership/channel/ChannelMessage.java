@@ -77,7 +77,8 @@ sealed interface ChannelMessage {
 	}
 
 	/**
-	 * Reports that the sender has not opened the channel, or has no state to catch up with.
+	 * Reports that the sender has not opened the channel, or has no state to catch up
+	 * with.
 	 *
 	 * @param channel name of the channel
 	 * @param sender name of the sender

@@ -69,7 +69,8 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	StateChannel open(StateChannelConfig settings, ReplicatedState state, ChannelMetrics metrics) {
 		this.channelSupport.checkTagFits();
 		Channel channel = new Channel(this.host, metrics, this.peersWithChannels, settings, state, this::close);
-		if (!channel.equals(this.latestByName.merge(settings.name(), channel, (old, next) -> old.isCloseRequested() ? next : old))) {
+		if (!channel.equals(this.latestByName.merge(settings.name(), channel,
+				(old, next) -> old.isCloseRequested() ? next : old))) {
 			throw new IllegalStateException("Channel '" + settings.name() + "' is already open");
 		}
 		// tags that the application sets from now on must leave room
@@ -172,7 +173,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 				channel.receive(decoded, message.length);
 			}
 			else if (decoded instanceof ChannelMessage.Request || decoded instanceof ChannelMessage.Summary) {
-replyUnavailable(decoded);
+				replyUnavailable(decoded);
 			}
 		}
 		catch (WireException ex) {

@@ -83,7 +83,10 @@ public interface StateChannel extends AutoCloseable {
 	 */
 	ChannelMetrics metrics();
 
-	/** Closes the channel on this member. The state keeps its contents, and the name can be opened again immediately. Idempotent. */
+	/**
+	 * Closes the channel on this member. The state keeps its contents, and the name can
+	 * be opened again immediately. Idempotent.
+	 */
 	@Override
 	void close();
 

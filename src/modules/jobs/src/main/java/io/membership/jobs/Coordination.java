@@ -18,9 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Derives coordination state from one member's view of the cluster: whether there is a
- * {@link Quorum}, and which members are the
- * {@link Owners}. Polls once per second on the member's event loop. Works with either
- * protocol. Thread-safe.
+ * {@link Quorum}, and which members are the {@link Owners}. Polls once per second on the
+ * member's event loop. Works with either protocol. Thread-safe.
  *
  * @since 0.1.0
  */

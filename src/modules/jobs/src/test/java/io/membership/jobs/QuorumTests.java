@@ -47,7 +47,8 @@ class QuorumTests {
 		cluster.heal();
 		cluster.awaitAgreement(Duration.ofMinutes(5));
 		cluster.advance(MINUTE);
-		assertThat(cluster.members()).allSatisfy((member) -> assertThat(this.coordinations.stateOf(member)).isEqualTo(QuorumState.PRESENT));
+		assertThat(cluster.members())
+			.allSatisfy((member) -> assertThat(this.coordinations.stateOf(member)).isEqualTo(QuorumState.PRESENT));
 	}
 
 	@Test

@@ -89,9 +89,9 @@ final class Swarm {
 		this.world = SimulatedCluster.of(0).seed(variant.seed() + ((long) variant.take() << 48)).start();
 		this.simulation = this.world.simulation();
 		if (variant.seed() % 3 == 0) {
-TinySlices.applyTo(this.simulation);
-}
-this.scenario = Scenario.of(variant);
+			TinySlices.applyTo(this.simulation);
+		}
+		this.scenario = Scenario.of(variant);
 		this.network = this.simulation.network();
 		this.random = this.generators.split();
 		this.timeline = new EventTimeline(this.simulation::now, Integer.MAX_VALUE);

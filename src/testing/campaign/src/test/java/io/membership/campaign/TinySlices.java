@@ -29,16 +29,19 @@ final class TinySlices {
 			if (!method.getName().equals("forEachInSlices")) {
 				return method.invoke(transport.runtime(), arguments);
 			}
-			processNext(transport.runtime(), (Iterator<?>) arguments[0], (Consumer<Object>) arguments[1], (Runnable) arguments[2]);
+			processNext(transport.runtime(), (Iterator<?>) arguments[0], (Consumer<Object>) arguments[1],
+					(Runnable) arguments[2]);
 			return null;
 		});
-		return InjectedExceptions.proxy(Transport.class, (proxy, method, arguments) -> method.getName().equals("runtime") ? runtime : method.invoke(transport, arguments));
+		return InjectedExceptions.proxy(Transport.class, (proxy, method,
+				arguments) -> method.getName().equals("runtime") ? runtime : method.invoke(transport, arguments));
 	}
 
 	private static void processNext(NodeRuntime runtime, Iterator<?> items, Consumer<Object> action, Runnable done) {
 		if (items.hasNext()) {
 			action.accept(items.next());
-			runtime.schedule(runtime.random().nextLong(MAX_PAUSE_NANOS), () -> processNext(runtime, items, action, done));
+			runtime.schedule(runtime.random().nextLong(MAX_PAUSE_NANOS),
+					() -> processNext(runtime, items, action, done));
 		}
 		else {
 			done.run();

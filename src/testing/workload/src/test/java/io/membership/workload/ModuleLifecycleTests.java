@@ -86,21 +86,28 @@ class ModuleLifecycleTests {
 		assertThat(received(seed)).doesNotContain("MemberLeftEvent other", "MemberFailedEvent other");
 		other.stop();
 		other.start();
-		eventually(() -> assertThat(received(seed)).containsSubsequence("MemberLeftEvent other", "MemberJoinedEvent other"));
+		eventually(() -> assertThat(received(seed)).containsSubsequence("MemberLeftEvent other",
+				"MemberJoinedEvent other"));
 		send(seed, "restarted");
 		assertThatEverythingArrives(other, "restarted");
-		assertThat(seed.getBean(ClusterTemplate.class).ask("other", "script").payload("text").timeout(Eventually.TIMEOUT).answer(String.class))
-			.isEqualTo("text\n");
+		assertThat(seed.getBean(ClusterTemplate.class)
+			.ask("other", "script")
+			.payload("text")
+			.timeout(Eventually.TIMEOUT)
+			.answer(String.class)).isEqualTo("text\n");
 	}
 
 	private static void send(ConfigurableApplicationContext sender, String id) {
 		sender.publishEvent(new Note(id));
 		sender.getBean(ClusterTemplate.class).publish("note", id).join();
-		sender.getBean(LocalServices.class).register(ServiceRegistration.of(ServiceDefinition.of("stock", 80).withId(id))).join();
+		sender.getBean(LocalServices.class)
+			.register(ServiceRegistration.of(ServiceDefinition.of("stock", 80).withId(id)))
+			.join();
 	}
 
 	private static void assertThatEverythingArrives(ConfigurableApplicationContext receiver, String id) {
-		eventually(() -> assertThat(received(receiver)).containsOnlyOnce("remote event " + id, "user event " + id).contains("service " + id));
+		eventually(() -> assertThat(received(receiver)).containsOnlyOnce("remote event " + id, "user event " + id)
+			.contains("service " + id));
 	}
 
 	private static List<String> received(ConfigurableApplicationContext context) {
@@ -110,10 +117,11 @@ class ModuleLifecycleTests {
 	private ConfigurableApplicationContext start(String name, String... properties) {
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.web(WebApplicationType.NONE)
-			.properties("spring.main.banner-mode=off", "membership.node-name=" + name, "membership.bind-address=127.0.0.1",
-					"membership.bind-port=0", "membership.join=127.0.0.1:" + this.seedPort,
-					"membership.remote-events.enabled=true", "membership.leadership.voters=seed",
-					"membership.leadership.port=" + Ports.reserve(), "membership.leadership.storage=" + this.folder.resolve(name))
+			.properties("spring.main.banner-mode=off", "membership.node-name=" + name,
+					"membership.bind-address=127.0.0.1", "membership.bind-port=0",
+					"membership.join=127.0.0.1:" + this.seedPort, "membership.remote-events.enabled=true",
+					"membership.leadership.voters=seed", "membership.leadership.port=" + Ports.reserve(),
+					"membership.leadership.storage=" + this.folder.resolve(name))
 			.properties(properties)
 			.run();
 		this.contexts.add(context);

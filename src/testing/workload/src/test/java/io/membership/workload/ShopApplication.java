@@ -242,7 +242,8 @@ public class ShopApplication {
 		/** Changes this member's row, and waits until no cache has the old value. */
 		@Scheduled(fixedDelay = 200)
 		synchronized void restock() throws IOException, InterruptedException {
-			long count = ThreadLocalRandom.current().nextBoolean() ? this.stock.add(this.name) : this.stock.addAndCache(this.name);
+			long count = ThreadLocalRandom.current().nextBoolean() ? this.stock.add(this.name)
+					: this.stock.addAndCache(this.name);
 			for (String member : ready()) {
 				Instant deadline = Instant.now().plus(TIMEOUT);
 				while (this.cluster.ask(member, "stock")

@@ -55,7 +55,8 @@ class WebShop {
 
 	@Bean
 	PlatformTransactionManager transactionManager() {
-		return new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:shop;DB_CLOSE_DELAY=-1;DB_CLOSE_ON_EXIT=FALSE"));
+		return new DataSourceTransactionManager(
+				new DriverManagerDataSource("jdbc:h2:mem:shop;DB_CLOSE_DELAY=-1;DB_CLOSE_ON_EXIT=FALSE"));
 	}
 
 	@Bean
@@ -123,7 +124,12 @@ class WebShop {
 				return;
 			}
 			String id = newId();
-			String answer = this.client.build().post().uri("http://shop" + CONTEXT_PATH + "/orders").body(id).retrieve().body(String.class);
+			String answer = this.client.build()
+				.post()
+				.uri("http://shop" + CONTEXT_PATH + "/orders")
+				.body(id)
+				.retrieve()
+				.body(String.class);
 			if (!id.equals(answer)) {
 				print("PROBLEM wrong response", answer, "to", id);
 			}

@@ -26,8 +26,10 @@ import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Replaces three busy instances of {@link ShopApplication} with its next version. They have all modules, and share the cluster with an instance that their selector excludes. With
- * {@code -Dworkload.previous=DIRECTORY}, the first version uses the library's jars from that directory, there is no {@link WebShop}, and the update is then rolled back.
+ * Replaces three busy instances of {@link ShopApplication} with its next version. They
+ * have all modules, and share the cluster with an instance that their selector excludes.
+ * With {@code -Dworkload.previous=DIRECTORY}, the first version uses the library's jars
+ * from that directory, there is no {@link WebShop}, and the update is then rolled back.
  */
 @Tag("ci")
 class WorkloadTests {
@@ -35,7 +37,9 @@ class WorkloadTests {
 	private static final Pattern LIBRARY_JAR = Pattern
 		.compile("membership-(core|spring-boot-starter|channels|bus|jobs)-\\d.*(?<!-sources|-javadoc|-tests)\\.jar");
 
-	/** Only the web shop uses these modules, which may not work with the previous core. */
+	/**
+	 * Only the web shop uses these modules, which may not work with the previous core.
+	 */
 	private static final Pattern UNUSED_MODULE = Pattern
 		.compile("(modules.|membership-)(agent|console|discovery|leadership)\\b");
 
@@ -66,7 +70,8 @@ class WorkloadTests {
 	void aRollingUpdateCausesNoWrongAnswerDoubleRunStaleCacheOrError() {
 		if (this.previousJars.isEmpty()) {
 			this.production = launch("production", "production");
-			assertThat(this.production.http().send("POST", "store/orders", "no CSRF token").statusCode()).isEqualTo(403);
+			assertThat(this.production.http().send("POST", "store/orders", "no CSRF token").statusCode())
+				.isEqualTo(403);
 		}
 		for (int i = 0; i < 3; i++) {
 			start("v1");
@@ -128,9 +133,9 @@ class WorkloadTests {
 			properties.put("membership.join", this.running.get(0).address());
 		}
 		if (this.previousJars.isEmpty()) {
-addWebProperties(properties);
-}
-boolean previous = version.equals("v1") && !this.previousJars.isEmpty();
+			addWebProperties(properties);
+		}
+		boolean previous = version.equals("v1") && !this.previousJars.isEmpty();
 		String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
 			.filter((entry) -> this.previousJars.isEmpty() || !UNUSED_MODULE.matcher(entry).find())
 			.collect(Collectors.joining(File.pathSeparator));
@@ -153,8 +158,10 @@ boolean previous = version.equals("v1") && !this.previousJars.isEmpty();
 		properties.put("membership.rpc.enabled", true);
 		properties.put("membership.rpc.address", "127.0.0.1:0");
 		properties.put("membership.leadership.voters", "production");
-		properties.put("membership.services.registration.metadata.env", (this.production != null) ? "staging" : "production");
-		// the JVMs share few cores, so a caller can take long between choosing and connecting
+		properties.put("membership.services.registration.metadata.env",
+				(this.production != null) ? "staging" : "production");
+		// the JVMs share few cores, so a caller can take long between choosing and
+		// connecting
 		properties.put("membership.services.registration.deregister-delay", "2s");
 		if (this.production == null) {
 			properties.put("membership.leadership.port", Ports.reserve());
@@ -183,15 +190,16 @@ boolean previous = version.equals("v1") && !this.previousJars.isEmpty();
 	/** Waits for a run of the job, and for each kind of message between each pair. */
 	private void awaitWork() {
 		long jobs = lines("RAN job").count();
-long reports = lines("RAN report").count();
-		await("work on all members").until(() -> problems().findAny().isPresent()
-				|| (lines("RAN job").count() > jobs && (this.production == null || lines("RAN report").count() > reports) && this.running.stream().allMatch(this::hasHeardFromAll)));
+		long reports = lines("RAN report").count();
+		await("work on all members").until(() -> problems().findAny().isPresent() || (lines("RAN job").count() > jobs
+				&& (this.production == null || lines("RAN report").count() > reports)
+				&& this.running.stream().allMatch(this::hasHeardFromAll)));
 	}
 
 	private boolean hasHeardFromAll(ApplicationProcess receiver) {
 		String log = receiver.log();
 		Stream<String> web = (this.production != null) ? Stream.of("request", "paid") : Stream.empty();
-return Stream.concat(web, Stream.of("call", "confirm", "event", "shipped"))
+		return Stream.concat(web, Stream.of("call", "confirm", "event", "shipped"))
 			.allMatch((kind) -> this.running.stream()
 				.allMatch((sender) -> log.contains(String.join(" ", "RAN", kind, receiver.name(), sender.name()))));
 	}

@@ -30,7 +30,8 @@ record CacheAdviceMarker(boolean entering) implements MethodInterceptor {
 		for (Advisor each : proxy.getAdvisors()) {
 			if (each instanceof PointcutAdvisor advisor && advisor.getAdvice() instanceof AbstractCacheInvoker) {
 				int index = proxy.indexOf(advisor);
-				proxy.addAdvisor(index + 1, new DefaultPointcutAdvisor(advisor.getPointcut(), new CacheAdviceMarker(false)));
+				proxy.addAdvisor(index + 1,
+						new DefaultPointcutAdvisor(advisor.getPointcut(), new CacheAdviceMarker(false)));
 				proxy.addAdvisor(index, new DefaultPointcutAdvisor(advisor.getPointcut(), new CacheAdviceMarker(true)));
 			}
 		}

@@ -24,9 +24,9 @@ public record CacheManagerPostProcessor(
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		if (bean instanceof Advised proxy && !proxy.isFrozen()) {
-CacheAdviceMarker.addTo(proxy);
-}
-if (!(bean instanceof CacheManager manager) || this.caches.get().cacheNames().isEmpty()) {
+			CacheAdviceMarker.addTo(proxy);
+		}
+		if (!(bean instanceof CacheManager manager) || this.caches.get().cacheNames().isEmpty()) {
 			return bean;
 		}
 		DefaultClusterCaches all = this.caches.get();
