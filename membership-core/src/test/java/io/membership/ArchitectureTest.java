@@ -22,7 +22,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.membership.cluster.Cluster;
+import io.membership.cluster.internal.members.ClusterView;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.table.MemberView;
 import io.membership.internal.netty.NettyTransportFactory;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -184,6 +186,10 @@ class ArchitectureTest {
 		methods().that()
 			.areDeclaredInClassesThat()
 			.resideInAnyPackage(DETERMINISTIC)
+			// application threads read these two
+			.and()
+			.areDeclaredInClassesThat()
+			.doNotBelongToAnyOf(MemberView.class, ClusterView.class)
 			.should()
 			.notHaveModifier(JavaModifier.SYNCHRONIZED)
 			.allowEmptyShould(true)

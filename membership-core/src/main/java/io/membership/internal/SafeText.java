@@ -48,7 +48,12 @@ public final class SafeText {
 	}
 
 	private static boolean isPlainAscii(String text) {
-		return text.chars().allMatch((c) -> c >= ' ' && c <= '~' && c != '\\');
+		for (int i = 0; i < text.length(); i++) {
+			if (text.charAt(i) < ' ' || text.charAt(i) > '~' || text.charAt(i) == '\\') {
+				return false;
+			}
+		}
+		return true;
 	}
 
 	private static String escape(int codePoint) {

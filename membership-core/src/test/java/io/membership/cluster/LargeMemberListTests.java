@@ -116,6 +116,34 @@ class LargeMemberListTests {
 		assertThat(member.cluster().allMembers()).extracting(ClusterMember::name).contains("m10").doesNotContain("m0");
 	}
 
+	@Test
+	void aStateThatDoesNotFitReplacesOnlyAFewMembers() {
+		SimulatedMember member = start(300);
+		this.world.await(join(member, 305));
+		this.world.advance(Duration.ofMillis(100));
+		member.clearEvents();
+		this.world.await(join(member, 305));
+		this.world.advance(Duration.ofMillis(100));
+		assertThat(member.events()).hasSizeBetween(2, 32);
+	}
+
+	@Test
+	void theClocksOfTheClusterApplyFromTheFirstSlice() {
+		SimulatedMember seed = start(1000);
+		IntStream.range(0, 600).forEach((i) -> seed.sendEvent("old", "" + i));
+		this.world.advance(Duration.ofMinutes(1));
+		this.world.await(join(seed, 400));
+		SimulatedMember late = this.world.start("late");
+		CompletableFuture<?> joined = late.join(seed);
+		while (late.cluster().members().size() < 10) {
+			this.world.simulation().step();
+		}
+		assertThat(joined).isNotDone();
+		late.cluster().publish("new", new byte[] { '1' }, false);
+		this.world.advance(Duration.ofSeconds(1));
+		assertThat(seed.userEvents()).endsWith("new=1");
+	}
+
 	private SimulatedMember start(int maxMembers) {
 		return this.world.start("a", (config) -> config.withMemberlist(
 				(gossip) -> Memberlists.quiet(gossip).withMembers((members) -> members.withMax(maxMembers))));

@@ -162,7 +162,13 @@ public final class IntentRules {
 		MemberEntry self = this.members.get(this.context.name());
 		int later = (self != null) ? Long.compareUnsigned(time, self.statusTime()) : 0;
 		if ((later > 0 || (left && later == 0)) && this.clock.witness(time)) {
-			this.refuteAction.run();
+			// after the alive message of a new run, or it would revoke the old run's
+			// leave
+			this.context.runtime().execute(() -> {
+				if (this.lifecycle.isAlive()) {
+					this.refuteAction.run();
+				}
+			});
 		}
 	}
 

@@ -1,5 +1,6 @@
 package io.membership.cluster.internal.members;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,8 +16,8 @@ final class LoggedTags {
 
 	private static final String MASK = "******";
 
-	private static final Pattern SENSITIVE_KEY_PATTERN = Pattern
-		.compile(".*(password|passwd|secret|token|credential|vcap_services).*|.*key");
+	private static final List<String> SENSITIVE_WORDS = List.of("password", "passwd", "secret", "token", "credential",
+			"vcap_services");
 
 	private static final Pattern URL_CREDENTIALS_PATTERN = Pattern.compile("(?<=://)[^/@]*:[^/@]*(?=@)");
 
@@ -25,10 +26,16 @@ final class LoggedTags {
 
 	static String format(Map<String, String> tags) {
 		Map<String, String> shown = new TreeMap<>();
-		tags.forEach((name, value) -> shown.put(SafeText.of(name),
-				SENSITIVE_KEY_PATTERN.matcher(name.toLowerCase(Locale.ROOT)).matches() ? MASK
-						: SafeText.of(URL_CREDENTIALS_PATTERN.matcher(value).replaceAll(MASK))));
+		tags.forEach((name, value) -> shown.put(SafeText.of(name), mask(name.toLowerCase(Locale.ROOT), value)));
 		return shown.toString();
+	}
+
+	/** Runs for each change on the event loop, so it avoids regular expressions. */
+	private static String mask(String name, String value) {
+		if (name.endsWith("key") || SENSITIVE_WORDS.stream().anyMatch(name::contains)) {
+			return MASK;
+		}
+		return SafeText.of(value.contains("://") ? URL_CREDENTIALS_PATTERN.matcher(value).replaceAll(MASK) : value);
 	}
 
 }

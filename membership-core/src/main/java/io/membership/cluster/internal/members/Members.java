@@ -78,6 +78,10 @@ public final class Members {
 		return this.entries.count(MemberStatus.ALIVE) + this.entries.count(MemberStatus.LEAVING);
 	}
 
+	public boolean isJoiningLargeCluster() {
+		return this.changes.memberlist().isJoiningLargeCluster();
+	}
+
 	public int size() {
 		return this.entries.size();
 	}
@@ -268,8 +272,7 @@ public final class Members {
 	}
 
 	private void logChange(MemberEntry entry, MemberChange type) {
-		if (!logger.isInfoEnabled()
-				|| (type == MemberChange.JOINED && this.changes.memberlist().isJoiningLargeCluster())) {
+		if (!logger.isInfoEnabled() || (type == MemberChange.JOINED && isJoiningLargeCluster())) {
 			return;
 		}
 		String tags = LoggedTags.format(entry.tags());

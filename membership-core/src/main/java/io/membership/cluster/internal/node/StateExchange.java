@@ -111,6 +111,11 @@ final class StateExchange {
 		adoptRemoteTime(this.clocks.member(), remote.ltime());
 		adoptRemoteTime(this.clocks.event(), remote.eventLtime());
 		adoptRemoteTime(this.clocks.query(), remote.queryLtime());
+		if (this.members.isJoiningLargeCluster()) {
+			// Only the clocks cannot wait for the last slice: the cluster would discard
+			// this member's events and queries as too old.
+			return;
+		}
 		this.intentRules.merge(remote);
 		this.events.merge(remote, join, this.joinsIgnoringOldEvents > 0 || this.ignoreOldEventsInNextMerge);
 		// the join may still wait for a seed that does not answer; events from now on

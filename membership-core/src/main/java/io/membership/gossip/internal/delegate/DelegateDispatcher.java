@@ -85,8 +85,19 @@ public final class DelegateDispatcher {
 		return this.joiningLargeCluster;
 	}
 
-	public void setJoiningLargeCluster(boolean joining) {
-		this.joiningLargeCluster = joining;
+	/**
+	 * Called before the first slice of such a join. A layer sees its state now, and again
+	 * at the end.
+	 */
+	public void beginLargeJoin(byte[] userState) {
+		this.joiningLargeCluster = true;
+		if (this.hasProtocolLayer) {
+			mergeUserState(userState, true);
+		}
+	}
+
+	public void endLargeJoin() {
+		this.joiningLargeCluster = false;
 	}
 
 	public void publishMemberEvent(MemberChange type, Member member) {
@@ -128,7 +139,7 @@ public final class DelegateDispatcher {
 	/** Delivers the state of another member's application. */
 	public void mergeUserState(byte[] state, boolean join) {
 		UserDelegate user = this.delegates.user();
-		if (user != null) {
+		if (user != null && state.length > 0) {
 			dispatchCall(() -> user.mergeRemoteState(state, join), state.length);
 		}
 	}

@@ -134,7 +134,7 @@ public final class PushPull {
 	}
 
 	/**
-	 * Exchanges the state with random members immediately, at most once per second.
+	 * Exchanges the state with random members immediately, unless it has just done so.
 	 * @param members the number of members to contact
 	 */
 	public void exchangeNowWithRandomMembers(int members) {
@@ -144,8 +144,8 @@ public final class PushPull {
 	}
 
 	/**
-	 * Exchanges the state with the node at an address immediately, at most once per
-	 * second.
+	 * Exchanges the state with the node at an address immediately, unless it has just
+	 * done so.
 	 */
 	public void exchangeNowWith(InetSocketAddress address) {
 		if (tryAcquire(this.targetedExchangeLimit)) {

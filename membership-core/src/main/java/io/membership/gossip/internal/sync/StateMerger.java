@@ -57,6 +57,9 @@ public final class StateMerger {
 	/** The initial members of a larger cluster are logged as one line. */
 	private static final int MAX_LOGGED_INITIAL_MEMBERS = 100;
 
+	/** A state that does not fit would otherwise replace every member in turn. */
+	private static final int MAX_EVICTIONS_PER_MERGE = 16;
+
 	/** The merge in progress, followed by those that wait for it. */
 	private final Deque<Merge> merges = new ArrayDeque<>();
 
@@ -134,15 +137,16 @@ public final class StateMerger {
 		if (merge.join && merge.source.localMemberWasAlone() && !merge.first) {
 			gossipMembersMissingFrom(nodes);
 		}
-		this.delegateDispatcher
-			.setJoiningLargeCluster(merge.join && nodes.size() > MAX_LOGGED_INITIAL_MEMBERS + this.table.size());
+		if (merge.join && nodes.size() > MAX_LOGGED_INITIAL_MEMBERS + this.table.size()) {
+			this.delegateDispatcher.beginLargeJoin(merge.remote.userState());
+		}
 		this.context.runtime()
 			.forEachInSlices(nodes.iterator(), (node) -> mergeNode(merge, node), () -> finishMerge(merge));
 	}
 
 	private void mergeNode(Merge merge, Message.NodeState node) {
 		NodeRecord known = this.table.get(node.name());
-		if (known != null && known.isAliveWithSameState(node)) {
+		if ((known != null) ? known.isAliveWithSameState(node) : merge.evictions >= MAX_EVICTIONS_PER_MERGE) {
 			return;
 		}
 		boolean presentHere = known != null && known.status().isPresent();
@@ -156,18 +160,20 @@ public final class StateMerger {
 		// The seed's cluster already has this state. Only the local member is new to it,
 		// and announces itself next.
 		this.updates.setGossipSuppressed(merge.first && other && this.context.config().gossip().direct());
+		int size = this.table.clusterSize();
 		this.aliveGate.mergeEntry(node);
 		this.updates.setGossipSuppressed(false);
+		if (known == null && this.table.get(node.name()) != null && this.table.clusterSize() <= size) {
+			merge.evictions++;
+		}
 	}
 
 	private void finishMerge(Merge merge) {
 		if (this.delegateDispatcher.isJoiningLargeCluster()) {
-			this.delegateDispatcher.setJoiningLargeCluster(false);
+			this.delegateDispatcher.endLargeJoin();
 			logger.info("The cluster has {} members, which are not logged individually", this.table.clusterSize());
 		}
-		if (merge.remote.userState().length > 0) {
-			this.delegateDispatcher.mergeUserState(merge.remote.userState(), merge.join);
-		}
+		this.delegateDispatcher.mergeUserState(merge.remote.userState(), merge.join);
 		merge.onMerged.accept(new PushPull.MergeResult(merge.livenessDiffers, merge.foundNewMembers, merge.onlySelf));
 		this.merges.remove();
 		if (isMerging()) {
@@ -223,6 +229,8 @@ public final class StateMerger {
 
 		/** Whether this member learns of its first peers from this state. */
 		private boolean first;
+
+		private int evictions;
 
 		private boolean onlySelf;
 

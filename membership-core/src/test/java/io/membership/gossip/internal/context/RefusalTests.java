@@ -123,7 +123,7 @@ class RefusalTests {
 		ScriptedPeer.joined(this.cluster, "c", a);
 		assertThat(this.log.messagesAt(Level.WARN)).singleElement()
 			.asString()
-			.startsWith("c (10.0.0.3:7946) does not fit")
+			.startsWith("b (10.0.0.2:7946) does not fit")
 			.contains("membership.members.max");
 	}
 

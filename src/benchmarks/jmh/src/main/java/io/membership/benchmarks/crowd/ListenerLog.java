@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +20,12 @@ final class ListenerLog {
 
 	private static final Pattern EVENT = Pattern.compile(
 			": (?:EventMember)?(Join|Joined|Leave|Left|Failed)(?: \\(forced\\))?: (" + Pods.NAME + ")[@ ]([\\d.]+)");
+
+	/** The sample has no listener for a member that is dropped from a full list. */
+	private static final Pattern LIBRARY_LINE = Pattern
+		.compile("Member (" + Pods.NAME + ") \\S+ (has joined|has left|has failed|is forgotten)");
+
+	private final Set<String> departed = new HashSet<>();
 
 	private final Map<String, String> hosts = new HashMap<>();
 
@@ -54,6 +62,13 @@ final class ListenerLog {
 				this.falseFailures++;
 			}
 		}
+		LIBRARY_LINE.matcher(text).region(0, end).results().forEach((line) -> {
+			switch (line.group(2)) {
+				case "has joined" -> this.departed.remove(line.group(1));
+				case "is forgotten" -> this.falseFailures += this.departed.remove(line.group(1)) ? 0 : 1;
+				default -> this.departed.add(line.group(1));
+			}
+		});
 		return found;
 	}
 

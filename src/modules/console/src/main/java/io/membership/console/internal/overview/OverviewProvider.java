@@ -1,16 +1,10 @@
 package io.membership.console.internal.overview;
 
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 
-import io.membership.ClusterMember;
-import io.membership.MemberChange;
-import io.membership.MemberStatus;
 import io.membership.Subscription;
-import io.membership.gossip.Memberlist;
 import io.membership.spring.internal.LocalNode;
 import org.jspecify.annotations.Nullable;
 
@@ -37,9 +31,6 @@ public final class OverviewProvider
 
 	private final MemberCountHistory memberCountHistory = new MemberCountHistory();
 
-	/** Serf's layer remembers failed members longer than the gossip layer counts them. */
-	private final Set<String> failedNames = new HashSet<>();
-
 	private final @Nullable AgreementCheck agreementCheck;
 
 	private final Subscription subscription;
@@ -51,8 +42,7 @@ public final class OverviewProvider
 		this.endpoints = endpoints;
 		this.node = node;
 		this.agreementCheck = node.cluster().map(AgreementCheck::new).orElse(null);
-		this.subscription = node.membership().subscribeToMembers(this::onMemberChanged);
-		node.membership().allMembers().forEach((member) -> onMemberChanged(MemberChange.UPDATED, member));
+		this.subscription = node.membership().subscribeToMembers((change, member) -> recordMemberCounts());
 	}
 
 	/** Returns the overview without waiting for other members. */
@@ -62,21 +52,9 @@ public final class OverviewProvider
 				(this.agreementCheck != null) ? this.agreementCheck.getLatestAndRefresh() : null);
 	}
 
-	private synchronized void onMemberChanged(MemberChange change, ClusterMember member) {
-		this.failedNames.remove(member.name());
-		if (this.node.cluster().isPresent() && member.status() == MemberStatus.FAILED
-				&& change != MemberChange.REAPED) {
-			this.failedNames.add(member.name());
-		}
-		recordMemberCounts();
-	}
-
-	/** Runs for each event, so it must not read the member list. */
 	private synchronized void recordMemberCounts() {
-		Memberlist gossip = this.node.memberlist();
-		int present = gossip.count(MemberStatus.ALIVE) + gossip.count(MemberStatus.SUSPECT);
-		int failed = this.node.cluster().isPresent() ? this.failedNames.size() : gossip.count(MemberStatus.FAILED);
-		this.memberCountHistory.recordSample(Instant.now(), present, failed);
+		LocalNode.Counts now = this.node.memberCounts();
+		this.memberCountHistory.recordSample(Instant.now(), now.present(), now.failed());
 	}
 
 	@Override
