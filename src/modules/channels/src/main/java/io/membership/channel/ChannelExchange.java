@@ -204,6 +204,8 @@ final class ChannelExchange {
 		if (reply.exchange() == this.latestExchange
 				&& this.initiatedExchanges.take(reply.exchange(), reply.sender()) != null
 				&& this.members.containsKey(reply.sender()) && this.membersWithoutChannel.add(reply.sender())) {
+			// the search can end at a member that is as new, and then does not respond
+			scheduleFollowUps();
 			beginExchange();
 		}
 	}
@@ -402,11 +404,15 @@ final class ChannelExchange {
 				this.catchUp.onPageMerged(changed && this.stateCalls.hasDigest());
 			}
 			if (changed) {
-				// log2 of the cluster size, as gossip needs to reach all members
-				this.remainingFollowUps = Integer.SIZE - Integer.numberOfLeadingZeros(this.members.size());
-				scheduleEarlyExchange(FOLLOW_UP_DELAY_NANOS);
+				scheduleFollowUps();
 			}
 		}, this::exchangeSoon);
+	}
+
+	private void scheduleFollowUps() {
+		// log2 of the cluster size, as gossip needs to reach all members
+		this.remainingFollowUps = Integer.SIZE - Integer.numberOfLeadingZeros(this.members.size());
+		scheduleEarlyExchange(FOLLOW_UP_DELAY_NANOS);
 	}
 
 	private void computeDifference(byte[] remoteDigest, BiConsumer<byte[], byte[]> then) {

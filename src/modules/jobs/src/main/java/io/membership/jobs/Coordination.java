@@ -179,8 +179,7 @@ public final class Coordination {
 
 		@Override
 		public @Nullable Object key(CoordinationEvent event) {
-			return (event instanceof CoordinationEvent.QuorumChanged
-					|| event instanceof CoordinationEvent.CandidatesChanged) ? event.getClass() : null;
+			return event.getClass();
 		}
 
 		@Override

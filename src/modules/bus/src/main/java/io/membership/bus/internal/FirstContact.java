@@ -70,7 +70,7 @@ final class FirstContact {
 		if (!this.awaitingContact && this.cluster.metrics().members(MemberStatus.FAILED) == 0) {
 			return false;
 		}
-		boolean alone = this.cluster.allMembers()
+		boolean alone = this.cluster.memberlist().isJoiningLargeCluster() || this.cluster.allMembers()
 			.stream()
 			.noneMatch((member) -> member.isPresent() && !member.name().equals(this.cluster.name()));
 		this.awaitingContact &= alone;

@@ -88,7 +88,7 @@ class RoutingControlTests {
 	@ParameterizedTest
 	@ValueSource(classes = { Blocking.class, Reactive.class })
 	void aSelectorAppliesToAnotherRegistryAndOutranksTheZone(Class<?> supplier) {
-		start(SELECTOR + "default=env=staging", SELECTOR + "order.service=env=shared", "membership.tags.zone=east");
+		start(SELECTOR + "default=env=staging", SELECTOR + "orderservice=env=shared", "membership.tags.zone=east");
 		this.context.getBean(LoadBalancerClientFactory.class)
 			.setConfigurations(
 					List.of(new LoadBalancerClientSpecification("default.test", new Class<?>[] { supplier })));
@@ -190,6 +190,7 @@ class RoutingControlTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			selector.default=!canary !beta      | enabled=true
+			selector.stock.env=staging          | enabled=true
 			selector.default=env=staging        | enabled=false
 			registration.health-group=readiness | registration.follow-readiness=false
 			""")

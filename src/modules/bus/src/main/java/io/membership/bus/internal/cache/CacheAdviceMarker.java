@@ -1,5 +1,7 @@
 package io.membership.bus.internal.cache;
 
+import java.util.function.Supplier;
+
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +27,11 @@ record CacheAdviceMarker(boolean entering) implements MethodInterceptor {
 		return inCacheAdvice.get();
 	}
 
-	/** Surrounds the caching advice of a proxy, if it has any. */
-	static void addTo(Advised proxy) {
+	/** Surrounds the caching advice of a proxy, if any cache is listed. */
+	static void addTo(Advised proxy, Supplier<DefaultClusterCaches> caches) {
 		for (Advisor each : proxy.getAdvisors()) {
-			if (each instanceof PointcutAdvisor advisor && advisor.getAdvice() instanceof AbstractCacheInvoker) {
+			if (each instanceof PointcutAdvisor advisor && advisor.getAdvice() instanceof AbstractCacheInvoker
+					&& !caches.get().cacheNames().isEmpty()) {
 				int index = proxy.indexOf(advisor);
 				proxy.addAdvisor(index + 1,
 						new DefaultPointcutAdvisor(advisor.getPointcut(), new CacheAdviceMarker(false)));

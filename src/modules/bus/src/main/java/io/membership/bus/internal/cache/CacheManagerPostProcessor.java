@@ -24,7 +24,7 @@ public record CacheManagerPostProcessor(
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		if (bean instanceof Advised proxy && !proxy.isFrozen()) {
-			CacheAdviceMarker.addTo(proxy);
+			CacheAdviceMarker.addTo(proxy, this.caches);
 		}
 		if (!(bean instanceof CacheManager manager) || this.caches.get().cacheNames().isEmpty()) {
 			return bean;

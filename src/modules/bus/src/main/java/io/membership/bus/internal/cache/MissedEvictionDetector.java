@@ -107,10 +107,12 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 					this.caches.sendEvictionsMissedNotice(member.name());
 				}
 			}
-			case FAILED, LEFT -> {
-				if (this.membersInScope.remove(member.name()) || hasSameScope(member)) {
+			case FAILED, LEFT, REAPED -> {
+				// only a member that is dropped from a full list is reaped while in scope
+				if (this.membersInScope.remove(member.name())
+						|| (hasSameScope(member) && change != MemberChange.REAPED)) {
 					clearCachesAfterMemberChange(member.name(),
-							(change == MemberChange.LEFT) ? "has left" : "has failed");
+							(change == MemberChange.FAILED) ? "has failed" : "has left");
 				}
 			}
 			default -> {

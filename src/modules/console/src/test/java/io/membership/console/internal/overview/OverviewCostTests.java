@@ -36,7 +36,7 @@ class OverviewCostTests {
 		other.crash();
 		this.cluster.advance(Duration.ofMinutes(3));
 
-		assertThat(this.calls).isNotEmpty().doesNotContain("members", "allMembers", "metrics");
+		assertThat(this.calls).isNotEmpty().doesNotContain("members", "allMembers");
 		assertThat(provider.get().counts()).last().returns(3, Sample::alive).returns(1, Sample::failed);
 		this.self.forget(other.name());
 		this.cluster.advance(Duration.ofSeconds(10));

@@ -34,8 +34,8 @@ final class InstanceSelector implements Predicate<ServiceInstance> {
 
 	/** Rejects a configured selector that would not restrict what it appears to. */
 	static void validate(String service, String text) {
-		if (service.contains(".") && !text.contains("=")) {
-			throw new ConfigException("services.selector." + service, "'" + text + "' is an entry of a nested map.",
+		if (service.contains(".")) {
+			throw new ConfigException("services.selector." + service, "'" + text + "' is nested in a map or a list.",
 					"Set one text for each service, such as default: env=staging. Omit any dots in the service's name.");
 		}
 		List<String> terms = List.of(StringUtils.tokenizeToStringArray(text, ","));
@@ -48,10 +48,9 @@ final class InstanceSelector implements Predicate<ServiceInstance> {
 	private static Predicate<Map<String, String>> parseTerm(String term) {
 		int equals = term.indexOf('=');
 		if (equals < 0) {
-			String tag = "," + term + ",";
-			return (metadata) -> term.equals(metadata.get("hint"))
-					|| ("," + metadata.getOrDefault(MembershipServiceInstance.TAGS_METADATA_KEY, "") + ",")
-						.contains(tag);
+			return (metadata) -> term.equals(metadata.get("hint")) || List
+				.of(StringUtils.tokenizeToStringArray(metadata.get(MembershipServiceInstance.TAGS_METADATA_KEY), ","))
+				.contains(term);
 		}
 		boolean negated = term.startsWith("!=", equals - 1);
 		String key = term.substring(0, negated ? equals - 1 : equals).strip();
