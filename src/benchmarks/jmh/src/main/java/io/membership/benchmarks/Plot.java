@@ -98,7 +98,10 @@ final class Plot {
 		}
 		plot.records.sort(Comparator.comparingInt(Measurement::n));
 		boolean crowd = plot.records.stream().anyMatch((point) -> point.suite().equals("crowd"));
-		plot.draw(crowd ? CROWD_CHARTS : GROWTH_CHARTS, crowd ? CROWD_SERIES : GROWTH_SERIES);
+		List<Series> measured = (crowd ? CROWD_SERIES : GROWTH_SERIES).stream()
+			.filter((series) -> plot.records.stream().anyMatch((point) -> point.impl().equals(series.impl())))
+			.toList();
+		plot.draw(crowd ? CROWD_CHARTS : GROWTH_CHARTS, measured);
 	}
 
 	private void draw(List<Chart> charts, List<Series> allSeries) {
