@@ -186,6 +186,7 @@ class BlockingCallbackTests {
 		check("LocalServices.update", () -> services.update(service));
 		check("LocalServices.setHealth", () -> services.setHealth(id, HealthStatus.PASSING),
 				() -> services.setHealth(id, HealthStatus.WARNING, "test"));
+		check("LocalServices.setStatus", () -> services.setStatus(id, HealthStatus.PASSING));
 		check("LocalServices.report", () -> services.report(id, "ttl", HealthStatus.PASSING, "test"));
 		check("LocalServices.startMaintenance", () -> services.startMaintenance(maintenance),
 				() -> services.startMaintenance(id, maintenance));
