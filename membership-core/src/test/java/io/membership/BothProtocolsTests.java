@@ -25,7 +25,7 @@ class BothProtocolsTests {
 		membership
 			.subscribeToMembers((change, member) -> changes.add(change + " " + member.name() + " " + member.status()));
 		cluster.member(2).crash();
-		cluster.await(() -> changes.size() >= 2, Duration.ofMinutes(1));
+		cluster.awaitAsserted(() -> assertThat(changes).hasSizeGreaterThanOrEqualTo(2), Duration.ofMinutes(1));
 		assertThat(changes).containsExactly("SUSPECTED member-2 SUSPECT", "FAILED member-2 FAILED");
 		assertThat(membership.allMembers()).extracting((member) -> member.name() + " " + member.status())
 			.containsExactly("member-1 ALIVE", "member-2 FAILED");

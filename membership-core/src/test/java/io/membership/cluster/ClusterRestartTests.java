@@ -2,6 +2,7 @@ package io.membership.cluster;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
@@ -27,7 +28,7 @@ class ClusterRestartTests extends ClusterScenario {
 		run(30);
 		cluster.start();
 		assertThat(cluster.state()).isEqualTo(LifecycleState.ALIVE);
-		expect(() -> this.nodes.stream().allMatch((node) -> node.alive().size() == 4), 2);
+		awaitAsserted(() -> this.nodes.forEach((node) -> assertThat(node.alive()).hasSize(4)), 2);
 		run(60);
 		assertThat(this.nodes).allSatisfy((node) -> {
 			assertThat(node.statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
@@ -79,10 +80,9 @@ class ClusterRestartTests extends ClusterScenario {
 		form(3);
 		for (int i = 0; i < 5; i++) {
 			stop(node(1));
-			expect(() -> node(0).statusOf("n1") == MemberStatus.LEFT, 1);
+			awaitAsserted(() -> assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.LEFT), 1);
 			node(1).cluster().start();
-			expect(() -> node(0).statusOf("n1") == MemberStatus.ALIVE && node(2).statusOf("n1") == MemberStatus.ALIVE,
-					2);
+			awaitAsserted(() -> assertThat(Stream.of(node(0).statusOf("n1"), node(2).statusOf("n1"))).containsOnly(MemberStatus.ALIVE), 2);
 		}
 		run(30);
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.alive()).hasSize(3));
@@ -102,7 +102,7 @@ class ClusterRestartTests extends ClusterScenario {
 	void aRestartedMemberKeepsItsLeaveTimeAndCountsFormerMembersAgainstItsMemoryBudget() throws IOException {
 		form(2);
 		stop(node(1));
-		expect(() -> node(0).statusOf("n1") == MemberStatus.LEFT, 1);
+		awaitAsserted(() -> assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.LEFT), 1);
 		stop(node(0));
 		long time = MemberDetails.of(node(0).view("n0").orElseThrow()).statusLamportTime();
 		node(0).cluster().start();

@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 import io.membership.gossip.MemberlistConfig;
@@ -82,8 +81,8 @@ public abstract class ClusterScenario {
 		this.world.advance(Duration.ofSeconds(seconds));
 	}
 
-	public final void expect(BooleanSupplier condition, int seconds) {
-		this.world.await(condition, Duration.ofSeconds(seconds));
+	public final void awaitAsserted(Runnable assertion, int seconds) {
+this.world.awaitAsserted(assertion, Duration.ofSeconds(seconds));
 	}
 
 	public final <T> T finish(CompletableFuture<T> future) {
@@ -92,7 +91,7 @@ public abstract class ClusterScenario {
 
 	/** What a future fails with. */
 	public final Throwable failure(CompletableFuture<?> future) {
-		expect(future::isDone, 60);
+		this.world.await("the call completes", future::isDone, Duration.ofSeconds(60));
 		Throwable thrown = catchThrowable(future::join);
 		return (thrown instanceof CompletionException && thrown.getCause() != null) ? thrown.getCause() : thrown;
 	}

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
@@ -20,8 +21,7 @@ class ClusterTests extends ClusterScenario {
 	void membersSeeEachOthersTagsAndTagChanges() {
 		form(3);
 		this.nodes.get(1).cluster().updateTags(Map.of("role", "web", "zone", "b"));
-		expect(() -> this.nodes.stream()
-			.allMatch((node) -> node.view("n1").orElseThrow().tags().equals(Map.of("role", "web", "zone", "b"))), 5);
+		awaitAsserted(() -> this.nodes.forEach((node) -> assertThat(node.view("n1").orElseThrow().tags()).isEqualTo(Map.of("role", "web", "zone", "b"))), 5);
 		run(1);
 		assertThat(this.nodes.get(0).changesOf("n1")).containsExactly(MemberChange.JOINED, MemberChange.UPDATED);
 	}
@@ -33,9 +33,9 @@ class ClusterTests extends ClusterScenario {
 		cluster.updateTags(Map.of("role", "web", "zone", "a"));
 		cluster.updateTags(Map.of("version", "2"));
 		cluster.updateTags(Map.of("zone", "b"), Set.of("role", "zone"));
-		expect(() -> this.nodes.get(0).view("n1").orElseThrow().tags().equals(Map.of("version", "2", "zone", "b")), 5);
+		awaitAsserted(() -> assertThat(this.nodes.get(0).view("n1").orElseThrow().tags()).isEqualTo(Map.of("version", "2", "zone", "b")), 5);
 		cluster.replaceTags(Map.of("role", "db"));
-		expect(() -> this.nodes.get(0).view("n1").orElseThrow().tags().equals(Map.of("role", "db")), 5);
+		awaitAsserted(() -> assertThat(this.nodes.get(0).view("n1").orElseThrow().tags()).isEqualTo(Map.of("role", "db")), 5);
 		assertThat(cluster.tags()).isEqualTo(Map.of("role", "db"));
 	}
 
@@ -65,7 +65,7 @@ class ClusterTests extends ClusterScenario {
 	void aCrashedMemberFailsAndIsReapedAfterTheReconnectTimeout() {
 		form(3, (config) -> config.withMembers((members) -> members.withReconnectTimeout(Duration.ofMinutes(10))));
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		expect(() -> this.nodes.get(0).statusOf("n2") == MemberStatus.FAILED, 60);
+		awaitAsserted(() -> assertThat(this.nodes.get(0).statusOf("n2")).isEqualTo(MemberStatus.FAILED), 60);
 		run(9 * 60);
 		assertThat(this.nodes.get(0).cluster().member("n2")).isPresent();
 		run(3 * 60);
@@ -78,10 +78,9 @@ class ClusterTests extends ClusterScenario {
 	void aForcedLeaveMarksAFailedMemberAsLeftEverywhere() {
 		form(3);
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		expect(() -> this.nodes.get(0).statusOf("n2") == MemberStatus.FAILED
-				&& this.nodes.get(1).statusOf("n2") == MemberStatus.FAILED, 60);
+		awaitAsserted(() -> assertThat(Stream.of(this.nodes.get(0).statusOf("n2"), this.nodes.get(1).statusOf("n2"))).containsOnly(MemberStatus.FAILED), 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
-		expect(() -> this.nodes.get(1).statusOf("n2") == MemberStatus.LEFT, 5);
+		awaitAsserted(() -> assertThat(this.nodes.get(1).statusOf("n2")).isEqualTo(MemberStatus.LEFT), 5);
 		assertThat(this.nodes.get(0).statusOf("n2")).isEqualTo(MemberStatus.LEFT);
 	}
 
@@ -92,24 +91,24 @@ class ClusterTests extends ClusterScenario {
 	void aRepeatedForcedLeaveAlsoSupersedesTheTimeOfAgentsThatAreOneTickAhead() {
 		form(3);
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		expect(() -> this.nodes.get(0).statusOf("n2") == MemberStatus.FAILED
-				&& this.nodes.get(1).statusOf("n2") == MemberStatus.FAILED, 60);
+		awaitAsserted(() -> assertThat(Stream.of(this.nodes.get(0).statusOf("n2"), this.nodes.get(1).statusOf("n2"))).containsOnly(MemberStatus.FAILED), 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
-		expect(() -> this.nodes.get(1).statusOf("n2") == MemberStatus.LEFT, 5);
+		awaitAsserted(() -> assertThat(this.nodes.get(1).statusOf("n2")).isEqualTo(MemberStatus.LEFT), 5);
 		long first = MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusLamportTime();
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
-		expect(() -> MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusLamportTime() > first + 1, 5);
+		awaitAsserted(() -> assertThat(MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusLamportTime()).isGreaterThan(first + 1), 5);
 	}
 
 	@Test
 	void aForcedLeaveWithPruneForgetsAFailedMemberEverywhere() {
 		form(3);
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		expect(() -> this.nodes.get(0).statusOf("n2") == MemberStatus.FAILED
-				&& this.nodes.get(1).statusOf("n2") == MemberStatus.FAILED, 60);
+		awaitAsserted(() -> assertThat(Stream.of(this.nodes.get(0).statusOf("n2"), this.nodes.get(1).statusOf("n2"))).containsOnly(MemberStatus.FAILED), 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", true));
-		expect(() -> this.nodes.get(0).cluster().member("n2").isEmpty()
-				&& this.nodes.get(1).cluster().member("n2").isEmpty(), 10);
+		awaitAsserted(() -> {
+assertThat(this.nodes.get(0).cluster().member("n2")).isEmpty();
+assertThat(this.nodes.get(1).cluster().member("n2")).isEmpty();
+}, 10);
 	}
 
 	@Test
@@ -161,7 +160,7 @@ class ClusterTests extends ClusterScenario {
 		assertThat(curious.userEvents()).containsExactly("deploy=v1");
 		assertThat(usual.userEvents()).isEmpty();
 		finish(this.nodes.get(1).cluster().publish("deploy", bytes("v2"), false));
-		expect(() -> usual.userEvents().equals(List.of("deploy=v2")), 10);
+		awaitAsserted(() -> assertThat(usual.userEvents()).containsExactly("deploy=v2"), 10);
 	}
 
 	@Test
@@ -174,8 +173,10 @@ class ClusterTests extends ClusterScenario {
 		List<String> seeds = List.of(this.nodes.get(0).joinAddress());
 		SimulatedMember again = start("n2", (config) -> config,
 				(config) -> config.withSeeds((join) -> join.withAddresses(seeds)));
-		expect(() -> this.nodes.get(1).statusOf("n2") == MemberStatus.ALIVE
-				&& MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusLamportTime() > left, 20);
+		awaitAsserted(() -> {
+assertThat(this.nodes.get(1).statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
+assertThat(MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusLamportTime()).isGreaterThan(left);
+}, 20);
 		run(120);
 		assertThat(this.nodes.get(0).statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(again.statusOf("n2")).isEqualTo(MemberStatus.ALIVE);

@@ -92,7 +92,7 @@ class CostTests extends ClusterScenario {
 		run(15);
 		SimulatedMember late = start("late", (config) -> config);
 		late.join(node(0));
-		expect(() -> late.cluster().allMembers().size() == 21, 1);
+		awaitAsserted(() -> assertThat(late.cluster().allMembers()).hasSize(21), 1);
 		node(0).crash();
 		this.simulation.runFor(Duration.ofMillis(2100));
 		assertThat(this.nodes.subList(1, 20)).allSatisfy(
@@ -116,8 +116,7 @@ class CostTests extends ClusterScenario {
 			world.simulation().network().silent(lost.address(), true);
 			lost.crash();
 			Duration start = world.simulation().now();
-			world.await(() -> all.stream().allMatch((node) -> node.statusOf("n1") == MemberStatus.FAILED),
-					Duration.ofSeconds(30));
+			world.awaitAsserted(() -> all.forEach((node) -> assertThat(node.statusOf("n1")).isEqualTo(MemberStatus.FAILED)), Duration.ofSeconds(30));
 			sum += world.simulation().now().minus(start).toMillis();
 		}
 		return sum / seeds;

@@ -134,7 +134,7 @@ class DirectQueryTests extends ClusterScenario {
 	void aMemberThatHasJustLeftStillAnswers() {
 		formEchoes(3);
 		node(1).cluster().leave();
-		expect(() -> node(0).statusOf("n1") == MemberStatus.LEFT, 1);
+		awaitAsserted(() -> assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.LEFT), 1);
 		assertThat(answer(ask("n1", bytes("late")))).isEqualTo(bytes("late"));
 	}
 

@@ -60,7 +60,7 @@ class EventBurstTests extends ClusterScenario {
 		for (int i = 0; i < 1000; i++) {
 			finish(node(0).cluster().publish("e" + i, bytes(""), false));
 		}
-		expect(() -> this.nodes.stream().allMatch((node) -> node.userEvents().size() == 1000), 5);
+		awaitAsserted(() -> this.nodes.forEach((node) -> assertThat(node.userEvents().size()).isEqualTo(1000)), 5);
 		assertThat(this.simulation.now().minus(begin)).isLessThan(Duration.ofSeconds(5));
 	}
 
@@ -115,7 +115,7 @@ class EventBurstTests extends ClusterScenario {
 		finish(next.join(node(0)));
 		finish(next.join(late));
 		inject(late, event(2, "from a slow member"));
-		expect(() -> late.userEvents().contains("from a slow member="), 5);
+		awaitAsserted(() -> assertThat(late.userEvents()).contains("from a slow member="), 5);
 	}
 
 	/** Members ignore events from before they joined, by Lamport time. */
@@ -147,7 +147,7 @@ class EventBurstTests extends ClusterScenario {
 		run(3);
 		this.simulation.network().heal();
 		finish(node(0).join(node(1)));
-		expect(() -> this.nodes.stream().allMatch((node) -> node.userEvents().equals(List.of("hello="))), 5);
+		awaitAsserted(() -> this.nodes.forEach((node) -> assertThat(node.userEvents()).containsExactly("hello=")), 5);
 	}
 
 	@Test
@@ -176,7 +176,7 @@ class EventBurstTests extends ClusterScenario {
 			.withMemberlist((gossip) -> gossip.withPushPull((exchange) -> exchange.withInterval(Duration.ZERO))));
 		long before = exchanges();
 		burst(node(0), 10);
-		expect(() -> node(2).userEvents().size() == 10, 2);
+		awaitAsserted(() -> assertThat(node(2).userEvents()).hasSize(10), 2);
 		run(2);
 		assertThat(exchanges()).isEqualTo(before);
 	}

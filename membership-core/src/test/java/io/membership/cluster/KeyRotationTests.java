@@ -136,7 +136,7 @@ class KeyRotationTests {
 		assertThat(stopped.phase()).isEqualTo(phase);
 		assertThat(stopped.notAnswered()).containsExactly("n4");
 		paused.faults().resume();
-		this.world.await(() -> five.stream().allMatch((one) -> one.alive().size() == 5), Duration.ofSeconds(60));
+		this.world.awaitAsserted(() -> five.forEach((one) -> assertThat(one.alive()).hasSize(5)), Duration.ofSeconds(60));
 		for (SimulatedMember one : five.subList(0, 4)) {
 			for (SimulatedMember other : five.subList(0, 4)) {
 				assertThat(one.changesOf(other.name())).containsExactly(MemberChange.JOINED);
@@ -153,10 +153,10 @@ class KeyRotationTests {
 		SimulatedMember failing = five.get(4);
 		slow.faults().stickBlocking(Duration.ofMillis(8500));
 		CompletableFuture<KeyRotation> started = five.get(0).cluster().keys().rotate(NEW);
-		this.world.await(() -> keys(failing).contains(NEW), Duration.ofSeconds(5));
+		this.world.await("the new key is installed", () -> keys(failing).contains(NEW), Duration.ofSeconds(5));
 		this.world.simulation().runFor(Duration.ofMillis(100));
 		failing.crash();
-		this.world.await(() -> five.get(0).alive().size() == 4, Duration.ofSeconds(8));
+		this.world.awaitAsserted(() -> assertThat(five.get(0).alive()).hasSize(4), Duration.ofSeconds(8));
 		assertThat(started).isNotDone();
 		KeyRotation stopped = this.world.await(started);
 		assertThat(stopped.steps()).containsExactly(new KeyRotation.Step(Phase.INSTALL, 5, 5, 0),
@@ -171,13 +171,13 @@ class KeyRotationTests {
 			.network()
 			.partition(List.of(List.of(four.get(0).address(), four.get(1).address()),
 					List.of(four.get(2).address(), four.get(3).address())));
-		this.world.await(() -> four.get(0).alive().size() == 2, Duration.ofSeconds(60));
+		this.world.awaitAsserted(() -> assertThat(four.get(0).alive()).hasSize(2), Duration.ofSeconds(60));
 		KeyRotation stopped = this.world.await(four.get(0).cluster().keys().rotate(NEW));
 		assertThat(stopped.complete()).isFalse();
 		assertThat(stopped.problem()).contains("name them as gone");
 		assertThat(stopped.notAnswered()).containsExactly("n2", "n3");
 		this.world.simulation().network().heal();
-		this.world.await(() -> four.stream().allMatch((one) -> one.alive().size() == 4), Duration.ofSeconds(300));
+		this.world.awaitAsserted(() -> four.forEach((one) -> assertThat(one.alive()).hasSize(4)), Duration.ofSeconds(300));
 		assertThat(this.world.await(four.get(0).cluster().keys().rotate(NEW)).complete()).isTrue();
 	}
 
@@ -185,7 +185,7 @@ class KeyRotationTests {
 	void aRotationDoesNotWaitForAFailedMemberThatTheCallerDeclaresGone() {
 		List<SimulatedMember> three = form(3);
 		three.get(2).crash();
-		this.world.await(() -> three.get(0).alive().size() == 2, Duration.ofSeconds(60));
+		this.world.awaitAsserted(() -> assertThat(three.get(0).alive()).hasSize(2), Duration.ofSeconds(60));
 		assertThat(this.world.await(three.get(0).cluster().keys().rotate(NEW)).complete()).isFalse();
 		assertThat(this.world.await(three.get(0).cluster().keys().rotate(NEW, List.of("n2"))).complete()).isTrue();
 	}
@@ -220,8 +220,7 @@ class KeyRotationTests {
 	private void begun(SimulatedMember from, Phase phase) {
 		long before = InternalCluster.of(from.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES);
 		this.world
-			.await(() -> InternalCluster.of(from.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES) == before
-					+ phase.ordinal() + 1, Duration.ofSeconds(60));
+			.await("the phase has begun", () -> InternalCluster.of(from.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES) == before + phase.ordinal() + 1, Duration.ofSeconds(60));
 	}
 
 	private void quiet(List<SimulatedMember> all) {

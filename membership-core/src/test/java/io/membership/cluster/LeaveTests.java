@@ -92,7 +92,7 @@ class LeaveTests extends ClusterScenario {
 			ends.add(this.simulation.now().minus(start));
 			node.cluster().shutdown();
 		}));
-		expect(() -> ends.size() == leaving.size(), 10);
+		awaitAsserted(() -> assertThat(ends).hasSize(leaving.size()), 10);
 		assertThat(ends).allSatisfy((end) -> assertThat(end).isLessThan(Duration.ofMillis(200)));
 		run(60);
 		leaving.forEach((gone) -> assertThat(node(0).changesOf(gone.name()))

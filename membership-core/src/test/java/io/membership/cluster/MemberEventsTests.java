@@ -55,7 +55,7 @@ class MemberEventsTests extends ClusterScenario {
 	void withdrawingTheLeaveOfASuspectReportsItAsSuspect() {
 		form(3, (config) -> config, MemberEventsTests::withoutExitWatch);
 		node(1).crash();
-		expect(() -> node(0).statusOf("n1") == MemberStatus.SUSPECT, 10);
+		awaitAsserted(() -> assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.SUSPECT), 10);
 		inject(node(0), new SerfMessage.Leave(50, "n1", false));
 		inject(node(0), new SerfMessage.Join(51, "n1"));
 		assertThat(node(0).changesOf("n1")).endsWith(UPDATED, UPDATED);

@@ -6,6 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
@@ -35,7 +36,7 @@ class MemberLifecycleTests extends ClusterScenario {
 		SimulatedMember late = start("late", (config) -> config);
 		// gossip alone, without an intent to join
 		finish(late.cluster().memberlist().join(List.of(node(0).joinAddress())));
-		expect(() -> node(0).cluster().member("late").isPresent(), 5);
+		awaitAsserted(() -> assertThat(node(0).cluster().member("late")).isPresent(), 5);
 		assertThat(node(0).statusOf("late")).isEqualTo(MemberStatus.LEAVING);
 		assertThat(MemberDetails.of(node(0).view("late").orElseThrow()).statusLamportTime()).isEqualTo(50);
 		assertThat(sent.serfMessages()).contains(new SerfMessage.Leave(50, "late", false));
@@ -47,7 +48,7 @@ class MemberLifecycleTests extends ClusterScenario {
 		inject(node(0), new SerfMessage.Join(50, "late"));
 		SimulatedMember late = start("late", (config) -> config);
 		finish(late.cluster().memberlist().join(List.of(node(0).joinAddress())));
-		expect(() -> node(0).cluster().member("late").isPresent(), 5);
+		awaitAsserted(() -> assertThat(node(0).cluster().member("late")).isPresent(), 5);
 		assertThat(node(0).statusOf("late")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(MemberDetails.of(node(0).view("late").orElseThrow()).statusLamportTime()).isEqualTo(50);
 	}
@@ -63,7 +64,7 @@ class MemberLifecycleTests extends ClusterScenario {
 			SimulatedMember late = start(name, (config) -> config);
 			finish(late.cluster().memberlist().join(List.of(node(0).joinAddress())));
 		}
-		expect(() -> node(0).cluster().allMembers().size() == 4, 5);
+		awaitAsserted(() -> assertThat(node(0).cluster().allMembers()).hasSize(4), 5);
 		assertThat(node(0).statusOf("a")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(node(0).statusOf("b")).isEqualTo(MemberStatus.LEAVING);
 	}
@@ -87,11 +88,11 @@ class MemberLifecycleTests extends ClusterScenario {
 		assertThat(node(0).cluster().allMembers()).noneMatch((ClusterMember each) -> MemberDetails.of(each).suspect());
 		this.simulation.network().silent(node(2).address(), true);
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> MemberDetails.of(node(0).view("n2").orElseThrow()).suspect(), 30);
+		awaitAsserted(() -> assertThat(MemberDetails.of(node(0).view("n2").orElseThrow()).suspect()).as("suspect").isTrue(), 30);
 		assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.SUSPECT);
 		assertThat(node(0).view("n2").orElseThrow()).hasToString("n2@" + node(2).address().getAddress().getHostAddress()
 				+ ":" + node(2).address().getPort() + "[alive, suspect]");
-		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);
+		awaitAsserted(() -> assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.FAILED), 60);
 		assertThat(MemberDetails.of(node(0).view("n2").orElseThrow()).suspect()).isFalse();
 	}
 
@@ -143,8 +144,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	void twoLeavesInTheWrongOrderAreNotRebroadcastForever() {
 		form(3);
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED && node(1).statusOf("n2") == MemberStatus.FAILED,
-				60);
+		awaitAsserted(() -> assertThat(Stream.of(node(0).statusOf("n2"), node(1).statusOf("n2"))).containsOnly(MemberStatus.FAILED), 60);
 		SentMessages sent = new SentMessages(this.simulation);
 		inject(node(0), new SerfMessage.Leave(101, "n2", false));
 		inject(node(0), new SerfMessage.Leave(100, "n2", false));
@@ -193,7 +193,10 @@ class MemberLifecycleTests extends ClusterScenario {
 		run(5);
 		assertThat(node(1).statusOf("n2")).isEqualTo(MemberStatus.LEFT);
 		finish(node(0).cluster().forceLeave("n2", true));
-		expect(() -> node(0).cluster().member("n2").isEmpty() && node(1).cluster().member("n2").isEmpty(), 5);
+		awaitAsserted(() -> {
+assertThat(node(0).cluster().member("n2")).isEmpty();
+assertThat(node(1).cluster().member("n2")).isEmpty();
+}, 5);
 		run(1);
 		assertThat(node(1).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.LEFT,
 				MemberChange.REAPED);
@@ -203,11 +206,14 @@ class MemberLifecycleTests extends ClusterScenario {
 	void aForcedLeaveWithPruneForgetsALeavingMemberOnceItIsGone() {
 		form(3);
 		node(2).cluster().announceLeave();
-		expect(() -> node(0).statusOf("n2") == MemberStatus.LEAVING, 5);
+		awaitAsserted(() -> assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.LEAVING), 5);
 		node(0).cluster().forceLeave("n2", true);
 		finish(node(2).cluster().leave());
 		node(2).cluster().shutdown();
-		expect(() -> node(0).cluster().member("n2").isEmpty() && node(1).cluster().member("n2").isEmpty(), 30);
+		awaitAsserted(() -> {
+assertThat(node(0).cluster().member("n2")).isEmpty();
+assertThat(node(1).cluster().member("n2")).isEmpty();
+}, 30);
 		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.UPDATED,
 				MemberChange.LEFT, MemberChange.REAPED);
 	}
@@ -237,9 +243,9 @@ class MemberLifecycleTests extends ClusterScenario {
 		form(3);
 		InetSocketAddress address = node(2).address();
 		this.simulation.node(address).crash();
-		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);
+		awaitAsserted(() -> assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.FAILED), 60);
 		startAt("n2", address, (config) -> config);
-		expect(() -> node(0).statusOf("n2") == MemberStatus.ALIVE && node(1).statusOf("n2") == MemberStatus.ALIVE, 300);
+		awaitAsserted(() -> assertThat(Stream.of(node(0).statusOf("n2"), node(1).statusOf("n2"))).containsOnly(MemberStatus.ALIVE), 300);
 		run(1);
 		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.FAILED,
 				MemberChange.JOINED);
@@ -250,10 +256,10 @@ class MemberLifecycleTests extends ClusterScenario {
 		form(3);
 		InetSocketAddress address = node(2).address();
 		this.simulation.node(address).crash();
-		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);
+		awaitAsserted(() -> assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.FAILED), 60);
 		SimulatedMember back = startAt("n2", address, (config) -> config);
 		finish(back.join(node(0)));
-		expect(() -> node(0).statusOf("n2") == MemberStatus.ALIVE, 30);
+		awaitAsserted(() -> assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.ALIVE), 30);
 	}
 
 	@Test
@@ -263,7 +269,10 @@ class MemberLifecycleTests extends ClusterScenario {
 		leave(node(2));
 		SimulatedMember back = startAt("n2", address, (config) -> config.withTags(Map.of("role", "bar")));
 		finish(back.join(node(0)));
-		expect(() -> node(1).statusOf("n2") == MemberStatus.ALIVE && back.cluster().allMembers().size() == 3, 30);
+		awaitAsserted(() -> {
+assertThat(node(1).statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
+assertThat(back.cluster().allMembers()).hasSize(3);
+}, 30);
 		run(5);
 		assertThat(node(1).view("n2").orElseThrow().tags()).containsExactly(Map.entry("role", "bar"));
 		assertThat(node(1).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.LEFT,
@@ -278,10 +287,10 @@ class MemberLifecycleTests extends ClusterScenario {
 		for (int i = 0; i < 3; i++) {
 			SimulatedMember guest = startAt("guest", address, (config) -> config);
 			finish(guest.join(node(0)));
-			expect(() -> node(1).statusOf("guest") == MemberStatus.ALIVE, 30);
+			awaitAsserted(() -> assertThat(node(1).statusOf("guest")).isEqualTo(MemberStatus.ALIVE), 30);
 			run(2);
 			leave(guest);
-			expect(() -> node(1).statusOf("guest") == MemberStatus.LEFT, 30);
+			awaitAsserted(() -> assertThat(node(1).statusOf("guest")).isEqualTo(MemberStatus.LEFT), 30);
 		}
 		assertThat(node(0).changesOf("guest")).filteredOn((change) -> change != MemberChange.UPDATED).hasSize(6);
 		assertThat(node(1).changesOf("guest")).filteredOn((change) -> change != MemberChange.UPDATED).hasSize(6);
@@ -308,7 +317,7 @@ class MemberLifecycleTests extends ClusterScenario {
 		form(3, (config) -> config.withMembers((members) -> members.withReconnectTimeoutOverride(byTag))
 			.withTags(Map.of("forget-after", "PT5M")));
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);
+		awaitAsserted(() -> assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.FAILED), 60);
 		ClusterMember failed = node(0).view("n2").orElseThrow();
 		assertThat(Duration.between(failed.since(), MemberDetails.of(failed).reapAt()))
 			.isEqualTo(Duration.ofMinutes(5));
@@ -325,7 +334,7 @@ class MemberLifecycleTests extends ClusterScenario {
 				throw new IllegalStateException("provoked");
 			})));
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);
+		awaitAsserted(() -> assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.FAILED), 60);
 		run(6 * 60);
 		assertThat(node(0).cluster().member("n2")).isEmpty();
 	}
@@ -334,8 +343,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	void aMemberThatIsForcedToLeaveIsForgottenBasedOnItsFailureTime() {
 		form(3, (config) -> config.withMembers((members) -> members.withTombstoneTimeout(Duration.ofMinutes(10))));
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED && node(1).statusOf("n2") == MemberStatus.FAILED,
-				60);
+		awaitAsserted(() -> assertThat(Stream.of(node(0).statusOf("n2"), node(1).statusOf("n2"))).containsOnly(MemberStatus.FAILED), 60);
 		run(8 * 60);
 		finish(node(0).cluster().forceLeave("n2", false));
 		assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.LEFT);
@@ -347,7 +355,7 @@ class MemberLifecycleTests extends ClusterScenario {
 	void noMemberIsForgottenAfterShutdown() {
 		form(3, (config) -> config.withMembers((members) -> members.withReconnectTimeout(Duration.ofMinutes(5))));
 		this.simulation.node(node(2).address()).crash();
-		expect(() -> node(0).statusOf("n2") == MemberStatus.FAILED, 60);
+		awaitAsserted(() -> assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.FAILED), 60);
 		node(0).cluster().shutdown();
 		run(10 * 60);
 		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.FAILED);

@@ -216,7 +216,7 @@ class QueryTests extends ClusterScenario {
 		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();
 		node(1).onQuery(asked::set);
 		PendingQuery query = node(0).cluster().query(QueryRequest.of("load", bytes("x")), new Answers());
-		expect(() -> asked.get() != null, 5);
+		this.world.await("the query arrives", () -> asked.get() != null, Duration.ofSeconds(5));
 		assertThat(failure(asked.get().respond(new byte[1025]))).isInstanceOf(IllegalArgumentException.class)
 			.hasMessage("response exceeds limit of 1024 bytes: it has 1068");
 		finish(asked.get().respond(bytes("small")));
@@ -245,7 +245,7 @@ class QueryTests extends ClusterScenario {
 			SimulatedMember node = start("n" + i, (config) -> config);
 			finish(node.join(node(0)));
 		}
-		expect(() -> node(0).cluster().allMembers().size() == 10, 30);
+		awaitAsserted(() -> assertThat(node(0).cluster().allMembers()).hasSize(10), 30);
 		assertThat(node(0).cluster().defaultQueryTimeout()).isEqualTo(Duration.ofMillis(6400));
 	}
 
@@ -277,7 +277,7 @@ class QueryTests extends ClusterScenario {
 		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();
 		node(1).onQuery(asked::set);
 		PendingQuery query = node(0).cluster().query(QueryRequest.of("load", bytes("")), new Answers());
-		expect(() -> asked.get() != null, 5);
+		this.world.await("the query arrives", () -> asked.get() != null, Duration.ofSeconds(5));
 		long time = asked.get().time();
 		long id = Integer.toUnsignedLong(asked.get().id());
 		inject(node(0), new SerfMessage.QueryResponse(time, id + 1, "n1", 0, bytes("wrong number")));

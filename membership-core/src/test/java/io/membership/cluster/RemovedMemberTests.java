@@ -37,7 +37,7 @@ class RemovedMemberTests extends ClusterScenario {
 	void aMemberThatWasForcedToLeaveBeforeItsFailureWasDetectedIsNotDialed() {
 		loseHost();
 		finish(node(0).cluster().forceLeave("n2", false));
-		expect(() -> node(1).statusOf("n2") == MemberStatus.LEFT, 30);
+		awaitAsserted(() -> assertThat(node(1).statusOf("n2")).isEqualTo(MemberStatus.LEFT), 30);
 		assertThat(countLaterAttempts(node(1))).isZero();
 	}
 
@@ -54,7 +54,7 @@ class RemovedMemberTests extends ClusterScenario {
 	void aMemberWhoseExitIsConfirmedIsDialedUntilItIsReaped() {
 		node(2).crash();
 		assertThat(countLaterAttempts(node(0))).isPositive();
-		expect(() -> node(0).cluster().member("n2").isEmpty(), 600);
+		awaitAsserted(() -> assertThat(node(0).cluster().member("n2")).isEmpty(), 600);
 		assertThat(countLaterAttempts(node(0))).isZero();
 	}
 
@@ -70,7 +70,7 @@ class RemovedMemberTests extends ClusterScenario {
 		assertThat(node(0).cluster().member("n2")).isEmpty();
 		assertThat(node(2).cluster().allMembers()).hasSize(1);
 		this.simulation.network().heal();
-		expect(this.world::agreed, 120);
+		this.world.await("the members agree", this.world::agreed, Duration.ofSeconds(120));
 	}
 
 	private void loseHost() {

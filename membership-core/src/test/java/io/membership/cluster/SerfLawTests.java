@@ -38,12 +38,12 @@ class SerfLawTests {
 			world.lie(draw.between(0, 2), lie(draw));
 			world.simulation.runFor(Duration.ofMillis(draw.between(0, 3000)));
 		}
-		world.expect(() -> world.isEverywhere("n1", MemberStatus.ALIVE), 120);
+		world.awaitAsserted(() -> world.assertAllSee("n1", MemberStatus.ALIVE), 120);
 		// until the members have compared their clocks
 		world.run(180);
 		world.nodes.forEach(SimulatedMember::clearEvents);
 		world.finish(world.node(1).cluster().publish("real", new byte[0], false));
-		world.expect(() -> world.nodes.stream().allMatch((node) -> node.userEvents().contains("real=")), 60);
+		world.awaitAsserted(() -> world.nodes.forEach((node) -> assertThat(node.userEvents()).contains("real=")), 60);
 		world.nodes.forEach(ClusterScenario::answerWithName);
 		QueryRequest request = QueryRequest.of("who", new byte[0]);
 		assertThat(
@@ -53,7 +53,7 @@ class SerfLawTests {
 		world.finish(world.node(1).cluster().leave());
 		world.finish(world.node(1).cluster().shutdown());
 		world.nodes.remove(1);
-		world.expect(() -> world.isEverywhere("n1", MemberStatus.LEFT), 60);
+		world.awaitAsserted(() -> world.assertAllSee("n1", MemberStatus.LEFT), 60);
 	}
 
 	@Property(tries = 40)
@@ -69,7 +69,7 @@ class SerfLawTests {
 		times.put("n1", 60L);
 		world.lie(0,
 				new SerfMessage.PushPull(draw.u64(), times, draw.list(5, () -> draw.text(400)), 0, events, draw.u64()));
-		world.expect(() -> world.node(0).userEvents().contains("good="), 30);
+		world.awaitAsserted(() -> assertThat(world.node(0).userEvents()).contains("good="), 30);
 		assertThat(world.node(0).view("n1").orElseThrow().status()).isEqualTo(MemberStatus.ALIVE);
 	}
 
@@ -164,9 +164,9 @@ class SerfLawTests {
 			}
 		}
 
-		boolean isEverywhere(String name, MemberStatus state) {
-			return this.nodes.stream().allMatch((node) -> node.statusOf(name) == state);
-		}
+		void assertAllSee(String name, MemberStatus status) {
+assertThat(this.nodes).map((node) -> node.statusOf(name)).containsOnly(status);
+}
 
 	}
 

@@ -94,7 +94,7 @@ class UserEventTests extends ClusterScenario {
 		network.link(node(1).address(), address, LinkConditions.GOOD.withPacketsBlocked());
 		network.restore(node(1).address(), address);
 		network.restore(address, node(1).address());
-		expect(() -> back.userEvents().contains("news="), 10);
+		awaitAsserted(() -> assertThat(back.userEvents()).contains("news="), 10);
 	}
 
 	@Test

@@ -54,7 +54,7 @@ class ClusterSnapshotTests {
 		List<SimulatedMember> three = form();
 		three.get(2).crash();
 		SimulatedMember again = three.get(2).start();
-		this.world.await(() -> again.alive().size() == 3, Duration.ofSeconds(5));
+		this.world.awaitAsserted(() -> assertThat(again.alive()).hasSize(3), Duration.ofSeconds(5));
 		this.world.advance(Duration.ofSeconds(60));
 		assertThat(three.get(0).cluster().member("n2").orElseThrow().status()).isEqualTo(MemberStatus.ALIVE);
 	}
@@ -70,7 +70,7 @@ class ClusterSnapshotTests {
 		event(three.get(0), "meanwhile");
 		this.world.advance(Duration.ofSeconds(2));
 		SimulatedMember again = three.get(2).start();
-		this.world.await(() -> again.alive().size() == 3, Duration.ofSeconds(5));
+		this.world.awaitAsserted(() -> assertThat(again.alive()).hasSize(3), Duration.ofSeconds(5));
 		event(three.get(1), "after");
 		this.world.advance(Duration.ofSeconds(60));
 		assertThat(again.userEvents()).containsExactly("deploy=meanwhile", "deploy=after");
@@ -92,8 +92,7 @@ class ClusterSnapshotTests {
 		three.forEach(SimulatedMember::start);
 		this.world.advance(Duration.ofSeconds(60));
 		this.world.simulation().network().heal();
-		this.world.await(() -> three.stream().allMatch((member) -> member.alive().size() == 3),
-				Duration.ofSeconds(300));
+		this.world.awaitAsserted(() -> three.forEach((member) -> assertThat(member.alive()).hasSize(3)), Duration.ofSeconds(300));
 	}
 
 	@Test
@@ -143,7 +142,10 @@ class ClusterSnapshotTests {
 		this.world.await(three.get(2).cluster().leave());
 		this.world.await(three.get(2).cluster().shutdown());
 		SimulatedMember again = three.get(2).start();
-		this.world.await(() -> again.alive().size() == 3 && three.get(0).alive().size() == 3, Duration.ofSeconds(60));
+		this.world.awaitAsserted(() -> {
+assertThat(again.alive()).hasSize(3);
+assertThat(three.get(0).alive()).hasSize(3);
+}, Duration.ofSeconds(60));
 	}
 
 	@Test
@@ -155,7 +157,10 @@ class ClusterSnapshotTests {
 			.start();
 		SimulatedMember here = this.world.create("ag-a", new InetSocketAddress("127.0.0.1", 27941), this::snapshot)
 			.start();
-		this.world.await(() -> here.alive().size() == 2 && there.alive().size() == 2, Duration.ofSeconds(5));
+		this.world.awaitAsserted(() -> {
+assertThat(here.alive()).hasSize(2);
+assertThat(there.alive()).hasSize(2);
+}, Duration.ofSeconds(5));
 		assertThat(InternalCluster.of(here.cluster()).metrics().value(ClusterMetrics.Gauge.MEMBER_TIME))
 			.isGreaterThan(4);
 	}
@@ -170,7 +175,7 @@ class ClusterSnapshotTests {
 		}
 		Files.writeString(this.path, text.toString());
 		SimulatedMember me = this.world.start("me", this::snapshot);
-		this.world.await(() -> me.alive().size() == 2, Duration.ofSeconds(120));
+		this.world.awaitAsserted(() -> assertThat(me.alive()).hasSize(2), Duration.ofSeconds(120));
 	}
 
 	@Test
@@ -290,7 +295,7 @@ class ClusterSnapshotTests {
 	void aFailedMemberIsRemovedFromTheSnapshot() throws IOException {
 		List<SimulatedMember> three = form();
 		three.get(1).crash();
-		this.world.await(() -> three.get(2).alive().size() == 2, Duration.ofSeconds(60));
+		this.world.awaitAsserted(() -> assertThat(three.get(2).alive()).hasSize(2), Duration.ofSeconds(60));
 		this.world.advance(Duration.ofSeconds(1));
 		assertThat(new SnapshotFile(this.path).read(false).aliveMembers()).containsOnlyKeys("n0", "n2");
 	}

@@ -48,14 +48,14 @@ class FormerMembersTests extends ClusterScenario {
 		crashSecond();
 		run(seconds);
 		node(1).start();
-		expect(() -> node(0).statusOf("n1") == MemberStatus.ALIVE, 35);
+		awaitAsserted(() -> assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE), 35);
 		assertThat(InternalCluster.of(node(0).cluster()).memory().share(MemoryBudget.Use.FORMER_MEMBERS).used())
 			.isZero();
 	}
 
 	private void crashSecond() {
 		node(1).crash();
-		expect(() -> node(0).statusOf("n1") == MemberStatus.FAILED, 20);
+		awaitAsserted(() -> assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.FAILED), 20);
 	}
 
 }

@@ -76,7 +76,7 @@ class StateExchangeTests extends ClusterScenario {
 	@CsvSource({ "-1, FAILED", "0, LEFT", "3, LEFT" })
 	void aFailedMemberHasLeftIfTheLeaveIsNotOlderThanItsJoin(int later, MemberStatus expected) throws WireException {
 		node(1).crash();
-		expect(() -> node(0).statusOf("n1") == MemberStatus.FAILED, 20);
+		awaitAsserted(() -> assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.FAILED), 20);
 		exchange(stateOf("n1", later, true));
 		assertThat(node(0).statusOf("n1")).isEqualTo(expected);
 		exchange(new byte[0]);
@@ -98,7 +98,7 @@ class StateExchangeTests extends ClusterScenario {
 		long time = MemberDetails.of(node(0).view("n1").orElseThrow()).statusLamportTime();
 		finish(this.agent.sendReliable(node(0).address(),
 				SerfCodec.encode(new SerfMessage.Leave(time + 1, "n1", false))));
-		expect(() -> node(0).statusOf("n1") == MemberStatus.LEAVING, 1);
+		awaitAsserted(() -> assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.LEAVING), 1);
 		exchange(stateOf("n1", 1, false));
 		assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(MemberDetails.of(node(0).view("n1").orElseThrow()).statusLamportTime()).isEqualTo(time + 2);

@@ -83,7 +83,7 @@ class LargeAnswerTests extends ClusterScenario {
 		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();
 		node(1).onQuery(asked::set);
 		node(0).cluster().query(request(), new Answers());
-		expect(() -> asked.get() != null, 5);
+		this.world.await("the query arrives", () -> asked.get() != null, Duration.ofSeconds(5));
 		byte[] answer = SerfCodec.encode(new SerfMessage.QueryResponse(asked.get().time(),
 				Integer.toUnsignedLong(asked.get().id()), "n1", 0, LARGE));
 		for (int i = 0; i < 3; i++) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 import ch.qos.logback.classic.Level;
+import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.cluster.ClusterScenario;
@@ -35,7 +36,7 @@ class NameConflictTests extends ClusterScenario {
 		form(4);
 		SimulatedMember intruder = start("n2", (config) -> config);
 		finish(intruder.cluster().join(List.of(node(0).joinAddress(), node(1).joinAddress()), false));
-		expect(() -> intruder.cluster().state() == LifecycleState.NAME_LOST, 60);
+		awaitAsserted(() -> assertThat(intruder.cluster().state()).isEqualTo(LifecycleState.NAME_LOST), 60);
 		run(1);
 		assertThat(conflicts(intruder)).singleElement().satisfies((conflict) -> {
 			assertThat(conflict.lost()).isTrue();
@@ -81,13 +82,17 @@ class NameConflictTests extends ClusterScenario {
 		form(4);
 		SimulatedMember intruder = start("n2", (config) -> config);
 		finish(intruder.cluster().join(List.of(node(0).joinAddress(), node(1).joinAddress()), false));
-		expect(() -> intruder.cluster().state() == LifecycleState.NAME_LOST, 60);
+		awaitAsserted(() -> assertThat(intruder.cluster().state()).isEqualTo(LifecycleState.NAME_LOST), 60);
 		run(1800);
 		assertThat(intruder.cluster().state()).isEqualTo(LifecycleState.NAME_LOST);
 		assertThat(conflicts(intruder)).hasSize(1);
 		node(2).crash();
-		expect(() -> intruder.cluster().state() == LifecycleState.ALIVE, 1200);
-		expect(() -> sees(node(0), intruder) && sees(node(1), intruder) && sees(node(3), intruder), 60);
+		awaitAsserted(() -> assertThat(intruder.cluster().state()).isEqualTo(LifecycleState.ALIVE), 1200);
+		awaitAsserted(() -> {
+assertSees(node(0), intruder);
+assertSees(node(1), intruder);
+assertSees(node(3), intruder);
+}, 60);
 		assertThat(intruder.alive()).hasSize(4);
 		finish(intruder.cluster().publish("deploy", bytes("v1"), false));
 		run(5);
@@ -99,7 +104,7 @@ class NameConflictTests extends ClusterScenario {
 		form(3);
 		SimulatedMember intruder = start("n2", (config) -> config);
 		finish(intruder.join(node(0)));
-		expect(() -> intruder.cluster().state() == LifecycleState.NAME_LOST, 60);
+		awaitAsserted(() -> assertThat(intruder.cluster().state()).isEqualTo(LifecycleState.NAME_LOST), 60);
 		finish(intruder.cluster().leave());
 		node(2).crash();
 		run(1800);
@@ -118,7 +123,10 @@ class NameConflictTests extends ClusterScenario {
 			this.simulation.runFor(Duration.ofMillis(millisDown));
 			SimulatedMember again = start("n2", (config) -> config, profile);
 			finish(again.join(node(0)));
-			expect(() -> sees(node(0), again) && sees(node(1), again), 180);
+			awaitAsserted(() -> {
+assertSees(node(0), again);
+assertSees(node(1), again);
+}, 180);
 			assertThat(again.cluster().state()).isEqualTo(LifecycleState.ALIVE);
 			assertThat(conflicts(again)).isEmpty();
 			this.nodes.forEach((node) -> finish(node.cluster().shutdown()));
@@ -126,10 +134,10 @@ class NameConflictTests extends ClusterScenario {
 		}
 	}
 
-	private static boolean sees(SimulatedMember node, SimulatedMember other) {
-		return node.statusOf(other.name()) == MemberStatus.ALIVE
-				&& node.view(other.name()).orElseThrow().address().equals(other.address());
-	}
+	private static void assertSees(SimulatedMember node, SimulatedMember other) {
+assertThat(node.statusOf(other.name())).isEqualTo(MemberStatus.ALIVE);
+assertThat(node.view(other.name())).map(ClusterMember::address).contains(other.address());
+}
 
 	@Test
 	void theOwnerOfANameIsNotifiedOfTheConflictAndStays() {
@@ -137,7 +145,7 @@ class NameConflictTests extends ClusterScenario {
 		SimulatedMember intruder = start("n2",
 				(config) -> config.withMembers((members) -> members.withNameConflictResolution(false)));
 		finish(intruder.join(node(2)));
-		expect(() -> !conflicts(node(2)).isEmpty(), 60);
+		awaitAsserted(() -> assertThat(conflicts(node(2))).isNotEmpty(), 60);
 		assertThat(conflicts(node(2))).first().satisfies((conflict) -> {
 			assertThat(conflict.lost()).isFalse();
 			assertThat(conflict.votes()).isEqualTo(3);
@@ -180,8 +188,7 @@ class NameConflictTests extends ClusterScenario {
 		form(2);
 		SimulatedMember intruder = start("n1", (config) -> config);
 		finish(intruder.join(node(0)));
-		expect(() -> !conflicts(intruder).isEmpty()
-				|| InternalCluster.of(intruder.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES) > 0, 30);
+		this.world.await("the conflict is noticed", () -> !conflicts(intruder).isEmpty() || InternalCluster.of(intruder.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES) > 0, Duration.ofSeconds(30));
 		for (int i = 0; i < 10; i++) {
 			inject(intruder,
 					new SerfMessage.QueryResponse(

@@ -79,8 +79,7 @@ class PendingClaimTests {
 	}
 
 	private void assertThatTheNameMovesWithin(int seconds) {
-		this.cluster.await(() -> this.a.memberlist().member("b").orElseThrow().address().equals(this.claimant.address),
-				Duration.ofSeconds(seconds));
+		this.cluster.awaitAsserted(() -> assertThat(this.a.memberlist().member("b").orElseThrow().address()).isEqualTo(this.claimant.address), Duration.ofSeconds(seconds));
 	}
 
 }

@@ -45,7 +45,7 @@ class SilentSeedsTests {
 	void aConfiguredSeedBehindSilentOnesIsJoinedWithinTwoSeconds(int silent) {
 		List<String> seeds = seeds(silent);
 		start((join) -> join.withAddresses(seeds));
-		this.cluster.await(this::joined, LIMIT);
+		this.cluster.awaitAsserted(this::assertJoined, LIMIT);
 	}
 
 	@ParameterizedTest
@@ -53,7 +53,7 @@ class SilentSeedsTests {
 	void aDiscoveredSeedAmongSilentOnesIsJoinedWithinTwoSeconds(int silent) {
 		List<String> seeds = seeds(silent);
 		start((join) -> join.withProvider(() -> seeds));
-		this.cluster.await(this::joined, LIMIT);
+		this.cluster.awaitAsserted(this::assertJoined, LIMIT);
 	}
 
 	@Test
@@ -82,7 +82,7 @@ class SilentSeedsTests {
 		this.cluster.advance(Duration.ofSeconds(15));
 		assertThat(InternalMemberlist.of(member.memberlist()).metrics().count(Counter.PUSH_PULLS_FAILED))
 			.isEqualTo(Joiner.MAX_CONCURRENCY);
-		this.cluster.await(this::joined, Duration.ofMinutes(2));
+		this.cluster.awaitAsserted(this::assertJoined, Duration.ofMinutes(2));
 	}
 
 	@Test
@@ -141,9 +141,9 @@ class SilentSeedsTests {
 		return this.cluster.start("new", (config) -> config.withMemberlist((gossip) -> gossip.withSeeds(seeds)));
 	}
 
-	private boolean joined() {
-		return this.live.memberlist().member("new").isPresent();
-	}
+	private void assertJoined() {
+assertThat(this.live.alive()).contains("new");
+}
 
 	private List<String> seeds(int silent) {
 		this.cluster.simulation().network().refuseConnections(false);

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -63,7 +62,7 @@ class StateChannelTests {
 		this.nodes.get(3).add(word);
 		this.world.await(this.nodes.get(3).channel.flush());
 		this.world.advance(Duration.ofMillis(5));
-		assertThat(all(word)).isTrue();
+		assertAllHave(word);
 		assertThat(count(3, Counter.BYTES_SENT)).isGreaterThan(4L * size);
 		assertThat(count(1, Counter.CHANGES_RECEIVED)).isOne();
 	}
@@ -92,7 +91,7 @@ class StateChannelTests {
 		form(4);
 		String large = "x".repeat(2_000_000);
 		this.nodes.get(3).add(large);
-		expect(() -> all(large), 2);
+		awaitAsserted(() -> assertAllHave(large), 2);
 		assertThat(count(3, Counter.DEFERRED)).isOne();
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> this.nodes.get(3).channel.broadcast(new byte[20 * 1024 * 1024]))
@@ -112,7 +111,7 @@ class StateChannelTests {
 			}
 			sender.add("last" + "x".repeat(20_000));
 		});
-		expect(() -> this.nodes.stream().allMatch((node) -> node.words.contains("last" + "x".repeat(20_000))), 5);
+		awaitAsserted(() -> this.nodes.forEach((node) -> assertThat(node.words).contains("last" + "x".repeat(20_000))), 5);
 		assertThat(count(0, Counter.DEFERRED)).isPositive();
 		this.world.await(sender.channel.flush());
 		assertThat(count(1, Counter.CHANGES_RECEIVED) + count(0, Counter.DEFERRED)).isEqualTo(301);
@@ -134,14 +133,17 @@ class StateChannelTests {
 		run(20);
 		others.get(0).join(this.nodes.get(0));
 		this.nodes.addAll(others);
-		expect(() -> all("here") && all("there"), 8);
+		awaitAsserted(() -> {
+assertAllHave("here");
+assertAllHave("there");
+}, 8);
 	}
 
 	@Test
 	void anExchangeRecoversMissedChanges() {
 		form(5);
 		this.nodes.get(0).words.add("never told");
-		expect(() -> all("never told"), 200);
+		awaitAsserted(() -> assertAllHave("never told"), 200);
 	}
 
 	@Test
@@ -151,7 +153,7 @@ class StateChannelTests {
 		for (int i = 0; i < 50; i++) {
 			this.nodes.get(i % 5).add("a word of some length, number " + i);
 		}
-		expect(() -> this.nodes.stream().allMatch((node) -> node.words.size() == 50), 60);
+		awaitAsserted(() -> this.nodes.forEach((node) -> assertThat(node.words).hasSize(50)), 60);
 		run(60);
 		long before = this.nodes.get(0).channel.metrics().bytesSent();
 		run(300);
@@ -164,7 +166,7 @@ class StateChannelTests {
 		this.nodes.get(0).add("old");
 		Node late = new Node("late", true);
 		late.join(this.nodes.get(1));
-		expect(() -> late.words.contains("old"), 3);
+		awaitAsserted(() -> assertThat(late.words).contains("old"), 3);
 	}
 
 	@Test
@@ -180,7 +182,7 @@ class StateChannelTests {
 		run(10);
 		Node late = this.nodes.get(29);
 		late.open();
-		expect(() -> late.words.contains("old"), 1);
+		awaitAsserted(() -> assertThat(late.words).contains("old"), 1);
 	}
 
 	@Test
@@ -193,7 +195,10 @@ class StateChannelTests {
 		first.close();
 		node.add("sent");
 		this.nodes.get(1).add("received");
-		expect(() -> all("sent") && all("received"), 2);
+		awaitAsserted(() -> {
+assertAllHave("sent");
+assertAllHave("received");
+}, 2);
 		assertThatIllegalStateException().isThrownBy(node::open).withMessageContaining("already open");
 	}
 
@@ -248,7 +253,7 @@ class StateChannelTests {
 		assertThat(flushed).isNotDone();
 		run(6);
 		assertThat(flushed).isCompleted();
-		expect(() -> this.nodes.get(1).words.size() == 12_000, 14);
+		awaitAsserted(() -> assertThat(this.nodes.get(1).words.size()).isEqualTo(12_000), 14);
 		assertThat(count(1, Counter.OVERFLOWED) > 0).isEqualTo(seconds > 5);
 	}
 
@@ -257,11 +262,11 @@ class StateChannelTests {
 		form(3);
 		this.nodes.get(1).throwing = true;
 		this.nodes.get(0).add("hello");
-		expect(() -> this.nodes.get(2).words.contains("hello"), 3);
+		awaitAsserted(() -> assertThat(this.nodes.get(2).words).contains("hello"), 3);
 		run(1);
 		assertThat(this.nodes.get(1).words).doesNotContain("hello");
 		this.nodes.get(1).throwing = false;
-		expect(() -> all("hello"), 200);
+		awaitAsserted(() -> assertAllHave("hello"), 200);
 	}
 
 	@Test
@@ -310,15 +315,15 @@ class StateChannelTests {
 		Node late = new Node("late", false);
 		late.join(this.nodes.get(0));
 		SimulatedMember observer = this.nodes.get(1).member;
-		expect(() -> observer.changesOf("late").equals(List.of(MemberChange.JOINED)), 5);
+		awaitAsserted(() -> assertThat(observer.changesOf("late")).containsExactly(MemberChange.JOINED), 5);
 		late.open();
-		expect(() -> MemberDetails.of(observer.cluster().member("late").orElseThrow()).supportsChannels(), 5);
+		awaitAsserted(() -> assertThat(MemberDetails.of(observer.cluster().member("late").orElseThrow()).supportsChannels()).as("supportsChannels").isTrue(), 5);
 		late.channel.close();
-		expect(() -> !MemberDetails.of(observer.cluster().member("late").orElseThrow()).supportsChannels(), 5);
+		awaitAsserted(() -> assertThat(MemberDetails.of(observer.cluster().member("late").orElseThrow()).supportsChannels()).as("supportsChannels").isFalse(), 5);
 		assertThat(observer.changesOf("late")).containsExactly(MemberChange.JOINED);
 		assertThat(late.member.changesOf("late")).containsExactly(MemberChange.JOINED);
 		late.cluster.replaceTags(Map.of("zone", "b"));
-		expect(() -> observer.changesOf("late").contains(MemberChange.UPDATED), 5);
+		awaitAsserted(() -> assertThat(observer.changesOf("late")).contains(MemberChange.UPDATED), 5);
 	}
 
 	@Test
@@ -327,14 +332,14 @@ class StateChannelTests {
 		StateChannel closed = this.nodes.get(1).channel;
 		closed.close();
 		closed.close();
-		expect(() -> !MemberDetails.of(this.nodes.get(0).cluster.member("n1").orElseThrow()).supportsChannels(), 5);
+		awaitAsserted(() -> assertThat(MemberDetails.of(this.nodes.get(0).cluster.member("n1").orElseThrow()).supportsChannels()).as("supportsChannels").isFalse(), 5);
 		this.nodes.get(0).add("hello");
 		run(60);
 		assertThat(this.nodes.get(1).words).isEmpty();
 		assertThat(this.nodes.get(2).words).containsExactly("hello");
 		Node again = this.nodes.get(1);
 		again.open();
-		expect(() -> all("hello"), 5);
+		awaitAsserted(() -> assertAllHave("hello"), 5);
 	}
 
 	@Test
@@ -367,7 +372,7 @@ class StateChannelTests {
 		form(3);
 		Node stranger = new Node("stranger", false);
 		stranger.join(this.nodes.get(0));
-		expect(() -> this.nodes.get(0).cluster.allMembers().size() == 4, 20);
+		awaitAsserted(() -> assertThat(this.nodes.get(0).cluster.allMembers()).hasSize(4), 20);
 		SimulatedMember victim = this.nodes.get(0).member;
 		byte[] hash = new byte[ChannelMessage.HASH_BYTES];
 		for (ChannelMessage forged : List.of(new ChannelMessage.Summary("words", "stranger", 1, hash),
@@ -409,7 +414,7 @@ class StateChannelTests {
 		}
 		for (int i = 0; i < 500; i += 50) {
 			String word = "real" + i;
-			expect(() -> all(word), 200);
+			awaitAsserted(() -> assertAllHave(word), 200);
 		}
 	}
 
@@ -418,9 +423,9 @@ class StateChannelTests {
 		assertThatExceptionOfType(WireException.class).isThrownBy(() -> ChannelMessage.decode(new byte[] { 2 }));
 	}
 
-	private boolean all(String word) {
-		return this.nodes.stream().allMatch((node) -> node.words.contains(word));
-	}
+	private void assertAllHave(String word) {
+this.nodes.forEach((node) -> assertThat(node.words).as(node.cluster.name()).contains(word));
+}
 
 	@Test
 	void aLoneMemberDoesNotWaitForAMemberThatHasLeft() {
@@ -449,10 +454,10 @@ class StateChannelTests {
 				node.join(this.nodes.get(0));
 			}
 		}
-		expect(() -> this.nodes.stream()
-			.allMatch((node) -> node.cluster.allMembers().size() == count && node.cluster.allMembers()
-				.stream()
-				.allMatch((member) -> MemberDetails.of(member).supportsChannels())), 30);
+		awaitAsserted(() -> this.nodes.forEach((node) -> {
+assertThat(node.cluster.allMembers().size()).isEqualTo(count);
+node.cluster.allMembers().forEach((member) -> assertThat(MemberDetails.of(member).supportsChannels()).as("supportsChannels").isTrue());
+}), 30);
 		run(5);
 	}
 
@@ -473,8 +478,8 @@ class StateChannelTests {
 		this.world.advance(Duration.ofSeconds(seconds));
 	}
 
-	private void expect(BooleanSupplier condition, int seconds) {
-		this.world.await(condition, Duration.ofSeconds(seconds));
+	private void awaitAsserted(Runnable assertion, int seconds) {
+this.world.awaitAsserted(assertion, Duration.ofSeconds(seconds));
 	}
 
 	private static byte[] bytes(String text) {

@@ -8,7 +8,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 import io.membership.catalog.internal.ServiceDiscovery;
@@ -16,6 +15,8 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** Adds a catalog to each member of a {@link SimulatedCluster}. */
 final class CatalogCluster {
@@ -73,9 +74,17 @@ final class CatalogCluster {
 		return this.nodes.get(index);
 	}
 
-	/** Waits for a condition; a failure shows how the catalogs differ. */
-	void expect(BooleanSupplier condition, int seconds) {
-		this.world.poll(this::describe, condition, Duration.ofSeconds(seconds));
+	/** Waits until every catalog holds the services of all running members. */
+void awaitAgreement(int seconds) {
+this.world.poll(this::describe, this::agreed, Duration.ofSeconds(seconds));
+}
+
+void assertAgreement() {
+assertThat(agreed()).withFailMessage(this::describe).isTrue();
+}
+
+void awaitAsserted(Runnable assertion, int seconds) {
+this.world.awaitAsserted(assertion, Duration.ofSeconds(seconds));
 	}
 
 	Collection<Node> running() {
@@ -104,7 +113,7 @@ final class CatalogCluster {
 	}
 
 	private String describe() {
-		StringBuilder out = new StringBuilder("the condition holds; all services are " + union());
+		StringBuilder out = new StringBuilder("every catalog should hold " + union());
 		running().forEach((node) -> {
 			if (node.services != null && !node.holds().equals(union())) {
 				out.append("\n").append(node.member.name()).append(" holds ").append(node.holds());

@@ -106,7 +106,7 @@ class CatalogLawTests {
 		cluster.node(1).register("small", 80);
 		Node rich = cluster.node(2);
 		Node reader = cluster.node(0);
-		cluster.expect(() -> reader.passing("small").size() == 1, 5);
+		cluster.awaitAsserted(() -> assertThat(reader.passing("small")).hasSize(1), 5);
 		for (int i = 0; i < 150; i++) {
 			rich.services.local()
 				.register(ServiceRegistration
@@ -120,17 +120,20 @@ class CatalogLawTests {
 
 		// services that come later have room as long as their owner has few
 		cluster.node(3).register("late", 80);
-		cluster.expect(() -> reader.passing("late").size() == 1, 2);
+		cluster.awaitAsserted(() -> assertThat(reader.passing("late")).hasSize(1), 2);
 
 		// what is known stays up to date
 		cluster.node(1).services.local().setHealth("small", HealthStatus.CRITICAL);
-		cluster.expect(() -> reader.passing("small").isEmpty(), 2);
+		cluster.awaitAsserted(() -> assertThat(reader.passing("small")).isEmpty(), 2);
 
 		// and what had no room is found when there is some
 		for (int i = 0; i < 148; i++) {
 			rich.services.local().deregister("large" + i);
 		}
-		cluster.expect(() -> cluster.agreed() && reader.services.catalog().services().size() == 4, 180);
+		cluster.awaitAsserted(() -> {
+cluster.assertAgreement();
+assertThat(reader.services.catalog().services()).hasSize(4);
+}, 180);
 	}
 
 	@Test
@@ -147,10 +150,10 @@ class CatalogLawTests {
 			cluster.node(1).register("many" + i, 80);
 		}
 		cluster.node(2).register("web", 80);
-		cluster.expect(() -> services.catalog().passing("web").size() == 1, 60);
-		cluster.expect(() -> services.metrics().count(Counter.UPDATES_OVER_LIMIT) > 0, 60);
+		cluster.awaitAsserted(() -> assertThat(services.catalog().passing("web")).hasSize(1), 60);
+		cluster.awaitAsserted(() -> assertThat(services.metrics().count(Counter.UPDATES_OVER_LIMIT)).isPositive(), 60);
 		cluster.node(1).services.local().deregister("many0");
-		cluster.expect(() -> services.catalog().services().size() == 3, 60);
+		cluster.awaitAsserted(() -> assertThat(services.catalog().services()).hasSize(3), 60);
 	}
 
 	@Test
@@ -176,7 +179,7 @@ class CatalogLawTests {
 		cluster.world.advance(Duration.ofSeconds(5));
 		assertThat(memory.used()).isEqualTo(before);
 		cluster.node(1).register("real", 80);
-		cluster.expect(() -> reader.passing("real").size() == 1, 5);
+		cluster.awaitAsserted(() -> assertThat(reader.passing("real")).hasSize(1), 5);
 	}
 
 	private static void compare(OwnerRecord one, OwnerRecord other) {

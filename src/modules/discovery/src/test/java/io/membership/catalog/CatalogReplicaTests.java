@@ -78,14 +78,14 @@ class CatalogReplicaTests {
 			replica.localRecord().put(entry, EntryCodec.encode(entry));
 		});
 		merge(new OwnerUpdate("n1", epochOf(this.owner), 1, new long[] { 1 }, List.of()));
-		this.cluster.expect(() -> this.reader.holds().containsKey("n1/missed"), 5);
+		this.cluster.awaitAsserted(() -> assertThat(this.reader.holds()).containsKey("n1/missed"), 5);
 	}
 
 	@Test
 	void anOwnerChecksThatItsChangeHasArrived() {
 		this.cluster.world.simulation().network().conditions(LinkConditions.GOOD.withPacketsBlocked());
 		this.owner.register("web", 80);
-		this.cluster.expect(() -> this.reader.holds().containsKey("n1/web"), 6);
+		this.cluster.awaitAsserted(() -> assertThat(this.reader.holds()).containsKey("n1/web"), 6);
 	}
 
 	@Test
@@ -106,10 +106,10 @@ class CatalogReplicaTests {
 		this.owner.register("web", 80);
 		this.cluster.world.advance(Duration.ofSeconds(5));
 		third.freeze();
-		this.cluster.expect(() -> this.reader.passing("db").isEmpty(), 60);
+		this.cluster.awaitAsserted(() -> assertThat(this.reader.passing("db")).isEmpty(), 60);
 		assertThat(this.reader.services.catalog().service("db").stale()).isFalse();
 		this.owner.freeze();
-		this.cluster.expect(() -> !this.reader.services.catalog().instances("web").get(0).isPassing(), 120);
+		this.cluster.awaitAsserted(() -> assertThat(this.reader.services.catalog().instances("web").get(0).isPassing()).as("isPassing").isFalse(), 120);
 		assertThat(this.reader.services.catalog().service("web").stale()).isTrue();
 		assertThat(this.reader.passing("web")).containsExactly("n1");
 	}

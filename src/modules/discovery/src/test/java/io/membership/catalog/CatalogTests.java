@@ -32,7 +32,7 @@ class CatalogTests {
 	void aServiceIsKnownEverywhereWithinASecond() {
 		this.cluster.form(10);
 		this.cluster.node(3).register("web", 8080);
-		this.cluster.expect(() -> all("web", "n3"), 1);
+		this.cluster.awaitAsserted(() -> assertAllList("web", "n3"), 1);
 		assertThat(this.cluster.node(0).services.catalog().passing("web").get(0).service().address())
 			.isEqualTo(this.cluster.node(3).member.address().getAddress().getHostAddress());
 	}
@@ -41,9 +41,9 @@ class CatalogTests {
 	void aServiceThatIsDeregisteredIsGoneEverywhere() {
 		this.cluster.form(5);
 		this.cluster.node(1).register("web", 8080);
-		this.cluster.expect(() -> all("web", "n1"), 2);
+		this.cluster.awaitAsserted(() -> assertAllList("web", "n1"), 2);
 		this.cluster.node(1).services.local().deregister("web");
-		this.cluster.expect(() -> all("web"), 2);
+		this.cluster.awaitAsserted(() -> assertAllList("web"), 2);
 		assertThat(this.cluster.node(0).services.catalog().services()).isEmpty();
 		assertThat(this.cluster.node(0).happened())
 			.anyMatch((event) -> event.startsWith("ServiceRegistered web/web@n1"))
@@ -56,19 +56,26 @@ class CatalogTests {
 		this.cluster.form(4);
 		this.cluster.node(0).register("stock", 8081);
 		this.cluster.node(2).register("web", 8080);
-		this.cluster.expect(() -> all("web", "n2") && all("stock", "n0"), 2);
+		this.cluster.awaitAsserted(() -> {
+assertAllList("web", "n2");
+assertAllList("stock", "n0");
+}, 2);
 		Node node = this.cluster.node(2);
 		node.services.close();
 		this.cluster.world.await(node.cluster.leave());
 		this.cluster.world.await(node.cluster.shutdown());
-		this.cluster.expect(() -> this.cluster.node(0).passing("web").isEmpty(), 2);
+		this.cluster.awaitAsserted(() -> assertThat(this.cluster.node(0).passing("web")).isEmpty(), 2);
 		this.cluster.node(1).register("late", 8082);
 		this.cluster.world.advance(Duration.ofSeconds(30));
 		node.events.clear();
 		node.cluster.start();
 		node.services.start();
 		assertThat(node.passing("stock")).containsExactly("n0");
-		this.cluster.expect(() -> all("web", "n2") && all("stock", "n0") && all("late", "n1"), 10);
+		this.cluster.awaitAsserted(() -> {
+assertAllList("web", "n2");
+assertAllList("stock", "n0");
+assertAllList("late", "n1");
+}, 10);
 		this.cluster.world.advance(Duration.ofSeconds(60));
 		assertThat(node.happened()).containsExactly("ServiceRegistered late/late@n1[passing]");
 		assertThat(this.cluster.agreed()).isTrue();
@@ -78,9 +85,9 @@ class CatalogTests {
 	void aHealthChangeIsKnownEverywhereAndReported() {
 		this.cluster.form(5);
 		this.cluster.node(1).register("web", 8080);
-		this.cluster.expect(() -> all("web", "n1"), 2);
+		this.cluster.awaitAsserted(() -> assertAllList("web", "n1"), 2);
 		this.cluster.node(1).services.local().setHealth("web", HealthStatus.CRITICAL);
-		this.cluster.expect(() -> all("web"), 2);
+		this.cluster.awaitAsserted(() -> assertAllList("web"), 2);
 		this.cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(this.cluster.node(4).happened()).containsExactly("ServiceRegistered web/web@n1[passing]",
 				"HealthChanged web/web@n1[critical]");
@@ -93,7 +100,7 @@ class CatalogTests {
 		late.register("web", 9090);
 		this.cluster.world.advance(Duration.ofSeconds(10));
 		late.member.join(this.cluster.node(0).member);
-		this.cluster.expect(() -> all("web", "late"), 2);
+		this.cluster.awaitAsserted(() -> assertAllList("web", "late"), 2);
 	}
 
 	@Test
@@ -107,7 +114,7 @@ class CatalogTests {
 				.of(ServiceDefinition.of("large", 1).withMetadata(Map.of("text", "x".repeat(1500)))));
 		cluster.world.advance(Duration.ofSeconds(5));
 		late.member.join(cluster.node(0).member);
-		cluster.expect(() -> cluster.nodes.stream().allMatch((node) -> node.passing("large").size() == 1), 2);
+		cluster.awaitAsserted(() -> cluster.nodes.forEach((node) -> assertThat(node.passing("large")).hasSize(1)), 2);
 	}
 
 	@Test
@@ -116,7 +123,7 @@ class CatalogTests {
 		this.cluster.form(40);
 		this.cluster.world.advance(Duration.ofSeconds(10));
 		registerWithoutConnection(this.cluster.node(5));
-		this.cluster.expect(this.cluster::agreed, 5);
+		this.cluster.awaitAgreement(5);
 	}
 
 	/** The others ask the owner, because all of them lack the first service. */
@@ -130,7 +137,7 @@ class CatalogTests {
 		owner.services.local()
 			.register(ServiceRegistration
 				.of(ServiceDefinition.of("large", 2).withMetadata(Map.of("text", "x".repeat(1500)))));
-		this.cluster.expect(this.cluster::agreed, 1);
+		this.cluster.awaitAgreement(1);
 	}
 
 	private void registerWithoutConnection(Node owner) {
@@ -147,10 +154,10 @@ class CatalogTests {
 		for (Node node : this.cluster.nodes) {
 			node.register("web", 8080);
 		}
-		this.cluster.expect(this.cluster::agreed, 5);
+		this.cluster.awaitAgreement(5);
 		Node late = this.cluster.start("late");
 		late.member.join(this.cluster.node(0).member);
-		this.cluster.expect(() -> late.passing("web").size() == 5, 2);
+		this.cluster.awaitAsserted(() -> assertThat(late.passing("web")).hasSize(5), 2);
 	}
 
 	@Test
@@ -158,16 +165,14 @@ class CatalogTests {
 		this.cluster.form(5);
 		this.cluster.node(1).register("web", 8080);
 		this.cluster.node(2).register("web", 8080);
-		this.cluster.expect(() -> all("web", "n1", "n2"), 2);
+		this.cluster.awaitAsserted(() -> assertAllList("web", "n1", "n2"), 2);
 		this.cluster.node(1).member.crash();
-		this.cluster.expect(() -> all("web", "n2"), 60);
+		this.cluster.awaitAsserted(() -> assertAllList("web", "n2"), 60);
 		assertThat(this.cluster.node(0).services.catalog().instances("web")).extracting(CatalogInstance::health)
 			.containsExactly(HealthStatus.CRITICAL, HealthStatus.PASSING);
 		this.cluster.world.await(this.cluster.node(2).cluster.leave());
 		this.cluster.node(2).cluster.shutdown();
-		this.cluster.expect(() -> this.cluster.running()
-			.stream()
-			.allMatch((node) -> node.services.catalog().instances("web").size() == 1), 10);
+		this.cluster.awaitAsserted(() -> this.cluster.running().forEach((node) -> assertThat(node.services.catalog().instances("web")).hasSize(1)), 10);
 	}
 
 	@Test
@@ -175,14 +180,15 @@ class CatalogTests {
 		this.cluster.form(5);
 		Node first = this.cluster.node(1);
 		first.register("old", 8080);
-		this.cluster.expect(() -> all("old", "n1"), 2);
+		this.cluster.awaitAsserted(() -> assertAllList("old", "n1"), 2);
 		first.member.crash();
 		Node second = this.cluster.start("n1", first.member.address(), true);
 		second.member.join(this.cluster.node(0).member);
 		second.register("new", 8081);
-		this.cluster.expect(() -> this.cluster.running()
-			.stream()
-			.allMatch((node) -> node.passing("old").isEmpty() && node.passing("new").equals(List.of("n1"))), 5);
+		this.cluster.awaitAsserted(() -> this.cluster.running().forEach((node) -> {
+assertThat(node.passing("old")).isEmpty();
+assertThat(node.passing("new")).containsExactly("n1");
+}), 5);
 		assertThat(this.cluster.node(0).services.catalog().services()).containsExactly("new");
 	}
 
@@ -191,7 +197,7 @@ class CatalogTests {
 		this.cluster.form(5);
 		Node first = this.cluster.node(1);
 		first.register("old", 8080);
-		this.cluster.expect(() -> all("old", "n1"), 2);
+		this.cluster.awaitAsserted(() -> assertAllList("old", "n1"), 2);
 		first.member.crash();
 		this.cluster.world.simulation().runFor(Duration.ofSeconds(1));
 		Node second = this.cluster.start("n1", first.member.address(), false);
@@ -200,12 +206,10 @@ class CatalogTests {
 		services.start();
 		services.local().register(ServiceRegistration.of(ServiceDefinition.of("new", 8081)));
 		second.member.join(this.cluster.node(0).member);
-		this.cluster.expect(
-				() -> this.cluster.running()
-					.stream()
-					.filter((node) -> node.services != null)
-					.allMatch((node) -> node.passing("old").isEmpty() && node.passing("new").equals(List.of("n1"))),
-				60);
+		this.cluster.awaitAsserted(() -> this.cluster.running().stream().filter((node) -> node.services != null).forEach((node) -> {
+assertThat(node.passing("old")).isEmpty();
+assertThat(node.passing("new")).containsExactly("n1");
+}), 60);
 		assertThat(services.catalog().services()).containsExactly("new");
 	}
 
@@ -218,12 +222,18 @@ class CatalogTests {
 				.register(ServiceRegistration.of(ServiceDefinition.of("s" + i, 1000 + i)
 					.withMetadata(Map.of("text", "x".repeat(i % 2 == 0 ? 20 : 2000)))));
 		}
-		this.cluster.expect(() -> rich.services.local().services().size() == 60 && this.cluster.agreed(), 30);
+		this.cluster.awaitAsserted(() -> {
+assertThat(rich.services.local().services()).hasSize(60);
+this.cluster.assertAgreement();
+}, 30);
 		assertThat(this.cluster.node(0).services.catalog().services()).hasSize(60);
 		rich.services.local().deregister("s7");
 		rich.services.local().deregister("s8");
 		this.cluster
-			.expect(() -> this.cluster.agreed() && this.cluster.node(5).services.catalog().services().size() == 58, 5);
+			.awaitAsserted(() -> {
+this.cluster.assertAgreement();
+assertThat(this.cluster.node(5).services.catalog().services()).hasSize(58);
+}, 5);
 	}
 
 	@Test
@@ -231,7 +241,7 @@ class CatalogTests {
 		this.cluster.form(4);
 		Node plain = this.cluster.startWithoutCatalog("plain");
 		plain.member.join(this.cluster.node(0).member);
-		this.cluster.expect(() -> plain.cluster.allMembers().size() == 5, 30);
+		this.cluster.awaitAsserted(() -> assertThat(plain.cluster.allMembers()).hasSize(5), 30);
 		this.cluster.node(1).register("web", 8080);
 		this.cluster.world.advance(Duration.ofMinutes(5));
 		assertThat(this.cluster.node(0).passing("web")).containsExactly("n1");
@@ -248,10 +258,10 @@ class CatalogTests {
 	void theTagSurvivesAChangeOfTheApplicationsTags() {
 		this.cluster.form(3);
 		this.cluster.world.await(this.cluster.node(1).cluster.replaceTags(Map.of("zone", "b")));
-		this.cluster.expect(() -> {
-			ClusterMember seen = this.cluster.node(0).cluster.member("n1").orElseThrow();
-			return MemberDetails.of(seen).supportsChannels() && seen.tags().equals(Map.of("zone", "b"));
-		}, 5);
+		this.cluster.awaitAsserted(() -> { ClusterMember seen = this.cluster.node(0).cluster.member("n1").orElseThrow(); 
+assertThat(MemberDetails.of(seen).supportsChannels()).as("supportsChannels").isTrue();
+assertThat(seen.tags()).isEqualTo(Map.of("zone", "b"));
+}, 5);
 		assertThat(this.cluster.node(1).cluster.tags()).isEqualTo(Map.of("zone", "b"));
 	}
 
@@ -260,14 +270,14 @@ class CatalogTests {
 		this.cluster.form(5);
 		this.cluster.node(1).register("web", 8080);
 		this.cluster.world.await(this.cluster.node(1).services.local().whenSpread());
-		assertThat(all("web", "n1")).isTrue();
+		assertAllList("web", "n1");
 		this.cluster.node(1).services.local().deregister("web");
 		this.cluster.node(4).member.pause(Duration.ofMillis(400));
 		CompletableFuture<?> spread = this.cluster.node(1).services.local().whenSpread();
 		this.cluster.world.advance(Duration.ofMillis(300));
 		assertThat(spread).isNotDone();
-		this.cluster.expect(spread::isDone, 3);
-		assertThat(all("web")).isTrue();
+		this.cluster.awaitAsserted(() -> assertThat(spread).isDone(), 3);
+		assertAllList("web");
 	}
 
 	@Test
@@ -298,7 +308,7 @@ class CatalogTests {
 		this.cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(services.catalog().services()).isEmpty();
 		services.syncers().forEach(StateSyncer::resume);
-		this.cluster.expect(this.cluster::agreed, 3);
+		this.cluster.awaitAgreement(3);
 		assertThatIllegalStateException().isThrownBy(() -> services.syncers().forEach(StateSyncer::resume));
 	}
 
@@ -307,7 +317,7 @@ class CatalogTests {
 		this.cluster.form(2);
 		Node slow = this.cluster.node(0);
 		this.cluster.node(1).register("web", 80);
-		this.cluster.expect(() -> slow.happened().size() == 1, 5);
+		this.cluster.awaitAsserted(() -> assertThat(slow.happened()).hasSize(1), 5);
 		slow.member.faults().stickBlocking(Duration.ofMinutes(1));
 		for (int i = 0; i < 5; i++) {
 			this.cluster.node(1).register("gone", 90);
@@ -358,7 +368,7 @@ class CatalogTests {
 		this.cluster.world.advance(Duration.ofSeconds(5));
 		assertThat(inSync).isNotDone();
 		services.close();
-		this.cluster.world.await(inSync::isDone, Duration.ofSeconds(1));
+		this.cluster.world.await("the catalog is in sync", inSync::isDone, Duration.ofSeconds(1));
 		assertThatThrownBy(inSync::join).hasMessageContaining("are not running");
 		assertThatThrownBy(services.local().whenSpread()::join).hasMessageContaining("are not running");
 		assertThatThrownBy(services.local().deregister("web")::join).hasMessageContaining("are not running");
@@ -370,10 +380,10 @@ class CatalogTests {
 		LocalServices local = this.cluster.node(0).services.local();
 		CompletableFuture<?> large = local.register(ServiceRegistration.of(ServiceDefinition.of("large", 80)
 			.withMetadata(Map.of("a", "x".repeat(4000), "b", "x".repeat(4000), "c", "x".repeat(4000)))));
-		this.cluster.expect(large::isDone, 5);
+		this.cluster.awaitAsserted(() -> assertThat(large).isDone(), 5);
 		assertThatThrownBy(large::join).hasMessageContaining("exceeds the limit of 8192");
 		CompletableFuture<?> unknown = local.setHealth("nothing", HealthStatus.PASSING);
-		this.cluster.expect(unknown::isDone, 5);
+		this.cluster.awaitAsserted(() -> assertThat(unknown).isDone(), 5);
 		assertThatThrownBy(unknown::join).hasMessageContaining("There is no service 'nothing'");
 	}
 
@@ -388,11 +398,11 @@ class CatalogTests {
 		assertThatIllegalStateException().isThrownBy(() -> this.cluster.node(0).services.syncers().get(0).resume());
 	}
 
-	private boolean all(String service, String... members) {
-		return this.cluster.running()
+	private void assertAllList(String service, String... members) {
+ this.cluster.running()
 			.stream()
 			.filter((node) -> node.services != null)
-			.allMatch((node) -> node.passing(service).equals(List.of(members)));
+			.forEach((node) -> assertThat(node.passing(service)).as(node.member.name()).containsExactly(members));
 	}
 
 }

@@ -42,7 +42,7 @@ class ChangeDeliveryTests {
 		late.member.join(this.cluster.node(0).member);
 		this.cluster.world.advance(STEP);
 		assertThat(this.cluster.nodes).allMatch((node) -> node.passing("db").equals(List.of("late")));
-		this.cluster.expect(this.cluster::agreed, 1);
+		this.cluster.awaitAgreement(1);
 		this.cluster.world.advance(Duration.ofSeconds(10));
 		assertThat(late.services.metrics().channelMetrics().bytesSent() - before).isLessThan(2000);
 	}
@@ -60,8 +60,7 @@ class ChangeDeliveryTests {
 					CatalogConfig.DEFAULT.withExchangeInterval(Duration.ZERO));
 			services.start();
 			services.local().register(ServiceRegistration.of(ServiceDefinition.of("db", 1)));
-			lossy.expect(() -> lossy.nodes.subList(0, 4).stream().allMatch((node) -> node.passing("db").size() == 1),
-					20);
+			lossy.awaitAsserted(() -> lossy.nodes.subList(0, 4).forEach((node) -> assertThat(node.passing("db")).hasSize(1)), 20);
 		}
 	}
 

@@ -49,7 +49,7 @@ class CheckRulesTests {
 		StringBuilder health = new StringBuilder();
 		for (int i = 1; i <= this.findings.length(); i++) {
 			int run = i;
-			this.cluster.expect(() -> this.runs.get() == run, 30);
+			this.cluster.awaitAsserted(() -> assertThat(this.runs.get()).isEqualTo(run), 30);
 			this.cluster.world.advance(Duration.ofSeconds(1));
 			health.append((health() == HealthStatus.PASSING) ? '+' : '-');
 		}
@@ -61,7 +61,7 @@ class CheckRulesTests {
 		CheckRules rules = CheckRules.DEFAULT.withDeregisterAfter(Duration.ofMinutes(2));
 		this.findings = "+---------++----+-";
 		this.cluster.world.await(this.services.local().register(DATABASE.withRules(rules)));
-		this.cluster.expect(() -> this.runs.get() == this.findings.length(), 300);
+		this.cluster.awaitAsserted(() -> assertThat(this.runs.get()).isEqualTo(this.findings.length()), 300);
 		assertThat(this.services.local().services()).hasSize(1);
 		this.cluster.world.advance(Duration.ofSeconds(110));
 		assertThat(this.services.local().services()).hasSize(1);
@@ -74,7 +74,7 @@ class CheckRulesTests {
 		this.findings = "+-+";
 		this.cluster.world.await(this.services.local()
 			.register(DATABASE.withRules(CheckRules.DEFAULT.withDeregisterAfter(Duration.ofMinutes(1)))));
-		this.cluster.expect(() -> this.runs.get() == 2, 60);
+		this.cluster.awaitAsserted(() -> assertThat(this.runs.get()).isEqualTo(2), 60);
 		this.cluster.node(0).member.pause(Duration.ofMinutes(10));
 		this.cluster.world.advance(Duration.ofMinutes(12));
 		assertThat(this.services.local().services()).hasSize(1);

@@ -46,13 +46,13 @@ class ForgedUpdateTests {
 		forgeAt(cluster.node(2), new OwnerUpdate("n1", epoch, 1, new long[0], List.of()));
 		cluster.world.advance(Duration.ofSeconds(5));
 		cluster.node(1).register("new", 1);
-		cluster.expect(cluster::agreed, 120);
+		cluster.awaitAgreement(120);
 		cluster.node(1).member.crash();
 		cluster.world.advance(Duration.ofSeconds(40));
 		Node again = cluster.start("n1", cluster.node(1).member.address(), true);
 		again.member.join(cluster.node(0).member);
 		again.register("orders", 1001);
-		cluster.expect(cluster::agreed, 120);
+		cluster.awaitAgreement(120);
 	}
 
 	/**
@@ -70,15 +70,15 @@ class ForgedUpdateTests {
 			.partition(List.of(List.of(fooled.member.address()), List.of(cluster.node(0).member.address(),
 					victim.member.address(), cluster.node(3).member.address())));
 		victim.register("new", 1);
-		cluster.expect(() -> cluster.node(0).passing("new").size() == 1, 2);
+		cluster.awaitAsserted(() -> assertThat(cluster.node(0).passing("new")).hasSize(1), 2);
 		OwnerRecord real = victim.services.components().replica().localRecord();
 		byte[] forgery = OwnerUpdate.encode(List.of(forge(real.owner(), real.epoch(), real.sequence(), size)));
 		InternalCluster.of(fooled.cluster)
 			.runtime()
 			.execute(() -> fooled.services.components().replica().merge(forgery));
-		cluster.expect(() -> fooled.passing("forged").size() == 1, 1);
+		cluster.awaitAsserted(() -> assertThat(fooled.passing("forged")).hasSize(1), 1);
 		cluster.world.simulation().network().heal();
-		cluster.expect(cluster::agreed, 180);
+		cluster.awaitAgreement(180);
 		assertThat(fooled.passing("new")).containsExactly("n1");
 	}
 
@@ -113,7 +113,7 @@ class ForgedUpdateTests {
 			forgeAt(cluster.node(draw.between(0, 2)), forged(draw, real));
 			cluster.world.advance(Duration.ofMillis(draw.between(0, 3000)));
 		}
-		cluster.expect(cluster::agreed, 180);
+		cluster.awaitAgreement(180);
 		assertThat(cluster.node(0).holds()).hasSize(4);
 	}
 
@@ -133,7 +133,7 @@ class ForgedUpdateTests {
 		for (int i = 0; i < 4; i++) {
 			cluster.node(i).register("orders", 1000 + i);
 		}
-		cluster.expect(cluster::agreed, 60);
+		cluster.awaitAgreement(60);
 		return cluster;
 	}
 

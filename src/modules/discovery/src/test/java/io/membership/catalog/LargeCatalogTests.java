@@ -55,7 +55,7 @@ class LargeCatalogTests {
 		this.cluster.world.advance(Duration.ofSeconds(5));
 		long before = received();
 		this.seed.services.local().setHealth("service0", health);
-		this.cluster.expect(() -> this.reader.services.catalog().count(health) == 1, 1);
+		this.cluster.awaitAsserted(() -> assertThat(this.reader.services.catalog().count(health)).isEqualTo(1), 1);
 		return received() - before;
 	}
 
@@ -66,7 +66,7 @@ class LargeCatalogTests {
 		assertThat(bytes).isGreaterThan(ReplicatedState.PAGE_BYTES);
 		onLoop(this.reader, (replica) -> this.reader.services.components().channel().exchangeSoon());
 		// the second page follows immediately, not as a follow-up
-		this.cluster.expect(() -> instances() > 0, 2);
+		this.cluster.awaitAsserted(() -> assertThat(instances()).isPositive(), 2);
 		this.cluster.world.advance(Duration.ofMillis(300));
 		assertThat(instances()).isEqualTo(15_000);
 		this.cluster.world.advance(Duration.ofMinutes(2));
@@ -113,7 +113,10 @@ class LargeCatalogTests {
 		assertThat(this.reader.services.metrics().count(Counter.UPDATES_APPLIED)).isEqualTo(applied);
 		assertThat(received() - before).as("some twenty digests").isLessThan(bytes * 2 / 3);
 		memory().adjustUsed(-taken);
-		this.cluster.expect(() -> instances() == 1000 && omitted() == 0, 15);
+		this.cluster.awaitAsserted(() -> {
+assertThat(instances()).isEqualTo(1000);
+assertThat(omitted()).isZero();
+}, 15);
 	}
 
 	@Test
@@ -127,17 +130,17 @@ class LargeCatalogTests {
 			.filter((index) -> kept.contains(SyntheticMembers.name(index)))
 			.forEach((index) -> announce(index, index + 1, MemberStatus.FAILED));
 		assertThat(this.reader.passing("stock")).isEmpty();
-		this.cluster.expect(() -> this.reader.passing("stock").size() >= kept.size() - 1, 15);
+		this.cluster.awaitAsserted(() -> assertThat(this.reader.passing("stock")).hasSizeGreaterThanOrEqualTo(kept.size() - 1), 15);
 	}
 
 	@Test
 	void instancesOfFailedMembersAreEvictedFirst() {
 		leaveRoom(220_000);
 		fill(0, 10, (index) -> TEN);
-		this.cluster.expect(() -> instances() == 100, 60);
+		this.cluster.awaitAsserted(() -> assertThat(instances()).isEqualTo(100), 60);
 		announce(0, 10, MemberStatus.FAILED);
 		fill(10, 20, (index) -> TEN);
-		this.cluster.expect(() -> instances() == 100, 60);
+		this.cluster.awaitAsserted(() -> assertThat(instances()).isEqualTo(100), 60);
 		assertThat(this.reader.services.catalog().count(HealthStatus.CRITICAL)).isLessThan(30);
 		assertThat(omitted()).isZero();
 	}
@@ -160,7 +163,7 @@ class LargeCatalogTests {
 		leaveRoom(100_000);
 		long before = memory().used();
 		fill(0, 20, (index) -> TEN);
-		this.cluster.expect(() -> omitted() > 0, 60);
+		this.cluster.awaitAsserted(() -> assertThat(omitted()).isPositive(), 60);
 		announce(0, 20, MemberStatus.LEFT);
 		assertThat(memory().used()).isEqualTo(before);
 		assertThat(omitted()).isZero();

@@ -18,7 +18,7 @@ class LoadDrainTests {
 	void aStarvedMemberDrainsAndReturnsWithoutAnOperator() {
 		formWithWeb(6);
 		starve(2);
-		this.cluster.expect(() -> health(2) == HealthStatus.WARNING, 60);
+		this.cluster.awaitAsserted(() -> assertThat(health(2)).isEqualTo(HealthStatus.WARNING), 60);
 		assertThat(this.cluster.node(0).passing("web")).containsExactly("n0", "n1", "n3", "n4", "n5");
 		assertThat(seen(2).reason()).contains("unhealthy member");
 		this.cluster.world.advance(Duration.ofMinutes(2));
@@ -26,7 +26,7 @@ class LoadDrainTests {
 		recover(2);
 		this.cluster.world.advance(Duration.ofSeconds(20));
 		assertThat(health(2)).as("not before it has been well for a while").isEqualTo(HealthStatus.WARNING);
-		this.cluster.expect(() -> health(2) == HealthStatus.PASSING, 30);
+		this.cluster.awaitAsserted(() -> assertThat(health(2)).isEqualTo(HealthStatus.PASSING), 30);
 		assertThat(changesOf("n2")).as("no flapping").hasSize(2);
 	}
 
@@ -43,7 +43,7 @@ class LoadDrainTests {
 			this.cluster.world.advance(Duration.ofMinutes(2));
 		}
 		starve(0);
-		this.cluster.expect(() -> health(0) == HealthStatus.WARNING, 60);
+		this.cluster.awaitAsserted(() -> assertThat(health(0)).isEqualTo(HealthStatus.WARNING), 60);
 	}
 
 	@Test
@@ -81,7 +81,7 @@ class LoadDrainTests {
 	void onlyOneOfFiveInstancesDrains() {
 		formWithWeb(5);
 		starve(0);
-		this.cluster.expect(() -> health(0) == HealthStatus.WARNING, 60);
+		this.cluster.awaitAsserted(() -> assertThat(health(0)).isEqualTo(HealthStatus.WARNING), 60);
 		starve(1);
 		this.cluster.world.advance(Duration.ofMinutes(2));
 		assertThat(changesOf("n1")).isEmpty();
@@ -93,7 +93,7 @@ class LoadDrainTests {
 				CatalogConfig.DEFAULT.withDrain(CatalogConfig.Drain.DEFAULT.withStatus(HealthStatus.CRITICAL)));
 		formWithWeb(4);
 		starve(2);
-		this.cluster.expect(() -> health(2) == HealthStatus.CRITICAL, 60);
+		this.cluster.awaitAsserted(() -> assertThat(health(2)).isEqualTo(HealthStatus.CRITICAL), 60);
 		assertThat(changesOf("n2")).containsExactly("HealthChanged web/web@n2[warning]",
 				"HealthChanged web/web@n2[critical]");
 	}
@@ -120,7 +120,7 @@ class LoadDrainTests {
 	private void formWithWeb(int members) {
 		this.cluster.form(members);
 		this.cluster.nodes.forEach((node) -> node.register("web", 8080));
-		this.cluster.expect(() -> passing() == members, 5);
+		this.cluster.awaitAsserted(() -> assertThat(passing()).isEqualTo(members), 5);
 		this.cluster.world.advance(Duration.ofSeconds(10));
 	}
 

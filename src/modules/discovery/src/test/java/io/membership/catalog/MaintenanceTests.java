@@ -29,7 +29,10 @@ class MaintenanceTests {
 		this.cluster.form(4);
 		Node node = registered(this.cluster.node(1));
 		this.cluster.world.await(node.services.local().startMaintenance("web", Maintenance.of("new disk")));
-		this.cluster.expect(() -> passing("web").isEmpty() && passing("api").equals(List.of("n1")), 2);
+		this.cluster.awaitAsserted(() -> {
+assertThat(passing("web")).isEmpty();
+assertThat(passing("api")).containsExactly("n1");
+}, 2);
 		this.cluster.world.advance(Duration.ofSeconds(1));
 		CatalogInstance seen = this.cluster.node(3).services.catalog().instances("web").get(0);
 		assertThat(seen.health()).isEqualTo(HealthStatus.CRITICAL);
@@ -38,7 +41,7 @@ class MaintenanceTests {
 		this.cluster.world.advance(Duration.ofSeconds(2));
 		assertThat(passing("web")).as("only its end brings it back").isEmpty();
 		this.cluster.world.await(node.services.local().endMaintenance("web"));
-		this.cluster.expect(() -> passing("web").equals(List.of("n1")), 2);
+		this.cluster.awaitAsserted(() -> assertThat(passing("web")).containsExactly("n1"), 2);
 		this.cluster.world.advance(Duration.ofSeconds(1));
 		assertThat(this.cluster.node(3).services.catalog().instances("web").get(0).reason()).isEmpty();
 	}
@@ -95,7 +98,7 @@ class MaintenanceTests {
 		this.cluster.world.advance(Duration.ofSeconds(20));
 		Node again = registered(this.cluster.start("n1", node.member.address(), true));
 		again.member.join(this.cluster.node(0).member);
-		this.cluster.expect(() -> passing("api").equals(List.of("n1")), 10);
+		this.cluster.awaitAsserted(() -> assertThat(passing("api")).containsExactly("n1"), 10);
 		assertThat(passing("web")).isEmpty();
 		assertThat(again.services.local().maintenance("web"))
 			.contains(new Maintenance("new disk = 1,\n2", Duration.ofHours(1), true));
@@ -175,7 +178,7 @@ class MaintenanceTests {
 	private Node registered(Node node) {
 		node.register("web", 8080);
 		node.register("api", 8081);
-		this.cluster.expect(() -> node.services.local().services().size() >= 2, 1);
+		this.cluster.awaitAsserted(() -> assertThat(node.services.local().services()).hasSizeGreaterThanOrEqualTo(2), 1);
 		return node;
 	}
 

@@ -37,7 +37,7 @@ class OldCatalogTests {
 		assertThat(old.cluster.allMembers()).hasSize(1);
 		assertThat(old.holds()).containsOnlyKeys("n0/web");
 		this.cluster.world.heal();
-		this.cluster.expect(this.cluster::agreed, 120);
+		this.cluster.awaitAgreement(120);
 		// the isolated member drains its services until its health score recovers
 		this.cluster.world.advance(Duration.ofMinutes(2));
 

@@ -61,7 +61,7 @@ class ReplicationTrafficTests {
 					.withMetadata(Map.of("zone", "a", "management.port", "8081"))));
 		}
 		cluster.world.advance(Duration.ofSeconds(1));
-		cluster.expect(cluster::agreed, 120);
+		cluster.awaitAgreement(120);
 		cluster.world.advance(Duration.ofMinutes(2));
 		long sent = sent(cluster);
 		long exchanges = sum(cluster, Counter.EXCHANGES);

@@ -25,7 +25,7 @@ class SelfPreservationTests {
 	void aCrashedInstanceOfTwoIsTakenOutOfRotation() {
 		form(3, 1, 2);
 		this.cluster.node(1).member.crash();
-		this.cluster.expect(() -> passing(0).equals(List.of("n2")), 30);
+		this.cluster.awaitAsserted(() -> assertThat(passing(0)).containsExactly("n2"), 30);
 		this.cluster.world.advance(Duration.ofMinutes(1));
 		assertThat(passing(0)).containsExactly("n2");
 		assertThat(this.cluster.node(0).services.catalog().isStale()).isFalse();
@@ -37,7 +37,7 @@ class SelfPreservationTests {
 		for (int i = 1; i <= 3; i++) {
 			this.cluster.node(i).freeze();
 		}
-		this.cluster.expect(() -> passing(0).equals(List.of("n4", "n5")), 60);
+		this.cluster.awaitAsserted(() -> assertThat(passing(0)).containsExactly("n4", "n5"), 60);
 		this.cluster.node(0).events.clear();
 		for (int i = 0; i < 420; i++) {
 			this.cluster.world.advance(Duration.ofSeconds(1));
@@ -51,12 +51,11 @@ class SelfPreservationTests {
 	void whenAllInstancesVanishSimultaneouslyTheLastKnownOnesAreOfferedForAWhile() {
 		form(7, 1, 2, 3);
 		this.cluster.node(3).services.local().setHealth("web", HealthStatus.CRITICAL);
-		this.cluster.expect(() -> passing(0).equals(List.of("n1", "n2")), 5);
+		this.cluster.awaitAsserted(() -> assertThat(passing(0)).containsExactly("n1", "n2"), 5);
 		for (int i = 1; i <= 3; i++) {
 			this.cluster.node(i).freeze();
 		}
-		this.cluster.expect(() -> this.cluster.node(0).services.metrics().instanceCount(HealthStatus.CRITICAL) == 3,
-				60);
+		this.cluster.awaitAsserted(() -> assertThat(this.cluster.node(0).services.metrics().instanceCount(HealthStatus.CRITICAL)).isEqualTo(3), 60);
 		assertThat(passing(0)).containsExactly("n1", "n2");
 		this.cluster.world.advance(Duration.ofMinutes(7));
 		assertThat(passing(0)).isEmpty();
@@ -67,7 +66,7 @@ class SelfPreservationTests {
 		form(5, 1, 2);
 		this.cluster.node(1).member.crash();
 		this.cluster.node(2).member.crash();
-		this.cluster.expect(() -> this.cluster.node(0).services.catalog().count(HealthStatus.CRITICAL) == 2, 30);
+		this.cluster.awaitAsserted(() -> assertThat(this.cluster.node(0).services.catalog().count(HealthStatus.CRITICAL)).isEqualTo(2), 30);
 		assertThat(passing(0)).isEmpty();
 		assertThat(this.cluster.node(0).services.catalog().isStale()).isFalse();
 	}
@@ -92,7 +91,7 @@ class SelfPreservationTests {
 		preserveBoth();
 		this.cluster.node(1).member.crash();
 		this.cluster.start("n1", this.cluster.node(1).member.address(), true).member.join(this.cluster.node(0).member);
-		this.cluster.expect(() -> passing(0).equals(List.of("n2")), 5);
+		this.cluster.awaitAsserted(() -> assertThat(passing(0)).containsExactly("n2"), 5);
 	}
 
 	@Test
@@ -134,7 +133,7 @@ class SelfPreservationTests {
 		ServiceCatalog catalog = this.cluster.node(0).services.catalog();
 		int critical = catalog.count(HealthStatus.CRITICAL) + members.length;
 		Arrays.stream(members).forEach((index) -> this.cluster.node(index).freeze());
-		this.cluster.expect(() -> catalog.count(HealthStatus.CRITICAL) == critical, 60);
+		this.cluster.awaitAsserted(() -> assertThat(catalog.count(HealthStatus.CRITICAL)).isEqualTo(critical), 60);
 	}
 
 	private void registerAtAddressOf(int index, int port) {
@@ -150,7 +149,7 @@ class SelfPreservationTests {
 		for (int i = 1; i <= 4; i++) {
 			this.cluster.node(i).freeze();
 		}
-		this.cluster.expect(() -> this.cluster.node(0).services.catalog().service("web").stale(), 60);
+		this.cluster.awaitAsserted(() -> assertThat(this.cluster.node(0).services.catalog().service("web").stale()).as("stale").isTrue(), 60);
 		this.cluster.world.advance(Duration.ofMinutes(1));
 		CatalogService view = this.cluster.node(0).services.catalog().service("web");
 		assertThat(view.instances()).hasSize(6);
@@ -180,7 +179,7 @@ class SelfPreservationTests {
 		for (int i = 1; i <= 4; i++) {
 			this.cluster.node(i).freeze();
 		}
-		this.cluster.expect(() -> passing(0).equals(List.of("n5", "n6")), 60);
+		this.cluster.awaitAsserted(() -> assertThat(passing(0)).containsExactly("n5", "n6"), 60);
 	}
 
 	@Test
@@ -193,7 +192,7 @@ class SelfPreservationTests {
 		assertThat(this.cluster.node(0).services.catalog().service("web").stale()).isTrue();
 		assertThat(this.cluster.node(0).services.catalog().instances("web")).allMatch(CatalogInstance::stale);
 		this.cluster.world.simulation().network().heal();
-		this.cluster.expect(() -> !this.cluster.node(0).services.catalog().isStale(), 120);
+		this.cluster.awaitAsserted(() -> assertThat(this.cluster.node(0).services.catalog().isStale()).as("isStale").isFalse(), 120);
 		assertThat(passing(0)).containsExactly("n1", "n2", "n3");
 		assertThat(this.cluster.node(0).services.catalog().instances("web")).noneMatch(CatalogInstance::stale);
 	}
@@ -206,7 +205,7 @@ class SelfPreservationTests {
 		assertThat(this.cluster.node(4).passing("web")).containsExactly("n1", "n2");
 		assertThat(this.cluster.node(4).services.catalog().instances("web")).hasSize(3);
 		this.cluster.world.simulation().network().heal();
-		this.cluster.expect(() -> this.cluster.node(4).passing("web").size() == 3, 120);
+		this.cluster.awaitAsserted(() -> assertThat(this.cluster.node(4).passing("web")).hasSize(3), 120);
 		assertThat(this.cluster.node(4).happened()).noneMatch((event) -> event.startsWith("ServiceDeregistered"));
 	}
 
@@ -216,7 +215,7 @@ class SelfPreservationTests {
 		for (int i = 1; i <= 4; i++) {
 			this.cluster.node(i).services.local().deregisterAll();
 		}
-		this.cluster.expect(() -> this.cluster.node(0).services.catalog().services().isEmpty(), 5);
+		this.cluster.awaitAsserted(() -> assertThat(this.cluster.node(0).services.catalog().services()).isEmpty(), 5);
 	}
 
 	@Test
@@ -226,7 +225,7 @@ class SelfPreservationTests {
 			Node node = this.cluster.node(i);
 			node.cluster.leave().whenComplete((ok, failure) -> node.cluster.shutdown());
 		}
-		this.cluster.expect(() -> this.cluster.node(0).services.catalog().services().isEmpty(), 30);
+		this.cluster.awaitAsserted(() -> assertThat(this.cluster.node(0).services.catalog().services()).isEmpty(), 30);
 	}
 
 	@Test
@@ -292,7 +291,10 @@ class SelfPreservationTests {
 		for (int instance : instances) {
 			this.cluster.node(instance).register("web", 80);
 		}
-		this.cluster.expect(() -> passing(0).size() == instances.length && this.cluster.agreed(), 10);
+		this.cluster.awaitAsserted(() -> {
+assertThat(passing(0)).hasSize(instances.length);
+this.cluster.assertAgreement();
+}, 10);
 		this.cluster.world.advance(Duration.ofSeconds(40));
 	}
 

@@ -2,7 +2,6 @@ package io.membership.catalog;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
 
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.channel.Channels;
@@ -32,7 +31,7 @@ class ServiceLifeTests {
 		this.observer = this.cluster.node(0);
 		this.address = this.cluster.node(1).member.address();
 		this.cluster.node(1).register("web", 8080);
-		this.cluster.expect(() -> this.observer.passing("web").equals(List.of("n1")), 30);
+		this.cluster.awaitAsserted(() -> assertThat(this.observer.passing("web")).containsExactly("n1"), 30);
 		this.cluster.world.advance(Duration.ofMinutes(1));
 		this.cluster.node(1).member.crash();
 	}
@@ -58,7 +57,7 @@ class ServiceLifeTests {
 		again.member.join(this.observer.member);
 		expectNoServices();
 		again.register("web", 8081);
-		this.cluster.expect(() -> this.observer.passing("web").equals(List.of("n1")), 2);
+		this.cluster.awaitAsserted(() -> assertThat(this.observer.passing("web")).containsExactly("n1"), 2);
 		assertThat(this.observer.services.catalog().instances("web")).singleElement()
 			.satisfies((instance) -> assertThat(instance.service().port()).isEqualTo(8081));
 	}
@@ -67,23 +66,20 @@ class ServiceLifeTests {
 	void aMemberThatClosesItsCatalogKeepsItsServicesUntilItStartsAgain() {
 		Node closing = this.cluster.node(2);
 		closing.register("stock", 8082);
-		this.cluster.expect(() -> this.observer.passing("stock").equals(List.of("n2")), 5);
+		this.cluster.awaitAsserted(() -> assertThat(this.observer.passing("stock")).containsExactly("n2"), 5);
 		closing.services.close();
 		this.cluster
-			.expect(() -> !MemberDetails.of(this.observer.cluster.member("n2").orElseThrow()).supportsChannels(), 5);
+			.awaitAsserted(() -> assertThat(MemberDetails.of(this.observer.cluster.member("n2").orElseThrow()).supportsChannels()).as("supportsChannels").isFalse(), 5);
 		this.cluster.world.advance(Duration.ofMinutes(1));
 		assertThat(this.observer.passing("stock")).containsExactly("n2");
 		closing.member.crash();
 		this.cluster.start("n2", closing.member.address(), false).member.join(this.observer.member);
-		this.cluster.expect(() -> this.observer.services.catalog().instances("stock").isEmpty(), 2);
+		this.cluster.awaitAsserted(() -> assertThat(this.observer.services.catalog().instances("stock")).isEmpty(), 2);
 	}
 
 	/** Some members may hear of the new life later than others. */
 	private void expectNoServices() {
-		this.cluster.expect(() -> this.cluster.running()
-			.stream()
-			.filter((node) -> node.services != null)
-			.allMatch((node) -> node.services.catalog().instances("web").isEmpty()), 2);
+		this.cluster.awaitAsserted(() -> this.cluster.running().stream().filter((node) -> node.services != null).forEach((node) -> assertThat(node.services.catalog().instances("web")).isEmpty()), 2);
 		for (int i = 0; i < 60; i++) {
 			this.cluster.world.advance(Duration.ofSeconds(5));
 			assertThat(this.observer.services.catalog().instances("web")).isEmpty();

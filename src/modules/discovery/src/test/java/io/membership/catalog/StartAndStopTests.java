@@ -4,10 +4,10 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.membership.MemberStatus;
 import io.membership.catalog.CatalogCluster.Node;
@@ -44,7 +44,7 @@ class StartAndStopTests {
 			ServiceDiscovery services = start("new" + i, plain.member.joinAddress());
 			return services.catchUp(TIMEOUT).thenApply((merged) -> services.catalog().passing("stock").size());
 		}).toList();
-		this.cluster.expect(() -> found.stream().allMatch(CompletableFuture::isDone), 2);
+		this.cluster.awaitAsserted(() -> assertThat(found).allMatch(CompletableFuture::isDone), 2);
 		assertThat(found).allSatisfy((instances) -> assertThat(instances.join()).isGreaterThanOrEqualTo(3));
 	}
 
@@ -83,7 +83,7 @@ class StartAndStopTests {
 		List<CompletableFuture<Boolean>> all = IntStream.range(0, 8)
 			.mapToObj((i) -> start("new" + i, seed.joinAddress()).catchUp(TIMEOUT))
 			.toList();
-		this.cluster.expect(() -> all.stream().allMatch(CompletableFuture::isDone), 2);
+		this.cluster.awaitAsserted(() -> assertThat(all).allMatch(CompletableFuture::isDone), 2);
 		assertThat(all).noneMatch(CompletableFuture::isCompletedExceptionally);
 	}
 
@@ -98,7 +98,7 @@ class StartAndStopTests {
 		Node late = this.cluster.start("late");
 		late.member.join(this.cluster.node(0).member);
 		late.register("stock", 8080);
-		this.cluster.expect(() -> leaving.passing("stock").contains("late"), 1);
+		this.cluster.awaitAsserted(() -> assertThat(leaving.passing("stock")).contains("late"), 1);
 		this.cluster.world.advance(Duration.ofSeconds(1));
 		for (int second = 0; second < 300; second++) {
 			assertThat(List.of(late, this.cluster.node(0))).allSatisfy((node) -> {
@@ -134,7 +134,10 @@ class StartAndStopTests {
 		Node restarted = this.cluster.start("n2", address, true);
 		restarted.member.join(this.cluster.node(0).member);
 		restarted.register("stock", 8080);
-		this.cluster.expect(() -> this.cluster.node(1).passing("stock").contains("n2") && this.cluster.agreed(), 2);
+		this.cluster.awaitAsserted(() -> {
+assertThat(this.cluster.node(1).passing("stock")).contains("n2");
+this.cluster.assertAgreement();
+}, 2);
 	}
 
 	@Test
@@ -143,19 +146,17 @@ class StartAndStopTests {
 		ServiceCatalog catalog = this.cluster.node(0).services.catalog();
 		LocalServices local = this.cluster.node(1).services.local();
 		local.setHealth("stock", HealthStatus.CRITICAL, "database is down");
-		BooleanSupplier explained = () -> catalog.instances("stock")
-			.stream()
-			.anyMatch((instance) -> instance.reason().equals(Optional.of("database is down")));
-		this.cluster.expect(explained, 1);
-		local.setHealth("stock", HealthStatus.CRITICAL);
-		this.cluster.expect(() -> !explained.getAsBoolean(), 1);
+		Supplier<Stream<String>> reasons = () -> catalog.instances("stock").stream().flatMap((instance) -> instance.reason().stream());
+this.cluster.awaitAsserted(() -> assertThat(reasons.get()).contains("database is down"), 1);
+local.setHealth("stock", HealthStatus.CRITICAL);
+this.cluster.awaitAsserted(() -> assertThat(reasons.get()).doesNotContain("database is down"), 1);
 	}
 
 	private void form(int members) {
 		this.cluster.form(members);
 		this.cluster.nodes.forEach((node) -> node.register("stock", 8080));
-		this.cluster.expect(() -> this.cluster.node(0).passing("stock").size() == members, 30);
-		this.cluster.expect(this.cluster::agreed, 30);
+		this.cluster.awaitAsserted(() -> assertThat(this.cluster.node(0).passing("stock")).hasSize(members), 30);
+		this.cluster.awaitAgreement(30);
 	}
 
 	private ServiceDiscovery start(String name, String... seeds) {
@@ -168,7 +169,7 @@ class StartAndStopTests {
 
 	private void assertCatchUp(ServiceDiscovery services, boolean merged, int seconds) {
 		CompletableFuture<Boolean> result = services.catchUp(TIMEOUT);
-		this.cluster.expect(result::isDone, seconds);
+		this.cluster.awaitAsserted(() -> assertThat(result).isDone(), seconds);
 		assertThat(result).isCompletedWithValue(merged);
 	}
 

@@ -38,7 +38,7 @@ class SteadyHealthTests {
 		ServiceRegistration registration = registration();
 		this.cluster.world.await(this.owner.services.local().register(registration));
 		this.cluster.world.await(this.owner.services.local().report("web", "beat", HealthStatus.PASSING, "ok"));
-		this.cluster.expect(() -> this.observer.passing("web").size() == 1, 5);
+		this.cluster.awaitAsserted(() -> assertThat(this.observer.passing("web")).hasSize(1), 5);
 		this.observer.events.clear();
 		this.cluster.world.advance(Duration.ofSeconds(3));
 		this.cluster.world.await(this.owner.services.local().register(registration));
@@ -95,7 +95,7 @@ class SteadyHealthTests {
 	void aPauseDoesNotExpireTheReportsOfAnApplicationThatKeepsReporting() {
 		this.cluster.world.await(this.owner.services.local().register(registration()));
 		beat();
-		this.cluster.expect(() -> this.observer.passing("web").size() == 1, 5);
+		this.cluster.awaitAsserted(() -> assertThat(this.observer.passing("web")).hasSize(1), 5);
 		for (int i = 0; i < 20; i++) {
 			this.cluster.world.advance(Duration.ofMillis(7300));
 			// others may take the member for failed meanwhile, but it does not blame its
@@ -130,9 +130,9 @@ class SteadyHealthTests {
 		services.start();
 		node.member.join(this.observer.member);
 		services.local().register(ServiceRegistration.of(ServiceDefinition.of("db", 5432)).withChecks(tcp()));
-		this.cluster.expect(() -> this.observer.passing("db").size() == 1, 30);
+		this.cluster.awaitAsserted(() -> assertThat(this.observer.passing("db")).hasSize(1), 30);
 		this.observer.events.clear();
-		this.cluster.expect(() -> runs.get() == 3, 30);
+		this.cluster.awaitAsserted(() -> assertThat(runs.get()).isEqualTo(3), 30);
 		node.member.pause(Duration.ofSeconds(3));
 		this.cluster.world.advance(Duration.ofSeconds(30));
 		assertThat(runs.get()).isGreaterThan(3);

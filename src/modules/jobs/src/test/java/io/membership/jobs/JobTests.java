@@ -294,7 +294,7 @@ class JobTests {
 		SimulatedMember owner = runners("job-1").get(0);
 		Job.Run run = job(owner, "job-1").tryStart().orElseThrow();
 		this.cluster.partition(owner);
-		this.cluster.await(() -> runners("job-1").stream().anyMatch((member) -> member != owner), MINUTE);
+		this.cluster.awaitAsserted(() -> assertThat(runners("job-1")).anyMatch((member) -> member != owner), MINUTE);
 		assertThat(run.isValid()).isFalse();
 		this.cluster.heal();
 		this.cluster.advance(MINUTE.multipliedBy(2));

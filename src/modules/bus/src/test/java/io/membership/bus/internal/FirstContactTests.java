@@ -85,7 +85,7 @@ class FirstContactTests implements MessageChannel.Receiver {
 		startJob().send(new byte[1]);
 		this.world.advance(Duration.ofSeconds(60));
 		this.world.heal();
-		this.world.await(() -> this.lost == 3, Duration.ofMinutes(3));
+		this.world.awaitAsserted(() -> assertThat(this.lost).isEqualTo(3), Duration.ofMinutes(3));
 		assertThat(this.received).isEmpty();
 	}
 

@@ -52,7 +52,7 @@ class MessageChannelTests {
 				run(1);
 			}
 		}
-		this.world.await(() -> this.nodes.get(4).received.size() == sent.size(), Duration.ofSeconds(250));
+		this.world.awaitAsserted(() -> assertThat(this.nodes.get(4).received).hasSize(sent.size()), Duration.ofSeconds(250));
 		run(300);
 		assertThat(this.nodes.subList(2, 5))
 			.allSatisfy((node) -> assertThat(node.received).containsExactlyInAnyOrderElementsOf(sent));
@@ -66,7 +66,7 @@ class MessageChannelTests {
 		this.nodes.get(0).send("missed");
 		run(40);
 		cutOffLast(false);
-		this.world.await(() -> this.nodes.get(3).received.contains("missed"), Duration.ofSeconds(120));
+		this.world.awaitAsserted(() -> assertThat(this.nodes.get(3).received).contains("missed"), Duration.ofSeconds(120));
 	}
 
 	@Test
@@ -80,7 +80,7 @@ class MessageChannelTests {
 		this.nodes.get(0).send("missed");
 		run(600);
 		cutOffLast(false);
-		this.world.await(() -> this.nodes.get(3).lost > 0, Duration.ofSeconds(600));
+		this.world.awaitAsserted(() -> assertThat(this.nodes.get(3).lost).isPositive(), Duration.ofSeconds(600));
 		assertThat(this.nodes.get(3).lost).isEqualTo(2);
 		assertThat(this.nodes.get(3).received).containsExactly("first");
 		this.nodes.get(0).send("later");
@@ -100,7 +100,7 @@ class MessageChannelTests {
 		run(600);
 		cutOffLast(false);
 		this.nodes.get(3).member.join(this.nodes.get(1).member);
-		this.world.await(() -> this.nodes.get(3).lost > 0, Duration.ofSeconds(600));
+		this.world.awaitAsserted(() -> assertThat(this.nodes.get(3).lost).isPositive(), Duration.ofSeconds(600));
 		assertThat(this.nodes.get(3).lost).isEqualTo(1);
 		assertThat(this.nodes.get(3).received).containsExactly("first");
 	}
@@ -118,7 +118,7 @@ class MessageChannelTests {
 		again.send("missed");
 		run(600);
 		cutOffLast(false);
-		this.world.await(() -> this.nodes.get(3).lost > 0, Duration.ofSeconds(600));
+		this.world.awaitAsserted(() -> assertThat(this.nodes.get(3).lost).isPositive(), Duration.ofSeconds(600));
 		assertThat(this.nodes.get(3).lost).isEqualTo(1);
 	}
 
@@ -263,9 +263,7 @@ class MessageChannelTests {
 				node.member.join(this.nodes.get(0).member);
 			}
 		}
-		this.world.await(
-				() -> this.nodes.stream().allMatch((node) -> node.member.cluster().allMembers().size() == count),
-				Duration.ofSeconds(30));
+		this.world.awaitAsserted(() -> this.nodes.forEach((node) -> assertThat(node.member.cluster().allMembers().size()).isEqualTo(count)), Duration.ofSeconds(30));
 		run(40);
 	}
 

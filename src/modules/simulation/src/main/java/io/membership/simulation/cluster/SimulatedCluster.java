@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -333,13 +334,24 @@ public final class SimulatedCluster {
 	}
 
 	/**
-	 * Lets virtual time pass until a condition holds, which is checked after every event.
-	 * @param condition the condition
+	 * Lets virtual time pass until an assertion holds, which is checked every 20 ms.
+	 * @param assertion throws an {@link AssertionError} as long as it does not hold
 	 * @param limit longest virtual time to wait
-	 * @throws AssertionError if it does not hold in time
+	 * @throws AssertionError with the assertion's last message, if it does not hold in
+	 * time
 	 */
-	public void await(BooleanSupplier condition, Duration limit) {
-		await("the condition holds", condition, limit);
+	public void awaitAsserted(Runnable assertion, Duration limit) {
+		poll(() -> failureOf(assertion).orElse(""), () -> failureOf(assertion).isEmpty(), limit);
+	}
+
+	private static Optional<String> failureOf(Runnable assertion) {
+		try {
+			assertion.run();
+			return Optional.empty();
+		}
+		catch (AssertionError ex) {
+			return Optional.of(String.valueOf(ex.getMessage()));
+		}
 	}
 
 	private AssertionError timeoutError(String what, Duration limit) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Tests {@link SimulatedCluster} with the Serf and memberlist protocols. */
 class SimulatedClusterProtocolTests {
@@ -44,7 +45,7 @@ class SimulatedClusterProtocolTests {
 		SimulatedCluster cluster = start(memberlist);
 		SimulatedMember paused = cluster.member(4);
 		paused.faults().pause();
-		cluster.await(() -> cluster.member(1).statusOf("member-4") == MemberStatus.SUSPECT, LIMIT);
+		cluster.awaitAsserted(() -> assertThat(cluster.member(1).statusOf("member-4")).isEqualTo(MemberStatus.SUSPECT), LIMIT);
 		assertThat(cluster.agreed()).isFalse();
 		paused.faults().resume();
 		cluster.awaitAgreement(LIMIT);
@@ -79,6 +80,14 @@ class SimulatedClusterProtocolTests {
 	private static SimulatedCluster start(boolean memberlist) {
 		SimulatedCluster.Builder builder = SimulatedCluster.of(4);
 		return (memberlist ? builder.memberlist() : builder).start();
+	}
+
+	@Test
+	void aWaitForAnAssertionFailsWithTheActualValue() {
+		SimulatedCluster cluster = SimulatedCluster.of(2).seed(7).start();
+		assertThatThrownBy(() -> cluster.awaitAsserted(() -> assertThat(cluster.member(1).alive()).hasSize(3), Duration.ofSeconds(1)))
+			.isInstanceOf(AssertionError.class)
+			.hasMessageContainingAll("Seed 7", "Expected size: 3 but was: 2");
 	}
 
 }

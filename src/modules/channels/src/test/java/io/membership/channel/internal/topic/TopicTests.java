@@ -118,7 +118,7 @@ class TopicTests {
 		start(3, 1, 16 << 20);
 		get(2).pace = Duration.ofSeconds(10);
 		get(0).send(3000, 1000);
-		this.cluster.await(() -> get(1).from(0).size() == 3000, Duration.ofSeconds(7));
+		this.cluster.awaitAsserted(() -> assertThat(get(1).from(0).size()).isEqualTo(3000), Duration.ofSeconds(7));
 		get(2).pace = Duration.ZERO;
 		awaitFlush(Duration.ofSeconds(5));
 		assertThat(get(2).lost).isPositive()
@@ -134,7 +134,7 @@ class TopicTests {
 		this.cluster.advance(Duration.ofMillis(3));
 		get(0).member.pause(Duration.ofSeconds(3));
 		get(1).send(3, 1 << 20);
-		this.cluster.await(() -> get(2).from(1).size() == 3, Duration.ofMillis(2900));
+		this.cluster.awaitAsserted(() -> assertThat(get(2).from(1)).hasSize(3), Duration.ofMillis(2900));
 		assertThat(get(2).from(0)).isEmpty();
 		assertThat(get(2).lost).isZero();
 	}
@@ -227,8 +227,7 @@ class TopicTests {
 			int count = i;
 			Duration sent = this.cluster.now();
 			get(0).send(1, 64);
-			this.cluster.await(() -> this.endpoints.stream().skip(1).allMatch((each) -> each.from(0).size() == count),
-					Duration.ofSeconds(1));
+			this.cluster.awaitAsserted(() -> this.endpoints.stream().skip(1).forEach((each) -> assertThat(each.from(0).size()).isEqualTo(count)), Duration.ofSeconds(1));
 			delays.add(this.cluster.now().minus(sent));
 			this.cluster.advance(Duration.ofMillis(50));
 		}
