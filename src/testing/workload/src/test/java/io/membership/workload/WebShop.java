@@ -1,5 +1,6 @@
 package io.membership.workload;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 
@@ -21,6 +22,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Profile;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -62,7 +64,9 @@ class WebShop {
 	@Bean
 	@LoadBalanced
 	RestClient.Builder client() {
-		return RestClient.builder().defaultCookie("XSRF-TOKEN", "token").defaultHeader("X-XSRF-TOKEN", "token");
+		JdkClientHttpRequestFactory requests = new JdkClientHttpRequestFactory();
+requests.setReadTimeout(Duration.ofMinutes(1));
+return RestClient.builder().requestFactory(requests).defaultCookie("XSRF-TOKEN", "token").defaultHeader("X-XSRF-TOKEN", "token");
 	}
 
 	@RemoteEvent

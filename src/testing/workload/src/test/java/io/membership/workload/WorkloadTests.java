@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -189,19 +190,24 @@ class WorkloadTests {
 
 	/** Waits for a run of the job, and for each kind of message between each pair. */
 	private void awaitWork() {
-		long jobs = lines("RAN job").count();
-		long reports = lines("RAN report").count();
-		await("work on all members").until(() -> problems().findAny().isPresent() || (lines("RAN job").count() > jobs
-				&& (this.production == null || lines("RAN report").count() > reports)
-				&& this.running.stream().allMatch(this::hasHeardFromAll)));
+		Map<String, Long> runsBefore = ((this.production != null) ? Stream.of("RAN job", "RAN report") : Stream.of("RAN job"))
+			.collect(Collectors.toMap((job) -> job, (job) -> lines(job).count()));
+		// each check reads megabytes of logs, with processor time that the members need
+			await("work on all members").pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+				if (problems().findAny().isEmpty()) {
+					assertThat(this.running.stream().flatMap(this::missingMessages)).as("missing messages").isEmpty();
+					runsBefore.forEach((job, runs) -> assertThat(lines(job).count()).as(job).isGreaterThan(runs));
+				}
+			});
+		
 	}
 
-	private boolean hasHeardFromAll(ApplicationProcess receiver) {
+	private Stream<String> missingMessages(ApplicationProcess receiver) {
 		String log = receiver.log();
 		Stream<String> web = (this.production != null) ? Stream.of("request", "paid") : Stream.empty();
 		return Stream.concat(web, Stream.of("call", "confirm", "event", "shipped"))
-			.allMatch((kind) -> this.running.stream()
-				.allMatch((sender) -> log.contains(String.join(" ", "RAN", kind, receiver.name(), sender.name()))));
+			.flatMap((kind) -> this.running.stream().map((sender) -> String.join(" ", "RAN", kind, receiver.name(), sender.name())))
+			.filter((line) -> !log.contains(line));
 	}
 
 	/** Includes failed calls, because Spring logs the exception of a task as an error. */
