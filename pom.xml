@@ -105,7 +105,7 @@
 		<!-- How long Jazzer runs each @Property, and a regular expression that selects them. -->
 		<fuzz>3s</fuzz>
 		<fuzz.only>.</fuzz.only>
-		<!-- The most mutants of one class. -->
+		<!-- The maximum number of mutants per class. -->
 		<mutation.limit>10000</mutation.limit>
 	</properties>
 
@@ -228,7 +228,7 @@
 				<artifactId>msgpack-core</artifactId>
 				<version>${msgpack.version}</version>
 			</dependency>
-			<!-- For tests only: the rules of accessibility that the console keeps. -->
+			<!-- For tests only: the accessibility rules for the console. -->
 			<dependency>
 				<groupId>org.webjars.npm</groupId>
 				<artifactId>axe-core</artifactId>
@@ -681,7 +681,7 @@
 				</plugins>
 			</build>
 		</profile>
-		<!-- What a release ships besides the jars. src/docs/internals/releasing.md describes how to publish it. -->
+		<!-- The additional artifacts of a release. src/docs/internals/releasing.md describes how to publish it. -->
 		<profile>
 			<id>release</id>
 			<build>

@@ -84,7 +84,7 @@
 			<artifactId>junit-jupiter</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<!-- Writes and reads what the wire package is compared with. -->
+		<!-- The reference implementation for the tests of the wire format. -->
 		<dependency>
 			<groupId>org.msgpack</groupId>
 			<artifactId>msgpack-core</artifactId>

@@ -40,8 +40,7 @@
 			<groupId>org.jspecify</groupId>
 			<artifactId>jspecify</artifactId>
 		</dependency>
-		<!-- What follows comes with the starter and may be excluded by an application: each auto-configuration that needs
-			it is conditional on its classes. -->
+		<!-- An application can exclude the following dependencies: the auto-configurations are conditional on their classes. -->
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-actuator</artifactId>
@@ -62,7 +61,7 @@
 			<groupId>tools.jackson.core</groupId>
 			<artifactId>jackson-databind</artifactId>
 		</dependency>
-		<!-- Optional: what an application brings that uses Reactor, Kotlin or Spring Cloud. -->
+		<!-- Optional: for applications that use Reactor, Kotlin, or Spring Cloud. -->
 		<dependency>
 			<groupId>io.projectreactor</groupId>
 			<artifactId>reactor-core</artifactId>
@@ -132,7 +131,7 @@
 			<artifactId>spring-security-web</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<!-- Aspects of an application meet the beans of the starter. -->
+		<!-- Tests the starter's beans with an application's aspects. -->
 		<dependency>
 			<groupId>org.aspectj</groupId>
 			<artifactId>aspectjweaver</artifactId>
@@ -143,7 +142,7 @@
 			<artifactId>archunit</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<!-- What an application adds for TLS, for packets over TCP and for multicast DNS. -->
+		<!-- Needed for TLS, packets over TCP, and multicast DNS. -->
 		<dependency>
 			<groupId>io.netty</groupId>
 			<artifactId>netty-handler</artifactId>

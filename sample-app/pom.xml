@@ -79,7 +79,7 @@
 							<goal>process-aot</goal>
 						</goals>
 						<configuration>
-							<!-- It starts the application half-way: what that would log is not the build's. -->
+							<!-- Keeps the application's startup log out of the build output. -->
 							<jvmArguments>-Dspring.main.banner-mode=off -Dlogging.level.root=warn</jvmArguments>
 						</configuration>
 					</execution>
@@ -130,7 +130,7 @@
 						</executions>
 						<configuration>
 							<mainClass>io.membership.sample.SampleApplication</mainClass>
-							<!-- With what process-aot has written, which the jar of Spring Boot has in another place. -->
+							<!-- Includes the output of process-aot, which has another location in Spring Boot's jar. -->
 							<classesDirectory>${project.build.outputDirectory}</classesDirectory>
 						</configuration>
 					</plugin>

@@ -36,7 +36,7 @@
 			<groupId>tools.jackson.core</groupId>
 			<artifactId>jackson-databind</artifactId>
 		</dependency>
-		<!-- Optional: what an application brings that has a web server, or uses Spring Cloud. -->
+		<!-- Optional: for applications with a web server or Spring Cloud. -->
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-web-server</artifactId>

@@ -62,7 +62,7 @@
 			<artifactId>spring-boot-starter-test</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<!-- The test starts it in processes of its own. -->
+		<!-- The test starts it in separate processes. -->
 		<dependency>
 			<groupId>io.membership</groupId>
 			<artifactId>sample-stock</artifactId>

@@ -39,7 +39,7 @@
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
 		<jacoco.skip>true</jacoco.skip>
-		<!-- What others bring need not converge. -->
+		<!-- The dependencies of third-party libraries need not converge. -->
 		<enforcer.skip>true</enforcer.skip>
 	</properties>
 

@@ -54,7 +54,7 @@
 			<artifactId>jazzer-junit</artifactId>
 			<optional>true</optional>
 		</dependency>
-		<!-- Whatever runs the tests brings it. -->
+		<!-- Provided by the test runner. -->
 		<dependency>
 			<groupId>ch.qos.logback</groupId>
 			<artifactId>logback-classic</artifactId>

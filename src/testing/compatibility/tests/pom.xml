@@ -41,7 +41,7 @@
 			<groupId>org.springframework.cloud</groupId>
 			<artifactId>spring-cloud-commons</artifactId>
 		</dependency>
-		<!-- These two for their annotations. -->
+		<!-- These two provide annotations. -->
 		<dependency>
 			<groupId>org.springframework.cloud</groupId>
 			<artifactId>spring-cloud-openfeign-core</artifactId>
@@ -75,7 +75,7 @@
 			<artifactId>spring-boot-starter-test</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<!-- Not on the class path: their own class paths must be there before the tests. -->
+		<!-- Only for the build order: the tests need the class paths of these modules. -->
 		<dependency>
 			<groupId>io.membership</groupId>
 			<artifactId>membership-compatibility-admin</artifactId>
