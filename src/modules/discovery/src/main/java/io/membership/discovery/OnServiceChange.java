@@ -24,7 +24,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * requests and tasks in progress, which may still depend on current instances. After the
  * refresh, they are called for each instance that is already known. A slow method delays
  * other {@code ServiceEvent} listeners, and an instance's pending changes are coalesced.
- * Exceptions are logged.
+ * An instance that appears and disappears in the meantime causes no call, even if the
+ * method has seen it in the service. Exceptions are logged.
  * <p>
  * Can also be used as a meta-annotation.
  *

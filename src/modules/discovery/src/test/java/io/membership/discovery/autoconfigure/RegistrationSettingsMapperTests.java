@@ -60,6 +60,7 @@ class RegistrationSettingsMapperTests {
 			spring.mvc.servlet.path=/api/, management.endpoints.web.base-path=/manage| /api/manage
 			management.endpoints.web.base-path=/                                     | /
 			management.server.port=9000, management.server.base-path=/manage         | /manage/actuator
+			server.port=0, management.server.port=0, management.server.base-path=/m  | /m/actuator
 			management.server.port=8080, management.server.base-path=/manage         |
 			""")
 	void theActuatorPathIsPublishedAsMetadataUnlessItIsTheDefault(String properties, String path) {

@@ -87,6 +87,7 @@ public final class CatalogSubscription implements Consumer<Key> {
 	}
 
 	@Override
+	@SuppressWarnings("ReferenceEquality") // the view replaces an instance at each change
 	public void accept(Key key) {
 		CatalogInstance now = this.view.get(key);
 		CatalogInstance before = (now != null) ? this.lastDelivered.put(key, now) : this.lastDelivered.remove(key);
@@ -105,7 +106,8 @@ public final class CatalogSubscription implements Consumer<Key> {
 		else if (now.health() != before.health()) {
 			this.listener.catalogEvent(new CatalogEvent.HealthChanged(now, before.health()));
 		}
-		else if (!now.equals(before)) {
+		else if (now != before) {
+			// even if they are equal: the listener may have looked up a state in between
 			this.listener.catalogEvent(new CatalogEvent.ServiceUpdated(now, before));
 		}
 	}

@@ -187,12 +187,8 @@ public final class CatalogView {
 			return;
 		}
 		if (now != null) {
-			this.instances.put(key, now);
 			this.instanceCountsByHealth.incrementAndGet(now.health().ordinal());
 			updateServiceIndex(now.service().name(), key, now);
-		}
-		else {
-			this.instances.remove(key);
 		}
 		if (before != null) {
 			this.instanceCountsByHealth.decrementAndGet(before.health().ordinal());
@@ -200,6 +196,8 @@ public final class CatalogView {
 				updateServiceIndex(before.service().name(), key, null);
 			}
 		}
+		// Last, because a listener that finds this change may look up its service
+		this.instances.compute(key, (same, old) -> now);
 		this.listeners.forEach((listener) -> listener.onInstanceChanged(key));
 	}
 
