@@ -92,20 +92,18 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 	 * @param interval time between full syncs, plus a random stagger
 	 * @param retryInterval time before a failed full sync is retried, plus a random
 	 * stagger
-	 * @param triggerStagger maximum random delay of a requested full sync
 	 * @param timeout timeout of a call to a backend
 	 */
-	public record Sync(Duration interval, Duration retryInterval, Duration triggerStagger, Duration timeout) {
+	public record Sync(Duration interval, Duration retryInterval, Duration timeout) {
 
-		/** Consul's defaults: one minute, 15 seconds, 3 seconds. */
+		/** One minute and 15 seconds, as in Consul, and a timeout of 10 seconds. */
 		public static final Sync DEFAULT = new Sync(Duration.ofMinutes(1), Duration.ofSeconds(15),
-				Duration.ofSeconds(3), Duration.ofSeconds(10));
+				Duration.ofSeconds(10));
 
 		/** Validates the settings. */
 		public Sync {
 			SettingRules.requirePositive("services.sync.interval", interval);
 			SettingRules.requirePositive("services.sync.retry-interval", retryInterval);
-			SettingRules.requireNotNegative("CatalogConfig.triggerStagger", triggerStagger);
 			SettingRules.requirePositive("services.sync.timeout", timeout);
 		}
 

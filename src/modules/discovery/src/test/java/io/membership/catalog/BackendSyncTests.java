@@ -15,7 +15,7 @@ import ch.qos.logback.classic.Level;
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.internal.CatalogMetrics.SyncKind;
 import io.membership.catalog.internal.CatalogMetrics.SyncOutcome;
-import io.membership.catalog.internal.StateSyncer;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.catalog.internal.local.BackendSync;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.testing.RecordedLog;
@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Local services and a catalog elsewhere that is edited, forgets, and is not always
@@ -188,21 +189,31 @@ class BackendSyncTests {
 	}
 
 	@Test
-	void heartbeatsContinueWhileFullSyncsHangAndDuringAPauseAndStopOnClose() {
+	void heartbeatsContinueWhileFullSyncsHangAndStopOnClose() {
 		this.catalog.timeToLive = Duration.ofSeconds(30);
 		this.catalog.stuck = "list"::equals;
 		Node other = this.cluster.start("two");
 		other.register("web", 80);
 		this.cluster.world.advance(Duration.ofSeconds(61));
 		assertThat(this.catalog.confirmations).isEqualTo(6);
-		other.services.syncers().forEach(StateSyncer::pause);
-		other.register("later", 80);
-		this.cluster.world.advance(Duration.ofSeconds(60));
-		assertThat(this.catalog.confirmations).isEqualTo(12);
-		assertThat(this.catalog.entries).containsOnlyKeys("web");
 		other.services.close();
 		this.cluster.world.advance(Duration.ofSeconds(60));
-		assertThat(this.catalog.confirmations).isEqualTo(12);
+		assertThat(this.catalog.confirmations).isEqualTo(6);
+	}
+
+	@Test
+	void callsThatWaitForACatalogFailWhenTheServicesAreClosed() {
+		ServiceDiscovery services = this.node.services;
+		this.catalog.stuck = (call) -> true;
+		this.node.register("web", 80);
+		CompletableFuture<?> inSync = services.local().whenInSync();
+		this.cluster.world.advance(Duration.ofSeconds(5));
+		assertThat(inSync).isNotDone();
+		services.close();
+		this.cluster.world.await(inSync::isDone, Duration.ofSeconds(1));
+		assertThatThrownBy(inSync::join).hasMessageContaining("are not running");
+		assertThatThrownBy(services.local().whenSpread()::join).hasMessageContaining("are not running");
+		assertThatThrownBy(services.local().deregister("web")::join).hasMessageContaining("are not running");
 	}
 
 	@Test

@@ -21,11 +21,9 @@ class CatalogConfigTests {
 	private static final Duration SECOND = Duration.ofSeconds(1);
 
 	@ParameterizedTest
-	@CsvSource({ "1, 1, 0, 1, true", "0, 1, 0, 1, false", "-1, 1, 0, 1, false", "1, 0, 0, 1, false",
-			"1, -1, 0, 1, false", "1, 1, -1, 1, false", "1, 1, 0, 0, false", "1, 1, 0, -1, false" })
-	void onlyTheStaggerOfASyncMayBeZero(int interval, int retry, int stagger, int timeout, boolean valid) {
-		check(valid,
-				() -> new CatalogConfig.Sync(seconds(interval), seconds(retry), seconds(stagger), seconds(timeout)));
+	@CsvSource({ "1, 1, 1, true", "0, 1, 1, false", "1, 0, 1, false", "1, 1, 0, false" })
+	void theDurationsOfASyncMustBePositive(int interval, int retry, int timeout, boolean valid) {
+		check(valid, () -> new CatalogConfig.Sync(seconds(interval), seconds(retry), seconds(timeout)));
 	}
 
 	@ParameterizedTest
@@ -95,10 +93,9 @@ class CatalogConfigTests {
 		check(valid, () -> new CheckDefinition.Ttl("check", time));
 		check(valid, () -> new CheckRules(1, 1, time));
 		check(valid, () -> StateChannelConfig.of("state").withExchangeInterval(time));
-		check(valid, () -> new CatalogConfig.Sync(time, SECOND, SECOND, SECOND));
-		check(valid, () -> new CatalogConfig.Sync(SECOND, time, SECOND, SECOND));
-		check(valid, () -> new CatalogConfig.Sync(SECOND, SECOND, time, SECOND));
-		check(valid, () -> new CatalogConfig.Sync(SECOND, SECOND, SECOND, time));
+		check(valid, () -> new CatalogConfig.Sync(time, SECOND, SECOND));
+		check(valid, () -> new CatalogConfig.Sync(SECOND, time, SECOND));
+		check(valid, () -> new CatalogConfig.Sync(SECOND, SECOND, time));
 		check(valid, () -> new CatalogConfig.Preservation(true, 0.5, 1, time, SECOND));
 		check(valid, () -> new CatalogConfig.Preservation(true, 0.5, 1, SECOND, time));
 		check(valid, () -> new ConsulConfig(url, null, time, SECOND, SECOND));

@@ -10,7 +10,6 @@ import io.membership.ClusterMember;
 import io.membership.Subscription;
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.internal.ServiceDiscovery;
-import io.membership.catalog.internal.StateSyncer;
 import io.membership.channel.StateChannel;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.internal.GossipDrop;
@@ -292,27 +291,6 @@ assertThat(seen.tags()).isEqualTo(Map.of("zone", "b"));
 	}
 
 	@Test
-	void nothingIsSyncedWhilePausedAndEverythingIsSyncedOnResume() {
-		this.cluster.form(3);
-		ServiceDiscovery services = this.cluster.node(0).services;
-		this.cluster.world.advance(Duration.ofSeconds(5));
-		services.syncers().forEach(StateSyncer::pause);
-		services.syncers().forEach(StateSyncer::pause);
-		for (int i = 0; i < 5; i++) {
-			this.cluster.node(0).register("s" + i, 80);
-		}
-		this.cluster.world.advance(Duration.ofSeconds(5));
-		assertThat(services.catalog().services()).isEmpty();
-		assertThat(services.metrics().outOfSyncCount()).isEqualTo(5);
-		services.syncers().forEach(StateSyncer::resume);
-		this.cluster.world.advance(Duration.ofSeconds(1));
-		assertThat(services.catalog().services()).isEmpty();
-		services.syncers().forEach(StateSyncer::resume);
-		this.cluster.awaitAgreement(3);
-		assertThatIllegalStateException().isThrownBy(() -> services.syncers().forEach(StateSyncer::resume));
-	}
-
-	@Test
 	void aStuckListenerReceivesEachInstanceOnceWithItsLatestState() {
 		this.cluster.form(2);
 		Node slow = this.cluster.node(0);
@@ -359,22 +337,6 @@ assertThat(seen.tags()).isEqualTo(Map.of("zone", "b"));
 	}
 
 	@Test
-	void callsThatWaitForACatalogFailWhenTheServicesAreClosed() {
-		this.cluster.form(1);
-		ServiceDiscovery services = this.cluster.node(0).services;
-		services.syncers().forEach(StateSyncer::pause);
-		this.cluster.node(0).register("web", 80);
-		CompletableFuture<?> inSync = services.local().whenInSync();
-		this.cluster.world.advance(Duration.ofSeconds(5));
-		assertThat(inSync).isNotDone();
-		services.close();
-		this.cluster.world.await("the catalog is in sync", inSync::isDone, Duration.ofSeconds(1));
-		assertThatThrownBy(inSync::join).hasMessageContaining("are not running");
-		assertThatThrownBy(services.local().whenSpread()::join).hasMessageContaining("are not running");
-		assertThatThrownBy(services.local().deregister("web")::join).hasMessageContaining("are not running");
-	}
-
-	@Test
 	void aServiceOverALimitIsRejectedAtRegistration() {
 		this.cluster.form(1);
 		LocalServices local = this.cluster.node(0).services.local();
@@ -395,7 +357,6 @@ assertThat(seen.tags()).isEqualTo(Map.of("zone", "b"));
 		this.cluster.node(0).services.close();
 		this.cluster.world.advance(Duration.ofSeconds(1));
 		second.start();
-		assertThatIllegalStateException().isThrownBy(() -> this.cluster.node(0).services.syncers().get(0).resume());
 	}
 
 	private void assertAllList(String service, String... members) {

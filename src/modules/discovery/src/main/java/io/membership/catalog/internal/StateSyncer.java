@@ -1,7 +1,6 @@
 package io.membership.catalog.internal;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -29,7 +28,7 @@ public final class StateSyncer {
 	/** State of the full sync. Changes are sent in every state but the last. */
 	public enum State {
 
-		/** A full sync is due or running. */
+		/** A full sync is running. */
 		FULL,
 		/** The last full sync failed; waits for the retry. */
 		RETRY_FULL,
@@ -55,19 +54,9 @@ public final class StateSyncer {
 
 	private final CatalogMetrics metrics;
 
-	private final AtomicInteger pauseDepth = new AtomicInteger();
-
 	private volatile State state = State.FULL;
 
 	private boolean started;
-
-	private boolean fullSyncRunning;
-
-	/** Whether a full sync was requested and has not started yet. */
-	private boolean fullSyncRequested;
-
-	/** Timers with an older generation are stale. */
-	private long timerGeneration;
 
 	StateSyncer(String backendName, CatalogConfig.Sync config, NodeRuntime runtime, IntSupplier clusterSize,
 			CatalogMetrics metrics, SyncTarget target) {
@@ -88,55 +77,6 @@ public final class StateSyncer {
 	}
 
 	/**
-	 * Requests a full sync. It starts after a short random delay, because all members may
-	 * request one for the same reason.
-	 */
-	public void syncFull() {
-		this.runtime.execute(() -> {
-			if (!this.fullSyncRequested) {
-				this.fullSyncRequested = true;
-				scheduleFullSync(randomStaggerNanos(this.config.triggerStagger().toNanos()));
-			}
-		});
-	}
-
-	/** Requests an immediate sync of changes. */
-	public void syncChanges() {
-		this.runtime.execute(this::onServicesChanged);
-	}
-
-	/**
-	 * Prevents new syncs until {@link #resume()} has been called the same number of
-	 * times. A running sync continues. Useful for batching many changes. Heartbeats
-	 * continue for the services that have not changed.
-	 */
-	public void pause() {
-		this.pauseDepth.incrementAndGet();
-	}
-
-	/**
-	 * Ends a {@link #pause()}; the last call starts a sync of changes.
-	 * @throws IllegalStateException if there was no pause to end
-	 */
-	public void resume() {
-		int left = this.pauseDepth.decrementAndGet();
-		if (left < 0) {
-			this.pauseDepth.incrementAndGet();
-			throw new IllegalStateException("resume() was called more often than pause()");
-		}
-		if (left == 0) {
-			this.runtime.execute(() -> {
-				runFullSyncIfDue();
-				onServicesChanged();
-			});
-		}
-	}
-
-	public boolean isPaused() {
-		return this.pauseDepth.get() > 0;
-	}
-
-	/**
 	 * Returns the factor by which a stagger grows with the cluster: one up to 128
 	 * members, then one more for each doubling.
 	 * @param members size of the cluster
@@ -154,12 +94,12 @@ public final class StateSyncer {
 
 	void start() {
 		this.started = true;
-		runFullSyncIfDue();
+		runFullSync();
 		scheduleHeartbeat();
 	}
 
 	void onServicesChanged() {
-		if (this.started && this.state != State.STOPPED && !isPaused()) {
+		if (this.started && this.state != State.STOPPED) {
 			runSync(SyncKind.PARTIAL, this.target::syncChanges);
 		}
 	}
@@ -168,30 +108,16 @@ public final class StateSyncer {
 		this.state = State.STOPPED;
 	}
 
-	private void runFullSyncIfDue() {
-		if (this.state != State.FULL || this.fullSyncRunning || !this.started || isPaused()) {
+	private void runFullSync() {
+		if (this.state == State.STOPPED) {
 			return;
 		}
-		this.fullSyncRunning = true;
-		this.fullSyncRequested = false;
-		this.timerGeneration++;
+		this.state = State.FULL;
 		runSync(SyncKind.FULL, this.target::syncFull).thenAccept((success) -> {
-			this.fullSyncRunning = false;
 			if (this.state != State.STOPPED) {
 				this.state = success ? State.PARTIAL : State.RETRY_FULL;
 				long interval = (success ? this.config.interval() : this.config.retryInterval()).toNanos();
-				scheduleFullSync(this.fullSyncRequested ? randomStaggerNanos(this.config.triggerStagger().toNanos())
-						: interval + randomStaggerNanos(interval));
-			}
-		});
-	}
-
-	private void scheduleFullSync(long delayNanos) {
-		long generation = this.timerGeneration;
-		this.runtime.schedule(delayNanos, () -> {
-			if (generation == this.timerGeneration && this.state != State.STOPPED) {
-				this.state = State.FULL;
-				runFullSyncIfDue();
+				this.runtime.schedule(interval + randomStaggerNanos(interval), this::runFullSync);
 			}
 		});
 	}
@@ -201,7 +127,7 @@ public final class StateSyncer {
 		if (interval > 0) {
 			this.runtime.schedule(interval, () -> {
 				if (this.state != State.STOPPED) {
-					runSync(SyncKind.PARTIAL, () -> this.target.sendHeartbeats(!isPaused()));
+					runSync(SyncKind.PARTIAL, this.target::sendHeartbeats);
 					scheduleHeartbeat();
 				}
 			});

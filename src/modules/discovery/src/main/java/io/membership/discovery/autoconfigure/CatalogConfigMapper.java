@@ -32,8 +32,7 @@ final class CatalogConfigMapper {
 		MembershipServicesProperties.Sync sync = properties.sync();
 		MembershipServicesProperties.Preservation preservation = properties.preservation();
 		return CatalogConfig.DEFAULT
-			.withSync(new CatalogConfig.Sync(sync.interval(), sync.retryInterval(),
-					CatalogConfig.Sync.DEFAULT.triggerStagger(), sync.timeout()))
+			.withSync(new CatalogConfig.Sync(sync.interval(), sync.retryInterval(), sync.timeout()))
 			.withPreservation(new CatalogConfig.Preservation(preservation.enabled(),
 					percentToFraction("services.preservation.share", preservation.share()), preservation.minimum(),
 					preservation.window(), preservation.limit()))

@@ -22,7 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** Every state of the syncer and every event in it, in virtual time. */
 class StateSyncerTests {
@@ -97,53 +96,11 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void aFullSyncDuringAPauseRunsAsSoonAsThePauseEnds() {
-		this.syncer.pause();
-		start();
-		run(5);
-		assertThat(this.target.calls).isEmpty();
-		this.syncer.resume();
-		run(0);
-		assertThat(this.target.calls).containsExactly("full", "changes");
-	}
-
-	@Test
-	void aPauseDuringAFullSyncLetsItFinishAndHoldsBackLaterSyncs() {
-		start();
-		this.syncer.pause();
-		this.syncer.syncChanges();
-		run(0);
-		this.target.succeed();
-		run(10);
-		assertThat(this.syncer.state()).isEqualTo(State.PARTIAL);
-		assertThat(this.target.calls).containsExactly("full");
-		this.syncer.resume();
-		run(0);
-		assertThat(this.target.calls).containsExactly("full", "changes");
-	}
-
-	@Test
 	void changesDoNotWaitForARunningFullSync() {
 		start();
-		this.syncer.syncChanges();
+		this.runtime.execute(this.syncer::onServicesChanged);
 		run(0);
 		assertThat(this.target.calls).containsExactly("full", "changes");
-	}
-
-	@Test
-	void requestsDuringAFullSyncRunOnceAfterIt() {
-		start();
-		this.syncer.syncFull();
-		this.syncer.syncFull();
-		run(5);
-		this.target.succeed();
-		run(0);
-		assertThat(this.target.calls).containsExactly("full");
-		run(3);
-		assertThat(this.target.calls).containsExactly("full", "full");
-		this.target.succeed();
-		run(20);
-		assertThat(this.target.calls).containsExactly("full", "full");
 	}
 
 	@Test
@@ -151,8 +108,7 @@ class StateSyncerTests {
 		start();
 		stop();
 		this.target.succeed();
-		this.syncer.syncFull();
-		this.syncer.syncChanges();
+		this.runtime.execute(this.syncer::onServicesChanged);
 		run(600);
 		assertThat(this.syncer.state()).isEqualTo(State.STOPPED);
 		assertThat(this.target.calls).containsExactly("full");
@@ -175,19 +131,9 @@ class StateSyncerTests {
 		start();
 		this.target.fail();
 		run(0);
-		this.syncer.syncChanges();
+		this.runtime.execute(this.syncer::onServicesChanged);
 		run(0);
 		assertThat(this.target.calls).containsExactly("full", "changes");
-	}
-
-	@Test
-	void aRequestedRetryRunsWithinThreeSeconds() {
-		start();
-		this.target.fail();
-		run(1);
-		this.syncer.syncFull();
-		run(3);
-		assertThat(this.target.calls).containsExactly("full", "full");
 	}
 
 	@Test
@@ -200,25 +146,12 @@ class StateSyncerTests {
 		assertThat(this.target.calls).containsExactly("full");
 	}
 
-	@Test
-	void aRetryThatIsDueDuringAPauseRunsWhenThePauseEnds() {
-		start();
-		this.target.fail();
-		run(1);
-		this.syncer.pause();
-		run(100);
-		assertThat(this.target.calls).containsExactly("full");
-		this.syncer.resume();
-		run(0);
-		assertThat(this.target.calls).containsExactly("full", "full", "changes");
-	}
-
 	// PARTIAL
 
 	@Test
 	void aChangeIsSyncedImmediately() {
 		startInSync();
-		this.syncer.syncChanges();
+		this.runtime.execute(this.syncer::onServicesChanged);
 		run(0);
 		assertThat(this.target.calls).containsExactly("full", "changes");
 		this.target.succeed();
@@ -230,7 +163,7 @@ class StateSyncerTests {
 	@Test
 	void aFailedPartialSyncIsRepairedByTheNextFullSync() {
 		startInSync();
-		this.syncer.syncChanges();
+		this.runtime.execute(this.syncer::onServicesChanged);
 		run(0);
 		this.target.fail();
 		run(0);
@@ -251,66 +184,10 @@ class StateSyncerTests {
 	}
 
 	@Test
-	void aRequestedFullSyncRunsWithinThreeSecondsAndRestartsTheInterval() {
-		startInSync();
-		run(50);
-		this.syncer.syncFull();
-		run(3);
-		assertThat(this.target.calls).containsExactly("full", "full");
-		this.target.succeed();
-		run(59);
-		assertThat(this.target.calls).containsExactly("full", "full");
-	}
-
-	@Test
-	void aFullSyncThatIsDueDuringAPauseRunsWhenThePauseEnds() {
-		startInSync();
-		this.syncer.pause();
-		run(300);
-		assertThat(this.target.calls).containsExactly("full");
-		this.syncer.resume();
-		run(0);
-		assertThat(this.target.calls).containsExactly("full", "full", "changes");
-	}
-
-	@Test
-	void nestedPausesEndAfterTheSameNumberOfResumes() {
-		startInSync();
-		this.syncer.pause();
-		this.syncer.pause();
-		this.syncer.syncChanges();
-		this.syncer.resume();
-		run(5);
-		assertThat(this.syncer.isPaused()).isTrue();
-		assertThat(this.target.calls).containsExactly("full");
-		this.syncer.resume();
-		run(0);
-		assertThat(this.syncer.isPaused()).isFalse();
-		assertThat(this.target.calls).containsExactly("full", "changes");
-	}
-
-	@Test
-	void resumingWithoutAPauseFails() {
-		assertThatIllegalStateException().isThrownBy(this.syncer::resume);
-		assertThat(this.syncer.isPaused()).isFalse();
-	}
-
-	@Test
-	void resumingSyncsPendingChanges() {
-		startInSync();
-		this.syncer.pause();
-		run(1);
-		this.syncer.resume();
-		run(0);
-		assertThat(this.target.calls).containsExactly("full", "changes");
-	}
-
-	@Test
 	void aStopInThePartialStateIsFinal() {
 		startInSync();
 		stop();
-		this.syncer.syncChanges();
-		this.syncer.syncFull();
+		this.runtime.execute(this.syncer::onServicesChanged);
 		run(600);
 		assertThat(this.target.calls).containsExactly("full");
 	}
@@ -318,7 +195,7 @@ class StateSyncerTests {
 	@Test
 	void aStopDuringAPartialSyncIsFinal() {
 		startInSync();
-		this.syncer.syncChanges();
+		this.runtime.execute(this.syncer::onServicesChanged);
 		run(0);
 		stop();
 		this.target.succeed();
@@ -394,7 +271,7 @@ class StateSyncerTests {
 		}
 
 		@Override
-		public CompletableFuture<Void> sendHeartbeats(boolean retry) {
+		public CompletableFuture<Void> sendHeartbeats() {
 			return call("heartbeat");
 		}
 

@@ -134,8 +134,8 @@ public final class BackendSync implements SyncTarget {
 	}
 
 	@Override
-	public CompletableFuture<@Nullable Void> sendHeartbeats(boolean retry) {
-		return enqueueCalls(this.fullSyncAndHeartbeatQueue, (id) -> retry || !isOutOfSync(id));
+	public CompletableFuture<@Nullable Void> sendHeartbeats() {
+		return enqueueCalls(this.fullSyncAndHeartbeatQueue, (id) -> true);
 	}
 
 	@Override

@@ -14,11 +14,8 @@ public interface SyncTarget {
 
 	CompletableFuture<@Nullable Void> syncChanges();
 
-	/**
-	 * Renews the entries in the catalog.
-	 * @param retry whether to also send the changes that the catalog does not hold
-	 */
-	CompletableFuture<@Nullable Void> sendHeartbeats(boolean retry);
+	/** Renews the entries in the catalog, and sends the changes that it lacks. */
+	CompletableFuture<@Nullable Void> sendHeartbeats();
 
 	/** Returns the time between two heartbeats, or zero if entries do not expire. */
 	long heartbeatIntervalNanos();

@@ -105,13 +105,11 @@ public record ClusterServicesDescriptor(Local local, Catalog catalog) implements
 	 *
 	 * @param catalog name of the catalog
 	 * @param state the current state: full, retry_full, partial or stopped
-	 * @param paused whether it is paused
 	 */
-	public record SyncerDescriptor(String catalog, String state, boolean paused) {
+	public record SyncerDescriptor(String catalog, String state) {
 
 		static SyncerDescriptor of(StateSyncer syncer) {
-			return new SyncerDescriptor(syncer.backendName(), syncer.state().name().toLowerCase(Locale.ROOT),
-					syncer.isPaused());
+			return new SyncerDescriptor(syncer.backendName(), syncer.state().name().toLowerCase(Locale.ROOT));
 		}
 
 	}

@@ -67,7 +67,7 @@ class ConsulSyncTests {
 		ConsulConfig config = new ConsulConfig(URI.create(consul.agent().url() + "/"), null, Duration.ofSeconds(5),
 				Duration.ofSeconds(3), Duration.ofMinutes(1));
 		this.services = ServiceDiscovery.create(this.cluster,
-				CatalogConfig.DEFAULT.withSync(new CatalogConfig.Sync(day, day, Duration.ZERO, Duration.ofSeconds(10)))
+				CatalogConfig.DEFAULT.withSync(new CatalogConfig.Sync(day, day, Duration.ofSeconds(10)))
 					.withBackends(List.of(new ConsulCatalogBackend(() -> "one", config))));
 		this.services.start();
 	}
