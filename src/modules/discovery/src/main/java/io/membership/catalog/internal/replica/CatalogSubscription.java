@@ -2,6 +2,8 @@ package io.membership.catalog.internal.replica;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -45,6 +47,9 @@ public final class CatalogSubscription implements Consumer<Key> {
 	/** The last delivered state; used by one delivery at a time. */
 	private final Map<Key, CatalogInstance> lastDelivered = new HashMap<>();
 
+	/** Instances of the previous view, which the current one holds as other objects. */
+	private final Set<Key> carriedOver = ConcurrentHashMap.newKeySet();
+
 	public CatalogSubscription(CatalogView view, CatalogListener listener, Executor executor,
 			MailboxMetrics mailboxMetrics, LongSupplier clock) {
 		this.view = view;
@@ -67,6 +72,7 @@ public final class CatalogSubscription implements Consumer<Key> {
 		if (former == next) {
 			return;
 		}
+		this.carriedOver.addAll(former.instanceKeys());
 		this.view = next;
 		next.addSubscription(this);
 		former.instanceKeys().forEach(this::onInstanceChanged);
@@ -90,6 +96,7 @@ public final class CatalogSubscription implements Consumer<Key> {
 	@SuppressWarnings("ReferenceEquality") // the view replaces an instance at each change
 	public void accept(Key key) {
 		CatalogInstance now = this.view.get(key);
+		boolean carried = this.carriedOver.remove(key);
 		CatalogInstance before = (now != null) ? this.lastDelivered.put(key, now) : this.lastDelivered.remove(key);
 		if (now == null) {
 			if (before != null) {
@@ -106,7 +113,7 @@ public final class CatalogSubscription implements Consumer<Key> {
 		else if (now.health() != before.health()) {
 			this.listener.catalogEvent(new CatalogEvent.HealthChanged(now, before.health()));
 		}
-		else if (now != before) {
+		else if (carried ? !now.equals(before) : now != before) {
 			// even if they are equal: the listener may have looked up a state in between
 			this.listener.catalogEvent(new CatalogEvent.ServiceUpdated(now, before));
 		}
