@@ -191,8 +191,12 @@ public final class PushPull {
 
 	/** Exchanges the state with a node. */
 	public void exchange(InetSocketAddress with, boolean join, ExchangeListener outcome) {
-		this.localState.collect(join, (state) -> this.streams.exchange(with, withoutUnreachableSelf(state),
-				this.context.config().transport().tcpTimeout(), new Streams.ReplyHandler() {
+		this.localState.collect(join, (state) -> sendState(with, state, outcome));
+	}
+
+	private void sendState(InetSocketAddress to, Message.PushPull state, ExchangeListener outcome) {
+		this.streams.exchange(to, withoutUnreachableSelf(state), this.context.config().transport().tcpTimeout(),
+				new Streams.ReplyHandler() {
 
 					@Override
 					public boolean onConnected() {
@@ -201,19 +205,7 @@ public final class PushPull {
 
 					@Override
 					public void onReply(Message reply) {
-						if (!join && reply instanceof Message.PushPull remote
-								&& rejectIfFromOtherCluster(remote, Addresses.format(with))) {
-							onFailure(new IOException("the node has no member in common with this cluster"));
-						}
-						else if (reply instanceof Message.PushPull remote) {
-							PushPull.this.merger.merge(remote,
-									new StateMerger.Source(with, true, state.nodes().size() == 1), join,
-									withMetrics(outcome), () -> {
-									});
-						}
-						else {
-							onFailure(new IOException("expected a push/pull reply, got " + reply.type()));
-						}
+						mergeReply(to, state, reply, withMetrics(outcome));
 					}
 
 					@Override
@@ -221,7 +213,20 @@ public final class PushPull {
 						withMetrics(outcome).onFailure(cause);
 					}
 
-				}));
+				});
+	}
+
+	private void mergeReply(InetSocketAddress from, Message.PushPull sent, Message reply, ExchangeListener outcome) {
+		if (!(reply instanceof Message.PushPull remote)) {
+			outcome.onFailure(new IOException("expected a push/pull reply, got " + reply.type()));
+		}
+		else if (!sent.join() && rejectIfFromOtherCluster(remote, Addresses.format(from))) {
+			outcome.onFailure(new IOException("the node has no member in common with this cluster"));
+		}
+		else {
+			StateMerger.Source source = new StateMerger.Source(from, true, sent.nodes().size() == 1);
+			this.merger.merge(remote, source, sent.join(), outcome);
+		}
 	}
 
 	/**
@@ -231,8 +236,7 @@ public final class PushPull {
 	 * @param answer receives the reply to send
 	 * @param refused called instead when too many exchanges run at the same time, or the
 	 * node is in another cluster
-	 * @param done called when the state of that node is not needed any more, perhaps more
-	 * than once
+	 * @param done called when the state of that node is no longer needed
 	 */
 	public void respond(InetSocketAddress from, Message.PushPull remote, Consumer<Message.PushPull> answer,
 			Runnable refused, Runnable done) {
@@ -254,14 +258,22 @@ public final class PushPull {
 
 			// an empty request only checks who is at this address
 			answer.accept(remote.nodes().isEmpty() ? state : withoutUnreachableSelf(state));
-			this.merger.merge(remote, new StateMerger.Source(from, false, false), remote.join(),
-					ExchangeListener.of((merged) -> {
-						// an empty request synchronizes nothing
-						if (!remote.nodes().isEmpty()) {
-							this.context.metrics().recordPushPullSuccess(this.context.now());
-						}
-					}, (cause) -> logRejectedMerge(peer, cause)), done);
+			mergeRequest(from, remote, done);
 		});
+	}
+
+	private void mergeRequest(InetSocketAddress from, Message.PushPull remote, Runnable done) {
+		ExchangeListener outcome = ExchangeListener.of((merged) -> {
+			// an empty request synchronizes nothing
+			if (!remote.nodes().isEmpty()) {
+				this.context.metrics().recordPushPullSuccess(this.context.now());
+			}
+			done.run();
+		}, (cause) -> {
+			logRejectedMerge(from.getAddress().getHostAddress(), cause);
+			done.run();
+		});
+		this.merger.merge(remote, new StateMerger.Source(from, false, false), remote.join(), outcome);
 	}
 
 	/** Otherwise a peer that has forgotten this member's failure would add it again. */

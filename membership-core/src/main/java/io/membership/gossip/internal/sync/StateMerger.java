@@ -88,21 +88,17 @@ public final class StateMerger {
 	/**
 	 * Merges the state of another node.
 	 * @param source the other node
-	 * @param done called at the end, unless this method throws
+	 * @param outcome called once, when the state is no longer needed
 	 */
-	void merge(Message.PushPull remote, Source source, boolean join, PushPull.ExchangeListener outcome, Runnable done) {
+	void merge(Message.PushPull remote, Source source, boolean join, PushPull.ExchangeListener outcome) {
 		String problem = VersionRules.findClusterIncompatibility(remote.nodes(), this.context.name(),
 				VersionRules.localVersions(this.context.config()));
 		if (problem != null) {
 			this.context.metrics().increment(WireDrop.VERSION_INVALID);
 			outcome.onFailure(new WireException(WireDrop.VERSION_INVALID, problem));
-			done.run();
 			return;
 		}
-		Merge merge = new Merge(remote, source, join, (result) -> {
-			outcome.onSuccess(result);
-			done.run();
-		});
+		Merge merge = new Merge(remote, source, join, outcome::onSuccess);
 		if (!join) {
 			enqueue(merge);
 			return;
@@ -110,7 +106,6 @@ public final class StateMerger {
 		this.delegateDispatcher.checkMergeVeto(() -> membersOf(remote.nodes()), (veto) -> {
 			if (veto != null) {
 				outcome.onFailure(new IOException("Merge vetoed: " + SafeText.of(veto)));
-				done.run();
 			}
 			else {
 				enqueue(merge);
