@@ -18,6 +18,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.Subscription;
+import io.membership.gossip.internal.AddressStatus;
 import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
@@ -98,7 +99,9 @@ public final class MemberlistFixture {
 	}
 
 	public static void loseAddress(InternalMemberlist memberlist) {
-		memberlist.metrics().setAddressLost(true);
+		AddressStatus addressStatus = new AddressStatus();
+		addressStatus.setLost(true);
+		memberlist.metrics().setAddressStatus(addressStatus);
 	}
 
 	public static void heartbeat(InternalMemberlist memberlist, long nanoTime) {

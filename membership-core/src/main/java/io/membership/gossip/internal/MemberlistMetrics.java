@@ -21,7 +21,8 @@ import io.membership.internal.wire.WireDrop;
 /**
  * The counters and gauges of one member. Counters are monotonic; gauges are at most a
  * fraction of a second old. Every getter is lock-free, takes constant time and may be
- * called from any thread. Most values are written by the event loop.
+ * called from any thread. Most values are written by the event loop. Metrics only
+ * observe: the protocol keeps its state elsewhere.
  */
 public final class MemberlistMetrics {
 
@@ -61,9 +62,7 @@ public final class MemberlistMetrics {
 
 	private volatile boolean stalled;
 
-	private volatile boolean addressLost;
-
-	private volatile boolean unreachable;
+	private volatile AddressStatus addressStatus = new AddressStatus();
 
 	private volatile MemoryBudget memoryBudget = new MemoryBudget(0);
 
@@ -190,22 +189,14 @@ public final class MemberlistMetrics {
 		return this.stalled;
 	}
 
-	/**
-	 * Returns whether this machine no longer has the address that the member advertises.
-	 * It is checked every few seconds, unless the advertise address was configured.
-	 * @return {@code true} until the address returns or the member is restarted
-	 */
+	/** Reports {@link AddressStatus#isLost()}. */
 	public boolean isAddressLost() {
-		return this.addressLost;
+		return this.addressStatus.isLost();
 	}
 
-	/**
-	 * Returns whether this member stays out of its cluster because the other members
-	 * cannot reach its advertised address, which may be {@link #isAddressLost() lost}.
-	 * @return {@code false} for a member that had no peers when it lost its address
-	 */
+	/** Reports {@link AddressStatus#isUnreachable()}. */
 	public boolean isUnreachable() {
-		return this.unreachable;
+		return this.addressStatus.isUnreachable();
 	}
 
 	/**
@@ -300,8 +291,6 @@ public final class MemberlistMetrics {
 		this.lastPushPullNanoTime = nanoTime;
 		this.backlog = new BacklogCounter();
 		this.stalled = false;
-		this.addressLost = false;
-		this.unreachable = false;
 		this.healthScore = 0;
 	}
 
@@ -322,12 +311,8 @@ public final class MemberlistMetrics {
 		this.stalled = value;
 	}
 
-	public void setAddressLost(boolean value) {
-		this.addressLost = value;
-	}
-
-	public void setUnreachable(boolean value) {
-		this.unreachable = value;
+	public void setAddressStatus(AddressStatus status) {
+		this.addressStatus = status;
 	}
 
 	public void recordPushPullSuccess(long nanoTime) {

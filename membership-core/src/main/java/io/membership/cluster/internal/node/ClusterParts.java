@@ -163,7 +163,7 @@ final class ClusterParts {
 			.registerHandlers(config.queries().responseSizeLimit(),
 					(operation, handler) -> this.queryReceiver.registerInternalHandler(operation, handler::accept));
 		this.inbox = new Inbox(context, this.intents, this.userEvents, pending, this.queryReceiver, replies,
-				memberlist.metrics());
+				gossip.pauseDetector());
 
 		this.stateExchange = new StateExchange(context.dropCounter(), this.clocks, this.members, rules, this.userEvents,
 				this.outgoingEvents, gossip::hasPendingNameClaim);

@@ -7,7 +7,6 @@ import io.membership.cluster.internal.query.PendingQueries;
 import io.membership.cluster.internal.query.QueryReceiver;
 import io.membership.cluster.internal.query.Replies;
 import io.membership.gossip.internal.GossipDrop;
-import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.context.PauseDetector;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * messages unchanged, byte for byte. Confined to the event loop.
  */
 record Inbox(ClusterContext context, Intents intents, UserEvents events, PendingQueries pendingQueries,
-		QueryReceiver queryReceiver, Replies replies, MemberlistMetrics gossipMetrics) {
+		QueryReceiver queryReceiver, Replies replies, PauseDetector pauses) {
 
 	private static final Logger logger = LoggerFactory.getLogger(Inbox.class);
 
@@ -32,7 +31,8 @@ record Inbox(ClusterContext context, Intents intents, UserEvents events, Pending
 				case LEAVE -> this.intents.receive((SerfMessage.Leave) message, bytes);
 				case JOIN -> this.intents.receive((SerfMessage.Join) message, bytes);
 				case USER_EVENT -> this.events.receive((SerfMessage.UserEvent) message, bytes);
-				case QUERY -> this.queryReceiver.receive((SerfMessage.Query) message, bytes, currentPauseNanos());
+				case QUERY ->
+					this.queryReceiver.receive((SerfMessage.Query) message, bytes, this.pauses.currentPauseNanos());
 				case QUERY_RESPONSE -> this.pendingQueries.receive((SerfMessage.QueryResponse) message);
 				case RELAY -> this.replies.relay((SerfMessage.Relay) message);
 				case PUSH_PULL, CONFLICT_RESPONSE, KEY_REQUEST, KEY_RESPONSE ->
@@ -43,15 +43,6 @@ record Inbox(ClusterContext context, Intents intents, UserEvents events, Pending
 			this.context.dropCounter().accept(GossipDrop.SERF_MESSAGE_INVALID);
 			logger.debug("A Serf message cannot be decoded: {}", ex.getMessage());
 		}
-	}
-
-	/**
-	 * Returns how long a packet may have waited in the socket, if the event loop is just
-	 * resuming from a pause.
-	 */
-	private long currentPauseNanos() {
-		return Math.max(0, this.context.now() - this.gossipMetrics.heartbeatNanoTime()
-				- 2 * PauseDetector.HEARTBEAT_INTERVAL_NANOS);
 	}
 
 }

@@ -1,6 +1,7 @@
 package io.membership.gossip.internal.context;
 
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.AddressStatus;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.MemoryBudget;
@@ -18,17 +19,21 @@ import io.membership.internal.runtime.NodeRuntime;
  * @param backlog counts the messages that wait outside of the gossip queues
  * @param pauseDetector schedules the timers of the protocol and measures how late they
  * fire
+ * @param addressStatus whether the advertised address works
  * @param runId the id of this run, see {@link io.membership.gossip.Membership#runId()}
  */
 public record NodeContext(MemberlistConfig config, NodeRuntime runtime, MemberlistMetrics metrics, Refusals refusals,
-		MemoryBudget memory, BacklogCounter backlog, PauseDetector pauseDetector, long runId) {
+		MemoryBudget memory, BacklogCounter backlog, PauseDetector pauseDetector, AddressStatus addressStatus,
+		long runId) {
 
 	public static NodeContext create(MemberlistConfig config, NodeRuntime runtime, MemberlistMetrics metrics,
 			MemoryBudget memory) {
 		metrics.resetForNewRun(runtime.nanoTime());
+		AddressStatus addressStatus = new AddressStatus();
+		metrics.setAddressStatus(addressStatus);
 		return new NodeContext(config, runtime, metrics, new Refusals(config, runtime, metrics), memory,
 				metrics.backlog(), new PauseDetector(runtime, metrics, config.probe().timeout().toNanos()),
-				Math.max(1, runtime.wallClock().toEpochMilli()));
+				addressStatus, Math.max(1, runtime.wallClock().toEpochMilli()));
 	}
 
 	/** Returns the name of the local member. */

@@ -48,6 +48,8 @@ public final class PauseDetector {
 
 	private long lastCheckNanos;
 
+	private long lastHeartbeatNanos;
+
 	private long totalPauseNanos;
 
 	private @Nullable Pause lastLongPause;
@@ -67,6 +69,7 @@ public final class PauseDetector {
 		this.metrics = metrics;
 		this.pauseThresholdNanos = Math.max(MIN_THRESHOLD_NANOS, probeTimeoutNanos / 2);
 		this.lastCheckNanos = runtime.nanoTime();
+		this.lastHeartbeatNanos = this.lastCheckNanos;
 	}
 
 	/** Starts the heartbeat. */
@@ -118,6 +121,14 @@ public final class PauseDetector {
 		return this.totalPauseNanos;
 	}
 
+	/**
+	 * Returns how long a packet may have waited in the socket, if the event loop is just
+	 * resuming from a pause.
+	 */
+	public long currentPauseNanos() {
+		return Math.max(0, this.runtime.nanoTime() - this.lastHeartbeatNanos - 2 * HEARTBEAT_INTERVAL_NANOS);
+	}
+
 	/** Returns the latest pause of a second or more. */
 	public @Nullable Pause lastLongPause() {
 		return this.lastLongPause;
@@ -133,7 +144,7 @@ public final class PauseDetector {
 	 * before the timers that would reveal it.
 	 */
 	public void recordPauseIfHeartbeatLate() {
-		long due = this.metrics.heartbeatNanoTime() + HEARTBEAT_INTERVAL_NANOS;
+		long due = this.lastHeartbeatNanos + HEARTBEAT_INTERVAL_NANOS;
 		if (this.runtime.nanoTime() - due > this.pauseThresholdNanos) {
 			recordPauseIfLate(due);
 		}
@@ -192,7 +203,8 @@ public final class PauseDetector {
 	}
 
 	private void onHeartbeat() {
-		this.metrics.recordHeartbeat(this.runtime.nanoTime());
+		this.lastHeartbeatNanos = this.runtime.nanoTime();
+		this.metrics.recordHeartbeat(this.lastHeartbeatNanos);
 		if (this.heartbeatsSincePause < HEARTBEATS_TO_RECOVER && ++this.heartbeatsSincePause == HEARTBEATS_TO_RECOVER) {
 			this.metrics.setStalled(false);
 		}

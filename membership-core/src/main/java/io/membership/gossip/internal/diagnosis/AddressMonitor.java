@@ -64,11 +64,11 @@ public final class AddressMonitor {
 
 	private void updateAddressLost(boolean lost) {
 		scheduleCheck();
-		if (lost == this.context.metrics().isAddressLost()) {
+		if (lost == this.context.addressStatus().isLost()) {
 			return;
 		}
-		this.context.metrics().setAddressLost(lost);
-		this.context.metrics().setUnreachable(lost && this.table.all().stream().anyMatch(this::mayBeRunningPeer));
+		this.context.addressStatus().setLost(lost);
+		this.context.addressStatus().setUnreachable(lost && this.table.all().stream().anyMatch(this::mayBeRunningPeer));
 		this.setDetached.accept(lost);
 		String address = this.localAddress.advertised().getAddress().getHostAddress();
 		if (lost) {

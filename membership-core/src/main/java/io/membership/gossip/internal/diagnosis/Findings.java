@@ -93,7 +93,7 @@ public final class Findings {
 	}
 
 	void addWithdrawalCause() {
-		if (this.context.metrics().isAddressLost()) {
+		if (this.context.addressStatus().isLost()) {
 			add(Rank.CAUSE,
 					"This member has withdrawn from the cluster, because this machine no longer has the address "
 							+ this.localAddress.advertised().getAddress().getHostAddress() + ".",
@@ -119,7 +119,7 @@ public final class Findings {
 	}
 
 	void checkSeeds(List<SeedCheck.Seed> seeds) {
-		if (this.context.metrics().isUnreachable()) {
+		if (this.context.addressStatus().isUnreachable()) {
 			addSelfUnreachable();
 		}
 		if (seeds.isEmpty() && this.context.config().seeds().isEmpty() && this.alone) {
@@ -206,7 +206,7 @@ public final class Findings {
 			add(Rank.CAUSE, "The name of this member is already in use at " + Addresses.format(listedAt) + ".",
 					UNIQUE_NAME_ACTION);
 		}
-		else if (this.context.metrics().isUnreachable()
+		else if (this.context.addressStatus().isUnreachable()
 				|| (target.udpRoundTrip == null && target.ackReceivedAtSourceAddress)
 				|| (target.selfUnreachable && view != null && joined && !view.listsLocalMemberAliveAt(advertised))
 				|| (target.selfUnreachable && target.udpRoundTrip == null && sendsPacketsOverTcp())) {

@@ -139,7 +139,7 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	@Override
 	public boolean isActive() {
-		return isRunning() && localMember().status().isPresent() && !metrics().isUnreachable();
+		return isRunning() && localMember().status().isPresent() && !parts().context.addressStatus().isUnreachable();
 	}
 
 	@Override

@@ -212,7 +212,7 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 				new Streams(transport.attachedView(), frames, metrics));
 		Awareness awareness = new Awareness(config.probe().awarenessMaxMultiplier(), metrics);
 		SuspicionLimiter limiter = new SuspicionLimiter(config.suspicion().accusationShare());
-		Suspicions suspicions = new Suspicions(this.context, this.table, limiter, this.pinger, this, this);
+		Suspicions suspicions = new Suspicions(this.context, this.table, limiter, awareness, this.pinger, this, this);
 		this.stateRepair = new StateRepair(this.context, this.table, this.sender);
 		this.nameClaims = new NameClaims(this.context, this.table, this.pinger, this.stateRepair,
 				this.delegateDispatcher, this.nameOwnerCheck, this, this);

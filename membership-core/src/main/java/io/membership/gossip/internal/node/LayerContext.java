@@ -13,6 +13,7 @@ import io.membership.ClusterMember;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.JoinAddress;
+import io.membership.gossip.internal.context.PauseDetector;
 import io.membership.gossip.internal.send.BroadcastQueues;
 import io.membership.gossip.internal.state.NameOwnerCheck;
 import io.membership.gossip.internal.table.NodeRecord;
@@ -158,6 +159,11 @@ public final class LayerContext {
 	/** Returns the counters for the messages that wait outside of the gossip queues. */
 	public BacklogCounter backlog() {
 		return this.parts.context.backlog();
+	}
+
+	/** Returns the pause detector, which is confined to the event loop. */
+	public PauseDetector pauseDetector() {
+		return this.parts.context.pauseDetector();
 	}
 
 }

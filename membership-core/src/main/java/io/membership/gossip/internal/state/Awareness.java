@@ -34,4 +34,8 @@ public final class Awareness {
 		return nanos * (this.score + 1);
 	}
 
+	boolean isHealthy() {
+		return this.score == 0;
+	}
+
 }

@@ -115,7 +115,7 @@ public final class LocalMember {
 		Message.Alive alive = new Message.Alive(this.incarnation, this.context.name(), this.localAddress.ip(),
 				this.localAddress.port(), (metadata.length > 0) ? metadata : null, VersionRules.toWire(this.versions),
 				extensionFlags(), this.context.runId());
-		if (!this.context.metrics().isUnreachable()) {
+		if (!this.context.addressStatus().isUnreachable()) {
 			this.updates.gossipAndSendDirect(MessageCodec.encode(alive), self.name, null);
 		}
 		this.transitions.markAlive(self, alive, this.localAddress.advertised());
@@ -142,7 +142,7 @@ public final class LocalMember {
 	 */
 	public void reannounce() {
 		NodeRecord self = this.table.get(this.context.name());
-		if (self != null && !this.leaving && !this.context.metrics().isUnreachable()) {
+		if (self != null && !this.leaving && !this.context.addressStatus().isUnreachable()) {
 			this.updates.gossipAndSendDirect(MessageCodec.encode(self.state().toAlive()), self.name, null);
 		}
 	}

@@ -90,7 +90,7 @@ public final class Reachability {
 			warnIfUdpIsBlocked(target);
 		}
 		else if (this.tcpOnlyProbesSinceReached % ONE_WAY_PROBES_UNTIL_UNREACHABLE == 0
-				&& !this.context.metrics().isUnreachable()) {
+				&& !this.context.addressStatus().isUnreachable()) {
 			this.pushPull.exchangeStateWith(target.address());
 		}
 	}
@@ -110,8 +110,8 @@ public final class Reachability {
 	/** Records an accusation of this member, and returns whether to refute it. */
 	boolean permitRefutationOrWithdraw() {
 		if (this.refutedSinceReached && this.tcpOnlyProbesSinceReached >= ONE_WAY_PROBES_UNTIL_UNREACHABLE
-				&& !this.context.metrics().isUnreachable()) {
-			this.context.metrics().setUnreachable(true);
+				&& !this.context.addressStatus().isUnreachable()) {
+			this.context.addressStatus().setUnreachable(true);
 			logger.warn(
 					"Other members cannot reach this member at its advertised address {}, although it reaches "
 							+ "them. It stays out of the cluster until they can. Check membership.advertise-address, "
@@ -119,14 +119,14 @@ public final class Reachability {
 					Addresses.format(this.localAddress.advertised()));
 		}
 		this.refutedSinceReached = true;
-		return !this.context.metrics().isUnreachable();
+		return !this.context.addressStatus().isUnreachable();
 	}
 
 	private void assumeReachable() {
 		this.tcpOnlyProbesSinceReached = 0;
 		this.refutedSinceReached = false;
-		if (this.context.metrics().isUnreachable() && !this.context.metrics().isAddressLost()) {
-			this.context.metrics().setUnreachable(false);
+		if (this.context.addressStatus().isUnreachable() && !this.context.addressStatus().isLost()) {
+			this.context.addressStatus().setUnreachable(false);
 			logger.info("This member takes part in the cluster again");
 		}
 	}

@@ -278,7 +278,7 @@ public final class PushPull {
 
 	/** Otherwise a peer that has forgotten this member's failure would add it again. */
 	private Message.PushPull withoutUnreachableSelf(Message.PushPull state) {
-		return !this.context.metrics().isUnreachable() ? state : new Message.PushPull(state.join(),
+		return !this.context.addressStatus().isUnreachable() ? state : new Message.PushPull(state.join(),
 				state.nodes().stream().filter((node) -> !this.context.isSelf(node.name())).toList(), state.userState());
 	}
 

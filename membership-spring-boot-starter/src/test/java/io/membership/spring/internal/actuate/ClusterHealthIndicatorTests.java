@@ -13,6 +13,7 @@ import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
+import io.membership.gossip.internal.AddressStatus;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.spring.internal.LocalNode;
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,9 @@ class ClusterHealthIndicatorTests {
 	@Test
 	void aMemberThatItsPeersCannotReachIsDown() {
 		InternalMemberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self, this.other);
-		memberlist.metrics().setUnreachable(true);
+		AddressStatus addressStatus = new AddressStatus();
+		addressStatus.setUnreachable(true);
+		memberlist.metrics().setAddressStatus(addressStatus);
 		assertThat(health(memberlist).getStatus()).isEqualTo(Status.DOWN);
 		assertThat(health(memberlist).getDetails()).containsEntry("unreachable", true);
 	}

@@ -194,7 +194,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 
 	@Override
 	public boolean isLocalMemberUnreachable() {
-		return this.host.nodeContext().metrics().isUnreachable();
+		return this.host.nodeContext().addressStatus().isUnreachable();
 	}
 
 	@Override
