@@ -65,10 +65,10 @@ class MemoryBudgetTests {
 		// most of what earlier tests have left is gone by then
 		join(member, peer, 0, members, nameBytes, tags);
 		long heapBefore = usedHeap();
-		long before = InternalMemberlist.of(member.memberlist()).metrics().memoryUsed();
+		long before = Memberlists.memoryUsed(member.memberlist());
 		join(member, peer, members, 2 * members, nameBytes, tags);
 		assertThat(member.allMembers()).hasSize(2 * members + 1);
-		long estimated = (InternalMemberlist.of(member.memberlist()).metrics().memoryUsed() - before) / members;
+		long estimated = (Memberlists.memoryUsed(member.memberlist()) - before) / members;
 		long real = (usedHeap() - heapBefore) / members;
 		assertThat(real).as("bytes for a member").isLessThan(estimated * 11 / 10);
 	}
@@ -133,7 +133,7 @@ class MemoryBudgetTests {
 		SimulatedMember late = this.cluster.start("late");
 		this.cluster.await(late.join(a));
 		assertThat(a.statusOf("late")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(InternalMemberlist.of(a.memberlist()).metrics().memoryUsed()).isLessThan(4 << 20);
+		assertThat(Memberlists.memoryUsed(a.memberlist())).isLessThan(4 << 20);
 		assertThat(InternalMemberlist.of(a.memberlist()).metrics().memoryUsage()).isBetween(0.9, 1.0);
 	}
 
@@ -144,16 +144,16 @@ class MemoryBudgetTests {
 		ScriptedPeer peer = new ScriptedPeer(this.cluster, "peer");
 		// until no packet of the join is kept for a repeat
 		this.cluster.advance(Duration.ofSeconds(15));
-		long before = InternalMemberlist.of(a.memberlist()).metrics().memoryUsed();
+		long before = Memberlists.memoryUsed(a.memberlist());
 		for (int i = 0; i < 100; i++) {
 			String name = "m" + i;
 			peer.tell(a, ScriptedPeer.alive(name, 1, peer.address, new byte[i], ScriptedPeer.VSN),
 					ScriptedPeer.alive(name, 2, peer.address, new byte[2 * i], ScriptedPeer.VSN),
 					new Message.Dead(2, name, name));
 		}
-		assertThat(InternalMemberlist.of(a.memberlist()).metrics().memoryUsed()).isGreaterThan(before);
+		assertThat(Memberlists.memoryUsed(a.memberlist())).isGreaterThan(before);
 		this.cluster.advance(Duration.ofMinutes(15));
-		assertThat(InternalMemberlist.of(a.memberlist()).metrics().memoryUsed()).isEqualTo(before);
+		assertThat(Memberlists.memoryUsed(a.memberlist())).isEqualTo(before);
 	}
 
 	/**

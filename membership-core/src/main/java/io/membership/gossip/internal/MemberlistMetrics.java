@@ -54,8 +54,6 @@ public final class MemberlistMetrics {
 
 	private volatile long lastStallNanos;
 
-	private final AtomicLong totalStallNanos = new AtomicLong();
-
 	private volatile long heartbeatNanoTime;
 
 	private volatile long lastPushPullNanoTime;
@@ -174,14 +172,6 @@ public final class MemberlistMetrics {
 	}
 
 	/**
-	 * Returns the total duration of all pauses of the event loop.
-	 * @return nanoseconds since the creation of the member
-	 */
-	public long totalStallNanos() {
-		return this.totalStallNanos.get();
-	}
-
-	/**
 	 * Returns whether the event loop is still recovering from a pause.
 	 * @return {@code true} until it has recovered
 	 */
@@ -214,14 +204,6 @@ public final class MemberlistMetrics {
 	 */
 	public long lastPushPullNanoTime() {
 		return this.lastPushPullNanoTime;
-	}
-
-	/**
-	 * Returns the memory used for data received from peers.
-	 * @return the estimated size in bytes
-	 */
-	public long memoryUsed() {
-		return this.memoryBudget.used();
 	}
 
 	/**
@@ -301,7 +283,6 @@ public final class MemberlistMetrics {
 	public void recordStall(long nanos) {
 		increment(Counter.STALLS);
 		this.lastStallNanos = nanos;
-		this.totalStallNanos.addAndGet(nanos);
 		if (nanos > this.maxStallNanos) {
 			this.maxStallNanos = nanos;
 		}

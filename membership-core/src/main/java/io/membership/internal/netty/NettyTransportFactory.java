@@ -3,20 +3,20 @@ package io.membership.internal.netty;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 import javax.crypto.Cipher;
 
 import io.membership.Addresses;
 import io.membership.ConfigException;
 import io.membership.PacketProtocol;
+import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.internal.runtime.TransportOptions;
@@ -184,24 +184,14 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 				return;
 			}
 		}
-		awaitTransportsClosed(all);
+		if (!Futures.await(all, Duration.ofSeconds(CLOSE_TIMEOUT_SECONDS))) {
+			logger.warn("Not all transports could be closed in time");
+		}
 		this.loops.terminationFuture().awaitUninterruptibly(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
 	}
 
 	boolean isTerminated() {
 		return this.loops.isTerminated();
-	}
-
-	private static void awaitTransportsClosed(CompletableFuture<Void> closed) {
-		try {
-			closed.get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-		catch (ExecutionException | TimeoutException ex) {
-			logger.warn("Not all transports could be closed in time", ex);
-		}
 	}
 
 	/** Netty's event loop, which fails its transports before an error ends it. */

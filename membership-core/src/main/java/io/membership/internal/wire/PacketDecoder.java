@@ -87,9 +87,6 @@ final class PacketDecoder {
 	private void decodeCompressionLayer(byte[] buf, int off, int end, PacketSink sink) throws WireException {
 		if (end > off && buf[off] == MessageType.COMPRESS.code()) {
 			byte[] inner = this.compression.decompress(buf, off, end - off, this.settings.maxPacketDecompressedBytes());
-			if (inner.length > 0 && inner[0] == MessageType.COMPRESS.code()) {
-				throw illegalNesting();
-			}
 			decodeCompoundLayer(inner, 0, inner.length, sink);
 			return;
 		}

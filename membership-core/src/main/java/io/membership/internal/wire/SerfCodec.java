@@ -52,19 +52,8 @@ public final class SerfCodec {
 	 * @throws WireException if it is empty, of unknown type, or malformed
 	 */
 	public static SerfMessage decode(byte[] bytes) throws WireException {
-		return decode(bytes, 0, bytes.length);
-	}
-
-	/**
-	 * Decodes a message that is part of a buffer.
-	 * @param buf holds the message
-	 * @param off offset of the type byte
-	 * @param len number of bytes of type byte and body
-	 * @throws WireException if it is empty, of unknown type, or malformed
-	 */
-	public static SerfMessage decode(byte[] buf, int off, int len) throws WireException {
-		SerfMessageType type = readType(buf, off, len);
-		MsgpackReader in = new MsgpackReader(buf, off + 1, off + len);
+		SerfMessageType type = readType(bytes);
+		MsgpackReader in = new MsgpackReader(bytes, 1, bytes.length);
 		return switch (type) {
 			case LEAVE -> SerfSchemas.readLeave(in);
 			case JOIN -> SerfSchemas.readJoin(in);
@@ -119,11 +108,11 @@ public final class SerfCodec {
 		};
 	}
 
-	private static SerfMessageType readType(byte[] buf, int off, int len) throws WireException {
-		if (len <= 0) {
+	private static SerfMessageType readType(byte[] bytes) throws WireException {
+		if (bytes.length == 0) {
 			throw new WireException(WireDrop.EMPTY, "empty Serf message");
 		}
-		int code = buf[off] & 0xff;
+		int code = bytes[0] & 0xff;
 		SerfMessageType type = SerfMessageType.ofCode(code);
 		if (type == null) {
 			throw new WireException(WireDrop.UNKNOWN_TYPE, "unknown Serf message type " + code);

@@ -263,13 +263,7 @@ class SerfCodecTests {
 	}
 
 	private static SerfMessage decode(String hex) throws WireException {
-		// In the middle of a buffer, to prove that the decoder does not read beyond the
-		// message.
-		byte[] message = HexFormat.of().parseHex(hex.replace(" ", ""));
-		byte[] buffer = new byte[message.length + 9];
-		Arrays.fill(buffer, (byte) 0xc3);
-		System.arraycopy(message, 0, buffer, 5, message.length);
-		return SerfCodec.decode(buffer, 5, message.length);
+		return SerfCodec.decode(HexFormat.of().parseHex(hex.replace(" ", "")));
 	}
 
 }

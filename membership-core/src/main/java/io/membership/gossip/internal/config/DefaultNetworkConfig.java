@@ -2,8 +2,9 @@ package io.membership.gossip.internal.config;
 
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.util.Objects;
 
+import io.membership.Addresses;
 import io.membership.ConfigException;
 import io.membership.gossip.NetworkConfig;
 import io.membership.internal.SettingRules;
@@ -17,7 +18,7 @@ public abstract class DefaultNetworkConfig implements NetworkConfig, SettingRule
 
 	public static NetworkConfig defaults() {
 		return ImmutableNetworkConfig.builder()
-			.bindAddress(ipv6WildcardAddress())
+			.bindAddress(Objects.requireNonNull(Addresses.literal("::")))
 			.bindPort(DEFAULT_PORT)
 			.advertisePort(0)
 			.build();
@@ -40,15 +41,6 @@ public abstract class DefaultNetworkConfig implements NetworkConfig, SettingRule
 	private static boolean canReceiveAt(InetAddress bound, InetAddress advertised) {
 		boolean sameFamily = (bound instanceof Inet4Address) == (advertised instanceof Inet4Address);
 		return sameFamily || (bound.isAnyLocalAddress() && !(bound instanceof Inet4Address));
-	}
-
-	private static InetAddress ipv6WildcardAddress() {
-		try {
-			return InetAddress.getByAddress(new byte[16]);
-		}
-		catch (UnknownHostException ex) {
-			throw new IllegalStateException("16 bytes are always an address", ex);
-		}
 	}
 
 	private static String addressFamilyName(InetAddress address) {

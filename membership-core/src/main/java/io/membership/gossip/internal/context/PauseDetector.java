@@ -24,7 +24,7 @@ import org.slf4j.event.Level;
  */
 public final class PauseDetector {
 
-	public static final long HEARTBEAT_INTERVAL_NANOS = 200_000_000L;
+	private static final long HEARTBEAT_INTERVAL_NANOS = 200_000_000L;
 
 	private static final long MIN_THRESHOLD_NANOS = 250_000_000L;
 

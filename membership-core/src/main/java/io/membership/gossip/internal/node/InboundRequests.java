@@ -113,15 +113,11 @@ final class InboundRequests {
 		}
 		this.context.runtime().execute(() -> {
 			Request request = new Request(from, reply, size);
-			try {
-				this.context.metrics().countReceivedMessage(message.type());
-				this.reachability.onMessage(message);
-				request.dispatchMessage(message);
-			}
-			finally {
-				if (!request.merging) {
-					request.releaseMemory();
-				}
+			this.context.metrics().countReceivedMessage(message.type());
+			this.reachability.onMessage(message);
+			request.dispatchMessage(message);
+			if (!request.merging) {
+				request.releaseMemory();
 			}
 			logger.trace("Request from {}: {}", Addresses.format(from), message.type());
 		});

@@ -91,9 +91,6 @@ public final class Prober {
 				this.table.purgeExpired();
 				this.table.shuffleProbeOrder();
 				this.nextTargetIndex = 0;
-				if (this.table.size() == 0) {
-					return null;
-				}
 			}
 			NodeRecord node = this.table.atProbeIndex(this.nextTargetIndex++);
 			if (isCandidate(node)) {

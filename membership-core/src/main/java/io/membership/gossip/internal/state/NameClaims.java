@@ -150,12 +150,8 @@ public final class NameClaims {
 		}
 		dispute.dropClaim();
 		this.holderBeingReplaced = node;
-		try {
-			this.claimHandler.retryClaim(claim);
-		}
-		finally {
-			this.holderBeingReplaced = null;
-		}
+		this.claimHandler.retryClaim(claim);
+		this.holderBeingReplaced = null;
 	}
 
 	private void onConflict(NodeRecord node, Message.Alive alive, InetSocketAddress address) {

@@ -168,11 +168,12 @@ public final class MemberTable {
 			node.resetAfterLocalRestart();
 			add(node);
 			this.presentCount += node.status().isPresent() ? 1 : 0;
-			onStatusChanged(node, node.status());
+			onStatusChanged(node);
 		}
 		this.goneNodes.addAll(before.goneNodes);
 	}
 
+	/** Removes a node that has failed or left. */
 	public void remove(NodeRecord node) {
 		this.byName.remove(node.name);
 		this.goneNodes.remove(node);
@@ -180,10 +181,6 @@ public final class MemberTable {
 		int last = this.probeOrder.size() - 1;
 		swapInProbeOrder(node.probeIndex, last);
 		this.probeOrder.remove(last);
-		if (node.status().isPresent()) {
-			this.presentCount--;
-			onStatusChanged(node, MemberStatus.FAILED);
-		}
 		if (!node.hidden) {
 			removeFromView(node);
 		}
@@ -231,19 +228,19 @@ public final class MemberTable {
 				this.goneNodes.add(node);
 			}
 		}
-		onStatusChanged(node, node.status());
+		onStatusChanged(node);
 		Member member = node.member();
 		this.view.put(member);
 		this.onPublished.accept(node);
 		return member;
 	}
 
-	private void onStatusChanged(NodeRecord node, MemberStatus status) {
+	private void onStatusChanged(NodeRecord node) {
 		if (this.context.isSelf(node.name)) {
 			return;
 		}
-		this.onChanged.accept(node, status);
-		boolean isForeign = status.isPresent() && !node.state().hasRunId();
+		this.onChanged.accept(node, node.status());
+		boolean isForeign = node.status().isPresent() && !node.state().hasRunId();
 		if (isForeign != node.countedAsThirdParty) {
 			node.countedAsThirdParty = isForeign;
 			this.thirdPartyMemberCount += isForeign ? 1 : -1;

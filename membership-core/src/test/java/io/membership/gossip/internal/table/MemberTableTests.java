@@ -190,6 +190,7 @@ class MemberTableTests {
 		move(node("n2"), shared);
 		move(node("n1"), next);
 		assertThat(this.table.containsAnyAddress(List.of(shared))).isTrue();
+		goes("n2", MemberStatus.FAILED, 0);
 		this.table.remove(node("n2"));
 		assertThat(this.table.containsAnyAddress(List.of(shared))).isFalse();
 		assertThat(this.table.presentAddresses()).contains(next).doesNotContain(shared);
