@@ -77,7 +77,7 @@ public interface Memberlist extends Membership {
 
 	/**
 	 * Returns the members that the gossip layer considers alive or suspect, including the
-	 * local one, with their metadata. Lock-free; the list is rebuilt at most once per
+	 * local one, with their metadata. The list is rebuilt at most once per
 	 * change.
 	 * @return an immutable list in no particular order
 	 */
@@ -183,7 +183,8 @@ public interface Memberlist extends Membership {
 	CompletableFuture<Void> sendBestEffort(InetSocketAddress to, byte[] message);
 
 	/**
-	 * Sends a message to a member by TCP.
+	 * Sends a message to a member by TCP. Success does not prove delivery: a peer that
+	 * rejects the message, for example for lack of memory, also closes the connection.
 	 * @param to the member
 	 * @param message the bytes, at most 20 MiB
 	 * @return completes when the peer has closed the connection, which it does after

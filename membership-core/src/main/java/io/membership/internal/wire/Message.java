@@ -356,12 +356,12 @@ public sealed interface Message {
 			return this.port == other.port && Arrays.equals(this.addr, other.addr);
 		}
 
-		/** Compares the contents of the arrays. */
 		/** Go members and Serf agents have no run ID, and drop those that they relay. */
 		public boolean hasRunId() {
 			return this.run != 0;
 		}
 
+		/** Compares the contents of the arrays. */
 		@Override
 		public boolean equals(Object other) {
 			return other instanceof NodeState that && this.incarnation == that.incarnation && this.state == that.state
