@@ -20,6 +20,7 @@ import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler.FrameReply;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.StreamCodec;
+import io.membership.internal.wire.WireBytes;
 import io.membership.internal.wire.WireDrop;
 import io.membership.internal.wire.WireException;
 import org.slf4j.Logger;
@@ -125,12 +126,18 @@ final class InboundRequests {
 
 	private static long estimateMemoryBytes(Message message) {
 		if (message instanceof Message.PushPull state) {
-			return state.userState().length + (long) ESTIMATED_BYTES_PER_NODE * state.nodes().size();
+			return state.userState().length + state.nodes().stream().mapToLong(InboundRequests::estimateBytes).sum();
 		}
 		if (message instanceof Message.Extension extension) {
 			return extension.body().length;
 		}
 		return (message instanceof Message.User user) ? user.payload().length : 0;
+	}
+
+	/** An entry is validated only when it is merged, so its fields can have any size. */
+	private static long estimateBytes(Message.NodeState node) {
+		return Math.max(ESTIMATED_BYTES_PER_NODE, 2L * node.name().length() + WireBytes.orEmpty(node.addr()).length
+				+ WireBytes.orEmpty(node.meta()).length + WireBytes.orEmpty(node.vsn()).length);
 	}
 
 	private void recordDrop(DropReason reason, InetSocketAddress from) {

@@ -50,7 +50,7 @@ public final class AliveValidator {
 		}
 		else if (Incarnations.isImplausibleJump(node.incarnation(), known.incarnation())
 				|| (Incarnations.isReserved(known.incarnation()) && !Incarnations.isReserved(node.incarnation()))) {
-			known.setIncarnation(node.incarnation() - 1);
+			known.setIncarnation(Math.max(0, node.incarnation() - 1));
 		}
 	}
 

@@ -60,7 +60,10 @@ public final class StateMerger {
 	/** A state that does not fit would otherwise replace every member in turn. */
 	private static final int MAX_EVICTIONS_PER_MERGE = 16;
 
-	/** The merge in progress, followed by those that wait for it. */
+	/**
+	 * The merge in progress, followed by those that wait for it. A request counts toward
+	 * the memory budget until it is merged, which bounds what peers can add.
+	 */
 	private final Deque<Merge> merges = new ArrayDeque<>();
 
 	private final NodeContext context;

@@ -139,6 +139,20 @@ class IncarnationTests {
 		assertThat(a.memberlist().member("b").orElseThrow().incarnation()).isEqualTo(reserved);
 	}
 
+	@ParameterizedTest
+	@ValueSource(longs = { 0, 1 })
+	void anInvalidSelfReportDoesNotMakeTheIncarnationNegative(long incarnation) {
+		SimulatedMember a = this.cluster.start("a");
+		ScriptedPeer b = ScriptedPeer.joined(this.cluster, "b", a);
+		b.tell(a, b.alive(Incarnations.RESERVED_RANGE_START - 1), b.alive(Incarnations.RESERVED_RANGE_START));
+		b.state = List.of(b.entry(1, MemberStatus.ALIVE).withState(-1, incarnation));
+		b.tell(a, b.alive(1));
+		b.acks = false;
+		b.acksOnStreams = false;
+		this.cluster.advance(Duration.ofSeconds(30));
+		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
+	}
+
 	@Test
 	void incarnationsAreComparedUnsigned() {
 		SimulatedCluster quiet = Memberlists.cluster(12, Memberlists::quiet);

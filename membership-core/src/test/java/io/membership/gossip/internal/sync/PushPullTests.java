@@ -18,6 +18,7 @@ import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** When a member exchanges its state, and what an exchange leaves behind. */
 class PushPullTests {
@@ -77,6 +78,17 @@ class PushPullTests {
 		memory.adjustUsed(memory.limit());
 		assertThat(this.cluster.await(this.cluster.start("b").join(this.a)).reached()).isZero();
 		assertThat(this.cluster.simulation().now()).isLessThan(Duration.ofSeconds(1));
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(TransportDrop.BYTE_BUDGET)).isOne();
+	}
+
+	@Test
+	void anOversizedEntryCountsTowardTheMemoryBudgetWithItsActualSize() {
+		MemoryBudget.Share memory = InternalMemberlist.of(this.a.memberlist()).memory().share(MemoryBudget.Use.STREAMS);
+		memory.adjustUsed(memory.limit() - 10_000);
+		this.seed.exchange(this.a, false, this.seed.entry(1, MemberStatus.ALIVE));
+		this.seed.vsn = new byte[100_000];
+		assertThatThrownBy(() -> this.seed.exchange(this.a, false, this.seed.entry(1, MemberStatus.ALIVE)))
+			.hasMessage("no reply");
 		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(TransportDrop.BYTE_BUDGET)).isOne();
 	}
 
