@@ -38,6 +38,9 @@ public interface InternalMemberlist extends Memberlist, InternalMembership {
 	 */
 	boolean isJoiningLargeCluster();
 
+	/** Returns whether a started member is still recovering from a pause. */
+	boolean isStalled();
+
 	/**
 	 * Registers an action for each later start, so that a module misses no message.
 	 * @param action runs on the starting thread, when the member has its runtime but has

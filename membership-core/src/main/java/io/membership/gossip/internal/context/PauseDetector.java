@@ -56,6 +56,8 @@ public final class PauseDetector {
 
 	private int heartbeatsSincePause = HEARTBEATS_TO_RECOVER;
 
+	private volatile boolean stalled;
+
 	private long windowStartNanos;
 
 	private long runtimePauseNanosAtWindowStart;
@@ -192,7 +194,7 @@ public final class PauseDetector {
 		}
 		this.heartbeatsSincePause = 0;
 		this.metrics.recordStall(length);
-		this.metrics.setStalled(true);
+		setStalled(true);
 		logger
 			.atLevel((length >= LONG_PAUSE_NANOS || this.shortPauseLogLimit.tryAcquire(this.runtime.nanoTime()))
 					? Level.INFO : Level.DEBUG)
@@ -202,11 +204,21 @@ public final class PauseDetector {
 					length / 1_000_000);
 	}
 
+	/** Returns whether the event loop is still recovering from a pause. Thread-safe. */
+	public boolean isStalled() {
+		return this.stalled;
+	}
+
+	private void setStalled(boolean value) {
+		this.stalled = value;
+		this.metrics.setStalled(value);
+	}
+
 	private void onHeartbeat() {
 		this.lastHeartbeatNanos = this.runtime.nanoTime();
 		this.metrics.recordHeartbeat(this.lastHeartbeatNanos);
 		if (this.heartbeatsSincePause < HEARTBEATS_TO_RECOVER && ++this.heartbeatsSincePause == HEARTBEATS_TO_RECOVER) {
-			this.metrics.setStalled(false);
+			setStalled(false);
 		}
 		detectShortPauses();
 		scheduleAligned(HEARTBEAT_INTERVAL_NANOS, this::onHeartbeat);

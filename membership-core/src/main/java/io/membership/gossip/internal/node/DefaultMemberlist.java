@@ -112,12 +112,13 @@ public final class DefaultMemberlist implements InternalMemberlist {
 
 	@Override
 	public CompletableFuture<JoinResult> join(Collection<String> addresses) {
+		List<String> copy = List.copyOf(addresses);
 		return this.loopCalls.call((result) -> {
 			if (parts().self.isLeaving()) {
 				result.fail(alreadyLeftException());
 			}
 			else {
-				parts().joiner.join(addresses, (attempt) -> result.complete(attempt.result()));
+				parts().joiner.join(copy, (attempt) -> result.complete(attempt.result()));
 			}
 		});
 	}
@@ -135,6 +136,11 @@ public final class DefaultMemberlist implements InternalMemberlist {
 	@Override
 	public List<ClusterMember> members() {
 		return this.core.memberView().published().eligible();
+	}
+
+	@Override
+	public boolean isStalled() {
+		return parts().context.pauseDetector().isStalled();
 	}
 
 	@Override

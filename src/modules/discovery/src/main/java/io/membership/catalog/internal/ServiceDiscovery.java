@@ -103,7 +103,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 		Components before = this.components.get();
 		NodeRuntime runtime = this.cluster.runtime();
 		String self = this.cluster.config().memberlist().name();
-		BooleanSupplier stalled = () -> this.cluster.memberlist().metrics().isStalled();
+		BooleanSupplier stalled = this.cluster.memberlist()::isStalled;
 		CatalogView view = new CatalogView(runtime, this.config.preservation(), self, stalled);
 		CatalogReplica replica = new CatalogReplica(self, runtime, this.config.limits(),
 				this.cluster.memory().share(MemoryBudget.Use.SERVICES), this.metrics::increment,
