@@ -2,6 +2,7 @@ package io.membership.internal;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.regex.Pattern;
 
 /**
  * Estimates the size of a regular expression's compiled program. RE2 matches in linear
@@ -16,6 +17,12 @@ public final class RegexCost {
 
 	/** The compiler needs stack for each level of groups. */
 	private static final int MAX_NESTING = 100;
+
+	/**
+	 * RE2/J 1.8 loops forever when it folds the case of U+1C80 to U+1C88, even within a
+	 * range.
+	 */
+	private static final Pattern ENDLESS_FOLDING = Pattern.compile("(?s)\\(\\?[msU]*i.*(\\\\x\\{|[^\\x00-\\x{1c7f}])");
 
 	private final String expression;
 
@@ -36,7 +43,8 @@ public final class RegexCost {
 	 * @return {@code false} if it must be refused
 	 */
 	public static boolean isCheap(String expression) {
-		return expression.length() <= MAX_COST && new RegexCost(expression).estimateCost() <= MAX_COST;
+		return expression.length() <= MAX_COST && !ENDLESS_FOLDING.matcher(expression).find()
+				&& new RegexCost(expression).estimateCost() <= MAX_COST;
 	}
 
 	private long estimateCost() {

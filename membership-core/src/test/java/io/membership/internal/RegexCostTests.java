@@ -36,6 +36,14 @@ class RegexCostTests {
 		assertThat(RegexCost.isCheap("(".repeat(depth) + ")".repeat(depth))).isFalse();
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "\u1c80", "\\x{1c88}", "[\\x{80}-\\x{ffff}]", "[a-\ud83d\ude00]" })
+	void charactersThatTheCompilerWouldFoldForeverAreRefusedOnlyIfCaseIsIgnored(String atom) {
+		assertThat(RegexCost.isCheap(atom)).isTrue();
+		assertThat(RegexCost.isCheap("(?i)" + atom)).isFalse();
+		assertThat(RegexCost.isCheap("(?si:\n" + atom + ")")).isFalse();
+	}
+
 	/** Quotes, flags and ranges must not hide a repetition. */
 	@ParameterizedTest
 	@ValueSource(strings = { "\\Q[\\E(a{99}){99}]", "a{99}(?i){99}", "a{99}\\Q\\E{99}", "a{99}?(?s-i){99}",
