@@ -196,6 +196,13 @@ class ClusterTemplateTests {
 	}
 
 	@Test
+	void aLazyAnswerThatFailsToLoadIsAHandlerExceptionAndNotATimeout() {
+		ClusterTemplate.AskSpec call = shared.get(0).getBean(ClusterTemplate.class).ask("b", "lazy");
+		assertThatExceptionOfType(QueryHandlerException.class).isThrownBy(() -> call.timeout(LIMIT).answer(ROOMS))
+			.withMessageContaining("could not be encoded");
+	}
+
+	@Test
 	void callbacksCanWaitForFurtherCalls() {
 		ClusterTemplate a = start("a");
 		List<CompletableFuture<String>> chains = askMany(a, "a", "slow", 50).stream()
@@ -497,6 +504,13 @@ class ClusterTemplateTests {
 		@OnQuery("broken")
 		String broken() {
 			throw new IllegalStateException("on purpose");
+		}
+
+		@OnQuery("lazy")
+		Iterable<Room> lazy() {
+			return () -> {
+				throw new IllegalStateException("no session");
+			};
 		}
 
 		@OnQuery("slow")

@@ -178,7 +178,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		try {
 			sent = query.respond(this.payloadConverter.encode(result));
 		}
-		catch (IllegalArgumentException ex) {
+		catch (RuntimeException ex) {
 			query.refuse("its answer could not be encoded");
 			sent = CompletableFuture.failedFuture(ex);
 		}
