@@ -60,6 +60,15 @@ class DirectQueryTests extends ClusterScenario {
 	}
 
 	@Test
+	void aQueryWithAnEndlessTimeoutIsAnswered() {
+		formEchoes(2);
+		QueryRequest request = QueryRequest.of("echo", bytes("hello"))
+			.toNodes(List.of("n1"))
+			.withTimeout(Duration.ofMillis(Long.MAX_VALUE));
+		assertThat(answer(node(0).cluster().query(request, new Answers()))).isEqualTo(bytes("hello"));
+	}
+
+	@Test
 	void noPacketExceedsTheConfiguredSize() {
 		formEchoes(2);
 		List<Integer> sizes = new ArrayList<>();

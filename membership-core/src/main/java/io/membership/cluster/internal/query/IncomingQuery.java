@@ -29,7 +29,7 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 	/** Estimated memory of a query besides its fields of variable length. */
 	private static final int OVERHEAD_BYTES = 512;
 
-	private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
+	static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
 	private final ClusterContext context;
 

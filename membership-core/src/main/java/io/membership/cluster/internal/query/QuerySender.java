@@ -120,7 +120,8 @@ public final class QuerySender {
 					+ " calls to that member are waiting for an answer. Wait for them before you make more"));
 		}
 		Duration wanted = request.timeout();
-		Duration timeout = (wanted != null && !wanted.isZero()) ? wanted
+		Duration timeout = (wanted != null && !wanted.isZero())
+				? Collections.min(List.of(wanted, IncomingQuery.MAX_TIMEOUT))
 				: defaultTimeout(this.context.config(), this.memberlist);
 		try {
 			int protocol = this.context.config().protocolVersion();
