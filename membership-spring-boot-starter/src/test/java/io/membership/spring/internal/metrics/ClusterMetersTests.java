@@ -145,7 +145,7 @@ class ClusterMetersTests {
 				this.cluster.heal();
 			};
 			case "listener.errors" -> () -> {
-				self.onEvent((event) -> {
+				self.cluster().subscribe((event) -> {
 					throw new IllegalStateException("broken listener");
 				});
 				publish(this.peer, 1);

@@ -209,6 +209,11 @@ final class DefaultSimulation implements InternalSimulation {
 	}
 
 	@Override
+	public void recordFailure(Throwable cause) {
+		this.timeline.recordFailure(cause);
+	}
+
+	@Override
 	public List<Throwable> takeFailures() {
 		return this.timeline.takeFailures();
 	}

@@ -92,7 +92,7 @@ public final class NodeFaults {
 	/**
 	 * Kills the process: no callback is called, nothing is sent, and the address can be
 	 * bound again. {@link Network#refuseConnections} and
-	 * {@link Network#silentWhenUnbound} decide how its streams end.
+	 * {@link Network#silent} decide how its streams end.
 	 */
 	public void crash() {
 		this.transport.crash();

@@ -147,7 +147,7 @@ public interface Simulation {
 
 	/**
 	 * Continues when code under simulation throws an exception, as production does,
-	 * instead of failing the simulation.
+	 * instead of failing the simulation. The affected member may still stop.
 	 * @param keep whether to continue
 	 */
 	void keepFailures(boolean keep);

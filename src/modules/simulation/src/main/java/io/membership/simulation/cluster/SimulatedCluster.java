@@ -39,8 +39,9 @@ import io.membership.simulation.internal.InternalSimulation;
  * <p>
  * A method that waits fails with an {@link AssertionError} that names the seed, the
  * virtual time, what it waited for, what each member sees and the {@link #timeline()}. An
- * exception in a listener fails the method that lets time pass, as
- * {@link SimulationException}.
+ * exception in {@link SimulatedMember#onEvent} or {@link SimulatedMember#onQuery}
+ * fails the method that lets time pass, as {@link SimulationException}. One in another
+ * listener or a delegate is only logged, as in production.
  * <p>
  * Not thread-safe, and no other thread may take part: code that waits for another thread
  * waits forever, as time passes only in the methods of this class and its members.
@@ -235,7 +236,7 @@ public final class SimulatedCluster {
 
 	/**
 	 * Separates some members from all others: nothing gets from one side to the other.
-	 * Replaces an earlier partition.
+	 * Replaces an earlier partition. Members that are created later reach neither side.
 	 * @param side the members of one side
 	 */
 	public void partition(SimulatedMember... side) {
@@ -283,8 +284,8 @@ public final class SimulatedCluster {
 
 	/**
 	 * Lets virtual time pass until every running member sees exactly the running members
-	 * of its side of a partition alive, and suspects none of them. A paused member counts
-	 * as not running.
+	 * of its side of a partition alive, and suspects none of them. A paused member counts as not running. Does not
+	 * wait for tags or user events to spread.
 	 * <p>
 	 * On return, the listeners of each running member have received the events that led
 	 * to its view, and the {@link #timeline()} shows them. So the method also waits for
@@ -486,12 +487,12 @@ public final class SimulatedCluster {
 
 		/**
 		 * Changes the settings of every member, which are those of the profile
-		 * {@code lan} unless changed.
+		 * {@code lan} unless changed. The changes of several calls apply in order.
 		 * @param change changes the settings
 		 * @return this builder
 		 */
 		public Builder settings(UnaryOperator<ClusterConfig> change) {
-			this.configCustomizer = change;
+			this.configCustomizer = this.configCustomizer.andThen(change)::apply;
 			return this;
 		}
 

@@ -39,6 +39,7 @@ import io.membership.gossip.UserDelegate;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.simulation.NodeFaults;
 import io.membership.simulation.internal.Descriptions;
+import io.membership.simulation.internal.InternalSimulation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,10 +108,16 @@ public final class SimulatedMember {
 	private void onSerfEvent(SerfEvent event) {
 		this.events.add(event);
 		this.simulatedCluster.addToTimeline(name(), event);
-		if (event instanceof SerfEvent.Query asked) {
-			this.queryHandler.accept(asked.query());
+		try {
+			if (event instanceof SerfEvent.Query asked) {
+				this.queryHandler.accept(asked.query());
+			}
+			this.listener.accept(event);
 		}
-		this.listener.accept(event);
+		catch (Throwable ex) {
+			// the member would only log it, even if it is a failed assertion
+			InternalSimulation.of(this.simulatedCluster.simulation()).recordFailure(ex);
+		}
 	}
 
 	private Delegates withRecording(Delegates delegates) {
@@ -159,7 +166,8 @@ public final class SimulatedMember {
 		return this;
 	}
 
-	/** Starts the member again and joins it through the running members. */
+	/** Starts the member again and joins it through the running members. As with
+	 * {@link #join}, it receives recent user events again. */
 	public void restart() {
 		start();
 		List<String> others = this.simulatedCluster.members()
@@ -173,7 +181,8 @@ public final class SimulatedMember {
 	}
 
 	/**
-	 * Joins through other members.
+	 * Joins through other members. Unlike a new member that joins its seeds, it also
+	 * receives the recent user events.
 	 * @param others the other members
 	 * @return the number of members reached; completes as virtual time passes
 	 */

@@ -6,11 +6,13 @@ import java.util.List;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.gossip.Broadcast;
+import io.membership.simulation.SimulationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,6 +39,28 @@ class SimulatedClusterProtocolTests {
 		cluster.heal();
 		cluster.awaitAgreement(LIMIT);
 		assertThat(observer.alive()).containsExactly("member-1", "member-2", "member-4");
+	}
+
+	@Test
+	void aFailedAssertionInAListenerOrAQueryHandlerFailsTheTest() {
+		SimulatedCluster cluster = start(false);
+		cluster.member(2).onQuery((query) -> assertThat(query.name()).isEqualTo("expected"));
+		cluster.member(1).query("expected", "");
+		assertThatExceptionOfType(SimulationException.class).isThrownBy(() -> cluster.member(1).query("other", ""))
+			.withCauseInstanceOf(AssertionError.class);
+		cluster.member(2).onEvent((event) -> assertThat(event).isNull());
+		cluster.member(3).crash();
+		assertThatExceptionOfType(SimulationException.class).isThrownBy(() -> cluster.awaitAgreement(LIMIT));
+	}
+
+	@Test
+	void settingsFromSeveralCallsAllApply() {
+		SimulatedCluster cluster = SimulatedCluster.of(1)
+			.settings((config) -> config.withCoordinates(false))
+			.settings((config) -> config.withProtocolVersion(4))
+			.start();
+		assertThat(cluster.member(1).cluster().config().coordinates()).isFalse();
+		assertThat(cluster.member(1).cluster().config().protocolVersion()).isEqualTo(4);
 	}
 
 	@ParameterizedTest
