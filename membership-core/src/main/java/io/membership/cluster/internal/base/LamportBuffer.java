@@ -223,15 +223,6 @@ public final class LamportBuffer<K, E> {
 		}
 	}
 
-	/**
-	 * Returns the first time that is not old, after {@link #ignoreBefore} and after
-	 * dropping slots for lack of room.
-	 * @return the time, unsigned; 0 without a limit
-	 */
-	long minTime() {
-		return this.minTime;
-	}
-
 	/** Returns the slots that hold entries, earliest first, for a push/pull. */
 	public List<Slot<E>> slots() {
 		List<Slot<E>> filled = new ArrayList<>();

@@ -63,17 +63,8 @@ public final class CoordinateClient {
 		return this.coordinate;
 	}
 
-	/**
-	 * Sets the coordinate of this member, for tests.
-	 * @param place the coordinate
-	 * @throws IllegalArgumentException if it has another number of dimensions or is not
-	 * finite
-	 */
+	/** Sets the starting point, for tests. */
 	void moveTo(Coordinate place) {
-		String fault = findValidationError(place);
-		if (fault != null) {
-			throw new IllegalArgumentException(fault);
-		}
 		this.coordinate = place;
 	}
 
@@ -82,8 +73,7 @@ public final class CoordinateClient {
 	 * @param node the member that answered
 	 * @param other the coordinate in its answer; any content is safe
 	 * @param roundTrip the measured time
-	 * @return {@code null}, or the reason why the measurement was rejected, in Serf's
-	 * words; in that case the coordinate of the member should not be kept either
+	 * @return {@code null}, or the reason why the measurement was rejected; in that case the coordinate of the member should not be kept either
 	 */
 	public @Nullable String update(String node, Coordinate other, Duration roundTrip) {
 		String fault = findValidationError(other);
@@ -91,8 +81,7 @@ public final class CoordinateClient {
 			return fault;
 		}
 		if (roundTrip.isNegative() || roundTrip.compareTo(MAX_ROUND_TRIP) > 0) {
-			return "round trip time not in valid range, duration " + GoDuration.format(roundTrip)
-					+ " is not a positive value less than " + GoDuration.format(MAX_ROUND_TRIP) + " ";
+			return "round trip time is out of range: " + roundTrip;
 		}
 		double seconds = this.latencyFilter.addAndGetMedian(node, Coordinate.nanosToSeconds(roundTrip.toNanos()));
 		applyVivaldi(other, seconds);

@@ -117,7 +117,7 @@ class LamportBufferTests {
 	void anEntryBeforeTheLimitIsOldEvenIfItIsInTheRing() {
 		this.buffer.ignoreBefore(40);
 		this.buffer.ignoreBefore(20);
-		assertThat(this.buffer.minTime()).isEqualTo(40);
+		assertThat(this.buffer.oldestAcceptedTime()).isEqualTo(40);
 		assertThat(offer(39, "a")).isEqualTo(Verdict.OLD);
 		assertThat(offer(40, "a")).isEqualTo(Verdict.NEW);
 	}
@@ -188,7 +188,7 @@ class LamportBufferTests {
 		for (int time = 0; time < 80; time += 8) {
 			assertThat(offerBytes(time, "a", third)).isEqualTo(Verdict.NEW);
 			assertThat(offerBytes(time, "b", third)).isEqualTo(Verdict.NEW);
-			assertThat(this.buffer.minTime()).isZero();
+			assertThat(this.buffer).extracting("minTime").isEqualTo(0L);
 		}
 	}
 

@@ -5,7 +5,6 @@ import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
@@ -26,22 +25,23 @@ final class PartitionableTransportFactory implements TransportFactory, AutoClose
 
 	private final NettyTransportFactory delegate = new NettyTransportFactory();
 
-	private volatile List<Set<InetSocketAddress>> partitionSides = List.of();
+	private volatile Set<InetSocketAddress> separatedSide = Set.of();
 
 	/** Separates addresses from all others. Replaces an earlier partition. */
 	void partition(Collection<InetSocketAddress> side) {
-		this.partitionSides = List.of(Set.copyOf(side));
+		this.separatedSide = Set.copyOf(side);
 	}
 
 	/** Returns whether there was a partition. */
 	boolean heal() {
-		boolean separated = !this.partitionSides.isEmpty();
-		this.partitionSides = List.of();
+		boolean separated = !this.separatedSide.isEmpty();
+		this.separatedSide = Set.of();
 		return separated;
 	}
 
 	boolean isReachable(InetSocketAddress from, InetSocketAddress to) {
-		return this.partitionSides.stream().allMatch((side) -> side.contains(from) == side.contains(to));
+		Set<InetSocketAddress> side = this.separatedSide;
+		return side.contains(from) == side.contains(to);
 	}
 
 	@Override
