@@ -234,8 +234,9 @@ public interface Cluster extends Membership {
 	CompletableFuture<Void> shutdown();
 
 	/**
-	 * Registers an action to run after this member has been shut down, for layers built
-	 * on it.
+	 * Registers an action to run once, when this member has stopped, for layers built on
+	 * it. It runs immediately if the member has stopped already, and never if the member
+	 * is not started at all.
 	 * @param action the action; must not block
 	 */
 	void whenShutDown(Runnable action);

@@ -76,7 +76,7 @@ public final class ClusterEventsAssert extends AbstractAssert<ClusterEventsAsser
 	}
 
 	/**
-	 * Verifies that the tags of a member changed.
+	 * Verifies that a member changed its tags or announced its leave.
 	 * @param member its name
 	 * @return this assertion
 	 */
