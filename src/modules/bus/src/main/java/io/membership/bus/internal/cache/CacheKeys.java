@@ -1,5 +1,8 @@
 package io.membership.bus.internal.cache;
 
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.OutputStream;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
@@ -77,7 +80,7 @@ final class CacheKeys {
 			valueType(Period.class, Period::parse), valueType(Year.class, (text) -> Year.of(Integer.parseInt(text))),
 			valueType(YearMonth.class, YearMonth::parse), valueType(MonthDay.class, MonthDay::parse),
 			valueType(ZoneId.class, ZoneId::of),
-			new Composite("SimpleKey", SimpleKey.class, simpleKeyParametersReader(),
+			new Composite("SimpleKey", SimpleKey.class, CacheKeys::parametersOf,
 					(parts) -> new SimpleKey(parts.toArray())),
 			new Composite("List", List.class, (list) -> (List<?>) list, (parts) -> parts),
 			new Composite("Set", Set.class, (set) -> (Set<?>) set, LinkedHashSet::new),
@@ -230,9 +233,19 @@ final class CacheKeys {
 		}
 	}
 
-	private static Function<Object, Collection<?>> simpleKeyParametersReader() {
-		Field field = accessibleField(SimpleKey.class, "params");
-		return (key) -> Arrays.asList((Object[]) Objects.requireNonNull(ReflectionUtils.getField(field, key)));
+	/**
+	 * A {@link SimpleKey} reveals its parameters only in its serialized form. They are
+	 * intercepted before they are written, so they need not be serializable. If that form
+	 * changes, {@link #encode} rejects the key, because its copy is not equal to it.
+	 */
+	private static Collection<?> parametersOf(Object key) {
+		try (ArrayInterceptor out = new ArrayInterceptor()) {
+			out.writeObject(key);
+			return out.elements;
+		}
+		catch (IOException ex) {
+			return List.of();
+		}
 	}
 
 	private static Field accessibleField(Class<?> type, String name) {
@@ -268,6 +281,27 @@ final class CacheKeys {
 
 	private static Value valueType(Class<?> type, Function<String, Object> parse) {
 		return new Value(type.getSimpleName(), type, Object::toString, parse);
+	}
+
+	/** Collects the elements of arrays instead of serializing them. */
+	private static final class ArrayInterceptor extends ObjectOutputStream {
+
+		private final List<@Nullable Object> elements = new ArrayList<>();
+
+		private ArrayInterceptor() throws IOException {
+			super(OutputStream.nullOutputStream());
+			enableReplaceObject(true);
+		}
+
+		@Override
+		protected @Nullable Object replaceObject(Object object) {
+			if (object instanceof Object[] array) {
+				this.elements.addAll(Arrays.asList(array));
+				return null;
+			}
+			return object;
+		}
+
 	}
 
 	private sealed interface Type {

@@ -108,7 +108,7 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 				}
 			}
 			case FAILED, LEFT, REAPED -> {
-				// only a member that is dropped from a full list is reaped while in scope
+				// a member that is dropped from a full list is reaped while in scope
 				if (this.membersInScope.remove(member.name())
 						|| (hasSameScope(member) && change != MemberChange.REAPED)) {
 					clearCachesAfterMemberChange(member.name(),
