@@ -41,6 +41,12 @@ final class CatchUp {
 	/** Time for a transfer, after which another one is requested. */
 	private static final long TRANSFER_TIMEOUT_NANOS = 3_000_000_000L;
 
+	/**
+	 * Asking all members can take longer than one attempt. After a timeout, an attempt
+	 * that starts this soon after the latest refusal skips the members that have refused.
+	 */
+	private static final long RESUME_WINDOW_NANOS = 3_000_000_000L;
+
 	/** A difference of this size may be only a part, and much may change meanwhile. */
 	private static final int REQUEST_AGAIN_THRESHOLD_BYTES = 256 * 1024;
 
@@ -71,6 +77,8 @@ final class CatchUp {
 	private long nextRequestAtNanos;
 
 	private long transferDeadlineNanos;
+
+	private long lastRefusalAtNanos;
 
 	CatchUp(NodeRuntime runtime, ExtensionHost host, Map<String, ClusterMember> members,
 			ObjLongConsumer<ClusterMember> requestSender) {
@@ -103,7 +111,7 @@ final class CatchUp {
 			onDifferenceMerged(ReplicatedState.PAGE_BYTES);
 		}
 		else if (this.pendingResults.isEmpty()) {
-			endAttempt();
+			complete(false);
 		}
 	}
 
@@ -111,6 +119,9 @@ final class CatchUp {
 		if (!this.running) {
 			this.running = true;
 			long now = this.runtime.nanoTime();
+			if (now - this.lastRefusalAtNanos > RESUME_WINDOW_NANOS) {
+				this.membersWithoutState.clear();
+			}
 			this.nextRequestAtNanos = now;
 			this.transferDeadlineNanos = now;
 			this.randomPeerOffset = this.runtime.random().nextInt(Integer.MAX_VALUE);
@@ -144,6 +155,7 @@ final class CatchUp {
 
 	void onUnavailable(long exchange, String member) {
 		if (ownsExchange(exchange, member) && this.membersWithoutState.add(member)) {
+			this.lastRefusalAtNanos = this.runtime.nanoTime();
 			this.nextRequestAtNanos = this.transferDeadlineNanos;
 		}
 	}
@@ -160,6 +172,7 @@ final class CatchUp {
 
 	/** Ends the attempt in progress, if any. */
 	void complete(boolean merged) {
+		this.membersWithoutState.clear();
 		endAttempt().forEach((result) -> result.complete(merged));
 	}
 
@@ -209,7 +222,6 @@ final class CatchUp {
 		this.generation++;
 		this.pendingResults.clear();
 		this.membersByExchange.clear();
-		this.membersWithoutState.clear();
 		this.requestCount = 0;
 		return ended;
 	}

@@ -10,6 +10,8 @@ import java.util.stream.IntStream;
 
 import ch.qos.logback.classic.Level;
 import io.membership.ClusterMember;
+import io.membership.channel.Channels;
+import io.membership.channel.StateChannelConfig;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -342,6 +344,20 @@ class JobTests {
 			assertThat(coordination.lastRun("task-0")).isEmpty();
 			assertThat(coordination.lastRun("task-1")).contains(Instant.ofEpochMilli(1));
 		});
+	}
+
+	@Test
+	@Tag("ci")
+	void theOnlyMemberWithJobsRunsThemHoweverLongItTakesToAskAllPeers() {
+		this.cluster = SimulatedCluster.of(20).seed(1).start();
+		for (SimulatedMember peer : this.cluster.members()) {
+			Channels.of(peer.cluster())
+				.open(StateChannelConfig.of("other"), new MemberReports(peer.cluster(), new LastRuns()));
+		}
+		this.cluster.advance(Duration.ofSeconds(5));
+		this.cluster.simulation().network().latency(Duration.ofMillis(250), Duration.ofMillis(250));
+		Job job = job(add("batch", List.of(this.cluster.member(1).joinAddress())), KEYS.get(0));
+		this.cluster.await(() -> job.tryStart().isPresent(), Duration.ofSeconds(30));
 	}
 
 	@Test
