@@ -18,6 +18,7 @@ import io.membership.channel.ChannelMessage.Summary;
 import io.membership.channel.ChannelMessage.Unavailable;
 import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.gossip.internal.node.ExtensionHost;
+import io.membership.gossip.internal.rules.Formulas;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.Message;
@@ -63,8 +64,6 @@ final class ChannelExchange {
 
 	/** Limits the requests that one member receives to about a hundred per second. */
 	private static final long DELAY_PER_MEMBER_NANOS = 10_000_000L;
-
-	private static final int INTERVAL_SCALE_THRESHOLD_MEMBERS = 32;
 
 	private final String localName;
 
@@ -242,25 +241,14 @@ final class ChannelExchange {
 		if (this.channel.isClosed()) {
 			return;
 		}
-		long interval = scaleInterval(this.channel.config().exchangeInterval().toNanos(), this.members.size() + 1);
+		long interval = Formulas.pushPullIntervalNanos(this.channel.config().exchangeInterval().toNanos(),
+				this.members.size() + 1);
 		// 0.5 to 1.5 times the interval, so that members do not synchronize
 		this.runtime.schedule(interval / 2 + this.runtime.random().nextLong(interval), this::runPeriodicExchange);
 		this.initiatedExchanges.removeExpired();
 		this.answeredExchanges.removeExpired();
 		this.retries = 0;
 		beginExchange();
-	}
-
-	/**
-	 * Scales the interval as the gossip layer's push/pull does: one more interval for
-	 * each doubling.
-	 */
-	static long scaleInterval(long intervalNanos, int members) {
-		long factor = 1;
-		for (long size = INTERVAL_SCALE_THRESHOLD_MEMBERS; size < members; size *= 2) {
-			factor++;
-		}
-		return factor * intervalNanos;
 	}
 
 	private void beginExchange() {

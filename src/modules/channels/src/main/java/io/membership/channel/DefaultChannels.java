@@ -14,7 +14,7 @@ import io.membership.gossip.internal.node.ProtocolExtension;
 import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link Channels}. */
-final class DefaultChannels implements InternalChannels {
+final class DefaultChannels implements InternalChannels, ProtocolExtension {
 
 	private final String memberName;
 
@@ -56,20 +56,16 @@ final class DefaultChannels implements InternalChannels {
 		return new IllegalStateException("Member '" + this.memberName + "' is not running");
 	}
 
-	private record Extension(DefaultChannels channels) implements ProtocolExtension {
-
-		@Override
-		public ExtensionHandler start(ExtensionHost context) {
-			OpenChannels started = new OpenChannels(context, this.channels.topicMetrics);
-			this.channels.openChannels = started;
-			return started;
-		}
-
+	@Override
+	public ExtensionHandler start(ExtensionHost context) {
+		OpenChannels started = new OpenChannels(context, this.topicMetrics);
+		this.openChannels = started;
+		return started;
 	}
 
 	static DefaultChannels of(Membership membership) {
-		return ((Extension) InternalMemberlist.of(membership.memberlist())
-			.getOrCreateExtension(() -> new Extension(new DefaultChannels(membership.name())))).channels();
+		return (DefaultChannels) InternalMemberlist.of(membership.memberlist())
+			.getOrCreateExtension(() -> new DefaultChannels(membership.name()));
 	}
 
 }

@@ -119,20 +119,10 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 
 	@Override
 	public void onMemberChanged(ClusterMember member, boolean known) {
-		if (known) {
-			onKnownMemberChanged(member);
-		}
-		else {
-			this.peersWithChannels.remove(member.name());
-		}
-		this.channelsByName.values().forEach((channel) -> channel.onMemberChanged(member, known));
-	}
-
-	private void onKnownMemberChanged(ClusterMember member) {
-		if (member.name().equals(this.localName)) {
+		if (known && member.name().equals(this.localName)) {
 			this.channelSupport.announceTagChange();
 		}
-		else if (!this.channelsByName.isEmpty() && isPeerWithChannels(member)) {
+		else if (known && !this.channelsByName.isEmpty() && isPeerWithChannels(member)) {
 			boolean wasAlone = this.peersWithChannels.isEmpty();
 			if (this.peersWithChannels.put(member.name(), member) == null) {
 				this.channelsByName.values().forEach((channel) -> channel.onMemberAppeared(member.name(), wasAlone));
@@ -141,6 +131,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 		else {
 			this.peersWithChannels.remove(member.name());
 		}
+		this.channelsByName.values().forEach((channel) -> channel.onMemberChanged(member, known));
 	}
 
 	/** A member that waits for the state must learn that this one does not have it. */

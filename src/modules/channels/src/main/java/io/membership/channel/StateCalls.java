@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -50,6 +51,9 @@ final class StateCalls {
 
 	private final NodeRuntime runtime;
 
+	/** Runs a task directly if the caller is on the event loop. */
+	private final Executor eventLoop;
+
 	private final String channelName;
 
 	private final ReplicatedState state;
@@ -60,8 +64,10 @@ final class StateCalls {
 
 	private volatile boolean hasDigest;
 
-	StateCalls(NodeRuntime runtime, StateChannelConfig config, ReplicatedState state, ChannelMetrics metrics) {
+	StateCalls(NodeRuntime runtime, Executor eventLoop, StateChannelConfig config, ReplicatedState state,
+			ChannelMetrics metrics) {
 		this.runtime = runtime;
+		this.eventLoop = eventLoop;
 		this.channelName = config.name();
 		this.state = state;
 		this.metrics = metrics;
@@ -99,7 +105,7 @@ final class StateCalls {
 		call(difference.length, (replica) -> {
 			List<byte[]> parts = replica.split(difference);
 			if (parts.size() > 1 && this.unmergedBytes.get() > MAX_UNMERGED_BYTES) {
-				runOnEventLoop(dropped);
+				this.eventLoop.execute(dropped);
 				return;
 			}
 			mergeNextPart(replica, new ArrayDeque<>(parts), hashState(replica, replica.digest()), then, dropped);
@@ -113,25 +119,16 @@ final class StateCalls {
 			byte[] digest = replica.digest();
 			this.hasDigest = digest.length > 0;
 			boolean changed = !Arrays.equals(before, hashState(replica, digest));
-			runOnEventLoop(() -> then.accept(changed));
+			this.eventLoop.execute(() -> then.accept(changed));
 			return;
 		}
 		int bytes = parts.stream().mapToInt((part) -> part.length).sum();
 		this.unmergedBytes.addAndGet(bytes);
 		// a timer lets the event loop handle I/O first, which a queued task does not
-		runOnEventLoop(() -> this.runtime.schedule(PAUSE_BETWEEN_PARTS_NANOS, () -> {
+		this.eventLoop.execute(() -> this.runtime.schedule(PAUSE_BETWEEN_PARTS_NANOS, () -> {
 			this.unmergedBytes.addAndGet(-bytes);
 			call(bytes, (same) -> mergeNextPart(same, parts, before, then, dropped), dropped);
 		}));
-	}
-
-	private void runOnEventLoop(Runnable work) {
-		if (this.runtime.inEventLoop()) {
-			work.run();
-		}
-		else {
-			this.runtime.execute(work);
-		}
 	}
 
 	/** Hashes a digest; a state without one is compared as a whole. */

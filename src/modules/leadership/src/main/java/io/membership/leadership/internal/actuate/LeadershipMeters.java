@@ -4,14 +4,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.ToDoubleFunction;
 
 import io.membership.leadership.internal.consensus.ConsensusEngine;
-import io.membership.leadership.internal.consensus.ConsensusVoter;
 import io.membership.leadership.internal.session.Candidacies;
 import io.membership.leadership.internal.voter.StandaloneVoter;
 import io.membership.leadership.internal.voter.VoterRunner;
-import io.membership.spring.internal.metrics.MeterDefinition;
 import io.membership.spring.internal.metrics.MeterRegistrar;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -59,9 +56,9 @@ public final class LeadershipMeters implements MeterBinder, AopInfrastructureBea
 					LeadershipMeters::secondsUntilExpiry);
 		}
 		this.voter.ifPresent((runner) -> {
-			registerVoterGauge(meters, runner, LeadershipMeterDefinitions.VOTER_RUNNING,
-					(status) -> runner.problem().isEmpty() ? 1 : 0);
-			registerVoterGauge(meters, runner, LeadershipMeterDefinitions.VOTER_TERM, ConsensusVoter.Status::term);
+			meters.gauge(LeadershipMeterDefinitions.VOTER_RUNNING, Tags.empty(), runner,
+					(now) -> now.problem().isEmpty() ? 1 : 0);
+			meters.gauge(LeadershipMeterDefinitions.VOTER_TERM, Tags.empty(), runner, (now) -> now.status().term());
 			meters.gauge(LeadershipMeterDefinitions.VOTERS_EXPECTED, Tags.empty(), runner, VoterRunner::groupSize);
 		});
 	}
@@ -74,11 +71,6 @@ public final class LeadershipMeters implements MeterBinder, AopInfrastructureBea
 		return engine.certificateExpiry()
 			.map((expiry) -> (double) Duration.between(Instant.now(), expiry).toSeconds())
 			.orElse(Double.NaN);
-	}
-
-	private static void registerVoterGauge(MeterRegistrar meters, VoterRunner runner, MeterDefinition meter,
-			ToDoubleFunction<ConsensusVoter.Status> value) {
-		meters.gauge(meter, Tags.empty(), runner, (now) -> value.applyAsDouble(now.status()));
 	}
 
 }

@@ -108,7 +108,7 @@ public final class Candidacies implements Leadership {
 	 */
 	public synchronized Map<String, OptionalLong> tokensByRole() {
 		Map<String, OptionalLong> tokens = new TreeMap<>();
-		this.candidatesByRole.forEach((role, candidate) -> tokens.put(role, token(candidate)));
+		this.candidatesByRole.keySet().forEach((role) -> tokens.put(role, token(role)));
 		return tokens;
 	}
 
@@ -119,16 +119,13 @@ public final class Candidacies implements Leadership {
 
 	@Override
 	public OptionalLong token(String role) {
-		return token(findCandidate(role));
+		Candidate candidate = findCandidate(role);
+		HeldLock held = (candidate != null) ? candidate.heldLock() : null;
+		return (held != null) ? OptionalLong.of(held.token()) : OptionalLong.empty();
 	}
 
 	private synchronized @Nullable Candidate findCandidate(String role) {
 		return this.candidatesByRole.get(role);
-	}
-
-	private static OptionalLong token(@Nullable Candidate candidate) {
-		HeldLock held = (candidate != null) ? candidate.heldLock() : null;
-		return (held != null) ? OptionalLong.of(held.token()) : OptionalLong.empty();
 	}
 
 	@Override

@@ -180,13 +180,7 @@ final class Candidate {
 	}
 
 	private Future<?> submitListenerTask(Term current, Runnable action) {
-		FutureTask<Boolean> task = createListenerTask(current, action);
-		this.eventExecutor.execute(task);
-		return task;
-	}
-
-	private FutureTask<Boolean> createListenerTask(Term current, Runnable action) {
-		return new FutureTask<>(() -> {
+		FutureTask<Boolean> task = new FutureTask<>(() -> {
 			try {
 				action.run();
 			}
@@ -203,6 +197,8 @@ final class Candidate {
 			}
 
 		};
+		this.eventExecutor.execute(task);
+		return task;
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 
@@ -31,7 +32,7 @@ public final class SessionKeeper implements AutoCloseable {
 	/** Renewals within a lease, so that some may fail. */
 	private static final int RENEWALS_PER_LEASE = 4;
 
-	private static final long CLOSE_TIMEOUT_MILLIS = 2000;
+	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
 	private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
@@ -245,13 +246,6 @@ public final class SessionKeeper implements AutoCloseable {
 		}
 	}
 
-	private void sendCloseWithTimeout(MemberSession current) {
-		Futures.await(
-				CompletableFuture.runAsync(() -> sendClose(current),
-						(task) -> WorkerPool.runOnNewThread("membership-session-end", task)),
-				Duration.ofMillis(CLOSE_TIMEOUT_MILLIS));
-	}
-
 	private void sendClose(MemberSession current) {
 		try {
 			this.voterConnection.send(new Command.Close(current.id()));
@@ -274,7 +268,8 @@ public final class SessionKeeper implements AutoCloseable {
 		if (current != null && current.isValid()) {
 			current.invalidate();
 			if (this.locksInUse.isEmpty()) {
-				sendCloseWithTimeout(current);
+				Executor thread = (task) -> WorkerPool.runOnNewThread("membership-session-end", task);
+				Futures.await(CompletableFuture.runAsync(() -> sendClose(current), thread), CLOSE_TIMEOUT);
 			}
 			else {
 				logger.info(

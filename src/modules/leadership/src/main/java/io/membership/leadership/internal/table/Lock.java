@@ -11,14 +11,6 @@ package io.membership.leadership.internal.table;
  */
 public record Lock(String name, long session, long token, long freeAtMillis) {
 
-	/**
-	 * Returns whether the lock has a holder.
-	 * @return {@code false} during the lock delay
-	 */
-	public boolean isHeld() {
-		return this.session != 0;
-	}
-
 	boolean isFreeAt(long time) {
 		return this.session == 0 && this.freeAtMillis <= time;
 	}

@@ -119,13 +119,9 @@ public final class LockTable {
 	 */
 	public LockTable copyForLock(String lock) {
 		Lock found = this.locks.get(lock);
-		if (found == null) {
-			return new LockTable(this.clockMillis, this.lastIssuedNumber, this.firstCommandAtMillis, List.of(),
-					List.of());
-		}
-		Session holder = this.sessions.get(found.session());
+		Session holder = (found != null) ? this.sessions.get(found.session()) : null;
 		return new LockTable(this.clockMillis, this.lastIssuedNumber, this.firstCommandAtMillis,
-				(holder != null) ? List.of(holder) : List.of(), List.of(found));
+				(holder != null) ? List.of(holder) : List.of(), (found != null) ? List.of(found) : List.of());
 	}
 
 	/**

@@ -104,7 +104,7 @@ class LockTableTests {
 		assertThat(this.table.hasExpiredEntries(LEASE)).isTrue();
 		this.table.apply(LEASE, new Command.Tick());
 		assertThat(this.table.sessions()).isEmpty();
-		assertThat(this.table.locks()).singleElement().satisfies((lock) -> assertThat(lock.isHeld()).isFalse());
+		assertThat(this.table.locks()).singleElement().satisfies((lock) -> assertThat(lock.session()).isZero());
 		assertThat(this.table.hasExpiredEntries(LEASE + DELAY - 1)).isFalse();
 		this.table.apply(LEASE + DELAY, new Command.Tick());
 		assertThat(this.table.locks()).isEmpty();
