@@ -1,10 +1,10 @@
 package io.membership.cluster.internal.node;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.cluster.Cluster;
-import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.members.Intents;
 import io.membership.gossip.JoinResult;
@@ -15,7 +15,7 @@ import io.membership.internal.runtime.LoopCalls;
  * Joins other members at the application's request, and announces this member after every
  * join. Confined to the event loop, except for {@link #join}.
  */
-record JoinCoordinator(ClusterContext context, Lifecycle lifecycle, Memberlist memberlist, StateExchange stateExchange,
+record JoinCoordinator(Lifecycle lifecycle, Memberlist memberlist, StateExchange stateExchange,
 		Intents intents, LoopCalls loopCalls) {
 
 	/**
@@ -25,17 +25,20 @@ record JoinCoordinator(ClusterContext context, Lifecycle lifecycle, Memberlist m
 		if (!this.lifecycle.isAlive()) {
 			return CompletableFuture.failedFuture(new IllegalStateException("Serf can't Join after Leave or Shutdown"));
 		}
-		if (ignoreOld) {
-			this.context.runtime().execute(() -> this.stateExchange.trackJoinIgnoringOldEvents(true));
-		}
-		CompletableFuture<JoinResult> joined = this.memberlist.join(addresses);
-		joined.thenAccept((result) -> {
+		List<String> copy = List.copyOf(addresses);
+		// on the event loop, because a completed future runs a new callback on the caller
+		return this.loopCalls.call((result) -> {
 			if (ignoreOld) {
-				this.stateExchange.trackJoinIgnoringOldEvents(false);
+				this.stateExchange.trackJoinIgnoringOldEvents(true);
 			}
-			broadcastJoinIfReached(result.reached());
+			this.memberlist.join(copy).thenApply((joined) -> {
+				if (ignoreOld) {
+					this.stateExchange.trackJoinIgnoringOldEvents(false);
+				}
+				broadcastJoinIfReached(joined.reached());
+				return joined;
+			}).whenComplete(result::completeOrFail);
 		});
-		return this.loopCalls.completeOffLoop(joined);
 	}
 
 	/** Called when the first join through the configured seeds begins. */
