@@ -19,7 +19,7 @@ public final class UnresolvedPlaceholders {
 	private static final Pattern PLACEHOLDER_PATTERN = Pattern.compile("\\$\\{([^${}:]{1,100})}");
 
 	/** A shell may resolve variables in these when the handler runs. */
-	private static final Pattern SHELL_COMMAND_PROPERTY_PATTERN = Pattern.compile("event-handlers.*");
+	private static final Pattern SHELL_COMMAND_PROPERTY_PATTERN = Pattern.compile("(?i)event[-._]?handlers.*");
 
 	private UnresolvedPlaceholders() {
 	}
