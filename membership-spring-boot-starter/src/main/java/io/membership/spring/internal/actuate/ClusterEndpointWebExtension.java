@@ -118,8 +118,10 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 			if (addresses.isEmpty()) {
 				throw new BadRequestException("At least one address to join is required.", List.of());
 			}
-			JoinResult result = EndpointFutures.await(
-					requireSerfCluster().join(addresses, !Boolean.TRUE.equals(replay)),
+			Cluster cluster = requireSerfCluster();
+			// a silent address is reported only after its lookup and the TCP timeout
+			Duration timeout = cluster.config().memberlist().transport().tcpTimeout().plusMinutes(1);
+			JoinResult result = EndpointFutures.await(cluster.join(addresses, !Boolean.TRUE.equals(replay)), timeout,
 					"The addresses could not be joined");
 			return new JoinDescriptor(result.reached(), result.failures());
 		});
