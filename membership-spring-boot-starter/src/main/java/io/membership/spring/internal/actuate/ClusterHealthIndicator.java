@@ -26,8 +26,7 @@ import org.springframework.boot.health.contributor.Status;
  * name, until that node is gone. It is out of service after a leave requested by an
  * operator or the application.
  * <p>
- * Not included in the liveness or readiness group by default. Reads counters and takes no
- * lock.
+ * Not included in the liveness or readiness group by default. Reads only counters.
  */
 public final class ClusterHealthIndicator extends AbstractHealthIndicator implements AopInfrastructureBean {
 
