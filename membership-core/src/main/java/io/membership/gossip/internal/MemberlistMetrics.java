@@ -54,6 +54,8 @@ public final class MemberlistMetrics {
 
 	private volatile long lastStallNanos;
 
+	private final AtomicLong totalStallNanos = new AtomicLong();
+
 	private volatile long heartbeatNanoTime;
 
 	private volatile long lastPushPullNanoTime;
@@ -171,6 +173,11 @@ public final class MemberlistMetrics {
 		return this.lastStallNanos;
 	}
 
+	/** Returns the total duration of all stalls, in nanoseconds. */
+	public long totalStallNanos() {
+		return this.totalStallNanos.get();
+	}
+
 	/**
 	 * Returns whether the event loop is still recovering from a pause.
 	 * @return {@code true} until it has recovered
@@ -283,6 +290,7 @@ public final class MemberlistMetrics {
 	public void recordStall(long nanos) {
 		increment(Counter.STALLS);
 		this.lastStallNanos = nanos;
+		this.totalStallNanos.addAndGet(nanos);
 		if (nanos > this.maxStallNanos) {
 			this.maxStallNanos = nanos;
 		}
