@@ -2,6 +2,7 @@ package io.membership.channel;
 
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -131,7 +132,8 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 		else {
 			this.peersWithChannels.remove(member.name());
 		}
-		this.channelsByName.values().forEach((channel) -> channel.onMemberChanged(member, known));
+		// a state on the event loop may close its channel
+		List.copyOf(this.channelsByName.values()).forEach((channel) -> channel.onMemberChanged(member, known));
 	}
 
 	/** A member that waits for the state must learn that this one does not have it. */

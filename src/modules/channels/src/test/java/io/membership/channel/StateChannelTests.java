@@ -42,6 +42,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.CALLS_REAL_METHODS;
 import static org.mockito.Mockito.mock;
 
@@ -444,6 +447,22 @@ this.nodes.forEach((node) -> assertThat(node.words).as(node.cluster.name()).cont
 		long before = this.world.simulation().eventCount();
 		run(60);
 		return this.world.simulation().eventCount() - before;
+	}
+
+	@Test
+	void aStateOnTheEventLoopCanCloseItsChannelWhenAMemberChanges() {
+		form(1);
+		Node first = this.nodes.get(0);
+		ReplicatedState state = mock(ReplicatedState.class);
+		StateChannel channel = Channels.of(first.cluster).open(StateChannelConfig.of("closing").withEventLoop(), state);
+		run(1);
+		willAnswer((call) -> {
+			channel.close();
+			return null;
+		}).given(state).memberChanged(any(), anyBoolean());
+		new Node("added", true).join(first);
+		run(1);
+		assertThat(first.cluster.isActive()).isTrue();
 	}
 
 	private void form(int count) {
