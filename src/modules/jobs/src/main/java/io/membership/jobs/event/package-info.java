@@ -1,4 +1,4 @@
-/** Application events for the quorum, the owners of keys, and partitions. */
+/** Application events for the quorum and the owners of keys. */
 @NullMarked
 package io.membership.jobs.event;
 
