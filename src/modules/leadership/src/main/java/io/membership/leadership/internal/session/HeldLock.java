@@ -18,10 +18,16 @@ public record HeldLock(SessionKeeper keeper, MemberSession session, String name,
 
 	/**
 	 * Releases the lock, retrying in the background if no voter responds. Call it once.
+	 * After the lease, work may still be running, so the lock delay applies instead.
 	 */
 	@Override
 	public void close() {
-		this.keeper.releaseLock(new Release(this.session.id(), this.name, this.token));
+		if (isValid()) {
+			this.keeper.releaseLock(new Release(this.session.id(), this.name, this.token));
+		}
+		else {
+			this.keeper.abandonLock(this.name);
+		}
 	}
 
 	/**

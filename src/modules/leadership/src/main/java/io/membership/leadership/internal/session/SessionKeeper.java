@@ -17,6 +17,7 @@ import io.membership.leadership.Consistency;
 import io.membership.leadership.internal.session.HeldLock.Release;
 import io.membership.leadership.internal.table.Answer;
 import io.membership.leadership.internal.table.Command;
+import io.membership.leadership.internal.table.Lock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,7 +96,7 @@ public final class SessionKeeper implements AutoCloseable {
 		MemberSession current = null;
 		try {
 			// most attempts end here, without an entry in the log
-			if (this.voterConnection.read(name, Consistency.LEASED).locks().isEmpty()) {
+			if (this.voterConnection.read(name, Consistency.LEASED).locks().stream().allMatch(this::belongsToSession)) {
 				current = getOrOpenSession();
 			}
 		}
@@ -105,6 +106,12 @@ public final class SessionKeeper implements AutoCloseable {
 			}
 		}
 		return (current != null) ? acquireLock(current, name) : Optional.empty();
+	}
+
+	/** A request that has timed out can still acquire a lock much later. */
+	private boolean belongsToSession(Lock lock) {
+		MemberSession current = this.session;
+		return current != null && current.id() == lock.session();
 	}
 
 	private Optional<HeldLock> acquireLock(MemberSession current, String name) throws IOException {
@@ -123,7 +130,7 @@ public final class SessionKeeper implements AutoCloseable {
 				return Optional.of(lock);
 			}
 			// the answer came after the end of the lease
-			lock.close();
+			releaseLock(new Release(current.id(), name, lock.token()));
 			return Optional.empty();
 		}
 		this.locksInUse.remove(name);
@@ -150,6 +157,11 @@ public final class SessionKeeper implements AutoCloseable {
 		MemberSession opened = new MemberSession(answer.value(), this.lease, this.clock, sent);
 		this.session = opened;
 		return opened;
+	}
+
+	/** Leaves it to the voters to free a lock when its session and its delay end. */
+	void abandonLock(String name) {
+		this.locksInUse.remove(name);
 	}
 
 	void releaseLock(Release release) {

@@ -1,7 +1,5 @@
 package io.membership.leadership.internal.table;
 
-import java.util.List;
-
 /** A change of the {@link LockTable}. Durations are in milliseconds. */
 public sealed interface Command {
 
@@ -30,20 +28,6 @@ public sealed interface Command {
 	 * @param session id of the session
 	 */
 	record Close(long session) implements Command {
-	}
-
-	/**
-	 * Ends sessions whose members were declared failed or have left. Their locks stay
-	 * taken until the lease is over, because the members may still run.
-	 *
-	 * @param sessions ids of the sessions
-	 */
-	record End(List<Long> sessions) implements Command {
-
-		public End {
-			sessions = List.copyOf(sessions);
-		}
-
 	}
 
 	/**

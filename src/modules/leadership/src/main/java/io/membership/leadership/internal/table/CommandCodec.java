@@ -6,8 +6,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Commands and answers as bytes, as they are sent to the leader and kept in the log. The
@@ -26,8 +24,6 @@ public final class CommandCodec {
 	private static final int RENEW = 2;
 
 	private static final int CLOSE = 3;
-
-	private static final int END = 4;
 
 	private static final int ACQUIRE = 5;
 
@@ -85,13 +81,6 @@ public final class CommandCodec {
 			out.writeByte(CLOSE);
 			out.writeLong(close.session());
 		}
-		else if (command instanceof Command.End end) {
-			out.writeByte(END);
-			out.writeInt(end.sessions().size());
-			for (long session : end.sessions()) {
-				out.writeLong(session);
-			}
-		}
 		else if (command instanceof Command.Acquire acquire) {
 			out.writeByte(ACQUIRE);
 			out.writeLong(acquire.session());
@@ -118,7 +107,6 @@ public final class CommandCodec {
 			case OPEN -> new Command.Open(readName(in), readMillis(in, 1), readMillis(in, 0));
 			case RENEW -> new Command.Renew(in.readLong());
 			case CLOSE -> new Command.Close(in.readLong());
-			case END -> new Command.End(readSessionIds(in));
 			case ACQUIRE -> new Command.Acquire(in.readLong(), readName(in));
 			case RELEASE -> new Command.Release(in.readLong(), readName(in), in.readLong());
 			case FLOOR -> new Command.Floor(in.readLong());
@@ -141,18 +129,6 @@ public final class CommandCodec {
 			throw new IOException("A duration of " + millis + " ms is out of range");
 		}
 		return millis;
-	}
-
-	private static List<Long> readSessionIds(DataInputStream in) throws IOException {
-		int count = in.readInt();
-		if (count < 0 || count > LockTable.MAX_SESSIONS) {
-			throw new IOException("Invalid session count in a command: " + count);
-		}
-		List<Long> sessions = new ArrayList<>();
-		for (int i = 0; i < count; i++) {
-			sessions.add(in.readLong());
-		}
-		return sessions;
 	}
 
 	static byte[] toBytes(Writer writer) {

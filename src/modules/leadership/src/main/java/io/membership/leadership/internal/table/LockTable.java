@@ -75,9 +75,6 @@ public final class LockTable {
 		if (command instanceof Command.Floor floor) {
 			this.lastIssuedNumber = Math.max(this.lastIssuedNumber, Math.min(floor.token(), Command.Floor.MAX_TOKEN));
 		}
-		if (command instanceof Command.End end) {
-			end.sessions().forEach((id) -> expireSession(id, this.clockMillis));
-		}
 		return Answer.DONE;
 	}
 
@@ -140,7 +137,9 @@ public final class LockTable {
 		this.clockMillis = Math.max(this.clockMillis, time);
 		for (Session session : sessions()) {
 			if (session.deadlineMillis() <= this.clockMillis) {
-				expireSession(session.id(), session.deadlineMillis());
+				this.sessions.remove(session.id());
+				long freeAt = session.deadlineMillis() + session.lockDelayMillis();
+				locksHeldBy(session.id()).forEach((lock) -> freeLockAt(lock, freeAt));
 			}
 		}
 		this.locks.values().removeIf((lock) -> lock.isFreeAt(this.clockMillis));
@@ -196,15 +195,6 @@ public final class LockTable {
 		}
 		locksHeldBy(id).forEach((lock) -> freeLockAt(lock, this.clockMillis));
 		return Answer.DONE;
-	}
-
-	/** Its member may rely on the lease until the session's deadline. */
-	private void expireSession(long id, long time) {
-		Session session = this.sessions.remove(id);
-		if (session != null) {
-			long delayed = time + session.lockDelayMillis();
-			locksHeldBy(id).forEach((lock) -> freeLockAt(lock, Math.max(session.deadlineMillis(), delayed)));
-		}
 	}
 
 	private List<Lock> locksHeldBy(long session) {

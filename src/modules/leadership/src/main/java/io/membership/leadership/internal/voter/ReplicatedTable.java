@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.LongSupplier;
 
 import io.membership.leadership.internal.consensus.ReplicatedMachine;
@@ -17,7 +16,6 @@ import io.membership.leadership.internal.table.Command;
 import io.membership.leadership.internal.table.CommandCodec;
 import io.membership.leadership.internal.table.LeaderClock;
 import io.membership.leadership.internal.table.LockTable;
-import io.membership.leadership.internal.table.Session;
 import io.membership.leadership.internal.table.TableCodec;
 import org.jspecify.annotations.Nullable;
 
@@ -121,20 +119,6 @@ public final class ReplicatedTable implements ReplicatedMachine {
 	public synchronized boolean hasExpiredEntries() {
 		LeaderClock current = this.leaderClock;
 		return current != null && this.table.hasExpiredEntries(current.millis());
-	}
-
-	/**
-	 * Returns the sessions that were not renewed for half of their lease. A member renews
-	 * twice in that time.
-	 * @return a copy
-	 */
-	synchronized List<Session> sessionsOverdueForRenewal() {
-		LeaderClock current = this.leaderClock;
-		long now = (current != null) ? current.millis() : this.table.clockMillis();
-		return this.table.sessions()
-			.stream()
-			.filter((session) -> session.deadlineMillis() - now < session.leaseMillis() / 2)
-			.toList();
 	}
 
 }

@@ -16,6 +16,7 @@ import io.membership.leadership.internal.consensus.ConsensusVoter;
 import io.membership.leadership.internal.consensus.VoterGroup;
 import io.membership.leadership.internal.session.VoterConnection;
 import io.membership.leadership.internal.session.Worker;
+import io.membership.leadership.internal.table.Command;
 import io.membership.leadership.internal.voter.GossipedVoters.Voter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,7 +70,7 @@ public final class VoterRunner implements AutoCloseable {
 
 	private volatile boolean failed;
 
-	private @Nullable SessionExpiry sessionExpiry;
+	private @Nullable ReplicatedTable table;
 
 	private @Nullable String loggedLeader;
 
@@ -168,10 +169,9 @@ public final class VoterRunner implements AutoCloseable {
 	}
 
 	private void startVoter(VoterGroup group) throws IOException {
-		ReplicatedTable table = new ReplicatedTable(System::nanoTime, System::currentTimeMillis);
-		this.sessionExpiry = new SessionExpiry(this.gossipedVoters, this.connection, table);
+		this.table = new ReplicatedTable(System::nanoTime, System::currentTimeMillis);
 		this.voter = this.engine.startVoter(new VoterStart(id(), group, this.settings.bindHost(), this.settings.port(),
-				this.settings.storage(), !this.voterFile.hasLog()), table);
+				this.settings.storage(), !this.voterFile.hasLog()), this.table);
 		if (!this.voterFile.hasLog()) {
 			saveFile(this.voterFile.withLog());
 		}
@@ -196,8 +196,9 @@ public final class VoterRunner implements AutoCloseable {
 					(status.leader() != null) ? SafeText.of(status.leader()) : "unknown", status.term());
 		}
 		try {
-			if (status.leading() && this.sessionExpiry != null) {
-				this.sessionExpiry.endDueSessions();
+			// the table's clock advances only with commands
+			if (status.leading() && this.table != null && this.table.hasExpiredEntries()) {
+				this.connection.send(new Command.Tick());
 			}
 		}
 		catch (IOException ex) {

@@ -69,6 +69,25 @@ class SessionKeeperTests {
 	}
 
 	@Test
+	void aLockThatIsClosedAfterItsLeaseHasExpiredIsHandedOverAfterTheLockDelay() throws IOException {
+		HeldLock lock = this.one.tryLock("a").orElseThrow();
+		this.voter.nanos.addAndGet(LocalVoter.LEASE.minusMillis(5).toNanos());
+		assertThat(lock.isValid()).isFalse();
+		lock.close();
+		assertThat(this.two.tryLock("a")).isEmpty();
+		this.voter.advance(Duration.ofMillis(200));
+		assertThat(this.one.tryLock("a")).isPresent();
+	}
+
+	@Test
+	void aLockThatADelayedRequestHasAcquiredIsNotLeftUnused() throws IOException {
+		long session = this.one.tryLock("b").orElseThrow().session().id();
+		this.voter.connection().send(new Command.Acquire(session, "a"));
+		assertThat(this.two.tryLock("a")).isEmpty();
+		assertThat(this.one.tryLock("a")).isPresent();
+	}
+
+	@Test
 	void aLockWhoseAnswerWasLostIsReleased() throws IOException {
 		this.one.tryLock("b").orElseThrow();
 		this.voter.mute = true;

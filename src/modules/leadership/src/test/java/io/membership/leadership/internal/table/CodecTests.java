@@ -20,7 +20,7 @@ class CodecTests {
 
 	static Stream<Command> commands() {
 		return Stream.of(new Command.Open("one", 8000, 0), new Command.Renew(7), new Command.Close(8),
-				new Command.End(List.of(1L, 2L)), new Command.Acquire(9, "reports"), new Command.Floor(3),
+				new Command.Acquire(9, "reports"), new Command.Floor(3),
 				new Command.Release(10, "Grüße", 11), new Command.Tick());
 	}
 

@@ -79,17 +79,6 @@ class LockTableTests {
 	}
 
 	@Test
-	void aMemberThatGossipDeclaresFailedKeepsItsLocksUntilItsLeaseExpires() {
-		long one = open(0, "one");
-		acquire(1, one);
-		this.table.apply(2, new Command.End(List.of(one)));
-		assertThat(this.table.apply(3, new Command.Renew(one)).isSuccess()).isFalse();
-		long two = open(3, "two");
-		assertThat(acquire(LEASE - 1, two).status()).isEqualTo(Answer.Status.TAKEN);
-		assertThat(acquire(LEASE, two).isSuccess()).isTrue();
-	}
-
-	@Test
 	void theClockNeverGoesBack() {
 		open(100, "one");
 		this.table.apply(50, new Command.Tick());

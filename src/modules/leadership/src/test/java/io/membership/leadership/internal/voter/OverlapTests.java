@@ -9,11 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-import io.membership.leadership.internal.session.LocalVoter;
 import io.membership.leadership.internal.table.Answer;
 import io.membership.leadership.internal.table.Command;
 import io.membership.leadership.internal.table.CommandCodec;
-import io.membership.leadership.internal.table.Session;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -145,8 +143,7 @@ class OverlapTests {
 				}
 				case 1 -> replica.apply(random.nextInt(replica.applied, this.log.size() + 1));
 				case 2 -> replica.restore();
-				case 3 -> leader.submit(new Command.End(
-						LocalVoter.readSessions(leader.table).stream().map(Session::id).limit(1).toList()));
+				case 3 -> leader.submit(new Command.Tick());
 				case 4, 5, 6, 7, 8, 9, 10, 11 -> {
 					Member member = members.get(random.nextInt(MEMBERS));
 					if (!member.holds(this.now)) {
