@@ -7,13 +7,11 @@ import io.membership.bus.internal.RemoteEvents;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
-import org.springframework.aot.hint.ReflectionHints;
 import org.springframework.beans.factory.aot.BeanFactoryInitializationAotContribution;
 import org.springframework.beans.factory.aot.BeanFactoryInitializationAotProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.DefaultResourceLoader;
@@ -40,12 +38,8 @@ final class RemoteEventsAotProcessor implements BeanFactoryInitializationAotProc
 		Class<?>[] types = RemoteEventTypes
 			.scan(RemoteEventPackages.of(configured, beans), new DefaultResourceLoader(beans.getBeanClassLoader()))
 			.toArray(Class<?>[]::new);
-		return (generated, code) -> {
-			ReflectionHints hints = generated.getRuntimeHints().reflection();
-			this.bindingHintsRegistrar.registerReflectionHints(hints, types);
-			// for the parameters of cache keys
-			hints.registerJavaSerialization(SimpleKey.class).registerJavaSerialization(Object[].class);
-		};
+		return (generated, code) -> this.bindingHintsRegistrar
+			.registerReflectionHints(generated.getRuntimeHints().reflection(), types);
 	}
 
 }

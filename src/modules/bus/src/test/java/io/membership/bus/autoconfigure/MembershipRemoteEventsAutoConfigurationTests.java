@@ -20,7 +20,6 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
-import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -48,7 +47,6 @@ class MembershipRemoteEventsAutoConfigurationTests {
 		new ApplicationContextAotGenerator().processAheadOfTime(context, new DefaultGenerationContext(
 				new ClassNameGenerator(ClassName.get("com.example", "Test")), new InMemoryGeneratedFiles(), hints));
 		assertThat(RuntimeHintsPredicates.reflection().onType(PriceChanged.class)).accepts(hints);
-		assertThat(RuntimeHintsPredicates.reflection().onType(SimpleKey.class)).accepts(hints);
 	}
 
 	@Test

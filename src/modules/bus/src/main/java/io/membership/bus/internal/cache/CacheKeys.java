@@ -1,8 +1,5 @@
 package io.membership.bus.internal.cache;
 
-import java.io.IOException;
-import java.io.ObjectOutputStream;
-import java.io.OutputStream;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
@@ -80,7 +77,7 @@ final class CacheKeys {
 			valueType(Period.class, Period::parse), valueType(Year.class, (text) -> Year.of(Integer.parseInt(text))),
 			valueType(YearMonth.class, YearMonth::parse), valueType(MonthDay.class, MonthDay::parse),
 			valueType(ZoneId.class, ZoneId::of),
-			new Composite("SimpleKey", SimpleKey.class, CacheKeys::parametersOf,
+			new Composite("SimpleKey", SimpleKey.class, CacheKeys::noParameters,
 					(parts) -> new SimpleKey(parts.toArray())),
 			new Composite("List", List.class, (list) -> (List<?>) list, (parts) -> parts),
 			new Composite("Set", Set.class, (set) -> (Set<?>) set, LinkedHashSet::new),
@@ -124,6 +121,8 @@ final class CacheKeys {
 			out.add(NULL_MARKER);
 			return;
 		}
+		Assert.isTrue(!(key instanceof SimpleKey) || key.equals(SimpleKey.EMPTY),
+				"the default key of several parameters cannot be sent; use a key expression such as {#first, #second}");
 		Type type = typeOf(key);
 		if (type instanceof Value value) {
 			out.add(value.name());
@@ -233,19 +232,9 @@ final class CacheKeys {
 		}
 	}
 
-	/**
-	 * A {@link SimpleKey} reveals its parameters only in its serialized form. They are
-	 * intercepted before they are written, so they need not be serializable. If that form
-	 * changes, {@link #encode} rejects the key, because its copy is not equal to it.
-	 */
-	private static Collection<?> parametersOf(Object key) {
-		try (ArrayInterceptor out = new ArrayInterceptor()) {
-			out.writeObject(key);
-			return out.elements;
-		}
-		catch (IOException ex) {
-			return List.of();
-		}
+	/** Spring does not expose the parameters of a {@link SimpleKey}. */
+	private static Collection<?> noParameters(Object simpleKey) {
+		return List.of();
 	}
 
 	private static Field accessibleField(Class<?> type, String name) {
@@ -281,27 +270,6 @@ final class CacheKeys {
 
 	private static Value valueType(Class<?> type, Function<String, Object> parse) {
 		return new Value(type.getSimpleName(), type, Object::toString, parse);
-	}
-
-	/** Collects the elements of arrays instead of serializing them. */
-	private static final class ArrayInterceptor extends ObjectOutputStream {
-
-		private final List<@Nullable Object> elements = new ArrayList<>();
-
-		private ArrayInterceptor() throws IOException {
-			super(OutputStream.nullOutputStream());
-			enableReplaceObject(true);
-		}
-
-		@Override
-		protected @Nullable Object replaceObject(Object object) {
-			if (object instanceof Object[] array) {
-				this.elements.addAll(Arrays.asList(array));
-				return null;
-			}
-			return object;
-		}
-
 	}
 
 	private sealed interface Type {

@@ -2,6 +2,7 @@ package io.membership.bus.internal.cache;
 
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -54,18 +56,33 @@ class CacheConsistencyTests {
 	@Test
 	void evictingAKeyWithTwoArgumentsKeepsTheOtherEntries() {
 		for (int i = 0; i < 100; i++) {
-			this.two.cache().putIfAbsent(new SimpleKey(Prices.key(i), LocalDate.EPOCH), i);
-			this.one.cache().putIfAbsent(new SimpleKey(Prices.key(i), LocalDate.EPOCH), i);
+			this.two.cache().putIfAbsent(Arrays.asList(Prices.key(i), LocalDate.EPOCH), i);
+			this.one.cache().putIfAbsent(Arrays.asList(Prices.key(i), LocalDate.EPOCH), i);
 		}
-		this.one.cache().evict(new SimpleKey(Prices.key(7), LocalDate.EPOCH));
+		this.one.cache().evict(Arrays.asList(Prices.key(7), LocalDate.EPOCH));
 		this.shops.settle();
 		assertThat(Shops.caffeine(this.two.cache()).asMap()).hasSize(99).doesNotContainValue(7);
 	}
 
 	@Test
+	void evictingTheDefaultKeyOfTwoArgumentsClearsTheCacheAndSuggestsAKeyExpression(CapturedOutput output) {
+		this.two.cache().putIfAbsent(new SimpleKey("tea", 1), 1);
+		this.one.cache().evict(new SimpleKey("tea", 1));
+		this.shops.settle();
+		assertThat(Shops.caffeine(this.two.cache()).asMap()).isEmpty();
+		assertThat(output).contains("{#first, #second}");
+
+		Object suggested = new SpelExpressionParser().parseExpression("{#root, 1}").getValue("tea");
+		List.of(suggested, KEY).forEach((key) -> this.two.cache().putIfAbsent(key, 1));
+		this.one.cache().evict(suggested);
+		this.shops.settle();
+		assertThat(Shops.caffeine(this.two.cache()).asMap()).containsOnlyKeys(KEY);
+	}
+
+	@Test
 	void aKeyWithUnusualCharactersOrNullsEvictsExactlyItsEntry() {
 		List<Object> keys = List.of("\ud800", "\ud800a", "a\udc00", "\ud83d\ude00", "\0".repeat(60_000), '\ud800',
-				new SimpleKey(null, null), new SimpleKey(null, "null"), new SimpleKey(new Prices.Key(1, null), ""));
+				Arrays.asList(null, null), Arrays.asList(null, "null"), Arrays.asList(new Prices.Key(1, null), ""));
 		this.two.price(0);
 		keys.forEach((key) -> this.two.cache().putIfAbsent(key, 1));
 		keys.forEach(this.one.cache()::evict);

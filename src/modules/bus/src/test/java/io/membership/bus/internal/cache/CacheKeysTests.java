@@ -52,9 +52,9 @@ class CacheKeysTests {
 				OffsetTime.MIN, OffsetDateTime.MAX, ZonedDateTime.parse("2026-10-25T02:30+01:00[Europe/Berlin]"),
 				Duration.ofNanos(-1), Period.ofDays(3), Year.of(5), YearMonth.of(2026, 1), MonthDay.of(2, 29),
 				ZoneId.of("UTC"), ZoneOffset.UTC, DayOfWeek.MONDAY, Size.SMALL, Size.LARGE, SimpleKey.EMPTY,
-				new SimpleKey("tea", null, 1), List.of(), Arrays.asList(1L, null), Set.of(1, 2),
+				Arrays.asList("tea", null, 1), List.of(), Arrays.asList(1L, null), Set.of(1, 2),
 				Map.of("a", Size.SMALL), Optional.empty(), Optional.of(1), new Product(1, null),
-				new SimpleKey(new Product(2, List.of(new Product(3, Size.LARGE))), new SimpleKey(LocalDate.EPOCH, 1)));
+				Arrays.asList(new Product(2, List.of(new Product(3, Size.LARGE))), Arrays.asList(LocalDate.EPOCH, 1)));
 	}
 
 	@ParameterizedTest
@@ -67,7 +67,7 @@ class CacheKeysTests {
 	static Stream<Object> unsupported() {
 		List<Object> cycle = new ArrayList<>();
 		cycle.add(cycle);
-		return Stream.of(new Object(), new SimpleKey(1, new StringBuilder()), new Product(1, new int[0]),
+		return Stream.of(new Object(), Arrays.asList(1, new StringBuilder()), new Product(1, new int[0]),
 				"x".repeat(700_000), Collections.nCopies(700_000, 1), new BigDecimal("1E+999999999"),
 				new Product(1, cycle), new Incremented(1));
 	}
@@ -105,9 +105,10 @@ class CacheKeysTests {
 
 	@Test
 	void theEncodingIsStable() {
-		assertThat(this.sender.encode(new SimpleKey(new Product(1, Size.LARGE), null))).containsExactly("SimpleKey",
+		assertThat(this.sender.encode(Arrays.asList(new Product(1, Size.LARGE), null))).containsExactly("List",
 				"2", Product.class.getName() + "(int id,Object detail)", "2", "Integer", "1",
 				"enum " + Size.class.getName(), "LARGE", "null");
+assertThat(this.receiver.decode(List.of("SimpleKey", "2", "String", "tea", "null"))).isEqualTo(new SimpleKey("tea", null));
 	}
 
 	private record Product(int id, Object detail) {
