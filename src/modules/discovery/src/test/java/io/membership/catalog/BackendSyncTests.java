@@ -210,7 +210,7 @@ class BackendSyncTests {
 		this.cluster.world.advance(Duration.ofSeconds(5));
 		assertThat(inSync).isNotDone();
 		services.close();
-		this.cluster.world.await(inSync::isDone, Duration.ofSeconds(1));
+		this.cluster.awaitAsserted(() -> assertThat(inSync).isDone(), 1);
 		assertThatThrownBy(inSync::join).hasMessageContaining("are not running");
 		assertThatThrownBy(services.local().whenSpread()::join).hasMessageContaining("are not running");
 		assertThatThrownBy(services.local().deregister("web")::join).hasMessageContaining("are not running");
