@@ -44,17 +44,6 @@ public final class AgentLog {
 	}
 
 	/**
-	 * Returns the lines that are kept.
-	 * @param minimum the lowest level to return
-	 * @return the lines, oldest first
-	 */
-	public List<String> lines(Level minimum) {
-		synchronized (this.lines) {
-			return this.lines.stream().filter((line) -> line.isAtLeast(minimum)).map(Line::text).toList();
-		}
-	}
-
-	/**
 	 * Watches the log: passes on the lines that are kept, then each added line, in order
 	 * and each once.
 	 * @param minimum the lowest level to pass on

@@ -31,9 +31,6 @@ public final class EventFilter {
 		.filter((change) -> !change.isSuspicion())
 		.toList();
 
-	/** Matches all events. */
-	public static final EventFilter ALL = parse(WILDCARD);
-
 	private final Set<String> terms = new LinkedHashSet<>();
 
 	private final Set<MemberChange> memberEvents = EnumSet.noneOf(MemberChange.class);

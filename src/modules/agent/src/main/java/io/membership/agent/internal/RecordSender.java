@@ -65,13 +65,10 @@ final class RecordSender {
 	void drain() {
 		this.drainScheduled.set(false);
 		List<RecordBuffer> turn = new ArrayList<>(this.buffers);
-		boolean wrote = false;
 		while (!turn.isEmpty() && this.channel.isWritable()) {
-			wrote |= turn.removeIf((buffer) -> !sendNextRecord(buffer)) || !turn.isEmpty();
+			turn.removeIf((buffer) -> !sendNextRecord(buffer));
 		}
-		if (wrote) {
-			this.channel.flush();
-		}
+		this.channel.flush();
 	}
 
 	private boolean sendNextRecord(RecordBuffer buffer) {

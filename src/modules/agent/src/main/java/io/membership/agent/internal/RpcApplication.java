@@ -7,10 +7,6 @@ import java.util.Map;
  */
 public interface RpcApplication {
 
-	/** Does nothing after a leave and has no event handlers. */
-	RpcApplication NONE = new RpcApplication() {
-	};
-
 	/**
 	 * Called after a client has made this member leave and has received the reply. A Serf
 	 * agent exits at this point. Called on a separate thread, so it may close the

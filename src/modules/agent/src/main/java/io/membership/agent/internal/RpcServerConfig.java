@@ -39,11 +39,6 @@ public record RpcServerConfig(InetSocketAddress address, @Nullable String authKe
 		}
 	}
 
-	/** Returns Serf's defaults: the loopback address and no key. */
-	public static RpcServerConfig loopback() {
-		return of(new InetSocketAddress(InetAddress.getLoopbackAddress(), DEFAULT_PORT), null);
-	}
-
 	/** Returns settings with the default limits. */
 	public static RpcServerConfig of(InetSocketAddress address, @Nullable String authKey) {
 		return new RpcServerConfig(address, authKey, Limits.DEFAULT);

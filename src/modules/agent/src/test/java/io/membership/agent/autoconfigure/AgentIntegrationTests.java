@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import io.membership.agent.internal.AgentLog;
+import io.membership.agent.internal.AgentLogs;
 import io.membership.cluster.Cluster;
 import io.membership.gossip.SeedProvider;
 import io.membership.spring.ClusterTemplate;
@@ -106,10 +107,10 @@ class AgentIntegrationTests {
 				"membership.rpc.address=127.0.0.1:0");
 		AgentLog log = application.getBean(AgentLog.class);
 		LoggerFactory.getLogger(AgentIntegrationTests.class).warn("a line of the application");
-		assertThat(log.lines(AgentLog.Level.WARN)).anyMatch((line) -> line.contains("a line of the application"));
+		assertThat(AgentLogs.lines(log, AgentLog.Level.WARN)).anyMatch((line) -> line.contains("a line of the application"));
 		application.close();
 		LoggerFactory.getLogger(AgentIntegrationTests.class).warn("a line of nobody");
-		assertThat(log.lines(AgentLog.Level.WARN)).noneMatch((line) -> line.contains("a line of nobody"));
+		assertThat(AgentLogs.lines(log, AgentLog.Level.WARN)).noneMatch((line) -> line.contains("a line of nobody"));
 	}
 
 	@Test

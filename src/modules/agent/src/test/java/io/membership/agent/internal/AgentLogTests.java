@@ -26,7 +26,7 @@ class AgentLogTests {
 		append("io.membership.agent.internal.RpcServer", "b");
 		append("io.membership.agent.ScriptRunner", "c");
 		append("com.example.OrderService", "d");
-		assertThat(this.log.lines(AgentLog.Level.TRACE)).containsExactly(
+		assertThat(AgentLogs.lines(this.log, AgentLog.Level.TRACE)).containsExactly(
 				"2026/11/21 10:00:00 [INFO] serf: EventMemberJoin: web-1 10.0.0.1",
 				"2026/11/21 10:00:00 [INFO] memberlist: a", "2026/11/21 10:00:00 [INFO] agent.ipc: b",
 				"2026/11/21 10:00:00 [INFO] agent: c", "2026/11/21 10:00:00 [INFO] OrderService: d");
@@ -35,14 +35,14 @@ class AgentLogTests {
 	@Test
 	void aMessageStaysOnOneLineWithoutTerminalControlCodes() {
 		append("x", "a\n2026/11/21 [INFO] forged\r\u001b[31m\u202e\u2028 C:\\temp \u00e9");
-		assertThat(this.log.lines(AgentLog.Level.TRACE)).containsExactly("2026/11/21 10:00:00 [INFO] x: "
+		assertThat(AgentLogs.lines(this.log, AgentLog.Level.TRACE)).containsExactly("2026/11/21 10:00:00 [INFO] x: "
 				+ "a\\n2026/11/21 [INFO] forged\\u000d\\u001b[31m\\u202e\\u2028 C:\\temp \u00e9");
 	}
 
 	@Test
 	void aLongMessageIsTruncated() {
 		append("x", "y".repeat(1_000_000));
-		assertThat(this.log.lines(AgentLog.Level.TRACE).get(0)).hasSizeLessThan(2100).endsWith("\u2026");
+		assertThat(AgentLogs.lines(this.log, AgentLog.Level.TRACE).get(0)).hasSizeLessThan(2100).endsWith("\u2026");
 	}
 
 	@Test
@@ -50,7 +50,7 @@ class AgentLogTests {
 		for (int i = 0; i < 600; i++) {
 			append("x", "line " + i);
 		}
-		assertThat(this.log.lines(AgentLog.Level.TRACE)).hasSize(512).first().asString().endsWith("line 88");
+		assertThat(AgentLogs.lines(this.log, AgentLog.Level.TRACE)).hasSize(512).first().asString().endsWith("line 88");
 	}
 
 	@Test

@@ -87,15 +87,15 @@ class EventFilterTests {
 	void theTermsAreFormattedAsInSerfsStatistics() {
 		assertThat(EventFilter.parse("user:deploy,member-join,query,user:deploy").terms())
 			.containsExactly("user:deploy", "member-join:", "query:");
-		assertThat(EventFilter.ALL.terms()).containsExactly("*:");
+		assertThat(EventFilter.parse("*").terms()).containsExactly("*:");
 	}
 
 	@Test
 	void anAnnouncedLeaveRunsNoHandlerBecauseSerfHasNoSuchEvent() {
 		List<ClusterMember> leaving = List.of(ClusterMember.of("a", Map.of()).withStatus(MemberStatus.LEAVING));
-		assertThat(EventFilter.ALL.matches(new SerfEvent.MembersChanged(MemberChange.UPDATED, leaving, true)))
+		assertThat(EventFilter.parse("*").matches(new SerfEvent.MembersChanged(MemberChange.UPDATED, leaving, true)))
 			.isFalse();
-		assertThat(EventFilter.ALL.matches(new SerfEvent.MembersChanged(MemberChange.UPDATED, leaving))).isTrue();
+		assertThat(EventFilter.parse("*").matches(new SerfEvent.MembersChanged(MemberChange.UPDATED, leaving))).isTrue();
 	}
 
 }

@@ -31,7 +31,7 @@ class RpcServerConfigTests {
 
 	@Test
 	void theKeyIsNotShown() {
-		assertThat(RpcServerConfig.of(RpcServerConfig.loopback().address(), "s3cret").toString()).contains("hidden")
+		assertThat(RpcServerConfig.of(new InetSocketAddress("127.0.0.1", RpcServerConfig.DEFAULT_PORT), "s3cret").toString()).contains("hidden")
 			.doesNotContain("s3cret");
 	}
 

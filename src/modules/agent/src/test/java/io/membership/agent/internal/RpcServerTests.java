@@ -272,7 +272,7 @@ class RpcServerTests {
 	void aPortThatIsInUseIsReported() {
 		RpcServerConfig taken = RpcServerConfig.of(this.server.address(), null);
 		assertThatExceptionOfType(IOException.class)
-			.isThrownBy(() -> RpcServer.start(taken, this.one, this.log, RpcApplication.NONE))
+			.isThrownBy(() -> RpcServer.start(taken, this.one, this.log, TestSession.NO_APPLICATION))
 			.withMessageContaining(Integer.toString(this.server.address().getPort()));
 	}
 
@@ -283,7 +283,7 @@ class RpcServerTests {
 		this.server.close();
 		assertThat(client.socket.getInputStream().read()).isEqualTo(-1);
 		RpcServerConfig same = RpcServerConfig.of(this.server.address(), null);
-		this.open.add(RpcServer.start(same, this.one, this.log, RpcApplication.NONE));
+		this.open.add(RpcServer.start(same, this.one, this.log, TestSession.NO_APPLICATION));
 	}
 
 	private Cluster cluster(String name) throws IOException {

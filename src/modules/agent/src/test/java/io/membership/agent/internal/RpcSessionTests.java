@@ -325,7 +325,7 @@ class RpcSessionTests {
 	}
 
 	private RpcContext context() {
-		return new RpcContext(this.target, new AgentLog(), RpcApplication.NONE, TestSession.config(TestSession.KEY));
+		return new RpcContext(this.target, new AgentLog(), TestSession.NO_APPLICATION, TestSession.config(TestSession.KEY));
 	}
 
 	private RpcContext contextAfterTooManyWrongKeys() {

@@ -1,6 +1,7 @@
 package io.membership.agent.internal;
 
 import java.io.ByteArrayOutputStream;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,6 +18,9 @@ import org.msgpack.value.Value;
 /** A session without a socket. */
 final class TestSession implements AutoCloseable {
 
+	static final RpcApplication NO_APPLICATION = new RpcApplication() {
+	};
+
 	static final String KEY = "s3cret";
 
 	final EmbeddedChannel channel = new EmbeddedChannel();
@@ -26,7 +30,7 @@ final class TestSession implements AutoCloseable {
 	private final ByteArrayOutputStream received = new ByteArrayOutputStream();
 
 	TestSession(RpcTarget target, RpcServerConfig config) {
-		this(target, config, new AgentLog(), RpcApplication.NONE);
+		this(target, config, new AgentLog(), NO_APPLICATION);
 	}
 
 	TestSession(RpcTarget target, RpcServerConfig config, AgentLog log, RpcApplication application) {
@@ -42,7 +46,7 @@ final class TestSession implements AutoCloseable {
 	}
 
 	static RpcServerConfig config(@Nullable String key) {
-		return RpcServerConfig.of(RpcServerConfig.loopback().address(), key);
+		return RpcServerConfig.of(new InetSocketAddress("127.0.0.1", RpcServerConfig.DEFAULT_PORT), key);
 	}
 
 	TestSession send(byte[] bytes) {

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 
 import io.membership.Keyring;
 import io.membership.agent.internal.AgentLog;
+import io.membership.agent.internal.AgentLogs;
 import io.membership.agent.internal.RpcApplication;
 import io.membership.agent.internal.RpcServer;
 import io.membership.agent.internal.RpcServerConfig;
@@ -191,7 +192,7 @@ class SerfToolTests {
 		eventually(
 				() -> assertThat(this.java.tryRun("keys", "-list").output()).contains(OTHER_KEY).doesNotContain(KEY));
 		same("members");
-		assertThat(String.join("\n", this.log.lines(AgentLog.Level.TRACE))).doesNotContain(KEY, OTHER_KEY);
+		assertThat(String.join("\n", AgentLogs.lines(this.log, AgentLog.Level.TRACE))).doesNotContain(KEY, OTHER_KEY);
 	}
 
 	@Test

@@ -48,9 +48,7 @@ public final class EventStreamFilter implements Filter, AopInfrastructureBean {
 			return;
 		}
 
-		ClusterHistory history = this.history.get();
-
-		openStream(http, (HttpServletResponse) response, history);
+		openStream(http, (HttpServletResponse) response, this.history.get());
 	}
 
 	private static void openStream(HttpServletRequest request, HttpServletResponse response, ClusterHistory history)
