@@ -40,7 +40,7 @@ public record CatalogInstance(String member, ServiceDefinition service, HealthSt
 	/**
 	 * Returns why the instance was taken out of rotation.
 	 * @return the reason, such as {@code maintenance: new disk}; untrusted input. Empty
-	 * if the health is determined by checks or by the application
+	 * if the health is determined by checks, or was set without a reason
 	 */
 	public Optional<String> reason() {
 		return Optional.ofNullable(this.service.metadata().get(REASON));

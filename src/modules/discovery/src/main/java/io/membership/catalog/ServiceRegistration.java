@@ -2,6 +2,7 @@ package io.membership.catalog;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 import io.membership.internal.SafeText;
@@ -21,6 +22,8 @@ public record ServiceRegistration(ServiceDefinition service, List<CheckDefinitio
 
 	/** Copies the checks. */
 	public ServiceRegistration {
+		Objects.requireNonNull(health, "health");
+		Objects.requireNonNull(rules, "rules");
 		checks = List.copyOf(checks);
 		Set<String> ids = new HashSet<>();
 		for (CheckDefinition check : checks) {

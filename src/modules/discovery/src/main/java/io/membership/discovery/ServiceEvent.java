@@ -13,7 +13,7 @@ import org.springframework.context.ApplicationEvent;
  * published from the refresh of the application context until its shutdown has completed
  * the requests and tasks in progress; instances known at the refresh are published as
  * registered. Listeners run on a separate thread; if they are slow, changes of one
- * instance are merged into their net effect.
+ * instance are coalesced as for a {@link io.membership.catalog.CatalogListener}.
  *
  * @since 0.1.0
  */

@@ -291,7 +291,7 @@ assertThat(seen.tags()).isEqualTo(Map.of("zone", "b"));
 	}
 
 	@Test
-	void aStuckListenerReceivesEachInstanceOnceWithItsLatestState() {
+	void aStuckListenerReceivesOnlyTheLatestStateOfEachInstance() {
 		this.cluster.form(2);
 		Node slow = this.cluster.node(0);
 		this.cluster.node(1).register("web", 80);
@@ -310,12 +310,13 @@ assertThat(seen.tags()).isEqualTo(Map.of("zone", "b"));
 		this.cluster.node(1).services.local().setHealth("web", HealthStatus.CRITICAL);
 		this.cluster.world.advance(Duration.ofMinutes(2));
 		assertThat(slow.happened()).containsExactly("ServiceRegistered web/web@n1[passing]",
+				"ServiceRegistered gone/gone@n1[passing]", "ServiceDeregistered gone/gone@n1[passing]",
 				"HealthChanged web/web@n1[critical]");
 		assertThat(InternalCluster.of(slow.cluster).metrics().listeners().depth()).isZero();
 	}
 
 	@Test
-	void aPausedListenerReceivesTheNetEffectWhenItIsResumed() {
+	void aPausedListenerReceivesTheChangesWhenItIsResumed() {
 		this.cluster.form(2);
 		List<String> heard = new ArrayList<>();
 		Subscription subscription = this.cluster.node(0).services.catalog()
@@ -329,11 +330,11 @@ assertThat(seen.tags()).isEqualTo(Map.of("zone", "b"));
 		subscription.resume();
 		this.cluster.node(1).register("late", 80);
 		this.cluster.world.advance(Duration.ofSeconds(2));
-		assertThat(heard).containsExactly("web", "late");
+		assertThat(heard).containsExactly("gone", "gone", "web", "late");
 		subscription.close();
 		this.cluster.node(1).services.local().deregister("late");
 		this.cluster.world.advance(Duration.ofSeconds(2));
-		assertThat(heard).hasSize(2);
+		assertThat(heard).hasSize(4);
 	}
 
 	@Test

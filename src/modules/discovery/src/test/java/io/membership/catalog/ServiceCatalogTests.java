@@ -6,9 +6,11 @@ import java.util.List;
 
 import io.membership.Subscription;
 import io.membership.catalog.internal.CatalogMetrics;
+import io.membership.catalog.internal.ServiceDiscovery;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
 /** The figures and events that readers get from the catalog. */
 class ServiceCatalogTests {
@@ -78,6 +80,43 @@ class ServiceCatalogTests {
 		subscription.close();
 		register(ServiceDefinition.of("db", 5432));
 		assertThat(events).extracting((event) -> event.instance().service().name()).containsExactly("web");
+	}
+
+	@Test
+	void aBusyListenerLearnsOfAnInstanceThatCameAndWentEvenIfItThrows() {
+		List<String> events = new ArrayList<>();
+		Subscription subscription = this.catalog.subscribePaused((event) -> {
+			events.add(event.getClass().getSimpleName() + " " + event.instance().service().name());
+			throw new IllegalStateException("expected");
+		});
+		register(ServiceDefinition.of("db", 5432));
+		this.cluster.node(0).services.local().deregister("db");
+		register(ServiceDefinition.of("old", 1).withId("renamed"));
+		register(ServiceDefinition.of("new", 1).withId("renamed"));
+		subscription.resume();
+		this.cluster.world.advance(Duration.ofSeconds(1));
+		assertThat(events).containsExactly("ServiceRegistered web", "ServiceRegistered db", "ServiceDeregistered db",
+				"ServiceRegistered old", "ServiceDeregistered old", "ServiceRegistered new");
+	}
+
+	@Test
+	void theHealthAndItsReasonSurviveARestartAndAnotherRegistration() {
+		ServiceDiscovery services = this.cluster.node(0).services;
+		this.cluster.world.await(services.local().setHealth("web", HealthStatus.CRITICAL, "disk full"));
+		services.close();
+		this.cluster.world.advance(Duration.ofSeconds(1));
+		services.start();
+		this.cluster.world.advance(Duration.ofSeconds(5));
+		assertThat(this.catalog.instances("web").get(0).reason()).contains("disk full");
+		register(ServiceDefinition.of("web", 80));
+		assertThat(this.catalog.passing("web")).isEmpty();
+	}
+
+	@Test
+	void aRegistrationWithoutHealthOrRulesIsRejected() {
+		ServiceRegistration registration = ServiceRegistration.of(ServiceDefinition.of("db", 5432));
+		assertThatNullPointerException().isThrownBy(() -> registration.withHealth(null)).withMessage("health");
+		assertThatNullPointerException().isThrownBy(() -> registration.withRules(null)).withMessage("rules");
 	}
 
 	@Test

@@ -115,7 +115,7 @@ public final class DefaultServiceCatalog implements ServiceCatalog {
 		added.pause();
 		this.subscriptions.add(added);
 		current.view().addSubscription(added);
-		current.view().instanceKeys().forEach(added::onInstanceChanged);
+		current.view().reportInstancesTo(added);
 		return new Subscription() {
 
 			@Override

@@ -205,7 +205,8 @@ public final class LocalServiceState {
 
 	/** Registers a service of the previous run, with its latest health and status. */
 	public RegisteredService restore(RegisteredService before) {
-		RegisteredService local = register(before.registration.withHealth(before.reportedHealth));
+		RegisteredService local = register(before.registration);
+		setHealth(local, before.reportedHealth, before.reportedReason);
 		setStatus(local, before.operatorStatus);
 		return local;
 	}

@@ -2,11 +2,9 @@ package io.membership.catalog.internal.replica;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 import io.membership.catalog.CatalogEvent;
 import io.membership.catalog.CatalogInstance;
@@ -14,26 +12,35 @@ import io.membership.catalog.CatalogListener;
 import io.membership.catalog.internal.replica.CatalogView.Key;
 import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.MailboxMetrics;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers changes in the catalog to one listener. The mailbox holds the keys of changed
- * instances rather than events, and each delivery compares the last delivered state with
- * the current one. No change is lost, and the mailbox is bounded by the size of the
- * catalog.
+ * Delivers changes in the catalog to one listener. The mailbox holds the latest change of
+ * each instance. Changes never cancel each other out, because the listener may have
+ * looked up a state in between.
  */
-public final class CatalogSubscription implements Consumer<Key> {
+public final class CatalogSubscription {
 
-	/** The event is computed at delivery, so one entry per key is enough. */
-	private static final class CoalesceByKey implements Mailbox.OverflowPolicy<Key> {
+	private record Change(CatalogInstance instance, boolean removed) {
+
+		/** Includes the service's name, so that the listener hears of every service. */
+		Key key() {
+			String name = this.instance.service().name();
+			return new Key(this.instance.member(), name.length() + ":" + name + this.instance.service().id());
+		}
+
+	}
+
+	private static final class KeepLatest implements Mailbox.OverflowPolicy<Change> {
 
 		@Override
-		public Object key(Key changed) {
-			return changed;
+		public Object key(Change change) {
+			return change.key();
 		}
 
 		@Override
-		public Key merge(Key first, Key last) {
-			return first;
+		public Change merge(Change first, Change last) {
+			return last;
 		}
 
 	}
@@ -42,41 +49,44 @@ public final class CatalogSubscription implements Consumer<Key> {
 
 	private final CatalogListener listener;
 
-	private final Mailbox<Key> mailbox;
+	private final Mailbox<Change> mailbox;
 
 	/** The last delivered state; used by one delivery at a time. */
 	private final Map<Key, CatalogInstance> lastDelivered = new HashMap<>();
-
-	/** Instances of the previous view, which the current one holds as other objects. */
-	private final Set<Key> carriedOver = ConcurrentHashMap.newKeySet();
 
 	public CatalogSubscription(CatalogView view, CatalogListener listener, Executor executor,
 			MailboxMetrics mailboxMetrics, LongSupplier clock) {
 		this.view = view;
 		this.listener = listener;
-		this.mailbox = new Mailbox<>(listener.getClass().getName(), this, executor, new Mailbox.Limits(0, 0),
-				new CoalesceByKey(), mailboxMetrics, clock);
+		this.mailbox = new Mailbox<>(listener.getClass().getName(), this::deliver, executor, new Mailbox.Limits(0, 0),
+				new KeepLatest(), mailboxMetrics, clock);
 	}
 
 	/**
 	 * Schedules the delivery of a changed instance. While paused, it waits for
 	 * {@link #resume()}.
 	 */
-	public void onInstanceChanged(Key key) {
-		this.mailbox.put(key);
+	void onInstanceChanged(@Nullable CatalogInstance before, @Nullable CatalogInstance now) {
+		if (before != null && (now == null || !now.service().name().equals(before.service().name()))) {
+			this.mailbox.put(new Change(before, true));
+		}
+		if (now != null && !now.equals(before)) {
+			this.mailbox.put(new Change(now, false));
+		}
 	}
 
-	/** Switches to the view of the member's next run. */
+	/** Switches to the view of the member's next run. Called on its event loop. */
 	public void switchToView(CatalogView next) {
 		CatalogView former = this.view;
 		if (former == next) {
 			return;
 		}
-		this.carriedOver.addAll(former.instanceKeys());
+		former.removeSubscription(this);
 		this.view = next;
 		next.addSubscription(this);
-		former.instanceKeys().forEach(this::onInstanceChanged);
-		next.instanceKeys().forEach(this::onInstanceChanged);
+		Stream.concat(former.instanceKeys().stream(), next.instanceKeys().stream())
+			.distinct()
+			.forEach((key) -> onInstanceChanged(former.get(key), next.get(key)));
 	}
 
 	public void pause() {
@@ -92,30 +102,24 @@ public final class CatalogSubscription implements Consumer<Key> {
 		this.mailbox.close();
 	}
 
-	@Override
-	@SuppressWarnings("ReferenceEquality") // the view replaces an instance at each change
-	public void accept(Key key) {
-		CatalogInstance now = this.view.get(key);
-		boolean carried = this.carriedOver.remove(key);
-		CatalogInstance before = (now != null) ? this.lastDelivered.put(key, now) : this.lastDelivered.remove(key);
-		if (now == null) {
-			if (before != null) {
-				this.listener.catalogEvent(new CatalogEvent.ServiceDeregistered(before));
+	private void deliver(Change change) {
+		CatalogInstance now = change.instance();
+		CatalogInstance before = this.lastDelivered.put(change.key(), now);
+		try {
+			if (before == null) {
+				this.listener.catalogEvent(new CatalogEvent.ServiceRegistered(now));
+			}
+			else if (!change.removed()) {
+				this.listener.catalogEvent((now.health() != before.health())
+						? new CatalogEvent.HealthChanged(now, before.health())
+						: new CatalogEvent.ServiceUpdated(now, before));
 			}
 		}
-		else if (before == null) {
-			this.listener.catalogEvent(new CatalogEvent.ServiceRegistered(now));
-		}
-		else if (!now.service().name().equals(before.service().name())) {
-			this.listener.catalogEvent(new CatalogEvent.ServiceDeregistered(before));
-			this.listener.catalogEvent(new CatalogEvent.ServiceRegistered(now));
-		}
-		else if (now.health() != before.health()) {
-			this.listener.catalogEvent(new CatalogEvent.HealthChanged(now, before.health()));
-		}
-		else if (carried ? !now.equals(before) : now != before) {
-			// even if they are equal: the listener may have looked up a state in between
-			this.listener.catalogEvent(new CatalogEvent.ServiceUpdated(now, before));
+		finally {
+			if (change.removed()) {
+				this.lastDelivered.remove(change.key());
+				this.listener.catalogEvent(new CatalogEvent.ServiceDeregistered((before != null) ? before : now));
+			}
 		}
 	}
 

@@ -198,7 +198,7 @@ public final class CatalogView {
 		}
 		// Last, because a listener that finds this change may look up its service
 		this.instances.compute(key, (same, old) -> now);
-		this.listeners.forEach((listener) -> listener.onInstanceChanged(key));
+		this.listeners.forEach((listener) -> listener.onInstanceChanged(before, now));
 	}
 
 	private CatalogInstance withStaleFlag(Key key, CatalogInstance instance) {
@@ -308,6 +308,15 @@ public final class CatalogView {
 
 	public void addSubscription(CatalogSubscription listener) {
 		this.listeners.add(listener);
+	}
+
+	/** Reports the current instances to a paused subscription that has just been added. */
+	public void reportInstancesTo(CatalogSubscription listener) {
+		// atomic for each instance, so that its next change cannot overtake this state
+		instanceKeys().forEach((key) -> this.instances.computeIfPresent(key, (same, instance) -> {
+			listener.onInstanceChanged(null, instance);
+			return instance;
+		}));
 	}
 
 	public void removeSubscription(CatalogSubscription listener) {

@@ -83,6 +83,20 @@ class CatalogSubscriptionTests {
 		assertThat(seen).containsExactly(List.of(80), List.of(80, 81), List.of(80, 80));
 	}
 
+	@Test
+	void aListenerThatHasSeenAnInstanceLearnsThatItIsGone() {
+		List<Runnable> tasks = new ArrayList<>();
+		List<List<Integer>> seen = new ArrayList<>();
+		subscribe(tasks::add, (event) -> {
+			seen.add(ports());
+			this.view.onOwnerChanged("b", null, List.of());
+		});
+		publish("a", 80);
+		publish("b", 81);
+		tasks.remove(0).run();
+		assertThat(seen).startsWith(List.of(80, 81)).endsWith(List.of(80));
+	}
+
 	private void subscribe(Executor executor, CatalogListener listener) {
 		this.view
 			.addSubscription(new CatalogSubscription(this.view, listener, executor, new MailboxMetrics(), () -> 0));
