@@ -6,9 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import ch.qos.logback.classic.Level;
 import io.membership.ConfigException;
 import io.membership.MemberChange;
 import io.membership.Subscription;
@@ -22,9 +20,9 @@ import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -243,11 +241,7 @@ class UserEventTests extends ClusterScenario {
 
 	@Test
 	void warningsAboutADeepQueueAreRateLimited() {
-		ListAppender<ILoggingEvent> log = new ListAppender<>();
-		log.start();
-		Logger logger = (Logger) LoggerFactory.getLogger(SerfBroadcastQueue.class);
-		logger.addAppender(log);
-		try {
+		try (RecordedLog log = new RecordedLog(SerfBroadcastQueue.class.getName(), Level.WARN)) {
 			SimulatedMember lonely = start("lonely",
 					(config) -> config
 						.withMemberlist((gossip) -> gossip.withGossip((settings) -> settings.withDirect(false)))
@@ -257,14 +251,11 @@ class UserEventTests extends ClusterScenario {
 					.query(QueryRequest.of("q" + i, bytes("")).withTimeout(Duration.ofHours(1)), new Answers());
 			}
 			run(9 * 60);
-			assertThat(log.list).hasSize(1);
+			assertThat(log.messages()).hasSize(1);
 			run(10 * 60);
-			assertThat(log.list).hasSize(2);
-			assertThat(log.list.get(0).getFormattedMessage())
+			assertThat(log.messages()).hasSize(2);
+			assertThat(log.messages().get(0))
 				.isEqualTo("The query queue has 50 broadcasts waiting to be gossiped");
-		}
-		finally {
-			logger.detachAppender(log);
 		}
 	}
 

@@ -12,11 +12,6 @@ import java.util.Random;
 import java.util.Set;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.PatternLayout;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.gossip.internal.GossipDrop;
@@ -28,12 +23,12 @@ import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -142,14 +137,8 @@ class HostileTrafficTests {
 
 	@Test
 	void aHostileNameIsOneLineInTheLog() {
-		Logger logger = (Logger) LoggerFactory.getLogger("io.membership");
-		Level before = logger.getLevel();
-		ListAppender<ILoggingEvent> appender = new ListAppender<>();
-		appender.start();
-		logger.addAppender(appender);
-		logger.setLevel(Level.TRACE);
-		logger.setAdditive(false);
-		try {
+		RecordedLog log = new RecordedLog("io.membership", Level.TRACE);
+		try (log) {
 			SimulatedMember a = this.cluster.start("a");
 			ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
 			for (String name : List.of("x\n2026-01-01 INFO forged", "\u001b[31mred", "a\u202eb", "tab\there\r\u0000",
@@ -163,19 +152,8 @@ class HostileTrafficTests {
 			}
 			this.cluster.advance(Duration.ofSeconds(30));
 		}
-		finally {
-			logger.detachAppender(appender);
-			logger.setLevel(before);
-			logger.setAdditive(true);
-		}
-		PatternLayout layout = new PatternLayout();
-		layout.setContext((LoggerContext) LoggerFactory.getILoggerFactory());
-		layout.setPattern("%msg");
-		layout.start();
-		assertThat(appender.list).hasSizeGreaterThan(20).allSatisfy((event) -> {
-			String line = layout.doLayout(event);
-			assertThat(line).doesNotContainPattern("[\\p{Cntrl}\\u202a-\\u202e\\u2028\\u2029]").hasSizeLessThan(1000);
-		});
+		assertThat(log.messages()).hasSizeGreaterThan(20)
+			.allSatisfy((line) -> assertThat(line).doesNotContainPattern("[\\p{Cntrl}\\u202a-\\u202e\\u2028\\u2029]").hasSizeLessThan(1000));
 	}
 
 	@Test

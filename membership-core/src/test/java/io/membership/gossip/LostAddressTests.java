@@ -7,9 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import ch.qos.logback.classic.Level;
 import io.membership.MemberChange;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.Transport;
@@ -17,10 +15,9 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.simulation.internal.InternalSimulation;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,20 +28,8 @@ class LostAddressTests {
 
 	private final FakeNetwork network = new FakeNetwork().link("wlan0", 2, "10.0.0.1");
 
-	private final Logger logger = (Logger) LoggerFactory.getLogger("io.membership.gossip.internal.diagnosis");
-
-	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-
-	@BeforeEach
-	void record() {
-		this.log.start();
-		this.logger.addAppender(this.log);
-	}
-
-	@AfterEach
-	void stop() {
-		this.logger.detachAppender(this.log);
-	}
+	@AutoClose
+	private final RecordedLog log = new RecordedLog("io.membership.gossip.internal.diagnosis", Level.WARN);
 
 	@Test
 	void aLostAddressIsReportedOnceAndKeptUntilItReturns() throws IOException {
@@ -55,8 +40,7 @@ class LostAddressTests {
 		assertThat(InternalMemberlist.of(member).metrics().isAddressLost()).isTrue();
 		assertThat(member.isActive()).as("a lone member keeps working").isTrue();
 		assertThat(member.localMember().address().getAddress()).isEqualTo(FakeNetwork.ip("10.0.0.1"));
-		assertThat(this.log.list).singleElement()
-			.extracting(ILoggingEvent::getFormattedMessage)
+		assertThat(this.log.messages()).singleElement()
 			.asString()
 			.contains("no longer has the address 10.0.0.1", "Restart");
 		moveTo("10.0.0.1");
@@ -91,7 +75,7 @@ class LostAddressTests {
 		Memberlist member = start((network) -> network.withAdvertiseAddress(FakeNetwork.ip("203.0.113.9")));
 		this.cluster.advance(Duration.ofMinutes(1));
 		assertThat(InternalMemberlist.of(member).metrics().isAddressLost()).isFalse();
-		assertThat(this.log.list).isEmpty();
+		assertThat(this.log.messages()).isEmpty();
 	}
 
 	@Test
@@ -100,7 +84,7 @@ class LostAddressTests {
 		this.cluster.advance(Duration.ofMinutes(1));
 		this.network.failingLookups = 1;
 		this.cluster.advance(Duration.ofMinutes(1));
-		assertThat(this.log.list).isEmpty();
+		assertThat(this.log.messages()).isEmpty();
 	}
 
 	@Test

@@ -6,38 +6,22 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.membership.Keyring;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.config.DefaultNetworkConfig;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.internal.netty.NettyTransportFactory;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A member that other hosts reach without encryption says so when it starts. */
 class PlaintextWarningTests {
 
-	private final Logger logger = (Logger) LoggerFactory.getLogger(GossipCore.class);
-
-	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-
-	@BeforeEach
-	void record() {
-		this.log.start();
-		this.logger.addAppender(this.log);
-	}
-
-	@AfterEach
-	void stop() {
-		this.logger.detachAppender(this.log);
-	}
+	@AutoClose
+	private final RecordedLog log = new RecordedLog(GossipCore.class.getName(), Level.INFO);
 
 	@Test
 	void anExternallyReachablePortCausesAWarningEvenIfOnlyLoopbackIsAdvertised() throws IOException {
@@ -62,21 +46,15 @@ class PlaintextWarningTests {
 
 	@Test
 	void theStartupMessageNamesTheCluster() throws IOException {
-		this.logger.setLevel(Level.INFO);
-		try {
-			warnings(InetAddress.getLoopbackAddress(), (config) -> config.withLabel("shop"));
-		}
-		finally {
-			this.logger.setLevel(null);
-		}
-		assertThat(this.log.list).map(ILoggingEvent::getFormattedMessage)
+		warnings(InetAddress.getLoopbackAddress(), (config) -> config.withLabel("shop"));
+		assertThat(this.log.messages())
 			.anyMatch((line) -> line.matches("Cluster member a started at .* in cluster 'shop'"));
 	}
 
 	@Test
 	void simulatedMembersCauseNoWarning() {
 		Memberlists.cluster(1).form(3);
-		assertThat(this.log.list).noneMatch((event) -> event.getLevel() == Level.WARN);
+		assertThat(this.log.messagesAt(Level.WARN)).isEmpty();
 	}
 
 	private List<String> warnings(InetAddress bind, UnaryOperator<MemberlistConfig> more) throws IOException {
@@ -88,10 +66,7 @@ class PlaintextWarningTests {
 				Memberlist list = InternalMemberlist.create(more.apply(config), Delegates.none(), transports)) {
 			list.start();
 		}
-		return this.log.list.stream()
-			.filter((event) -> event.getLevel() == Level.WARN)
-			.map(ILoggingEvent::getFormattedMessage)
-			.toList();
+		return this.log.messagesAt(Level.WARN);
 	}
 
 }

@@ -11,20 +11,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.sync.SeedSource;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
@@ -42,24 +38,8 @@ class SeedProviderTests {
 
 	private final AtomicInteger calls = new AtomicInteger();
 
-	private final Logger logger = (Logger) LoggerFactory.getLogger(SeedSource.class);
-
-	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-
-	@BeforeEach
-	void record() {
-		this.log.start();
-		this.logger.addAppender(this.log);
-		this.logger.setAdditive(false);
-		this.logger.setLevel(Level.INFO);
-	}
-
-	@AfterEach
-	void stopRecording() {
-		this.logger.detachAppender(this.log);
-		this.logger.setAdditive(true);
-		this.logger.setLevel(null);
-	}
+	@AutoClose
+	private final RecordedLog log = new RecordedLog(SeedSource.class.getName(), Level.INFO);
 
 	@Test
 	void providedSeedsAreJoinedTogetherWithConfiguredSeeds() {
@@ -157,7 +137,7 @@ class SeedProviderTests {
 			.allSatisfy((line) -> assertThat(line).contains("bad\\nINFO forged").doesNotContain("\n"));
 		problem.set(null);
 		this.cluster.advance(A_ROUND);
-		assertThat(lines(Level.INFO)).containsExactly("The seed provider answers again");
+		assertThat(this.log.messagesAt(Level.INFO)).containsExactly("The seed provider answers again");
 	}
 
 	@Test
@@ -242,14 +222,7 @@ class SeedProviderTests {
 	}
 
 	private List<String> warnings() {
-		return lines(Level.WARN);
-	}
-
-	private List<String> lines(Level level) {
-		return this.log.list.stream()
-			.filter((event) -> event.getLevel() == level)
-			.map(ILoggingEvent::getFormattedMessage)
-			.toList();
+		return this.log.messagesAt(Level.WARN);
 	}
 
 }

@@ -6,16 +6,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.membership.gossip.SeedProvider;
 import io.membership.seeds.internal.CompositeSeedProvider;
+import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -67,24 +64,16 @@ class DnsNamesTests {
 
 	@Test
 	void aNameWithoutRecordsIsReportedOnceWithTheNamesThatWereTried() throws IOException {
-		Logger logger = (Logger) LoggerFactory.getLogger(DnsSeeds.class);
-		ListAppender<ILoggingEvent> log = new ListAppender<>();
-		log.start();
-		logger.addAppender(log);
-		logger.setLevel(Level.WARN);
-		try (TinyDnsServer dns = new TinyDnsServer()) {
+		try (RecordedLog log = new RecordedLog(DnsSeeds.class.getName(), Level.WARN);
+				TinyDnsServer dns = new TinyDnsServer()) {
 			DnsSeeds seeds = inPod("misspelled", dns);
 			assertThat(seeds.seeds()).isEmpty();
 			assertThat(seeds.seeds()).isEmpty();
-			assertThat(log.list).extracting(ILoggingEvent::getFormattedMessage)
+			assertThat(log.messages())
 				.filteredOn((line) -> line.contains("misspelled"))
 				.singleElement()
 				.asString()
 				.contains("DNS has no SRV records of misspelled", "_gossip._tcp.misspelled.shop.svc.cluster.local");
-		}
-		finally {
-			logger.detachAppender(log);
-			logger.setLevel(null);
 		}
 	}
 

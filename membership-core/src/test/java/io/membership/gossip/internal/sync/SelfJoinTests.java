@@ -15,9 +15,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
@@ -30,35 +27,18 @@ import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.simulation.internal.InternalSimulation;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
-import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Seeds that lead to the member itself. */
 class SelfJoinTests {
 
-	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-
-	private final Logger logger = (Logger) LoggerFactory.getLogger(Reconnector.class);
-
-	@BeforeEach
-	void record() {
-		this.log.start();
-		this.logger.addAppender(this.log);
-		this.logger.setAdditive(false);
-		this.logger.setLevel(Level.INFO);
-	}
-
-	@AfterEach
-	void stopRecording() {
-		this.logger.detachAppender(this.log);
-		this.logger.setAdditive(true);
-		this.logger.setLevel(null);
-	}
+	@AutoClose
+	private final RecordedLog log = new RecordedLog(Reconnector.class.getName(), Level.INFO);
 
 	@Test
 	void aNameThatResolvesOnlyToTheMemberItselfIsRetriedSoon() throws IOException {
@@ -78,7 +58,7 @@ class SelfJoinTests {
 		cluster.await("the new address is joined", () -> Memberlists.unsuspected(second).contains("first"),
 				Duration.ofSeconds(3));
 		cluster.advance(Duration.ofSeconds(1));
-		assertThat(messages()).containsExactly(
+		assertThat(this.log.messages()).containsExactly(
 				"The seeds lead to no other member so far, trying again in the background",
 				"Joined the cluster through 10.0.0.2:7946 (1 of 1 seeds reached)");
 	}
@@ -89,7 +69,7 @@ class SelfJoinTests {
 		cluster.startMemberlist("first",
 				(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946"))));
 		cluster.advance(Duration.ofMinutes(5));
-		assertThat(messages()).containsExactly("The seeds lead only to this member, so it is the first of its cluster");
+		assertThat(this.log.messages()).containsExactly("The seeds lead only to this member, so it is the first of its cluster");
 	}
 
 	@Test
@@ -117,10 +97,6 @@ class SelfJoinTests {
 					.isEqualTo(new JoinResult(0, Map.of()));
 			}
 		}
-	}
-
-	private List<String> messages() {
-		return List.copyOf(this.log.list).stream().map(ILoggingEvent::getFormattedMessage).toList();
 	}
 
 	private static Memberlist start(String name, NettyTransportFactory transports) throws IOException {

@@ -1,6 +1,7 @@
 package io.membership.testing;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -18,25 +19,42 @@ public final class RecordedLog implements AutoCloseable {
 	private final Level originalLevel;
 
 	/**
-	 * Begins to record.
+	 * Begins to record at the DEBUG level and above.
 	 * @param name name of a logger
 	 */
 	public RecordedLog(String name) {
+		this(name, Level.DEBUG);
+	}
+
+	/**
+	 * Begins to record.
+	 * @param name name of a logger
+	 * @param threshold the lowest level to record
+	 */
+	public RecordedLog(String name, Level threshold) {
 		this.logger = (Logger) LoggerFactory.getLogger(name);
 		this.originalLevel = this.logger.getLevel();
 		this.appender.start();
-		this.logger.setLevel(Level.DEBUG);
+		this.logger.setLevel(threshold);
 		this.logger.setAdditive(false);
 		this.logger.addAppender(this.appender);
 	}
 
+	/** Returns all messages so far. */
+	public List<String> messages() {
+		return events().map(ILoggingEvent::getFormattedMessage).toList();
+	}
+
 	/** Returns the messages of a level so far. */
 	public List<String> messagesAt(Level level) {
-		return List.copyOf(this.appender.list)
-			.stream()
-			.filter((line) -> line.getLevel() == level)
-			.map(ILoggingEvent::getFormattedMessage)
-			.toList();
+		return events().filter((line) -> line.getLevel() == level).map(ILoggingEvent::getFormattedMessage).toList();
+	}
+
+	private Stream<ILoggingEvent> events() {
+		// the appender holds this lock while it adds an event
+		synchronized (this.appender) {
+			return List.copyOf(this.appender.list).stream();
+		}
 	}
 
 	@Override

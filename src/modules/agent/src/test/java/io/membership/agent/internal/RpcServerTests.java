@@ -14,9 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import ch.qos.logback.classic.Level;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.LifecycleState;
@@ -25,6 +23,7 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.Eventually;
 import io.membership.testing.Ports;
+import io.membership.testing.RecordedLog;
 import io.netty.bootstrap.ServerBootstrap;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.Test;
 import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessageUnpacker;
 import org.msgpack.value.Value;
-import org.slf4j.LoggerFactory;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.awaitLatch;
@@ -199,11 +197,8 @@ class RpcServerTests {
 
 	@Test
 	void portChecksThatResetTheConnectionCauseNoWarning() throws Exception {
-		Logger netty = (Logger) LoggerFactory.getLogger(ServerBootstrap.class);
-		ListAppender<ILoggingEvent> lines = new ListAppender<>();
-		lines.start();
-		netty.addAppender(lines);
-		this.open.add(() -> netty.detachAppender(lines));
+		RecordedLog netty = new RecordedLog(ServerBootstrap.class.getName(), Level.INFO);
+		this.open.add(netty);
 		for (int i = 0; i < 10; i++) {
 			try (Socket portCheck = new Socket()) {
 				portCheck.setSoLinger(true, 0);
@@ -211,7 +206,7 @@ class RpcServerTests {
 			}
 		}
 		assertThat(client().ask("handshake", 1, Map.of("Version", 1))).isEmpty();
-		assertThat(lines.list).isEmpty();
+		assertThat(netty.messages()).isEmpty();
 	}
 
 	@Test

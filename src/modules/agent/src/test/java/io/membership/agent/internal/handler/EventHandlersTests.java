@@ -19,9 +19,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
@@ -31,16 +28,17 @@ import io.membership.cluster.SerfEvent;
 import io.membership.internal.MemberDetails;
 import io.membership.testing.JavaCommand;
 import io.membership.testing.Json;
+import io.membership.testing.RecordedLog;
 import io.membership.testing.TestProcess;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.result;
@@ -58,9 +56,8 @@ class EventHandlersTests {
 
 	private static final EventHandlerSettings SHELL = new EventHandlerSettings(true, TIMEOUT, 4, 512, LOCALE);
 
-	private final Logger logger = (Logger) LoggerFactory.getLogger("io.membership.agent.internal.handler");
-
-	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+	@AutoClose
+	private final RecordedLog log = new RecordedLog("io.membership.agent.internal.handler");
 
 	private final List<EventHandlers> open = new ArrayList<>();
 
@@ -69,21 +66,13 @@ class EventHandlersTests {
 	private Path out;
 
 	@BeforeEach
-	void record(@TempDir Path folder) {
+	void chooseOutputFile(@TempDir Path folder) {
 		this.out = folder.resolve("out");
-		this.log.list = Collections.synchronizedList(new ArrayList<>());
-		this.log.start();
-		this.logger.addAppender(this.log);
-		this.logger.setLevel(Level.DEBUG);
-		this.logger.setAdditive(false);
 	}
 
 	@AfterEach
 	void close() {
 		this.open.forEach(EventHandlers::close);
-		this.logger.detachAppender(this.log);
-		this.logger.setLevel(null);
-		this.logger.setAdditive(true);
 	}
 
 	@Test
@@ -165,7 +154,7 @@ class EventHandlersTests {
 		Question question = new Question("load", bytes("0.5"));
 		handlers.clusterEvent(new SerfEvent.Query(question));
 		assertThat(question.answer()).isEqualTo("0.5\n");
-		eventually().untilAsserted(() -> assertThat(lines(Level.DEBUG))
+		eventually().untilAsserted(() -> assertThat(this.log.messagesAt(Level.DEBUG))
 			.anyMatch((line) -> line.startsWith("Event handler wrote: bad \\u001b[31m")));
 	}
 
@@ -180,7 +169,7 @@ class EventHandlersTests {
 		handlers.clusterEvent(new SerfEvent.Query(silent));
 		assertThat(fails.answer()).isEqualTo("second\n");
 		assertThat(silent.answer()).isEqualTo("second\n");
-		eventually().untilAsserted(() -> assertThat(lines(Level.WARN))
+		eventually().untilAsserted(() -> assertThat(this.log.messagesAt(Level.WARN))
 			.containsExactly("Event handler failed: " + failing + ": exit code 3: why"));
 	}
 
@@ -193,7 +182,7 @@ class EventHandlersTests {
 		handlers.clusterEvent(new SerfEvent.Query(tooLong));
 		handlers.clusterEvent(new SerfEvent.Query(endless));
 		String start = "The output of an event handler could not be sent as an answer: ";
-		eventually().untilAsserted(() -> assertThat(lines(Level.WARN)).containsExactlyInAnyOrder(
+		eventually().untilAsserted(() -> assertThat(this.log.messagesAt(Level.WARN)).containsExactlyInAnyOrder(
 				start + "1100 bytes are too many (query long, handler " + echo + ")",
 				start + "its output has 100000 bytes (query endless, handler " + echo + ")"));
 		assertThat(tooLong.given).isNotDone();
@@ -213,8 +202,8 @@ class EventHandlersTests {
 		String killed = "Event handler killed: " + program("record-pid spawn 2 hang") + ": it took longer than "
 				+ timeout;
 		// the next event is handled too, and a repeated warning is logged at DEBUG
-		eventually().until(() -> lines(Level.DEBUG).contains(killed));
-		assertThat(lines(Level.WARN)).contains(killed).allMatch((line) -> line.startsWith("Event handler killed: "));
+		eventually().until(() -> this.log.messagesAt(Level.DEBUG).contains(killed));
+		assertThat(this.log.messagesAt(Level.WARN)).contains(killed).allMatch((line) -> line.startsWith("Event handler killed: "));
 	}
 
 	private boolean startsDescendantsWithin(Duration timeout) {
@@ -237,8 +226,8 @@ class EventHandlersTests {
 		handlers.close();
 		publish(handlers, "late");
 		eventually().until(() -> recorded().stream().noneMatch(EventHandlersTests::isRunning));
-		assertThat(lines(Level.DEBUG)).filteredOn((line) -> line.startsWith("Running")).hasSize(1);
-		assertThat(lines(Level.WARN)).singleElement().asString().endsWith("discarding 1 waiting events");
+		assertThat(this.log.messagesAt(Level.DEBUG)).filteredOn((line) -> line.startsWith("Running")).hasSize(1);
+		assertThat(this.log.messagesAt(Level.WARN)).singleElement().asString().endsWith("discarding 1 waiting events");
 	}
 
 	@Test
@@ -281,13 +270,13 @@ class EventHandlersTests {
 	void theOutputOfAProgramIsLoggedUpToALimit() {
 		EventHandlers handlers = handlers(DIRECT, "user=" + program("print-input"));
 		handlers.clusterEvent(user(1, "hello", bytes("hello\n\u001b[31mred")));
-		eventually().untilAsserted(() -> assertThat(String.join("\n", lines(Level.DEBUG)))
+		eventually().untilAsserted(() -> assertThat(String.join("\n", this.log.messagesAt(Level.DEBUG)))
 			.contains("Event handler wrote: hello (", "Event handler wrote: \\u001b[31mred ("));
 		String numbers = IntStream.rangeClosed(1, 1000).mapToObj((i) -> i + "\n").collect(Collectors.joining());
 		handlers.clusterEvent(user(2, "much", bytes(numbers)));
-		eventually().untilAsserted(() -> assertThat(String.join("\n", lines(Level.DEBUG)))
+		eventually().untilAsserted(() -> assertThat(String.join("\n", this.log.messagesAt(Level.DEBUG)))
 			.contains("Event handler wrote: 1000 (", "Omitting the first 900 lines of event handler output"));
-		assertThat(lines(Level.DEBUG)).noneMatch((line) -> line.startsWith("Event handler wrote: 900 "));
+		assertThat(this.log.messagesAt(Level.DEBUG)).noneMatch((line) -> line.startsWith("Event handler wrote: 900 "));
 	}
 
 	@Test
@@ -323,7 +312,7 @@ class EventHandlersTests {
 				"user:b=" + script, "user:c=" + script, "user:d=" + script);
 		publish(handlers, "a", "b", "c", "d");
 		eventually().until(() -> recorded().size() >= 2);
-		assertThat(lines(Level.DEBUG)).filteredOn((line) -> line.startsWith("Running")).hasSize(2);
+		assertThat(this.log.messagesAt(Level.DEBUG)).filteredOn((line) -> line.startsWith("Running")).hasSize(2);
 		Files.createFile(this.out.resolveSibling("go"));
 		eventually().until(() -> recorded().size() == 8);
 		int running = 0;
@@ -341,7 +330,7 @@ class EventHandlersTests {
 		publish(handlers, "a");
 		expect("got a\n");
 		publish(handlers, "b", "c", "d", "e", "f");
-		assertThat(lines(Level.WARN))
+		assertThat(this.log.messagesAt(Level.WARN))
 			.containsExactly("Event handler is too slow, dropping an event: " + script + ": user:d");
 		Files.createFile(this.out.resolveSibling("go"));
 		expect("got a\ngot b\ngot c\n");
@@ -371,7 +360,7 @@ class EventHandlersTests {
 	void aMissingProgramIsLoggedOnceAndDoesNotAffectTheOthers() {
 		publish(handlers(DIRECT, "./no-such-program", "user=" + program("record-event got")), "a", "b");
 		expect("got a\ngot b\n");
-		assertThat(lines(Level.WARN)).singleElement().asString().startsWith("Event handler cannot be started: ");
+		assertThat(this.log.messagesAt(Level.WARN)).singleElement().asString().startsWith("Event handler cannot be started: ");
 	}
 
 	@Test
@@ -424,15 +413,6 @@ class EventHandlersTests {
 
 	private static boolean isRunning(String pid) {
 		return ProcessHandle.of(Long.parseLong(pid)).map(TestProcess::isRunning).orElse(false);
-	}
-
-	private List<String> lines(Level level) {
-		synchronized (this.log.list) {
-			return this.log.list.stream()
-				.filter((event) -> event.getLevel() == level)
-				.map(ILoggingEvent::getFormattedMessage)
-				.toList();
-		}
 	}
 
 	private static ConditionFactory eventually() {
