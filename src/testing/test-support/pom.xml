@@ -54,6 +54,12 @@
 			<artifactId>jazzer-junit</artifactId>
 			<optional>true</optional>
 		</dependency>
+		<!-- Only for TestApplications. Optional, so that the core's tests run without Spring. -->
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot</artifactId>
+			<optional>true</optional>
+		</dependency>
 		<!-- Provided by the test runner. -->
 		<dependency>
 			<groupId>ch.qos.logback</groupId>

@@ -1,12 +1,9 @@
 package io.membership.sample;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 
 import io.membership.gossip.Memberlist;
+import io.membership.testing.JsonApi;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -22,8 +19,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 		properties = { "membership.test.defaults=false", "membership.bind-port=0" })
 class SampleApplicationTests {
 
-	private static final HttpClient HTTP = HttpClient.newHttpClient();
-
 	@Autowired
 	private Memberlist memberlist;
 
@@ -36,27 +31,23 @@ class SampleApplicationTests {
 	}
 
 	@Test
-	void showsTheClusterToOperators() throws Exception {
-		assertThat(get("/actuator/cluster").body()).contains("\"alive\":1", "\"role\":\"sample\"");
+	void showsTheClusterToOperators() {
+		assertThat(get("actuator/cluster").body()).contains("\"alive\":1", "\"role\":\"sample\"");
 		// The state is STALLED for a moment after a pause of the JVM
-		eventually(() -> assertThat(get("/actuator/health").body()).contains("\"clusterState\":\"OK\""));
-		assertThat(get("/actuator/prometheus").body()).contains("membership_members{status=\"alive\"} 1.0");
-		assertThat(get("/actuator/metrics/membership.members").statusCode()).isEqualTo(200);
-		assertThat(get("/actuator/info").statusCode()).isEqualTo(200);
+		eventually(() -> assertThat(get("actuator/health").body()).contains("\"clusterState\":\"OK\""));
+		assertThat(get("actuator/prometheus").body()).contains("membership_members{status=\"alive\"} 1.0");
+		assertThat(get("actuator/metrics/membership.members").statusCode()).isEqualTo(200);
+		assertThat(get("actuator/info").statusCode()).isEqualTo(200);
 	}
 
 	@Test
-	void showsNothingElse() throws Exception {
-		assertThat(get("/actuator/env").statusCode()).isEqualTo(404);
-		assertThat(get("/actuator/heapdump").statusCode()).isEqualTo(404);
+	void showsNothingElse() {
+		assertThat(get("actuator/env").statusCode()).isEqualTo(404);
+		assertThat(get("actuator/heapdump").statusCode()).isEqualTo(404);
 	}
 
-	private HttpResponse<String> get(String path) throws IOException, InterruptedException {
-		return HTTP.send(HttpRequest.newBuilder(uri(path)).build(), HttpResponse.BodyHandlers.ofString());
-	}
-
-	private URI uri(String path) {
-		return URI.create("http://127.0.0.1:" + this.port + path);
+	private HttpResponse<String> get(String path) {
+		return new JsonApi("http://127.0.0.1:" + this.port).send("GET", path, null);
 	}
 
 }

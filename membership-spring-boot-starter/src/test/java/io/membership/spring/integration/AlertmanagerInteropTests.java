@@ -7,15 +7,15 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.wire.MessageType;
 import io.membership.testing.RequiresProgram;
+import io.membership.testing.TestApplications;
 import io.membership.testing.TestCertificates;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
@@ -32,7 +32,9 @@ class AlertmanagerInteropTests {
 	@TempDir
 	private Path folder;
 
-	private ConfigurableApplicationContext application;
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties("membership.profile=local");
 
 	private InternalMemberlist member;
 
@@ -41,15 +43,12 @@ class AlertmanagerInteropTests {
 	@BeforeEach
 	void start() {
 		String files = TestCertificates.MEMBER.writeTo(this.folder.resolve("member")).toUri().toString();
-		String bundle = "--spring.ssl.bundle.pem.members.";
-		this.application = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-			.run("--membership.protocol=memberlist", "--membership.ssl.bundle=members",
+		String bundle = "spring.ssl.bundle.pem.members.";
+		ConfigurableApplicationContext application = this.applications.start("application", "membership.protocol=memberlist", "membership.ssl.bundle=members",
 					bundle + "keystore.certificate=" + files + "cert.pem",
 					bundle + "keystore.private-key=" + files + "key.pem",
-					bundle + "truststore.certificate=" + files + "ca.pem", "--membership.node-name=application",
-					"--membership.bind-address=127.0.0.1", "--membership.bind-port=0", "--membership.profile=local",
-					"--spring.main.banner-mode=off");
-		this.member = InternalMemberlist.of(this.application.getBean(Memberlist.class));
+					bundle + "truststore.certificate=" + files + "ca.pem");
+		this.member = InternalMemberlist.of(application.getBean(Memberlist.class));
 		this.alertmanager = new Alertmanager(this.folder, address());
 		this.alertmanager.start();
 		await("both to see each other").until(() -> this.member.gossipMembers().size() == 2
@@ -59,7 +58,6 @@ class AlertmanagerInteropTests {
 	@AfterEach
 	void stop() {
 		this.alertmanager.close();
-		this.application.close();
 	}
 
 	@Test

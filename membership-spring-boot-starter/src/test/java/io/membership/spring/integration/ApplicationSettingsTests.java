@@ -1,14 +1,9 @@
 package io.membership.spring.integration;
 
-import java.io.IOException;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -21,14 +16,16 @@ import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.event.MemberJoinedEvent;
+import io.membership.testing.JsonApi;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -47,25 +44,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("ci")
 class ApplicationSettingsTests {
 
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withWebServer();
+
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.main.lazy-initialization=true", "spring.threads.virtual.enabled=true",
 			"management.server.port=0" })
-	void theMemberReceivesEventsAndAnswersQueries(String setting) throws Exception {
-		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class).run(
-				"--" + setting, "--spring.application.name=orders", "--server.port=0", "--server.address=127.0.0.1",
-				"--membership.bind-address=127.0.0.1", "--membership.bind-port=0", "--membership.profile=local",
-				"--membership.node-name=one", "--management.endpoints.web.exposure.include=*",
-				"--management.prometheus.metrics.export.enabled=true", "--spring.main.banner-mode=off")) {
-			ClusterTemplate template = context.getBean(ClusterTemplate.class);
-			template.publish("deployed", "v7").join();
-			Set<String> heard = context.getBean(Heard.class).events();
-			await("all events").until(() -> heard.size() == 4);
-			assertThat(heard).containsExactly("async v7", "deployed v7", "joined one", "transactional one");
-			assertThat(template.query("size", null, Integer.class)).containsValue(42);
-			String port = context.getEnvironment()
-				.getProperty("local.management.port", context.getEnvironment().getProperty("local.server.port"));
-			assertThat(get("http://127.0.0.1:" + port + "/actuator/prometheus")).contains("membership_members");
-		}
+	void theMemberReceivesEventsAndAnswersQueries(String setting) {
+		ConfigurableApplicationContext context = this.applications.start("one", setting,
+				"spring.application.name=orders", "membership.profile=local", "management.endpoints.web.exposure.include=*",
+				"management.prometheus.metrics.export.enabled=true");
+		ClusterTemplate template = context.getBean(ClusterTemplate.class);
+		template.publish("deployed", "v7").join();
+		Set<String> heard = context.getBean(Heard.class).events();
+		await("all events").until(() -> heard.size() == 4);
+		assertThat(heard).containsExactly("async v7", "deployed v7", "joined one", "transactional one");
+		assertThat(template.query("size", null, Integer.class)).containsValue(42);
+		String port = context.getEnvironment()
+			.getProperty("local.management.port", context.getEnvironment().getProperty("local.server.port"));
+		assertThat(new JsonApi("http://127.0.0.1:" + port).send("GET", "actuator/prometheus", null).body()).contains("membership_members");
 	}
 
 	/** Virtual threads are not preempted, so requests that compute would starve them. */
@@ -79,12 +77,6 @@ class ApplicationSettingsTests {
 				Thread thread = CompletableFuture.supplyAsync(Thread::currentThread, executor).join();
 				assertThat(thread.getClass().getName()).doesNotContain("Virtual");
 			});
-	}
-
-	private static String get(String address) throws IOException, InterruptedException {
-		return HttpClient.newHttpClient()
-			.send(HttpRequest.newBuilder(URI.create(address)).build(), HttpResponse.BodyHandlers.ofString())
-			.body();
 	}
 
 	@Configuration(proxyBeanMethods = false)

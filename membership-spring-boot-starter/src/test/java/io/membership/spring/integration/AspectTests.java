@@ -1,15 +1,16 @@
 package io.membership.spring.integration;
 
 import io.membership.spring.ClusterTemplate;
+import io.membership.testing.TestApplications;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
 import org.aspectj.lang.annotation.Aspect;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -24,28 +25,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @Tag("ci")
 class AspectTests {
 
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withWebServer()
+		.withProperties("membership.profile=local", "management.endpoints.web.exposure.include=*");
+
 	@Test
 	@Tag("slow")
 	void commonAspectsDoNotPreventStartup() {
-		try (ConfigurableApplicationContext context = run(Timing.class)) {
-			assertThat(context.getBean(PriceService.class).price()).isEqualTo(43);
-			context.getBean(ClusterTemplate.class).publish("deployed", "v7").join();
-		}
+		ConfigurableApplicationContext context = this.applications.withSources(Timing.class).run();
+		assertThat(context.getBean(PriceService.class).price()).isEqualTo(43);
+		context.getBean(ClusterTemplate.class).publish("deployed", "v7").join();
 	}
 
 	@Test
 	void anAspectThatCannotApplyIsReportedWithAdvice(CapturedOutput output) {
-		assertThatThrownBy(() -> run(Everything.class));
+		assertThatThrownBy(() -> this.applications.withSources(Everything.class).run());
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("An aspect applies to io.membership.cluster.")
 			.contains("within(com.example..*)");
-	}
-
-	private static ConfigurableApplicationContext run(Class<?> aspect) {
-		return new SpringApplicationBuilder(Application.class, aspect).run("--server.port=0",
-				"--server.address=127.0.0.1", "--membership.bind-address=127.0.0.1", "--membership.bind-port=0",
-				"--membership.profile=local", "--spring.main.banner-mode=off",
-				"--management.endpoints.web.exposure.include=*");
 	}
 
 	@Configuration(proxyBeanMethods = false)

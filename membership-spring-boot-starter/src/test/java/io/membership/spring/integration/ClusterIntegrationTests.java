@@ -3,9 +3,7 @@ package io.membership.spring.integration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -24,15 +22,13 @@ import io.membership.spring.event.MemberLeftEvent;
 import io.membership.spring.event.MemberUpdatedEvent;
 import io.membership.spring.event.MemberlistMessageEvent;
 import io.membership.testing.Eventually;
-import org.junit.jupiter.api.AfterEach;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
-import org.springframework.boot.SpringApplication;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -48,18 +44,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class ClusterIntegrationTests {
 
-	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();
-
-	@AfterEach
-	void closeInReverse() {
-		Collections.reverse(this.applications);
-		this.applications.forEach(ConfigurableApplicationContext::close);
-	}
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties("membership.profile=local", "membership.protocol=memberlist", "membership.transport.tcp-timeout=1m");
 
 	@Test
 	void twoApplicationsSeeEachOtherTalkAndLeaveCleanly() {
-		ConfigurableApplicationContext first = start("first", Map.of("membership.metadata", "role=web"));
-		ConfigurableApplicationContext second = start("second", joining(first));
+		ConfigurableApplicationContext first = this.applications.start("first", "membership.metadata=role=web");
+		ConfigurableApplicationContext second = this.applications.start("second");
 		Memberlist one = first.getBean(Memberlist.class);
 		Memberlist two = second.getBean(Memberlist.class);
 		await("the members").until(() -> one.gossipMembers().size() == 2 && two.gossipMembers().size() == 2);
@@ -86,39 +78,34 @@ class ClusterIntegrationTests {
 
 	@Test
 	void encryptedApplicationsSeeEachOther() {
-		String key = "MDEyMzQ1Njc4OWFiY2RlZg==";
-		ConfigurableApplicationContext first = start("first", Map.of("membership.encryption.keys", key));
-		Map<String, Object> properties = new HashMap<>(joining(first));
-		properties.put("membership.encryption.keys", "ZmVkY2JhOTg3NjU0MzIxMA==," + key);
-		properties.put("membership.wait-for-join", "2m");
-		ConfigurableApplicationContext stranger = start("stranger", joining(first));
-		properties.put("membership.encryption.keys", key);
-		ConfigurableApplicationContext second = start("second", properties);
+		String key = "membership.encryption.keys=MDEyMzQ1Njc4OWFiY2RlZg==";
+		ConfigurableApplicationContext first = this.applications.start("first", key);
+		ConfigurableApplicationContext stranger = this.applications.start("stranger");
+		ConfigurableApplicationContext second = this.applications.start("second", key, "membership.wait-for-join=2m");
 		assertThat(second.getBean(Memberlist.class).gossipMembers()).hasSize(2);
 		assertThat(stranger.getBean(Memberlist.class).gossipMembers()).hasSize(1);
 	}
 
 	@Test
 	void unreachableSeedsDoNotFailStartup() {
-		ConfigurableApplicationContext alone = start("alone",
-				Map.of("membership.join", "127.0.0.1:1,no.such.host.invalid"));
+		ConfigurableApplicationContext alone = this.applications.start("alone",
+				"membership.join=127.0.0.1:1,no.such.host.invalid");
 		assertThat(alone.getBean(Memberlist.class).isRunning()).isTrue();
 	}
 
 	@Tag("ci")
 	@Test
 	void aListenerThatBlocksCausesNoFalseFailure() {
-		ConfigurableApplicationContext first = start("first", Map.of());
+		ConfigurableApplicationContext first = this.applications.start("first");
 		CountDownLatch unblock = new CountDownLatch(1);
 		CountDownLatch blocked = new CountDownLatch(1);
-		SpringApplication application = application();
-		application.addInitializers((context) -> context.addApplicationListener((event) -> {
+		TestApplications blocking = this.applications.withInitializer((context) -> context.addApplicationListener((event) -> {
 			if (event instanceof MemberEvent) {
 				blocked.countDown();
 				awaitUninterruptibly(unblock);
 			}
 		}));
-		ConfigurableApplicationContext second = start(application, "second", joining(first));
+		ConfigurableApplicationContext second = blocking.start("second");
 		awaitLatch(blocked, "the listener to be called");
 		Memberlist one = first.getBean(Memberlist.class);
 		await("the members").until(() -> one.gossipMembers().size() == 2);
@@ -132,8 +119,8 @@ class ClusterIntegrationTests {
 	@Test
 	@Tag("slow")
 	void aQuietClusterLogsAFewLinesAndThenNothing(CapturedOutput output) {
-		ConfigurableApplicationContext first = start("first", Map.of());
-		ConfigurableApplicationContext second = start("second", joining(first));
+		ConfigurableApplicationContext first = this.applications.start("first");
+		ConfigurableApplicationContext second = this.applications.start("second");
 		await("the members").until(() -> second.getBean(Memberlist.class).gossipMembers().size() == 2
 				&& first.getBean(Memberlist.class).gossipMembers().size() == 2);
 		long before = lines(output);
@@ -157,30 +144,6 @@ class ClusterIntegrationTests {
 			.filter((line) -> line.contains(" INFO ") || line.contains(" WARN ") || line.contains(" ERROR "))
 			.filter((line) -> line.contains("i.m.") || line.contains("io.membership"))
 			.count();
-	}
-
-	private ConfigurableApplicationContext start(String name, Map<String, Object> properties) {
-		return start(application(), name, properties);
-	}
-
-	private ConfigurableApplicationContext start(SpringApplication application, String name,
-			Map<String, Object> properties) {
-		List<String> arguments = new ArrayList<>(List.of("--membership.node-name=" + name, "--membership.profile=local",
-				"--membership.protocol=memberlist", "--membership.transport.tcp-timeout=1m", "--membership.bind-port=0",
-				"--membership.bind-address=127.0.0.1", "--spring.main.banner-mode=off"));
-		properties.forEach((key, value) -> arguments.add("--" + key + "=" + value));
-		ConfigurableApplicationContext context = application.run(arguments.toArray(String[]::new));
-		this.applications.add(context);
-		return context;
-	}
-
-	private static SpringApplication application() {
-		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE).build();
-	}
-
-	private static Map<String, Object> joining(ConfigurableApplicationContext seed) {
-		return Map.of("membership.join",
-				"127.0.0.1:" + seed.getBean(Memberlist.class).localMember().address().getPort());
 	}
 
 	private static List<String> names(ConfigurableApplicationContext context, Class<? extends MemberEvent> type) {

@@ -15,7 +15,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
@@ -34,18 +33,18 @@ import io.membership.spring.event.QueryEvent;
 import io.membership.testing.Eventually;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.SerfAgent;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.mockito.Answers;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -74,9 +73,13 @@ class ClusterTemplateTests {
 	};
 
 	/** The members a and b, for the tests that do not change them. */
-	private static final List<ConfigurableApplicationContext> shared = new ArrayList<>();
+	@RegisterExtension
+	private static final TestApplications shared = TestApplications.of(Handlers.class)
+		.withProperties("membership.gossip.interval=20ms");
 
-	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Handlers.class)
+		.withProperties("membership.gossip.interval=20ms");
 
 	@BeforeAll
 	static void startSharedMembers() {
@@ -85,13 +88,13 @@ class ClusterTemplateTests {
 	}
 
 	@AfterAll
-	static void closeSharedMembers() {
-		close(shared);
+	static void releaseSharedHandlers() {
+		release(shared);
 	}
 
 	@AfterEach
-	void closeMembers() {
-		close(this.contexts);
+	void releaseHandlers() {
+		release(this.applications);
 	}
 
 	@Test
@@ -105,15 +108,15 @@ class ClusterTemplateTests {
 		assertThat(b.self().tags()).isEqualTo(Map.of("role", "worker", "version", "2"));
 		b.removeTags("role");
 		eventually(() -> assertThat(a.member("b").orElseThrow().tags()).isEqualTo(Map.of("version", "2")));
-		this.contexts.get(2).getBean(Cluster.class).announceLeave();
+		this.applications.get("c").getBean(Cluster.class).announceLeave();
 		eventually(() -> assertThat(a.members()).extracting(ClusterMember::name).containsExactly("a", "b"));
-		assertThat(this.contexts.get(0).getBean(Cluster.class).members()).isEqualTo(a.members());
+		assertThat(this.applications.get("a").getBean(Cluster.class).members()).isEqualTo(a.members());
 		assertThat(a.allMembers()).hasSize(3);
 	}
 
 	@Test
 	void aQueryReturnsTheAnswersOfTheMatchingMembersByName() {
-		ClusterTemplate a = shared.get(0).getBean(ClusterTemplate.class);
+		ClusterTemplate a = shared.get("a").getBean(ClusterTemplate.class);
 		assertThat(a.query("name").timeout(LIMIT).answers(String.class)).containsExactly(entry("a", "a"),
 				entry("b", "b"));
 		assertThat(a.query("name").tags(Map.of("version", "1.0")).timeout(LIMIT).answers(String.class))
@@ -134,7 +137,7 @@ class ClusterTemplateTests {
 
 	@Test
 	void askingOneMemberCarriesObjectsAndAMebibyteEachWay() {
-		ClusterTemplate a = shared.get(0).getBean(ClusterTemplate.class);
+		ClusterTemplate a = shared.get("a").getBean(ClusterTemplate.class);
 		assertThat(a.ask("b", "room").payload("lobby").timeout(LIMIT).answer(Room.class))
 			.isEqualTo(new Room("lobby", "b"));
 		assertThat(a.ask(a.self(), "room", "lobby", Room.class)).isEqualTo(new Room("lobby", "a"));
@@ -146,8 +149,8 @@ class ClusterTemplateTests {
 
 	@Test
 	void everyKindOfCallReadsAGenericAnswer() {
-		ClusterTemplate a = shared.get(0).getBean(ClusterTemplate.class);
-		ClusterMember b = shared.get(1).getBean(ClusterTemplate.class).self();
+		ClusterTemplate a = shared.get("a").getBean(ClusterTemplate.class);
+		ClusterMember b = shared.get("b").getBean(ClusterTemplate.class).self();
 		List<Room> rooms = List.of(new Room("lobby", "b"));
 		ClusterTemplate.AskSpec call = a.ask(b, "echo").timeout(LIMIT);
 		assertThat(call.payload(rooms).answer(ROOMS)).isEqualTo(rooms);
@@ -159,7 +162,7 @@ class ClusterTemplateTests {
 		ClusterTemplate.QuerySpec query = a.query("echo").tags(b.tags()).payload(rooms).timeout(LIMIT);
 		assertThat(query.answers(ROOMS)).containsExactly(entry("b", rooms));
 		assertThat(query.stream(ROOMS)).containsExactly(entry("b", rooms));
-		ClusterTemplate created = ClusterTemplate.create(shared.get(0).getBean(Cluster.class),
+		ClusterTemplate created = ClusterTemplate.create(shared.get("a").getBean(Cluster.class),
 				new JacksonPayloadCodec());
 		assertThat(created.ask(b, "echo").payload(rooms).timeout(LIMIT).answer(ROOMS)).isEqualTo(rooms);
 	}
@@ -175,7 +178,7 @@ class ClusterTemplateTests {
 
 	@Test
 	void aFailedHandlerAnUnknownMemberAndATimeoutAreDifferentExceptions() {
-		ClusterTemplate a = shared.get(0).getBean(ClusterTemplate.class);
+		ClusterTemplate a = shared.get("a").getBean(ClusterTemplate.class);
 		assertThatExceptionOfType(QueryHandlerException.class)
 			.isThrownBy(() -> a.ask("b", "broken").timeout(LIMIT).answer(String.class))
 			.withMessage("Member 'b' did not answer 'broken': its handler has failed");
@@ -189,7 +192,7 @@ class ClusterTemplateTests {
 
 	@Test
 	void anAnswerOfAnotherTypeIsAQueryExceptionAndAZeroTimeoutIsRefused() {
-		ClusterTemplate.AskSpec call = shared.get(0).getBean(ClusterTemplate.class).ask("b", "name");
+		ClusterTemplate.AskSpec call = shared.get("a").getBean(ClusterTemplate.class).ask("b", "name");
 		assertThatExceptionOfType(QueryException.class).isThrownBy(() -> call.timeout(LIMIT).answer(Integer.class))
 			.withMessage("The answer of member 'b' to 'name' cannot be converted to java.lang.Integer");
 		assertThatIllegalArgumentException().isThrownBy(() -> call.timeout(Duration.ZERO));
@@ -197,7 +200,7 @@ class ClusterTemplateTests {
 
 	@Test
 	void aLazyAnswerThatFailsToLoadIsAHandlerExceptionAndNotATimeout() {
-		ClusterTemplate.AskSpec call = shared.get(0).getBean(ClusterTemplate.class).ask("b", "lazy");
+		ClusterTemplate.AskSpec call = shared.get("a").getBean(ClusterTemplate.class).ask("b", "lazy");
 		assertThatExceptionOfType(QueryHandlerException.class).isThrownBy(() -> call.timeout(LIMIT).answer(ROOMS))
 			.withMessageContaining("could not be encoded");
 	}
@@ -209,7 +212,7 @@ class ClusterTemplateTests {
 			.map((call) -> call
 				.thenApply((first) -> a.ask("a", "echo").payload(first).timeout(LIMIT).answer(String.class)))
 			.toList();
-		this.contexts.get(0).getBean(Handlers.class).answer.complete("chained");
+		this.applications.get("a").getBean(Handlers.class).answer.complete("chained");
 		eventually(() -> assertThat(chains).allSatisfy((chain) -> assertThat(chain).isCompletedWithValue("chained")));
 	}
 
@@ -232,7 +235,7 @@ class ClusterTemplateTests {
 				"spring.lifecycle.timeout-per-shutdown-phase=1s",
 				"spring.main.sources=" + LifecycleAutoConfiguration.class.getName());
 		Set<String> received = ConcurrentHashMap.newKeySet();
-		this.contexts.get(0).getBean(Cluster.class).subscribe((event) -> {
+		this.applications.get("a").getBean(Cluster.class).subscribe((event) -> {
 			if (event instanceof SerfEvent.User user) {
 				received.add(user.name());
 			}
@@ -240,14 +243,14 @@ class ClusterTemplateTests {
 		List<CompletableFuture<Void>> sent = IntStream.range(0, 1500)
 			.mapToObj((i) -> b.publish("event-" + i, null))
 			.toList();
-		this.contexts.get(1).close();
+		this.applications.get("b").close();
 		sent.forEach((event) -> assertThat(event).succeedsWithin(LIMIT));
 		eventually(() -> assertThat(received).hasSize(1500));
 	}
 
 	@Test
 	void aCallerDoesNotWaitForAMemberThatHasNothingToSay() {
-		ClusterTemplate a = shared.get(0).getBean(ClusterTemplate.class);
+		ClusterTemplate a = shared.get("a").getBean(ClusterTemplate.class);
 		assertThat(a.query("nothing").timeout(FOREVER).answersAsync(String.class)).succeedsWithin(LIMIT)
 			.isEqualTo(Map.of());
 		assertThat(a.query("missing").timeout(FOREVER).answersAsync(String.class)).succeedsWithin(LIMIT)
@@ -263,7 +266,7 @@ class ClusterTemplateTests {
 	void aListenerOfQueryEventsCanAnswerAfterItHasReturned() {
 		ClusterTemplate a = start("a", "spring.main.sources=" + Listener.class.getName());
 		CompletableFuture<String> call = a.ask("a", "later").timeout(LIMIT).answerAsync(String.class);
-		QueryEvent event = this.contexts.get(0).getBean(Listener.class).first.join();
+		QueryEvent event = this.applications.get("a").getBean(Listener.class).first.join();
 		assertThat(a.ask("a", "name").timeout(LIMIT).answer(String.class)).isEqualTo("a");
 		event.respond("now");
 		assertThat(call).succeedsWithin(LIMIT).isEqualTo("now");
@@ -273,7 +276,7 @@ class ClusterTemplateTests {
 	void aBusyHandlerRejectsFurtherCallsAndDoesNotBlockOtherHandlers() {
 		ClusterTemplate a = start("a");
 		start("b", "membership.queries.max-concurrent-calls=20");
-		Handlers handlers = this.contexts.get(1).getBean(Handlers.class);
+		Handlers handlers = this.applications.get("b").getBean(Handlers.class);
 		List<CompletableFuture<String>> calls = askMany(a, "b", "blocking", 20);
 		eventually(() -> assertThat(handlers.blocked).hasValue(20));
 		assertThat(a.ask("b", "name").timeout(LIMIT).answer(String.class)).isEqualTo("b");
@@ -292,7 +295,7 @@ class ClusterTemplateTests {
 		ClusterTemplate b = start("b", "membership.queries.max-concurrent-calls=16");
 		List<CompletableFuture<String>> calls = new ArrayList<>(askMany(a, "b", "forward", 40));
 		calls.addAll(askMany(b, "a", "forward", 40));
-		List<Handlers> handlers = this.contexts.stream().map((context) -> context.getBean(Handlers.class)).toList();
+		List<Handlers> handlers = this.applications.running().stream().map((context) -> context.getBean(Handlers.class)).toList();
 		eventually(() -> assertThat(handlers).allMatch((each) -> each.blocked.get() == 16));
 		handlers.forEach((each) -> each.answer.complete("go"));
 		eventually(() -> assertThat(calls).allMatch(CompletableFuture::isDone));
@@ -303,7 +306,7 @@ class ClusterTemplateTests {
 	@Tag("ci")
 	void theRequestsInProgressAreBoundedInBytes() {
 		ClusterTemplate a = start("a", "membership.limits.memory=16MB");
-		Handlers handlers = this.contexts.get(0).getBean(Handlers.class);
+		Handlers handlers = this.applications.get("a").getBean(Handlers.class);
 		for (int calls = 1; calls <= 4; calls++) {
 			int expected = calls;
 			a.ask("a", "blocking").payload(new byte[1 << 20]).timeout(LIMIT).answerAsync(String.class);
@@ -319,12 +322,12 @@ class ClusterTemplateTests {
 	void aGracefulShutdownFinishesOrRejectsEveryWaitingCall() {
 		ClusterTemplate a = start("a");
 		start("b", "membership.queries.max-concurrent-calls=16");
-		Handlers handlers = this.contexts.get(1).getBean(Handlers.class);
-		Cluster callee = this.contexts.get(1).getBean(Cluster.class);
+		Handlers handlers = this.applications.get("b").getBean(Handlers.class);
+		Cluster callee = this.applications.get("b").getBean(Cluster.class);
 		List<CompletableFuture<String>> calls = askMany(a, "b", "blocking", 60);
 		eventually(() -> assertThat(InternalCluster.of(callee).metrics().count(ClusterMetrics.Counter.QUERIES))
 			.isEqualTo(60));
-		CompletableFuture<Void> closed = CompletableFuture.runAsync(this.contexts.get(1)::close,
+		CompletableFuture<Void> closed = CompletableFuture.runAsync(this.applications.get("b")::close,
 				(task) -> new Thread(task).start());
 		eventually(() -> assertThat(a.members()).hasSize(1));
 		handlers.answer.complete("done");
@@ -340,10 +343,10 @@ class ClusterTemplateTests {
 	void aGracefulShutdownAnswersTheCallsInProgressAndThoseThatArriveDuringIt() {
 		ClusterTemplate a = start("a");
 		start("b");
-		Handlers handlers = this.contexts.get(1).getBean(Handlers.class);
+		Handlers handlers = this.applications.get("b").getBean(Handlers.class);
 		CompletableFuture<String> slow = a.ask("b", "slow").timeout(LIMIT).answerAsync(String.class);
 		eventually(() -> assertThat(handlers.called).isTrue());
-		CompletableFuture<Void> closed = CompletableFuture.runAsync(this.contexts.get(1)::close,
+		CompletableFuture<Void> closed = CompletableFuture.runAsync(this.applications.get("b")::close,
 				(task) -> new Thread(task).start());
 		eventually(() -> assertThat(a.member("b").orElseThrow().status()).isEqualTo(MemberStatus.LEAVING));
 		assertThat(a.ask("b", "name").timeout(LIMIT).answer(String.class)).isEqualTo("b");
@@ -355,7 +358,7 @@ class ClusterTemplateTests {
 
 	@Test
 	void argumentsThatAreTooLargeThrowInTheCallingThreadWithAdvice() {
-		ClusterTemplate a = shared.get(0).getBean(ClusterTemplate.class);
+		ClusterTemplate a = shared.get("a").getBean(ClusterTemplate.class);
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> a.query("report").payload(new byte[1200]).timeout(LIMIT).stream(String.class))
 			.withMessageContainingAll("'report'", "1024", "membership.queries.size-limit");
@@ -403,35 +406,22 @@ class ClusterTemplateTests {
 	}
 
 	private ClusterTemplate start(String name, String... properties) {
-		return start(this.contexts, name, properties);
+		return start(this.applications, name, properties);
 	}
 
 	/**
 	 * Starts a member, which joins the earlier ones, and waits until all know each other.
 	 */
-	private static ClusterTemplate start(List<ConfigurableApplicationContext> contexts, String name,
-			String... properties) {
-		SpringApplicationBuilder builder = new SpringApplicationBuilder(Handlers.class).web(WebApplicationType.NONE)
-			.properties("membership.node-name=" + name, "membership.bind-port=0", "membership.bind-address=127.0.0.1",
-					"membership.gossip.interval=20ms", "spring.main.banner-mode=off")
-			.properties(properties);
-		if (!contexts.isEmpty()) {
-			builder.properties("membership.join="
-					+ Addresses.format(contexts.get(0).getBean(ClusterTemplate.class).self().address()));
-		}
-		ConfigurableApplicationContext context = builder.run();
-		contexts.add(context);
-		eventually(() -> assertThat(contexts)
-			.allMatch((each) -> each.getBean(ClusterTemplate.class).members().size() >= contexts.size()));
+	private static ClusterTemplate start(TestApplications applications, String name, String... properties) {
+		ConfigurableApplicationContext context = applications.start(name, properties);
+		List<ConfigurableApplicationContext> running = applications.running();
+		eventually(() -> assertThat(running)
+			.allMatch((each) -> each.getBean(ClusterTemplate.class).members().size() >= running.size()));
 		return context.getBean(ClusterTemplate.class);
 	}
 
-	private static void close(List<ConfigurableApplicationContext> contexts) {
-		contexts.stream()
-			.filter(ConfigurableApplicationContext::isActive)
-			.forEach((context) -> context.getBean(Handlers.class).answer.complete("closed"));
-		contexts.forEach(ConfigurableApplicationContext::close);
-		contexts.clear();
+	private static void release(TestApplications applications) {
+		applications.running().forEach((context) -> context.getBean(Handlers.class).answer.complete("closed"));
 	}
 
 	static class Listener {

@@ -1,10 +1,6 @@
 package io.membership.spring.integration;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -14,20 +10,20 @@ import io.membership.cluster.Cluster;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.event.MemberJoinedEvent;
-import org.junit.jupiter.api.AfterEach;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.web.server.servlet.context.ServletWebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.MapPropertySource;
 
 import static io.membership.testing.Eventually.await;
+import static io.membership.testing.TestApplications.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -37,17 +33,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("ci")
 class ContextRestartTests {
 
-	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
-
-	@AfterEach
-	void closeAll() {
-		this.contexts.forEach(ConfigurableApplicationContext::close);
-	}
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withWebServer()
+		.withProperties("membership.profile=local");
 
 	@Test
-	void everythingWorksAgainAfterAStopAndAStart() throws Exception {
+	void everythingWorksAgainAfterAStopAndAStart() {
 		ConfigurableApplicationContext stays = start("stays");
-		ConfigurableApplicationContext restarts = start("restarts", "--membership.join=" + address(stays));
+		ConfigurableApplicationContext restarts = start("restarts");
 		Cluster cluster = restarts.getBean(Cluster.class);
 		Application application = restarts.getBean(Application.class);
 		await("the events").until(() -> application.joined.size() == 2);
@@ -68,12 +62,12 @@ class ContextRestartTests {
 	@Test
 	void aCopyOfACheckpointStartsWithItsOwnNameAndAddress() {
 		ConfigurableApplicationContext stays = start("stays");
-		ConfigurableApplicationContext copy = start("copy", "--membership.join=" + address(stays));
+		ConfigurableApplicationContext copy = start("copy");
 		Cluster cluster = copy.getBean(Cluster.class);
 		cluster.replaceTags(Map.of("role", "web")).join();
 		copy.stop();
 		// another copy keeps the name
-		start("copy", "--membership.join=" + address(stays));
+		start("copy");
 		copy.getEnvironment()
 			.getPropertySources()
 			.addFirst(new MapPropertySource("restored",
@@ -91,30 +85,12 @@ class ContextRestartTests {
 		return context.getBean(Cluster.class).member("restarts").orElseThrow().status();
 	}
 
-	private static String address(ConfigurableApplicationContext context) {
-		return "127.0.0.1:" + context.getBean(Cluster.class).memberlist().localMember().address().getPort();
+	private static HttpResponse<String> health(ConfigurableApplicationContext context) {
+		return http(context).send("GET", "actuator/health", null);
 	}
 
-	private static int port(ConfigurableApplicationContext context) {
-		return ((ServletWebServerApplicationContext) context).getWebServer().getPort();
-	}
-
-	private static HttpResponse<String> health(ConfigurableApplicationContext context) throws Exception {
-		return HttpClient.newHttpClient()
-			.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port(context) + "/actuator/health")).build(),
-					HttpResponse.BodyHandlers.ofString());
-	}
-
-	private ConfigurableApplicationContext start(String name, String... more) {
-		List<String> arguments = new ArrayList<>(
-				List.of("--spring.application.name=" + name, "--membership.node-name=" + name,
-						"--membership.profile=local", "--membership.bind-address=127.0.0.1", "--membership.bind-port=0",
-						"--server.port=0", "--server.address=127.0.0.1", "--spring.main.banner-mode=off"));
-		arguments.addAll(List.of(more));
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
-			.run(arguments.toArray(String[]::new));
-		this.contexts.add(0, context);
-		return context;
+	private ConfigurableApplicationContext start(String name) {
+		return this.applications.start(name, "spring.application.name=" + name);
 	}
 
 	@Configuration(proxyBeanMethods = false)

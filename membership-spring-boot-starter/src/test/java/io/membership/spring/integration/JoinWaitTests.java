@@ -5,13 +5,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.spring.internal.lifecycle.MembershipJoinException;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -25,9 +25,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @ExtendWith(OutputCaptureExtension.class)
 class JoinWaitTests {
 
-	private static final String[] ARGUMENTS = { "--membership.bind-address=127.0.0.1", "--membership.bind-port=0",
-			"--membership.profile=local", "--membership.node-name=node", "--membership.join=127.0.0.1:1",
-			"--spring.main.banner-mode=off" };
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties("membership.profile=local", "membership.join=127.0.0.1:1");
 
 	@Test
 	@Tag("ci")
@@ -36,7 +36,7 @@ class JoinWaitTests {
 		CompletableFuture<Throwable> failure = new CompletableFuture<>();
 		Thread main = new Thread(() -> {
 			try {
-				application(context).run(with("--membership.wait-for-join=1h"));
+				this.applications.withInitializer(context::set).start("node", "membership.wait-for-join=1h");
 			}
 			catch (Throwable ex) {
 				failure.complete(ex);
@@ -53,8 +53,7 @@ class JoinWaitTests {
 	@Test
 	@Tag("ci")
 	void startupFailsWithAdviceIfTheMemberMustNotRunAlone(CapturedOutput output) {
-		assertThatThrownBy(() -> application(new AtomicReference<>())
-			.run(with("--membership.wait-for-join=100ms", "--membership.fail-fast=true")))
+		assertThatThrownBy(() -> this.applications.start("node", "membership.wait-for-join=100ms", "membership.fail-fast=true"))
 			.hasRootCauseInstanceOf(MembershipJoinException.class);
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("No other member was reached within membership.wait-for-join=PT0.1S")
@@ -64,20 +63,10 @@ class JoinWaitTests {
 
 	@Test
 	void failFastRequiresAWaitTime(CapturedOutput output) {
-		assertThatThrownBy(() -> application(new AtomicReference<>()).run(with("--membership.fail-fast=true")))
+		assertThatThrownBy(() -> this.applications.start("node", "membership.fail-fast=true"))
 			.isNotNull();
 		assertThat(output).contains("The property membership.fail-fast is invalid")
 			.contains("Set membership.wait-for-join");
-	}
-
-	private static SpringApplicationBuilder application(AtomicReference<ConfigurableApplicationContext> context) {
-		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE).initializers(context::set);
-	}
-
-	private static String[] with(String... more) {
-		String[] all = Arrays.copyOf(ARGUMENTS, ARGUMENTS.length + more.length);
-		System.arraycopy(more, 0, all, ARGUMENTS.length, more.length);
-		return all;
 	}
 
 	private static boolean waitsForJoin(Thread thread) {

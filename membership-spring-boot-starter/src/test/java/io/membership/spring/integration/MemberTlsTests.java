@@ -6,10 +6,6 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
 
 import io.membership.ConfigException;
@@ -18,25 +14,23 @@ import io.membership.gossip.Diagnosis;
 import io.membership.gossip.Member;
 import io.membership.testing.Eventually;
 import io.membership.testing.Ports;
+import io.membership.testing.TestApplications;
 import io.membership.testing.TestCertificates;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.NullSource;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
 import static io.membership.testing.Eventually.await;
@@ -51,12 +45,9 @@ class MemberTlsTests {
 	@TempDir
 	private Path folder;
 
-	private final Deque<ConfigurableApplicationContext> contexts = new ArrayDeque<>();
-
-	@AfterEach
-	void close() {
-		this.contexts.forEach(ConfigurableApplicationContext::close);
-	}
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties("membership.profile=local");
 
 	@Test
 	@Tag("ci")
@@ -107,7 +98,7 @@ class MemberTlsTests {
 		start("one", TestCertificates.MEMBER);
 		X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
 			.generateCertificate(TestCertificates.MEMBER.certificate());
-		double seconds = this.contexts.getLast()
+		double seconds = this.applications.get("one")
 			.getBean(MeterRegistry.class)
 			.get("membership.certificate.expiry")
 			.gauge()
@@ -200,23 +191,15 @@ class MemberTlsTests {
 	}
 
 	private Cluster start(String name, @Nullable TestCertificates certificate, String... properties) {
-		List<String> arguments = new ArrayList<>(List.of("membership.node-name=" + name,
-				"membership.bind-address=127.0.0.1", "membership.profile=local", "spring.main.banner-mode=off"));
+		TestApplications member = this.applications;
 		if (certificate != null) {
 			String files = certificate.writeTo(this.folder.resolve(name)).toUri().toString();
 			String bundle = "spring.ssl.bundle.pem.members.";
-			arguments
-				.addAll(List.of("membership.ssl.bundle=members", bundle + "keystore.certificate=" + files + "cert.pem",
+			member = member.withProperties("membership.ssl.bundle=members", bundle + "keystore.certificate=" + files + "cert.pem",
 						bundle + "keystore.private-key=" + files + "key.pem",
-						bundle + "truststore.certificate=" + files + "ca.pem"));
+						bundle + "truststore.certificate=" + files + "ca.pem");
 		}
-		Collections.addAll(arguments, properties);
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
-			.web(WebApplicationType.NONE)
-			.properties("membership.bind-port=0")
-			.run(arguments.stream().map((argument) -> "--" + argument).toArray(String[]::new));
-		this.contexts.add(context);
-		return context.getBean(Cluster.class);
+		return member.startAlone(name, properties).getBean(Cluster.class);
 	}
 
 	private static boolean reaches(Cluster from, Cluster to) {

@@ -4,9 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.Base64;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,19 +12,17 @@ import java.util.TreeMap;
 import io.membership.ClusterMember;
 import io.membership.Keyring;
 import io.membership.cluster.Cluster;
-import org.junit.jupiter.api.AfterEach;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.context.refresh.ContextRefresher;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.FileSystemUtils;
 
@@ -45,12 +41,9 @@ class RefreshTests {
 	@TempDir
 	private Path folder;
 
-	private final Deque<ConfigurableApplicationContext> contexts = new ArrayDeque<>();
-
-	@AfterEach
-	void close() {
-		this.contexts.forEach(ConfigurableApplicationContext::close);
-	}
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties("membership.profile=local");
 
 	@Test
 	void changedTagsAreAnnounced(CapturedOutput output) throws IOException {
@@ -173,9 +166,9 @@ class RefreshTests {
 	@Test
 	void aChangeWhileTheMemberIsStoppedIsAppliedByTheNextRefresh() throws IOException {
 		Cluster one = start("one", "membership.tags.role=web");
-		this.contexts.getFirst().stop();
+		this.applications.get("one").stop();
 		refresh("one", "membership.tags.role=db");
-		this.contexts.getFirst().start();
+		this.applications.get("one").start();
 		refresh("one", "membership.tags.role=db");
 		await("the tag").until(() -> tags(one, "one").equals(Map.of("role", "db")));
 	}
@@ -186,14 +179,8 @@ class RefreshTests {
 	}
 
 	private Cluster start(String name, String... properties) throws IOException {
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
-			.web(WebApplicationType.NONE)
-			.run("--spring.config.location=" + write(name, properties).toUri(), "--membership.node-name=" + name,
-					"--membership.bind-address=127.0.0.1", "--membership.bind-port=0", "--membership.profile=local",
-					"--spring.main.banner-mode=off");
-		context.setId(name);
-		this.contexts.add(context);
-		return context.getBean(Cluster.class);
+		return this.applications.startAlone(name, "spring.config.location=" + write(name, properties).toUri())
+			.getBean(Cluster.class);
 	}
 
 	private Path write(String name, String... properties) throws IOException {
@@ -202,9 +189,7 @@ class RefreshTests {
 
 	private void refresh(String name, String... properties) throws IOException {
 		write(name, properties);
-		this.contexts.stream()
-			.filter((context) -> name.equals(context.getId()))
-			.forEach((context) -> context.getBean(ContextRefresher.class).refresh());
+		this.applications.get(name).getBean(ContextRefresher.class).refresh();
 	}
 
 	private static String address(Cluster cluster) {

@@ -3,7 +3,6 @@ package io.membership.spring.integration;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -27,15 +26,14 @@ import io.membership.spring.event.MemberUpdatedEvent;
 import io.membership.spring.event.QueryEvent;
 import io.membership.spring.event.UserEvent;
 import io.membership.testing.Eventually;
-import org.junit.jupiter.api.AfterEach;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -48,18 +46,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Real applications that form a cluster of Serf's on the loopback interface. */
 class SerfIntegrationTests {
 
-	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();
-
-	@AfterEach
-	void closeInReverse() {
-		Collections.reverse(this.applications);
-		this.applications.forEach(ConfigurableApplicationContext::close);
-	}
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties("membership.profile=local", "membership.transport.tcp-timeout=1m");
 
 	@Test
 	void twoApplicationsSeeTagsPublishEventsAndLeaveCleanly() {
-		ConfigurableApplicationContext first = start("first", Map.of("membership.tags.role", "web"));
-		ConfigurableApplicationContext second = start("second", joining(first));
+		ConfigurableApplicationContext first = this.applications.start("first", "membership.tags.role=web");
+		ConfigurableApplicationContext second = this.applications.start("second");
 		await("the members")
 			.until(() -> cluster(first).allMembers().size() == 2 && cluster(second).allMembers().size() == 2);
 		assertThat(cluster(second).member("first")).get()
@@ -106,9 +100,9 @@ class SerfIntegrationTests {
 	@Test
 	void aSuspicionIsReportedEvenThoughSerfHasNoEventForIt() {
 		// a confirmed exit would skip the suspicion
-		ConfigurableApplicationContext first = start("first", Map.of("membership.probe.exit-watch", "false"));
-		ConfigurableApplicationContext second = start("second",
-				with(joining(first), "membership.leave.on-shutdown", "false"));
+		ConfigurableApplicationContext first = this.applications.start("first", "membership.probe.exit-watch=false");
+		ConfigurableApplicationContext second = this.applications.start("second",
+				"membership.leave.on-shutdown=false");
 		await("the members").until(() -> cluster(first).allMembers().size() == 2);
 		second.close();
 		eventually(() -> assertThat(events(first, MemberSuspectedEvent.class)).filteredOn(named("second"))
@@ -124,8 +118,8 @@ class SerfIntegrationTests {
 	@Test
 	@Tag("ci")
 	void aQueryIsAnsweredByAllMembers() {
-		ConfigurableApplicationContext first = start("first", Map.of());
-		ConfigurableApplicationContext second = start("second", joining(first));
+		ConfigurableApplicationContext first = this.applications.start("first");
+		ConfigurableApplicationContext second = this.applications.start("second");
 		await("the members")
 			.until(() -> cluster(first).allMembers().size() == 2 && cluster(second).allMembers().size() == 2);
 		ClusterTemplate template = first.getBean(ClusterTemplate.class);
@@ -138,8 +132,8 @@ class SerfIntegrationTests {
 	@Test
 	@Tag("ci")
 	void answersThatAreTooLargeForAPacketArrive() {
-		ConfigurableApplicationContext first = start("first", Map.of());
-		ConfigurableApplicationContext second = start("second", joining(first));
+		ConfigurableApplicationContext first = this.applications.start("first");
+		ConfigurableApplicationContext second = this.applications.start("second");
 		await("the members")
 			.until(() -> cluster(first).allMembers().size() == 2 && cluster(second).allMembers().size() == 2);
 		assertThat(first.getBean(ClusterTemplate.class)
@@ -153,30 +147,8 @@ class SerfIntegrationTests {
 		return (event) -> event.getMember().name().equals(name);
 	}
 
-	private static Map<String, Object> with(Map<String, Object> properties, String name, Object value) {
-		Map<String, Object> all = new HashMap<>(properties);
-		all.put(name, value);
-		return all;
-	}
-
-	private ConfigurableApplicationContext start(String name, Map<String, Object> properties) {
-		Map<String, Object> all = new HashMap<>(Map.of("membership.node-name", name, "membership.profile", "local",
-				"membership.bind-port", 0, "membership.bind-address", "127.0.0.1", "spring.main.banner-mode", "off"));
-		all.put("membership.transport.tcp-timeout", "1m");
-		all.putAll(properties);
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
-			.web(WebApplicationType.NONE)
-			.run(all.entrySet().stream().map((it) -> "--" + it.getKey() + "=" + it.getValue()).toArray(String[]::new));
-		this.applications.add(context);
-		return context;
-	}
-
 	private static Cluster cluster(ConfigurableApplicationContext context) {
 		return context.getBean(Cluster.class);
-	}
-
-	private static Map<String, Object> joining(ConfigurableApplicationContext seed) {
-		return Map.of("membership.join", "127.0.0.1:" + cluster(seed).memberlist().localMember().address().getPort());
 	}
 
 	private static <T> List<T> events(ConfigurableApplicationContext context, Class<T> type) {

@@ -1,7 +1,6 @@
 package io.membership.spring.integration;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import io.membership.cluster.Cluster;
 import io.membership.gossip.Memberlist;
@@ -22,18 +20,18 @@ import io.membership.spring.autoconfigure.actuate.MembershipMetricsAutoConfigura
 import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.UserEvent;
 import io.membership.spring.internal.actuate.ClusterHealthIndicator;
+import io.membership.testing.TestApplications;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -53,14 +51,13 @@ class SlowListenerTests {
 	/** More than the alert MembershipEventsPileUp accepts. */
 	private static final int BURST = 1200;
 
-	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties("membership.profile=local");
 
 	@AfterEach
-	void close() {
-		this.applications.removeIf((application) -> !application.isActive());
-		this.applications.forEach((application) -> application.getBean(Application.class).blocked.countDown());
-		Collections.reverse(this.applications);
-		this.applications.forEach(ConfigurableApplicationContext::close);
+	void releaseListeners() {
+		this.applications.running().forEach((context) -> context.getBean(Application.class).blocked.countDown());
 	}
 
 	@Test
@@ -85,8 +82,7 @@ class SlowListenerTests {
 				"membership.events.queue-capacity=16");
 		Application application = slow.getBean(Application.class);
 		application.block = true;
-		ConfigurableApplicationContext other = start("other", "membership.protocol=" + protocol,
-				"membership.join=" + address(slow));
+		ConfigurableApplicationContext other = start("other", "membership.protocol=" + protocol);
 		await("a listener that blocks").until(() -> application.entered.getCount() == 0);
 		await("the other member to know this one")
 			.until(() -> other.getBean(Memberlist.class).gossipMembers().size() == 2);
@@ -96,7 +92,7 @@ class SlowListenerTests {
 		await("a full mailbox").until(() -> meter(slow, "membership.event.queue.depth") >= 16 || merged(slow) > 0);
 		other.close();
 		await("the other member to leave").until(() -> meter(slow, "membership.members", "left") == 1);
-		start("other", "membership.protocol=" + protocol, "membership.join=" + address(slow));
+		start("other", "membership.protocol=" + protocol);
 		await("the other member to come back").until(() -> meter(slow, "membership.members", "alive") == 2);
 		application.blocked.countDown();
 		eventually(() -> assertThat(merged(slow)).isPositive());
@@ -108,7 +104,7 @@ class SlowListenerTests {
 	void anEventListenerThatThrowsIsCounted(String protocol) {
 		ConfigurableApplicationContext throwing = start("throwing", "membership.protocol=" + protocol);
 		throwing.getBean(Application.class).failing = true;
-		start("other", "membership.protocol=" + protocol, "membership.join=" + address(throwing));
+		start("other", "membership.protocol=" + protocol);
 		eventually(() -> assertThat(meter(throwing, "membership.listener.errors")).isPositive());
 		eventually(() -> assertThat((long) health(throwing).get("listenerErrors")).isPositive());
 	}
@@ -125,7 +121,7 @@ class SlowListenerTests {
 	@Test
 	void aPrunedMemberIsNoLongerCounted() {
 		ConfigurableApplicationContext first = start("first");
-		ConfigurableApplicationContext second = start("second", "membership.join=" + address(first),
+		ConfigurableApplicationContext second = start("second",
 				"membership.leave.on-shutdown=false");
 		await("two members").until(() -> meter(first, "membership.members", "alive") == 2);
 		second.close();
@@ -183,19 +179,8 @@ class SlowListenerTests {
 		return context.getBean(ClusterHealthIndicator.class).health().getDetails();
 	}
 
-	private static String address(ConfigurableApplicationContext context) {
-		return "127.0.0.1:" + context.getBean(Memberlist.class).localMember().address().getPort();
-	}
-
 	private ConfigurableApplicationContext start(String name, String... properties) {
-		List<String> common = List.of("membership.node-name=" + name, "membership.profile=local",
-				"membership.bind-port=0", "membership.bind-address=127.0.0.1", "spring.main.banner-mode=off");
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
-			.web(WebApplicationType.NONE)
-			.run(Stream.concat(common.stream(), Arrays.stream(properties))
-				.map((it) -> "--" + it)
-				.toArray(String[]::new));
-		this.applications.add(context);
+		ConfigurableApplicationContext context = this.applications.start(name, properties);
 		context.getBeanProvider(MeterBinder.class)
 			.forEach((binder) -> binder.bindTo(context.getBean(MeterRegistry.class)));
 		return context;

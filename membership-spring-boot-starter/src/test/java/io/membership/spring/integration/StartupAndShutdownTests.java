@@ -1,12 +1,10 @@
 package io.membership.spring.integration;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.membership.ClusterMember;
@@ -17,9 +15,10 @@ import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.lifecycle.PendingWorkLifecycle;
-import org.junit.jupiter.api.AfterEach;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,13 +26,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.ApplicationRunner;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
 import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
-import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.annotation.Configuration;
@@ -41,6 +39,7 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.util.StringUtils;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.result;
@@ -54,17 +53,13 @@ class StartupAndShutdownTests {
 
 	private static final String AWAIT = "spring.task.execution.shutdown.await-termination=true spring.task.scheduling.shutdown.await-termination=true";
 
-	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties("membership.gossip.interval=20ms", "spring.lifecycle.timeout-per-shutdown-phase=2m", "spring.task.execution.shutdown.await-termination-period=2m", "spring.task.scheduling.shutdown.await-termination-period=2m");
 
-	private final ClusterTemplate peer = start("peer", "", (context) -> {
-	}).getBean(ClusterTemplate.class);
+	private final ClusterTemplate peer = this.applications.start("peer").getBean(ClusterTemplate.class);
 
 	private final String seed = "127.0.0.1:" + this.peer.self().address().getPort();
-
-	@AfterEach
-	void closeAll() {
-		this.contexts.forEach(ConfigurableApplicationContext::close);
-	}
 
 	@Test
 	void aRunnerSeesThePeersOfASlowSeedProvider() {
@@ -203,27 +198,15 @@ class StartupAndShutdownTests {
 	}
 
 	private ConfigurableApplicationContext join(String properties) {
-		ConfigurableApplicationContext self = start("self",
-				"membership.wait-for-join=2m membership.join=" + this.seed + " " + properties, (context) -> {
-				});
+		ConfigurableApplicationContext self = this.applications.start("self",
+				("membership.wait-for-join=2m " + properties).split(" "));
 		await("the join").until(() -> this.peer.members().size() == 2);
 		return self;
 	}
 
 	private ConfigurableApplicationContext start(String name, String properties,
-			Consumer<GenericApplicationContext> beans) {
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
-			.web(WebApplicationType.NONE)
-			.properties("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.bind-port=0",
-					"membership.gossip.interval=20ms", "spring.main.banner-mode=off",
-					"spring.lifecycle.timeout-per-shutdown-phase=2m",
-					"spring.task.execution.shutdown.await-termination-period=2m",
-					"spring.task.scheduling.shutdown.await-termination-period=2m")
-			.properties(properties.split(" "))
-			.initializers((initial) -> beans.accept((GenericApplicationContext) initial))
-			.run();
-		this.contexts.add(0, context);
-		return context;
+			ApplicationContextInitializer<GenericApplicationContext> beans) {
+		return this.applications.withInitializer(beans).startAlone(name, StringUtils.tokenizeToStringArray(properties, " "));
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -18,17 +18,15 @@ import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.testing.ApplicationProcess;
 import io.membership.testing.ProgramResult;
+import io.membership.testing.TestApplications;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.context.ConfigurableApplicationContext;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,7 +43,8 @@ class TlsInProcessesTests {
 	@TempDir
 	private Path folder;
 
-	private ConfigurableApplicationContext context;
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(HeldApplication.class);
 
 	private Cluster member;
 
@@ -63,9 +62,6 @@ class TlsInProcessesTests {
 	void end() {
 		if (this.peer != null) {
 			this.peer.close();
-		}
-		if (this.context != null) {
-			this.context.close();
 		}
 	}
 
@@ -166,17 +162,13 @@ class TlsInProcessesTests {
 	}
 
 	private double gauge(String name) {
-		return this.context.getBean(MeterRegistry.class).get(name).gauge().value();
+		return this.applications.get("member").getBean(MeterRegistry.class).get(name).gauge().value();
 	}
 
 	private void startMember(String... authorities) throws Exception {
 		trust("member", authorities);
-		Map<String, Object> properties = properties("member");
-		properties.putAll(Map.of("membership.bind-address", "127.0.0.1", "membership.bind-port", 0,
-				"spring.main.banner-mode", "off"));
-		this.context = new SpringApplicationBuilder(HeldApplication.class).web(WebApplicationType.NONE)
-			.run(properties.entrySet().stream().map((property) -> "--" + property).toArray(String[]::new));
-		this.member = this.context.getBean(Cluster.class);
+		String[] properties = properties("member").entrySet().stream().map(Object::toString).toArray(String[]::new);
+		this.member = this.applications.run(properties).getBean(Cluster.class);
 	}
 
 	private void startPeer() {

@@ -1,14 +1,9 @@
 package io.membership.spring.internal.actuate;
 
-import java.io.IOException;
 import java.net.InetAddress;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,22 +16,21 @@ import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
-import org.junit.jupiter.api.AfterAll;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.support.GenericApplicationContext;
 
+import static io.membership.testing.TestApplications.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.BDDMockito.given;
@@ -55,8 +49,6 @@ class ClusterEndpointWebTests {
 	private static final String[] WRITABLE = { "management.endpoints.web.exposure.include=*",
 			"management.endpoint.cluster.access=unrestricted" };
 
-	private final HttpClient client = HttpClient.newHttpClient();
-
 	private final Memberlist memberlist = MemberlistFixture.memberlist(
 			MemberlistConfig.lan("self")
 				.withEncryption((encryption) -> encryption.withKeyring(Keyring.ofBase64(List.of(KEY))))
@@ -65,6 +57,11 @@ class ClusterEndpointWebTests {
 			member("self", MemberStatus.ALIVE), member("failed", MemberStatus.FAILED),
 			member("left one", MemberStatus.LEFT), member("<img src=x onerror=alert(1)>", MemberStatus.ALIVE),
 			member("söm/é%20\u202e+?#&\"'", MemberStatus.FAILED), member("binary", MemberStatus.SUSPECT));
+
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withWebServer()
+		.withInitializer((context) -> context.registerBean("memberlist", Memberlist.class, () -> this.memberlist));
 
 	/** Tests with the same properties share an application. */
 	private final Map<List<String>, ConfigurableApplicationContext> contexts = new HashMap<>();
@@ -77,22 +74,17 @@ class ClusterEndpointWebTests {
 		clearInvocations(this.memberlist);
 	}
 
-	@AfterAll
-	void close() {
-		this.contexts.values().forEach(ConfigurableApplicationContext::close);
-	}
-
 	@Test
 	@Tag("ci")
-	void itIsNotExposedByDefault() throws Exception {
+	void itIsNotExposedByDefault() {
 		start();
-		assertThat(get("/actuator/cluster").statusCode()).isEqualTo(404);
+		assertThat(get("actuator/cluster").statusCode()).isEqualTo(404);
 	}
 
 	@Test
-	void itShowsTheCluster() throws Exception {
+	void itShowsTheCluster() {
 		start(EXPOSED);
-		HttpResponse<String> response = get("/actuator/cluster");
+		HttpResponse<String> response = get("actuator/cluster");
 		assertThat(response.statusCode()).isEqualTo(200);
 		assertThat(response.headers().firstValue("Content-Type")).get().asString().contains("json");
 		String body = response.body();
@@ -111,18 +103,18 @@ class ClusterEndpointWebTests {
 	}
 
 	@Test
-	void itFiltersByStatus() throws Exception {
+	void itFiltersByStatus() {
 		start(EXPOSED);
-		String body = get("/actuator/cluster?status=suspect,left").body();
+		String body = get("actuator/cluster?status=suspect,left").body();
 		assertThat(JsonPath.<List<String>>read(body, "$.members[*].name")).containsExactly("binary", "left one");
-		body = get("/actuator/cluster?status=suspect&status=LEFT").body();
+		body = get("actuator/cluster?status=suspect&status=LEFT").body();
 		assertThat(JsonPath.<List<String>>read(body, "$.members[*].name")).containsExactly("binary", "left one");
 	}
 
 	@Test
-	void anUnknownStatusIsABadRequestThatListsTheKnownOnes() throws Exception {
+	void anUnknownStatusIsABadRequestThatListsTheKnownOnes() {
 		start(EXPOSED);
-		HttpResponse<String> response = get("/actuator/cluster?status=alive,dead");
+		HttpResponse<String> response = get("actuator/cluster?status=alive,dead");
 		assertThat(response.statusCode()).isEqualTo(400);
 		assertThat(JsonPath.<List<String>>read(response.body(), "$.known")).containsExactly("alive", "suspect",
 				"leaving", "left", "failed");
@@ -130,31 +122,31 @@ class ClusterEndpointWebTests {
 	}
 
 	@Test
-	void aMemberWithAnyNameIsFound() throws Exception {
+	void aMemberWithAnyNameIsFound() {
 		start(EXPOSED);
 		for (ClusterMember member : this.memberlist.allMembers()) {
-			HttpResponse<String> response = get("/actuator/cluster/" + encode(member.name()));
+			HttpResponse<String> response = get("actuator/cluster/" + encode(member.name()));
 			assertThat(response.statusCode()).as(member.name()).isEqualTo(200);
 			assertThat(JsonPath.<String>read(response.body(), "$.name")).isEqualTo(member.name());
 		}
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "/actuator/cluster/nobody", "/actuator/cluster/self/x", "/actuator/cluster/" })
-	void anUnknownMemberIsNotFound(String path) throws Exception {
+	@ValueSource(strings = { "actuator/cluster/nobody", "actuator/cluster/self/x", "actuator/cluster/" })
+	void anUnknownMemberIsNotFound(String path) {
 		start(EXPOSED);
 		assertThat(get(path).statusCode()).isEqualTo(404);
 	}
 
 	@Test
-	void forgettingIsNotAllowedByDefault() throws Exception {
+	void forgettingIsNotAllowedByDefault() {
 		start(EXPOSED);
 		assertThat(delete("failed").statusCode()).isIn(404, 405);
 		verify(this.memberlist, never()).forget(anyString());
 	}
 
 	@Test
-	void aFailedMemberIsForgotten() throws Exception {
+	void aFailedMemberIsForgotten() {
 		start(WRITABLE);
 		HttpResponse<String> response = delete("söm/é%20\u202e+?#&\"'");
 		assertThat(response.statusCode()).isEqualTo(204);
@@ -163,7 +155,7 @@ class ClusterEndpointWebTests {
 	}
 
 	@Test
-	void aPresentMemberIsNotForgotten() throws Exception {
+	void aPresentMemberIsNotForgotten() {
 		start(WRITABLE);
 		HttpResponse<String> response = delete("binary");
 		assertThat(response.statusCode()).isEqualTo(409);
@@ -172,115 +164,93 @@ class ClusterEndpointWebTests {
 	}
 
 	@Test
-	void anUnknownMemberCannotBeForgotten() throws Exception {
+	void anUnknownMemberCannotBeForgotten() {
 		start(WRITABLE);
 		assertThat(delete("nobody").statusCode()).isEqualTo(404);
 		assertThat(delete("").statusCode()).isEqualTo(404);
 	}
 
 	@Test
-	void anEventRequiresSerfsProtocol() throws Exception {
+	void anEventRequiresSerfsProtocol() {
 		start(WRITABLE);
-		HttpResponse<String> response = send(HttpRequest.newBuilder(uri("/actuator/cluster/events"))
-			.header("Content-Type", "application/json")
-			.POST(HttpRequest.BodyPublishers.ofString("{\"name\": \"deploy\"}")));
+		HttpResponse<String> response = http(this.context).send("POST", "actuator/cluster/events", Map.of("name", "deploy"));
 		assertThat(response.statusCode()).isEqualTo(400);
 		assertThat(response.body()).contains("membership.protocol=serf");
 	}
 
 	@Test
 	@Tag("ci")
-	void accessIsCappedForAllEndpoints() throws Exception {
+	void accessIsCappedForAllEndpoints() {
 		start(EXPOSED[0], WRITABLE[1], "management.endpoints.access.max-permitted=read-only");
 		assertThat(delete("failed").statusCode()).isIn(404, 405);
 	}
 
 	@Test
-	void healthIncludesTheClusterButLivenessAndReadinessDoNot() throws Exception {
+	void healthIncludesTheClusterButLivenessAndReadinessDoNot() {
 		start(EXPOSED[0], "management.endpoint.health.show-details=always",
 				"management.endpoint.health.show-components=always");
-		String health = get("/actuator/health").body();
+		String health = get("actuator/health").body();
 		assertThat(JsonPath.<String>read(health, "$.components.cluster.status")).isEqualTo("UP");
 		assertThat(JsonPath.<String>read(health, "$.components.cluster.details.clusterState")).isEqualTo("DEGRADED");
 		assertThat(JsonPath.<Boolean>read(health, "$.components.cluster.details.encrypted")).isTrue();
 		for (String group : List.of("liveness", "readiness")) {
-			HttpResponse<String> response = get("/actuator/health/" + group);
+			HttpResponse<String> response = get("actuator/health/" + group);
 			assertThat(response.statusCode()).isEqualTo(200);
 			assertThat(response.body()).contains("UP").doesNotContain("cluster");
 		}
 	}
 
 	@Test
-	void aDeadMemberTakesNeitherLivenessNorReadinessDown() throws Exception {
+	void aDeadMemberTakesNeitherLivenessNorReadinessDown() {
 		given(this.memberlist.isRunning()).willReturn(false);
 		start(EXPOSED);
-		assertThat(get("/actuator/health").statusCode()).isEqualTo(503);
-		assertThat(get("/actuator/health/liveness").statusCode()).isEqualTo(200);
-		assertThat(get("/actuator/health/readiness").statusCode()).isEqualTo(200);
+		assertThat(get("actuator/health").statusCode()).isEqualTo(503);
+		assertThat(get("actuator/health/liveness").statusCode()).isEqualTo(200);
+		assertThat(get("actuator/health/readiness").statusCode()).isEqualTo(200);
 	}
 
 	@Test
 	@Tag("ci")
-	void readinessIncludesTheClusterIfConfigured() throws Exception {
+	void readinessIncludesTheClusterIfConfigured() {
 		given(this.memberlist.isRunning()).willReturn(false);
 		start(EXPOSED[0], "management.endpoint.health.group.readiness.include=readinessState,cluster");
-		assertThat(get("/actuator/health/readiness").statusCode()).isEqualTo(503);
+		assertThat(get("actuator/health/readiness").statusCode()).isEqualTo(503);
 	}
 
 	@Test
-	void noEndpointShowsAKeyEvenIfValuesAreShown() throws Exception {
+	void noEndpointShowsAKeyEvenIfValuesAreShown() {
 		start(EXPOSED[0], "management.endpoint.env.show-values=always",
 				"management.endpoint.configprops.show-values=always", "membership.encryption.keys=" + KEY,
 				"membership.encryption.keys[0]=" + KEY);
-		for (String path : List.of("/actuator/env", "/actuator/env/membership.encryption.keys",
-				"/actuator/env/membership.encryption.keys%5B0%5D", "/actuator/configprops",
-				"/actuator/configprops/membership", "/actuator/beans", "/actuator/conditions", "/actuator/info",
-				"/actuator/health", "/actuator/cluster", "/actuator/metrics")) {
+		for (String path : List.of("actuator/env", "actuator/env/membership.encryption.keys",
+				"actuator/env/membership.encryption.keys%5B0%5D", "actuator/configprops",
+				"actuator/configprops/membership", "actuator/beans", "actuator/conditions", "actuator/info",
+				"actuator/health", "actuator/cluster", "actuator/metrics")) {
 			HttpResponse<String> response = get(path);
 			assertThat(response.body()).as(path).doesNotContain(KEY);
 		}
-		assertThat(get("/actuator/configprops/membership").body()).contains("******").contains("bindPort");
+		assertThat(get("actuator/configprops/membership").body()).contains("******").contains("bindPort");
 	}
 
 	@Test
-	void metersAreBoundToTheRegistry() throws Exception {
+	void metersAreBoundToTheRegistry() {
 		start(EXPOSED);
-		HttpResponse<String> response = get("/actuator/metrics/membership.members?tag=status:failed");
+		HttpResponse<String> response = get("actuator/metrics/membership.members?tag=status:failed");
 		assertThat(response.statusCode()).isEqualTo(200);
 		assertThat(JsonPath.<Double>read(response.body(), "$.measurements[0].value")).isEqualTo(2);
-		assertThat(get("/actuator/metrics/membership.probe.round.trip").statusCode()).isEqualTo(200);
+		assertThat(get("actuator/metrics/membership.probe.round.trip").statusCode()).isEqualTo(200);
 	}
 
 	private void start(String... properties) {
-		this.context = this.contexts.computeIfAbsent(List.of(properties), this::run);
+		this.context = this.contexts.computeIfAbsent(List.of(properties), (key) -> this.applications.run(properties));
 	}
 
-	private ConfigurableApplicationContext run(List<String> properties) {
-		List<String> arguments = new ArrayList<>(
-				List.of("--server.port=0", "--spring.main.banner-mode=off", "--server.address=127.0.0.1"));
-		for (String property : properties) {
-			arguments.add("--" + property);
-		}
-		ApplicationContextInitializer<GenericApplicationContext> member = (context) -> context
-			.registerBean("memberlist", Memberlist.class, () -> this.memberlist);
-		return new SpringApplicationBuilder(Application.class).initializers(member)
-			.run(arguments.toArray(String[]::new));
+	private HttpResponse<String> get(String path) {
+		return http(this.context).send("GET", path, null);
 	}
 
-	private HttpResponse<String> get(String path) throws IOException, InterruptedException {
-		return send(HttpRequest.newBuilder(uri(path)).GET());
-	}
-
-	private HttpResponse<String> delete(String name) throws IOException, InterruptedException {
-		return send(HttpRequest.newBuilder(uri("/actuator/cluster/" + encode(name))).DELETE());
-	}
-
-	private HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
-		return this.client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-	}
-
-	private URI uri(String path) {
-		return URI.create("http://127.0.0.1:" + this.context.getEnvironment().getProperty("local.server.port") + path);
+	private HttpResponse<String> delete(String name) {
+		return http(this.context).send("DELETE", "actuator/cluster/" + encode(name), null);
 	}
 
 	/** A slash stays: web servers refuse an encoded one. */

@@ -1,11 +1,7 @@
 package io.membership.spring.internal.actuate;
 
-import java.io.IOException;
 import java.net.InetAddress;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -21,12 +17,14 @@ import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.spring.OnQuery;
 import io.membership.spring.actuate.ClusterEndpointContributor;
 import io.membership.testing.Eventually;
+import io.membership.testing.JsonApi;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.util.RawValue;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -66,52 +64,50 @@ class ClusterOperationsWebTests {
 	@LocalServerPort
 	private int port;
 
-	private final HttpClient client = HttpClient.newHttpClient();
-
 	@BeforeEach
 	void theMemberKnowsItself() {
 		await("the members").until(() -> this.cluster.allMembers().size() == 1);
 	}
 
 	@Test
-	void aContributorAddsATopLevelSection() throws Exception {
-		Map<String, Object> body = JsonPath.read(get("/actuator/cluster").body(), "$");
+	void aContributorAddsATopLevelSection() {
+		Map<String, Object> body = JsonPath.read(get("actuator/cluster").body(), "$");
 		assertThat(body).containsEntry("region", Map.of("name", "eu")).doesNotContainKey("sections");
 	}
 
 	@Test
-	void protocolDetailsAppearOnlyInTheViewOfOneMember() throws Exception {
-		String body = get("/actuator/cluster").body();
+	void protocolDetailsAppearOnlyInTheViewOfOneMember() {
+		String body = get("actuator/cluster").body();
 		Map<String, ?> member = JsonPath.read(body, "$.members[0]");
 		assertThat(member.keySet()).containsExactlyInAnyOrder("name", "address", "status", "since", "tags");
 		assertThat(member.get("tags")).isEqualTo(Map.of("role", "web", "db-password", "******"));
 		assertThat(JsonPath.<String>read(body, "$.name")).isEqualTo("shop");
-		assertThat(JsonPath.<Map<String, ?>>read(get("/actuator/cluster/self").body(), "$.protocol"))
+		assertThat(JsonPath.<Map<String, ?>>read(get("actuator/cluster/self").body(), "$.protocol"))
 			.containsOnlyKeys("gossipVersion", "serfVersion", "incarnation", "statusTime", "clocks");
 		assertThat(JsonPath.<Integer>read(body, "$.counts.leaving")).isZero();
 		assertThat(body).doesNotContain(SECRET).doesNotContain(KEY);
-		assertThat(get("/actuator/cluster/self").body()).contains("\"role\":\"web\"").doesNotContain(SECRET);
+		assertThat(get("actuator/cluster/self").body()).contains("\"role\":\"web\"").doesNotContain(SECRET);
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "tag=role=web,1", "tag=role=batch,0", "tag=role=web&status=alive,1", "tag=role=web&status=left,0",
 			"tag=role=web&tag=zone=a,0", "status=suspect,0" })
-	void membersAreFilteredByTagAndStatus(String query, int members) throws Exception {
-		assertThat(JsonPath.<List<?>>read(get("/actuator/cluster?" + query).body(), "$.members")).hasSize(members);
+	void membersAreFilteredByTagAndStatus(String query, int members) {
+		assertThat(JsonPath.<List<?>>read(get("actuator/cluster?" + query).body(), "$.members")).hasSize(members);
 	}
 
 	@ParameterizedTest
 	@CsvSource(quoteCharacter = '"', value = { "tag=role,'role' is not a tag", "tag==web,'=web' is not a tag",
 			"status=none,Unknown status 'none'", "tag=a=b&tag=a=c,The tag 'a' is given twice" })
-	void anInvalidFilterIsABadRequest(String query, String error) throws Exception {
-		HttpResponse<String> response = get("/actuator/cluster?" + query);
+	void anInvalidFilterIsABadRequest(String query, String error) {
+		HttpResponse<String> response = get("actuator/cluster?" + query);
 		assertThat(response.statusCode()).isEqualTo(400);
 		assertThat(JsonPath.<String>read(response.body(), "$.error")).contains(error);
 	}
 
 	@Test
-	void theDiagnosisBeginsWithTheProblemsOfTheRequestedCluster() throws Exception {
-		String body = get("/actuator/clusterdiagnosis").body();
+	void theDiagnosisBeginsWithTheProblemsOfTheRequestedCluster() {
+		String body = get("actuator/clusterdiagnosis").body();
 		assertThat(body).startsWith("{\"findings\":[{\"problem\":").doesNotContain(KEY);
 		assertThat(JsonPath.<String>read(body, "$.findings[0].problem")).isEqualTo("No member to join is configured.");
 		assertThat(JsonPath.<String>read(body, "$.findings[0].action")).contains("membership.join");
@@ -128,8 +124,8 @@ class ClusterOperationsWebTests {
 			value = { "cluster/events|{}", "cluster/events|[\"deploy\"]", "cluster/events|name=deploy",
 					"cluster/queries|{\"name\": \"a\", \"timeout\": \"soon\"}", "cluster|{}",
 					"clusterkeys/install|{}" })
-	void aMissingOrInvalidFieldIsABadRequest(String path, String request) throws Exception {
-		assertThat(post("/actuator/" + path, request).statusCode()).isEqualTo(400);
+	void aMissingOrInvalidFieldIsABadRequest(String path, String request) {
+		assertThat(post("actuator/" + path, request).statusCode()).isEqualTo(400);
 	}
 
 	@ParameterizedTest
@@ -137,7 +133,7 @@ class ClusterOperationsWebTests {
 			strings = { "a/b", "a//b", "/", "a\\b", "a%2Fb", "a;b=c", "a b", "..", ".", "a?b#c&d=e", "\u00fc\u202e" })
 	void aMemberIsFoundAndRemovedRegardlessOfItsName(String name) throws Exception {
 		String query = "?name=" + URLEncoder.encode(name, StandardCharsets.UTF_8);
-		assertThat(get("/actuator/cluster" + query).statusCode()).isEqualTo(404);
+		assertThat(get("actuator/cluster" + query).statusCode()).isEqualTo(404);
 		try (NettyTransportFactory transports = new NettyTransportFactory();
 				Cluster other = InternalCluster.create(
 						ClusterConfig.of(MemberlistConfig.local(name)
@@ -151,41 +147,41 @@ class ClusterOperationsWebTests {
 			int port = this.cluster.memberlist().localMember().address().getPort();
 			result(other.join(List.of("127.0.0.1:" + port), false), "the join");
 			await("the other member").until(() -> this.cluster.member(name).isPresent());
-			assertThat(JsonPath.<String>read(get("/actuator/cluster" + query).body(), "$.name")).isEqualTo(name);
-			assertThat(delete("/actuator/cluster" + query).statusCode()).as("a present member").isEqualTo(409);
+			assertThat(JsonPath.<String>read(get("actuator/cluster" + query).body(), "$.name")).isEqualTo(name);
+			assertThat(delete("actuator/cluster" + query).statusCode()).as("a present member").isEqualTo(409);
 			result(other.leave(), "the leave");
 		}
 		await("the leave").until(() -> !this.cluster.member(name).orElseThrow().status().isPresent());
-		assertThat(delete("/actuator/cluster" + query).statusCode()).isEqualTo(204);
+		assertThat(delete("actuator/cluster" + query).statusCode()).isEqualTo(204);
 		await("the end of the member").until(() -> this.cluster.member(name).isEmpty());
 	}
 
 	@Test
-	void aDeletionWithoutANameIsABadRequest() throws Exception {
-		assertThat(delete("/actuator/cluster").statusCode()).isEqualTo(400);
+	void aDeletionWithoutANameIsABadRequest() {
+		assertThat(delete("actuator/cluster").statusCode()).isEqualTo(400);
 	}
 
 	@Test
-	void anUnknownKindOfMessageIsNotFound() throws Exception {
-		assertThat(post("/actuator/cluster/letters", "{\"name\": \"a\"}").statusCode()).isEqualTo(404);
+	void anUnknownKindOfMessageIsNotFound() {
+		assertThat(post("actuator/cluster/letters", "{\"name\": \"a\"}").statusCode()).isEqualTo(404);
 	}
 
 	@Test
-	void anEventIsPublished() throws Exception {
-		HttpResponse<String> response = post("/actuator/cluster/events",
+	void anEventIsPublished() {
+		HttpResponse<String> response = post("actuator/cluster/events",
 				"{\"name\": \"deploy\", \"payload\": \"v2\", \"coalesce\": true}");
 		assertThat(response.statusCode()).isEqualTo(200);
 		assertThat(JsonPath.<Integer>read(response.body(), "$.bytes")).isEqualTo(2);
-		response = post("/actuator/cluster/events", "{\"name\": \"deploy\", \"payload\": \"" + "x".repeat(600) + "\"}");
+		response = post("actuator/cluster/events", "{\"name\": \"deploy\", \"payload\": \"" + "x".repeat(600) + "\"}");
 		assertThat(response.statusCode()).isEqualTo(400);
 		assertThat(JsonPath.<String>read(response.body(), "$.error")).contains("512");
-		assertThat(post("/actuator/cluster/events", "{\"payload\": \"v2\"}").statusCode()).isEqualTo(400);
+		assertThat(post("actuator/cluster/events", "{\"payload\": \"v2\"}").statusCode()).isEqualTo(400);
 	}
 
 	@Test
-	void aQueryIsSentAndAnswered() throws Exception {
+	void aQueryIsSentAndAnswered() {
 		eventually(() -> {
-			String body = post("/actuator/cluster/queries", "{\"name\": \"load\", \"payload\": \"cpu\", \"ack\": true, "
+			String body = post("actuator/cluster/queries", "{\"name\": \"load\", \"payload\": \"cpu\", \"ack\": true, "
 					+ "\"nodes\": \"nobody,self\", \"tags\": \"role=^w\", \"timeout\": \"300ms\"}")
 				.body();
 			assertThat(JsonPath.<List<String>>read(body, "$.acks")).containsExactly("self");
@@ -201,85 +197,79 @@ class ClusterOperationsWebTests {
 			value = { "{\"name\": \"_serf_ping\"}|reserved for Serf's internal queries",
 					"{\"name\": \"a\", \"timeout\": \"2m\"}|at most 60s",
 					"{\"name\": \"a\", \"tags\": \"role\"}|is not a tag" })
-	void anInvalidQueryIsABadRequest(String request, String error) throws Exception {
-		HttpResponse<String> response = post("/actuator/cluster/queries", request);
+	void anInvalidQueryIsABadRequest(String request, String error) {
+		HttpResponse<String> response = post("actuator/cluster/queries", request);
 		assertThat(response.statusCode()).isEqualTo(400);
 		assertThat(JsonPath.<String>read(response.body(), "$.error")).contains(error);
 	}
 
 	@Test
-	void keysAreShownByFingerprintOnlyAndRotated() throws Exception {
-		String listed = get("/actuator/clusterkeys").body();
+	void keysAreShownByFingerprintOnlyAndRotated() {
+		String listed = get("actuator/clusterkeys").body();
 		assertThat(JsonPath.<List<?>>read(listed, "$.keys")).hasSize(1);
 		assertThat(JsonPath.<Integer>read(listed, "$.keys[0].members")).isOne();
 		String before = JsonPath.read(listed, "$.keys[0].fingerprint");
 		assertThat(before).matches("[0-9a-f]{8}");
-		String rotated = post("/actuator/clusterkeys/rotate", "{\"key\": \"" + OTHER_KEY + "\"}").body();
+		String rotated = post("actuator/clusterkeys/rotate", "{\"key\": \"" + OTHER_KEY + "\"}").body();
 		assertThat(JsonPath.<Boolean>read(rotated, "$.complete")).as(rotated).isTrue();
-		String after = get("/actuator/clusterkeys").body();
+		String after = get("actuator/clusterkeys").body();
 		assertThat(JsonPath.<List<String>>read(after, "$.keys[*].fingerprint")).hasSize(1).doesNotContain(before);
 		assertThat(List.of(listed, rotated, after)).noneMatch((body) -> body.contains(KEY) || body.contains(OTHER_KEY));
 		// the other tests share the member
-		post("/actuator/clusterkeys/rotate", "{\"key\": \"" + KEY + "\"}");
+		post("actuator/clusterkeys/rotate", "{\"key\": \"" + KEY + "\"}");
 	}
 
 	@Test
-	void anInvalidKeyIsABadRequestThatDoesNotQuoteIt() throws Exception {
-		HttpResponse<String> response = post("/actuator/clusterkeys/install", "{\"key\": \"" + SECRET + "\"}");
+	void anInvalidKeyIsABadRequestThatDoesNotQuoteIt() {
+		HttpResponse<String> response = post("actuator/clusterkeys/install", "{\"key\": \"" + SECRET + "\"}");
 		assertThat(response.statusCode()).isEqualTo(400);
 		assertThat(response.body()).doesNotContain(SECRET);
-		assertThat(post("/actuator/clusterkeys/forge", "{\"key\": \"" + KEY + "\"}").statusCode()).isEqualTo(400);
+		assertThat(post("actuator/clusterkeys/forge", "{\"key\": \"" + KEY + "\"}").statusCode()).isEqualTo(400);
 	}
 
 	@Test
-	void membersAreJoinedAndRemoved() throws Exception {
-		HttpResponse<String> response = post("/actuator/cluster", "{\"addresses\": \"127.0.0.1:1\"}");
+	void membersAreJoinedAndRemoved() {
+		HttpResponse<String> response = post("actuator/cluster", "{\"addresses\": \"127.0.0.1:1\"}");
 		assertThat(response.statusCode()).isEqualTo(200);
 		assertThat(JsonPath.<Integer>read(response.body(), "$.reached")).isZero();
 		assertThat(JsonPath.<Map<String, ?>>read(response.body(), "$.failures")).hasSize(1);
-		assertThat(post("/actuator/cluster", "{\"addresses\": \"\"}").statusCode()).isEqualTo(400);
-		assertThat(delete("/actuator/cluster/nobody?prune=true").statusCode()).isEqualTo(404);
-		assertThat(delete("/actuator/cluster/self").statusCode()).isEqualTo(409);
+		assertThat(post("actuator/cluster", "{\"addresses\": \"\"}").statusCode()).isEqualTo(400);
+		assertThat(delete("actuator/cluster/nobody?prune=true").statusCode()).isEqualTo(404);
+		assertThat(delete("actuator/cluster/self").statusCode()).isEqualTo(409);
 	}
 
 	@Test
-	void healthAndInfoIncludeSerfDetails() throws Exception {
-		String health = get("/actuator/health").body();
+	void healthAndInfoIncludeSerfDetails() {
+		String health = get("actuator/health").body();
 		assertThat(JsonPath.<String>read(health, "$.components.cluster.details.memberState")).isEqualTo("alive");
 		assertThat(JsonPath.<Integer>read(health, "$.components.cluster.details.nameConflicts")).isZero();
-		String info = get("/actuator/info").body();
+		String info = get("actuator/info").body();
 		assertThat(JsonPath.<String>read(info, "$.cluster.protocol")).isEqualTo("serf");
 		assertThat(JsonPath.<Integer>read(info, "$.cluster.serfProtocolVersion")).isEqualTo(5);
 	}
 
 	@Test
-	void noEndpointShowsAKey() throws Exception {
-		for (String path : List.of("/actuator/env", "/actuator/configprops", "/actuator/beans", "/actuator/info",
-				"/actuator/health", "/actuator/cluster", "/actuator/clusterkeys", "/actuator/clusterdiagnosis")) {
+	void noEndpointShowsAKey() {
+		for (String path : List.of("actuator/env", "actuator/configprops", "actuator/beans", "actuator/info",
+				"actuator/health", "actuator/cluster", "actuator/clusterkeys", "actuator/clusterdiagnosis")) {
 			assertThat(get(path).body()).as(path).isNotBlank().doesNotContain(KEY);
 		}
 	}
 
-	private HttpResponse<String> get(String path) throws IOException, InterruptedException {
-		return send(HttpRequest.newBuilder(uri(path)).GET());
+	private JsonApi http() {
+		return new JsonApi("http://127.0.0.1:" + this.port);
 	}
 
-	private HttpResponse<String> delete(String path) throws IOException, InterruptedException {
-		return send(HttpRequest.newBuilder(uri(path)).DELETE());
+	private HttpResponse<String> get(String path) {
+		return http().send("GET", path, null);
 	}
 
-	private HttpResponse<String> post(String path, String body) throws IOException, InterruptedException {
-		return send(HttpRequest.newBuilder(uri(path))
-			.header("Content-Type", "application/json")
-			.POST(HttpRequest.BodyPublishers.ofString(body)));
+	private HttpResponse<String> delete(String path) {
+		return http().send("DELETE", path, null);
 	}
 
-	private HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
-		return this.client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-	}
-
-	private URI uri(String path) {
-		return URI.create("http://127.0.0.1:" + this.port + path);
+	private HttpResponse<String> post(String path, String body) {
+		return http().send("POST", path, new RawValue(body));
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -6,16 +6,16 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import io.membership.testing.TestApplications;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -43,37 +43,33 @@ class WriteOperationSecurityTests {
 	private static final String BODY = """
 			{"name": "deploy", "timeout": "100ms", "addresses": "127.0.0.1:1"}""";
 
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of()
+		.withWebServer()
+		.withProperties("membership.profile=local", "management.endpoints.web.exposure.include=*");
+
 	private final HttpClient client = HttpClient.newHttpClient();
 
 	@Test
 	void exposingTheEndpointsEnablesNoWriteOperation() throws Exception {
-		try (ConfigurableApplicationContext context = start(Application.class, List.of())) {
-			assertThat(send(context, "GET cluster", null)).isEqualTo(200);
-			for (String request : WRITES.keySet()) {
-				assertThat(send(context, request, null)).as(request).isIn(404, 405);
-			}
+		ConfigurableApplicationContext context = this.applications.withSources(Application.class).start("self");
+		assertThat(send(context, "GET cluster", null)).isEqualTo(200);
+		for (String request : WRITES.keySet()) {
+			assertThat(send(context, request, null)).as(request).isIn(404, 405);
 		}
 	}
 
 	@Test
 	void springSecurityLetsOnlyAnOperatorWrite() throws Exception {
-		List<String> access = Stream.of("cluster", "clusterkeys")
+		String[] access = Stream.of("cluster", "clusterkeys")
 			.map((id) -> "management.endpoint." + id + ".access=unrestricted")
-			.toList();
-		try (ConfigurableApplicationContext context = start(SecuredApplication.class, access)) {
-			for (String request : WRITES.keySet()) {
-				assertThat(send(context, request, null)).as(request).isEqualTo(401);
-				assertThat(send(context, request, "guest")).as(request).isEqualTo(403);
-				assertThat(send(context, request, "operator")).as(request).isEqualTo(WRITES.get(request));
-			}
+			.toArray(String[]::new);
+		ConfigurableApplicationContext context = this.applications.withSources(SecuredApplication.class).start("self", access);
+		for (String request : WRITES.keySet()) {
+			assertThat(send(context, request, null)).as(request).isEqualTo(401);
+			assertThat(send(context, request, "guest")).as(request).isEqualTo(403);
+			assertThat(send(context, request, "operator")).as(request).isEqualTo(WRITES.get(request));
 		}
-	}
-
-	private static ConfigurableApplicationContext start(Class<?> application, List<String> properties) {
-		return new SpringApplicationBuilder(application).properties(properties.toArray(String[]::new))
-			.run("--server.address=127.0.0.1", "--server.port=0", "--membership.bind-address=127.0.0.1",
-					"--membership.bind-port=0", "--membership.node-name=self", "--membership.profile=local",
-					"--management.endpoints.web.exposure.include=*");
 	}
 
 	private int send(ConfigurableApplicationContext context, String request, @Nullable String user) throws Exception {

@@ -1,9 +1,7 @@
 package io.membership.bus;
 
 import java.lang.reflect.Type;
-import java.util.ArrayDeque;
 import java.util.Base64;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,18 +16,17 @@ import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.observation.MessageProcessObservationContext;
 import io.membership.spring.observation.MessageSendObservationContext;
+import io.membership.testing.TestApplications;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.CacheManager;
@@ -54,7 +51,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 @ExtendWith(OutputCaptureExtension.class)
 class RemoteEventsTests {
 
-	private static final Deque<ConfigurableApplicationContext> contexts = new ArrayDeque<>();
+	@RegisterExtension
+	private static final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties("membership.profile=local", "membership.remote-events.enabled=true", "membership.remote-events.caches=prices", "membership.remote-events.packages=" + PriceChanged.class.getName(), "spring.jackson.property-naming-strategy=LOWER_CAMEL_CASE");
 
 	private static final String TRACE_PARENT = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
 
@@ -68,16 +67,11 @@ class RemoteEventsTests {
 
 	@BeforeAll
 	static void start() {
-		one = start("one");
-		two = start("two");
-		three = start("three");
+		one = applications.start("one", "spring.jackson.property-naming-strategy=UPPER_SNAKE_CASE").getBean(Shop.class);
+		two = applications.start("two").getBean(Shop.class);
+		three = applications.start("three").getBean(Shop.class);
 		await("the members")
 			.until(() -> Stream.of(one, two, three).allMatch((shop) -> shop.cluster.allMembers().size() == 3));
-	}
-
-	@AfterAll
-	static void stop() {
-		contexts.forEach(ConfigurableApplicationContext::close);
 	}
 
 	@BeforeEach
@@ -183,25 +177,6 @@ class RemoteEventsTests {
 	void allMembersRefreshThemselves() {
 		one.publish(new ClusterRefreshEvent());
 		eventually(() -> assertThat(Stream.of(one, two, three)).allMatch((shop) -> shop.heard.contains("refreshed")));
-	}
-
-	private static Shop start(String name) {
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
-			.web(WebApplicationType.NONE)
-			.run("--membership.node-name=" + name, "--membership.bind-address=127.0.0.1", "--membership.bind-port=0",
-					"--membership.profile=local",
-					"--spring.jackson.property-naming-strategy="
-							+ (name.equals("one") ? "UPPER_SNAKE_CASE" : "LOWER_CAMEL_CASE"),
-					"--spring.main.banner-mode=off", "--membership.remote-events.enabled=true",
-					"--membership.remote-events.caches=prices",
-					"--membership.remote-events.packages=" + PriceChanged.class.getName(),
-					"--membership.join=" + (contexts.isEmpty() ? "" : address(contexts.getFirst())));
-		contexts.add(context);
-		return context.getBean(Shop.class);
-	}
-
-	private static String address(ConfigurableApplicationContext context) {
-		return "127.0.0.1:" + context.getBean(Cluster.class).memberlist().localMember().address().getPort();
 	}
 
 	@RemoteEvent

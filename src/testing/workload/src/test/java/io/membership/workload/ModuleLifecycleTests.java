@@ -18,13 +18,12 @@ import io.membership.spring.event.MemberEvent;
 import io.membership.testing.Eventually;
 import io.membership.testing.Ports;
 import io.membership.testing.RequiresProgram;
-import org.junit.jupiter.api.AfterEach;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
@@ -36,19 +35,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 @RequiresProgram("cat")
 class ModuleLifecycleTests {
 
-	private final List<ConfigurableApplicationContext> contexts = new CopyOnWriteArrayList<>();
-
 	private final int seedPort = Ports.reserve();
 
 	@TempDir
 	private Path folder;
 
-	@AfterEach
-	void closeInReverse() {
-		while (!this.contexts.isEmpty()) {
-			this.contexts.remove(this.contexts.size() - 1).close();
-		}
-	}
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties("membership.join=127.0.0.1:" + this.seedPort, "membership.remote-events.enabled=true", "membership.leadership.voters=seed");
 
 	@Test
 	void everyKindOfListenerGetsWhatIsSentWhileTheStartupWaitsForMembers() {
@@ -115,17 +109,10 @@ class ModuleLifecycleTests {
 	}
 
 	private ConfigurableApplicationContext start(String name, String... properties) {
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
-			.web(WebApplicationType.NONE)
-			.properties("spring.main.banner-mode=off", "membership.node-name=" + name,
-					"membership.bind-address=127.0.0.1", "membership.bind-port=0",
-					"membership.join=127.0.0.1:" + this.seedPort, "membership.remote-events.enabled=true",
-					"membership.leadership.voters=seed", "membership.leadership.port=" + Ports.reserve(),
+		return this.applications
+			.withProperties("membership.leadership.port=" + Ports.reserve(),
 					"membership.leadership.storage=" + this.folder.resolve(name))
-			.properties(properties)
-			.run();
-		this.contexts.add(context);
-		return context;
+			.startAlone(name, properties);
 	}
 
 	@RemoteEvent

@@ -5,15 +5,15 @@ import java.net.ServerSocket;
 
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.Ports;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Configuration;
@@ -25,6 +25,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @ExtendWith(OutputCaptureExtension.class)
 class AgentFailureAnalysisTests {
 
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class);
+
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"', value = {
 			"event-handlers=nonsense:x=./a.sh|The property membership.event-handlers is invalid|[FILTER=]SCRIPT",
@@ -32,14 +35,14 @@ class AgentFailureAnalysisTests {
 			"rpc.auth-kee=secret|could leave the cluster unprotected|membership.rpc.auth-key",
 			"seeds.mdns=a b|The property membership.seeds.mdns is invalid|the same on all members" })
 	void aBadPropertyIsReportedWithAdvice(String property, String description, String action, CapturedOutput output) {
-		assertThatThrownBy(() -> run("--membership." + property));
+		assertThatThrownBy(() -> this.applications.run("membership." + property));
 		assertThat(output).contains("APPLICATION FAILED TO START").contains(description).contains(action);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "rpc.enabled=true", "event-handlers=./any.sh", "seeds.mdns=shop" })
 	void theFeaturesAreAnErrorWithMemberlistsProtocol(String property, CapturedOutput output) {
-		assertThatThrownBy(() -> run("--membership.protocol=memberlist", "--membership." + property));
+		assertThatThrownBy(() -> this.applications.run("membership.protocol=memberlist", "membership." + property));
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("memberlist's protocol")
 			.contains("set membership.protocol=serf");
@@ -47,7 +50,7 @@ class AgentFailureAnalysisTests {
 
 	@Test
 	void anRpcServerThatOthersReachNeedsAKey(CapturedOutput output) {
-		assertThatThrownBy(() -> run("--membership.rpc.enabled=true", "--membership.rpc.address=0.0.0.0:0"));
+		assertThatThrownBy(() -> this.applications.run("membership.rpc.enabled=true", "membership.rpc.address=0.0.0.0:0"));
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("The property membership.rpc.address is invalid")
 			.contains("Set rpc.auth-key");
@@ -56,8 +59,8 @@ class AgentFailureAnalysisTests {
 	@Test
 	void anRpcPortThatIsInUseIsReportedWithItsProperty(CapturedOutput output) throws Exception {
 		try (ServerSocket taken = new ServerSocket(Ports.reserve(), 1, InetAddress.getLoopbackAddress())) {
-			assertThatThrownBy(() -> run("--membership.rpc.enabled=true",
-					"--membership.rpc.address=127.0.0.1:" + taken.getLocalPort()));
+			assertThatThrownBy(() -> this.applications.run("membership.rpc.enabled=true",
+					"membership.rpc.address=127.0.0.1:" + taken.getLocalPort()));
 			assertThat(output).contains("APPLICATION FAILED TO START")
 				.contains("cannot listen on 127.0.0.1 port " + taken.getLocalPort() + ": ")
 				.contains("membership.rpc.address");
@@ -66,16 +69,9 @@ class AgentFailureAnalysisTests {
 
 	@Test
 	void anEmptyRpcKeyDoesNotTurnOffAuthentication(CapturedOutput output) {
-		assertThatThrownBy(() -> run("--membership.rpc.enabled=true", "--membership.rpc.address=127.0.0.1:0",
-				"--membership.rpc.auth-key="));
+		assertThatThrownBy(() -> this.applications.run("membership.rpc.enabled=true", "membership.rpc.address=127.0.0.1:0",
+				"membership.rpc.auth-key="));
 		assertThat(output).contains("membership.rpc.auth-key is invalid: it is set, but empty");
-	}
-
-	private static void run(String... arguments) {
-		new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-			.properties("spring.main.banner-mode=off", "membership.bind-address=127.0.0.1", "membership.bind-port=0")
-			.run(arguments)
-			.close();
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -6,8 +6,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -19,22 +17,20 @@ import io.membership.spring.ClusterTemplate;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.Eventually;
 import io.membership.testing.JavaCommand;
-import org.junit.jupiter.api.AfterEach;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.msgpack.core.MessageBufferPacker;
 import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessageUnpacker;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 import static io.membership.testing.Eventually.await;
@@ -43,22 +39,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** What Serf's agent does, alongside an application. */
 class AgentIntegrationTests {
 
-	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();
-
-	@AfterEach
-	void closeInReverse() {
-		Collections.reverse(this.applications);
-		this.applications.forEach(ConfigurableApplicationContext::close);
-	}
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties("membership.profile=local");
 
 	@Test
 	void theRpcServerIsDisabledByDefault() {
-		assertThat(start("quiet").getBean(AgentLifecycle.class).server()).isNull();
+		assertThat(this.applications.start("quiet").getBean(AgentLifecycle.class).server()).isNull();
 	}
 
 	@Test
 	void aSerfClientDrivesTheMemberAndTheServerStopsWithTheApplication() throws Exception {
-		ConfigurableApplicationContext application = start("driven", "membership.rpc.enabled=true",
+		ConfigurableApplicationContext application = this.applications.start("driven", "membership.rpc.enabled=true",
 				"membership.rpc.address=127.0.0.1:0", "membership.rpc.auth-key=secret", "membership.tags.role=web");
 		InetSocketAddress address = application.getBean(AgentLifecycle.class).server().address();
 		await("the members").until(() -> !application.getBean(Cluster.class).allMembers().isEmpty());
@@ -79,7 +71,7 @@ class AgentIntegrationTests {
 
 	@Test
 	void theServerRunsAgainAfterAStopAndAStart() throws Exception {
-		ConfigurableApplicationContext application = start("restarts", "membership.rpc.enabled=true",
+		ConfigurableApplicationContext application = this.applications.start("restarts", "membership.rpc.enabled=true",
 				"membership.rpc.address=127.0.0.1:0");
 		application.stop();
 		application.start();
@@ -89,7 +81,7 @@ class AgentIntegrationTests {
 	@Test
 	void emptyPropertiesAreAcceptedWithMemberlistsProtocol() {
 		assertThat(
-				start("plain", "membership.protocol=memberlist", "membership.seeds.mdns=", "membership.event-handlers=")
+				this.applications.start("plain", "membership.protocol=memberlist", "membership.seeds.mdns=", "membership.event-handlers=")
 					.getBeansOfType(AgentLifecycle.class))
 			.isEmpty();
 	}
@@ -97,13 +89,13 @@ class AgentIntegrationTests {
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void theMemberIsAnnouncedByMulticastDns(CapturedOutput output) {
-		start("announced", "membership.seeds.mdns=orders", "membership.seeds.mdns-interface=no-such-0");
+		this.applications.start("announced", "membership.seeds.mdns=orders", "membership.seeds.mdns-interface=no-such-0");
 		await("the attempt").until(() -> output.getOut().contains("could not be announced by multicast DNS"));
 	}
 
 	@Test
 	void aMonitorShowsTheApplicationLog() {
-		ConfigurableApplicationContext application = start("logging", "membership.rpc.enabled=true",
+		ConfigurableApplicationContext application = this.applications.start("logging", "membership.rpc.enabled=true",
 				"membership.rpc.address=127.0.0.1:0");
 		AgentLog log = application.getBean(AgentLog.class);
 		LoggerFactory.getLogger(AgentIntegrationTests.class).warn("a line of the application");
@@ -120,7 +112,7 @@ class AgentIntegrationTests {
 			.stream()
 			.map((argument) -> '"' + argument + '"')
 			.collect(Collectors.joining(" "));
-		ConfigurableApplicationContext application = start("running",
+		ConfigurableApplicationContext application = this.applications.start("running",
 				"membership.event-handlers[0]=user:deploy,user:undeploy=" + script,
 				"membership.event-handler.environment=LC_ALL,LC_CTYPE");
 		application.getBean(ClusterTemplate.class).publish("deploy", "v2").join();
@@ -130,19 +122,15 @@ class AgentIntegrationTests {
 
 	@Test
 	void seedsAreReadFromAFileAndFromABean(@TempDir Path folder) throws Exception {
-		ConfigurableApplicationContext seed = start("seed");
+		ConfigurableApplicationContext seed = this.applications.start("seed");
 		String address = "127.0.0.1:" + seed.getBean(Cluster.class).memberlist().localMember().address().getPort();
 		Path file = Files.writeString(folder.resolve("members"), "# the seed\n" + address + "\n");
-		ConfigurableApplicationContext byFile = start("by-file", "membership.seeds.file=" + file);
-		System.setProperty("test.seed", address);
-		try {
-			ConfigurableApplicationContext byBean = start(WithSeedProvider.class, "by-bean");
-			for (ConfigurableApplicationContext application : List.of(seed, byFile, byBean)) {
-				await("the members").until(() -> application.getBean(Cluster.class).allMembers().size() == 3);
-			}
-		}
-		finally {
-			System.clearProperty("test.seed");
+		ConfigurableApplicationContext byFile = this.applications.startAlone("by-file", "membership.seeds.file=" + file);
+		ConfigurableApplicationContext byBean = this.applications
+			.withInitializer((context) -> context.registerBean(SeedProvider.class, () -> () -> List.of(address)))
+			.startAlone("by-bean");
+		for (ConfigurableApplicationContext application : List.of(seed, byFile, byBean)) {
+			await("the members").until(() -> application.getBean(Cluster.class).allMembers().size() == 3);
 		}
 	}
 
@@ -181,36 +169,9 @@ class AgentIntegrationTests {
 		}
 	}
 
-	private ConfigurableApplicationContext start(String name, String... properties) {
-		return start(Application.class, name, properties);
-	}
-
-	private ConfigurableApplicationContext start(Class<?> application, String name, String... properties) {
-		List<String> arguments = new ArrayList<>(List.of("--membership.node-name=" + name, "--membership.profile=local",
-				"--membership.bind-port=0", "--membership.bind-address=127.0.0.1", "--spring.main.banner-mode=off"));
-		for (String property : properties) {
-			arguments.add("--" + property);
-		}
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(application).web(WebApplicationType.NONE)
-			.run(arguments.toArray(String[]::new));
-		this.applications.add(context);
-		return context;
-	}
-
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration({ MembershipAutoConfiguration.class, MembershipAgentAutoConfiguration.class })
 	static class Application {
-
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration({ MembershipAutoConfiguration.class, MembershipAgentAutoConfiguration.class })
-	static class WithSeedProvider {
-
-		@Bean
-		SeedProvider seeds() {
-			return () -> List.of(System.getProperty("test.seed"));
-		}
 
 	}
 

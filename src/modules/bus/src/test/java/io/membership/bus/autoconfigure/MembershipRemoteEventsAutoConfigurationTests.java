@@ -3,9 +3,11 @@ package io.membership.bus.autoconfigure;
 import io.membership.bus.RemoteEvent;
 import io.membership.bus.cache.ClusterCaches;
 import io.membership.bus.internal.properties.RemoteEventsProperties;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,9 +16,7 @@ import org.springframework.aot.generate.DefaultGenerationContext;
 import org.springframework.aot.generate.InMemoryGeneratedFiles;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -24,7 +24,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.aot.ApplicationContextAotGenerator;
-import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.javapoet.ClassName;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,6 +32,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** Ahead-of-time processing, refresh and failure analysis of remote events. */
 @ExtendWith(OutputCaptureExtension.class)
 class MembershipRemoteEventsAutoConfigurationTests {
+
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties("membership.profile=local");
 
 	@Test
 	@Tag("ci")
@@ -52,26 +55,24 @@ class MembershipRemoteEventsAutoConfigurationTests {
 	@Test
 	@Tag("ci")
 	void aRefreshDoesNotRebindTheProperties() {
-		try (ConfigurableApplicationContext context = application().run()) {
-			assertThat(context.getEnvironment().getProperty("spring.cloud.refresh.never-refreshable"))
-				.contains(RemoteEventsProperties.class.getName());
-		}
+		ConfigurableApplicationContext context = this.applications.run();
+		assertThat(context.getEnvironment().getProperty("spring.cloud.refresh.never-refreshable"))
+			.contains(RemoteEventsProperties.class.getName());
 	}
 
 	@Test
 	@Tag("ci")
 	void aChildContextUsesTheCachesOfItsParent() {
-		String enabled = "--membership.remote-events.enabled=true";
-		try (ConfigurableApplicationContext parent = application().run(enabled);
-				ConfigurableApplicationContext child = application().parent(parent).run(enabled)) {
-			assertThat(child.getBean(ClusterCaches.class)).isSameAs(parent.getBean(ClusterCaches.class));
-		}
+		String enabled = "membership.remote-events.enabled=true";
+		ConfigurableApplicationContext parent = this.applications.run(enabled);
+		ConfigurableApplicationContext child = this.applications.withParent(parent).run(enabled);
+		assertThat(child.getBean(ClusterCaches.class)).isSameAs(parent.getBean(ClusterCaches.class));
 	}
 
 	@Test
 	void missingClusterCachesNameTheProperty(CapturedOutput output) {
-		assertThatThrownBy(() -> application()
-			.initializers((context) -> ((GenericApplicationContext) context).registerBean("needy", Object.class,
+		assertThatThrownBy(() -> this.applications
+			.withInitializer((context) -> context.registerBean("needy", Object.class,
 					() -> context.getBean(ClusterCaches.class)))
 			.run());
 		assertThat(output).contains("APPLICATION FAILED TO START", "Set membership.remote-events.enabled=true")
@@ -82,19 +83,13 @@ class MembershipRemoteEventsAutoConfigurationTests {
 	@ValueSource(strings = { "membership.enabled=true", "membership.enabled=false" })
 	@Tag("ci")
 	void aRemoteEventThatStaysLocalIsLoggedOnce(String property, CapturedOutput output) {
-		try (ConfigurableApplicationContext context = application().properties(property).run()) {
+		try (ConfigurableApplicationContext context = this.applications.run(property)) {
 			context.publishEvent("not remote");
 			context.publishEvent(new PriceChanged("tea"));
 			context.publishEvent(new PriceChanged("milk"));
 		}
 		assertThat(output).containsOnlyOnce("reach only the listeners of this application")
 			.contains(PriceChanged.class.getName(), "set membership.remote-events.enabled=true");
-	}
-
-	private static SpringApplicationBuilder application() {
-		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-			.properties("spring.main.banner-mode=off", "membership.bind-address=127.0.0.1", "membership.bind-port=0",
-					"membership.profile=local");
 	}
 
 	@RemoteEvent

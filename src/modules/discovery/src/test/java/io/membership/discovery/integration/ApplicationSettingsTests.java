@@ -14,8 +14,10 @@ import io.membership.discovery.internal.actuate.ClusterServicesDescriptor;
 import io.membership.discovery.internal.properties.MembershipDiscoverySeedsProperties;
 import io.membership.discovery.internal.properties.MembershipServicesProperties;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,7 +28,6 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext;
@@ -42,16 +43,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("ci")
 class ApplicationSettingsTests {
 
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withWebServer();
+
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.main.lazy-initialization=true", "spring.threads.virtual.enabled=true",
 			"management.server.port=0" })
 	void theApplicationIsRegisteredAndNotified(String setting) {
-		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class).run(
-				"--" + setting, "--spring.application.name=orders", "--server.port=0", "--server.address=127.0.0.1",
-				"--membership.bind-address=127.0.0.1", "--membership.bind-port=0", "--spring.main.banner-mode=off")) {
-			await("the event").until(() -> context.getBean(Application.class).changed.contains("orders"));
-			await("the service").until(() -> context.getBean(ServiceCatalog.class).passing("orders").size() == 1);
-		}
+		ConfigurableApplicationContext context = this.applications.run(setting, "spring.application.name=orders");
+		await("the event").until(() -> context.getBean(Application.class).changed.contains("orders"));
+		await("the service").until(() -> context.getBean(ServiceCatalog.class).passing("orders").size() == 1);
 	}
 
 	@Test

@@ -1,14 +1,15 @@
 package io.membership.discovery.integration;
 
 import io.membership.catalog.LocalServices;
+import io.membership.testing.TestApplications;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
 import org.aspectj.lang.annotation.Aspect;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -19,20 +20,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Aspects of an application whose pointcuts match beans of service discovery, too. */
 class AspectTests {
 
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withWebServer()
+		.withProperties("membership.profile=local", "management.endpoints.web.exposure.include=*");
+
 	@Test
 	@Tag("slow")
 	void commonAspectsDoNotPreventStartup() {
-		try (ConfigurableApplicationContext context = run(Timing.class)) {
-			assertThat(context.getBean(PriceService.class).price()).isEqualTo(43);
-			await("the registration").until(() -> !context.getBean(LocalServices.class).services().isEmpty());
-		}
-	}
-
-	private static ConfigurableApplicationContext run(Class<?> aspect) {
-		return new SpringApplicationBuilder(Application.class, aspect).run("--server.port=0",
-				"--server.address=127.0.0.1", "--membership.bind-address=127.0.0.1", "--membership.bind-port=0",
-				"--membership.profile=local", "--spring.main.banner-mode=off",
-				"--management.endpoints.web.exposure.include=*");
+		ConfigurableApplicationContext context = this.applications.withSources(Timing.class).run();
+		assertThat(context.getBean(PriceService.class).price()).isEqualTo(43);
+		await("the registration").until(() -> !context.getBean(LocalServices.class).services().isEmpty());
 	}
 
 	@Configuration(proxyBeanMethods = false)

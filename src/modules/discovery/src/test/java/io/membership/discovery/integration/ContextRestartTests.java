@@ -1,11 +1,6 @@
 package io.membership.discovery.integration;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 
 import io.membership.MemberStatus;
@@ -13,19 +8,20 @@ import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.cluster.Cluster;
-import org.junit.jupiter.api.AfterEach;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.web.server.servlet.context.ServletWebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.MapPropertySource;
 
 import static io.membership.testing.Eventually.await;
+import static io.membership.testing.TestApplications.http;
+import static io.membership.testing.TestApplications.httpPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -35,17 +31,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("ci")
 class ContextRestartTests {
 
-	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
-
-	@AfterEach
-	void closeAll() {
-		this.contexts.forEach(ConfigurableApplicationContext::close);
-	}
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withWebServer()
+		.withProperties("membership.profile=local");
 
 	@Test
-	void serviceDiscoveryWorksAgainAfterAPauseAndAfterAStop() throws Exception {
+	void serviceDiscoveryWorksAgainAfterAPauseAndAfterAStop() {
 		ConfigurableApplicationContext stays = start("stays");
-		ConfigurableApplicationContext restarts = start("restarts", "--membership.join=" + address(stays));
+		ConfigurableApplicationContext restarts = start("restarts");
 		Cluster cluster = restarts.getBean(Cluster.class);
 		ServiceCatalog seenByOther = stays.getBean(ServiceCatalog.class);
 		await("the service").until(() -> seenByOther.passing("restarts").size() == 1);
@@ -54,7 +48,7 @@ class ContextRestartTests {
 		assertThat(restarts.getBean(LocalServices.class).services()).hasSize(1);
 		assertThat(health(restarts).statusCode()).as("a registered instance responds").isEqualTo(200);
 		restarts.restart();
-		assertThat(seenByOther.passing("restarts").get(0).service().port()).isEqualTo(port(restarts));
+		assertThat(seenByOther.passing("restarts").get(0).service().port()).isEqualTo(httpPort(restarts));
 
 		restarts.stop();
 		assertThat(cluster.memberlist().isRunning()).isFalse();
@@ -64,7 +58,7 @@ class ContextRestartTests {
 		restarts.start();
 		await("the return").until(() -> stateSeenBy(stays) == MemberStatus.ALIVE);
 		await("the service").until(() -> seenByOther.passing("restarts").size() == 1);
-		assertThat(seenByOther.passing("restarts").get(0).service().port()).isEqualTo(port(restarts));
+		assertThat(seenByOther.passing("restarts").get(0).service().port()).isEqualTo(httpPort(restarts));
 		assertThat(health(restarts).statusCode()).isEqualTo(200);
 		await("the service of the other")
 			.until(() -> restarts.getBean(ServiceCatalog.class).passing("stays").size() == 1);
@@ -73,14 +67,14 @@ class ContextRestartTests {
 	@Test
 	void aCopyOfACheckpointStartsWithItsOwnNameAddressAndServiceId() {
 		ConfigurableApplicationContext stays = start("stays");
-		ConfigurableApplicationContext copy = start("copy", "--membership.join=" + address(stays));
+		ConfigurableApplicationContext copy = start("copy");
 		Cluster cluster = copy.getBean(Cluster.class);
 		cluster.replaceTags(Map.of("role", "web")).join();
 		ServiceCatalog catalog = stays.getBean(ServiceCatalog.class);
 		await("the service").until(() -> catalog.passing("copy").size() == 1);
 		copy.stop();
 		// another copy keeps the name
-		start("copy", "--membership.join=" + address(stays));
+		start("copy");
 		copy.getEnvironment()
 			.getPropertySources()
 			.addFirst(new MapPropertySource("restored",
@@ -102,30 +96,12 @@ class ContextRestartTests {
 		return context.getBean(Cluster.class).member("restarts").orElseThrow().status();
 	}
 
-	private static String address(ConfigurableApplicationContext context) {
-		return "127.0.0.1:" + context.getBean(Cluster.class).memberlist().localMember().address().getPort();
+	private static HttpResponse<String> health(ConfigurableApplicationContext context) {
+		return http(context).send("GET", "actuator/health", null);
 	}
 
-	private static int port(ConfigurableApplicationContext context) {
-		return ((ServletWebServerApplicationContext) context).getWebServer().getPort();
-	}
-
-	private static HttpResponse<String> health(ConfigurableApplicationContext context) throws Exception {
-		return HttpClient.newHttpClient()
-			.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port(context) + "/actuator/health")).build(),
-					HttpResponse.BodyHandlers.ofString());
-	}
-
-	private ConfigurableApplicationContext start(String name, String... more) {
-		List<String> arguments = new ArrayList<>(
-				List.of("--spring.application.name=" + name, "--membership.node-name=" + name,
-						"--membership.profile=local", "--membership.bind-address=127.0.0.1", "--membership.bind-port=0",
-						"--server.port=0", "--server.address=127.0.0.1", "--spring.main.banner-mode=off"));
-		arguments.addAll(List.of(more));
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
-			.run(arguments.toArray(String[]::new));
-		this.contexts.add(0, context);
-		return context;
+	private ConfigurableApplicationContext start(String name) {
+		return this.applications.start(name, "spring.application.name=" + name);
 	}
 
 	@Configuration(proxyBeanMethods = false)

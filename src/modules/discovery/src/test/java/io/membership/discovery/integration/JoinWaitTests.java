@@ -5,13 +5,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.spring.internal.lifecycle.MembershipJoinException;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -25,9 +25,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("ci")
 class JoinWaitTests {
 
-	private static final String[] ARGUMENTS = { "--membership.bind-address=127.0.0.1", "--membership.bind-port=0",
-			"--membership.profile=local", "--membership.node-name=node", "--membership.join=127.0.0.1:1",
-			"--membership.services.registration.port=4711", "--spring.main.banner-mode=off" };
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties("membership.profile=local", "membership.join=127.0.0.1:1", "membership.services.registration.port=4711");
 
 	@Test
 	void closingTheContextEndsTheWaitImmediatelyAndRegistersNothing(CapturedOutput output) throws Exception {
@@ -35,7 +35,7 @@ class JoinWaitTests {
 		CompletableFuture<Throwable> failure = new CompletableFuture<>();
 		Thread main = new Thread(() -> {
 			try {
-				application(context).run(with("--membership.wait-for-join=1h"));
+				this.applications.withInitializer(context::set).start("node", "membership.wait-for-join=1h");
 			}
 			catch (Throwable ex) {
 				failure.complete(ex);
@@ -47,16 +47,6 @@ class JoinWaitTests {
 		await("the end of the start").until(failure::isDone);
 		assertThat(failure.get()).hasRootCauseInstanceOf(MembershipJoinException.class);
 		assertThat(output).contains("stopped while it waited to join").doesNotContain("Registered as a service");
-	}
-
-	private static SpringApplicationBuilder application(AtomicReference<ConfigurableApplicationContext> context) {
-		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE).initializers(context::set);
-	}
-
-	private static String[] with(String... more) {
-		String[] all = Arrays.copyOf(ARGUMENTS, ARGUMENTS.length + more.length);
-		System.arraycopy(more, 0, all, ARGUMENTS.length, more.length);
-		return all;
 	}
 
 	private static boolean waitsForJoin(Thread thread) {

@@ -29,20 +29,19 @@ import io.membership.discovery.internal.cloud.MembershipReactiveDiscoveryClient;
 import io.membership.discovery.internal.registration.ServiceDiscoveryLifecycle;
 import io.membership.discovery.internal.registration.ServiceRegistrationLifecycle;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import org.junit.jupiter.api.AfterEach;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
@@ -76,14 +75,12 @@ class RoutingControlTests {
 
 	private final OtherRegistry other = new OtherRegistry();
 
-	private ConfigurableApplicationContext context;
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withInitializer((starting) -> starting.getBeanFactory().registerSingleton("other", this.other))
+		.withProperties("spring.application.name=shop", "membership.profile=local", "membership.services.registration.port=4711");
 
-	@AfterEach
-	void close() {
-		if (this.context != null) {
-			this.context.close();
-		}
-	}
+	private ConfigurableApplicationContext context;
 
 	@ParameterizedTest
 	@ValueSource(classes = { Blocking.class, Reactive.class })
@@ -221,13 +218,7 @@ class RoutingControlTests {
 	}
 
 	private void start(String... properties) {
-		this.context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-			.initializers((starting) -> starting.getBeanFactory().registerSingleton("other", this.other))
-			.properties("spring.application.name=shop", "spring.main.banner-mode=off", "membership.profile=local",
-					"membership.bind-address=127.0.0.1", "membership.bind-port=0",
-					"membership.services.registration.port=4711")
-			.properties(properties)
-			.run();
+		this.context = this.applications.run(properties);
 	}
 
 	private static ServiceDefinition stock(int port) {

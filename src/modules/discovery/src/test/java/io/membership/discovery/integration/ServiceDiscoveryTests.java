@@ -1,12 +1,6 @@
 package io.membership.discovery.integration;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -15,23 +9,23 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import com.jayway.jsonpath.JsonPath;
 import io.membership.catalog.CatalogService;
 import io.membership.catalog.ServiceCatalog;
-import io.membership.cluster.Cluster;
 import io.membership.discovery.OnServiceChange;
 import io.membership.discovery.ServiceDeregisteredEvent;
 import io.membership.discovery.ServiceEvent;
 import io.membership.discovery.ServiceHealthChangedEvent;
 import io.membership.discovery.ServiceRegisteredEvent;
 import io.membership.discovery.internal.cloud.MembershipInstanceListSupplier;
-import org.junit.jupiter.api.AfterEach;
+import io.membership.testing.JsonApi;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import tools.jackson.databind.util.RawValue;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
-import org.springframework.boot.web.server.servlet.context.ServletWebServerApplicationContext;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
@@ -52,34 +46,31 @@ import org.springframework.web.client.RestClient;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
+import static io.membership.testing.TestApplications.httpPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Applications with real web servers that find each other over real sockets. */
 class ServiceDiscoveryTests {
 
-	private final HttpClient http = HttpClient.newHttpClient();
-
-	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
-
-	@AfterEach
-	void closeAll() {
-		this.contexts.forEach(ConfigurableApplicationContext::close);
-	}
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withWebServer()
+		.withProperties("membership.profile=local", "management.endpoints.web.exposure.include=*", "spring.jmx.enabled=false");
 
 	@Test
-	void anApplicationFindsCallsAndLosesAnotherByItsName() throws Exception {
+	void anApplicationFindsCallsAndLosesAnotherByItsName() {
 		ConfigurableApplicationContext shop = start("shop");
-		ConfigurableApplicationContext stock = start("stock", join(shop), "--management.server.port=0",
-				"--management.server.address=127.0.0.1", "--membership.services.registration.tags=blue");
+		ConfigurableApplicationContext stock = start("stock", "management.server.port=0",
+				"management.server.address=127.0.0.1", "membership.services.registration.tags=blue");
 		awaitCallable(shop, "stock", 1);
 
-		assertThat(call(shop)).isEqualTo("stock " + port(stock));
+		assertThat(call(shop)).isEqualTo("stock " + httpPort(stock));
 		ServiceInstance instance = shop.getBean(DiscoveryClient.class).getInstances("stock").get(0);
-		assertThat(instance.getPort()).isEqualTo(port(stock));
+		assertThat(instance.getPort()).isEqualTo(httpPort(stock));
 		assertThat(instance.getMetadata()).containsEntry("tags", "blue").containsKey("management.port");
 		int managementPort = Integer.parseInt(instance.getMetadata().get("management.port"));
-		assertThat(managementPort).isNotEqualTo(port(stock));
-		assertThat(get(managementPort, "/actuator/health/liveness").statusCode()).isEqualTo(200);
+		assertThat(managementPort).isNotEqualTo(httpPort(stock));
+		assertThat(get(managementPort, "actuator/health/liveness").statusCode()).isEqualTo(200);
 		assertThat(instance.getInstanceId()).isEqualTo(stock.getBean(Registration.class).getInstanceId());
 
 		AvailabilityChangeEvent.publish(stock, ReadinessState.REFUSING_TRAFFIC);
@@ -107,25 +98,25 @@ class ServiceDiscoveryTests {
 
 	@Test
 	@Tag("ci")
-	void theEndpointShowsTheLocalServicesAndTheCatalogAndChangesOnlyTheFirst() throws Exception {
+	void theEndpointShowsTheLocalServicesAndTheCatalogAndChangesOnlyTheFirst() {
 		ConfigurableApplicationContext shop = start("shop",
-				"--management.endpoint.clusterservices.access=unrestricted");
+				"management.endpoint.clusterservices.access=unrestricted");
 		awaitCallable(shop, "shop", 1);
-		int port = port(shop);
-		String all = get(port, "/actuator/clusterservices").body();
+		int port = httpPort(shop);
+		String all = get(port, "actuator/clusterservices").body();
 		assertThat(JsonPath.<List<String>>read(all, "$.local.services[*].name")).containsExactly("shop");
 		assertThat(JsonPath.<List<String>>read(all, "$.catalog.services[*].name")).containsExactly("shop");
 
-		String path = "/actuator/clusterservices/local/extra";
+		String path = "actuator/clusterservices/local/extra";
 		assertThat(post(port, path, "{\"name\":\"stock\",\"port\":8080,\"tags\":\"a,b\",\"metadata\":\"n=1,m=x=y\"}"))
 			.isEqualTo(204);
-		String local = get(port, "/actuator/clusterservices/local").body();
+		String local = get(port, "actuator/clusterservices/local").body();
 		assertThat(JsonPath.<List<String>>read(local, "$.services[*].id")).contains("extra");
 		assertThat(JsonPath.<List<String>>read(local, "$.syncers[*].catalog")).containsExactly("gossip");
 		assertThat(JsonPath.<String>read(get(port, path).body(), "$.metadata.m")).isEqualTo("x=y");
 		await("the service in the catalog")
-			.until(() -> get(port, "/actuator/clusterservices/catalog/stock").statusCode() == 200);
-		String stock = get(port, "/actuator/clusterservices/catalog/stock").body();
+			.until(() -> get(port, "actuator/clusterservices/catalog/stock").statusCode() == 200);
+		String stock = get(port, "actuator/clusterservices/catalog/stock").body();
 		assertThat(JsonPath.<List<Map<String, Object>>>read(stock, "$.instances")).singleElement()
 			.satisfies((instance) -> assertThat(instance).containsEntry("id", "extra")
 				.containsEntry("address", "127.0.0.1")
@@ -136,36 +127,36 @@ class ServiceDiscoveryTests {
 
 		AvailabilityChangeEvent.publish(shop, ReadinessState.REFUSING_TRAFFIC);
 		awaitCallable(shop, "shop", 0);
-		assertThat(JsonPath.<List<?>>read(get(port, "/actuator/clusterservices/catalog/shop?passing=true").body(),
+		assertThat(JsonPath.<List<?>>read(get(port, "actuator/clusterservices/catalog/shop?passing=true").body(),
 				"$.instances"))
 			.isEmpty();
-		assertThat(JsonPath.<List<?>>read(get(port, "/actuator/clusterservices/catalog?passing=true").body(),
+		assertThat(JsonPath.<List<?>>read(get(port, "actuator/clusterservices/catalog?passing=true").body(),
 				"$.services[*].instances[*]"))
 			.hasSize(1);
 
-		assertThat(get(port, "/actuator/clusterservices/catalog/none").statusCode()).isEqualTo(404);
+		assertThat(get(port, "actuator/clusterservices/catalog/none").statusCode()).isEqualTo(404);
 
 		assertThat(delete(port, path)).isEqualTo(204);
 		assertThat(delete(port, path)).isEqualTo(404);
-		assertThat(delete(port, "/actuator/clusterservices/catalog/shop")).isEqualTo(404);
-		assertThat(post(port, "/actuator/clusterservices/local/bad", "{\"port\":70000}")).isEqualTo(400);
-		assertThat(post(port, "/actuator/clusterservices/local/bad", "{\"port\":1,\"metadata\":\"n\"}")).isEqualTo(400);
-		assertThat(post(port, "/actuator/clusterservices/local/bad", "{\"port\":1,\"address\":\"stock_1\"}"))
+		assertThat(delete(port, "actuator/clusterservices/catalog/shop")).isEqualTo(404);
+		assertThat(post(port, "actuator/clusterservices/local/bad", "{\"port\":70000}")).isEqualTo(400);
+		assertThat(post(port, "actuator/clusterservices/local/bad", "{\"port\":1,\"metadata\":\"n\"}")).isEqualTo(400);
+		assertThat(post(port, "actuator/clusterservices/local/bad", "{\"port\":1,\"address\":\"stock_1\"}"))
 			.isEqualTo(400);
-		assertThat(post(port, "/actuator/clusterservices/catalog/x", "{\"port\":1}")).isEqualTo(404);
-		assertThat(get(port, "/actuator/clusterservices/else").statusCode()).isEqualTo(404);
-		assertThat(get(port, "/actuator/clusterservices/catalog/unknown").statusCode()).isEqualTo(404);
+		assertThat(post(port, "actuator/clusterservices/catalog/x", "{\"port\":1}")).isEqualTo(404);
+		assertThat(get(port, "actuator/clusterservices/else").statusCode()).isEqualTo(404);
+		assertThat(get(port, "actuator/clusterservices/catalog/unknown").statusCode()).isEqualTo(404);
 
 	}
 
 	@Test
 	@Tag("slow")
 	void theLoadBalancerCallsThroughTheSupplierOfTheStarter() {
-		ConfigurableApplicationContext shop = start("shop", "--membership.services.selector.default=env=test");
-		ConfigurableApplicationContext stock = start("stock", join(shop),
-				"--membership.services.registration.metadata.env=test");
+		ConfigurableApplicationContext shop = start("shop", "membership.services.selector.default=env=test");
+		ConfigurableApplicationContext stock = start("stock",
+				"membership.services.registration.metadata.env=test");
 		awaitCallable(shop, "stock", 1);
-		assertThat(call(shop)).isEqualTo("stock " + port(stock));
+		assertThat(call(shop)).isEqualTo("stock " + httpPort(stock));
 		assertThat(shop.getBean(DiscoveryClient.class).getInstances("shop")).isEmpty();
 		assertThat(
 				shop.getBean(LoadBalancerClientFactory.class).getInstance("stock", ServiceInstanceListSupplier.class))
@@ -174,95 +165,77 @@ class ServiceDiscoveryTests {
 
 	@Tag("ci")
 	@Test
-	void anOperatorTakesAnInstanceOutOfRotationAndTheOthersSeeWhy() throws Exception {
+	void anOperatorTakesAnInstanceOutOfRotationAndTheOthersSeeWhy() {
 		ConfigurableApplicationContext shop = start("shop");
-		ConfigurableApplicationContext stock = start("stock", join(shop),
-				"--management.endpoint.clusterservices.access=unrestricted");
+		ConfigurableApplicationContext stock = start("stock",
+				"management.endpoint.clusterservices.access=unrestricted");
 		awaitCallable(shop, "stock", 1);
-		String path = "/actuator/clusterservices";
-		assertThat(post(port(stock), path, "{\"maintenance\":true,\"reason\":\"new disk\",\"timeToLive\":\"1h\"}"))
+		String path = "actuator/clusterservices";
+		assertThat(post(httpPort(stock), path, "{\"maintenance\":true,\"reason\":\"new disk\",\"timeToLive\":\"1h\"}"))
 			.isEqualTo(204);
 		awaitCallable(shop, "stock", 0);
 		assertThat(shop.getBean(ServiceCatalog.class).instances("stock").get(0).reason().orElseThrow())
 			.startsWith("maintenance until ")
 			.endsWith(": new disk");
 		AvailabilityChangeEvent.publish(stock, ReadinessState.ACCEPTING_TRAFFIC);
-		assertThat(get(port(stock), path + "/local").body()).contains("_node_maintenance", "new disk");
-		assertThat(post(port(stock), path, "{\"maintenance\":false}")).isEqualTo(204);
+		assertThat(get(httpPort(stock), path + "/local").body()).contains("_node_maintenance", "new disk");
+		assertThat(post(httpPort(stock), path, "{\"maintenance\":false}")).isEqualTo(204);
 		awaitCallable(shop, "stock", 1);
-		assertThat(post(port(stock), path, "{\"maintenance\":true,\"reason\":\"x\",\"id\":\"other\"}")).isEqualTo(404);
-		assertThat(answer(port(stock), path, "{\"maintenance\":true}").body()).contains("needs a reason");
-		assertThat(answer(port(stock), path, "{\"maintenance\":true,\"reason\":\"x\",\"persistent\":true}").body())
+		assertThat(post(httpPort(stock), path, "{\"maintenance\":true,\"reason\":\"x\",\"id\":\"other\"}")).isEqualTo(404);
+		assertThat(answer(httpPort(stock), path, "{\"maintenance\":true}").body()).contains("needs a reason");
+		assertThat(answer(httpPort(stock), path, "{\"maintenance\":true,\"reason\":\"x\",\"persistent\":true}").body())
 			.contains("configure a snapshot path");
-		assertThat(post(port(shop), path, "{\"maintenance\":true,\"reason\":\"x\"}")).isIn(404, 405);
+		assertThat(post(httpPort(shop), path, "{\"maintenance\":true,\"reason\":\"x\"}")).isIn(404, 405);
 	}
 
 	@Test
 	@Tag("ci")
-	void theEndpointIsReadOnlyByDefault() throws Exception {
+	void theEndpointIsReadOnlyByDefault() {
 		ConfigurableApplicationContext shop = start("shop");
-		assertThat(get(port(shop), "/actuator/clusterservices/local").statusCode()).isEqualTo(200);
-		assertThat(post(port(shop), "/actuator/clusterservices/local/extra", "{\"port\":8080}")).isIn(404, 405);
-		assertThat(delete(port(shop), "/actuator/clusterservices/local/extra")).isIn(404, 405);
+		assertThat(get(httpPort(shop), "actuator/clusterservices/local").statusCode()).isEqualTo(200);
+		assertThat(post(httpPort(shop), "actuator/clusterservices/local/extra", "{\"port\":8080}")).isIn(404, 405);
+		assertThat(delete(httpPort(shop), "actuator/clusterservices/local/extra")).isIn(404, 405);
 	}
 
 	@Test
 	@Tag("ci")
-	void springCloudsEndpointSetsTheStatusAndRefusesAnUnknownOne() throws Exception {
+	void springCloudsEndpointSetsTheStatusAndRefusesAnUnknownOne() {
 		ConfigurableApplicationContext shop = start("shop");
 		awaitCallable(shop, "shop", 1);
-		String path = "/actuator/serviceregistry";
-		HttpResponse<String> refused = answer(port(shop), path, "{\"status\":\"STARTING\"}");
+		String path = "actuator/serviceregistry";
+		HttpResponse<String> refused = answer(httpPort(shop), path, "{\"status\":\"STARTING\"}");
 		assertThat(refused.statusCode()).isEqualTo(400);
 		assertThat(refused.body()).contains("STARTING", "out_of_service");
-		assertThat(post(port(shop), path, "{\"status\":\"OUT_OF_SERVICE\"}")).isEqualTo(200);
+		assertThat(post(httpPort(shop), path, "{\"status\":\"OUT_OF_SERVICE\"}")).isEqualTo(200);
 		awaitCallable(shop, "shop", 0);
-		assertThat(get(port(shop), path).body()).contains("critical");
+		assertThat(get(httpPort(shop), path).body()).contains("critical");
 	}
 
 	@Test
 	@Tag("slow")
-	void anUnreachableConsulFailsNeitherLivenessNorReadiness() throws Exception {
-		ConfigurableApplicationContext shop = start("shop", "--membership.services.consul.url=http://127.0.0.1:1",
-				"--membership.services.consul.timeout=200ms", "--management.metrics.enable.all=true");
+	void anUnreachableConsulFailsNeitherLivenessNorReadiness() {
+		ConfigurableApplicationContext shop = start("shop", "membership.services.consul.url=http://127.0.0.1:1",
+				"membership.services.consul.timeout=200ms", "management.metrics.enable.all=true");
 		awaitCallable(shop, "shop", 1);
-		await("a failed sync").until(() -> syncFailures(port(shop)) > 0);
-		assertThat(get(port(shop), "/actuator/health/liveness").statusCode()).isEqualTo(200);
-		assertThat(get(port(shop), "/actuator/health/readiness").statusCode()).isEqualTo(200);
-		assertThat(get(port(shop), "/actuator/health").statusCode()).isEqualTo(200);
-		String local = get(port(shop), "/actuator/clusterservices/local").body();
+		await("a failed sync").until(() -> syncFailures(httpPort(shop)) > 0);
+		assertThat(get(httpPort(shop), "actuator/health/liveness").statusCode()).isEqualTo(200);
+		assertThat(get(httpPort(shop), "actuator/health/readiness").statusCode()).isEqualTo(200);
+		assertThat(get(httpPort(shop), "actuator/health").statusCode()).isEqualTo(200);
+		String local = get(httpPort(shop), "actuator/clusterservices/local").body();
 		assertThat(JsonPath.<Integer>read(local, "$.outOfSync")).isPositive();
 		assertThat(JsonPath.<List<String>>read(local, "$.syncers[*].catalog")).containsExactly("gossip", "consul");
 	}
 
-	private double syncFailures(int port) throws IOException, InterruptedException {
-		String path = "/actuator/metrics/membership.services.sync.failures";
+	private double syncFailures(int port) {
+		String path = "actuator/metrics/membership.services.sync.failures";
 		HttpResponse<String> response = get(port, path);
 		return (response.statusCode() == 200)
 				? JsonPath.<List<Double>>read(response.body(), "$.measurements[?(@.statistic=='COUNT')].value").get(0)
 				: 0;
 	}
 
-	private ConfigurableApplicationContext start(String name, String... arguments) {
-		List<String> all = new ArrayList<>(
-				List.of("--spring.application.name=" + name, "--server.port=0", "--server.address=127.0.0.1",
-						"--membership.bind-address=127.0.0.1", "--membership.bind-port=0", "--membership.profile=local",
-						"--membership.node-name=" + name + "-node", "--management.endpoints.web.exposure.include=*",
-						"--spring.main.banner-mode=off", "--spring.jmx.enabled=false"));
-		all.addAll(Arrays.asList(arguments));
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
-			.run(all.toArray(String[]::new));
-		this.contexts.add(0, context);
-		return context;
-	}
-
-	private static String join(ConfigurableApplicationContext other) {
-		return "--membership.join=127.0.0.1:"
-				+ other.getBean(Cluster.class).memberlist().localMember().address().getPort();
-	}
-
-	private static int port(ConfigurableApplicationContext context) {
-		return ((ServletWebServerApplicationContext) context).getWebServer().getPort();
+	private ConfigurableApplicationContext start(String name, String... properties) {
+		return this.applications.withProperties("spring.application.name=" + name).start(name + "-node", properties);
 	}
 
 	private static String call(ConfigurableApplicationContext shop) {
@@ -279,29 +252,24 @@ class ServiceDiscoveryTests {
 			.until(() -> context.getBean(DiscoveryClient.class).getInstances(service).size() == instances);
 	}
 
-	private HttpResponse<String> get(int port, String path) throws IOException, InterruptedException {
-		return this.http.send(HttpRequest.newBuilder(uri(port, path)).build(), HttpResponse.BodyHandlers.ofString());
+	private HttpResponse<String> get(int port, String path) {
+		return http(port).send("GET", path, null);
 	}
 
-	private int post(int port, String path, String body) throws IOException, InterruptedException {
+	private int post(int port, String path, String body) {
 		return answer(port, path, body).statusCode();
 	}
 
-	private HttpResponse<String> answer(int port, String path, String body) throws IOException, InterruptedException {
-		return this.http.send(HttpRequest.newBuilder(uri(port, path))
-			.header("Content-Type", "application/json")
-			.POST(HttpRequest.BodyPublishers.ofString(body))
-			.build(), HttpResponse.BodyHandlers.ofString());
+	private HttpResponse<String> answer(int port, String path, String body) {
+		return http(port).send("POST", path, new RawValue(body));
 	}
 
-	private int delete(int port, String path) throws IOException, InterruptedException {
-		return this.http
-			.send(HttpRequest.newBuilder(uri(port, path)).DELETE().build(), HttpResponse.BodyHandlers.ofString())
-			.statusCode();
+	private int delete(int port, String path) {
+		return http(port).send("DELETE", path, null).statusCode();
 	}
 
-	private static URI uri(int port, String path) {
-		return URI.create("http://127.0.0.1:" + port + path);
+	private static JsonApi http(int port) {
+		return new JsonApi("http://127.0.0.1:" + port);
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -5,9 +5,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -23,24 +21,22 @@ import io.membership.catalog.ServiceRegistration;
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.cluster.Cluster;
 import io.membership.discovery.ServiceRegisteredEvent;
-import org.junit.jupiter.api.AfterEach;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -52,6 +48,8 @@ import org.springframework.web.bind.annotation.RestController;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
+import static io.membership.testing.TestApplications.http;
+import static io.membership.testing.TestApplications.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -60,12 +58,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @ExtendWith(OutputCaptureExtension.class)
 class ServiceLifecycleTests {
 
-	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
-
-	@AfterEach
-	void closeAll() {
-		this.contexts.forEach(ConfigurableApplicationContext::close);
-	}
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties("spring.application.name=${membership.node-name}", "server.address=127.0.0.1", "server.port=0");
 
 	@Test
 	void anApplicationHasTheCatalogBeforeItsWebServerStarts() {
@@ -79,12 +74,12 @@ class ServiceLifecycleTests {
 	}
 
 	private void startRepeatedly(int starts) {
-		ConfigurableApplicationContext seed = start(withoutWeb(), "seed");
-		ConfigurableApplicationContext stock = start(withoutWeb(), "stock", join(seed),
+		ConfigurableApplicationContext seed = this.applications.start("seed");
+		ConfigurableApplicationContext stock = this.applications.start("stock",
 				"membership.services.registration.port=4711");
 		await("stock").until(() -> catalog(seed).passing("stock").size() == 1);
 		for (int i = 0; i < starts; i++) {
-			try (ConfigurableApplicationContext shop = start(withWeb(), "shop", join((i % 2 == 0) ? seed : stock))) {
+			try (ConfigurableApplicationContext shop = this.applications.withWebServer().start("shop", joining((i % 2 == 0) ? seed : stock))) {
 				assertThat(shop.getBean(Application.class).stocksAtStart).as("start " + i).isOne();
 			}
 		}
@@ -92,23 +87,23 @@ class ServiceLifecycleTests {
 
 	@Test
 	void anApplicationWhoseSeedsAreDownStartsAndLogsTheProblem(CapturedOutput output) {
-		start(withoutWeb(), "shop", "membership.join=127.0.0.1:1");
+		this.applications.start("shop", "membership.join=127.0.0.1:1");
 		assertThat(output).contains("because no other member was reached through the seeds");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "management.server.port=0", "membership.leave.on-shutdown=false", "child" })
 	void aRequestInProgressDuringTheShutdownSeesANewInstance(String variant) {
-		ConfigurableApplicationContext other = start(withoutWeb(), "other");
+		ConfigurableApplicationContext other = this.applications.start("other");
 		boolean child = variant.equals("child");
 		ConfigurableApplicationContext shop = child
-				? start(withoutWeb(), "shop", join(other), "membership.services.registration.port=4711")
-				: start(withWeb(), "shop", join(other), variant);
-		ConfigurableApplicationContext web = child ? start(withWeb().parent(shop), "shop") : shop;
+				? this.applications.start("shop", "membership.services.registration.port=4711")
+				: this.applications.withWebServer().start("shop", variant);
+		ConfigurableApplicationContext web = child ? this.applications.withWebServer().withParent(shop).startAlone("shop") : shop;
 		Application application = web.getBean(Application.class);
 		Application listener = shop.getBean(Application.class);
 		await("shop").until(() -> catalog(other).passing("shop").size() == 1);
-		URI uri = URI.create("http://127.0.0.1:" + ((WebServerApplicationContext) web).getWebServer().getPort());
+		URI uri = URI.create(http(web).baseUrl());
 		CompletableFuture<HttpResponse<String>> response = HttpClient.newHttpClient()
 			.sendAsync(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
 		await("the request").until(application.requested::isDone);
@@ -133,10 +128,10 @@ class ServiceLifecycleTests {
 
 	@Test
 	void aChildContextWithAConfiguredPortHasDeregisteredEverywhereWhenItIsClosed() {
-		ConfigurableApplicationContext other = start(withoutWeb(), "other");
-		ConfigurableApplicationContext parent = start(withoutWeb(), "shop", join(other),
+		ConfigurableApplicationContext other = this.applications.start("other");
+		ConfigurableApplicationContext parent = this.applications.start("shop",
 				"membership.services.registration.port=4711");
-		ConfigurableApplicationContext child = start(withWeb().parent(parent), "shop");
+		ConfigurableApplicationContext child = this.applications.withWebServer().withParent(parent).startAlone("shop");
 		await("shop").until(() -> catalog(other).passing("shop").size() == 1);
 		child.close();
 		assertThat(catalog(other).instances("shop")).isEmpty();
@@ -144,8 +139,8 @@ class ServiceLifecycleTests {
 
 	@Test
 	void aMemberThatDoesNotLeaveHasDeregisteredEverywhereWhenItIsClosed() {
-		ConfigurableApplicationContext other = start(withoutWeb(), "other");
-		ConfigurableApplicationContext shop = start(withoutWeb(), "shop", join(other),
+		ConfigurableApplicationContext other = this.applications.start("other");
+		ConfigurableApplicationContext shop = this.applications.start("shop",
 				"membership.services.registration.port=4711", "membership.leave.on-shutdown=false");
 		await("shop").until(() -> catalog(other).passing("shop").size() == 1);
 		shop.close();
@@ -155,7 +150,7 @@ class ServiceLifecycleTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "readiness", "traffic" })
 	void anInstanceFollowsItsHealthGroupAndItsLiveness(String group) {
-		ConfigurableApplicationContext stock = start(withWeb(), "stock",
+		ConfigurableApplicationContext stock = this.applications.withWebServer().start("stock",
 				"management.endpoint.health.group." + group + ".include=readinessState,database,cluster",
 				"membership.services.registration.health-group=" + (group.equals("readiness") ? "" : group),
 				"membership.services.registration.health-interval=20ms");
@@ -179,14 +174,14 @@ class ServiceLifecycleTests {
 
 	@Test
 	void aHealthGroupThatDoesNotExistFailsStartup(CapturedOutput output) {
-		assertThatThrownBy(() -> start(withWeb(), "stock", "membership.services.registration.health-group=typo"))
+		assertThatThrownBy(() -> this.applications.withWebServer().start("stock", "membership.services.registration.health-group=typo"))
 			.isNotNull();
 		assertThat(output).contains("membership.services.registration.health-group").contains("no group 'typo'");
 	}
 
 	@Test
 	void aValueThatIsInvalidInAUriIsHiddenFromSpringCloudAndReported(CapturedOutput output) {
-		ConfigurableApplicationContext context = start(withoutWeb(), "orders", "spring.application.name=Order Service",
+		ConfigurableApplicationContext context = this.applications.start("orders", "spring.application.name=Order Service",
 				"membership.services.registration.port=4711");
 		List<ServiceDefinition> services = new ArrayList<>(List.of(ServiceDefinition.of("stock", 0),
 				ServiceDefinition.of("stock", 1).withId("host").withAddress("a b"),
@@ -203,34 +198,6 @@ class ServiceLifecycleTests {
 		assertThat(context.getBean(DiscoveryClient.class).getServices()).containsExactly("stock");
 		eventually(() -> assertThat(context.getBean(DiscoveryClient.class).getInstances("stock")).hasSize(1));
 		assertThat(output).contains("Spring Cloud cannot call this application, because its name 'Order Service'");
-	}
-
-	private static SpringApplicationBuilder withWeb() {
-		return new SpringApplicationBuilder(Application.class);
-	}
-
-	private static SpringApplicationBuilder withoutWeb() {
-		return withWeb().web(WebApplicationType.NONE);
-	}
-
-	private ConfigurableApplicationContext start(SpringApplicationBuilder builder, String name, String... more) {
-		Map<String, String> properties = new LinkedHashMap<>(Map.of("spring.application.name", name, "server.port", "0",
-				"server.address", "127.0.0.1", "membership.bind-address", "127.0.0.1", "membership.bind-port", "0",
-				"membership.node-name", name, "spring.main.banner-mode", "off"));
-		for (String property : more) {
-			properties.put(property.split("=", 2)[0], property.split("=", 2)[1]);
-		}
-		ConfigurableApplicationContext context = builder.run(properties.entrySet()
-			.stream()
-			.map((property) -> "--" + property.getKey() + "=" + property.getValue())
-			.toArray(String[]::new));
-		this.contexts.add(0, context);
-		return context;
-	}
-
-	private static String join(ConfigurableApplicationContext other) {
-		return "membership.join=127.0.0.1:"
-				+ other.getBean(Cluster.class).memberlist().localMember().address().getPort();
 	}
 
 	private static ServiceCatalog catalog(ConfigurableApplicationContext context) {

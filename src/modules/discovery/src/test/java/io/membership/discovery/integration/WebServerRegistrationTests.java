@@ -2,9 +2,6 @@ package io.membership.discovery.integration;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -26,14 +23,14 @@ import io.membership.spring.OnUserEvent;
 import io.membership.spring.event.MemberUpdatedEvent;
 import io.membership.testing.JsonApi;
 import io.membership.testing.Ports;
+import io.membership.testing.TestApplications;
 import org.apache.catalina.startup.Tomcat;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.mock.web.SpringBootMockServletContext;
@@ -41,7 +38,6 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.boot.web.context.servlet.AnnotationConfigServletWebApplicationContext;
-import org.springframework.boot.web.server.servlet.context.ServletWebServerApplicationContext;
 import org.springframework.boot.web.servlet.support.SpringBootServletInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -51,46 +47,40 @@ import org.springframework.context.event.SimpleApplicationEventMulticaster;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
+import static io.membership.testing.TestApplications.httpPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Applications whose web server becomes known late, elsewhere, or never. */
 @ExtendWith(OutputCaptureExtension.class)
 class WebServerRegistrationTests {
 
-	private static final String[] ARGUMENTS = { "--spring.application.name=orders", "--server.port=0",
-			"--server.address=127.0.0.1", "--membership.bind-address=127.0.0.1", "--membership.bind-port=0",
-			"--membership.profile=local", "--membership.node-name=node", "--spring.main.banner-mode=off",
-			"--spring.jmx.enabled=false" };
+	private static final String[] PROPERTIES = { "spring.application.name=orders", "server.port=0",
+			"server.address=127.0.0.1", "membership.bind-address=127.0.0.1", "membership.bind-port=0",
+			"membership.profile=local", "membership.node-name=node", "spring.main.banner-mode=off",
+			"spring.jmx.enabled=false" };
 
-	private final Queue<ConfigurableApplicationContext> contexts = new ArrayDeque<>();
-
-	@AfterEach
-	void close() {
-		this.contexts.forEach(ConfigurableApplicationContext::close);
-	}
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties(PROPERTIES);
 
 	@Test
 	@Tag("ci")
 	void aPortThatIsReportedAfterStartupIsRegistered() {
-		ConfigurableApplicationContext context = run(new SpringApplicationBuilder(Application.class, LateEvents.class));
+		ConfigurableApplicationContext context = this.applications.withWebServer().withSources(LateEvents.class).run();
 		assertThat(services(context)).isEmpty();
 		context.getBean(LateEvents.class).deliver();
 		await("the registration").until(() -> services(context).size() == 1);
-		assertThat(services(context).get(0).service().port()).isEqualTo(port(context));
+		assertThat(services(context).get(0).service().port()).isEqualTo(httpPort(context));
 	}
 
 	@Test
 	@Tag("slow")
 	void theDeregisterDelayFollowsASlowLeave() {
-		Cluster silent = run(new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE))
+		Cluster silent = this.applications.run()
 			.getBean(Cluster.class);
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class).run(
-				"--spring.application.name=stock", "--server.port=0", "--server.address=127.0.0.1",
-				"--membership.bind-address=127.0.0.1", "--membership.bind-port=0", "--membership.node-name=leaving",
-				"--membership.probe.interval=10m", "--membership.probe.exit-watch=false",
-				"--membership.services.registration.deregister-delay=900ms",
-				"--membership.join=127.0.0.1:" + silent.memberlist().localMember().address().getPort());
-		this.contexts.add(context);
+		ConfigurableApplicationContext context = this.applications.withWebServer()
+			.start("leaving", "spring.application.name=stock", "membership.profile=lan", "membership.probe.interval=10m",
+					"membership.probe.exit-watch=false", "membership.services.registration.deregister-delay=900ms");
 		await("the join").until(() -> context.getBean(Cluster.class).allMembers().size() == 2);
 		silent.shutdown().join();
 		long start = System.nanoTime();
@@ -101,16 +91,12 @@ class WebServerRegistrationTests {
 	@Tag("ci")
 	@Test
 	void theWebServerOfAChildContextIsRegisteredWhileItRuns() {
-		ConfigurableApplicationContext parent = run(
-				new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE));
+		ConfigurableApplicationContext parent = this.applications.run();
 		assertThat(services(parent)).isEmpty();
 		for (int i = 0; i < 2; i++) {
-			ConfigurableApplicationContext child = new SpringApplicationBuilder(Application.class, Handlers.class)
-				.parent(parent)
-				.run(ARGUMENTS);
-			this.contexts.add(child);
+			ConfigurableApplicationContext child = this.applications.withWebServer().withSources(Handlers.class).withParent(parent).run();
 			eventually(() -> assertThat(services(parent)).singleElement()
-				.satisfies((service) -> assertThat(service.service().port()).isEqualTo(port(child))));
+				.satisfies((service) -> assertThat(service.service().port()).isEqualTo(httpPort(child))));
 			parent.getBean(Cluster.class).publish("deployed", new byte[0], false).join();
 			await("the event in the child").until(() -> child.getBean(Handlers.class).heard.size() == 1);
 			child.close();
@@ -123,16 +109,10 @@ class WebServerRegistrationTests {
 	@Test
 	@Tag("ci")
 	void aChildContextReceivesMemberAndServiceEventsWhileItRuns() {
-		ConfigurableApplicationContext parent = run(
-				new SpringApplicationBuilder(Application.class, ServiceHandlers.class).web(WebApplicationType.NONE));
+		ConfigurableApplicationContext parent = this.applications.withSources(ServiceHandlers.class).run();
 		ServiceHandlers outer = parent.getBean(ServiceHandlers.class);
 		for (int i = 1; i <= 2; i++) {
-			ConfigurableApplicationContext child = new SpringApplicationBuilder(Application.class,
-					ServiceHandlers.class)
-				.web(WebApplicationType.NONE)
-				.parent(parent)
-				.run(ARGUMENTS);
-			this.contexts.add(child);
+			ConfigurableApplicationContext child = this.applications.withSources(ServiceHandlers.class).withParent(parent).run();
 			ServiceHandlers inner = child.getBean(ServiceHandlers.class);
 			parent.getBean(LocalServices.class)
 				.register(ServiceRegistration
@@ -160,8 +140,7 @@ class WebServerRegistrationTests {
 	@Test
 	void anApplicationInAServletContainerIsRegisteredWithTheGivenPortUntilTheContainerStops(@TempDir Path folder,
 			CapturedOutput output) throws Exception {
-		ConfigurableApplicationContext other = run(
-				new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE));
+		ConfigurableApplicationContext other = this.applications.run();
 		ServiceCatalog catalog = other.getBean(ServiceCatalog.class);
 		Cluster cluster = other.getBean(Cluster.class);
 		int port = Ports.reserve();
@@ -185,12 +164,13 @@ class WebServerRegistrationTests {
 	void aTestWithAMockContainerIsNotAdvisedToSetItsPort(CapturedOutput output) {
 		AnnotationConfigServletWebApplicationContext context = new AnnotationConfigServletWebApplicationContext();
 		context.setServletContext(new SpringBootMockServletContext(""));
-		TestPropertyValues.of(Arrays.stream(ARGUMENTS).map((argument) -> argument.substring(2))).applyTo(context);
+		TestPropertyValues.of(PROPERTIES).applyTo(context);
 		context.register(Application.class);
-		this.contexts.add(context);
-		context.refresh();
-		assertThat(context.getBean(Cluster.class).allMembers()).hasSize(1);
-		assertThat(output).doesNotContain("servlet container");
+		try (context) {
+			context.refresh();
+			assertThat(context.getBean(Cluster.class).allMembers()).hasSize(1);
+			assertThat(output).doesNotContain("servlet container");
+		}
 	}
 
 	/** Runs a check while a servlet container, started by hand, runs an application. */
@@ -212,20 +192,8 @@ class WebServerRegistrationTests {
 		}
 	}
 
-	private ConfigurableApplicationContext run(SpringApplicationBuilder application, String... more) {
-		List<String> arguments = new ArrayList<>(List.of(ARGUMENTS));
-		arguments.addAll(List.of(more));
-		ConfigurableApplicationContext context = application.run(arguments.toArray(String[]::new));
-		this.contexts.add(context);
-		return context;
-	}
-
 	private static List<LocalService> services(ConfigurableApplicationContext context) {
 		return List.copyOf(context.getBean(LocalServices.class).services());
-	}
-
-	private static int port(ConfigurableApplicationContext context) {
-		return ((ServletWebServerApplicationContext) context).getWebServer().getPort();
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -303,7 +271,7 @@ class WebServerRegistrationTests {
 		@Override
 		protected SpringApplicationBuilder configure(SpringApplicationBuilder builder) {
 			return builder.sources(Application.class)
-				.properties(Arrays.stream(ARGUMENTS).map((argument) -> argument.substring(2)).toArray(String[]::new))
+				.properties(PROPERTIES)
 				.properties(this.properties);
 		}
 

@@ -1,25 +1,21 @@
 package io.membership.jobs.autoconfigure;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
-import io.membership.gossip.Memberlist;
 import io.membership.jobs.OnOwner;
 import io.membership.jobs.internal.actuate.JobMeters;
 import io.membership.spring.internal.metrics.MeterDefinition;
+import io.membership.testing.TestApplications;
 import io.membership.testing.WatchedSeries;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -34,46 +30,30 @@ import static io.membership.testing.Eventually.await;
 @org.junit.jupiter.api.Tag("ci")
 class JobMetersTests {
 
-	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();
-
-	@AfterEach
-	void close() {
-		this.applications.forEach(ConfigurableApplicationContext::close);
-	}
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties("membership.profile=local", "membership.quorum.size=2", "membership.quorum.grace=0s");
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void eachSeriesFollowsItsCondition(CapturedOutput output) {
-		ConfigurableApplicationContext self = start("self", Work.class);
+		ConfigurableApplicationContext self = this.applications.withSources(Work.class).start("self");
 		Work work = self.getBean(Work.class);
 		WatchedSeries series = watch(self.getBean(MeterRegistry.class));
 		await("a missed trigger").until(() -> output.toString().contains("has no owner"));
 
-		int port = self.getBean(Memberlist.class).localMember().address().getPort();
-		series.assertRise(() -> start("peer", Application.class, "membership.join=127.0.0.1:" + port), "quorum",
+		series.assertRise(() -> this.applications.start("peer"), "quorum",
 				"job.owner", "job.runs:late", "job.runs:skipped", "job.runs:started");
 
 		CountDownLatch entered = new CountDownLatch(1);
 		CompletableFuture<?> call = CompletableFuture.runAsync(() -> work.block(entered),
 				new SimpleAsyncTaskExecutor());
 		await("the call").until(() -> entered.getCount() == 0);
-		series.assertRise(() -> series.assertFall(this.applications.get(1)::close, "quorum", "job.owner"),
+		series.assertRise(() -> series.assertFall(this.applications.get("peer")::close, "quorum", "job.owner"),
 				"job.runs:interrupted");
 		await("the end of the call").until(call::isDone);
 
 		series.assertAllMoved();
-	}
-
-	private ConfigurableApplicationContext start(String name, Class<?> source, String... properties) {
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class, source)
-			.web(WebApplicationType.NONE)
-			.properties("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.bind-port=0",
-					"membership.profile=local", "membership.quorum.size=2", "membership.quorum.grace=0s",
-					"spring.main.banner-mode=off")
-			.properties(properties)
-			.run();
-		this.applications.add(context);
-		return context;
 	}
 
 	private static WatchedSeries watch(MeterRegistry registry) {

@@ -16,12 +16,13 @@ import io.membership.jobs.Owners;
 import io.membership.jobs.event.OwnersChangedEvent;
 import io.membership.jobs.internal.actuate.JobsEndpointContributor.JobDescriptor;
 import io.membership.spring.internal.actuate.ClusterEndpoint;
-import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.testing.Ports;
+import io.membership.testing.TestApplications;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -45,55 +46,57 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @ExtendWith(OutputCaptureExtension.class)
 class OnOwnerTests {
 
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of()
+		.withProperties("membership.profile=local", "work=billing", "management.endpoints.web.exposure.include=cluster", "spring.jmx.enabled=false");
+
 	@Test
 	void aScheduledMethodRunsOnTheOwnerAndMovesWhenItLeaves() {
-		try (ConfigurableApplicationContext one = run(Application.class, "one")) {
-			Work alone = one.getBean(Work.class);
-			await("the work of a member alone").until(() -> alone.runs() > 0);
-			MeterRegistry meters = one.getBean(MeterRegistry.class);
-			assertThat(meters.get("membership.job.owner").tag("membership.job", "billing").gauge().value()).isOne();
-			assertThat(meters.get("membership.job.runs").tag("membership.job", "billing").functionCounters())
-				.anyMatch((runs) -> runs.count() > 0);
-			try (ConfigurableApplicationContext two = run(Application.class, "two",
-					"--membership.join=127.0.0.1:" + port(one), "--membership.wait-for-join=1m")) {
-				Owners owners = one.getBean(Owners.class);
-				await("one owner")
-					.until(() -> owners.isOwner("billing") != two.getBean(Owners.class).isOwner("billing"));
-				Work working = (owners.isOwner("billing") ? one : two).getBean(Work.class);
-				Work idle = (owners.isOwner("billing") ? two : one).getBean(Work.class);
-				await("the end of runs that had begun").until(() -> {
-					int before = idle.runs();
-					int target = working.runs() + 5;
-					await("some runs").until(() -> working.runs() >= target);
-					return idle.runs() == before;
-				});
-				List<JobDescriptor> expected = List
-					.of(new JobDescriptor("billing", owners.isOwner("billing") ? "one" : "two"));
-				await("the owner in both endpoints")
-					.until(() -> jobs(one).equals(expected) && jobs(two).equals(expected));
-			}
-			int before = alone.runs();
-			await("the work of the member that is left").until(() -> alone.runs() > before);
-			await("the events").until(() -> alone.heard().lastIndexOf("[one]") > alone.heard().indexOf("[one, two]"));
-			assertThat(alone.heard()).containsSubsequence("[one]", "[one, two]", "[one]");
+		ConfigurableApplicationContext one = this.applications.withSources(Application.class).start("one");
+		Work alone = one.getBean(Work.class);
+		await("the work of a member alone").until(() -> alone.runs() > 0);
+		MeterRegistry meters = one.getBean(MeterRegistry.class);
+		assertThat(meters.get("membership.job.owner").tag("membership.job", "billing").gauge().value()).isOne();
+		assertThat(meters.get("membership.job.runs").tag("membership.job", "billing").functionCounters())
+			.anyMatch((runs) -> runs.count() > 0);
+		try (ConfigurableApplicationContext two = this.applications.withSources(Application.class).start("two",
+				"membership.wait-for-join=1m")) {
+			Owners owners = one.getBean(Owners.class);
+			await("one owner")
+				.until(() -> owners.isOwner("billing") != two.getBean(Owners.class).isOwner("billing"));
+			Work working = (owners.isOwner("billing") ? one : two).getBean(Work.class);
+			Work idle = (owners.isOwner("billing") ? two : one).getBean(Work.class);
+			await("the end of runs that had begun").until(() -> {
+				int before = idle.runs();
+				int target = working.runs() + 5;
+				await("some runs").until(() -> working.runs() >= target);
+				return idle.runs() == before;
+			});
+			List<JobDescriptor> expected = List
+				.of(new JobDescriptor("billing", owners.isOwner("billing") ? "one" : "two"));
+			await("the owner in both endpoints")
+				.until(() -> jobs(one).equals(expected) && jobs(two).equals(expected));
 		}
+		int before = alone.runs();
+		await("the work of the member that is left").until(() -> alone.runs() > before);
+		await("the events").until(() -> alone.heard().lastIndexOf("[one]") > alone.heard().indexOf("[one, two]"));
+		assertThat(alone.heard()).containsSubsequence("[one]", "[one, two]", "[one]");
 	}
 
 	@Test
 	void theOnlyInstanceDoesNotWaitForASeedThatIsItsOwnLoopbackAddress(CapturedOutput output) {
 		int port = Ports.reserve();
-		try (ConfigurableApplicationContext context = run(Application.class, "one", "--membership.bind-port=" + port,
-				"--membership.join=localhost:" + port, "--membership.quorum.grace=1h")) {
-			await("the work").until(() -> context.getBean(Work.class).runs() > 0);
-			assertThat(context.getBean(Owners.class).isOwner("billing")).isTrue();
-			assertThat(output).doesNotContain("found no other member");
-		}
+		ConfigurableApplicationContext context = this.applications.withSources(Application.class).start("one", "membership.bind-port=" + port,
+				"membership.join=localhost:" + port, "membership.quorum.grace=1h");
+		await("the work").until(() -> context.getBean(Work.class).runs() > 0);
+		assertThat(context.getBean(Owners.class).isOwner("billing")).isTrue();
+		assertThat(output).doesNotContain("found no other member");
 	}
 
 	@Test
 	@Tag("ci")
 	void aChildContextRunsJobsAndReceivesEventsThroughTheMemberOfItsParent() {
-		try (ConfigurableApplicationContext parent = run(Parent.class, "one", "--spring.main.lazy-initialization=true");
+		try (ConfigurableApplicationContext parent = this.applications.withSources(Parent.class).start("one", "spring.main.lazy-initialization=true");
 				ConfigurableApplicationContext child = new SpringApplicationBuilder(Application.class).parent(parent)
 					.web(WebApplicationType.NONE)
 					.run()) {
@@ -108,7 +111,7 @@ class OnOwnerTests {
 
 	@Test
 	void aRunIsInterruptedAfterOneShutdownTimeoutWhileItsMemberStillOwnsTheJob() {
-		ConfigurableApplicationContext context = run(Stuck.class, "one");
+		ConfigurableApplicationContext context = this.applications.withSources(Stuck.class).start("one");
 		BlockingQueue<Object> events = context.getBean(Stuck.class).events();
 		await("the run").until(() -> !events.isEmpty());
 		context.getBean(DefaultLifecycleProcessor.class).setTimeoutForShutdownPhase(SmartLifecycle.DEFAULT_PHASE, 1);
@@ -118,48 +121,33 @@ class OnOwnerTests {
 
 	@Test
 	void theEndpointListsAJobWithoutAnOwner() {
-		try (ConfigurableApplicationContext context = run(Application.class, "one", "--membership.quorum.size=2")) {
-			assertThat(jobs(context)).containsExactly(new JobDescriptor("billing", null));
-			assertThat(context.getBean(MeterRegistry.class).get("membership.job.owner").gauge().value()).isZero();
-		}
+		ConfigurableApplicationContext context = this.applications.withSources(Application.class).start("one", "membership.quorum.size=2");
+		assertThat(jobs(context)).containsExactly(new JobDescriptor("billing", null));
+		assertThat(context.getBean(MeterRegistry.class).get("membership.job.owner").gauge().value()).isZero();
 	}
 
 	@Test
 	void withoutAMemberEachInstanceRunsTheMethod() {
-		try (ConfigurableApplicationContext context = run(Application.class, "one", "--membership.enabled=false")) {
-			Work work = context.getBean(Work.class);
-			await("the work").until(() -> work.runs() > 0);
-		}
+		ConfigurableApplicationContext context = this.applications.withSources(Application.class).start("one", "membership.enabled=false");
+		Work work = context.getBean(Work.class);
+		await("the work").until(() -> work.runs() > 0);
 	}
 
 	@Test
 	void aGuardedMethodThatReturnsAValueIsRefused(CapturedOutput output) {
-		assertThatThrownBy(() -> run(Answering.class, "one")).isNotNull();
+		assertThatThrownBy(() -> this.applications.withSources(Answering.class).start("one")).isNotNull();
 		assertThat(output).contains("APPLICATION FAILED TO START").contains("Let it return void");
 	}
 
 	@Test
 	void aGuardedMethodThatNoProxyCanGuardIsRefused(CapturedOutput output) {
-		assertThatThrownBy(() -> run(Final.class, "one")).isNotNull();
+		assertThatThrownBy(() -> this.applications.withSources(Final.class).start("one")).isNotNull();
 		assertThat(output).contains("APPLICATION FAILED TO START").contains("is final, private or static");
 	}
 
 	private static List<Object> jobs(ConfigurableApplicationContext context) {
 		return List
 			.copyOf((List<?>) context.getBean(ClusterEndpoint.class).cluster(null, null, null).sections().get("jobs"));
-	}
-
-	private static int port(ConfigurableApplicationContext context) {
-		return context.getBean(ClusterRuntime.class).node().memberlist().localMember().address().getPort();
-	}
-
-	private static ConfigurableApplicationContext run(Class<?> application, String name, String... more) {
-		return new SpringApplicationBuilder(application).web(WebApplicationType.NONE)
-			.properties(
-					Map.of("membership.bind-address", "127.0.0.1", "membership.bind-port", "0", "membership.profile",
-							"local", "membership.node-name", name, "spring.main.banner-mode", "off", "work", "billing"))
-			.properties("management.endpoints.web.exposure.include=cluster", "spring.jmx.enabled=false")
-			.run(more);
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -1,7 +1,6 @@
 package io.membership.jobs.autoconfigure;
 
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.membership.jobs.NoQuorumException;
@@ -12,17 +11,16 @@ import io.membership.jobs.event.QuorumRestoredEvent;
 import io.membership.jobs.internal.actuate.JobsEndpointContributor.QuorumDescriptor;
 import io.membership.jobs.internal.properties.QuorumProperties;
 import io.membership.spring.internal.actuate.ClusterEndpoint;
-import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.testing.TestApplications;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.contributor.Status;
@@ -42,32 +40,35 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @ExtendWith(OutputCaptureExtension.class)
 class QuorumIntegrationTests {
 
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties("membership.profile=local", "management.endpoints.web.exposure.include=*");
+
 	@ParameterizedTest
 	@ValueSource(strings = { "serf", "memberlist" })
 	@Tag("ci")
 	void anApplicationIsNotifiedWhenItGainsAndLosesItsQuorum(String protocol) {
-		try (ConfigurableApplicationContext one = run("one", "--membership.protocol=" + protocol,
-				"--membership.quorum.size=2", "--membership.quorum.grace=0s", "--membership.quorum.readiness=true",
-				"--management.endpoint.health.probes.enabled=true",
-				"--management.endpoint.health.group.readiness.include=readinessState,membershipQuorum")) {
-			Quorum quorum = one.getBean(Quorum.class);
-			HealthEndpoint health = one.getBean(HealthEndpoint.class);
-			assertThat(one.getBean(MeterRegistry.class).get("membership.quorum").gauge().value()).isZero();
-			assertThatExceptionOfType(NoQuorumException.class).isThrownBy(quorum::require);
-			assertThat(health.healthForPath("readiness").getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
-			assertThat(health.healthForPath("liveness").getStatus()).isEqualTo(Status.UP);
-			try (ConfigurableApplicationContext two = run("two", "--membership.protocol=" + protocol,
-					"--membership.join=127.0.0.1:" + port(one), "--membership.wait-for-join=1m")) {
-				await("the quorum").until(quorum::isPresent);
-				assertThat(health.healthForPath("readiness").getStatus()).isEqualTo(Status.UP);
-				assertThat(one.getBean(ClusterEndpoint.class).cluster(null, null, null).sections())
-					.containsEntry("quorum", new QuorumDescriptor("present", 2, 2));
-				assertThat(one.getBean(MeterRegistry.class).get("membership.quorum").gauge().value()).isOne();
-			}
-			List<String> heard = one.getBean(Listener.class).heard;
-			await("the loss").until(() -> heard.size() == 2);
-			assertThat(heard).containsExactly("restored 2", "lost 1");
+		ConfigurableApplicationContext one = this.applications.start("one", "membership.protocol=" + protocol,
+				"membership.quorum.size=2", "membership.quorum.grace=0s", "membership.quorum.readiness=true",
+				"management.endpoint.health.probes.enabled=true",
+				"management.endpoint.health.group.readiness.include=readinessState,membershipQuorum");
+		Quorum quorum = one.getBean(Quorum.class);
+		HealthEndpoint health = one.getBean(HealthEndpoint.class);
+		assertThat(one.getBean(MeterRegistry.class).get("membership.quorum").gauge().value()).isZero();
+		assertThatExceptionOfType(NoQuorumException.class).isThrownBy(quorum::require);
+		assertThat(health.healthForPath("readiness").getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+		assertThat(health.healthForPath("liveness").getStatus()).isEqualTo(Status.UP);
+		try (ConfigurableApplicationContext two = this.applications.start("two", "membership.protocol=" + protocol,
+				"membership.wait-for-join=1m")) {
+			await("the quorum").until(quorum::isPresent);
+			assertThat(health.healthForPath("readiness").getStatus()).isEqualTo(Status.UP);
+			assertThat(one.getBean(ClusterEndpoint.class).cluster(null, null, null).sections())
+				.containsEntry("quorum", new QuorumDescriptor("present", 2, 2));
+			assertThat(one.getBean(MeterRegistry.class).get("membership.quorum").gauge().value()).isOne();
 		}
+		List<String> heard = one.getBean(Listener.class).heard;
+		await("the loss").until(() -> heard.size() == 2);
+		assertThat(heard).containsExactly("restored 2", "lost 1");
 	}
 
 	@Test
@@ -78,21 +79,9 @@ class QuorumIntegrationTests {
 
 	@Test
 	void anInvalidSettingIsReported(CapturedOutput output) {
-		assertThatThrownBy(() -> run("one", "--membership.quorum.size=0")).isNotNull();
+		assertThatThrownBy(() -> this.applications.start("one", "membership.quorum.size=0")).isNotNull();
 		assertThat(output).contains("The property membership.quorum.size is invalid");
 
-	}
-
-	private static int port(ConfigurableApplicationContext context) {
-		return context.getBean(ClusterRuntime.class).node().memberlist().localMember().address().getPort();
-	}
-
-	private static ConfigurableApplicationContext run(String name, String... more) {
-		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-			.properties(Map.of("membership.bind-address", "127.0.0.1", "membership.bind-port", "0",
-					"membership.profile", "local", "membership.node-name", name, "spring.main.banner-mode", "off",
-					"management.endpoints.web.exposure.include", "*"))
-			.run(more);
 	}
 
 	@Configuration(proxyBeanMethods = false)

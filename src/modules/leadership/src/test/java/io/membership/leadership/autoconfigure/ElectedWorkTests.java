@@ -3,11 +3,11 @@ package io.membership.leadership.autoconfigure;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.leadership.LeaderElected;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -20,15 +20,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Scheduled work that follows a role, on a single instance. */
 class ElectedWorkTests {
 
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class);
+
 	@Test
 	void aRunThatIsDueAtStartupTakesPlaceOnce() {
-		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
-			.web(WebApplicationType.NONE)
-			.run("--membership.bind-address=127.0.0.1", "--membership.bind-port=0")) {
-			Work work = context.getBean(Work.class);
-			await("the work").until(() -> work.runs() > 0);
-			assertThat(work.runs()).isOne();
-		}
+		ConfigurableApplicationContext context = this.applications.run();
+		Work work = context.getBean(Work.class);
+		await("the work").until(() -> work.runs() > 0);
+		assertThat(work.runs()).isOne();
 	}
 
 	@Configuration(proxyBeanMethods = false)

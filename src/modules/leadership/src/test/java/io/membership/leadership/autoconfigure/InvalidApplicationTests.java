@@ -1,14 +1,14 @@
 package io.membership.leadership.autoconfigure;
 
 import io.membership.leadership.LeaderElected;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -26,16 +26,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @Tag("ci")
 class InvalidApplicationTests {
 
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of();
+
 	@Test
 	void aVoterWithoutADirectoryIsRefused(CapturedOutput output) {
-		assertRefused(Application.class, "--membership.leadership.voters=${membership.node-name}",
-				"--membership.node-name=one");
+		assertRefused(Application.class, "membership.leadership.voters=${membership.node-name}",
+				"membership.node-name=one");
 		assertThat(output).contains("The property membership.leadership.storage is invalid");
 	}
 
 	@Test
 	void aClusterWithoutTagsIsRefused(CapturedOutput output) {
-		assertRefused(Application.class, "--membership.protocol=memberlist");
+		assertRefused(Application.class, "membership.protocol=memberlist");
 		assertThat(output).contains("Use membership.protocol=serf");
 	}
 
@@ -65,12 +68,12 @@ class InvalidApplicationTests {
 
 	@Test
 	void theEngineIsQuietUnlessTheApplicationSetsItsLogLevel() {
-		try (ConfigurableApplicationContext context = run(Application.class, "--membership.enabled=false")) {
+		try (ConfigurableApplicationContext context = run(Application.class, "membership.enabled=false")) {
 			assertThat(level(context, "org.apache.ratis.client")).isEqualTo(LogLevel.ERROR);
 			assertThat(level(context, "org.apache.ratis.server.RaftServer$Division")).isEqualTo(LogLevel.OFF);
 		}
-		try (ConfigurableApplicationContext context = run(Application.class, "--membership.enabled=false",
-				"--logging.level.org.apache.ratis=warn")) {
+		try (ConfigurableApplicationContext context = run(Application.class, "membership.enabled=false",
+				"logging.level.org.apache.ratis=warn")) {
 			assertThat(level(context, "org.apache.ratis.server.RaftServer$Division")).isEqualTo(LogLevel.WARN);
 		}
 	}
@@ -80,14 +83,12 @@ class InvalidApplicationTests {
 		return context.getBean(LoggingSystem.class).getLoggerConfiguration(logger).getEffectiveLevel();
 	}
 
-	private static void assertRefused(Class<?> application, String... arguments) {
-		assertThatThrownBy(() -> run(application, arguments)).isNotNull();
+	private void assertRefused(Class<?> application, String... properties) {
+		assertThatThrownBy(() -> run(application, properties)).isNotNull();
 	}
 
-	private static ConfigurableApplicationContext run(Class<?> application, String... arguments) {
-		return new SpringApplicationBuilder(application).web(WebApplicationType.NONE)
-			.properties("membership.bind-address=127.0.0.1", "membership.bind-port=0")
-			.run(arguments);
+	private ConfigurableApplicationContext run(Class<?> application, String... properties) {
+		return this.applications.withSources(application).run(properties);
 	}
 
 	@Configuration(proxyBeanMethods = false)

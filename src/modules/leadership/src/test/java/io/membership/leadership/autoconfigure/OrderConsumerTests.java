@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 
 import io.membership.leadership.Leadership;
+import io.membership.testing.TestApplications;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.context.ConfigurableApplicationContext;
@@ -42,6 +44,16 @@ class OrderConsumerTests {
 
 	private final JmsTemplate jms = new JmsTemplate(CONNECTIONS);
 
+	@RegisterExtension
+	private final TestApplications applications;
+
+	OrderConsumerTests(@TempDir Path directory) {
+		this.applications = TestApplications.of(ReportsApplication.class)
+			.withProperties(ReportsApplication.properties(directory))
+			.withProperties("membership.leadership.voters=one", "spring.main.lazy-initialization=true")
+			.withSources(Consuming.class);
+	}
+
 	@BeforeEach
 	void startBroker(@TempDir File data) throws Exception {
 		this.broker.setBrokerName("orders");
@@ -53,39 +65,33 @@ class OrderConsumerTests {
 
 	@AfterEach
 	void stopBroker() throws Exception {
+		this.applications.closeAll();
 		this.broker.stop();
 	}
 
 	@Test
-	void onlyTheLeaderConsumesAndAHandoverWaitsForTheMessageInProgress(@TempDir Path directory) {
-		try (Applications applications = new Applications(directory)) {
-			ConfigurableApplicationContext one = start(applications, "one");
-			Orders first = one.getBean(Orders.class);
-			await("the role").until(() -> one.getBean(Leadership.class).isLeader("orders"));
-			ConfigurableApplicationContext two = start(applications, "two");
-			Orders second = two.getBean(Orders.class);
-			send("a", "b", "slow", "c", "d");
-			await("the slow message").until(() -> first.received.contains("slow"));
+	void onlyTheLeaderConsumesAndAHandoverWaitsForTheMessageInProgress() {
+		ConfigurableApplicationContext one = this.applications.start("one");
+		Orders first = one.getBean(Orders.class);
+		await("the role").until(() -> one.getBean(Leadership.class).isLeader("orders"));
+		ConfigurableApplicationContext two = this.applications.start("two");
+		Orders second = two.getBean(Orders.class);
+		send("a", "b", "slow", "c", "d");
+		await("the slow message").until(() -> first.received.contains("slow"));
 
-			one.getBean(Leadership.class).yield("orders");
-			try {
-				await("no handover").during(Duration.ofSeconds(2))
-					.until(() -> !two.getBean(Leadership.class).isLeader("orders"));
-			}
-			finally {
-				first.slowMessage.release();
-			}
-			eventually(() -> assertThat(second.received).containsExactly("c", "d"));
-
-			applications.stop(two);
-			send("e");
-			eventually(() -> assertThat(first.received).containsExactly("a", "b", "slow", "e"));
+		one.getBean(Leadership.class).yield("orders");
+		try {
+			await("no handover").during(Duration.ofSeconds(2))
+				.until(() -> !two.getBean(Leadership.class).isLeader("orders"));
 		}
-	}
+		finally {
+			first.slowMessage.release();
+		}
+		eventually(() -> assertThat(second.received).containsExactly("c", "d"));
 
-	private static ConfigurableApplicationContext start(Applications applications, String name) {
-		return applications.start(name, "membership.leadership.voters=one", "spring.main.lazy-initialization=true",
-				"spring.main.sources=" + Consuming.class.getName());
+		two.close();
+		send("e");
+		eventually(() -> assertThat(first.received).containsExactly("a", "b", "slow", "e"));
 	}
 
 	private void send(String... orders) {

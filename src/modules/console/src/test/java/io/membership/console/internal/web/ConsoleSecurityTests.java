@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Set;
 
 import io.membership.testing.DocumentExamples;
+import io.membership.testing.TestApplications;
 import jakarta.servlet.http.HttpServlet;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +26,6 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.security.autoconfigure.actuate.web.reactive.EndpointRequest;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -50,6 +51,10 @@ class ConsoleSecurityTests {
 
 	private static Class<?> guide;
 
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Application.class, Reload.class)
+		.withProperties("server.port=0", "server.shutdown=immediate", "membership.profile=local", "management.endpoints.web.exposure.include=*", "management.endpoint.clusterconsole.access=read-only", "spring.security.user.password=secret", "spring.security.user.roles=OPERATOR");
+
 	@BeforeAll
 	static void compileTheGuide(@TempDir Path output) throws Exception {
 		DocumentExamples.compile(
@@ -68,18 +73,17 @@ class ConsoleSecurityTests {
 			"REACTIVE, /actuator, management.server.port=0" })
 	void noSpellingOfAPathReachesTheConsoleWithoutALogin(WebApplicationType type, String base, String property)
 			throws Exception {
-		try (ConfigurableApplicationContext application = start(type, property)) {
-			String server = application.getEnvironment().getProperty("local.server.port");
-			String management = application.getEnvironment().getProperty("local.management.port", server);
-			for (String part : List.of("/clusterconsole/events", "/clusterconsole/")) {
-				assertThat(status(request(management, base + part).header("Authorization", OPERATOR))).isEqualTo(200);
-				assertThat(status(request(management, base + part))).isEqualTo(401);
-				for (String prefix : List.of(base, "/actuator", "/services/actuator", "/services" + base,
-						"/services/.." + base, "/" + base, base + ";a=b", base + "/health/..", base + "/health/%2e%2e",
-						base.replace("a", "%61"))) {
-					for (String port : Set.copyOf(List.of(server, management))) {
-						assertThat(status(request(port, prefix + part))).as(prefix + part).isGreaterThanOrEqualTo(400);
-					}
+		ConfigurableApplicationContext application = start(type, property);
+		String server = application.getEnvironment().getProperty("local.server.port");
+		String management = application.getEnvironment().getProperty("local.management.port", server);
+		for (String part : List.of("/clusterconsole/events", "/clusterconsole/")) {
+			assertThat(status(request(management, base + part).header("Authorization", OPERATOR))).isEqualTo(200);
+			assertThat(status(request(management, base + part))).isEqualTo(401);
+			for (String prefix : List.of(base, "/actuator", "/services/actuator", "/services" + base,
+					"/services/.." + base, "/" + base, base + ";a=b", base + "/health/..", base + "/health/%2e%2e",
+					base.replace("a", "%61"))) {
+				for (String port : Set.copyOf(List.of(server, management))) {
+					assertThat(status(request(port, prefix + part))).as(prefix + part).isGreaterThanOrEqualTo(400);
 				}
 			}
 		}
@@ -87,17 +91,16 @@ class ConsoleSecurityTests {
 
 	@Test
 	void aFormInTheBrowserOfAnOperatorCannotCallAnOperationWithoutABody() throws Exception {
-		try (ConfigurableApplicationContext application = start(WebApplicationType.SERVLET, "server.port=0")) {
-			String port = application.getEnvironment().getProperty("local.server.port");
-			HttpRequest.Builder post = request(port, "/actuator/reload").header("Authorization", OPERATOR)
-				.POST(HttpRequest.BodyPublishers.noBody());
-			assertThat(status(post)).isEqualTo(403);
-			for (String form : List.of("application/x-www-form-urlencoded", "text/plain;a=application/json")) {
-				assertThat(status(post.setHeader("Content-Type", form))).isEqualTo(403);
-			}
-			assertThat(status(post.setHeader("Content-Type", "application/json"))).isEqualTo(204);
-			assertThat(status(request(port, "/actuator/health/liveness"))).isEqualTo(200);
+		ConfigurableApplicationContext application = start(WebApplicationType.SERVLET, "server.port=0");
+		String port = application.getEnvironment().getProperty("local.server.port");
+		HttpRequest.Builder post = request(port, "/actuator/reload").header("Authorization", OPERATOR)
+			.POST(HttpRequest.BodyPublishers.noBody());
+		assertThat(status(post)).isEqualTo(403);
+		for (String form : List.of("application/x-www-form-urlencoded", "text/plain;a=application/json")) {
+			assertThat(status(post.setHeader("Content-Type", form))).isEqualTo(403);
 		}
+		assertThat(status(post.setHeader("Content-Type", "application/json"))).isEqualTo(204);
+		assertThat(status(request(port, "/actuator/health/liveness"))).isEqualTo(200);
 	}
 
 	private static HttpRequest.Builder request(String port, String path) {
@@ -111,15 +114,10 @@ class ConsoleSecurityTests {
 		return response.statusCode();
 	}
 
-	private static ConfigurableApplicationContext start(WebApplicationType type, String property) {
-		return new SpringApplicationBuilder(Application.class, Reload.class,
-				(type == WebApplicationType.SERVLET) ? guide : ReactiveSecurity.class)
-			.web(type)
-			.properties(property, "server.port=0", "server.shutdown=immediate", "membership.bind-address=127.0.0.1",
-					"membership.bind-port=0", "membership.profile=local", "management.endpoints.web.exposure.include=*",
-					"management.endpoint.clusterconsole.access=read-only", "spring.security.user.password=secret",
-					"spring.security.user.roles=OPERATOR")
-			.run();
+	private ConfigurableApplicationContext start(WebApplicationType type, String property) {
+		return this.applications.withSources((type == WebApplicationType.SERVLET) ? guide : ReactiveSecurity.class)
+			.withBuilder((builder) -> builder.web(type))
+			.run(property);
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -9,7 +9,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 
 import com.jayway.jsonpath.JsonPath;
@@ -24,14 +23,15 @@ import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipEndpointAutoConfiguration;
 import io.membership.spring.internal.actuate.ClusterEndpoint;
 import io.membership.testing.Eventually;
-import org.junit.jupiter.api.AutoClose;
+import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
@@ -52,14 +52,19 @@ class ConsoleWebTests {
 
 	private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-	private static final String OPEN = "--management.endpoint.clusterconsole.access=read-only";
+	private static final String OPEN = "management.endpoint.clusterconsole.access=read-only";
 
-	@AutoClose
+	@RegisterExtension
+	private static final TestApplications sharedApplications = webApplications();
+
 	private static ConfigurableApplicationContext shared;
+
+	@RegisterExtension
+	private final TestApplications applications = webApplications();
 
 	@BeforeAll
 	static void startSharedApplication() {
-		shared = start(OPEN);
+		shared = sharedApplications.run(OPEN);
 	}
 
 	@Test
@@ -77,12 +82,11 @@ class ConsoleWebTests {
 
 	@Test
 	void nothingIsServedUnlessTheConsoleIsEnabled() throws Exception {
-		try (ConfigurableApplicationContext application = start()) {
-			URI root = root(application, "local.server.port", "/actuator/");
-			assertThat(get(root.resolve("clusterconsole"), "text/html").statusCode()).isEqualTo(404);
-			assertThat(get(root.resolve("clusterconsole/"), "text/html").statusCode()).isEqualTo(404);
-			assertThat(get(root.resolve("clusterconsole/events"), "text/event-stream").statusCode()).isEqualTo(404);
-		}
+		ConfigurableApplicationContext application = this.applications.run();
+		URI root = root(application, "local.server.port", "/actuator/");
+		assertThat(get(root.resolve("clusterconsole"), "text/html").statusCode()).isEqualTo(404);
+		assertThat(get(root.resolve("clusterconsole/"), "text/html").statusCode()).isEqualTo(404);
+		assertThat(get(root.resolve("clusterconsole/events"), "text/event-stream").statusCode()).isEqualTo(404);
 	}
 
 	@Test
@@ -92,16 +96,15 @@ class ConsoleWebTests {
 
 	@ParameterizedTest
 	@Tag("ci")
-	@ValueSource(strings = { "/app/actuator/clusterconsole --server.servlet.context-path=/app",
-			"/mvc/actuator/clusterconsole --spring.mvc.servlet.path=/mvc",
-			"/manage/console --management.endpoints.web.base-path=/manage --management.endpoints.web.path-mapping.clusterconsole=console",
-			"/admin/actuator/clusterconsole --management.server.port=0 --management.server.base-path=/admin" })
+	@ValueSource(strings = { "/app/actuator/clusterconsole server.servlet.context-path=/app",
+			"/mvc/actuator/clusterconsole spring.mvc.servlet.path=/mvc",
+			"/manage/console management.endpoints.web.base-path=/manage management.endpoints.web.path-mapping.clusterconsole=console",
+			"/admin/actuator/clusterconsole management.server.port=0 management.server.base-path=/admin" })
 	void thePageIsServedWhereverTheEndpointsAre(String pathAndProperties) throws Exception {
 		List<String> words = List.of(pathAndProperties.split(" "));
 		String[] properties = words.subList(1, words.size()).toArray(String[]::new);
-		try (ConfigurableApplicationContext application = start(with(properties, OPEN))) {
-			assertPageIsServed(application, words.get(0));
-		}
+		ConfigurableApplicationContext application = this.applications.withProperties(OPEN).run(properties);
+		assertPageIsServed(application, words.get(0));
 	}
 
 	private static void assertPageIsServed(ConfigurableApplicationContext application, String path) throws Exception {
@@ -159,19 +162,18 @@ class ConsoleWebTests {
 	@Test
 	@Tag("ci")
 	void scriptsAreCachedByBrowsersAndNoOtherFileIsServed() throws Exception {
-		try (ConfigurableApplicationContext application = start(OPEN, "--management.endpoint.cluster.access=none")) {
-			URI page = root(application, "local.server.port", "/actuator/clusterconsole/");
-			HttpResponse<String> script = get(page.resolve("console.js"), "*/*");
-			assertThat(script.headers().firstValue("Content-Type")).hasValue("text/javascript;charset=UTF-8");
-			assertThat(script.headers().firstValue("X-Content-Type-Options")).hasValue("nosniff");
-			HttpRequest again = HttpRequest.newBuilder(page.resolve("console.js"))
-				.header("If-None-Match", script.headers().firstValue("ETag").orElseThrow())
-				.build();
-			assertThat(HTTP.send(again, HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(304);
-			for (String other : List.of("index.html", "ConsoleFiles.class", "none.js", "..%2Fx.js", "a/b.js",
-					"overview", "events")) {
-				assertThat(get(URI.create(page + other), "*/*").statusCode()).as(other).isGreaterThanOrEqualTo(400);
-			}
+		ConfigurableApplicationContext application = this.applications.run(OPEN, "management.endpoint.cluster.access=none");
+		URI page = root(application, "local.server.port", "/actuator/clusterconsole/");
+		HttpResponse<String> script = get(page.resolve("console.js"), "*/*");
+		assertThat(script.headers().firstValue("Content-Type")).hasValue("text/javascript;charset=UTF-8");
+		assertThat(script.headers().firstValue("X-Content-Type-Options")).hasValue("nosniff");
+		HttpRequest again = HttpRequest.newBuilder(page.resolve("console.js"))
+			.header("If-None-Match", script.headers().firstValue("ETag").orElseThrow())
+			.build();
+		assertThat(HTTP.send(again, HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(304);
+		for (String other : List.of("index.html", "ConsoleFiles.class", "none.js", "..%2Fx.js", "a/b.js",
+				"overview", "events")) {
+			assertThat(get(URI.create(page + other), "*/*").statusCode()).as(other).isGreaterThanOrEqualTo(400);
 		}
 	}
 
@@ -211,8 +213,8 @@ class ConsoleWebTests {
 	@Test
 	@Tag("ci")
 	void anOpenStreamDoesNotDelayShutdown() throws Exception {
-		ConfigurableApplicationContext application = start(OPEN, "--server.shutdown=graceful",
-				"--spring.lifecycle.timeout-per-shutdown-phase=5m");
+		ConfigurableApplicationContext application = this.applications.run(OPEN, "server.shutdown=graceful",
+				"spring.lifecycle.timeout-per-shutdown-phase=5m");
 		try (BufferedReader stream = stream(root(application, "local.server.port", "/actuator/clusterconsole/events"),
 				"0")) {
 			assertThat(stream.readLine()).startsWith("retry: ");
@@ -253,16 +255,10 @@ class ConsoleWebTests {
 		return URI.create("http://127.0.0.1:" + application.getEnvironment().getRequiredProperty(port) + path);
 	}
 
-	private static String[] with(String[] some, String... more) {
-		String[] all = Arrays.copyOf(some, some.length + more.length);
-		System.arraycopy(more, 0, all, some.length, more.length);
-		return all;
-	}
-
-	private static ConfigurableApplicationContext start(String... properties) {
-		return SpringApplication.run(Application.class,
-				with(properties, "--server.port=0", "--membership.bind-address=127.0.0.1", "--membership.bind-port=0",
-						"--membership.profile=local", "--management.endpoints.web.exposure.include=*"));
+	private static TestApplications webApplications() {
+		return TestApplications.of(Application.class)
+			.withBuilder((builder) -> builder.web(WebApplicationType.SERVLET))
+		.withProperties("server.port=0", "membership.profile=local", "management.endpoints.web.exposure.include=*");
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -1,43 +1,37 @@
 package io.membership.leadership.internal.actuate;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
-import io.membership.gossip.Memberlist;
 import io.membership.leadership.Leadership;
 import io.membership.spring.internal.metrics.MeterDefinition;
+import io.membership.testing.TestApplications;
 import io.membership.testing.TestCertificates;
 import io.membership.testing.WatchedSeries;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
 import static io.membership.testing.Eventually.await;
+import static io.membership.testing.TestApplications.joiningAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Causes the condition behind each meter with real voters. */
 class LeadershipMetersTests {
 
-	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(Voter.class)
+		.withProperties("membership.profile=local", "membership.leadership.voters=one,two,three", "membership.leadership.port=0", "membership.leadership.lease=2s", "membership.leadership.ssl.bundle=voters", "membership.leadership.bind-address=127.0.0.1");
 
 	@TempDir
 	private Path folder;
-
-	@AfterEach
-	void close() {
-		this.applications.forEach(ConfigurableApplicationContext::close);
-	}
 
 	@Test
 	@org.junit.jupiter.api.Tag("slow")
@@ -48,10 +42,10 @@ class LeadershipMetersTests {
 		series.assertRise(() -> List.of("two", "three").forEach(this::start), "leadership.voter.running",
 				"leadership.voter.term", "leadership.voter.leading");
 		start("worker");
-		series.assertRise(() -> this.applications.get(3).getBean(Leadership.class).stand("reports"),
+		series.assertRise(() -> this.applications.get("worker").getBean(Leadership.class).stand("reports"),
 				"leadership.roles");
 
-		Runnable stopVoters = () -> this.applications.subList(0, 3).forEach(ConfigurableApplicationContext::close);
+		Runnable stopVoters = () -> this.applications.running().subList(0, 3).forEach(ConfigurableApplicationContext::close);
 		series.assertRise(() -> series.assertFall(stopVoters, "leadership.roles"), "leadership.lost");
 
 		series.assertAllMoved();
@@ -59,20 +53,11 @@ class LeadershipMetersTests {
 
 	private void start(String name) {
 		Path tls = TestCertificates.MEMBER.writeTo(this.folder.resolve(name + "-tls"));
-		String seeds = this.applications.stream()
-			.map((other) -> "127.0.0.1:" + other.getBean(Memberlist.class).localMember().address().getPort())
-			.collect(Collectors.joining(","));
-		this.applications.add(new SpringApplicationBuilder(Voter.class).web(WebApplicationType.NONE)
-			.properties("membership.node-name=" + name, "membership.bind-address=127.0.0.1", "membership.bind-port=0",
-					"membership.profile=local", "membership.join=" + seeds,
-					"membership.leadership.voters=one,two,three", "membership.leadership.port=0",
-					"membership.leadership.lease=2s", "membership.leadership.storage=" + this.folder.resolve(name),
-					"membership.leadership.ssl.bundle=voters", "membership.leadership.bind-address=127.0.0.1",
+		this.applications.start(name, joiningAll(this.applications.running()),
+				"membership.leadership.storage=" + this.folder.resolve(name),
 					"spring.ssl.bundle.pem.voters.keystore.certificate=" + tls.resolve("cert.pem").toUri(),
 					"spring.ssl.bundle.pem.voters.keystore.private-key=" + tls.resolve("key.pem").toUri(),
-					"spring.ssl.bundle.pem.voters.truststore.certificate=" + tls.resolve("ca.pem").toUri(),
-					"spring.main.banner-mode=off")
-			.run());
+					"spring.ssl.bundle.pem.voters.truststore.certificate=" + tls.resolve("ca.pem").toUri());
 	}
 
 	/** Watches the highest value that a running application reports. */
@@ -81,8 +66,7 @@ class LeadershipMetersTests {
 		for (MeterDefinition meter : LeadershipMeterDefinitions.ALL) {
 			for (Tags tags : meter.tagCombinations()) {
 				series.add(meter.name(), tags.stream().map(Tag::getValue),
-						() -> this.applications.stream()
-							.filter(ConfigurableApplicationContext::isActive)
+						() -> this.applications.running().stream()
 							.flatMap((application) -> application.getBean(MeterRegistry.class)
 								.find(meter.name())
 								.tags(tags)
