@@ -16,12 +16,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Delivers changes in the catalog to one listener. The mailbox holds the latest change of
- * each instance. Changes never cancel each other out, because the listener may have
- * looked up a state in between.
+ * each instance. Changes do not cancel each other out, because the listener may have
+ * looked up a state in between. Only a backlog that outgrows the catalog drops instances
+ * that came and went before they were reported.
  */
 public final class CatalogSubscription {
 
-	private record Change(CatalogInstance instance, boolean removed) {
+	/** By how many instances the backlog may exceed the catalog. */
+	private static final int MAX_EXCESS_BACKLOG = 1024;
+
+	private record Change(CatalogInstance instance, boolean added, boolean removed, boolean backlogFull) {
 
 		/** Includes the service's name, so that the listener hears of every service. */
 		Key key() {
@@ -40,7 +44,12 @@ public final class CatalogSubscription {
 
 		@Override
 		public Change merge(Change first, Change last) {
-			return last;
+			return new Change(last.instance(), first.added(), last.removed(), last.backlogFull());
+		}
+
+		@Override
+		public boolean isKeyGone(Change merged) {
+			return merged.added() && merged.removed() && merged.backlogFull();
 		}
 
 	}
@@ -67,11 +76,13 @@ public final class CatalogSubscription {
 	 * {@link #resume()}.
 	 */
 	void onInstanceChanged(@Nullable CatalogInstance before, @Nullable CatalogInstance now) {
-		if (before != null && (now == null || !now.service().name().equals(before.service().name()))) {
-			this.mailbox.put(new Change(before, true));
+		boolean backlogFull = this.mailbox.depth() > this.view.instanceCount() + MAX_EXCESS_BACKLOG;
+		boolean updated = before != null && now != null && now.service().name().equals(before.service().name());
+		if (before != null && !updated) {
+			this.mailbox.put(new Change(before, false, true, backlogFull));
 		}
 		if (now != null && !now.equals(before)) {
-			this.mailbox.put(new Change(now, false));
+			this.mailbox.put(new Change(now, !updated, false, backlogFull));
 		}
 	}
 

@@ -283,6 +283,10 @@ public final class CatalogView {
 		return this.instances.get(key);
 	}
 
+	int instanceCount() {
+		return this.instances.size();
+	}
+
 	public List<Key> instanceKeys() {
 		return this.instances.keySet().stream().sorted().toList();
 	}

@@ -3,7 +3,10 @@ package io.membership.catalog.internal.replica;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -13,6 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import io.membership.catalog.CatalogConfig;
+import io.membership.catalog.CatalogEvent;
+import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.CatalogListener;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
@@ -29,6 +34,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** A listener that reads the catalog must not be left with an outdated service. */
 class CatalogSubscriptionTests {
+
+	private final MailboxMetrics metrics = new MailboxMetrics();
 
 	private final CatalogView view;
 
@@ -97,13 +104,45 @@ class CatalogSubscriptionTests {
 		assertThat(seen).startsWith(List.of(80, 81)).endsWith(List.of(80));
 	}
 
+	@Test
+	@Tag("ci")
+	void aStuckListenerHasABoundedBacklogAndEndsWithTheCurrentCatalog() {
+		List<Runnable> tasks = new ArrayList<>();
+		Map<String, CatalogInstance> applied = new HashMap<>();
+		subscribe(tasks::add, (event) -> {
+			CatalogInstance instance = event.instance();
+			applied.compute(instance.member() + "/" + instance.service().name(),
+					(key, before) -> (event instanceof CatalogEvent.ServiceDeregistered) ? null : instance);
+		});
+		Random random = new Random(1);
+		for (int round = 0; round < 3; round++) {
+			for (int i = 0; i < 2000; i++) {
+				publish("short-lived-" + i, 80);
+				this.view.onOwnerChanged("short-lived-" + i, null, List.of());
+				publish("m" + random.nextInt(20), "s" + random.nextInt(2), random.nextInt(3));
+				this.view.onOwnerChanged("m" + random.nextInt(20), null, List.of());
+			}
+			long backlog = this.metrics.depth();
+			while (!tasks.isEmpty()) {
+				tasks.remove(0).run();
+			}
+			assertThat(applied.values())
+				.containsExactlyInAnyOrderElementsOf(this.view.instanceKeys().stream().map(this.view::get).toList());
+			assertThat(backlog).isBetween(1000L, 1100L);
+		}
+	}
+
 	private void subscribe(Executor executor, CatalogListener listener) {
 		this.view
-			.addSubscription(new CatalogSubscription(this.view, listener, executor, new MailboxMetrics(), () -> 0));
+			.addSubscription(new CatalogSubscription(this.view, listener, executor, this.metrics, () -> 0));
 	}
 
 	private void publish(String member, int port) {
-		ServiceEntry entry = new ServiceEntry(ServiceDefinition.of("web", port), HealthStatus.PASSING);
+		publish(member, "web", port);
+	}
+
+	private void publish(String member, String name, int port) {
+		ServiceEntry entry = new ServiceEntry(ServiceDefinition.of(name, port).withId("web"), HealthStatus.PASSING);
 		this.view.onOwnerChanged(member, null, List.of(new StoredEntry(1, new byte[0], entry)));
 	}
 
