@@ -5,74 +5,74 @@ import java.util.function.Consumer;
 /** Faults that strike real members. Each ends before the members must agree again. */
 enum Fault {
 
-	/** The network falls into halves. */
-	HALVES(Links::halves),
+	/** The network splits into halves. */
+	HALVES(NetworkFaults::halves),
 	/** One member is cut off. */
-	MINORITY(Links::minority),
+	MINORITY(NetworkFaults::minority),
 	/**
-	 * The network falls into halves, again and again, for less than a suspicion takes.
+	 * The network splits into halves, again and again, for less than a suspicion takes.
 	 */
-	FLAPPING_HALVES(Links::flappingHalves),
+	FLAPPING_HALVES(NetworkFaults::flappingHalves),
 	/** One member does not reach another one, but hears it. */
-	ONE_WAY(Links::oneWay),
+	ONE_WAY(NetworkFaults::oneWay),
 	/** Nothing reaches a member. */
-	DEAF(Links::deaf),
+	DEAF(NetworkFaults::deaf),
 	/** A firewall stops the packets from and to a member, but not its streams. */
-	NO_UDP(Links::noUdp),
+	NO_UDP(NetworkFaults::noUdp),
 	/** A firewall stops the streams from and to a member, but not its packets. */
-	NO_TCP(Links::noTcp),
+	NO_TCP(NetworkFaults::noTcp),
 
 	/**
 	 * A firewall refuses connections to a member, and stops the packets of some others.
 	 */
-	REJECTING_FIREWALL(Links::rejectingFirewall),
+	REJECTING_FIREWALL(NetworkFaults::rejectingFirewall),
 	/** The network loses packets, those of streams too. */
-	LOSS(Links::loss),
+	LOSS(NetworkFaults::loss),
 	/** Large packets to and from a member vanish. */
-	SMALL_MTU(Links::smallMtu),
+	SMALL_MTU(NetworkFaults::smallMtu),
 	/** A process stops. */
-	PAUSE(Processes::pause),
+	PAUSE(ProcessFaults::pause),
 	/** Two processes stop. */
-	TWO_PAUSES(Processes::twoPauses),
+	TWO_PAUSES(ProcessFaults::twoPauses),
 	/**
 	 * A process shares a small quota of processor time with a program that takes it all.
 	 */
-	THROTTLING(Processes::throttling),
+	THROTTLING(ProcessFaults::throttling),
 	/** Half of the processes are killed. */
-	KILLED_HALF(Processes::killedHalf),
+	KILLED_HALF(ProcessFaults::killedHalf),
 	/** All processes are killed and started at once. */
-	MASS_RESTART(Processes::massRestart),
+	MASS_RESTART(ProcessFaults::massRestart),
 	/** One process after the other is killed and started at once. */
-	ROLLING_RESTART(Processes::rollingRestart),
+	ROLLING_RESTART(ProcessFaults::rollingRestart),
 	/** The disk of a member is full. */
-	FULL_DISK(Processes::fullDisk),
+	FULL_DISK(ProcessFaults::fullDisk),
 
 	/** One process ends. All members know it without a suspicion, the peers too. */
-	KILLED_PROCESS(Exits::killedProcess),
+	KILLED_PROCESS(ExitFaults::killedProcess),
 
 	/** One process ends, but the end of its connections does not reach the others. */
-	HALF_OPEN_STREAMS(Exits::halfOpenStreams),
+	HALF_OPEN_STREAMS(ExitFaults::halfOpenStreams),
 
 	/** One member sends from a translated address, and then its process ends. */
-	NAT(Exits::nat),
+	NAT(ExitFaults::nat),
 
 	/** Another program takes the port of a member. */
-	REUSED_PORT(Exits::reusedPort),
+	REUSED_PORT(ExitFaults::reusedPort),
 
 	/** A process is back at its address before any verdict. */
-	QUICK_RESTART(Exits::quickRestart);
+	QUICK_RESTART(ExitFaults::quickRestart);
 
-	private final Consumer<Arena> strike;
+	private final Consumer<NemesisCluster> strike;
 
-	Fault(Consumer<Arena> strike) {
+	Fault(Consumer<NemesisCluster> strike) {
 		this.strike = strike;
 	}
 
-	void strike(Arena arena) {
-		arena.history().newsEnds();
-		arena.history().note(name());
-		this.strike.accept(arena);
-		arena.history().reasonsEnd();
+	void strike(NemesisCluster cluster) {
+		cluster.history().newsEnds();
+		cluster.history().note(name());
+		this.strike.accept(cluster);
+		cluster.history().reasonsEnd();
 	}
 
 }

@@ -17,7 +17,7 @@ import java.util.Set;
 import io.membership.testing.LoadScaledTimeout;
 
 /**
- * What all members were told, in the order of its arrival, and what of it was wrong. A
+ * The events of all members in order, and those that were wrong. A
  * member may be told of a failure only while it has a reason: the other one is gone or
  * does not reach it. After the reason has ended, the news of it may still travel.
  */
@@ -73,29 +73,29 @@ final class History {
 	/** Reads what the members have printed since the last call. */
 	void read(Collection<Node> nodes) {
 		for (Node node : nodes) {
-			for (Told told : node.run().news()) {
-				judge(node.name(), told, node.run().apply(told));
+			for (LoggedEvent logged : node.run().news()) {
+				judge(node.name(), logged, node.run().apply(logged));
 			}
 		}
 	}
 
 	/**
-	 * Judges what a member is told.
+	 * Checks an event of a member.
 	 * @param isNew whether it changes what the member knows
 	 */
-	void judge(String observer, Told told, boolean isNew) {
-		String text = observer + " is told " + told.what() + " " + told.subject();
-		if (told.what() == Told.Kind.EVENT) {
+	void judge(String observer, LoggedEvent logged, boolean isNew) {
+		String text = observer + " is told " + logged.what() + " " + logged.subject();
+		if (logged.what() == LoggedEvent.Kind.EVENT) {
 			if (!isNew) {
 				error(text + " twice");
 			}
 			return;
 		}
 		note(text);
-		if (told.what() == Told.Kind.LEFT) {
+		if (logged.what() == LoggedEvent.Kind.LEFT) {
 			error(text + ", which did not leave");
 		}
-		else if (told.what() == Told.Kind.FAILED && !isJustified(observer, told.subject())) {
+		else if (logged.what() == LoggedEvent.Kind.FAILED && !isJustified(observer, logged.subject())) {
 			error(text + ", which was reachable");
 		}
 	}

@@ -43,15 +43,15 @@ class HistoryTests {
 
 	@Test
 	void aUserEventMustNotArriveTwice() {
-		Told event = new Told(Told.Kind.EVENT, "a-1");
+		LoggedEvent event = new LoggedEvent(LoggedEvent.Kind.EVENT, "a-1");
 		this.history.judge("a", event, true);
 		assertThat(this.history.takeErrors()).isEmpty();
 		this.history.judge("a", event, false);
 		assertThat(this.history.takeErrors()).containsExactly("a is told EVENT a-1 twice");
 	}
 
-	private static Told failed(String member) {
-		return new Told(Told.Kind.FAILED, member);
+	private static LoggedEvent failed(String member) {
+		return new LoggedEvent(LoggedEvent.Kind.FAILED, member);
 	}
 
 }

@@ -36,19 +36,19 @@ class NemesisTests {
 
 	private static final Set<Fault> IN_EVERY_BUILD = EnumSet.of(Fault.HALVES, Fault.PAUSE, Fault.KILLED_HALF);
 
-	private Arena arena;
+	private NemesisCluster cluster;
 
 	@BeforeAll
 	void start() throws IOException {
 		Path parent = Files.createDirectories(Path.of(System.getProperty("basedir", ""), "target", "nemesis"));
-		this.arena = new Arena(Files.createTempDirectory(parent, "run-"), Program.JAVA, Program.SERF, Program.JAVA,
+		this.cluster = new NemesisCluster(Files.createTempDirectory(parent, "run-"), Program.JAVA, Program.SERF, Program.JAVA,
 				Program.GO, Program.JAVA, Program.SERF);
-		this.arena.start(this.arena.nodes());
+		this.cluster.start(this.cluster.nodes());
 	}
 
 	@AfterAll
 	void stop() {
-		this.arena.close();
+		this.cluster.close();
 	}
 
 	static Set<Fault> faults() {
@@ -65,11 +65,11 @@ class NemesisTests {
 	@ParameterizedTest
 	@MethodSource("faults")
 	void membersReportAccuratelyAndAgreeAfterAFault(Fault fault, TestReporter reporter) {
-		this.arena.awaitAgreement();
-		fault.strike(this.arena);
-		reporter.publishEntry(fault + ": agreement after", this.arena.awaitAgreement().toMillis() + " ms");
-		this.arena.awaitEvents();
-		assertThat(this.arena.history().takeErrors()).isEmpty();
+		this.cluster.awaitAgreement();
+		fault.strike(this.cluster);
+		reporter.publishEntry(fault + ": agreement after", this.cluster.awaitAgreement().toMillis() + " ms");
+		this.cluster.awaitEvents();
+		assertThat(this.cluster.history().takeErrors()).isEmpty();
 	}
 
 }

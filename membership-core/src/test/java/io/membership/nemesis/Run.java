@@ -13,7 +13,7 @@ import java.util.TreeSet;
 
 import io.membership.testing.TestProcess;
 
-/** One process of a node, and what it has been told so far. */
+/** One process of a node, and the events that it has logged. */
 final class Run {
 
 	private final TestProcess process;
@@ -34,13 +34,13 @@ final class Run {
 		this.present.add(name);
 	}
 
-	/** Returns what the process has been told since the last call. */
-	List<Told> news() {
-		List<Told> news = new ArrayList<>();
+	/** Returns the events that the process has logged since the last call. */
+	List<LoggedEvent> news() {
+		List<LoggedEvent> news = new ArrayList<>();
 		for (String line : newLines()) {
-			Told told = Told.of(line);
-			if (told != null) {
-				news.add(told);
+			LoggedEvent logged = LoggedEvent.of(line);
+			if (logged != null) {
+				news.add(logged);
 			}
 		}
 		return news;
@@ -63,14 +63,14 @@ final class Run {
 	}
 
 	/**
-	 * Applies what the process was told.
+	 * Applies an event of the process.
 	 * @return whether it is new
 	 */
-	boolean apply(Told told) {
-		return switch (told.what()) {
-			case JOINED -> this.present.add(told.subject());
-			case FAILED, LEFT -> this.present.remove(told.subject());
-			case EVENT -> this.events.add(told.subject());
+	boolean apply(LoggedEvent logged) {
+		return switch (logged.what()) {
+			case JOINED -> this.present.add(logged.subject());
+			case FAILED, LEFT -> this.present.remove(logged.subject());
+			case EVENT -> this.events.add(logged.subject());
 		};
 	}
 

@@ -8,9 +8,9 @@ final class Burst {
 
 	private static final Duration RETRY = Duration.ofMillis(10);
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
-	private final Life sender;
+	private final MemberRun sender;
 
 	private final Load load;
 
@@ -21,14 +21,14 @@ final class Burst {
 	/** How many more messages may be sent before an earlier one completes. */
 	private int credit;
 
-	Burst(Swarm swarm, Life sender, Load load, int count, long seed) {
-		this.swarm = swarm;
+	Burst(CampaignCluster cluster, MemberRun sender, Load load, int count, long seed) {
+		this.cluster = cluster;
 		this.sender = sender;
 		this.load = load;
 		this.random = new SplittableRandom(seed);
 		this.remaining = count;
 		// some applications ignore back pressure, above all if their queue is large
-		boolean fits = load.way == Way.EVENT && count <= swarm.scenario.settings().queueCapacity();
+		boolean fits = load.kind == MessageKind.EVENT && count <= cluster.scenario.settings().queueCapacity();
 		boolean unpaced = fits || this.random.nextInt(3) == 0;
 		// the smaller bursts must last as long as the large one
 		this.credit = (count < load.count) ? 50 : unpaced ? count : 200;
@@ -36,7 +36,7 @@ final class Burst {
 
 	void proceed() {
 		while (isActive() && this.credit > 0) {
-			if (this.swarm.ledger.send(this.sender, this.load.way, this.load.size(this.random),
+			if (this.cluster.ledger.send(this.sender, this.load.kind, this.load.size(this.random),
 					() -> this.credit++) == null) {
 				break;
 			}
@@ -44,7 +44,7 @@ final class Burst {
 			this.remaining--;
 		}
 		if (isActive()) {
-			this.swarm.after(RETRY, this::proceed);
+			this.cluster.after(RETRY, this::proceed);
 		}
 	}
 
@@ -59,27 +59,27 @@ final class Burst {
 	enum Load {
 
 		/** Exceeds the Lamport buffer, the window, and the smaller queue and mailbox. */
-		EVENTS(Way.EVENT, 5200, 1, 64),
+		EVENTS(MessageKind.EVENT, 5200, 1, 64),
 
 		/** Exceeds the bytes of a mailbox as well. Gossip takes a minute to carry it. */
-		LARGE_EVENTS(Way.EVENT, 2000, Way.MAX_SERF_BYTES, Way.MAX_SERF_BYTES),
+		LARGE_EVENTS(MessageKind.EVENT, 2000, MessageKind.MAX_SERF_BYTES, MessageKind.MAX_SERF_BYTES),
 
 		/** Exceeds the Lamport buffer of queries. */
-		QUERIES(Way.QUERY, 5200, 1, 64),
+		QUERIES(MessageKind.QUERY, 5200, 1, 64),
 
 		/** Exceeds the window and the send buffer, with sizes around one segment. */
-		REMOTE_EVENTS(Way.REMOTE_EVENT, 1500, 1, 2000),
+		REMOTE_EVENTS(MessageKind.REMOTE_EVENT, 1500, 1, 2000),
 
 		/** Exceeds the memory for reassembly. */
-		LARGEST_REMOTE_EVENTS(Way.REMOTE_EVENT, 2, Way.MAX_BYTES, Way.MAX_BYTES),
+		LARGEST_REMOTE_EVENTS(MessageKind.REMOTE_EVENT, 2, MessageKind.MAX_BYTES, MessageKind.MAX_BYTES),
 
 		/** Exceeds the send queue and the bytes of the mailbox. */
-		HEAVY_REMOTE_EVENTS(Way.REMOTE_EVENT, 210, 50_000, 150_000),
+		HEAVY_REMOTE_EVENTS(MessageKind.REMOTE_EVENT, 210, 50_000, 150_000),
 
 		/** Exceeds the number of messages in the mailbox. */
-		MANY_REMOTE_EVENTS(Way.REMOTE_EVENT, 100_000, 1, 8);
+		MANY_REMOTE_EVENTS(MessageKind.REMOTE_EVENT, 100_000, 1, 8);
 
-		final Way way;
+		final MessageKind kind;
 
 		final int count;
 
@@ -87,8 +87,8 @@ final class Burst {
 
 		private final int maxBytes;
 
-		Load(Way way, int count, int minBytes, int maxBytes) {
-			this.way = way;
+		Load(MessageKind kind, int count, int minBytes, int maxBytes) {
+			this.kind = kind;
 			this.count = count;
 			this.minBytes = minBytes;
 			this.maxBytes = maxBytes;

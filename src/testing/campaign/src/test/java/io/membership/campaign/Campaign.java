@@ -24,7 +24,7 @@ final class Campaign {
 
 	private final Report report = new Report();
 
-	private final Reached reached = new Reached();
+	private final BranchCoverage reached = new BranchCoverage();
 
 	private final List<String> failures = new ArrayList<>();
 
@@ -105,7 +105,7 @@ final class Campaign {
 						+ String.join("\n\n", this.failures.subList(0, Math.min(REPORTED, this.failures.size())));
 	}
 
-	Reached reached() {
+	BranchCoverage reached() {
 		return this.reached;
 	}
 

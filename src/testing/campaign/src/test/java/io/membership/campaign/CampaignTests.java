@@ -134,7 +134,7 @@ class CampaignTests {
 	@Test
 	@EnabledIfSystemProperty(named = "campaign.seed", matches = ".+")
 	void oneClusterRecoversFromItsFaults() throws IOException {
-		Trial trial = new Trial(chosen(), new Report(), new Reached());
+		Trial trial = new Trial(chosen(), new Report(), new BranchCoverage());
 		Path timeline = MODULE.resolve("target/timeline.txt");
 		try {
 			trial.play();

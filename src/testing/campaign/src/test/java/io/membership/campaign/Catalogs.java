@@ -12,26 +12,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class Catalogs implements Checker {
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
-	Catalogs(Swarm swarm) {
-		this.swarm = swarm;
+	Catalogs(CampaignCluster cluster) {
+		this.cluster = cluster;
 	}
 
 	@Override
 	public @Nullable String missing() {
-		List<Life> up = this.swarm.up();
+		List<MemberRun> up = this.cluster.up();
 		TreeMap<String, String> truth = new TreeMap<>();
-		for (Life life : up) {
-			for (LocalService local : life.services.local().services()) {
-				truth.put(life.node.name + "/" + local.service().id(), local.service().port() + " " + local.health());
+		for (MemberRun run : up) {
+			for (LocalService local : run.services.local().services()) {
+				truth.put(run.node.name + "/" + local.service().id(), local.service().port() + " " + local.health());
 			}
 		}
-		for (Life life : up) {
-			TreeMap<String, String> held = life.catalog();
+		for (MemberRun run : up) {
+			TreeMap<String, String> held = run.catalog();
 			held.entrySet().removeIf((entry) -> isCriticalOfAbsent(entry.getKey(), entry.getValue(), up));
 			if (!held.equals(truth)) {
-				return Difference.of(life, held, truth);
+				return Difference.of(run, held, truth);
 			}
 		}
 		return null;
@@ -42,9 +42,9 @@ final class Catalogs implements Checker {
 		return "Catalogs converge";
 	}
 
-	private static boolean isCriticalOfAbsent(String key, String value, List<Life> up) {
+	private static boolean isCriticalOfAbsent(String key, String value, List<MemberRun> up) {
 		String member = key.substring(0, key.indexOf('/'));
-		return value.endsWith("CRITICAL") && up.stream().noneMatch((life) -> life.node.name.equals(member));
+		return value.endsWith("CRITICAL") && up.stream().noneMatch((run) -> run.node.name.equals(member));
 	}
 
 }

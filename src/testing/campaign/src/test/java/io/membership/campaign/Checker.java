@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Something that must hold, whatever the faults. A checker reports what breaks at once
- * with {@link Swarm#broken}, and what only has to hold some time after the heal with
+ * with {@link CampaignCluster#broken}, and what only has to hold some time after the heal with
  * {@link #missing}.
  */
 interface Checker {
@@ -16,7 +16,7 @@ interface Checker {
 	Duration LONGEST = Duration.ofMinutes(3);
 
 	/** A listener of a member receives an event. */
-	default void told(Life at, SerfEvent event) {
+	default void told(MemberRun at, SerfEvent event) {
 	}
 
 	/** A moment has passed, with or without faults. */
@@ -24,7 +24,7 @@ interface Checker {
 	}
 
 	/** A member starts, with a new process. */
-	default void started(Life life) {
+	default void started(MemberRun run) {
 	}
 
 	/** How long it may take after the heal in a small cluster with the default timing. */

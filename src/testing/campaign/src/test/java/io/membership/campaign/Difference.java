@@ -5,13 +5,13 @@ import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
-/** Says where a view differs from the truth. */
+/** Describes how a member's view differs from the actual state. */
 final class Difference {
 
 	private Difference() {
 	}
 
-	static @Nullable String of(Life observer, Map<String, String> seen, Map<String, String> truth) {
+	static @Nullable String of(MemberRun observer, Map<String, String> seen, Map<String, String> truth) {
 		if (seen.equals(truth)) {
 			return null;
 		}

@@ -33,8 +33,8 @@ final class Differential {
 		Map<String, Integer> exceptions = new TreeMap<>();
 		StringBuilder takes = new StringBuilder();
 		for (int take = 0; take < TAKES; take++) {
-			Outcome defaults = new Trial(variant.with(false, take), new Report(), new Reached()).measure();
-			Outcome plain = new Trial(variant.with(true, take), new Report(), new Reached()).measure();
+			Outcome defaults = new Trial(variant.with(false, take), new Report(), new BranchCoverage()).measure();
+			Outcome plain = new Trial(variant.with(true, take), new Report(), new BranchCoverage()).measure();
 			List<String> worse = defaults.worseThan(plain);
 			if (take == 0) {
 				worse.forEach((measure) -> exceptions.put(measure, 0));

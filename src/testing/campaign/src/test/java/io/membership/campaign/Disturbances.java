@@ -110,10 +110,10 @@ final class Disturbances {
 	 * Whether a member may have been unreachable or unresponsive since a time. Packet
 	 * loss and latency do not count, unless they made a member fail.
 	 */
-	boolean cutOff(Life life, long time) {
+	boolean cutOff(MemberRun run, long time) {
 		long from = time - RECOVERY;
-		return this.unreachableUntil >= from || this.blindUntil.getOrDefault(life.node.name, NEVER) >= from
-				|| this.expelled.getOrDefault(life.node.name, NEVER) >= from;
+		return this.unreachableUntil >= from || this.blindUntil.getOrDefault(run.node.name, NEVER) >= from
+				|| this.expelled.getOrDefault(run.node.name, NEVER) >= from;
 	}
 
 	/** Whether a member has suffered from something since a time. */
@@ -122,8 +122,8 @@ final class Disturbances {
 	}
 
 	/** Whether any fault may have affected the packets of a member since a time. */
-	boolean troubled(Life life, long time) {
-		return cutOff(life, time) || this.allUntil >= time - RECOVERY;
+	boolean troubled(MemberRun run, long time) {
+		return cutOff(run, time) || this.allUntil >= time - RECOVERY;
 	}
 
 }

@@ -28,16 +28,16 @@ final class EventLists implements Checker {
 	/** How long coalescing may hold an event back, with room for a drifting clock. */
 	private static final long HELD_BACK = 2 * DefaultCoalescing.agent().memberPeriod().toNanos();
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
-	private final Map<Life, Listener> listeners = new HashMap<>();
+	private final Map<MemberRun, Listener> listeners = new HashMap<>();
 
-	EventLists(Swarm swarm) {
-		this.swarm = swarm;
+	EventLists(CampaignCluster cluster) {
+		this.cluster = cluster;
 	}
 
 	@Override
-	public void told(Life at, SerfEvent event) {
+	public void told(MemberRun at, SerfEvent event) {
 		if (event instanceof SerfEvent.MembersChanged change) {
 			Listener listener = this.listeners.computeIfAbsent(at, Listener::new);
 			change.members().forEach((member) -> listener.changed(change.type(), member));
@@ -46,9 +46,9 @@ final class EventLists implements Checker {
 
 	@Override
 	public void look() {
-		for (Life life : this.swarm.up()) {
-			Listener listener = this.listeners.get(life);
-			if (listener != null && InternalCluster.of(life.cluster).metrics().listeners().depth() == 0) {
+		for (MemberRun run : this.cluster.up()) {
+			Listener listener = this.listeners.get(run);
+			if (listener != null && InternalCluster.of(run.cluster).metrics().listeners().depth() == 0) {
 				listener.compare();
 			}
 		}
@@ -56,9 +56,9 @@ final class EventLists implements Checker {
 
 	@Override
 	public @Nullable String missing() {
-		return this.swarm.up()
+		return this.cluster.up()
 			.stream()
-			.map((life) -> this.listeners.computeIfAbsent(life, Listener::new))
+			.map((run) -> this.listeners.computeIfAbsent(run, Listener::new))
 			.flatMap((listener) -> listener.differences().stream())
 			.findFirst()
 			.orElse(null);
@@ -81,9 +81,9 @@ final class EventLists implements Checker {
 	/** The listener of one process. */
 	private final class Listener {
 
-		private final Swarm swarm = EventLists.this.swarm;
+		private final CampaignCluster cluster = EventLists.this.cluster;
 
-		private final Life life;
+		private final MemberRun run;
 
 		private final Map<String, Listed> list = new HashMap<>();
 
@@ -98,8 +98,8 @@ final class EventLists implements Checker {
 		 */
 		private @Nullable List<ClusterMember> agreed;
 
-		Listener(Life life) {
-			this.life = life;
+		Listener(MemberRun run) {
+			this.run = run;
 		}
 
 		void changed(MemberChange type, ClusterMember member) {
@@ -113,31 +113,31 @@ final class EventLists implements Checker {
 
 		@SuppressWarnings("ReferenceEquality")
 		void compare() {
-			List<ClusterMember> members = this.life.cluster.allMembers();
+			List<ClusterMember> members = this.run.cluster.allMembers();
 			if (members == this.agreed) {
 				return;
 			}
 			List<String> differences = differences();
 			this.agreed = differences.isEmpty() ? members : null;
-			if (this.swarm.scenario.settings().coalescing()) {
+			if (this.cluster.scenario.settings().coalescing()) {
 				compareWithDelay(differences);
 				return;
 			}
-			differences.forEach(this.swarm::broken);
+			differences.forEach(this.cluster::broken);
 			// a full mailbox merges a failure and a join
-			if (this.life.cluster.metrics().listeners().merged() == 0) {
-				this.life.cluster.memberlist().gossipMembers().forEach(this::compareRun);
+			if (this.run.cluster.metrics().listeners().merged() == 0) {
+				this.run.cluster.memberlist().gossipMembers().forEach(this::compareRun);
 			}
 		}
 
 		private void compareWithDelay(List<String> differences) {
-			long now = this.swarm.now();
+			long now = this.cluster.now();
 			this.pending.keySet().retainAll(differences);
 			for (String difference : differences) {
 				long since = this.pending.computeIfAbsent(difference, (added) -> now);
 				// the timers of a paused process do not run
-				if (now - since > HELD_BACK && !this.swarm.disturbances.since(this.life.node.name, now - HELD_BACK)) {
-					this.swarm.broken(difference);
+				if (now - since > HELD_BACK && !this.cluster.disturbances.since(this.run.node.name, now - HELD_BACK)) {
+					this.cluster.broken(difference);
 				}
 			}
 		}
@@ -146,13 +146,13 @@ final class EventLists implements Checker {
 			long run = ((DefaultMember) member).state().run();
 			if (member.status().isPresent() && run != 0
 					&& run > this.runs.computeIfAbsent(member.name(), (name) -> run)) {
-				this.swarm.broken(about(member.name()) + "has missed a restart");
+				this.cluster.broken(about(member.name()) + "has missed a restart");
 			}
 		}
 
 		List<String> differences() {
 			Map<String, Listed> actual = new TreeMap<>();
-			this.life.cluster.allMembers()
+			this.run.cluster.allMembers()
 				.stream()
 				.filter(ClusterMember::isPresent)
 				.forEach((member) -> actual.put(member.name(), new Listed(member)));
@@ -164,7 +164,7 @@ final class EventLists implements Checker {
 		}
 
 		private String about(String name) {
-			return "the listener of " + this.life + ", for " + name + ", ";
+			return "the listener of " + this.run + ", for " + name + ", ";
 		}
 
 	}

@@ -25,47 +25,47 @@ final class EventRepair implements Checker {
 	/** The number of the largest events that fit into the memory of the buffer. */
 	private static final int BUFFERED = 200;
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
 	/** Since when each process has the state of another member; gossip is no join. */
-	private final Map<Life, Long> joined = new HashMap<>();
+	private final Map<MemberRun, Long> joined = new HashMap<>();
 
 	/** The latest Lamport time that any event had so far, by the time of its arrival. */
 	private final TreeMap<Long, Long> clock = new TreeMap<>(Map.of(0L, 0L));
 
-	EventRepair(Swarm swarm) {
-		this.swarm = swarm;
+	EventRepair(CampaignCluster cluster) {
+		this.cluster = cluster;
 	}
 
 	@Override
-	public void told(Life at, SerfEvent event) {
+	public void told(MemberRun at, SerfEvent event) {
 		if (at.cluster.memberlist().metrics().messagesReceived(MessageType.PUSH_PULL) > 0) {
-			this.joined.putIfAbsent(at, this.swarm.now());
+			this.joined.putIfAbsent(at, this.cluster.now());
 		}
 		// an event of a member that was alone gets a later time when it meets another one
 		long latest = InternalCluster.of(at.cluster).metrics().value(Gauge.EVENT_TIME) - 1;
-		this.clock.merge(this.swarm.now(), Math.max(this.clock.lastEntry().getValue(), latest), Math::max);
+		this.clock.merge(this.cluster.now(), Math.max(this.clock.lastEntry().getValue(), latest), Math::max);
 	}
 
 	@Override
 	public @Nullable String missing() {
 		// a forged Lamport time makes others old
-		if (this.swarm.isForged()) {
+		if (this.cluster.isForged()) {
 			return null;
 		}
-		List<Life> up = this.swarm.up();
-		for (Life life : up) {
-			long settled = this.joined.getOrDefault(life, this.swarm.now()) + JOINING;
+		List<MemberRun> up = this.cluster.up();
+		for (MemberRun run : up) {
+			long settled = this.joined.getOrDefault(run, this.cluster.now()) + JOINING;
 			long ignored = Math.max(this.clock.floorEntry(settled).getValue(),
 					this.clock.lastEntry().getValue() + 1 - BUFFERED);
-			if (InternalCluster.of(life.cluster).metrics().listeners().dropped() > 0) {
+			if (InternalCluster.of(run.cluster).metrics().listeners().dropped() > 0) {
 				continue;
 			}
-			for (Sent event : this.swarm.ledger.sent()) {
-				if (event.lamportTime > ignored && !event.received.containsKey(life)
+			for (SentMessage event : this.cluster.ledger.sent()) {
+				if (event.lamportTime > ignored && !event.received.containsKey(run)
 						&& Collections.min(event.received.values()) > settled
 						&& up.stream().anyMatch(event.received::containsKey)) {
-					return life + " has not received " + event;
+					return run + " has not received " + event;
 				}
 			}
 		}

@@ -15,38 +15,38 @@ final class FalseFailures implements Checker {
 	/** The length of a probe and a suspicion that an earlier fault may have caused. */
 	private static final int SUSPICION_INTERVALS = 30;
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
 	private final Report report;
 
-	FalseFailures(Swarm swarm, Report report) {
-		this.swarm = swarm;
+	FalseFailures(CampaignCluster cluster, Report report) {
+		this.cluster = cluster;
 		this.report = report;
 	}
 
 	@Override
-	public void told(Life at, SerfEvent event) {
+	public void told(MemberRun at, SerfEvent event) {
 		if (event instanceof SerfEvent.MembersChanged change && change.type() == MemberChange.FAILED) {
 			for (ClusterMember member : change.members()) {
-				this.swarm.up().stream().filter((life) -> life.is(member)).forEach((life) -> failed(at, life, member));
+				this.cluster.up().stream().filter((run) -> run.is(member)).forEach((run) -> failed(at, run, member));
 			}
 		}
 	}
 
-	private void failed(Life at, Life running, ClusterMember member) {
+	private void failed(MemberRun at, MemberRun running, ClusterMember member) {
 		this.report.falseFailure();
 		long interval = at.cluster.config().memberlist().probe().interval().toNanos();
-		if (!this.swarm.isHostile() && this.swarm.disturbances.connectedSince(at.node, running.node,
-				this.swarm.now() - SUSPICION_INTERVALS * interval)) {
-			this.swarm.broken(at + " sees the failure of " + member.name() + ", which it could reach all along");
+		if (!this.cluster.isHostile() && this.cluster.disturbances.connectedSince(at.node, running.node,
+				this.cluster.now() - SUSPICION_INTERVALS * interval)) {
+			this.cluster.broken(at + " sees the failure of " + member.name() + ", which it could reach all along");
 		}
-		this.swarm.disturbances.expelled(member.name(), this.swarm.now());
-		this.swarm.disturbances.expelled(at.node.name, this.swarm.now());
-		if (member.failureConfirmed() && !this.swarm.isForged()) {
-			this.swarm.broken(at + " sees a confirmed failure of " + member.name() + ", which is running");
+		this.cluster.disturbances.expelled(member.name(), this.cluster.now());
+		this.cluster.disturbances.expelled(at.node.name, this.cluster.now());
+		if (member.failureConfirmed() && !this.cluster.isForged()) {
+			this.cluster.broken(at + " sees a confirmed failure of " + member.name() + ", which is running");
 		}
-		if (this.swarm.hasOnlyShortOutages() && this.swarm.up().size() == this.swarm.nodes().size()) {
-			this.swarm.broken(at + " sees the failure of " + member.name() + " after a short outage");
+		if (this.cluster.hasOnlyShortOutages() && this.cluster.up().size() == this.cluster.nodes().size()) {
+			this.cluster.broken(at + " sees the failure of " + member.name() + " after a short outage");
 		}
 	}
 

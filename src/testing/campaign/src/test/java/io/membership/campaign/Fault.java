@@ -12,37 +12,37 @@ import java.util.stream.Stream;
 enum Fault {
 
 	/** The network loses packets. */
-	LOSS(Links::loss),
+	LOSS(NetworkFaults::loss),
 	/** The network is slow, reorders packets and repeats some. */
-	LATENCY(Links::latency),
+	LATENCY(NetworkFaults::latency),
 	/** The network changes bytes of packets. */
-	CORRUPTION(Links::corruption),
+	CORRUPTION(NetworkFaults::corruption),
 	/** A member may send only some packets a second. */
-	RATE_LIMIT(Links::rateLimit),
+	RATE_LIMIT(NetworkFaults::rateLimit),
 	/** Large packets vanish. */
-	SMALL_MTU(Links::smallMtu),
-	/** The network falls into parts. */
-	PARTITION(Links::partition),
-	/** The network falls into halves, again and again. */
-	FLAPPING_HALVES(Links::flappingHalves),
+	SMALL_MTU(NetworkFaults::smallMtu),
+	/** The network splits into parts. */
+	PARTITION(NetworkFaults::partition),
+	/** The network splits into halves, again and again. */
+	FLAPPING_HALVES(NetworkFaults::flappingHalves),
 	/** One member connects two halves, now and then. */
-	FLAPPING_BRIDGE(Links::flappingBridge),
-	/** Each member reaches only its neighbours. */
-	RING(Links::ring),
+	FLAPPING_BRIDGE(NetworkFaults::flappingBridge),
+	/** Each member reaches only its neighbors. */
+	RING(NetworkFaults::ring),
 	/** One link after the other breaks. */
-	LINK_AFTER_LINK(Links::linkAfterLink),
+	LINK_AFTER_LINK(NetworkFaults::linkAfterLink),
 	/** One member does not reach another one, but hears it. */
-	ONE_WAY(Links::oneWay),
+	ONE_WAY(NetworkFaults::oneWay),
 	/** Two members do not reach each other, but all others. */
-	BROKEN_LINK(Links::brokenLink, true),
+	BROKEN_LINK(NetworkFaults::brokenLink, true),
 	/** No packet reaches a member. */
-	DEAF(Links::deaf),
+	DEAF(NetworkFaults::deaf),
 	/** No packet of a member reaches another one. */
-	MUTE(Links::mute),
+	MUTE(NetworkFaults::mute),
 	/** Streams do not work. */
-	NO_TCP(Links::noTcp, true),
+	NO_TCP(NetworkFaults::noTcp, true),
 	/** A member has no route to any other. */
-	NO_ROUTE(Links::noRoute),
+	NO_ROUTE(NetworkFaults::noRoute),
 	/** A firewall rejects all traffic of a member for two seconds. */
 	REJECTING_FIREWALL(Firewalls::reject),
 
@@ -50,38 +50,38 @@ enum Fault {
 	NAT(Firewalls::translate, true),
 
 	/** Several members publish far more user events than Serf's buffer holds. */
-	BURST(Senders::burst, true),
+	BURST(SenderFaults::burst, true),
 
 	/** A process dies after only some of its packets have left. */
-	CRASH_WHILE_SENDING(Senders::crashMidway),
+	CRASH_WHILE_SENDING(SenderFaults::crashMidway),
 
 	/** A member restarts immediately after it has run a query. */
-	RESTART_AFTER_QUERY(Senders::restartAfterQuery),
+	RESTART_AFTER_QUERY(SenderFaults::restartAfterQuery),
 
 	/** The listeners of a member take their time. */
-	SLOW_LISTENER(Senders::slowListener, true),
+	SLOW_LISTENER(SenderFaults::slowListener, true),
 
 	/** A process stops, as by SIGSTOP or a long garbage collection. */
-	PAUSE(Processes::pause, true),
+	PAUSE(ProcessFaults::pause, true),
 	/** A machine is suspended: its process stops, and what is sent to it is lost. */
-	SUSPENSION(Processes::suspension, true),
+	SUSPENSION(ProcessFaults::suspension, true),
 	/** A process gets no CPU for a part of each second. */
-	THROTTLING(Processes::throttling, true),
+	THROTTLING(ProcessFaults::throttling, true),
 	/** A process needs time for everything. */
-	SLOW_MOTION(Processes::slowMotion),
+	SLOW_MOTION(ProcessFaults::slowMotion),
 	/** Application code, or the disk, blocks. */
-	STUCK_THREADS(Processes::stuckThreads, true),
+	STUCK_THREADS(ProcessFaults::stuckThreads, true),
 	/** The wall clock jumps. */
-	CLOCK_STEP(Processes::clockStep, true),
+	CLOCK_STEP(ProcessFaults::clockStep, true),
 	/** All clocks of a member are too fast or too slow. */
-	CLOCK_DRIFT(Processes::clockDrift, true),
+	CLOCK_DRIFT(ProcessFaults::clockDrift, true),
 	/** A process dies and is started again. */
-	CRASH(Processes::crash),
+	CRASH(ProcessFaults::crash),
 	/** A host vanishes without closing its connections, and is back within seconds. */
-	UNSEEN_RESTART(Processes::unseenRestart),
+	UNSEEN_RESTART(ProcessFaults::unseenRestart),
 
 	/** Many processes die at once. */
-	MASS_RESTART(Processes::massRestart),
+	MASS_RESTART(ProcessFaults::massRestart),
 	/** A process dies and returns at another address. */
 	MOVE(Operations::move),
 	/** One after the other, pairs of members restart with each other's address. */
@@ -106,16 +106,16 @@ enum Fault {
 	/** The keys of the cluster are rotated. */
 	KEY_ROTATION(Operations::keyRotation),
 	/** The disk of a member is full. */
-	FULL_DISK(Processes::fullDisk, true),
+	FULL_DISK(ProcessFaults::fullDisk, true),
 	/** A machine crashes, and the end of the snapshot is lost. */
-	TORN_DISK(Processes::tornDisk),
+	TORN_DISK(ProcessFaults::tornDisk),
 	/** A machine crashes, and the snapshot is lost. */
-	LOST_DISK(Processes::lostDisk),
+	LOST_DISK(ProcessFaults::lostDisk),
 	/** Sends and connections throw exceptions. */
-	SEND_EXCEPTIONS((hit) -> hit.swarm.exceptions.failSends(hit)),
+	SEND_EXCEPTIONS((fault) -> fault.cluster.exceptions.failSends(fault)),
 
 	/** A blocking task throws an exception. */
-	TASK_EXCEPTION((hit) -> hit.swarm.exceptions.failBlockingTask(hit)),
+	TASK_EXCEPTION((fault) -> fault.cluster.exceptions.failBlockingTask(fault)),
 
 	/** A hostile node lies about members. */
 	POISON(Intruder::poison),
@@ -132,15 +132,15 @@ enum Fault {
 
 	private static final Set<Fault> HOSTILE = EnumSet.of(POISON, REPLAY, FLOOD);
 
-	private final Consumer<Hit> strike;
+	private final Consumer<ActiveFault> strike;
 
 	private final boolean calm;
 
-	Fault(Consumer<Hit> strike) {
+	Fault(Consumer<ActiveFault> strike) {
 		this(strike, false);
 	}
 
-	Fault(Consumer<Hit> strike, boolean calm) {
+	Fault(Consumer<ActiveFault> strike, boolean calm) {
 		this.strike = strike;
 		this.calm = calm;
 	}
@@ -150,8 +150,8 @@ enum Fault {
 		return this.calm;
 	}
 
-	void strike(Hit hit) {
-		this.strike.accept(hit);
+	void strike(ActiveFault fault) {
+		this.strike.accept(fault);
 	}
 
 	String text() {

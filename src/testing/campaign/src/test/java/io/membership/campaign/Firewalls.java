@@ -19,21 +19,21 @@ final class Firewalls {
 	}
 
 	/** Rejects all traffic of the victim, and keeps, resets or closes its connections. */
-	static void reject(Hit hit) {
-		int connections = hit.random.nextInt(3);
-		if (hit.swarm.disturbances.everyoneSince(hit.swarm.now() - RECOVERY.toNanos())) {
+	static void reject(ActiveFault fault) {
+		int connections = fault.random.nextInt(3);
+		if (fault.cluster.disturbances.everyoneSince(fault.cluster.now() - RECOVERY.toNanos())) {
 			return;
 		}
-		Hit reload = hit.shortened(RELOAD);
-		Middleboxes middleboxes = hit.network().middleboxes();
-		InetSocketAddress victim = hit.victim.address();
-		for (Node other : hit.swarm.nodes()) {
+		ActiveFault reload = fault.shortened(RELOAD);
+		Middleboxes middleboxes = fault.network().middleboxes();
+		InetSocketAddress victim = fault.victim.address();
+		for (Node other : fault.cluster.nodes()) {
 			middleboxes.reject(other.address(), victim);
 			middleboxes.reject(victim, other.address());
 		}
 		reload.undo(middleboxes::clear);
-		Links.outbound(reload, LinkConditions.GOOD.withPacketsBlocked());
-		Links.inbound(reload, LinkConditions.GOOD.withPacketsBlocked());
+		NetworkFaults.outbound(reload, LinkConditions.GOOD.withPacketsBlocked());
+		NetworkFaults.inbound(reload, LinkConditions.GOOD.withPacketsBlocked());
 		if (connections == 1) {
 			middleboxes.resetConnections(victim);
 		}
@@ -43,14 +43,14 @@ final class Firewalls {
 	}
 
 	/** Translates the source addresses of the victim and of about half of the others. */
-	static void translate(Hit hit) {
-		Middleboxes middleboxes = hit.network().middleboxes();
-		for (Node node : hit.swarm.nodes()) {
-			if (hit.random.nextBoolean() || node == hit.victim) {
-				middleboxes.translate(node.address(), hit.swarm.simulation.nextAddress());
+	static void translate(ActiveFault fault) {
+		Middleboxes middleboxes = fault.network().middleboxes();
+		for (Node node : fault.cluster.nodes()) {
+			if (fault.random.nextBoolean() || node == fault.victim) {
+				middleboxes.translate(node.address(), fault.cluster.simulation.nextAddress());
 			}
 		}
-		hit.undo(middleboxes::clear);
+		fault.undo(middleboxes::clear);
 	}
 
 }

@@ -19,7 +19,7 @@ final class ForgedServices {
 	/**
 	 * A single service, instead of all that the owner has.
 	 * @param owner name of the member
-	 * @param epoch the alleged life of the owner
+	 * @param epoch the alleged run of the owner
 	 * @param sequence number of the alleged change
 	 * @param size bytes of metadata
 	 * @return a change on the channel of the catalog

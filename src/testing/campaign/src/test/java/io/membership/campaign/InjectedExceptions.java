@@ -27,7 +27,7 @@ final class InjectedExceptions implements Checker {
 
 	private final RuntimeException injected = new IllegalStateException("injected by the campaign");
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
 	private final Map<InetSocketAddress, Double> sendFailureRates = new HashMap<>();
 
@@ -40,32 +40,32 @@ final class InjectedExceptions implements Checker {
 
 	private int thrownCount;
 
-	InjectedExceptions(Swarm swarm) {
-		this.swarm = swarm;
+	InjectedExceptions(CampaignCluster cluster) {
+		this.cluster = cluster;
 	}
 
-	void failSends(Hit hit) {
-		hit.disturbAll();
-		this.sendFailureRates.put(hit.victim.address(), hit.random.nextDouble(0.1, 1));
-		hit.undo(() -> this.sendFailureRates.remove(hit.victim.address()));
+	void failSends(ActiveFault fault) {
+		fault.disturbAll();
+		this.sendFailureRates.put(fault.victim.address(), fault.random.nextDouble(0.1, 1));
+		fault.undo(() -> this.sendFailureRates.remove(fault.victim.address()));
 	}
 
-	void failBlockingTask(Hit hit) {
-		hit.disturb();
-		this.failingExecutors.add(hit.victim.address());
-		hit.undo(() -> this.failingExecutors.remove(hit.victim.address()));
+	void failBlockingTask(ActiveFault fault) {
+		fault.disturb();
+		this.failingExecutors.add(fault.victim.address());
+		fault.undo(() -> this.failingExecutors.remove(fault.victim.address()));
 	}
 
 	void decorateTransports() {
-		this.swarm.simulation.keepFailures(true);
-		InternalSimulation.of(this.swarm.simulation)
+		this.cluster.simulation.keepFailures(true);
+		InternalSimulation.of(this.cluster.simulation)
 			.decorateTransports((factory) -> (options) -> decorate(factory.bind(options)));
 	}
 
 	private Transport decorate(Transport transport) {
 		InetSocketAddress address = transport.boundAddress();
 		Executor executor = (task) -> transport.runtime().blockingExecutor().execute(() -> {
-			if (!this.unreported.contains(address) && this.swarm.random.nextInt(10) == 0
+			if (!this.unreported.contains(address) && this.cluster.random.nextInt(10) == 0
 					&& this.failingExecutors.remove(address)) {
 				this.unreported.add(address);
 				throwException();
@@ -77,7 +77,7 @@ final class InjectedExceptions implements Checker {
 						: method.invoke(transport.runtime(), arguments));
 		return proxy(Transport.class, (proxy, method, arguments) -> {
 			if (List.of("sendPacket", "sendFrame", "exchange").contains(method.getName())
-					&& this.swarm.random.nextDouble() < this.sendFailureRates.getOrDefault(address, 0.0)) {
+					&& this.cluster.random.nextDouble() < this.sendFailureRates.getOrDefault(address, 0.0)) {
 				throwException();
 			}
 			return method.getName().equals("runtime") ? runtime : method.invoke(transport, arguments);
@@ -94,22 +94,22 @@ final class InjectedExceptions implements Checker {
 	}
 
 	@Override
-	public void started(Life life) {
-		life.cluster.memberlist().whenFailed((cause) -> {
-			if (!this.unreported.remove(life.node.address())) {
-				this.swarm.broken(life + " has stopped although none of its blocking tasks has failed: " + cause);
+	public void started(MemberRun run) {
+		run.cluster.memberlist().whenFailed((cause) -> {
+			if (!this.unreported.remove(run.node.address())) {
+				this.cluster.broken(run + " has stopped although none of its blocking tasks has failed: " + cause);
 			}
-			life.node.crash();
-			life.node.start();
+			run.node.crash();
+			run.node.start();
 		});
 	}
 
 	@Override
 	public void look() {
-		this.swarm.simulation.takeFailures()
+		this.cluster.simulation.takeFailures()
 			.stream()
 			.filter((failure) -> failure != this.injected)
-			.forEach((failure) -> this.swarm.broken("unexpected " + failure));
+			.forEach((failure) -> this.cluster.broken("unexpected " + failure));
 	}
 
 	@Override
@@ -117,25 +117,25 @@ final class InjectedExceptions implements Checker {
 		if (!this.unreported.isEmpty()) {
 			return this.unreported + " have lost a task, and have not reported that they have stopped";
 		}
-		if (this.thrownCount == 0 && !this.swarm.isCalm()) {
+		if (this.thrownCount == 0 && !this.cluster.isCalm()) {
 			return "no exception was thrown";
 		}
 		if (this.expectations.isEmpty()) {
-			this.swarm.up().forEach(this::useEveryFeature);
+			this.cluster.up().forEach(this::useEveryFeature);
 		}
 		this.expectations.values().removeIf(BooleanSupplier::getAsBoolean);
 		return this.expectations.isEmpty() ? null : "missing " + this.expectations.keySet();
 	}
 
-	private void useEveryFeature(Life life) {
-		Sent event = this.swarm.ledger.send(life, Way.EVENT, Long.BYTES);
-		life.node.tag("checked", Long.toString(this.swarm.now()));
-		for (Life other : this.swarm.up()) {
-			CompletableFuture<Boolean> call = this.swarm.calls.call(life.cluster, other.node.name, this.swarm.random);
-			String pair = " from " + life + " to " + other;
+	private void useEveryFeature(MemberRun run) {
+		SentMessage event = this.cluster.ledger.send(run, MessageKind.EVENT, Long.BYTES);
+		run.node.tag("checked", Long.toString(this.cluster.now()));
+		for (MemberRun other : this.cluster.up()) {
+			CompletableFuture<Boolean> call = this.cluster.calls.call(run.cluster, other.node.name, this.cluster.random);
+			String pair = " from " + run + " to " + other;
 			this.expectations.put("the call" + pair, () -> call.getNow(false));
 			this.expectations.put("the event" + pair, () -> event.received.containsKey(other));
-			this.expectations.put("the tag" + pair, () -> life.node.tags().equals(other.tags().get(life.node.name)));
+			this.expectations.put("the tag" + pair, () -> run.node.tags().equals(other.tags().get(run.node.name)));
 		}
 	}
 

@@ -34,9 +34,9 @@ final class Intruder implements TransportHandler {
 
 	private static final int OVERHEARD = 200;
 
-	private final Hit hit;
+	private final ActiveFault fault;
 
-	private final Lies lies;
+	private final ForgedTraffic lies;
 
 	private final Transport transport;
 
@@ -46,17 +46,17 @@ final class Intruder implements TransportHandler {
 
 	private final List<byte[]> overheard = new ArrayList<>();
 
-	private Intruder(Hit hit) {
-		this.hit = hit;
-		this.lies = new Lies(hit.swarm, hit.random);
-		CodecSettings settings = new CodecSettings(hit.swarm.scenario.settings().label(), false, Keyring.empty(), true,
+	private Intruder(ActiveFault fault) {
+		this.fault = fault;
+		this.lies = new ForgedTraffic(fault.cluster, fault.random);
+		CodecSettings settings = new CodecSettings(fault.cluster.scenario.settings().label(), false, Keyring.empty(), true,
 				true, false, 2, CodecSettings.DEFAULT_MAX_PACKET_DECOMPRESSED_BYTES,
 				CodecSettings.DEFAULT_MAX_STREAM_DECOMPRESSED_BYTES);
 		this.packets = new PacketCodec(settings);
 		this.streams = new StreamCodec(settings);
-		InetSocketAddress address = hit.swarm.simulation.nextAddress();
+		InetSocketAddress address = fault.cluster.simulation.nextAddress();
 		try {
-			this.transport = InternalSimulation.of(hit.swarm.simulation)
+			this.transport = InternalSimulation.of(fault.cluster.simulation)
 				.transportFactory()
 				.bind(TransportOptions.of(address, TIMEOUT));
 		}
@@ -64,33 +64,33 @@ final class Intruder implements TransportHandler {
 			throw new UncheckedIOException(ex);
 		}
 		this.transport.start(this);
-		hit.disturbAll();
-		hit.swarm.hostile();
-		hit.undo(() -> hit.swarm.simulation.node(address).crash());
+		fault.disturbAll();
+		fault.cluster.hostile();
+		fault.undo(() -> fault.cluster.simulation.node(address).crash());
 	}
 
-	static void poison(Hit hit) {
-		Intruder intruder = new Intruder(hit);
-		hit.repeat(hit.millis(20, 2000), intruder::lie);
+	static void poison(ActiveFault fault) {
+		Intruder intruder = new Intruder(fault);
+		fault.repeat(fault.millis(20, 2000), intruder::lie);
 	}
 
-	static void replay(Hit hit) {
-		Intruder intruder = new Intruder(hit);
-		hit.network().observe(intruder::overhear);
-		hit.undo(() -> hit.network().observe(null));
-		hit.repeat(hit.millis(20, 1000), () -> {
+	static void replay(ActiveFault fault) {
+		Intruder intruder = new Intruder(fault);
+		fault.network().observe(intruder::overhear);
+		fault.undo(() -> fault.network().observe(null));
+		fault.repeat(fault.millis(20, 1000), () -> {
 			if (!intruder.overheard.isEmpty()) {
-				intruder.send(hit.swarm.any(), intruder.overheard.get(hit.random.nextInt(intruder.overheard.size())));
+				intruder.send(fault.cluster.any(), intruder.overheard.get(fault.random.nextInt(intruder.overheard.size())));
 			}
 		});
 	}
 
-	static void flood(Hit hit) {
-		Intruder intruder = new Intruder(hit);
-		hit.repeat(hit.millis(2, 20), () -> {
-			byte[] garbage = new byte[hit.random.nextInt(1, 1400)];
-			hit.random.nextBytes(garbage);
-			intruder.send(hit.victim, garbage);
+	static void flood(ActiveFault fault) {
+		Intruder intruder = new Intruder(fault);
+		fault.repeat(fault.millis(2, 20), () -> {
+			byte[] garbage = new byte[fault.random.nextInt(1, 1400)];
+			fault.random.nextBytes(garbage);
+			intruder.send(fault.victim, garbage);
 		});
 	}
 
@@ -104,17 +104,17 @@ final class Intruder implements TransportHandler {
 			this.overheard.add(packet);
 		}
 		else {
-			this.overheard.set((int) (this.hit.swarm.now() / 1000 % OVERHEARD), packet);
+			this.overheard.set((int) (this.fault.cluster.now() / 1000 % OVERHEARD), packet);
 		}
 	}
 
 	private void lie() {
-		if (this.hit.random.nextInt(EXCHANGES) == 0) {
-			exchange(this.hit.swarm.any(), this.streams.encodeRequest(this.lies.exchange()));
+		if (this.fault.random.nextInt(EXCHANGES) == 0) {
+			exchange(this.fault.cluster.any(), this.streams.encodeRequest(this.lies.exchange()));
 		}
 		else {
 			this.packets.encode(List.of(MessageCodec.encode(this.lies.next())), false)
-				.forEach((packet) -> send(this.hit.swarm.any(), packet));
+				.forEach((packet) -> send(this.fault.cluster.any(), packet));
 		}
 	}
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records every message that is sent, delivered or reported as lost, and checks each
  * delivery: intact and at most once in a run, and for a remote event also in order and
- * not from before the receiver's run. {@link Balance} checks that none is missing.
+ * not from before the receiver's run. {@link RemoteEventChecker} checks that none is missing.
  */
 final class Ledger implements Checker {
 
@@ -23,13 +23,13 @@ final class Ledger implements Checker {
 
 	private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
-	private final List<Sent> sent = new ArrayList<>();
+	private final List<SentMessage> sent = new ArrayList<>();
 
-	private final Map<Integer, Sent> byId = new HashMap<>();
+	private final Map<Integer, SentMessage> byId = new HashMap<>();
 
-	private final Map<Order, Sent> latest = new HashMap<>();
+	private final Map<Order, SentMessage> latest = new HashMap<>();
 
 	private final Map<Account, Long> reported = new HashMap<>();
 
@@ -37,8 +37,8 @@ final class Ledger implements Checker {
 
 	private long lastDelivery;
 
-	Ledger(Swarm swarm) {
-		this.swarm = swarm;
+	Ledger(CampaignCluster cluster) {
+		this.cluster = cluster;
 	}
 
 	/**
@@ -46,11 +46,11 @@ final class Ledger implements Checker {
 	 * @param done called when the sender's back pressure admits the next one
 	 * @return the message; {@code null} if a remote event has to wait for room
 	 */
-	@Nullable Sent send(Life sender, Way way, int size, Runnable done) {
+	@Nullable SentMessage send(MemberRun sender, MessageKind kind, int size, Runnable done) {
 		int number = this.sent.size();
-		boolean oneByte = size == 1 && this.oneByteMessages < Sent.ONE_BYTE_IDS;
-		int id = oneByte ? this.oneByteMessages++ : Sent.ONE_BYTE_IDS + number;
-		Sent message = new Sent(id, number, way, sender, size, QUERY_TIMEOUT, this.swarm);
+		boolean oneByte = size == 1 && this.oneByteMessages < SentMessage.ONE_BYTE_IDS;
+		int id = oneByte ? this.oneByteMessages++ : SentMessage.ONE_BYTE_IDS + number;
+		SentMessage message = new SentMessage(id, number, kind, sender, size, QUERY_TIMEOUT, this.cluster);
 		CompletableFuture<?> accepted = sender.send(message);
 		if (accepted == null) {
 			return null;
@@ -64,65 +64,65 @@ final class Ledger implements Checker {
 		return message;
 	}
 
-	@Nullable Sent send(Life sender, Way way, int size) {
-		return send(sender, way, size, () -> {
+	@Nullable SentMessage send(MemberRun sender, MessageKind kind, int size) {
+		return send(sender, kind, size, () -> {
 		});
 	}
 
 	@Override
-	public void told(Life at, SerfEvent event) {
+	public void told(MemberRun at, SerfEvent event) {
 		if (event instanceof SerfEvent.User user && user.name().equals(NAME)) {
-			Sent message = delivered(at, Way.EVENT, user.payload());
+			SentMessage message = delivered(at, MessageKind.EVENT, user.payload());
 			if (message != null) {
 				message.lamportTime = Math.max(message.lamportTime, user.time());
 			}
 		}
 		else if (event instanceof SerfEvent.Query asked && asked.query().name().equals(NAME)) {
-			delivered(at, Way.QUERY, asked.query().payload());
+			delivered(at, MessageKind.QUERY, asked.query().payload());
 		}
 	}
 
-	@Nullable Sent delivered(Life at, Way way, byte[] payload) {
-		Sent message = this.byId.get(Sent.idOf(payload));
-		if (message == null || message.way != way || !Arrays.equals(payload, message.payload())) {
-			violated(at + " receives a " + way + " of " + payload.length + " bytes that nobody has sent");
+	@Nullable SentMessage delivered(MemberRun at, MessageKind kind, byte[] payload) {
+		SentMessage message = this.byId.get(SentMessage.idOf(payload));
+		if (message == null || message.kind != kind || !Arrays.equals(payload, message.payload())) {
+			violated(at + " receives a " + kind + " of " + payload.length + " bytes that nobody has sent");
 			return null;
 		}
-		this.lastDelivery = this.swarm.now();
-		if (message.received.putIfAbsent(at, this.swarm.now()) != null) {
+		this.lastDelivery = this.cluster.now();
+		if (message.received.putIfAbsent(at, this.cluster.now()) != null) {
 			violated(at + " receives " + message + " twice");
 		}
-		if (way == Way.REMOTE_EVENT) {
+		if (kind == MessageKind.REMOTE_EVENT) {
 			checkOrder(at, message);
 			checkRun(at, message);
 		}
 		return message;
 	}
 
-	private void checkOrder(Life at, Sent message) {
+	private void checkOrder(MemberRun at, SentMessage message) {
 		if (!message.audience.contains(at)) {
 			return;
 		}
-		Sent before = this.latest.put(new Order(message.sender, at), message);
+		SentMessage before = this.latest.put(new Order(message.sender, at), message);
 		if (before != null && before.number > message.number) {
 			violated(at + " receives " + message + " after " + before);
 		}
 	}
 
-	private void checkRun(Life at, Sent message) {
+	private void checkRun(MemberRun at, SentMessage message) {
 		if (message.received.values().stream().anyMatch((time) -> time < at.started)) {
 			violated(at + " receives " + message + ", which was delivered before its run");
 		}
 	}
 
 	void violated(String what) {
-		if (!this.swarm.isForged()) {
-			this.swarm.broken(what);
+		if (!this.cluster.isForged()) {
+			this.cluster.broken(what);
 		}
 	}
 
 	void lost(Account account, long count) {
-		this.swarm.log(account.receiver().node.name, "has lost " + count + " of " + account);
+		this.cluster.log(account.receiver().node.name, "has lost " + count + " of " + account);
 		this.reported.merge(account, count, Long::sum);
 	}
 
@@ -131,7 +131,7 @@ final class Ledger implements Checker {
 		return this.reported.getOrDefault(account, 0L);
 	}
 
-	List<Sent> sent() {
+	List<SentMessage> sent() {
 		return this.sent;
 	}
 
@@ -145,7 +145,7 @@ final class Ledger implements Checker {
 	 * @param sender the name of the sender, in any run
 	 * @param receiver the receiver
 	 */
-	record Account(String sender, Life receiver) {
+	record Account(String sender, MemberRun receiver) {
 
 		@Override
 		public String toString() {
@@ -154,7 +154,7 @@ final class Ledger implements Checker {
 
 	}
 
-	private record Order(Life sender, Life receiver) {
+	private record Order(MemberRun sender, MemberRun receiver) {
 	}
 
 }

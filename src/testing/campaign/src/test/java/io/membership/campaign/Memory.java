@@ -6,8 +6,7 @@ import io.membership.internal.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What others have told a member takes no more memory than its budget allows, and the
- * member counts no memory that it has given back already.
+ * Data from peers stays within the memory budget, and released memory is no longer counted.
  */
 final class Memory implements Checker {
 
@@ -21,20 +20,20 @@ final class Memory implements Checker {
 	 */
 	private static final long SEND_BUFFERS = 2 * (128 + 2) * 1024 + Topic.MAX_MESSAGE_BYTES * 5L / 4;
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
-	Memory(Swarm swarm) {
-		this.swarm = swarm;
+	Memory(CampaignCluster cluster) {
+		this.cluster = cluster;
 	}
 
 	@Override
 	public @Nullable String missing() {
-		for (Life life : this.swarm.up()) {
+		for (MemberRun run : this.cluster.up()) {
 			for (MemoryBudget.Use use : MemoryBudget.Use.values()) {
-				MemoryBudget.Share share = InternalCluster.of(life.cluster).memory().share(use);
+				MemoryBudget.Share share = InternalCluster.of(run.cluster).memory().share(use);
 				long limit = Math.max(share.limit(), (use == MemoryBudget.Use.TOPIC_SEND) ? SEND_BUFFERS : 0);
 				if (share.used() < 0 || share.used() > limit) {
-					return life + " uses " + share.used() + " of " + limit + " bytes for " + use;
+					return run + " uses " + share.used() + " of " + limit + " bytes for " + use;
 				}
 			}
 		}

@@ -17,13 +17,13 @@ final class Node {
 	/** Whether it sends direct copies. */
 	final boolean direct;
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
 	private final Map<String, String> tags = new TreeMap<>();
 
 	private InetSocketAddress address;
 
-	private @Nullable Life life;
+	private @Nullable MemberRun run;
 
 	private final Disk disk = new Disk();
 
@@ -33,9 +33,9 @@ final class Node {
 
 	private int serfVersion = 5;
 
-	Node(Swarm swarm, String name, InetSocketAddress address, boolean direct) {
+	Node(CampaignCluster cluster, String name, InetSocketAddress address, boolean direct) {
 		this.direct = direct;
-		this.swarm = swarm;
+		this.cluster = cluster;
 		this.name = name;
 		this.address = address;
 	}
@@ -51,7 +51,7 @@ final class Node {
 
 	/** Whether a process runs that wants to be a member. */
 	boolean isUp() {
-		return this.life != null && !this.leaving;
+		return this.run != null && !this.leaving;
 	}
 
 	Disk disk() {
@@ -59,42 +59,42 @@ final class Node {
 	}
 
 	/** The running process. */
-	Life life() {
-		if (this.life == null) {
+	MemberRun run() {
+		if (this.run == null) {
 			throw new IllegalStateException(this.name + " is down");
 		}
-		return this.life;
+		return this.run;
 	}
 
 	NodeFaults faults() {
-		return this.swarm.simulation.node(this.address);
+		return this.cluster.simulation.node(this.address);
 	}
 
 	/** Starts a process, unless one is up; ends one that is leaving. */
 	void start() {
-		if (isUp() || this.swarm.retired().contains(this.name)) {
+		if (isUp() || this.cluster.retired().contains(this.name)) {
 			return;
 		}
 		crash();
-		this.swarm.log(this.name, "starts at " + text());
+		this.cluster.log(this.name, "starts at " + text());
 		this.leaving = false;
-		ClusterConfig config = this.swarm.scenario.settings()
+		ClusterConfig config = this.cluster.scenario.settings()
 			.of(this.name)
 			.withTags(this.tags)
 			.withProtocolVersion(this.serfVersion)
 			.withSnapshot((snapshot) -> snapshot
-				.withPath(this.swarm.scenario.settings().snapshots() ? this.disk.snapshot() : null))
+				.withPath(this.cluster.scenario.settings().snapshots() ? this.disk.snapshot() : null))
 			.withMemberlist((gossip) -> gossip
-				.withEncryption((encryption) -> encryption.withKeyring(this.swarm.secrets.keyring()))
+				.withEncryption((encryption) -> encryption.withKeyring(this.cluster.secrets.keyring()))
 				.withGossip((spread) -> spread.withDirect(this.direct))
-				.withProbe((probe) -> probe.withExitWatch(!this.swarm.variant.plain()))
+				.withProbe((probe) -> probe.withExitWatch(!this.cluster.variant.plain()))
 				.withVersions((versions) -> versions.withGossip(this.gossipVersion))
 				.withNetwork((network) -> network.withBindAddress(this.address.getAddress())
 					.withBindPort(this.address.getPort()))
-				.withSeeds((seeds) -> seeds.withAddresses(this.swarm.seeds())));
-		Life started = new Life(this.swarm, this, config);
-		this.life = started;
-		this.swarm.started(started);
+				.withSeeds((seeds) -> seeds.withAddresses(this.cluster.seeds())));
+		MemberRun started = new MemberRun(this.cluster, this, config);
+		this.run = started;
+		this.cluster.started(started);
 	}
 
 	/** Starts at another address from now on. */
@@ -110,18 +110,18 @@ final class Node {
 
 	/** Kills the process, if there is one. */
 	void crash() {
-		if (this.swarm.simulation.isBound(this.address)) {
+		if (this.cluster.simulation.isBound(this.address)) {
 			faults().crash();
 		}
-		if (this.life != null) {
-			this.swarm.ended(this.life);
-			this.life = null;
+		if (this.run != null) {
+			this.cluster.ended(this.run);
+			this.run = null;
 		}
 	}
 
 	/** Leaves the cluster, and ends the process then. */
 	void leave() {
-		Life leaver = life();
+		MemberRun leaver = run();
 		this.leaving = true;
 		leaver.cluster.leave().whenComplete((ok, failure) -> leaver.cluster.shutdown());
 	}
@@ -131,11 +131,11 @@ final class Node {
 	 * @return completes it, unless the process has ended by then
 	 */
 	Runnable announceLeave() {
-		Life leaver = life();
+		MemberRun leaver = run();
 		this.leaving = true;
 		leaver.cluster.announceLeave();
 		return () -> {
-			if (this.life == leaver) {
+			if (this.run == leaver) {
 				leave();
 			}
 		};
@@ -143,7 +143,7 @@ final class Node {
 
 	void tag(String key, String value) {
 		this.tags.put(key, value);
-		life().cluster.replaceTags(this.tags);
+		run().cluster.replaceTags(this.tags);
 	}
 
 	String tag(String key) {

@@ -14,23 +14,23 @@ final class Operations {
 	private Operations() {
 	}
 
-	static void move(Hit hit) {
-		Processes.kill(hit, hit.victim);
-		if (!hit.swarm.isSeed(hit.victim)) {
-			hit.victim.move(hit.swarm.simulation.nextAddress());
+	static void move(ActiveFault fault) {
+		ProcessFaults.kill(fault, fault.victim);
+		if (!fault.cluster.isSeed(fault.victim)) {
+			fault.victim.move(fault.cluster.simulation.nextAddress());
 		}
-		hit.undo(hit.victim::start);
+		fault.undo(fault.victim::start);
 	}
 
-	static void addressSwap(Hit hit) {
-		List<Life> up = new ArrayList<>(hit.swarm.up());
-		Duration gap = hit.length.dividedBy(up.size());
+	static void addressSwap(ActiveFault fault) {
+		List<MemberRun> up = new ArrayList<>(fault.cluster.up());
+		Duration gap = fault.length.dividedBy(up.size());
 		for (int i = 0; i + 1 < up.size(); i += 2) {
 			Node one = up.get(i).node;
 			Node other = up.get(i + 1).node;
-			hit.disturb(one);
-			hit.disturb(other);
-			hit.later(gap.multipliedBy(i), () -> swap(one, other));
+			fault.disturb(one);
+			fault.disturb(other);
+			fault.later(gap.multipliedBy(i), () -> swap(one, other));
 		}
 	}
 
@@ -47,81 +47,81 @@ final class Operations {
 		other.start();
 	}
 
-	static void rename(Hit hit) {
-		Processes.kill(hit, hit.victim);
-		Node renamed = hit.swarm.rename(hit.victim);
-		hit.undo(renamed::start);
+	static void rename(ActiveFault fault) {
+		ProcessFaults.kill(fault, fault.victim);
+		Node renamed = fault.cluster.rename(fault.victim);
+		fault.undo(renamed::start);
 	}
 
-	static void takenAddress(Hit hit) {
-		Processes.kill(hit, hit.victim);
-		Neighbours neighbours = new Neighbours(hit.swarm, hit.victim.address());
-		hit.undo(() -> {
+	static void takenAddress(ActiveFault fault) {
+		ProcessFaults.kill(fault, fault.victim);
+		ForeignCluster neighbours = new ForeignCluster(fault.cluster, fault.victim.address());
+		fault.undo(() -> {
 			neighbours.end();
-			hit.victim.start();
+			fault.victim.start();
 		});
 	}
 
-	static void leave(Hit hit) {
-		hit.disturb();
-		hit.victim.leave();
-		hit.undo(hit.victim::start);
+	static void leave(ActiveFault fault) {
+		fault.disturb();
+		fault.victim.leave();
+		fault.undo(fault.victim::start);
 	}
 
-	static void slowLeave(Hit hit) {
-		hit.disturb();
-		hit.later(hit.length.multipliedBy(hit.random.nextInt(5, 11)).dividedBy(10), hit.victim.announceLeave());
-		hit.undo(hit.victim::start);
+	static void slowLeave(ActiveFault fault) {
+		fault.disturb();
+		fault.later(fault.length.multipliedBy(fault.random.nextInt(5, 11)).dividedBy(10), fault.victim.announceLeave());
+		fault.undo(fault.victim::start);
 	}
 
-	static void forcedLeave(Hit hit) {
-		forceLeave(hit, false);
+	static void forcedLeave(ActiveFault fault) {
+		forceLeave(fault, false);
 	}
 
-	static void prune(Hit hit) {
-		forceLeave(hit, true);
+	static void prune(ActiveFault fault) {
+		forceLeave(fault, true);
 	}
 
-	private static void forceLeave(Hit hit, boolean prune) {
-		if (hit.random.nextBoolean()) {
-			Processes.crash(hit);
+	private static void forceLeave(ActiveFault fault, boolean prune) {
+		if (fault.random.nextBoolean()) {
+			ProcessFaults.crash(fault);
 		}
 		else {
-			Links.deaf(hit);
+			NetworkFaults.deaf(fault);
 		}
-		hit.later(hit.length.dividedBy(hit.random.nextInt(1, 6)).minusMillis(1), () -> {
-			if (!hit.swarm.up().isEmpty()) {
-				hit.swarm.any().life().cluster.forceLeave(hit.victim.name, prune);
+		fault.later(fault.length.dividedBy(fault.random.nextInt(1, 6)).minusMillis(1), () -> {
+			if (!fault.cluster.up().isEmpty()) {
+				fault.cluster.any().run().cluster.forceLeave(fault.victim.name, prune);
 			}
 		});
 	}
 
-	static void forget(Hit hit) {
-		hit.victim.life().cluster.allMembers()
+	static void forget(ActiveFault fault) {
+		fault.victim.run().cluster.allMembers()
 			.stream()
 			.filter((member) -> !member.isPresent())
 			.min(Comparator.comparing(ClusterMember::name))
-			.ifPresent((member) -> hit.victim.life().cluster.forget(member.name()));
+			.ifPresent((member) -> fault.victim.run().cluster.forget(member.name()));
 	}
 
 	/** In half of all cases the operator does not care that members are unreachable. */
-	static void keyRotation(Hit hit) {
-		if (hit.random.nextBoolean()) {
-			hit.swarm.secrets.rotate(hit.victim.life());
+	static void keyRotation(ActiveFault fault) {
+		if (fault.random.nextBoolean()) {
+			fault.cluster.secrets.rotate(fault.victim.run());
 			return;
 		}
-		Links.partition(hit);
-		hit.later(hit.length.dividedBy(2), () -> {
-			if (hit.victim.isUp()) {
-				hit.swarm.secrets.rotate(hit.victim.life());
+		NetworkFaults.partition(fault);
+		fault.later(fault.length.dividedBy(2), () -> {
+			if (fault.victim.isUp()) {
+				fault.cluster.secrets.rotate(fault.victim.run());
 			}
 		});
 	}
 
-	static void otherVersion(Hit hit) {
-		Processes.kill(hit, hit.victim);
-		hit.victim.versions(hit.random.nextInt(2, 6), hit.random.nextInt(4, 6));
-		hit.undo(hit.victim::start);
+	static void otherVersion(ActiveFault fault) {
+		ProcessFaults.kill(fault, fault.victim);
+		fault.victim.versions(fault.random.nextInt(2, 6), fault.random.nextInt(4, 6));
+		fault.undo(fault.victim::start);
 	}
 
 }

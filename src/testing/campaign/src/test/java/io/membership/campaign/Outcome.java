@@ -28,14 +28,14 @@ record Outcome(long lost, long repeated, long falseFailures, List<Long> delays) 
 		long lost = 0;
 		long repeated = 0;
 		LongStream.Builder delays = LongStream.builder();
-		for (Sent message : ledger.sent()) {
-			if (!message.way.isSerf()) {
+		for (SentMessage message : ledger.sent()) {
+			if (!message.kind.isSerf()) {
 				continue;
 			}
-			Map<Life, Long> received = message.received;
-			long limit = (message.way == Way.QUERY) ? message.timeout.toNanos() : Long.MAX_VALUE;
-			for (Life life : message.audience.stream().filter(Life::isUp).toList()) {
-				Long at = received.get(life);
+			Map<MemberRun, Long> received = message.received;
+			long limit = (message.kind == MessageKind.QUERY) ? message.timeout.toNanos() : Long.MAX_VALUE;
+			for (MemberRun run : message.audience.stream().filter(MemberRun::isUp).toList()) {
+				Long at = received.get(run);
 				if (at == null || at - message.at > limit) {
 					lost++;
 				}
@@ -43,8 +43,8 @@ record Outcome(long lost, long repeated, long falseFailures, List<Long> delays) 
 					delays.add((at - message.at) / 1_000_000);
 				}
 			}
-			if (message.way == Way.QUERY) {
-				repeated += received.size() - received.keySet().stream().map((life) -> life.node).distinct().count();
+			if (message.kind == MessageKind.QUERY) {
+				repeated += received.size() - received.keySet().stream().map((run) -> run.node).distinct().count();
 			}
 		}
 		return new Outcome(lost, repeated, falseFailures, delays.build().sorted().boxed().toList());

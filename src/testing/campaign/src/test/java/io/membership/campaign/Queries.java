@@ -19,14 +19,14 @@ final class Queries implements Checker {
 
 	private static final String TAG = "t1";
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
 	private @Nullable String problem = "no query was asked";
 
 	private boolean asking;
 
-	Queries(Swarm swarm) {
-		this.swarm = swarm;
+	Queries(CampaignCluster cluster) {
+		this.cluster = cluster;
 	}
 
 	@Override
@@ -37,17 +37,17 @@ final class Queries implements Checker {
 			return null;
 		}
 		if (!this.asking) {
-			ask(this.swarm.any().life());
+			ask(this.cluster.any().run());
 		}
 		return present;
 	}
 
-	private void ask(Life asker) {
-		int digit = this.swarm.random.nextInt(10);
+	private void ask(MemberRun asker) {
+		int digit = this.cluster.random.nextInt(10);
 		Set<String> matching = new TreeSet<>();
-		for (Life life : this.swarm.up()) {
-			if (life.node.tag(TAG).endsWith(Integer.toString(digit))) {
-				matching.add(life.node.name);
+		for (MemberRun run : this.cluster.up()) {
+			if (run.node.tag(TAG).endsWith(Integer.toString(digit))) {
+				matching.add(run.node.name);
 			}
 		}
 		this.asking = true;
@@ -61,11 +61,11 @@ final class Queries implements Checker {
 		});
 	}
 
-	private @Nullable String judge(Life asker, QueryResult result, Set<String> matching) {
+	private @Nullable String judge(MemberRun asker, QueryResult result, Set<String> matching) {
 		Set<String> answered = new TreeSet<>();
 		for (QueryAnswer answer : result.answers()) {
 			if (!answered.add(answer.from()) || !matching.contains(answer.from())) {
-				this.swarm.broken("the query of " + asker + " for " + matching + " is answered by " + result.answers());
+				this.cluster.broken("the query of " + asker + " for " + matching + " is answered by " + result.answers());
 			}
 		}
 		return answered.equals(matching) ? null : "only " + answered + " of " + matching + " answer " + asker;

@@ -19,26 +19,26 @@ final class Queues implements Checker {
 	private static final List<MemoryBudget.Use> PASSING = List.of(MemoryBudget.Use.BROADCASTS, MemoryBudget.Use.STREAMS,
 			MemoryBudget.Use.TOPIC_REORDER, MemoryBudget.Use.TOPIC_REASSEMBLY);
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
-	Queues(Swarm swarm) {
-		this.swarm = swarm;
+	Queues(CampaignCluster cluster) {
+		this.cluster = cluster;
 	}
 
 	@Override
 	public @Nullable String missing() {
-		for (Life life : this.swarm.up()) {
-			MemberlistMetrics gossip = InternalMemberlist.of(life.cluster.memberlist()).metrics();
-			ClusterMetrics cluster = InternalCluster.of(life.cluster).metrics();
+		for (MemberRun run : this.cluster.up()) {
+			MemberlistMetrics gossip = InternalMemberlist.of(run.cluster.memberlist()).metrics();
+			ClusterMetrics cluster = InternalCluster.of(run.cluster).metrics();
 			long waiting = gossip.broadcastQueueDepth() + cluster.listeners().depth()
 					+ gossip.listenerMetrics().depth();
 			if (waiting > 0) {
-				return waiting + " messages and events wait at " + life;
+				return waiting + " messages and events wait at " + run;
 			}
 			for (MemoryBudget.Use use : PASSING) {
-				long used = InternalCluster.of(life.cluster).memory().share(use).used();
+				long used = InternalCluster.of(run.cluster).memory().share(use).used();
 				if (used != 0) {
-					return used + " bytes of " + use + " are still in use at " + life;
+					return used + " bytes of " + use + " are still in use at " + run;
 				}
 			}
 		}

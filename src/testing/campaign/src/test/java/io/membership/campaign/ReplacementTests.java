@@ -115,13 +115,13 @@ class ReplacementTests {
 		this.members.put(member, coordination);
 	}
 
-	private void remove(SimulatedMember victim, int way) {
+	private void remove(SimulatedMember victim, int kind) {
 		this.members.remove(victim);
-		if (way == 0) {
+		if (kind == 0) {
 			victim.stop();
 			return;
 		}
-		this.cluster.simulation().network().silent(victim.address(), way == 1);
+		this.cluster.simulation().network().silent(victim.address(), kind == 1);
 		victim.crash();
 	}
 

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How long swarms took to recover, by kind of fault and size of the cluster. */
+/** How long clusters took to recover, by kind of fault and size of the cluster. */
 final class Report {
 
 	private static final String LEGEND = """

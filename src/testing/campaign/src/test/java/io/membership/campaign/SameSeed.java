@@ -22,7 +22,7 @@ final class SameSeed {
 
 	static String hashes() {
 		return LongStream.rangeClosed(1, SEEDS)
-			.mapToObj((seed) -> seed + ": " + new Trial(Variant.of(seed), new Report(), new Reached()).play())
+			.mapToObj((seed) -> seed + ": " + new Trial(Variant.of(seed), new Report(), new BranchCoverage()).play())
 			.collect(Collectors.joining("\n"));
 	}
 

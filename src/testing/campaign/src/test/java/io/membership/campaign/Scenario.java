@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a seed decides before anything happens: the size and settings of the cluster, and
- * the episodes of faults. The swarm draws the details as it goes.
+ * the episodes of faults. The cluster draws the details as it goes.
  *
  * @param seed the seed
  * @param size number of members

@@ -8,7 +8,7 @@ import io.membership.cluster.internal.config.DefaultCoalescing;
 import io.membership.gossip.MemberlistConfig;
 
 /**
- * The settings that all members of a swarm share.
+ * The settings that all members of a cluster share.
  *
  * @param preset timing of the protocol
  * @param label label of the cluster, maybe empty

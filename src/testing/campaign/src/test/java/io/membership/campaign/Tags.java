@@ -9,19 +9,19 @@ import org.jspecify.annotations.Nullable;
 /** After the heal all members know each other's tags. */
 final class Tags implements Checker {
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
-	Tags(Swarm swarm) {
-		this.swarm = swarm;
+	Tags(CampaignCluster cluster) {
+		this.cluster = cluster;
 	}
 
 	@Override
 	public @Nullable String missing() {
-		List<Life> up = this.swarm.up();
+		List<MemberRun> up = this.cluster.up();
 		Map<String, String> truth = new TreeMap<>();
-		up.forEach((life) -> truth.put(life.node.name, life.node.tags()));
+		up.forEach((run) -> truth.put(run.node.name, run.node.tags()));
 		return up.stream()
-			.map((life) -> Difference.of(life, life.tags(), truth))
+			.map((run) -> Difference.of(run, run.tags(), truth))
 			.filter((difference) -> difference != null)
 			.findFirst()
 			.orElse(null);

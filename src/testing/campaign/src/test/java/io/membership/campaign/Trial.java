@@ -6,30 +6,30 @@ import java.util.List;
 
 import io.membership.campaign.Scenario.Episode;
 
-/** One swarm, and what must hold in it. */
+/** One cluster, and what must hold in it. */
 final class Trial {
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
 	private final Report report;
 
 	private final List<Checker> checkers;
 
-	Trial(Variant variant, Report report, Reached reached) {
-		this.swarm = new Swarm(variant, reached);
+	Trial(Variant variant, Report report, BranchCoverage reached) {
+		this.cluster = new CampaignCluster(variant, reached);
 		this.report = report;
-		this.checkers = new ArrayList<>(List.of(new Presence(this.swarm), new Tags(this.swarm),
-				new Catalogs(this.swarm), new SharedWords(this.swarm), new Balance(this.swarm),
-				new BestEffort(this.swarm), new EventRepair(this.swarm), new LastWord(this.swarm, Way.EVENT),
-				new LastWord(this.swarm, Way.REMOTE_EVENT), new Verdicts(this.swarm), new EventLists(this.swarm),
-				this.swarm.secrets, new Queries(this.swarm), new Memory(this.swarm)));
+		this.checkers = new ArrayList<>(List.of(new MemberListChecker(this.cluster), new Tags(this.cluster),
+				new Catalogs(this.cluster), new ReplicatedStateChecker(this.cluster), new RemoteEventChecker(this.cluster),
+				new BestEffortChecker(this.cluster), new EventRepair(this.cluster), new DeliveryAfterHealChecker(this.cluster, MessageKind.EVENT),
+				new DeliveryAfterHealChecker(this.cluster, MessageKind.REMOTE_EVENT), new AccusationChecker(this.cluster), new EventLists(this.cluster),
+				this.cluster.secrets, new Queries(this.cluster), new Memory(this.cluster)));
 		if (Fault.EXCEPTIONS.contains(variant.focus())) {
-			this.swarm.exceptions.decorateTransports();
-			this.checkers.add(this.swarm.exceptions);
+			this.cluster.exceptions.decorateTransports();
+			this.checkers.add(this.cluster.exceptions);
 		}
-		this.checkers.forEach(this.swarm::add);
-		this.swarm.add(this.swarm.ledger);
-		this.swarm.add(new FalseFailures(this.swarm, report));
+		this.checkers.forEach(this.cluster::add);
+		this.cluster.add(this.cluster.ledger);
+		this.cluster.add(new FalseFailures(this.cluster, report));
 	}
 
 	/**
@@ -38,21 +38,21 @@ final class Trial {
 	 * @throws AssertionError if something does not hold; names the seed
 	 */
 	long play() {
-		Scenario scenario = this.swarm.scenario;
+		Scenario scenario = this.cluster.scenario;
 		try {
-			this.swarm.start();
+			this.cluster.start();
 			settle("start");
 			for (Episode episode : scenario.episodes()) {
-				this.swarm.suffer(episode);
-				this.swarm.heal();
+				this.cluster.suffer(episode);
+				this.cluster.heal();
 				settle(episode.name());
 			}
 			crash();
 			settle("crash for good");
-			this.swarm.awaitLastDelivery();
-			settle(new Queues(this.swarm), "crash for good");
-			this.swarm.up().forEach(this.swarm::ended);
-			return this.swarm.simulation.shapeHash();
+			this.cluster.awaitLastDelivery();
+			settle(new Queues(this.cluster), "crash for good");
+			this.cluster.up().forEach(this.cluster::ended);
+			return this.cluster.simulation.shapeHash();
 		}
 		catch (AssertionError | RuntimeException ex) {
 			throw new AssertionError(scenario + "\n" + ex.getMessage(), ex);
@@ -63,32 +63,32 @@ final class Trial {
 	 * Plays the scenario without the checkers, and returns what applications observed.
 	 */
 	Outcome measure() {
-		this.swarm.ignoreCheckers();
-		this.swarm.start();
-		Checker presence = new Presence(this.swarm);
-		this.swarm.settle(presence, Checker.LONGEST);
-		long quiet = 2 * this.swarm.scenario.settings().pushPull().toNanos();
-		for (Episode episode : this.swarm.scenario.episodes()) {
-			this.swarm.suffer(episode);
-			this.swarm.heal();
-			this.swarm.settle(presence, Checker.LONGEST);
+		this.cluster.ignoreCheckers();
+		this.cluster.start();
+		Checker presence = new MemberListChecker(this.cluster);
+		this.cluster.settle(presence, Checker.LONGEST);
+		long quiet = 2 * this.cluster.scenario.settings().pushPull().toNanos();
+		for (Episode episode : this.cluster.scenario.episodes()) {
+			this.cluster.suffer(episode);
+			this.cluster.heal();
+			this.cluster.settle(presence, Checker.LONGEST);
 			do {
-				this.swarm.world.advance(Duration.ofSeconds(5));
+				this.cluster.world.advance(Duration.ofSeconds(5));
 			}
-			while (Outcome.of(this.swarm.ledger, 0).lost() > 0
-					&& this.swarm.now() - this.swarm.ledger.lastDelivery() < quiet);
+			while (Outcome.of(this.cluster.ledger, 0).lost() > 0
+					&& this.cluster.now() - this.cluster.ledger.lastDelivery() < quiet);
 		}
-		return Outcome.of(this.swarm.ledger, this.report.falseFailures());
+		return Outcome.of(this.cluster.ledger, this.report.falseFailures());
 	}
 
 	/** One member dies, and all others are told. */
 	private void crash() {
-		Node victim = this.swarm.any();
-		this.swarm.disturbances.disturb(victim, this.swarm.now(), Long.MAX_VALUE);
-		this.swarm.log("fault", "crash of " + victim + " for good");
-		this.swarm.retired().add(victim.name);
+		Node victim = this.cluster.any();
+		this.cluster.disturbances.disturb(victim, this.cluster.now(), Long.MAX_VALUE);
+		this.cluster.log("fault", "crash of " + victim + " for good");
+		this.cluster.retired().add(victim.name);
 		victim.crash();
-		settle(new Told(this.swarm, victim.name), "crash for good");
+		settle(new DepartureChecker(this.cluster, victim.name), "crash for good");
 	}
 
 	private void settle(String after) {
@@ -96,14 +96,14 @@ final class Trial {
 	}
 
 	private void settle(Checker checker, String after) {
-		boolean strict = this.swarm.scenario.isTypical() && !this.swarm.isHostile();
-		Duration time = this.swarm.settle(checker, strict ? checker.limit() : Checker.LONGEST);
-		this.report.add(checker.toString(), after, this.swarm.scenario, time);
+		boolean strict = this.cluster.scenario.isTypical() && !this.cluster.isHostile();
+		Duration time = this.cluster.settle(checker, strict ? checker.limit() : Checker.LONGEST);
+		this.report.add(checker.toString(), after, this.cluster.scenario, time);
 	}
 
 	/** What happened so far, line by line. */
 	String timeline() {
-		return this.swarm.scenario + "\n" + this.swarm.timeline();
+		return this.cluster.scenario + "\n" + this.cluster.timeline();
 	}
 
 }

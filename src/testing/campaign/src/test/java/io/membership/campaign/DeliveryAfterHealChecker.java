@@ -7,35 +7,35 @@ import org.jspecify.annotations.Nullable;
  * whatever a hostile node has sent. Only the first attempts may get lost: a member that
  * has just joined ignores events that its new neighbors consider old.
  */
-final class LastWord implements Checker {
+final class DeliveryAfterHealChecker implements Checker {
 
 	/** Time after which another member sends a message. */
 	private static final long PATIENCE = 10_000_000_000L;
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
-	private final Way way;
+	private final MessageKind kind;
 
 	/** The latest attempt; {@code null} if all have received it. */
-	private @Nullable Sent attempt;
+	private @Nullable SentMessage attempt;
 
-	LastWord(Swarm swarm, Way way) {
-		this.swarm = swarm;
-		this.way = way;
+	DeliveryAfterHealChecker(CampaignCluster cluster, MessageKind kind) {
+		this.cluster = cluster;
+		this.kind = kind;
 	}
 
 	@Override
 	public @Nullable String missing() {
-		if (this.attempt == null || this.swarm.now() - this.attempt.at > PATIENCE) {
-			this.attempt = this.swarm.ledger.send(this.swarm.any().life(), this.way, Long.BYTES);
+		if (this.attempt == null || this.cluster.now() - this.attempt.at > PATIENCE) {
+			this.attempt = this.cluster.ledger.send(this.cluster.any().run(), this.kind, Long.BYTES);
 		}
-		Sent message = this.attempt;
+		SentMessage message = this.attempt;
 		if (message == null) {
 			return "the send queue is full";
 		}
-		for (Life life : message.running) {
-			if (!message.received.containsKey(life)) {
-				return life + " has not received the new " + message;
+		for (MemberRun run : message.running) {
+			if (!message.received.containsKey(run)) {
+				return run + " has not received the new " + message;
 			}
 		}
 		this.attempt = null;
@@ -44,7 +44,7 @@ final class LastWord implements Checker {
 
 	@Override
 	public String toString() {
-		return "A new " + this.way + " reaches all members";
+		return "A new " + this.kind + " reaches all members";
 	}
 
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /** One message in the {@link Ledger}. Times are virtual nanoseconds. */
-final class Sent {
+final class SentMessage {
 
 	/** Messages with a lower id have a payload of one byte. */
 	static final int ONE_BYTE_IDS = 128;
@@ -18,9 +18,9 @@ final class Sent {
 	/** Its position among all messages, which orders those of one sender. */
 	final int number;
 
-	final Way way;
+	final MessageKind kind;
 
-	final Life sender;
+	final MemberRun sender;
 
 	final long at;
 
@@ -28,13 +28,13 @@ final class Sent {
 	final Duration timeout;
 
 	/** The other running processes when it was sent. */
-	final List<Life> running;
+	final List<MemberRun> running;
 
 	/** Those of them whose run the sender knew. */
-	final List<Life> audience;
+	final List<MemberRun> audience;
 
 	/** When each process received it. */
-	final Map<Life, Long> received = new LinkedHashMap<>(4);
+	final Map<MemberRun, Long> received = new LinkedHashMap<>(4);
 
 	private final int size;
 
@@ -44,15 +44,15 @@ final class Sent {
 	/** The latest Lamport time of a user event. */
 	long lamportTime;
 
-	Sent(int id, int number, Way way, Life sender, int size, Duration timeout, Swarm swarm) {
+	SentMessage(int id, int number, MessageKind kind, MemberRun sender, int size, Duration timeout, CampaignCluster cluster) {
 		this.id = id;
 		this.number = number;
-		this.way = way;
+		this.kind = kind;
 		this.sender = sender;
 		this.size = size;
 		this.timeout = timeout;
-		this.at = swarm.now();
-		this.running = swarm.up().stream().filter((life) -> life != sender).toList();
+		this.at = cluster.now();
+		this.running = cluster.up().stream().filter((run) -> run != sender).toList();
 		this.audience = this.running.stream().filter(sender::knows).toList();
 	}
 
@@ -76,7 +76,7 @@ final class Sent {
 
 	@Override
 	public String toString() {
-		return this.way + " " + this.id + " (" + this.size + " bytes, from " + this.sender + " at "
+		return this.kind + " " + this.id + " (" + this.size + " bytes, from " + this.sender + " at "
 				+ this.at / 1_000_000 + " ms)";
 	}
 

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 
 import io.membership.channel.ReplicatedState;
 
-/** A state of an application: a set of words that only grows. */
-final class Words implements ReplicatedState {
+/** A replicated set of words that only grows. */
+final class GrowOnlySet implements ReplicatedState {
 
 	private final TreeSet<String> words = new TreeSet<>();
 

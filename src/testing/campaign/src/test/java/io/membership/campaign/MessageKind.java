@@ -2,8 +2,8 @@ package io.membership.campaign;
 
 import java.util.Locale;
 
-/** The ways to send a message to all members that the {@link Ledger} accounts for. */
-enum Way {
+/** The kinds of broadcast messages that the {@link Ledger} accounts for. */
+enum MessageKind {
 
 	/** A user event of Serf. */
 	EVENT,

@@ -14,17 +14,17 @@ import io.membership.internal.wire.Message;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 
-/** What a hostile node says about the members of a swarm, on every layer. */
-final class Lies {
+/** Forged messages about the members of a cluster, on every layer. */
+final class ForgedTraffic {
 
 	private static final List<byte[]> VERSIONS = List.of(new byte[] { 1, 5, 2, 2, 5, 5 },
 			new byte[] { 1, 5, 9, 0, 0, 0 }, new byte[] { 0, 0, 0, 0, 0, 0 }, new byte[] { 1, 5, 2 });
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
 	private final RandomGenerator random;
 
-	/** Name and address of the node that the next lie is about. */
+	/** Name and address of the node that the next message is about. */
 	private String name = "";
 
 	private InetSocketAddress address;
@@ -32,10 +32,10 @@ final class Lies {
 	/** When its process began, which some layers use as its number. */
 	private long began;
 
-	Lies(Swarm swarm, RandomGenerator random) {
-		this.swarm = swarm;
+	ForgedTraffic(CampaignCluster cluster, RandomGenerator random) {
+		this.cluster = cluster;
 		this.random = random;
-		this.address = swarm.any().address();
+		this.address = cluster.any().address();
 	}
 
 	/** A message for a packet. */
@@ -76,11 +76,11 @@ final class Lies {
 	}
 
 	private void chooseNode() {
-		Life life = this.swarm.any().life();
+		MemberRun run = this.cluster.any().run();
 		boolean ghost = this.random.nextInt(4) == 0;
-		this.name = ghost ? "ghost" + this.random.nextInt(100) : life.node.name;
-		this.address = ghost ? new InetSocketAddress("10.9.9.9", this.random.nextInt(1, 65536)) : life.node.address();
-		this.began = life.began + this.random.nextInt(3) - 1;
+		this.name = ghost ? "ghost" + this.random.nextInt(100) : run.node.name;
+		this.address = ghost ? new InetSocketAddress("10.9.9.9", this.random.nextInt(1, 65536)) : run.node.address();
+		this.began = run.began + this.random.nextInt(3) - 1;
 	}
 
 	private Message service() {
@@ -90,7 +90,7 @@ final class Lies {
 	}
 
 	private Message onTopic(String topic, byte[] message) {
-		Life target = this.swarm.any().life();
+		MemberRun target = this.cluster.any().run();
 		return ForgedDirectMessages.message(ForgedDirectMessages.id(this.name, this.began),
 				ForgedDirectMessages.id(target.node.name, target.began), topic, this.random.nextInt(3), 0, message);
 	}
@@ -100,7 +100,7 @@ final class Lies {
 	}
 
 	private byte[] text() {
-		return ("forged" + this.swarm.now()).getBytes(StandardCharsets.US_ASCII);
+		return ("forged" + this.cluster.now()).getBytes(StandardCharsets.US_ASCII);
 	}
 
 	private byte[] version() {

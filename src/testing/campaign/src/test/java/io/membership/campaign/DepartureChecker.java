@@ -6,24 +6,24 @@ import io.membership.ClusterMember;
 import org.jspecify.annotations.Nullable;
 
 /** All members know that one is gone. */
-final class Told implements Checker {
+final class DepartureChecker implements Checker {
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
 	private final String gone;
 
-	Told(Swarm swarm, String gone) {
-		this.swarm = swarm;
+	DepartureChecker(CampaignCluster cluster, String gone) {
+		this.cluster = cluster;
 		this.gone = gone;
 	}
 
 	@Override
 	public @Nullable String missing() {
-		return this.swarm.up()
+		return this.cluster.up()
 			.stream()
-			.filter((life) -> life.cluster.member(this.gone).filter(ClusterMember::isPresent).isPresent())
+			.filter((run) -> run.cluster.member(this.gone).filter(ClusterMember::isPresent).isPresent())
 			.findFirst()
-			.map((life) -> life + " still sees " + this.gone)
+			.map((run) -> run + " still sees " + this.gone)
 			.orElse(null);
 	}
 

@@ -19,7 +19,7 @@ import io.membership.simulation.internal.EventTimeline;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster of one scenario, with its network, its faults and its checkers. */
-final class Swarm {
+final class CampaignCluster {
 
 	private static final Duration LOOK = Duration.ofMillis(250);
 
@@ -47,24 +47,24 @@ final class Swarm {
 
 	final Calls calls;
 
-	final Work work;
+	final Workload work;
 
 	private final SplittableRandom generators;
 
 	final Disturbances disturbances = new Disturbances();
 
-	final Secrets secrets;
+	final KeyRotationChecker secrets;
 
 	final InjectedExceptions exceptions = new InjectedExceptions(this);
 
-	private final Reached reached;
+	private final BranchCoverage reached;
 
 	private final List<Node> nodes = new ArrayList<>();
 
 	private final List<Checker> checkers = new ArrayList<>();
 
 	/** The faults of the present episode. */
-	private final List<Hit> hits = new ArrayList<>();
+	private final List<ActiveFault> activeFaults = new ArrayList<>();
 
 	/** Unlike the timeline of the cluster, this one keeps all lines. */
 	private final EventTimeline timeline;
@@ -82,7 +82,7 @@ final class Swarm {
 
 	private boolean judged = true;
 
-	Swarm(Variant variant, Reached reached) {
+	CampaignCluster(Variant variant, BranchCoverage reached) {
 		this.variant = variant;
 		this.generators = new SplittableRandom(~variant.seed());
 		this.reached = reached;
@@ -95,9 +95,9 @@ final class Swarm {
 		this.network = this.simulation.network();
 		this.random = this.generators.split();
 		this.timeline = new EventTimeline(this.simulation::now, Integer.MAX_VALUE);
-		this.secrets = new Secrets(this, this.generators.split());
+		this.secrets = new KeyRotationChecker(this, this.generators.split());
 		this.calls = new Calls(this.simulation, this.ledger::violated);
-		this.work = new Work(this, this.generators.split());
+		this.work = new Workload(this, this.generators.split());
 		for (int number = 1; number <= this.scenario.size(); number++) {
 			boolean direct = !variant.plain() && number <= this.scenario.size() - this.scenario.gossipOnly();
 			this.nodes.add(new Node(this, "m" + number, this.simulation.nextAddress(), direct));
@@ -114,8 +114,8 @@ final class Swarm {
 	}
 
 	/** The processes that want to be members. */
-	List<Life> up() {
-		return this.nodes.stream().filter(Node::isUp).map(Node::life).toList();
+	List<MemberRun> up() {
+		return this.nodes.stream().filter(Node::isUp).map(Node::run).toList();
 	}
 
 	List<String> seeds() {
@@ -145,7 +145,7 @@ final class Swarm {
 	}
 
 	Node any(RandomGenerator from) {
-		List<Life> up = up();
+		List<MemberRun> up = up();
 		return up.get(from.nextInt(up.size())).node;
 	}
 
@@ -205,22 +205,22 @@ final class Swarm {
 		pass(Duration.ofNanos(end - now()));
 	}
 
-	private void strike(Fault fault, long left) {
+	private void strike(Fault kind, long left) {
 		// half of the faults last until the heal
 		long nanos = this.random.nextBoolean() ? left + 1 : this.random.nextLong(SHORTEST, SHORTEST + left);
-		Hit hit = new Hit(this, any(), Duration.ofNanos(nanos));
-		log("fault", fault.text() + " at " + hit.victim + " for " + hit.length);
-		this.hits.add(hit);
-		fault.strike(hit);
+		ActiveFault fault = new ActiveFault(this, any(), Duration.ofNanos(nanos));
+		log("fault", kind.text() + " at " + fault.victim + " for " + fault.length);
+		this.activeFaults.add(fault);
+		kind.strike(fault);
 	}
 
 	/** Ends all faults. */
 	void heal() {
 		log("fault", "all end");
 		this.disturbances.end(now());
-		this.hits.forEach(Hit::end);
-		this.hits.clear();
-		up().forEach((life) -> life.node.faults().resume());
+		this.activeFaults.forEach(ActiveFault::end);
+		this.activeFaults.clear();
+		up().forEach((run) -> run.node.faults().resume());
 		this.secrets.repair();
 		this.network.heal();
 		this.network.conditions(LinkConditions.GOOD);
@@ -293,20 +293,20 @@ final class Swarm {
 		}
 	}
 
-	void told(Life at, SerfEvent event) {
+	void told(MemberRun at, SerfEvent event) {
 		if (!(event instanceof SerfEvent.User || event instanceof SerfEvent.Query) || !this.work.isSending()) {
 			log(at.node.name, event);
 		}
 		this.checkers.forEach((checker) -> checker.told(at, event));
 	}
 
-	void started(Life life) {
-		this.checkers.forEach((checker) -> checker.started(life));
+	void started(MemberRun run) {
+		this.checkers.forEach((checker) -> checker.started(run));
 	}
 
-	void ended(Life life) {
-		this.reached.add(life);
-		log(life.node.name, "ends");
+	void ended(MemberRun run) {
+		this.reached.add(run);
+		log(run.node.name, "ends");
 	}
 
 	/** Virtual nanoseconds since the beginning. */

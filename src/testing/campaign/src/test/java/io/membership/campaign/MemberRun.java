@@ -26,7 +26,7 @@ import io.membership.simulation.cluster.SimulatedMember;
 import org.jspecify.annotations.Nullable;
 
 /** One process of a member, from its start to its end. */
-final class Life {
+final class MemberRun {
 
 	final Node node;
 
@@ -34,7 +34,7 @@ final class Life {
 
 	final ServiceDiscovery services;
 
-	final Words words = new Words();
+	final GrowOnlySet words = new GrowOnlySet();
 
 	/** When it started, in virtual nanoseconds. */
 	final long started;
@@ -49,13 +49,13 @@ final class Life {
 	/** How long a listener blocks its thread. */
 	private Duration listenerTime = Duration.ZERO;
 
-	Life(Swarm swarm, Node node, ClusterConfig config) {
+	MemberRun(CampaignCluster cluster, Node node, ClusterConfig config) {
 		this.node = node;
-		this.started = swarm.now();
-		SimulatedMember member = swarm.world.create(node.name, node.address(), (preset) -> config);
+		this.started = cluster.now();
+		SimulatedMember member = cluster.world.create(node.name, node.address(), (preset) -> config);
 		member.onQuery((query) -> {
 			if (query.name().equals(Calls.NAME)) {
-				swarm.calls.handle(node.name, query);
+				cluster.calls.handle(node.name, query);
 			}
 			else {
 				query.respond(query.payload());
@@ -63,7 +63,7 @@ final class Life {
 		});
 		member.onEvent((event) -> {
 			member.clearEvents();
-			swarm.told(this, event);
+			cluster.told(this, event);
 			listen();
 		});
 		this.cluster = InternalCluster.of(member.start().cluster());
@@ -76,13 +76,13 @@ final class Life {
 
 			@Override
 			public void onMessage(String sender, byte[] content) {
-				swarm.ledger.delivered(Life.this, Way.REMOTE_EVENT, content);
+				cluster.ledger.delivered(MemberRun.this, MessageKind.REMOTE_EVENT, content);
 				listen();
 			}
 
 			@Override
 			public void onMessagesLost(String sender, long count) {
-				swarm.ledger.lost(new Ledger.Account(sender, Life.this), count);
+				cluster.ledger.lost(new Ledger.Account(sender, MemberRun.this), count);
 			}
 
 		});
@@ -92,14 +92,14 @@ final class Life {
 	/** Adds a word to the state that all members share. */
 	void say(String word) {
 		if (this.words.all().add(word)) {
-			this.channel.broadcast(Words.encode(List.of(word)));
+			this.channel.broadcast(GrowOnlySet.encode(List.of(word)));
 		}
 	}
 
 	/** Sends a message to all others; returns {@code null} if there is no room now. */
-	@Nullable CompletableFuture<?> send(Sent message) {
+	@Nullable CompletableFuture<?> send(SentMessage message) {
 		byte[] payload = message.payload();
-		return switch (message.way) {
+		return switch (message.kind) {
 			case EVENT -> this.cluster.publish(Ledger.NAME, payload, false);
 			case QUERY -> this.cluster.query(QueryRequest.of(Ledger.NAME, payload)
 				.withTimeout(message.timeout)
@@ -122,7 +122,7 @@ final class Life {
 
 	/** Whether this process runs and wants to be a member. */
 	boolean isUp() {
-		return this.node.isUp() && this.node.life() == this;
+		return this.node.isUp() && this.node.run() == this;
 	}
 
 	/** Whether a member stands for this process. */
@@ -133,7 +133,7 @@ final class Life {
 	}
 
 	/** Whether this one knows the run of another process, which has not left. */
-	boolean knows(Life other) {
+	boolean knows(MemberRun other) {
 		return expects(other.node) && this.cluster.member(other.node.name).filter(other::is).isPresent();
 	}
 

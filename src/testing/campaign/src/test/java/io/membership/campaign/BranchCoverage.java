@@ -20,22 +20,22 @@ import org.jspecify.annotations.Nullable;
  * The rare branches that a campaign has taken, as the members have counted them. Without
  * them a campaign that finds nothing proves nothing.
  */
-final class Reached {
+final class BranchCoverage {
 
 	/** The number of processes that have taken each branch. */
 	private final Map<String, Integer> processes = new TreeMap<>();
 
-	/** Takes note of what a process has counted. */
-	synchronized void add(Life life) {
-		MemberlistMetrics gossip = InternalMemberlist.of(life.cluster.memberlist()).metrics();
+	/** Records the counters of a process. */
+	synchronized void add(MemberRun run) {
+		MemberlistMetrics gossip = InternalMemberlist.of(run.cluster.memberlist()).metrics();
 		note(MemberlistMetrics.Counter.values(), gossip::count);
 		note(MemberlistMetrics.ProbeOutcome.values(), gossip::probes);
 		note(MemberlistMetrics.SuspicionOutcome.values(), gossip::suspicions);
 		MemberlistMetrics.dropReasons().forEach((reason) -> note("dropped " + reason, gossip.drops(reason)));
-		note(ClusterMetrics.Counter.values(), InternalCluster.of(life.cluster).metrics()::count);
-		note(TopicMetrics.Counter.values(), InternalChannels.of(Channels.of(life.cluster)).metrics()::count);
-		note(CatalogMetrics.Counter.values(), life.services.metrics()::count);
-		@Nullable ChannelMetrics channel = life.services.metrics().channelMetrics();
+		note(ClusterMetrics.Counter.values(), InternalCluster.of(run.cluster).metrics()::count);
+		note(TopicMetrics.Counter.values(), InternalChannels.of(Channels.of(run.cluster)).metrics()::count);
+		note(CatalogMetrics.Counter.values(), run.services.metrics()::count);
+		@Nullable ChannelMetrics channel = run.services.metrics().channelMetrics();
 		if (channel != null) {
 			note(ChannelMetrics.Counter.values(), channel::count);
 		}

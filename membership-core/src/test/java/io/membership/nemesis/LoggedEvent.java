@@ -8,17 +8,17 @@ import io.membership.testing.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member has been told.
+ * An event that a member has logged.
  *
- * @param what the kind of news
+ * @param what the kind of event
  * @param subject the name of the member, or of the user event
  */
-record Told(Kind what, String subject) {
+record LoggedEvent(Kind what, String subject) {
 
 	/** A line of Serf's log, or one of {@link JavaMember}. */
 	private static final Pattern WORDS = Pattern.compile("(EventMember(?:Join|Failed|Leave)|user-event): (\\S+)");
 
-	/** The kinds of news. */
+	/** The kinds of events. */
 	enum Kind {
 
 		/** A member is present. */
@@ -34,9 +34,9 @@ record Told(Kind what, String subject) {
 
 	/**
 	 * Reads a line that a member has printed.
-	 * @return {@code null} if the line has no news
+	 * @return {@code null} if the line has no event
 	 */
-	static @Nullable Told of(String line) {
+	static @Nullable LoggedEvent of(String line) {
 		if (line.startsWith("{\"event\":")) {
 			return (GoEvent.of(Json.parseObject(line)) instanceof GoEvent.Membership change) ? of(change) : null;
 		}
@@ -44,7 +44,7 @@ record Told(Kind what, String subject) {
 		if (!matcher.find()) {
 			return null;
 		}
-		return new Told(switch (matcher.group(1)) {
+		return new LoggedEvent(switch (matcher.group(1)) {
 			case "EventMemberJoin" -> Kind.JOINED;
 			case "EventMemberFailed" -> Kind.FAILED;
 			case "EventMemberLeave" -> Kind.LEFT;
@@ -52,11 +52,11 @@ record Told(Kind what, String subject) {
 		}, matcher.group(2));
 	}
 
-	private static @Nullable Told of(GoEvent.Membership change) {
+	private static @Nullable LoggedEvent of(GoEvent.Membership change) {
 		return switch (change.kind()) {
-			case JOIN -> new Told(Kind.JOINED, change.node().name());
+			case JOIN -> new LoggedEvent(Kind.JOINED, change.node().name());
 			case LEAVE ->
-				new Told("left".equals(change.node().state()) ? Kind.LEFT : Kind.FAILED, change.node().name());
+				new LoggedEvent("left".equals(change.node().state()) ? Kind.LEFT : Kind.FAILED, change.node().name());
 			case UPDATE -> null;
 		};
 	}

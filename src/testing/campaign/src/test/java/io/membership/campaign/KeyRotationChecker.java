@@ -10,13 +10,13 @@ import io.membership.Keyring;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of an encrypted swarm, as its operator knows them. No rotation may complete
+ * The keys of an encrypted cluster, as its operator knows them. No rotation may complete
  * without a member that can return. After the heal a rotation must succeed, and leave all
  * members with the new key only.
  */
-final class Secrets implements Checker {
+final class KeyRotationChecker implements Checker {
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
 	private final RandomGenerator random;
 
@@ -24,19 +24,19 @@ final class Secrets implements Checker {
 	private List<String> keys = List.of();
 
 	/** The process through which a rotation runs. */
-	private @Nullable Life rotating;
+	private @Nullable MemberRun rotating;
 
 	/** Processes that the rotating member did not know when it completed. */
-	private final List<Life> overlooked = new ArrayList<>();
+	private final List<MemberRun> overlooked = new ArrayList<>();
 
 	private boolean wanted;
 
 	private String problem = "";
 
-	Secrets(Swarm swarm, RandomGenerator random) {
-		this.swarm = swarm;
+	KeyRotationChecker(CampaignCluster cluster, RandomGenerator random) {
+		this.cluster = cluster;
 		this.random = random;
-		if (swarm.scenario.settings().encrypted()) {
+		if (cluster.scenario.settings().encrypted()) {
 			this.keys = List.of(newKey());
 		}
 	}
@@ -47,8 +47,8 @@ final class Secrets implements Checker {
 	}
 
 	/** Begins to replace the key, unless that is under way through a living process. */
-	void rotate(Life through) {
-		if (this.keys.isEmpty() || (this.rotating != null && this.swarm.up().contains(this.rotating))) {
+	void rotate(MemberRun through) {
+		if (this.keys.isEmpty() || (this.rotating != null && this.cluster.up().contains(this.rotating))) {
 			return;
 		}
 		String key = newKey();
@@ -56,7 +56,7 @@ final class Secrets implements Checker {
 		both.add(key);
 		this.keys = List.copyOf(both);
 		this.rotating = through;
-		through.cluster.keys().rotate(key, this.swarm.retired()).whenComplete((rotation, failure) -> {
+		through.cluster.keys().rotate(key, this.cluster.retired()).whenComplete((rotation, failure) -> {
 			this.rotating = null;
 			boolean complete = failure == null && rotation.complete();
 			if (complete) {
@@ -65,20 +65,20 @@ final class Secrets implements Checker {
 			this.problem = complete ? "" : String.valueOf((failure != null) ? failure : rotation.problem());
 			if (complete) {
 				this.keys = List.of(key);
-				this.swarm.up().stream().filter((life) -> !through.expects(life.node)).forEach(this.overlooked::add);
+				this.cluster.up().stream().filter((run) -> !through.expects(run.node)).forEach(this.overlooked::add);
 				if (this.wanted) {
-					this.swarm.after(Duration.ZERO, this::restartOverlooked);
+					this.cluster.after(Duration.ZERO, this::restartOverlooked);
 				}
 				this.wanted = false;
 			}
-			this.swarm.log("operator", complete ? "has rotated the key" : "has not rotated the key: " + this.problem);
+			this.cluster.log("operator", complete ? "has rotated the key" : "has not rotated the key: " + this.problem);
 		});
 	}
 
-	private void complain(Life through, String key) {
-		for (Life life : this.swarm.up()) {
-			if (!life.keys().contains(key) && through.expects(life.node)) {
-				this.swarm.broken(through + " has rotated the key without " + life);
+	private void complain(MemberRun through, String key) {
+		for (MemberRun run : this.cluster.up()) {
+			if (!run.keys().contains(key) && through.expects(run.node)) {
+				this.cluster.broken(through + " has rotated the key without " + run);
 			}
 		}
 	}
@@ -90,29 +90,29 @@ final class Secrets implements Checker {
 	void repair() {
 		this.wanted = !this.keys.isEmpty();
 		restartOverlooked();
-		List<Life> up = this.swarm.up();
-		List<Life> current = up.stream().filter((life) -> life.keys().containsAll(this.keys)).toList();
-		for (Life life : up) {
-			if (!current.contains(life) && current.stream().anyMatch((other) -> !other.expects(life.node))) {
-				restart(life);
+		List<MemberRun> up = this.cluster.up();
+		List<MemberRun> current = up.stream().filter((run) -> run.keys().containsAll(this.keys)).toList();
+		for (MemberRun run : up) {
+			if (!current.contains(run) && current.stream().anyMatch((other) -> !other.expects(run.node))) {
+				restart(run);
 			}
 		}
 	}
 
 	/** Such a process may have the new key, and still send with the removed one. */
 	private void restartOverlooked() {
-		for (Life life : this.overlooked) {
-			if (this.swarm.up().contains(life) && !this.keys.containsAll(life.keys())) {
-				restart(life);
+		for (MemberRun run : this.overlooked) {
+			if (this.cluster.up().contains(run) && !this.keys.containsAll(run.keys())) {
+				restart(run);
 			}
 		}
 		this.overlooked.clear();
 	}
 
-	private void restart(Life life) {
-		this.swarm.log("operator", "gives " + life + " the present keys");
-		life.node.crash();
-		life.node.start();
+	private void restart(MemberRun run) {
+		this.cluster.log("operator", "gives " + run + " the present keys");
+		run.node.crash();
+		run.node.start();
 	}
 
 	private String newKey() {
@@ -124,14 +124,14 @@ final class Secrets implements Checker {
 	@Override
 	public @Nullable String missing() {
 		if (this.wanted) {
-			rotate(this.swarm.up().get(0));
+			rotate(this.cluster.up().get(0));
 			return "the key was not rotated: " + this.problem;
 		}
-		return this.swarm.up()
+		return this.cluster.up()
 			.stream()
-			.filter((life) -> !life.keys().equals(this.keys))
+			.filter((run) -> !run.keys().equals(this.keys))
 			.findFirst()
-			.map((life) -> life + " has " + life.keys().size() + " keys")
+			.map((run) -> run + " has " + run.keys().size() + " keys")
 			.orElse(null);
 	}
 

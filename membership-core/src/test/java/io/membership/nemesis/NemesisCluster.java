@@ -18,7 +18,7 @@ import io.membership.testing.VirtualHost;
 import io.membership.testing.VirtualNetwork;
 
 /** A cluster of real members, each on a host of its own. */
-final class Arena implements AutoCloseable {
+final class NemesisCluster implements AutoCloseable {
 
 	private static final Duration AGREEMENT = Duration.ofSeconds(15);
 
@@ -30,7 +30,7 @@ final class Arena implements AutoCloseable {
 
 	private final History history;
 
-	Arena(Path folder, Program... programs) {
+	NemesisCluster(Path folder, Program... programs) {
 		this.history = new History(folder.resolve("timeline.txt"));
 		for (Program program : programs) {
 			int number = this.nodes.size() + 1;

@@ -10,27 +10,27 @@ import io.membership.campaign.Ledger.Account;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Ledger} balances for remote events. Each is delivered or reported as lost at
+ * Checks the remote events in the {@link Ledger}. Each is delivered or reported as lost at
  * each member whose run the sender knew, and nothing is lost without a cause. If the
  * sender has crashed, that holds for the messages that any survivor has received.
  */
-final class Balance implements Checker {
+final class RemoteEventChecker implements Checker {
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
-	Balance(Swarm swarm) {
-		this.swarm = swarm;
+	RemoteEventChecker(CampaignCluster cluster) {
+		this.cluster = cluster;
 	}
 
 	@Override
 	public @Nullable String missing() {
-		if (this.swarm.work.isSending()) {
+		if (this.cluster.work.isSending()) {
 			return "a burst is still being sent";
 		}
-		if (this.swarm.isForged()) {
+		if (this.cluster.isForged()) {
 			return null;
 		}
-		for (Life receiver : this.swarm.up()) {
+		for (MemberRun receiver : this.cluster.up()) {
 			String problem = missingAt(receiver);
 			if (problem != null) {
 				return problem;
@@ -39,11 +39,11 @@ final class Balance implements Checker {
 		return null;
 	}
 
-	private @Nullable String missingAt(Life receiver) {
-		Map<Account, List<Sent>> owed = new LinkedHashMap<>();
+	private @Nullable String missingAt(MemberRun receiver) {
+		Map<Account, List<SentMessage>> owed = new LinkedHashMap<>();
 		Map<Account, Integer> undelivered = new HashMap<>();
-		for (Sent message : this.swarm.ledger.sent()) {
-			if (message.way != Way.REMOTE_EVENT || message.received.containsKey(receiver)) {
+		for (SentMessage message : this.cluster.ledger.sent()) {
+			if (message.kind != MessageKind.REMOTE_EVENT || message.received.containsKey(receiver)) {
 				continue;
 			}
 			Account account = new Account(message.sender.node.name, receiver);
@@ -59,7 +59,7 @@ final class Balance implements Checker {
 		return (excess != null) ? excess : unreported(owed);
 	}
 
-	private boolean isOwed(Sent message, Life receiver) {
+	private boolean isOwed(SentMessage message, MemberRun receiver) {
 		if (!message.audience.contains(receiver)) {
 			return false;
 		}
@@ -73,14 +73,14 @@ final class Balance implements Checker {
 					&& !isCutOff(other, message));
 	}
 
-	private boolean isCutOff(Life life, Sent message) {
-		return this.swarm.disturbances.cutOff(life, message.at);
+	private boolean isCutOff(MemberRun run, SentMessage message) {
+		return this.cluster.disturbances.cutOff(run, message.at);
 	}
 
-	private @Nullable String excessReport(Life receiver, Map<Account, Integer> undelivered) {
-		for (Node sender : this.swarm.nodes()) {
+	private @Nullable String excessReport(MemberRun receiver, Map<Account, Integer> undelivered) {
+		for (Node sender : this.cluster.nodes()) {
 			Account account = new Account(sender.name, receiver);
-			long reported = this.swarm.ledger.reported(account);
+			long reported = this.cluster.ledger.reported(account);
 			int missing = undelivered.getOrDefault(account, 0);
 			if (reported > missing) {
 				return reported + " of " + account + " are reported as lost, but " + missing + " are missing";
@@ -89,10 +89,10 @@ final class Balance implements Checker {
 		return null;
 	}
 
-	private @Nullable String unreported(Map<Account, List<Sent>> owed) {
-		for (Map.Entry<Account, List<Sent>> entry : owed.entrySet()) {
-			List<Sent> missing = entry.getValue();
-			long open = missing.size() - this.swarm.ledger.reported(entry.getKey());
+	private @Nullable String unreported(Map<Account, List<SentMessage>> owed) {
+		for (Map.Entry<Account, List<SentMessage>> entry : owed.entrySet()) {
+			List<SentMessage> missing = entry.getValue();
+			long open = missing.size() - this.cluster.ledger.reported(entry.getKey());
 			if (open > 0) {
 				return open + " of " + entry.getKey() + " are neither delivered nor reported as lost: " + missing.size()
 						+ " are missing, from " + missing.get(0) + " to " + missing.get(missing.size() - 1);

@@ -11,21 +11,21 @@ import org.jspecify.annotations.Nullable;
  * copies each reaches all members whose run the sender knew, even in a burst of events.
  * {@link EventRepair} checks what holds despite faults.
  */
-final class BestEffort implements Checker {
+final class BestEffortChecker implements Checker {
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
-	BestEffort(Swarm swarm) {
-		this.swarm = swarm;
+	BestEffortChecker(CampaignCluster cluster) {
+		this.cluster = cluster;
 	}
 
 	@Override
 	public @Nullable String missing() {
-		if (this.swarm.isForged()) {
+		if (this.cluster.isForged()) {
 			return null;
 		}
-		for (Life receiver : this.swarm.up()) {
-			List<Sent> missing = this.swarm.ledger.sent()
+		for (MemberRun receiver : this.cluster.up()) {
+			List<SentMessage> missing = this.cluster.ledger.sent()
 				.stream()
 				.filter((message) -> !message.received.containsKey(receiver) && isOwed(message, receiver))
 				.toList();
@@ -37,17 +37,17 @@ final class BestEffort implements Checker {
 		return null;
 	}
 
-	private boolean isOwed(Sent message, Life receiver) {
-		Life sender = message.sender;
+	private boolean isOwed(SentMessage message, MemberRun receiver) {
+		MemberRun sender = message.sender;
 		// queries are not throttled, so those of a burst can leave the Lamport buffer
-		boolean inBurst = message.way == Way.QUERY && this.swarm.work.hadBurst();
-		return message.way.isSerf() && !message.refused && !inBurst && sender.isUp() && sender.node.direct
-				&& message.audience.contains(receiver) && !this.swarm.disturbances.troubled(sender, message.at)
-				&& !this.swarm.disturbances.troubled(receiver, message.at);
+		boolean inBurst = message.kind == MessageKind.QUERY && this.cluster.work.hadBurst();
+		return message.kind.isSerf() && !message.refused && !inBurst && sender.isUp() && sender.node.direct
+				&& message.audience.contains(receiver) && !this.cluster.disturbances.troubled(sender, message.at)
+				&& !this.cluster.disturbances.troubled(receiver, message.at);
 	}
 
 	/** Full mailboxes and expired queries are counted. */
-	private static long countedAsDropped(Life receiver) {
+	private static long countedAsDropped(MemberRun receiver) {
 		ClusterMetrics metrics = InternalCluster.of(receiver.cluster).metrics();
 		return metrics.listeners().dropped() + metrics.count(ClusterMetrics.Counter.QUERIES_SKIPPED);
 	}

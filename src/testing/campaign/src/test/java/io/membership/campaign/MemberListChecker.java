@@ -8,21 +8,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** After the heal all members see each other alive at their addresses, and no other. */
-final class Presence implements Checker {
+final class MemberListChecker implements Checker {
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
-	Presence(Swarm swarm) {
-		this.swarm = swarm;
+	MemberListChecker(CampaignCluster cluster) {
+		this.cluster = cluster;
 	}
 
 	@Override
 	public @Nullable String missing() {
-		List<Life> up = this.swarm.up();
+		List<MemberRun> up = this.cluster.up();
 		Map<String, String> truth = new TreeMap<>();
-		up.forEach((life) -> truth.put(life.node.name, life.node.text()));
+		up.forEach((run) -> truth.put(run.node.name, run.node.text()));
 		return up.stream()
-			.map((life) -> Difference.of(life, life.addresses(), truth))
+			.map((run) -> Difference.of(run, run.addresses(), truth))
 			.filter((difference) -> difference != null)
 			.findFirst()
 			.orElse(null);

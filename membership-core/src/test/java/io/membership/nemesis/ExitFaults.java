@@ -11,7 +11,7 @@ import io.membership.testing.VirtualHost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Faults that could mislead the exit watch. */
-final class Exits {
+final class ExitFaults {
 
 	/** Covers the longest backoff after a connection of a watch has failed. */
 	private static final Duration UNTIL_WATCHED = Duration.ofSeconds(8);
@@ -21,64 +21,64 @@ final class Exits {
 
 	private static final String TRANSLATED = "10.20.30.200";
 
-	private Exits() {
+	private ExitFaults() {
 	}
 
-	static void killedProcess(Arena arena) {
-		List<Node> victim = watchedVictim(arena);
-		assertThat(arena.killUntilNoticed(victim)).isLessThan(LoadScaledTimeout.of(WITHOUT_SUSPICION));
-		arena.start(victim);
+	static void killedProcess(NemesisCluster cluster) {
+		List<Node> victim = watchedVictim(cluster);
+		assertThat(cluster.killUntilNoticed(victim)).isLessThan(LoadScaledTimeout.of(WITHOUT_SUSPICION));
+		cluster.start(victim);
 	}
 
-	static void halfOpenStreams(Arena arena) {
-		List<Node> victim = watchedVictim(arena);
-		Firewall.drop(victim, arena.without(victim), "tcp flags & fin == fin");
-		arena.killUntilNoticed(victim);
-		Firewall.heal(arena.nodes());
-		arena.start(victim);
+	static void halfOpenStreams(NemesisCluster cluster) {
+		List<Node> victim = watchedVictim(cluster);
+		Firewall.drop(victim, cluster.without(victim), "tcp flags & fin == fin");
+		cluster.killUntilNoticed(victim);
+		Firewall.heal(cluster.nodes());
+		cluster.start(victim);
 	}
 
-	static void nat(Arena arena) {
-		List<Node> victim = arena.nodes(Program.JAVA, 1);
+	static void nat(NemesisCluster cluster) {
+		List<Node> victim = cluster.nodes(Program.JAVA, 1);
 		VirtualHost host = victim.get(0).host();
-		arena.killUntilNoticed(victim);
+		cluster.killUntilNoticed(victim);
 		host.ip("address", "add", TRANSLATED + "/24", "dev", "eth0");
 		host.run("nft", "add table ip nat; add chain ip nat out { type nat hook postrouting priority 100; }; "
 				+ "add rule ip nat out oifname eth0 snat to " + TRANSLATED + " random");
-		arena.start(victim);
-		arena.awaitAgreement();
-		arena.history().reasonsEnd();
-		killedProcess(arena);
+		cluster.start(victim);
+		cluster.awaitAgreement();
+		cluster.history().reasonsEnd();
+		killedProcess(cluster);
 		host.run("nft", "delete table ip nat");
 	}
 
-	static void reusedPort(Arena arena) {
-		List<Node> victim = watchedVictim(arena);
+	static void reusedPort(NemesisCluster cluster) {
+		List<Node> victim = watchedVictim(cluster);
 		Node node = victim.get(0);
 		// the others see no refusal between the two programs
-		Firewall.drop(victim, arena.without(victim), "tcp flags & rst == rst");
-		arena.kill(victim);
+		Firewall.drop(victim, cluster.without(victim), "tcp flags & rst == rst");
+		cluster.kill(victim);
 		TestProcess other = node.host()
 			.start(node.disk().resolveSibling("dnsmasq.log"),
 					List.of("dnsmasq", "--no-daemon", "--no-resolv", "--conf-file=/dev/null", "--port=7946"));
 		Eventually.await("the other program listens").until(() -> other.log().contains("started"));
-		Firewall.heal(arena.nodes());
-		arena.awaitGone(victim);
+		Firewall.heal(cluster.nodes());
+		cluster.awaitGone(victim);
 		other.kill();
-		arena.start(victim);
+		cluster.start(victim);
 	}
 
 	/** A JVM needs longer for its start than the exit watch for its verdict. */
-	static void quickRestart(Arena arena) {
-		List<Node> victim = arena.nodes(Program.SERF, 1);
+	static void quickRestart(NemesisCluster cluster) {
+		List<Node> victim = cluster.nodes(Program.SERF, 1);
 		victim.forEach(Node::kill);
-		arena.start(victim);
-		arena.pass(Duration.ofSeconds(15));
+		cluster.start(victim);
+		cluster.pass(Duration.ofSeconds(15));
 	}
 
-	private static List<Node> watchedVictim(Arena arena) {
-		arena.pass(UNTIL_WATCHED);
-		return arena.nodes(Program.JAVA, 1);
+	private static List<Node> watchedVictim(NemesisCluster cluster) {
+		cluster.pass(UNTIL_WATCHED);
+		return cluster.nodes(Program.JAVA, 1);
 	}
 
 }

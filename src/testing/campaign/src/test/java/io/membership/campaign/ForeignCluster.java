@@ -19,20 +19,20 @@ import io.membership.simulation.internal.InternalSimulation;
 
 /**
  * Two members of another cluster in the same network, one of them at an address that a
- * member of the swarm had before.
+ * member of the cluster had before.
  */
-final class Neighbours {
+final class ForeignCluster {
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
 	private final List<Cluster> members = new ArrayList<>();
 
 	/** Their processes, which may have ended when a member got its address back. */
 	private final List<NodeFaults> processes = new ArrayList<>();
 
-	Neighbours(Swarm swarm, InetSocketAddress taken) {
-		this.swarm = swarm;
-		InetSocketAddress free = swarm.simulation.nextAddress();
+	ForeignCluster(CampaignCluster cluster, InetSocketAddress taken) {
+		this.cluster = cluster;
+		InetSocketAddress free = cluster.simulation.nextAddress();
 		start("x1", free);
 		start("x2", taken).join(List.of(Addresses.format(free)), false);
 	}
@@ -43,7 +43,7 @@ final class Neighbours {
 					.withLabel("neighbours")
 					.withNetwork((network) -> network.withBindAddress(address.getAddress())
 						.withBindPort(address.getPort()))),
-				InternalSimulation.of(this.swarm.simulation).transportFactory());
+				InternalSimulation.of(this.cluster.simulation).transportFactory());
 		try {
 			member.start();
 		}
@@ -51,7 +51,7 @@ final class Neighbours {
 			throw new UncheckedIOException(ex);
 		}
 		this.members.add(member);
-		this.processes.add(this.swarm.simulation.node(address));
+		this.processes.add(this.cluster.simulation.node(address));
 		return member;
 	}
 
@@ -61,7 +61,7 @@ final class Neighbours {
 			member.allMembers().stream().map(ClusterMember::name).forEach(known::add);
 			known.removeAll(Set.of("x1", "x2"));
 			if (!known.isEmpty()) {
-				this.swarm.broken("another cluster knows " + known);
+				this.cluster.broken("another cluster knows " + known);
 			}
 		}
 		this.processes.forEach(NodeFaults::crash);

@@ -9,11 +9,10 @@ import io.membership.cluster.SerfEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member is told of changes in an order that makes sense. While only single members
- * suffer, no member without a fault is suspected or declared dead, whatever happens to
+ * Member events arrive in a valid order. While faults affect only single members, no member without a fault is suspected or declared dead, whatever happens to
  * its observers.
  */
-final class Verdicts implements Checker {
+final class AccusationChecker implements Checker {
 
 	/** A justified accusation may still travel so long after the end of its reason. */
 	private static final long GRACE = 12_000_000_000L;
@@ -24,20 +23,20 @@ final class Verdicts implements Checker {
 	 */
 	private static final int LONGEST_PROBE = 9;
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
 	private final long grace;
 
-	private final Map<Life, Map<String, Boolean>> present = new HashMap<>();
+	private final Map<MemberRun, Map<String, Boolean>> present = new HashMap<>();
 
-	Verdicts(Swarm swarm) {
-		this.swarm = swarm;
-		long interval = swarm.scenario.settings().of("any").memberlist().probe().interval().toNanos();
+	AccusationChecker(CampaignCluster cluster) {
+		this.cluster = cluster;
+		long interval = cluster.scenario.settings().of("any").memberlist().probe().interval().toNanos();
 		this.grace = Math.max(GRACE, LONGEST_PROBE * interval);
 	}
 
 	@Override
-	public void told(Life at, SerfEvent event) {
+	public void told(MemberRun at, SerfEvent event) {
 		if (event instanceof SerfEvent.MembersChanged change) {
 			for (ClusterMember member : change.members()) {
 				if (change.type() == MemberChange.SUSPECTED) {
@@ -50,8 +49,8 @@ final class Verdicts implements Checker {
 		}
 	}
 
-	private void changed(Life at, MemberChange type, ClusterMember member) {
-		Map<String, Boolean> before = this.present.computeIfAbsent(at, (life) -> new HashMap<>());
+	private void changed(MemberRun at, MemberChange type, ClusterMember member) {
+		Map<String, Boolean> before = this.present.computeIfAbsent(at, (run) -> new HashMap<>());
 		@Nullable Boolean was = before.get(member.name());
 		boolean legal = switch (type) {
 			case JOINED -> was == null || !was;
@@ -60,7 +59,7 @@ final class Verdicts implements Checker {
 			case LEFT, REAPED -> was != null;
 		};
 		if (!legal) {
-			this.swarm.broken(at + " is told " + type + " of " + member + ", which was "
+			this.cluster.broken(at + " is told " + type + " of " + member + ", which was "
 					+ ((was == null) ? "unknown" : was ? "present" : "gone"));
 		}
 		if (type == MemberChange.REAPED) {
@@ -79,12 +78,12 @@ final class Verdicts implements Checker {
 		return "Verdicts are justified";
 	}
 
-	private void judge(Life at, ClusterMember member, String verdict) {
-		Disturbances disturbances = this.swarm.disturbances;
+	private void judge(MemberRun at, ClusterMember member, String verdict) {
+		Disturbances disturbances = this.cluster.disturbances;
 		// a member that was asleep also hears what was true meanwhile
-		long since = disturbances.blindSince(at.node.name, this.swarm.now()) - this.grace;
-		if (this.swarm.isCalm() && !disturbances.since(member.name(), since)) {
-			this.swarm.broken(at + " " + verdict + " " + member.name() + ", which has no fault");
+		long since = disturbances.blindSince(at.node.name, this.cluster.now()) - this.grace;
+		if (this.cluster.isCalm() && !disturbances.since(member.name(), since)) {
+			this.cluster.broken(at + " " + verdict + " " + member.name() + ", which has no fault");
 		}
 	}
 

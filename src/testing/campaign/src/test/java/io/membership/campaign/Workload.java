@@ -12,10 +12,10 @@ import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceRegistration;
 
-/** What the applications do meanwhile. */
-final class Work {
+/** The messages and changes that the applications cause during a scenario. */
+final class Workload {
 
-	private final Swarm swarm;
+	private final CampaignCluster cluster;
 
 	private final RandomGenerator random;
 
@@ -25,49 +25,49 @@ final class Work {
 
 	private int count;
 
-	Work(Swarm swarm, RandomGenerator random) {
-		this.swarm = swarm;
+	Workload(CampaignCluster cluster, RandomGenerator random) {
+		this.cluster = cluster;
 		this.random = random;
-		this.calling = swarm.simulation.random("calls");
+		this.calling = cluster.simulation.random("calls");
 	}
 
 	/** Makes a call, and maybe lets one member do something else. */
 	void step() {
-		if (!this.swarm.up().isEmpty()) {
-			Life caller = this.swarm.any(this.calling).life();
-			this.swarm.calls.call(caller.cluster, this.swarm.any(this.calling).name, this.calling);
+		if (!this.cluster.up().isEmpty()) {
+			MemberRun caller = this.cluster.any(this.calling).run();
+			this.cluster.calls.call(caller.cluster, this.cluster.any(this.calling).name, this.calling);
 		}
 		int kind = this.random.nextInt(16);
-		if (kind > 6 || this.swarm.up().isEmpty()) {
+		if (kind > 6 || this.cluster.up().isEmpty()) {
 			return;
 		}
-		Node node = this.swarm.any(this.random);
-		Life life = node.life();
+		Node node = this.cluster.any(this.random);
+		MemberRun run = node.run();
 		String text = Integer.toString(++this.count);
 		switch (kind) {
-			case 0 -> send(life, Way.EVENT, Way.MAX_SERF_BYTES);
+			case 0 -> send(run, MessageKind.EVENT, MessageKind.MAX_SERF_BYTES);
 			case 1 -> node.tag("t" + this.random.nextInt(3), text);
-			case 2 -> life.say("w" + text);
-			case 3 -> send(life, Way.QUERY, Way.MAX_SERF_BYTES);
-			case 4 -> send(life, Way.REMOTE_EVENT, 1 << 16);
-			default -> changeServices(life.services.local());
+			case 2 -> run.say("w" + text);
+			case 3 -> send(run, MessageKind.QUERY, MessageKind.MAX_SERF_BYTES);
+			case 4 -> send(run, MessageKind.REMOTE_EVENT, 1 << 16);
+			default -> changeServices(run.services.local());
 		}
 	}
 
 	/** Draws a size from a logarithmic scale. */
-	private void send(Life life, Way way, int maxBytes) {
-		this.swarm.ledger.send(life, way, (int) Math.pow(maxBytes, this.random.nextDouble()));
+	private void send(MemberRun run, MessageKind kind, int maxBytes) {
+		this.cluster.ledger.send(run, kind, (int) Math.pow(maxBytes, this.random.nextDouble()));
 	}
 
 	/** Lets two or three members send at the same time, one of them the entire load. */
 	void burst(Load load, RandomGenerator from) {
-		List<Life> candidates = new ArrayList<>(this.swarm.up());
+		List<MemberRun> candidates = new ArrayList<>(this.cluster.up());
 		int senders = Math.min(candidates.size(), from.nextInt(2, 4));
 		for (int i = 0; i < senders; i++) {
-			Life sender = candidates.remove(from.nextInt(candidates.size()));
+			MemberRun sender = candidates.remove(from.nextInt(candidates.size()));
 			int messages = (i == 0) ? load.count : Math.max(1, load.count / 10);
-			this.swarm.log(sender.node.name, "sends " + messages + " " + load);
-			Burst burst = new Burst(this.swarm, sender, load, messages, from.nextLong());
+			this.cluster.log(sender.node.name, "sends " + messages + " " + load);
+			Burst burst = new Burst(this.cluster, sender, load, messages, from.nextLong());
 			this.bursts.add(burst);
 			burst.proceed();
 		}

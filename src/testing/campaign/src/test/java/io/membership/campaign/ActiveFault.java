@@ -8,10 +8,10 @@ import java.util.random.RandomGenerator;
 
 import io.membership.simulation.Network;
 
-/** One fault that strikes a swarm: how long it lasts, and what undoes it. */
-final class Hit {
+/** An injected fault, with its duration and the actions that undo it. */
+final class ActiveFault {
 
-	final Swarm swarm;
+	final CampaignCluster cluster;
 
 	/** The member that the fault is about, if it is about one. */
 	final Node victim;
@@ -24,12 +24,12 @@ final class Hit {
 
 	private boolean over;
 
-	Hit(Swarm swarm, Node victim, Duration length) {
-		this.swarm = swarm;
+	ActiveFault(CampaignCluster cluster, Node victim, Duration length) {
+		this.cluster = cluster;
 		this.victim = victim;
 		this.length = length;
-		this.random = swarm.random;
-		swarm.after(length, this::end);
+		this.random = cluster.random;
+		cluster.after(length, this::end);
 	}
 
 	/** Ends the fault, after its length or with the heal. */
@@ -40,7 +40,7 @@ final class Hit {
 		}
 	}
 
-	/** Says what undoes a part of the fault. */
+	/** Registers the action that undoes a part of the fault. */
 	void undo(Runnable action) {
 		this.undo.add(action);
 	}
@@ -48,16 +48,16 @@ final class Hit {
 	/** Does something now and again after each period, until the fault ends. */
 	void repeat(Duration period, Runnable action) {
 		if (!this.over) {
-			if (!this.swarm.up().isEmpty()) {
+			if (!this.cluster.up().isEmpty()) {
 				action.run();
 			}
-			this.swarm.after(period, () -> repeat(period, action));
+			this.cluster.after(period, () -> repeat(period, action));
 		}
 	}
 
 	/** Does something later, unless the fault has ended by then. */
 	void later(Duration delay, Runnable action) {
-		this.swarm.after(delay, () -> {
+		this.cluster.after(delay, () -> {
 			if (!this.over) {
 				action.run();
 			}
@@ -65,7 +65,7 @@ final class Hit {
 	}
 
 	Network network() {
-		return this.swarm.network;
+		return this.cluster.network;
 	}
 
 	/** The victim may be accused, rightly. */
@@ -74,32 +74,32 @@ final class Hit {
 	}
 
 	void disturb(Node node) {
-		this.swarm.disturbances.disturb(node, this.swarm.now(), this.swarm.now() + this.length.toNanos());
+		this.cluster.disturbances.disturb(node, this.cluster.now(), this.cluster.now() + this.length.toNanos());
 	}
 
 	/** The victim's listeners learn of changes later. */
 	void blind() {
-		this.swarm.disturbances.blind(this.victim, this.swarm.now(), this.swarm.now() + this.length.toNanos());
+		this.cluster.disturbances.blind(this.victim, this.cluster.now(), this.cluster.now() + this.length.toNanos());
 	}
 
 	/** Any member may accuse any other. */
 	void disturbAll() {
-		this.swarm.disturbances.disturbAll(this.swarm.now() + this.length.toNanos());
+		this.cluster.disturbances.disturbAll(this.cluster.now() + this.length.toNanos());
 	}
 
 	/** A member may report the failure of those on another side, and only of those. */
 	void separate(List<List<InetSocketAddress>> sides) {
-		this.swarm.disturbances.partition(sides, this.swarm.now() + this.length.toNanos());
+		this.cluster.disturbances.partition(sides, this.cluster.now() + this.length.toNanos());
 	}
 
 	/** The network is bad, but all members can still reach each other. */
 	void degradeAll() {
-		this.swarm.disturbances.degradeAll(this.swarm.now() + this.length.toNanos());
+		this.cluster.disturbances.degradeAll(this.cluster.now() + this.length.toNanos());
 	}
 
 	/** Returns a part of this fault that may end earlier. */
-	Hit shortened(Duration limit) {
-		Hit part = new Hit(this.swarm, this.victim, (limit.compareTo(this.length) < 0) ? limit : this.length);
+	ActiveFault shortened(Duration limit) {
+		ActiveFault part = new ActiveFault(this.cluster, this.victim, (limit.compareTo(this.length) < 0) ? limit : this.length);
 		undo(part::end);
 		return part;
 	}
