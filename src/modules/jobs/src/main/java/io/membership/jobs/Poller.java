@@ -163,11 +163,16 @@ final class Poller {
 
 	boolean mayStartJob(String key) {
 		return this.lastPoll.readyToRunJobs() && this.membership.isActive()
-				&& owner(key).filter(this::isSelf).isPresent();
+				&& findOwner(key, false).filter(this::isSelf).isPresent();
 	}
 
 	/** Returns the owner of a job, see {@link Job}. */
 	Optional<ClusterMember> owner(String key) {
+		return findOwner(key, true);
+	}
+
+	/** A local run must not justify the next one, or a busy job would never move. */
+	private Optional<ClusterMember> findOwner(String key, boolean countLocalRun) {
 		if (quorumStatus().state() != QuorumState.PRESENT) {
 			return Optional.empty();
 		}
@@ -180,7 +185,7 @@ final class Poller {
 			if (report == null || running == null || !(member.isPresent() || cutOff)) {
 				continue;
 			}
-			if (running && !isSelf(member)) {
+			if (running && (countLocalRun || !isSelf(member))) {
 				return Optional.of(member).filter(ClusterMember::isPresent);
 			}
 			if (report.quorum() == QuorumState.PRESENT && (cutOff || member.status().isEligibleForWork())) {

@@ -273,6 +273,21 @@ class JobTests {
 	}
 
 	@Test
+	void allMembersNameTheOneThatStillRunsAJobAsItsOwnerAfterAScaleOut() {
+		start(1, 1);
+		SimulatedMember first = this.cluster.member(1);
+		KEYS.forEach((key) -> assertThat(job(first, key).tryStart()).isPresent());
+		add("new");
+		this.cluster.advance(Duration.ofSeconds(5));
+		for (SimulatedMember observer : List.of(this.cluster.member("new"), first)) {
+			assertThat(KEYS).map((key) -> job(observer, key).owner().orElseThrow().name())
+				.as("owners according to %s", observer.name())
+				.containsOnly(first.name());
+		}
+		assertThat(KEYS).as("jobs that wait to be handed over").anyMatch((key) -> runners(key).isEmpty());
+	}
+
+	@Test
 	void aJobStaysWithALeavingMemberUntilItsRunHasEnded() {
 		start(3, 1);
 		SimulatedMember owner = runners("job-1").get(0);
@@ -357,7 +372,7 @@ class JobTests {
 		this.cluster.advance(Duration.ofSeconds(5));
 		this.cluster.simulation().network().latency(Duration.ofMillis(250), Duration.ofMillis(250));
 		Job job = job(add("batch", List.of(this.cluster.member(1).joinAddress())), KEYS.get(0));
-		this.cluster.await(() -> job.tryStart().isPresent(), Duration.ofSeconds(30));
+		this.cluster.awaitAsserted(() -> assertThat(job.tryStart()).isPresent(), Duration.ofSeconds(30));
 	}
 
 	@Test
