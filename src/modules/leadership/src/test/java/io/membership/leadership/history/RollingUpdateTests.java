@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RollingUpdateTests {
 
 	/**
-	 * A handover must beat the fastest failover after a crash: the lease minus one
+	 * A handover must beat the earliest expiry after a crash: the lease minus one
 	 * renewal interval. Its exact duration depends on the tests that share the CPU. On an
 	 * idle machine, use {@code -Dleadership.vacancy.millis=1500}.
 	 */

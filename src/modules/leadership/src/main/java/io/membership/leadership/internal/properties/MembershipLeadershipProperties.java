@@ -24,7 +24,7 @@ import org.springframework.util.StringUtils;
  * survive restarts.
  * @param lease How long a member keeps its roles when it cannot reach a voter. A shorter
  * lease replaces a failed leader sooner, and a longer one survives longer interruptions.
- * @param lockDelay How long a role remains unavailable after its leader has failed, so
+ * @param lockDelay How long a role remains unavailable after its lease has expired, so
  * that the leader can stop its work. Raise it if the work takes longer to stop; a failed
  * leader is then replaced that much later.
  * @param ssl Certificates of the voters and their clients.
