@@ -125,7 +125,7 @@ public record CatalogConfig(Sync sync, Preservation preservation, Drain drain, L
 	 */
 	public record Preservation(boolean enabled, double share, int minimum, Duration window, Duration limit) {
 
-		/** More than a third and at least two, within 30 seconds, for up to 5 minutes. */
+		/** A third or more, and at least two, within 30 seconds, for up to 5 minutes. */
 		public static final Preservation DEFAULT = new Preservation(true, 1.0 / 3, 2, Duration.ofSeconds(30),
 				Duration.ofMinutes(5));
 

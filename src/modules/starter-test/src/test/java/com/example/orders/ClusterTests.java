@@ -11,7 +11,6 @@ import org.springframework.beans.factory.annotation.Autowired;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-@Tag("ci")
 @MembershipTest(members = 3)
 class ClusterTests {
 
@@ -39,6 +38,7 @@ class ClusterTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void theApplicationSeesAPartitionAndItsEnd() {
 		this.cluster.partition("member-1", "member-2");
 		this.cluster.awaitAgreement();
