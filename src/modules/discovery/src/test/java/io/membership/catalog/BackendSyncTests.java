@@ -141,6 +141,9 @@ class BackendSyncTests {
 		assertThat(registered).isCompleted();
 		assertThat(this.node.passing("web")).containsExactly("one");
 		assertThat(this.local.service("web").orElseThrow().inSync()).isFalse();
+		this.node.register("db", 5432);
+		this.cluster.world.advance(Duration.ofSeconds(1));
+		assertThat(this.node.passing("db")).as("a change after the first failure").containsExactly("one");
 		assertThat(this.local.whenInSync()).isNotDone();
 	}
 

@@ -13,6 +13,7 @@ import io.membership.internal.MemberDetails;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -86,11 +87,12 @@ class SelfPreservationTests {
 		assertThat(passing(0)).containsExactly("n2");
 	}
 
-	@Test
-	void aPreservedInstanceIsDroppedWhenItsMemberRestarts() {
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aPreservedInstanceIsDroppedWhenItsMemberRestarts(boolean withCatalog) {
 		preserveBoth();
 		this.cluster.node(1).member.crash();
-		this.cluster.start("n1", this.cluster.node(1).member.address(), true).member.join(this.cluster.node(0).member);
+		this.cluster.start("n1", this.cluster.node(1).member.address(), withCatalog).member.join(this.cluster.node(0).member);
 		this.cluster.awaitAsserted(() -> assertThat(passing(0)).containsExactly("n2"), 5);
 	}
 

@@ -40,6 +40,22 @@ class ServiceCatalogTests {
 	}
 
 	@Test
+	void aLookupCausesNoTraffic() {
+		assertThat(bytesSentWithLookups(List.of("web", "unknown"))).isEqualTo(bytesSentWithLookups(List.of()));
+	}
+
+	private static long bytesSentWithLookups(List<String> services) {
+		CatalogCluster pair = new CatalogCluster(2);
+		pair.form(2);
+		pair.node(0).register("web", 80);
+		for (int second = 0; second < 20; second++) {
+			pair.world.advance(Duration.ofSeconds(1));
+			services.forEach(pair.node(1)::passing);
+		}
+		return pair.node(1).services.metrics().channelMetrics().bytesSent();
+	}
+
+	@Test
 	void instancesAndTrafficAreCounted() {
 		CatalogMetrics metrics = this.cluster.node(1).services.metrics();
 		assertThat(this.catalog.count(HealthStatus.PASSING)).isOne()

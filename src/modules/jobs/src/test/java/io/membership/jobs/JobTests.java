@@ -334,6 +334,56 @@ class JobTests {
 	}
 
 	@Test
+	@Tag("ci")
+	void aNewMemberRunsNoJobUntilItHasFetchedTheLastRuns() {
+		start(2, 1);
+		Instant scheduled = Instant.ofEpochMilli(1);
+		this.coordinations.of(this.cluster.member(1)).recordRun("task", scheduled);
+		// too many for a packet
+		IntStream.range(0, 500)
+			.forEach((i) -> this.coordinations.of(this.cluster.member(1)).recordRun("task-" + i, scheduled));
+		this.cluster.advance(Duration.ofSeconds(5));
+		SimulatedMember added = this.cluster.start("new");
+		this.cluster.await(added.join(this.cluster.member(1)));
+		this.cluster.simulation().network().conditions(LinkConditions.GOOD.withStreamsBlocked());
+		register(added);
+		this.cluster.advance(Duration.ofSeconds(20));
+		assertThat(this.coordinations.of(added).lastRun("task")).isEmpty();
+		assertThat(KEYS).flatMap(this::runners).doesNotContain(added);
+		this.cluster.simulation().network().conditions(LinkConditions.GOOD);
+		this.cluster.advance(Duration.ofSeconds(20));
+		assertThat(this.coordinations.of(added).lastRun("task")).contains(scheduled);
+		assertThat(KEYS).flatMap(this::runners).contains(added);
+	}
+
+	@Test
+	void aMemberDoesNotOwnAJobThatOnlyOthersHave() {
+		start(1, 1);
+		SimulatedMember other = this.cluster.start("other");
+		this.cluster.await(other.join(this.cluster.member(1)));
+		this.coordinations.start(List.of(other));
+		Job own = job(other, "own");
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(own.tryStart()).isPresent();
+		assertThat(KEYS).allSatisfy((key) -> assertThat(job(this.cluster.member(1), key).tryStart()).isPresent());
+	}
+
+	@Test
+	void aPausedOwnerRunsNoJobUntilTheGracePeriodHasPassed() {
+		start(2, 1);
+		SimulatedMember owner = runners("job-1").get(0);
+		owner.pause(MINUTE);
+		// the application's threads can resume before the event loop
+		this.cluster.advance(MINUTE.minusMillis(1));
+		for (int second = 0; second <= QuorumConfig.DEFAULT.grace().toSeconds(); second++) {
+			assertThat(job(owner, "job-1").tryStart()).as("after %d s", second).isEmpty();
+			this.cluster.advance(Duration.ofSeconds(1));
+		}
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(runners("job-1")).containsExactly(owner);
+	}
+
+	@Test
 	void aReapedMemberAndANewOneGetJobsAndAFullTableOfLastRuns() {
 		this.cluster = SimulatedCluster.of(2)
 			.settings((config) -> config.withMembers((members) -> members.withReconnectTimeout(MINUTE)))

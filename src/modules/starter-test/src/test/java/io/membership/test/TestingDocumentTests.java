@@ -33,7 +33,7 @@ class TestingDocumentTests {
 			Path source = SOURCES.resolve(name.group(1) + ".java");
 			assertThat(source).exists();
 			// the guide omits the tags that only this build needs
-			assertThat(Files.readString(source).replaceAll("(?m)^(import .*\\.Tag;|@Tag.*)\n", ""))
+			assertThat(Files.readString(source).replaceAll("(?m)^(import .*\\.Tag;|\t?@Tag.*)\n", ""))
 				.endsWith("\n\n" + example);
 		});
 	}

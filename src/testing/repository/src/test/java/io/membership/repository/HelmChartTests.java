@@ -100,6 +100,7 @@ class HelmChartTests {
 		assertThat(Base64.getDecoder().decode(properties.encryption().keys().get(0))).hasSize(32);
 		assertThat(properties.join()).containsExactly("orders-gossip:7946");
 		assertThat(container(pod).at("/lifecycle/preStop/sleep/seconds").asInt()).isEqualTo(5);
+		assertThat(get("deployment/orders").at("/spec/strategy/rollingUpdate/maxUnavailable")).hasToString("0");
 		assertThat(pod.at("/spec/topologySpreadConstraints").findValuesAsString("topologyKey"))
 			.containsExactly("kubernetes.io/hostname", "topology.kubernetes.io/zone");
 		assertThat(selected("pdb/orders-member", "/spec/selector/matchLabels")).isEqualTo(names(pods));

@@ -12,7 +12,10 @@ import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.spring.JacksonPayloadCodec;
+import io.membership.spring.internal.PayloadConverter;
 import io.membership.spring.internal.observation.MessageObserver;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +25,10 @@ import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.support.GenericApplicationContext;
 
+import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Messages of a member that has not joined yet, in virtual time. */
@@ -128,6 +134,31 @@ class FirstContactTests implements MessageChannel.Receiver {
 		channel.send(new byte[1]);
 		shutDown(channel);
 		assertThat(output).containsOnlyOnce(WARNING);
+	}
+
+	@Test
+	@Tag("ci")
+	void aClosingContextWaitsForItsSeedsAndThenForTheAcknowledgments() {
+		startJob();
+		this.world.members()
+			.subList(0, 3)
+			.forEach((member) -> MessageChannel.open("remote-events", member.cluster(), this).resume());
+		GenericApplicationContext context = new GenericApplicationContext();
+		RemoteEvents events = new RemoteEvents(context, this.job.cluster(), MessageObserver.NONE,
+				new RemoteEventTypes(getClass().getClassLoader(), List.of()),
+				new PayloadConverter(new JacksonPayloadCodec()));
+		events.start();
+		events.send(new Changed("held"));
+		Thread closing = new Thread(() -> events.onApplicationEvent(new ContextClosedEvent(context)));
+		closing.start();
+		await("the wait for the seeds").until(closing::getState, Thread.State.WAITING::equals);
+		this.world.heal();
+		this.world.advance(Duration.ofSeconds(4));
+		await("the end of the wait").until(() -> !closing.isAlive());
+		events.send(new Changed("last"));
+		CompletableFuture<Integer> receivedAtStop = new CompletableFuture<>();
+		events.stop(() -> receivedAtStop.complete(this.received.size()));
+		assertThat(this.world.await(receivedAtStop)).as("two events on three members").isEqualTo(6);
 	}
 
 	@Test

@@ -10,11 +10,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.LifecycleState;
 import io.membership.jobs.OnOwner;
 import io.membership.jobs.Owners;
 import io.membership.jobs.event.OwnersChangedEvent;
 import io.membership.jobs.internal.actuate.JobsEndpointContributor.JobDescriptor;
+import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.actuate.ClusterEndpoint;
 import io.membership.testing.Ports;
 import io.membership.testing.TestApplications;
@@ -111,12 +111,22 @@ class OnOwnerTests {
 
 	@Test
 	void aRunIsInterruptedAfterOneShutdownTimeoutWhileItsMemberStillOwnsTheJob() {
-		ConfigurableApplicationContext context = this.applications.withSources(Stuck.class).start("one");
+		assertThatARunIsInterruptedBeforeTheLeave("serf");
+	}
+
+	@Test
+	@Tag("ci")
+	void aMemberThatCannotAnnounceItsLeaveAlsoStaysUntilItsRunIsInterrupted() {
+		assertThatARunIsInterruptedBeforeTheLeave("memberlist");
+	}
+
+	private void assertThatARunIsInterruptedBeforeTheLeave(String protocol) {
+		ConfigurableApplicationContext context = this.applications.withSources(Stuck.class).start("one", "membership.protocol=" + protocol);
 		BlockingQueue<Object> events = context.getBean(Stuck.class).events();
 		await("the run").until(() -> !events.isEmpty());
 		context.getBean(DefaultLifecycleProcessor.class).setTimeoutForShutdownPhase(SmartLifecycle.DEFAULT_PHASE, 1);
 		context.close();
-		assertThat(events).containsExactly("started", LifecycleState.LEAVING);
+		assertThat(events).containsExactly("started", "interrupted as a member");
 	}
 
 	@Test
@@ -224,10 +234,10 @@ class OnOwnerTests {
 
 		private final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
 
-		private final Cluster cluster;
+		private final LocalNode node;
 
-		Stuck(Cluster cluster) {
-			this.cluster = cluster;
+		Stuck(ClusterRuntime runtime) {
+			this.node = runtime.node();
 		}
 
 		BlockingQueue<Object> events() {
@@ -242,7 +252,7 @@ class OnOwnerTests {
 				new CountDownLatch(1).await();
 			}
 			catch (InterruptedException ex) {
-				this.events.add(this.cluster.state());
+				this.events.add(this.node.memberlist().isActive() ? "interrupted as a member" : "already left");
 			}
 		}
 

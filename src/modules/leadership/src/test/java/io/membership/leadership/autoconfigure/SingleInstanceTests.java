@@ -59,7 +59,7 @@ class SingleInstanceTests {
 	}
 
 	@Test
-	@Tag("slow")
+	@Tag("ci")
 	void tooFewVotersAreReportedInHealthAndLog(CapturedOutput output) {
 		ConfigurableApplicationContext context = this.applications.start("one", ReportsApplication.VOTERS,
 				"membership.leadership.lease=2s");

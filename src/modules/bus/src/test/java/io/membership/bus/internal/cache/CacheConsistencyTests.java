@@ -232,8 +232,10 @@ class CacheConsistencyTests {
 			this.one.prices().raiseAndPut(KEY, Shops.NOTHING);
 			this.one.raise(1);
 			assertThat(this.one.price(1)).isEqualTo(1);
+			this.one.price(2);
 		});
 		assertThat(List.of(this.one.price(0), this.one.price(1))).containsOnly(0);
+		assertThat(this.one.has(2)).as("a value that was loaded without an eviction").isFalse();
 	}
 
 	@Test

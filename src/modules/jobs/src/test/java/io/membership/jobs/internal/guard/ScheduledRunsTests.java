@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.config.CronTask;
+import org.springframework.scheduling.config.FixedDelayTask;
 import org.springframework.scheduling.config.FixedRateTask;
 import org.springframework.scheduling.config.OneTimeTask;
 import org.springframework.scheduling.config.Task;
@@ -124,6 +125,24 @@ class ScheduledRunsTests {
 		assertThat(replacement.trigger(start)).isFalse();
 		replacement.lease.held = true;
 		assertThat(replacement.catchUp("10:45:00")).isEqualTo(runs);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "10:30:00, false", "10:30:01, true" })
+	void aRunCoversAFixedDelayForHalfTheInterval(String start, boolean runs) {
+		Member member = new Member(new FixedDelayTask(NOTHING, Duration.ofHours(1), Duration.ZERO), false);
+		member.lease.recordRun("billing/work.run", time("10:00:00"));
+		member.lease.held = true;
+		assertThat(member.trigger(start)).isEqualTo(runs);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "09:00:00, true", "10:00:00, false", "11:00:00, false" })
+	void aRunCoversTheSameAndEarlierCronTriggers(String lastRun, boolean runs) {
+		Member member = new Member(ON_THE_HOUR, false);
+		member.lease.recordRun("billing/work.run", time(lastRun));
+		member.lease.held = true;
+		assertThat(member.trigger("10:00:00")).isEqualTo(runs);
 	}
 
 	@ParameterizedTest

@@ -11,6 +11,7 @@ import io.membership.leadership.internal.session.RoleListener;
 import io.membership.leadership.internal.session.SessionKeeper;
 import io.membership.leadership.internal.voter.LeaderMonitor;
 import io.membership.leadership.internal.voter.StandaloneVoter;
+import io.membership.leadership.internal.voter.VoterRunner;
 import io.membership.spring.internal.actuate.ErrorDescriptor;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -92,6 +93,17 @@ class LeadershipActuatorTests {
 		assertThat(registry.get("membership.leadership.roles").tag("membership.cluster", "shop").gauge().value())
 			.isOne();
 		assertThat(registry.get("membership.leadership.lost").functionCounter().count()).isZero();
+	}
+
+	@Test
+	void healthIsUnknownWhileTheLocalVoterHasNotCaughtUp() {
+		LeaderMonitor monitor = mock();
+		given(monitor.problem()).willReturn("");
+		VoterRunner runner = mock();
+		given(runner.problem()).willReturn("it does not follow the leading voter");
+		Health health = new LeadershipHealthIndicator(this.candidacies, Optional.of(runner), monitor).health();
+		assertThat(health.getStatus()).isEqualTo(Status.UNKNOWN);
+		assertThat(health.getDetails()).containsEntry("voter", "it does not follow the leading voter");
 	}
 
 	@Test

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.membership.leadership.Consistency;
@@ -67,6 +68,33 @@ class RatisEngineTests {
 				voters.leader();
 				assertThat(read(client, Consistency.LEASED).locks()).extracting(Lock::token).containsExactly(token);
 			}
+		}
+	}
+
+	@Test
+	@Tag("ci")
+	void afterTheLossOfTheLeadingVoterARoleIsKeptAndThenMovesWithAHigherToken() throws IOException {
+		try (Voters voters = new Voters(this.directory, 3); ConsensusClient client = voters.connect()) {
+			voters.startAll();
+			Duration lease = Duration.ofMinutes(10);
+			sendUntilAnswered(client, new Command.Tick());
+			voters.skip(lease.multipliedBy(2));
+			long holder = sendUntilAnswered(client, new Command.Open("one", lease.toMillis(), 0)).value();
+			Answer first = sendUntilAnswered(client, new Command.Acquire(holder, "reports"));
+			assertThat(first.status()).isEqualTo(Answer.Status.DONE);
+
+			// unlike a member that shuts down, this does not transfer the lead
+			voters.stop(voters.leader());
+			assertThat(sendUntilAnswered(client, new Command.Renew(holder)).status()).isEqualTo(Answer.Status.DONE);
+			long rival = sendUntilAnswered(client, new Command.Open("two", lease.toMillis(), 0)).value();
+			Command takeOver = new Command.Acquire(rival, "reports");
+			assertThat(sendUntilAnswered(client, takeOver).status()).isEqualTo(Answer.Status.TAKEN);
+
+			// only the rival renews its lease
+			voters.skip(lease.multipliedBy(2).plusMinutes(6));
+			sendUntilAnswered(client, new Command.Renew(rival));
+			voters.skip(lease.multipliedBy(2).plusMinutes(12));
+			assertThat(sendUntilAnswered(client, takeOver).value()).as("the next token").isGreaterThan(first.value());
 		}
 	}
 
@@ -270,6 +298,11 @@ class RatisEngineTests {
 
 	private static long open(ConsensusClient client, String member) throws IOException {
 		return send(client, new Command.Open(member, 60_000, 0)).value();
+	}
+
+	private static Answer sendUntilAnswered(ConsensusClient client, Command command) {
+		return await("an answer to " + command).ignoreExceptionsInstanceOf(IOException.class)
+			.until(() -> send(client, command), Objects::nonNull);
 	}
 
 	private static Answer send(ConsensusClient client, Command command) throws IOException {

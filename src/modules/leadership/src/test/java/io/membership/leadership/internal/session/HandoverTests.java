@@ -8,7 +8,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 
 import io.membership.jobs.internal.guard.Lease;
+import io.membership.leadership.Consistency;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.await;
@@ -32,6 +34,8 @@ class HandoverTests implements RoleListener {
 	@AfterEach
 	void close() {
 		this.listener.release(100);
+		// ends the wait for a call that a failed test has left open
+		this.sessions.invalidate();
 		this.candidate.requestStop().run();
 		this.sessions.close();
 		this.rival.close();
@@ -52,6 +56,18 @@ class HandoverTests implements RoleListener {
 		CompletableFuture<?> stopped = CompletableFuture.runAsync(this.candidate.requestStop());
 		assertHandoverAfter(call);
 		assertThat(stopped).succeedsWithin(Duration.ofMinutes(1));
+	}
+
+	@Test
+	@Tag("ci")
+	void aYieldKeepsTheRoleUntilTheListenersReturn() {
+		lead().close();
+		this.candidate.yieldRole();
+		await("no handover").during(Duration.ofMillis(250))
+			.until(() -> !this.voter.connection().read("reports", Consistency.LEASED).locks().isEmpty());
+		this.listener.release();
+		await("the handover").until(() -> this.rival.tryLock("reports").isPresent());
+		assertThat(this.events).containsExactly("granted", "revoked");
 	}
 
 	@Test

@@ -1,5 +1,9 @@
 package io.membership.leadership.internal.voter;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -38,6 +42,33 @@ class ReplicatedTableTests {
 		assertThat(this.second.hasExpiredEntries()).isFalse();
 		pass(10);
 		assertThat(this.second.hasExpiredEntries()).isTrue();
+	}
+
+	@Test
+	void aNewLeadingVoterWhoseClocksAreAheadDoesNotEndALeaseEarly() throws IOException {
+		Duration skew = Duration.ofDays(1);
+		ReplicatedTable ahead = new ReplicatedTable(() -> this.nanos.get() + skew.toNanos(), skew::toMillis);
+		this.first.onBecameLeader();
+		ahead.apply(1, this.first.toLogEntry(CommandCodec.encode(new Command.Open("one", LEASE, 0))));
+		ahead.onBecameLeader();
+		pass(LEASE - 1);
+		assertThat(ahead.hasExpiredEntries()).as("expired before the end of the lease").isFalse();
+		pass(10);
+		assertThat(ahead.hasExpiredEntries()).isTrue();
+	}
+
+	@Test
+	void tokensThatAreAheadOfTheClockKeepRisingAfterARestartFromASnapshot() throws IOException {
+		this.first.onBecameLeader();
+		replicate(new Command.Floor(1_000_000));
+		pass(2 * LEASE);
+		long holder = replicate(new Command.Open("one", LEASE, 0)).value();
+		Command acquire = new Command.Acquire(holder, "reports");
+		long before = replicate(acquire).value();
+		ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+		this.first.save(new DataOutputStream(snapshot));
+		this.first.load(new DataInputStream(new ByteArrayInputStream(snapshot.toByteArray())));
+		assertThat(replicate(acquire).value()).isGreaterThan(before);
 	}
 
 	private void pass(long millis) {

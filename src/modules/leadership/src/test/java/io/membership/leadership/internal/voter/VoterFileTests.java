@@ -34,6 +34,13 @@ class VoterFileTests {
 	}
 
 	@Test
+	void hasANewIdAfterTheLossOfItsDirectory() throws IOException {
+		String before = VoterFile.open(this.directory, "one", NAMES).id();
+		Files.delete(this.directory.resolve("voter.properties"));
+		assertThat(VoterFile.open(this.directory, "one", NAMES).id()).isNotEqualTo(before);
+	}
+
+	@Test
 	void refusesTheDirectoryOfAnotherMember() {
 		VoterFile.open(this.directory, "one", NAMES);
 		assertThatThrownBy(() -> VoterFile.open(this.directory, "two", NAMES)).isInstanceOf(ConfigException.class)
