@@ -8,11 +8,8 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import io.membership.MemberStatus;
-import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.internal.runtime.MemoryBudget;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Eventually;
@@ -79,12 +76,6 @@ public final class Memberlists {
 			.stream()
 			.filter((member) -> !member.name().equals(name))
 			.allMatch((member) -> member.statusOf(name) == status);
-	}
-
-	/** Returns how many bytes of its memory budget a member uses. */
-	public static long memoryUsed(Memberlist member) {
-		MemoryBudget memory = InternalMemberlist.of(member).memory();
-		return Stream.of(MemoryBudget.Use.values()).mapToLong((use) -> memory.share(use).used()).sum();
 	}
 
 }

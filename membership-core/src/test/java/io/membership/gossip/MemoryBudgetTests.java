@@ -65,10 +65,10 @@ class MemoryBudgetTests {
 		// most of what earlier tests have left is gone by then
 		join(member, peer, 0, members, nameBytes, tags);
 		long heapBefore = usedHeap();
-		long before = Memberlists.memoryUsed(member.memberlist());
+		long before = InternalMemberlist.of(member.memberlist()).memory().used();
 		join(member, peer, members, 2 * members, nameBytes, tags);
 		assertThat(member.allMembers()).hasSize(2 * members + 1);
-		long estimated = (Memberlists.memoryUsed(member.memberlist()) - before) / members;
+		long estimated = (InternalMemberlist.of(member.memberlist()).memory().used() - before) / members;
 		long real = (usedHeap() - heapBefore) / members;
 		assertThat(real).as("bytes for a member").isLessThan(estimated * 11 / 10);
 	}
@@ -133,7 +133,7 @@ class MemoryBudgetTests {
 		SimulatedMember late = this.cluster.start("late");
 		this.cluster.await(late.join(a));
 		assertThat(a.statusOf("late")).isEqualTo(MemberStatus.ALIVE);
-		assertThat(Memberlists.memoryUsed(a.memberlist())).isLessThan(4 << 20);
+		assertThat(InternalMemberlist.of(a.memberlist()).memory().used()).isLessThan(4 << 20);
 		assertThat(InternalMemberlist.of(a.memberlist()).metrics().memoryUsage()).isBetween(0.9, 1.0);
 	}
 
@@ -144,16 +144,16 @@ class MemoryBudgetTests {
 		ScriptedPeer peer = new ScriptedPeer(this.cluster, "peer");
 		// until no packet of the join is kept for a repeat
 		this.cluster.advance(Duration.ofSeconds(15));
-		long before = Memberlists.memoryUsed(a.memberlist());
+		long before = InternalMemberlist.of(a.memberlist()).memory().used();
 		for (int i = 0; i < 100; i++) {
 			String name = "m" + i;
 			peer.tell(a, ScriptedPeer.alive(name, 1, peer.address, new byte[i], ScriptedPeer.VSN),
 					ScriptedPeer.alive(name, 2, peer.address, new byte[2 * i], ScriptedPeer.VSN),
 					new Message.Dead(2, name, name));
 		}
-		assertThat(Memberlists.memoryUsed(a.memberlist())).isGreaterThan(before);
+		assertThat(InternalMemberlist.of(a.memberlist()).memory().used()).isGreaterThan(before);
 		this.cluster.advance(Duration.ofMinutes(15));
-		assertThat(Memberlists.memoryUsed(a.memberlist())).isEqualTo(before);
+		assertThat(InternalMemberlist.of(a.memberlist()).memory().used()).isEqualTo(before);
 	}
 
 	/**

@@ -112,6 +112,18 @@ public final class MemoryBudget {
 	}
 
 	/**
+	 * Returns how much is in use, all shares together except {@link Use#SERVICES}.
+	 * @return the size in bytes
+	 */
+	public long used() {
+		return this.shares.values()
+			.stream()
+			.filter((share) -> share != share(Use.SERVICES))
+			.mapToLong(Share::used)
+			.sum();
+	}
+
+	/**
 	 * Returns the usage of the fullest share that rejects data when it is full. The
 	 * others are meant to fill up and replace their oldest entries, or have their own
 	 * gauge.

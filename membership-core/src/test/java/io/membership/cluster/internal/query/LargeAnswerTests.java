@@ -13,7 +13,7 @@ import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
 import io.membership.cluster.ReceivedQuery;
 import io.membership.cluster.internal.InternalCluster;
-import io.membership.gossip.Memberlists;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
@@ -195,7 +195,7 @@ class LargeAnswerTests extends ClusterScenario {
 	private void expectNoMemoryTaken() {
 		run(20);
 		assertThat(this.nodes)
-			.allSatisfy((node) -> assertThat(Memberlists.memoryUsed(node.cluster().memberlist()))
+			.allSatisfy((node) -> assertThat(InternalMemberlist.of(node.cluster().memberlist()).memory().used())
 				.isLessThan(LARGE.length / 2));
 	}
 

@@ -18,7 +18,6 @@ import io.membership.channel.Channels;
 import io.membership.channel.Intruder;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.TopicMetrics.Counter;
-import io.membership.gossip.Memberlists;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.runtime.Transport;
@@ -95,7 +94,7 @@ class TopicTests {
 		get(0).send(150, 20_000);
 		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(get(0).completed).isBetween(25, 100);
-		assertThat(Memberlists.memoryUsed(get(0).member.memberlist())).isLessThan(1 << 20);
+		assertThat(InternalMemberlist.of(get(0).member.memberlist()).memory().used()).isLessThan(1 << 20);
 		awaitFlush(Duration.ofSeconds(30));
 		assertEverythingArrived();
 	}
@@ -300,14 +299,14 @@ class TopicTests {
 	@Test
 	void anIdleTopicSendsNothingAndReleasesItsMemory() {
 		start(20, 1, 0);
-		long memory = Memberlists.memoryUsed(get(1).member.memberlist());
+		long memory = InternalMemberlist.of(get(1).member.memberlist()).memory().used();
 		get(0).send(10, 10_000);
 		this.cluster.advance(Duration.ofSeconds(40));
 		long before = this.cluster.simulation().network().traffic().packetsSent();
 		this.cluster.advance(Duration.ofSeconds(10));
 		assertThat(this.cluster.simulation().network().traffic().packetsSent() - before).isLessThanOrEqualTo(20 * 21);
 		assertThat(this.endpoints)
-			.allSatisfy((each) -> assertThat(Memberlists.memoryUsed(each.member.memberlist()))
+			.allSatisfy((each) -> assertThat(InternalMemberlist.of(each.member.memberlist()).memory().used())
 				.isLessThanOrEqualTo(memory));
 	}
 
