@@ -87,7 +87,7 @@ jobs:
           ./mvnw -B test -pl membership-core -am -Dtest=DetectorExperimentTests -Dsurefire.failIfNoSpecifiedTests=false
           -Dmembership.detector.report=true -Dtest.jit=4
 
-  # Does the campaign notice broken rules?
+  # Do the security tests notice a disabled protection?
   mutants:
     runs-on: ubuntu-latest
     timeout-minutes: 330
@@ -98,8 +98,7 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
-      - run: ./mvnw -B test-compile -pl src/testing/campaign -am
-      - run: src/testing/scripts/mutants.sh 1000
+      - run: src/testing/scripts/mutants.sh
 
   # Do the fast tests notice broken code?
   mutation:

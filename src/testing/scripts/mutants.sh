@@ -1,92 +1,156 @@
 #!/usr/bin/env bash
-# mutants.sh [SEEDS] [NAME]: breaks one rule of the protocol after the other in a copy of its class, and plays the campaign
-# with it. Prints whether the campaign notices (killed), and the seed. Ends with 1 if a mutant of the stall guard survives.
-# The patches in mutants/ restore faults of earlier versions; the named campaigns must fail on each, or the script ends with 1.
-# Rare mutants need 1000 seeds. Needs compiled classes: ./mvnw test-compile -pl src/testing/campaign -am
+# mutants.sh [NAME]: disables one protection at a time in a copy of the sources, and runs the test that must then fail.
+# NAME selects the mutants whose names contain it. Exits with 1 if a mutant survives, does not apply, or does not compile.
+# The mutants follow the rows of src/docs/internals/security-tests.md.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
 
-seeds=${1:-300}
-only=${2:-}
+only=${1:-}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-campaign=src/testing/campaign
-[ -n "${CLASSPATH:-}" ] || ./mvnw -q test-compile org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath \
-  -pl "$campaign" -am -DskipTests -Dmdep.outputFile=target/class-path
-path=$campaign/target/test-classes:${CLASSPATH:-$(cat "$campaign/target/class-path")}
+git ls-files -z --cached --others --exclude-standard | tar --null -T - -cf - | tar -xf - -C "$work"
+cd "$work"
+selected=0
 status=0
 
-mutant() { # name, class below io/membership, substitution
-  [[ -z $only || $1 == *$only* ]] || return 0
-  local module=membership-core
-  [[ $2 != catalog/* ]] || module=src/modules/discovery
-  local source=$module/src/main/java/io/membership/$2.java out="$work/classes"
-  rm -rf "$out"
-  mkdir -p "$out"
-  local mutated="$work/${2##*/}.java"
-  perl -0pe "$3" "$source" > "$mutated"
-  if cmp -s "$source" "$mutated"; then
-    echo "does not apply: $1"
-    status=1
-    return 0
+fail() {
+  echo "$1"
+  status=1
+}
+
+mutant() { # name, test, end of the file's path, text, replacement for its first occurrence
+  [[ $1 == *"$only"* ]] || return 0
+  selected=1
+  local file test module
+  file=$(find . -path "*/$3" -not -path '*/target/*')
+  test=$(find . -name "${2%#*}.java")
+  module=${test%/src/test/*}
+  if [[ ! -f $file || ! -f $test ]] || ! grep -qF -- "$4" "$file" || ! grep -qF " ${2#*#}(" "$test"; then
+    fail "DOES NOT APPLY: $1"
+    return
   fi
-  javac -nowarn -proc:none -parameters --release 17 -d "$out" -cp "$path" "$mutated"
-  if java -Xmx1g -cp "$out:$path" io.membership.campaign.MutantRun seeds 1 "$seeds" > "$work/output" 2>&1; then
-    echo "SURVIVED: $1"
-    [[ $1 != *stall* ]] || status=1
-  elif seed=$(sed -n 's/^seed \([0-9]*\):.*/\1/p' "$work/output" | head -1) &&
-    ! java -Xmx1g -cp "$path" io.membership.campaign.MutantRun seeds "$seed" 1 > /dev/null 2>&1; then
-    echo "not judged: $1 (seed $seed fails without the mutant, too)"
-    status=1
+  cp "$file" original
+  OLD=$4 NEW=$5 perl -0pe 's/\Q$ENV{OLD}\E/$ENV{NEW}/' original > "$file"
+  rm -rf "$module/target/surefire-reports"
+  if ./mvnw -B package -pl "$module" -am -Dtest="$2" -DexcludedGroups=slow -Dsurefire.failIfNoSpecifiedTests=false > log 2>&1; then
+    fail "SURVIVED: $1"
+  elif grep -qsE '<(failure|error)[ >]' "$module"/target/surefire-reports/TEST-*.xml; then
+    echo "killed: $1"
   else
-    echo "killed: $1 ($(grep -m 1 -A 1 '^seed ' "$work/output" | cut -c 1-90 | paste -s -d ' '))"
+    fail "DOES NOT BUILD: $1"
+    tail -n 30 log
   fi
+  cp original "$file"
 }
 
-restored() { # patch in mutants/, the fault of the scenario that must reveal it, the campaigns
-  [[ -z $only || "restored $1" == *$only* ]] || return 0
-  local patch=$PWD/src/testing/scripts/mutants/$1.patch copy=$work/$1 files kind seed
-  files=$(sed -n 's,^+++ b/,,p' "$patch")
-  mkdir -p "$copy/classes"
-  tar -cf - $files | tar -xf - -C "$copy"
-  if ! patch -s -p1 -d "$copy" < "$patch"; then
-    echo "does not apply: $1"
-    status=1
-    return 0
-  fi
-  find "$copy" -name '*.java' -exec javac -nowarn -proc:none -parameters --release 17 -d "$copy/classes" -cp "$path" {} +
-  for kind in "${@:3}"; do
-    if java -Xmx1g -cp "$copy/classes:$path" io.membership.campaign.MutantRun "$kind" 1 3 "$2" > "$work/output" 2>&1; then
-      echo "SURVIVED the $kind campaign: $1"
-      status=1
-    elif ! seed=$(grep -m 1 -o '^seed [0-9]*' "$work/output") ||
-      ! java -Xmx1g -cp "$path" io.membership.campaign.MutantRun "$kind" "${seed#seed }" 1 "$2" > /dev/null 2>&1; then
-      echo "not judged by the $kind campaign: $1 (it does not run, or fails without the mutant, too)"
-      status=1
-    else
-      echo "killed by the $kind campaign: $1"
-      grep -v '^seed \|^See \|seeds failed\|^$' "$work/output" | sed -n '1,2s/^ */  /p'
-    fi
-  done
-}
+mutant 'no warning about plaintext' PlaintextWarningTests#anExternallyReachablePortCausesAWarningEvenIfOnlyLoopbackIsAdvertised \
+  GossipCore.java '!this.config.network().bindAddress().isLoopbackAddress()' 'false'
+mutant 'an unusable key is skipped' EncryptionKeysTests#anEmptyKeyIsAnErrorAndNotPlaintext \
+  EncryptionKeys.java 'keys.add(decodeKey(' 'if (!texts.get(i).isBlank()) keys.add(decodeKey('
+mutant 'an empty setting means plaintext' MembershipAutoConfigurationTests#aMissingKeyringFileOrBundleNameDoesNotMeanPlaintext \
+  ProtectionCheck.java 'orElseGet(() -> true)' 'orElseGet(() -> false)'
+mutant 'a bean can drop a protection' MembershipAutoConfigurationTests#userDefinedSettingsWithoutAConfiguredProtectionFailStartup \
+  ProtectionCheck.java 'if (dropped)' 'if (false)'
+mutant 'plaintext packets are accepted' PacketCodecTests#plaintextToAnEncryptedMemberIsDroppedAndReportedAsPlaintext \
+  PacketDecoder.java 'this.settings.verifyIncoming()' 'false'
+mutant 'plaintext streams are accepted' StreamCodecTests#plaintextToAnEncryptedMemberIsAnsweredWithThePeersErrorMessage \
+  StreamCodec.java 'settings.verifyIncoming()' 'false'
+mutant 'the codecs ignore the key' EncryptionAttackTests#aRotationRevealsNoKeyAndCannotBeUndoneByAReplay \
+  CodecSettings.java 'public CodecSettings {' 'public CodecSettings { keyring = Keyring.empty();'
+mutant 'key requests run while plaintext is allowed' EncryptionAttackTests#anOutsiderNeitherReadsNorChangesKeysWhileEncryptionIsEnabled \
+  QueryKeyTransport.java 'return encryption.isTransitional()' 'return !encryption.verifyOutgoing()'
+mutant 'verify-outgoing is ignored' EncryptionTransitionTests#encryptionIsRolledOutOneMemberAtATimeWithoutLosingAny \
+  CodecSettings.java 'this.verifyOutgoing &&' ''
+mutant 'a rotation skips a silent member' KeyRotationTests#aSilentMemberStopsTheRotationAndIsReportedAndNoMemberFlaps \
+  KeyRotator.java 'if (!missing.isEmpty())' 'if (false)'
+mutant 'a key is sent without encryption' EncryptionAttackTests#aMemberWithoutEncryptionDoesNotSendTheKeyThatItIsAskedToInstall \
+  QueryKeyTransport.java 'this.encryption.keyring().isEmpty()' 'false'
+mutant 'the keyring file is readable by all' KeyringFileTests#theFileIsPrivateEvenIfItWasNotBefore \
+  DurableFile.java 'attributes = isPosix(path)' 'attributes = false'
+mutant 'configured keys override the keyring file' ClusterPropertiesTests#keysFromTheKeyringFileTakePrecedenceOverConfiguredKeys \
+  EncryptionKeys.java '(file != null)' '(file != null && properties.keys().isEmpty())'
+mutant 'a rotation logs the key' ClusterKeysTests#noOutputAboutKeysRevealsThem \
+  KeyRotator.java 'Keyring.fingerprint(this.newKey)' 'this.newKeyBase64'
+mutant 'the env endpoint shows the keys' ClusterEndpointWebTests#noEndpointShowsAKeyEvenIfValuesAreShown \
+  MembershipSanitizingAutoConfiguration.java 'letters.contains("encryptionkey")' 'false'
+mutant 'key usage is not reported' OldClusterTests#membersReturnAfterTheyWereReapedAndTheKeyHasReachedItsUsageLimit \
+  EncryptionMonitor.java 'keyring.encryptions() *' ''
+mutant 'an unfinished transition is not reported' EncryptionMonitorTests#anUnfinishedTransitionToEncryptionIsLoggedEveryHour \
+  EncryptionMonitor.java 'config.encryption().isTransitional()' '!config.encryption().verifyOutgoing()'
+mutant 'a replayed event is delivered' EncryptionAttackTests#aReplayIsDiscardedWithinARunButDeliveredAfterARedeployment \
+  UserEvents.java 'this.broadcasts.events().relay(message, expiryWhileAlone());' 'this.broadcasts.events().relay(message, expiryWhileAlone()); } else { dispatchEvent(event);'
+mutant 'the cluster name is not authenticated' LabelTests#aPacketOfAnotherLabelCannotBePassedOffAsOurs \
+  wire/Label.java 'return this.bytes;' 'return new byte[0];'
+mutant 'any cluster name is accepted' JoinTests#onlyANodeWithTheSameLabelCanJoin \
+  wire/Label.java 'if (!Arrays.equals(' 'if (false && !Arrays.equals('
+mutant 'any network is allowed' JoinTests#onlyAddressesInAnAllowedNetworkBecomeMembers \
+  TransportConfig.java 'block.contains(address)' 'true'
+mutant 'TLS binds a UDP port' TlsAdmissionTests#aMemberWithTlsHasNoUdpSocket \
+  PortBinder.java '== PacketProtocol.TCP' '== PacketProtocol.TCP && this.options.tls() == null'
+mutant 'members do not require a client certificate' StreamTlsTests#aClientWithoutACertificateIsRefused \
+  StreamTls.java 'setNeedClientAuth' 'setWantClientAuth'
+mutant 'any certificate is trusted' MemberTlsTests#aPeerWithAnUntrustedCertificateIsNotListedEvenWithTheKey \
+  SslBundleEngines.java 'bundle.createSslContext()' 'SslManagerBundle.of(bundle.getManagers().getKeyManagerFactory(), io.netty.handler.ssl.util.InsecureTrustManagerFactory.INSTANCE).createSslContext("TLS")'
+mutant 'peer-name is ignored' MemberTlsTests#aTrustedCertificateWithoutThePeerNameIsRefusedInBothDirectionsEvenWithTheKey \
+  SslBundleEngines.java 'this.peerName != null ||' ''
+mutant 'verify-address is ignored' MemberTlsTests#aTrustedCertificateForAnotherAddressIsRefusedInBothDirections \
+  SslBundleEngines.java 'this.peerName != null || properties.verifyAddress()' 'this.peerName != null'
+mutant 'an expired certificate keeps its connection' TlsAdmissionTests#anExpiredCertificateStopsWorkingOnOpenAndResumedConnections \
+  TrustMonitor.java 'this.engines.clock().millis() > this.peerExpiryMillis' 'false'
+mutant 'a removed CA keeps its connections' TlsAdmissionTests#aCertificateStopsWorkingWhenItsAuthorityIsRemoved \
+  TrustMonitor.java 'this.trustStoreGeneration == this.engines.generation()' 'true'
+mutant 'a new truststore goes unnoticed' SslBundleEnginesTests#anotherAuthorityStartsANewGeneration \
+  SslBundleEngines.java 'sameTrust ? 0 : 1' '0'
+mutant 'voters keep untrusted connections' EncryptedVotersTests#anOpenConnectionEndsWhenTheAuthorityOfItsClientIsRemoved \
+  AnyNameTrustManager.java 'engine.closeOutbound();' ''
+mutant 'a reload looks like an exit' TlsAdmissionTests#aReloadClosesAnIdleConnectionWithoutTheResetThatSignalsAnExit \
+  TrustMonitor.java 'Connector.setLinger(connection, -1);' 'connection.pipeline().firstContext().close();'
+mutant 'a reload keeps the old authorities' AuthorityReplacementTests#membersReachEachOtherAtEveryStepAndOnlyTheLastLocksOutOldCertificates \
+  SslBundleEngines.java 'new LoadedBundle(bundle.createSslContext(),' 'new LoadedBundle((generation > 0) ? this.loadedBundle.context : bundle.createSslContext(),'
+mutant 'voters listen without TLS' LeadershipSettingsTests#anOpenAddressNeedsCertificates \
+  LeadershipSettings.java '!encrypted && !address.isLoopbackAddress()' 'false'
+mutant 'voters do not require a client certificate' EncryptedVotersTests#onlyMembersWithACertificateOfTheClusterGetAnAnswer \
+  RatisEngine.java 'current.trustManager(), true)' 'current.trustManager(), false)'
+mutant 'voters are called without TLS' ForgedVoterTests#withoutTlsOnlyVotersOnTheLoopbackInterfaceAreCalled \
+  GossipedVoters.java 'return this.tlsEnabled ||' 'return true ||'
+mutant 'voters need no truststore' ForgedVoterTests#aBundleWithoutATruststoreFailsTheStartupInsteadOfTrustingPublicAuthorities \
+  ratis/Certificates.java 'bundle.getStores().getTrustStore() == null' 'false'
+mutant 'a module reads serialized objects' ModuleArchitectureTests#nothingReadsSerializedObjectsOrWritesToTheStandardStreams \
+  VoterTag.java 'String toTagValue() {' 'Object read(java.io.ObjectInputStream in) throws Exception { return in.readObject(); } String toTagValue() {'
+mutant 'the documented filter allows any class' SerializationFilterTests#theDocumentedFilterStopsAHostileVoterAndAllowsAFailover \
+  guides/security.md 'protocol.**;!*' 'protocol.**'
+mutant 'the keys endpoint is writable' WriteOperationSecurityTests#exposingTheEndpointsEnablesNoWriteOperation \
+  ClusterKeysEndpoint.java 'Access.READ_ONLY' 'Access.UNRESTRICTED'
+mutant 'the refresh endpoint is writable' ModuleArchitectureTests#noEndpointIsWritableByDefault \
+  ClusterRefreshEndpoint.java 'Access.NONE' 'Access.UNRESTRICTED'
+mutant 'the console ignores the servlet path' ConsoleSecurityTests#noSpellingOfAPathReachesTheConsoleWithoutALogin \
+  ServletRequests.java 'http.getRequestURI()' '(http.getPathInfo() != null) ? http.getPathInfo() : http.getRequestURI()'
+mutant 'the console records query arguments' ConsoleWebTests#theHistoryOmitsTheArgumentsOfCallsAndQueries \
+  HistoryRecorder.java 'query.query().name(), null)' 'query.query().name(), decodePayload(query.query().payload()))'
+mutant 'the RPC port is on by default' AgentIntegrationTests#theRpcServerIsDisabledByDefault \
+  RpcProperties.java '@DefaultValue("false") boolean enabled' '@DefaultValue("true") boolean enabled'
+mutant 'the RPC port needs no key' RpcServerConfigTests#anAddressThatOthersCanReachNeedsAKey \
+  RpcServerConfig.java '!ip.isLoopbackAddress()' 'false'
+mutant 'guessing the RPC key is not throttled' RpcSessionTests#manyConnectionsFromOneAddressGuessNoFasterThanOne \
+  AuthThrottle.java '!this.authFailures.isOverLimit(client)' 'true'
+mutant 'a shell runs the name of an event' EventHandlersTests#aShellInterpretsTheScriptButNothingFromTheNetwork \
+  handler/Handler.java '"-c", script)' '"-c", "(eval : $SERF_USER_EVENT); " + script)'
+mutant 'line breaks are not escaped' HostileTrafficTests#aHostileNameIsOneLineInTheLog \
+  SafeText.java "text.charAt(i) < ' ' ||" ''
+mutant 'each member gets a meter' HostileNamesTests#tenThousandNamesCreateNoMeters \
+  ClusterMeters.java 'bindDrops(meters);' 'bindDrops(meters); this.memberlist.subscribeToMembers((change, member) -> registry.counter("changes", "member", member.name()));'
+mutant 'a module logs a name without escaping it' UntrustedTextTests#textFromOtherMembersIsEscapedBeforeItIsLoggedOrThrown \
+  VoterRunner.java 'SafeText.of(status.leader())' 'status.leader()'
+mutant 'nesting is not limited' MessageCodecTests#theNestingDepthOfAnUnknownFieldIsLimited \
+  MsgpackScanner.java 'MAX_DEPTH = 16' 'MAX_DEPTH = 100_000'
+mutant 'decompression is not limited' PacketCodecTests#droppingABombAllocatesLessThanTwiceThePacketLimit \
+  PacketDecoder.java 'this.settings.maxPacketDecompressedBytes()' 'Integer.MAX_VALUE'
+mutant 'connections are not limited' HostileStreamTests#theTotalNumberOfStreamsIsLimitedAcrossAllAddresses \
+  StreamLimits.java 'this.total >= this.max ||' ''
+mutant 'members are not limited' HostileTrafficTests#aFloodOfForgedMembersIsStoppedAtTheLimit \
+  MemberCapacity.java 'this.table.size() >= this.context.config().members().max()' 'false'
+mutant 'the queue of events is not limited' EventBurstTests#publishingIsRejectedWhenTooManyEventsAreQueued \
+  OutgoingEvents.java 'this.sendQueue.size() >= this.context.config().events().queueCapacity()' 'false'
 
-restored lamport-buffer-discards-events BURST ledger
-restored no-relay-after-a-crash CRASH_WHILE_SENDING ledger
-restored firewall-proves-an-exit REJECTING_FIREWALL ledger differential
-
-mutant 'no void probes after a stall' gossip/internal/probe/ProbeRound 's/&& this\.target\.tryDiscardProbe\(MAX_CONSECUTIVE_VOID_PROBES\)/&& false/'
-mutant 'suspicions not extended after a stall' gossip/internal/state/Suspicions 's/guarded && suspicion\.extendForStalls\(/false && suspicion.extendForStalls(/'
-mutant 'no fresh probe after a stall' gossip/internal/state/Suspicions 's/guarded && suspicion\.getAndClearFreshProbeNeeded\(\)/false/'
-mutant 'the verdict of another member is believed' gossip/internal/state/StateMachine 's/node == null \|\| node\.isExitConfirmedBy\(dead\)/true/'
-mutant 'no indirect probes' gossip/internal/probe/ProbeRound 's/this\.expectedNacks \+= this\.indirectPinger\.requestIndirectPings\([^;]*;//'
-mutant 'no gossip to the dead' gossip/internal/send/Gossiper 's/case FAILED ->\s+this\.context[^;]*;/case FAILED -> false;/'
-mutant 'the gone are never told' gossip/internal/send/StateRepair 's/(void notifyNodeConsideredDead\(NodeRecord node\) \{)/$1 if (node != null) return;/'
-mutant 'the accuser is never told' gossip/internal/send/StateRepair 's/accuser != null && accuser/false \&\& accuser/'
-mutant 'a repeated accuser counts' gossip/internal/table/Suspicion 's/!this\.accusers\.add\(from\) \|\|/(!this.accusers.add(from) \&\& false) ||/'
-mutant 'a contradiction of the same incarnation is not told' gossip/internal/send/StateRepair 's/(void sendNodeItsKnownState\(NodeRecord node\) \{)/$1 if (node != null) return;/'
-mutant 'no refutation' gossip/internal/state/LocalMember 's/(void refute\(NodeRecord self, long accused\) \{)/$1 if (self != null) return;/'
-mutant 'no look for lost members' gossip/internal/table/LostMembers 's/(void remember\(String name, InetSocketAddress address\) \{)/$1 if (name != null) return;/'
-mutant 'a rotation ignores failed members' cluster/internal/keys/KeyRotator 's/if \(!lost\.isEmpty\(\)\)/if (false)/'
-mutant 'forged services are not corrected' catalog/internal/replica/CatalogReplica 's/if \(!this\.localRecord\.isContradictedBy\(update\)\)/if (true)/'
-mutant 'missed user events are not repeated' cluster/internal/events/UserEvents 's/!dropIfOversized\(one\) && recordIfNew\(one\)/false/'
+((selected)) || fail "No mutant has '$only' in its name"
 exit $status

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import ch.qos.logback.classic.Level;
 import io.membership.Keyring;
 import io.membership.MemberChange;
 import io.membership.cluster.internal.keys.KeyringFile;
@@ -19,6 +20,7 @@ import io.membership.cluster.keys.KeyResult;
 import io.membership.cluster.keys.KeyRotation;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -158,11 +160,16 @@ class ClusterKeysTests {
 
 	@Test
 	void noOutputAboutKeysRevealsThem() {
-		List<SimulatedMember> three = form(3);
-		KeyResult list = this.world.await(three.get(0).cluster().keys().list());
-		KeyRotation rotation = this.world.await(three.get(0).cluster().keys().rotate(NEW));
-		assertThat(list.keys()).containsKey(OLD);
-		assertThat(list + " " + rotation + " " + three.get(0).cluster().config()).doesNotContain(OLD, NEW);
+		try (RecordedLog log = new RecordedLog("io.membership")) {
+			List<SimulatedMember> three = form(3);
+			KeyResult list = this.world.await(three.get(0).cluster().keys().list());
+			KeyRotation rotation = this.world.await(three.get(0).cluster().keys().rotate(NEW));
+			assertThat(list.keys()).containsKey(OLD);
+			assertThat(list + " " + rotation + " " + three.get(0).cluster().config()).doesNotContain(OLD, NEW);
+			assertThat(List.of(Level.DEBUG, Level.INFO, Level.WARN, Level.ERROR)).flatMap(log::messagesAt)
+				.anyMatch((line) -> line.startsWith("Key rotation"))
+				.noneMatch((line) -> line.contains(OLD) || line.contains(NEW));
+		}
 	}
 
 	@Test

@@ -202,10 +202,14 @@ assertThat(MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusLa
 	}
 
 	@Test
-	void aListenerThatThrowsOrBlocksDoesNotAffectProbes() {
+	void aBlockedListenerDoesNotAffectProbes() {
 		form(3);
 		this.simulation.node(this.nodes.get(0).address()).stickBlocking(Duration.ofMinutes(1));
-		run(60);
+		finish(node(1).cluster().publish("deploy", bytes("v1"), false));
+		run(50);
+		assertThat(node(0).userEvents()).as("events delivered on the event loop").isEmpty();
+		run(15);
+		assertThat(node(0).userEvents()).containsExactly("deploy=v1");
 		assertThat(this.nodes.get(1).changesOf("n0")).containsExactly(MemberChange.JOINED);
 	}
 

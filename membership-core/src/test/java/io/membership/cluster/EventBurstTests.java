@@ -250,6 +250,7 @@ class EventBurstTests extends ClusterScenario {
 		run(120);
 		assertThat(InternalCluster.of(node(2).cluster()).metrics().count(Counter.EVENTS_TOO_OLD)).isPositive()
 			.isEqualTo(2000 - node(2).userEvents().size());
+		assertThat(node(2).userEvents()).hasSizeBetween(500, 520).contains("event-1999=n0");
 	}
 
 	@Test

@@ -77,7 +77,7 @@ class SslBundleEnginesTests {
 				new StaticListableBeanFactory(Map.of("bundles", bundles)).getBeanProvider(SslBundles.class));
 	}
 
-	private static SslStoreBundle createStores(TestCertificates own, InputStream authority) throws IOException {
+	static SslStoreBundle createStores(TestCertificates own, InputStream authority) throws IOException {
 		return new PemSslStoreBundle(
 				PemSslStoreDetails.forCertificate(readPem(own.certificate())).withPrivateKey(readPem(own.key())),
 				PemSslStoreDetails.forCertificate(readPem(authority)));

@@ -63,6 +63,27 @@ class MemberTlsTests {
 	}
 
 	@Test
+	@Tag("ci")
+	void aTrustedCertificateForAnotherAddressIsRefusedInBothDirections() {
+		Cluster strict = start("strict", TestCertificates.MEMBER, "membership.ssl.verify-address=true");
+		Cluster outsider = start("outsider", TestCertificates.OTHER_HOST);
+		assertThat(reaches(outsider, strict)).isFalse();
+		assertThat(reaches(strict, outsider)).isFalse();
+		assertThat(strict.allMembers()).hasSize(1);
+	}
+
+	@Test
+	@Tag("ci")
+	void aPeerWithAnUntrustedCertificateIsNotListedEvenWithTheKey() {
+		String key = "membership.encryption.keys=AQEBAQEBAQEBAQEBAQEBAQ==";
+		Cluster member = start("member", TestCertificates.MEMBER, key);
+		Cluster outsider = start("outsider", TestCertificates.OTHER_AUTHORITY, key);
+		assertThat(reaches(outsider, member)).isFalse();
+		assertThat(reaches(member, outsider)).isFalse();
+		assertThat(member.allMembers()).hasSize(1);
+	}
+
+	@Test
 	void membersWhoseBundlesTrustEachOtherJoin() {
 		Cluster one = start("one", TestCertificates.MEMBER, "membership.ssl.verify-address=true");
 		Cluster two = start("two", TestCertificates.RENEWED, "membership.ssl.peer-name=member.test", join(one));

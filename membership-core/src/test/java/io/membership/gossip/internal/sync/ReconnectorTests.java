@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Seeds and lost members are tried for as long as a member runs (memberlist issue 222).
  */
-@Tag("slow")
+@Tag("ci")
 class ReconnectorTests {
 
 	private final SimulatedCluster cluster = Memberlists.cluster(71);
@@ -110,11 +110,15 @@ class ReconnectorTests {
 	@Test
 	void halvesThatHaveForgottenEachOtherMergeThroughTheirSeeds() {
 		SimulatedCluster seeded = Memberlists.cluster(72,
-				(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946", "10.0.0.6:7946")))
-					.withMembers((members) -> members.withDeadMemberRetention(Duration.ofMinutes(1))));
+				(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946", "10.0.0.6:7946"))));
 		List<SimulatedMember> members = Memberlists.startAll(seeded, 10);
 		seeded.await("all agree", seeded::agreed, Duration.ofMinutes(1));
 		seeded.partition(List.of(members.subList(0, 5), members.subList(5, 10)));
+		seeded.advance(Duration.ofMinutes(2));
+		// otherwise, they would also reconnect to the members that they have lost
+		for (SimulatedMember member : members) {
+			members.forEach((other) -> seeded.await(member.memberlist().forget(other.name())));
+		}
 		seeded.advance(Duration.ofMinutes(20));
 		assertThat(members).allSatisfy((member) -> assertThat(member.memberlist().allMembers()).hasSize(5));
 		seeded.heal();
@@ -133,6 +137,7 @@ class ReconnectorTests {
 
 	@ParameterizedTest
 	@CsvSource({ "2, 1", "5, 1", "5, 2", "20, 1", "20, 10" })
+	@Tag("slow")
 	void membersMergeWithinFifteenSecondsAfterAPartitionHeals(int size, int side) {
 		for (int seed = 0; seed < 10; seed++) {
 			SimulatedCluster quiet = Memberlists.cluster(seed);
@@ -146,6 +151,7 @@ class ReconnectorTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Tag("slow")
 	void aPartitionOfTwoHoursHealsWithoutSeeds(boolean serf) {
 		SimulatedCluster.Builder builder = SimulatedCluster.of(6);
 		SimulatedCluster split = (serf ? builder : builder.memberlist()).start();
@@ -156,6 +162,7 @@ class ReconnectorTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void oneSideOfAPartitionMakesFewAttemptsInTotalToReachLostMembers() {
 		List<SimulatedMember> members = this.cluster.form(40);
 		List<SimulatedMember> left = members.subList(0, 20);
@@ -177,6 +184,7 @@ class ReconnectorTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aMemberThatWasCutOffForALongTimeReturns() {
 		List<SimulatedMember> members = this.cluster.form(20);
 		this.cluster.partition(List.of(members.subList(0, 1), members.subList(1, 20)));

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -67,7 +67,7 @@ class MembershipEventPublisherTests {
 	private final MembershipEventPublisher publisher = new MembershipEventPublisher(this.context,
 			() -> new LocalNode(this.memberlist), new QueryThreads(this.context.getEnvironment(), 1));
 
-	private final ExecutorService threads = Executors.newCachedThreadPool();
+	private final ThreadPoolExecutor threads = (ThreadPoolExecutor) Executors.newCachedThreadPool();
 
 	private final Subscribers<Consumer<MemberlistListener>> subscribers = new Subscribers<>(Mailbox.Limits.of(100),
 			Mailbox.OverflowPolicy.dropWhenFull(), this.memberlist.metrics().listenerMetrics(), this.threads,
@@ -136,7 +136,7 @@ class MembershipEventPublisherTests {
 		happens(MemberChange.JOINED);
 		arrives(new byte[1]);
 		happens(MemberChange.FAILED);
-		assertThat(this.received).isEmpty();
+		assertThat(this.threads.getLargestPoolSize()).as("threads that deliver events").isZero();
 		this.context.refresh();
 		await("the events").until(() -> this.received.size() == 3);
 		assertThat(this.received).hasExactlyElementsOfTypes(MemberJoinedEvent.class, MemberlistMessageEvent.class,

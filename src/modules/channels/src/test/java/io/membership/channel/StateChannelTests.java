@@ -167,6 +167,8 @@ assertAllHave("there");
 	void aMemberThatOpensTheChannelLaterReceivesTheFullState() {
 		form(4);
 		this.nodes.get(0).add("old");
+		// a recent change would still be replayed
+		run(10);
 		Node late = new Node("late", true);
 		late.join(this.nodes.get(1));
 		awaitAsserted(() -> assertThat(late.words).contains("old"), 3);

@@ -1,6 +1,8 @@
 package io.membership.repository;
 
+import java.io.IOException;
 import java.io.ObjectInputStream;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,21 +15,22 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
-import io.membership.internal.runtime.Futures;
 import io.membership.spring.internal.handler.HandlerLoggingScope;
 import io.membership.spring.internal.lifecycle.MembershipLeaveLifecycle;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaModifier.FINAL;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -36,24 +39,33 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_ACCESS_STANDARD_STREAMS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Rules that apply to the starter and to every optional module of the sample. */
+/** Rules for the classes of all published modules. Each rule lists its exemptions. */
 @Tag("checks")
 class ModuleArchitectureTests {
 
-	private static final List<String> PACKAGES = List.of("io.membership.spring", "io.membership.agent",
-			"io.membership.bus", "io.membership.console", "io.membership.discovery");
+	/** Like the core, their beans also work without Spring. */
+	private static final Set<String> PACKAGES_WITHOUT_SPRING = Set.of("io.membership.agent.internal",
+			"io.membership.catalog", "io.membership.catalog.internal", "io.membership.jobs");
 
-	private static final JavaClasses withCore = new ClassFileImporter()
-		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-		.withImportOption((location) -> !location.contains("test-support") && !location.contains("starter-test"))
-		.importPackages("io.membership");
+	private static JavaClasses classes;
 
-	private static final JavaClasses classes = withCore
-		.that(resideInAnyPackage(PACKAGES.stream().map((name) -> name + "..").toArray(String[]::new)));
+	/** Reads the build output, because not every module is on the class path. */
+	@BeforeAll
+	static void importAllModules() throws IOException {
+		List<Path> folders = PublishedModulesTests.modules()
+			.stream()
+			.map((module) -> module.resolve("target/classes").normalize())
+			.toList();
+		assertThat(folders).allSatisfy((folder) -> assertThat(folder).isDirectoryRecursivelyContaining("glob:**.class"));
+		classes = new ClassFileImporter().importPaths(folders);
+	}
 
+	/** Channels are exempt, because they are an extension of the protocol. */
 	@Test
 	void noModuleUsesThePartsOfTheProtocolLayers() {
-		noClasses().should()
+		noClasses().that()
+			.resideOutsideOfPackages("io.membership.gossip..", "io.membership.cluster..", "io.membership.channel")
+			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage(
 					"io.membership.gossip.internal.[address|advice|context|delegate|diagnosis|node|probe|rules|send|state|sync|table]",
@@ -93,7 +105,7 @@ class ModuleArchitectureTests {
 		methods().that()
 			.areAnnotatedWith(Bean.class)
 			.and()
-			.doNotHaveName("clusterHealthIndicator")
+			.haveNameNotMatching("cluster(Leadership)?HealthIndicator")
 			.should()
 			.haveNameStartingWith("membership")
 			.check(classes);
@@ -121,12 +133,21 @@ class ModuleArchitectureTests {
 			}
 		}
 		assertThat(beans).filteredOn((type) -> type.getModifiers().contains(FINAL))
-			.filteredOn((type) -> PACKAGES.stream().anyMatch(type.getPackageName()::startsWith))
-			// like the core, this package does not depend on Spring
-			.filteredOn((type) -> !type.getPackageName().equals("io.membership.agent.internal"))
+			.filteredOn((type) -> classes.contain(type.getName()))
+			.filteredOn((type) -> !PACKAGES_WITHOUT_SPRING.contains(type.getPackageName()))
 			.hasSizeGreaterThan(20)
 			.filteredOn((type) -> !type.isAssignableTo(AopInfrastructureBean.class))
 			.isEmpty();
+	}
+
+	@Test
+	void noEndpointIsWritableByDefault() {
+		assertThat(classes).filteredOn((type) -> type.isMetaAnnotatedWith(Endpoint.class))
+			.isNotEmpty()
+			.allSatisfy((type) -> assertThat(type.tryGetAnnotationOfType(WebEndpoint.class)
+				.map(WebEndpoint::defaultAccess)
+				.orElseGet(() -> type.getAnnotationOfType(Endpoint.class).defaultAccess()))
+				.isNotEqualTo(Access.UNRESTRICTED));
 	}
 
 	@Test
@@ -155,7 +176,6 @@ class ModuleArchitectureTests {
 	 */
 	@Test
 	void noTimeoutLeavesAThreadBehind() {
-		assertThat(withCore.contain(Futures.class)).isTrue();
 		noClasses().should()
 			.callMethod(CompletableFuture.class, "orTimeout", long.class, TimeUnit.class)
 			.orShould()
@@ -164,7 +184,7 @@ class ModuleArchitectureTests {
 			.callMethod(CompletableFuture.class, "delayedExecutor", long.class, TimeUnit.class)
 			.orShould()
 			.callMethod(CompletableFuture.class, "delayedExecutor", long.class, TimeUnit.class, Executor.class)
-			.check(withCore);
+			.check(classes);
 	}
 
 	/**
@@ -173,13 +193,13 @@ class ModuleArchitectureTests {
 	 */
 	@Test
 	void logLinesCarryNoFieldsExceptThePrefixedOneOfHandlers() {
-		noClasses().should().callMethodWhere(target(name("addKeyValue"))).check(withCore);
+		noClasses().should().callMethodWhere(target(name("addKeyValue"))).check(classes);
 		noClasses().that()
 			.areNotAssignableTo(HandlerLoggingScope.class)
 			.should()
 			.dependOnClassesThat()
 			.areAssignableTo(MDC.class)
-			.check(withCore);
+			.check(classes);
 	}
 
 	@Test

@@ -52,7 +52,8 @@ class PublishedModulesTests {
 		assertThat(packages).isNotEmpty().doesNotHaveDuplicates();
 	}
 
-	private static List<Path> modules() throws IOException {
+	/** Returns the folders of the published modules. */
+	static List<Path> modules() throws IOException {
 		try (Stream<Path> optional = Files.list(ROOT.resolve("src/modules"))) {
 			return Stream
 				.concat(Stream.of("membership-core", "membership-spring-boot-starter").map(ROOT::resolve),

@@ -72,6 +72,14 @@ public enum TestCertificates {
 		return openPem("ca");
 	}
 
+	/**
+	 * Opens the certificate of the authority {@code other-ca}.
+	 * @return the PEM file
+	 */
+	public static InputStream otherAuthority() {
+		return openPem("other-ca");
+	}
+
 	private static void copyPem(String name, Path file) throws IOException {
 		try (InputStream pem = openPem(name)) {
 			Files.write(file, pem.readAllBytes());

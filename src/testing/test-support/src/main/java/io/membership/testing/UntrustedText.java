@@ -24,7 +24,6 @@ import javax.tools.ToolProvider;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
-import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewClassTree;
@@ -46,6 +45,9 @@ public final class UntrustedText {
 
 	/** Methods of untrusted types that escape the text themselves. */
 	private static final Set<String> SELF_ESCAPING_METHODS = Set.of("describe");
+
+	private static final Set<Tree.Kind> TEXTLESS_EXPRESSIONS = Set.of(Tree.Kind.LAMBDA_EXPRESSION, Tree.Kind.EQUAL_TO,
+			Tree.Kind.NOT_EQUAL_TO);
 
 	private final Predicate<String> untrustedTypes;
 
@@ -92,7 +94,7 @@ public final class UntrustedText {
 
 	private boolean isUntrusted(TreePath path, int depth) {
 		Tree tree = path.getLeaf();
-		if (depth > 20 || tree instanceof LambdaExpressionTree) {
+		if (depth > 20 || TEXTLESS_EXPRESSIONS.contains(tree.getKind())) {
 			return false;
 		}
 		Element element = this.trees.getElement(path);

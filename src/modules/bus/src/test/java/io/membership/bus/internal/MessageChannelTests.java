@@ -59,12 +59,12 @@ class MessageChannelTests {
 	}
 
 	@Test
-	void aMemberThatWasCutOffForAMinuteGetsTheMessagesThatItMissed() {
+	void aMemberThatWasCutOffForAlmostFiveMinutesGetsTheMessagesThatItMissed() {
 		form(4);
 		cutOffLast(true);
 		run(20);
 		this.nodes.get(0).send("missed");
-		run(40);
+		run(250);
 		cutOffLast(false);
 		this.world.awaitAsserted(() -> assertThat(this.nodes.get(3).received).contains("missed"), Duration.ofSeconds(120));
 	}

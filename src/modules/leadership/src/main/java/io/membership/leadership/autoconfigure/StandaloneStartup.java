@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import io.membership.leadership.internal.session.Candidacies;
 import io.membership.leadership.internal.voter.StandaloneVoter;
 
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextRefreshedEvent;
@@ -16,7 +17,7 @@ import org.springframework.core.Ordered;
  * Completes the startup of a single instance only when it leads its roles, so that a test
  * or a runner can call a guarded method right away.
  */
-final class StandaloneStartup implements ApplicationListener<ContextRefreshedEvent>, Ordered {
+final class StandaloneStartup implements ApplicationListener<ContextRefreshedEvent>, Ordered, AopInfrastructureBean {
 
 	/** A parent context can have the role, or a listener can reject it. */
 	private static final Duration MAX_WAIT = Duration.ofSeconds(5);

@@ -28,10 +28,11 @@ import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.util.ExitUtils;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.ssl.SslBundle;
 
 /** Consensus by Apache Ratis over gRPC. */
-public final class RatisEngine implements ConsensusEngine {
+public final class RatisEngine implements ConsensusEngine, AopInfrastructureBean {
 
 	static {
 		disableSystemExit();

@@ -22,13 +22,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.aop.framework.AopInfrastructureBean;
+
 /**
  * Keeps a session of this member alive, and acquires and releases locks with it. Opens
  * the session for the first lock, and a new one after it has expired. Renewals have a
  * dedicated thread and connection, so no number of requests or releases delays them.
  * Thread-safe.
  */
-public final class SessionKeeper implements AutoCloseable {
+public final class SessionKeeper implements AutoCloseable, AopInfrastructureBean {
 
 	/** Renewals within a lease, so that some may fail. */
 	private static final int RENEWALS_PER_LEASE = 4;

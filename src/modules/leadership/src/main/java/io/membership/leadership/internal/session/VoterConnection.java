@@ -21,11 +21,13 @@ import io.membership.leadership.internal.table.LockTable;
 import io.membership.leadership.internal.table.TableCodec;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopInfrastructureBean;
+
 /**
  * Connects to the voters that are currently known through gossip. Thread-safe; each call
  * blocks for at most a few seconds.
  */
-public final class VoterConnection implements AutoCloseable {
+public final class VoterConnection implements AutoCloseable, AopInfrastructureBean {
 
 	private final Function<VoterGroup, ConsensusClient> clientFactory;
 

@@ -21,11 +21,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.aop.framework.AopInfrastructureBean;
+
 /**
  * Reads the addresses and groups of the voters from the tags of gossip members.
  * Thread-safe.
  */
-public final class GossipedVoters implements AddressBook {
+public final class GossipedVoters implements AddressBook, AopInfrastructureBean {
 
 	private static final Logger logger = LoggerFactory.getLogger(GossipedVoters.class);
 

@@ -10,12 +10,14 @@ import io.membership.leadership.internal.session.Worker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.aop.framework.AopInfrastructureBean;
+
 /**
  * Checks that this member can reach a leading voter, and explains why not. Without it, a
  * setup that can never elect a leader would look like one in which another member leads.
  * Thread-safe.
  */
-public final class LeaderMonitor {
+public final class LeaderMonitor implements AopInfrastructureBean {
 
 	private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 

@@ -17,12 +17,14 @@ import io.membership.leadership.internal.table.CommandCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.aop.framework.AopInfrastructureBean;
+
 /**
  * Grants roles from a table in memory while the application is a single instance, so that
  * development and tests need no settings. Stops permanently when another member appears,
  * because that member may lead, too. Thread-safe.
  */
-public final class StandaloneVoter implements ConsensusClient {
+public final class StandaloneVoter implements ConsensusClient, AopInfrastructureBean {
 
 	/** The group that consists of this voter. */
 	public static final VoterGroup GROUP = new VoterGroup(new UUID(0, 0), List.of());

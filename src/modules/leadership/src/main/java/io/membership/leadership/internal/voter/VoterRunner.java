@@ -23,13 +23,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
+import org.springframework.aop.framework.AopInfrastructureBean;
+
 /**
  * Runs the voter of this member: enters a group, starts the engine, and checks that it
  * follows the log. After a fault, the member keeps running without its voter. The start
  * is not retried, because a damaged log does not heal and Ratis leaks memory in each
  * attempt. Thread-safe.
  */
-public final class VoterRunner implements AutoCloseable {
+public final class VoterRunner implements AutoCloseable, AopInfrastructureBean {
 
 	/** Name of the tag by which a voter announces itself. */
 	public static final String TAG = VoterTag.NAME;

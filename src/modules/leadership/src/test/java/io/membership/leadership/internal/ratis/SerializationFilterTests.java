@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Runs the serialization filter of the security guide in a separate JVM. */
-@Tag("slow")
+@Tag("ci")
 class SerializationFilterTests {
 
 	private static final byte[] TICK = CommandCodec.encode(new Command.Tick());
@@ -41,6 +41,7 @@ class SerializationFilterTests {
 	Path directory;
 
 	@Test
+	@Tag("slow")
 	void withoutAFilterRatisDeserializesWhatAVoterReturns() {
 		assertThat(run("-Djdk.serialFilter=*")).contains("Marker was deserialized");
 	}

@@ -1,4 +1,4 @@
-package io.membership;
+package io.membership.repository;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +9,8 @@ import io.membership.testing.UntrustedText;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,11 +25,16 @@ class UntrustedTextTests {
 	private static final Pattern CARRIERS = Pattern
 		.compile("io\\.membership\\.(?:internal\\.wire\\.(?:Serf)?Message\\..*"
 				+ "|(?:.*\\.)?(?:Member|NodeRecord|ClusterMember|MemberEntry|ReceivedQuery|IncomingQuery"
-				+ "|QueryAnswer|SerfEvent\\..*))");
+				+ "|QueryAnswer|SerfEvent\\..*|MemberDetails|DispatchedQuery|UserEvent|QueryEvent"
+				+ "|NameConflictEvent|Peer|Delivery|ChannelMessage(?:\\..*)?|TopicPacket\\..*|ReceivedRemoteEvent"
+				+ "|RemoteEventsLostEvent|CacheEviction|CatalogInstance|CatalogService|OwnerRecord|OwnerUpdate"
+				+ "|Invocation|DnsMessage(?:\\..*)?|VoterTag|GossipedVoters\\..*|ConsensusVoter\\.Status|Session|Lock))");
 
-	@Test
-	void textFromOtherMembersIsEscapedBeforeItIsLoggedOrThrown() {
-		assertThat(UntrustedText.findUnescapedUses(Path.of("src/main/java"), CARRIERS.asMatchPredicate())).isEmpty();
+	@ParameterizedTest
+	@MethodSource("io.membership.repository.PublishedModulesTests#modules")
+	void textFromOtherMembersIsEscapedBeforeItIsLoggedOrThrown(Path module) {
+		assertThat(UntrustedText.findUnescapedUses(module.resolve("src/main/java"), CARRIERS.asMatchPredicate()))
+			.isEmpty();
 	}
 
 	@Test
