@@ -61,8 +61,8 @@ public interface QueryRequest {
 	int relayFactor();
 
 	/**
-	 * How long answers are accepted, up to a day; {@code null} for a time that grows with the cluster,
-	 * see {@link Cluster#defaultQueryTimeout()}.
+	 * How long answers are accepted, up to a day; {@code null} for a time that grows with
+	 * the cluster, see {@link Cluster#defaultQueryTimeout()}.
 	 */
 	@Nullable Duration timeout();
 

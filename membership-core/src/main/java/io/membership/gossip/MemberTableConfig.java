@@ -14,8 +14,8 @@ public interface MemberTableConfig {
 	/**
 	 * Maximum number of entries, including failed and left members. These are evicted
 	 * early to make room, followed by members that have never answered a probe. If there
-	 * are none, new members are rejected.
-	 * Protects memory against forged members; keep it well above the size of the cluster.
+	 * are none, new members are rejected. Protects memory against forged members; keep it
+	 * well above the size of the cluster.
 	 */
 	int max();
 

@@ -77,8 +77,7 @@ public interface Memberlist extends Membership {
 
 	/**
 	 * Returns the members that the gossip layer considers alive or suspect, including the
-	 * local one, with their metadata. The list is rebuilt at most once per
-	 * change.
+	 * local one, with their metadata. The list is rebuilt at most once per change.
 	 * @return an immutable list in no particular order
 	 */
 	List<Member> gossipMembers();

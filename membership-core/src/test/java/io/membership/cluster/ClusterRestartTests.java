@@ -82,7 +82,8 @@ class ClusterRestartTests extends ClusterScenario {
 			stop(node(1));
 			awaitAsserted(() -> assertThat(node(0).statusOf("n1")).isEqualTo(MemberStatus.LEFT), 1);
 			node(1).cluster().start();
-			awaitAsserted(() -> assertThat(Stream.of(node(0).statusOf("n1"), node(2).statusOf("n1"))).containsOnly(MemberStatus.ALIVE), 2);
+			awaitAsserted(() -> assertThat(Stream.of(node(0).statusOf("n1"), node(2).statusOf("n1")))
+				.containsOnly(MemberStatus.ALIVE), 2);
 		}
 		run(30);
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.alive()).hasSize(3));

@@ -82,7 +82,7 @@ public abstract class ClusterScenario {
 	}
 
 	public final void awaitAsserted(Runnable assertion, int seconds) {
-this.world.awaitAsserted(assertion, Duration.ofSeconds(seconds));
+		this.world.awaitAsserted(assertion, Duration.ofSeconds(seconds));
 	}
 
 	public final <T> T finish(CompletableFuture<T> future) {

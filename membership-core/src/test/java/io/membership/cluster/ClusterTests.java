@@ -21,7 +21,8 @@ class ClusterTests extends ClusterScenario {
 	void membersSeeEachOthersTagsAndTagChanges() {
 		form(3);
 		this.nodes.get(1).cluster().updateTags(Map.of("role", "web", "zone", "b"));
-		awaitAsserted(() -> this.nodes.forEach((node) -> assertThat(node.view("n1").orElseThrow().tags()).isEqualTo(Map.of("role", "web", "zone", "b"))), 5);
+		awaitAsserted(() -> this.nodes.forEach((node) -> assertThat(node.view("n1").orElseThrow().tags())
+			.isEqualTo(Map.of("role", "web", "zone", "b"))), 5);
 		run(1);
 		assertThat(this.nodes.get(0).changesOf("n1")).containsExactly(MemberChange.JOINED, MemberChange.UPDATED);
 	}
@@ -33,9 +34,11 @@ class ClusterTests extends ClusterScenario {
 		cluster.updateTags(Map.of("role", "web", "zone", "a"));
 		cluster.updateTags(Map.of("version", "2"));
 		cluster.updateTags(Map.of("zone", "b"), Set.of("role", "zone"));
-		awaitAsserted(() -> assertThat(this.nodes.get(0).view("n1").orElseThrow().tags()).isEqualTo(Map.of("version", "2", "zone", "b")), 5);
+		awaitAsserted(() -> assertThat(this.nodes.get(0).view("n1").orElseThrow().tags())
+			.isEqualTo(Map.of("version", "2", "zone", "b")), 5);
 		cluster.replaceTags(Map.of("role", "db"));
-		awaitAsserted(() -> assertThat(this.nodes.get(0).view("n1").orElseThrow().tags()).isEqualTo(Map.of("role", "db")), 5);
+		awaitAsserted(
+				() -> assertThat(this.nodes.get(0).view("n1").orElseThrow().tags()).isEqualTo(Map.of("role", "db")), 5);
 		assertThat(cluster.tags()).isEqualTo(Map.of("role", "db"));
 	}
 
@@ -78,7 +81,8 @@ class ClusterTests extends ClusterScenario {
 	void aForcedLeaveMarksAFailedMemberAsLeftEverywhere() {
 		form(3);
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		awaitAsserted(() -> assertThat(Stream.of(this.nodes.get(0).statusOf("n2"), this.nodes.get(1).statusOf("n2"))).containsOnly(MemberStatus.FAILED), 60);
+		awaitAsserted(() -> assertThat(Stream.of(this.nodes.get(0).statusOf("n2"), this.nodes.get(1).statusOf("n2")))
+			.containsOnly(MemberStatus.FAILED), 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
 		awaitAsserted(() -> assertThat(this.nodes.get(1).statusOf("n2")).isEqualTo(MemberStatus.LEFT), 5);
 		assertThat(this.nodes.get(0).statusOf("n2")).isEqualTo(MemberStatus.LEFT);
@@ -91,24 +95,27 @@ class ClusterTests extends ClusterScenario {
 	void aRepeatedForcedLeaveAlsoSupersedesTheTimeOfAgentsThatAreOneTickAhead() {
 		form(3);
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		awaitAsserted(() -> assertThat(Stream.of(this.nodes.get(0).statusOf("n2"), this.nodes.get(1).statusOf("n2"))).containsOnly(MemberStatus.FAILED), 60);
+		awaitAsserted(() -> assertThat(Stream.of(this.nodes.get(0).statusOf("n2"), this.nodes.get(1).statusOf("n2")))
+			.containsOnly(MemberStatus.FAILED), 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
 		awaitAsserted(() -> assertThat(this.nodes.get(1).statusOf("n2")).isEqualTo(MemberStatus.LEFT), 5);
 		long first = MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusLamportTime();
 		finish(this.nodes.get(0).cluster().forceLeave("n2", false));
-		awaitAsserted(() -> assertThat(MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusLamportTime()).isGreaterThan(first + 1), 5);
+		awaitAsserted(() -> assertThat(MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusLamportTime())
+			.isGreaterThan(first + 1), 5);
 	}
 
 	@Test
 	void aForcedLeaveWithPruneForgetsAFailedMemberEverywhere() {
 		form(3);
 		this.simulation.node(this.nodes.get(2).address()).crash();
-		awaitAsserted(() -> assertThat(Stream.of(this.nodes.get(0).statusOf("n2"), this.nodes.get(1).statusOf("n2"))).containsOnly(MemberStatus.FAILED), 60);
+		awaitAsserted(() -> assertThat(Stream.of(this.nodes.get(0).statusOf("n2"), this.nodes.get(1).statusOf("n2")))
+			.containsOnly(MemberStatus.FAILED), 60);
 		finish(this.nodes.get(0).cluster().forceLeave("n2", true));
 		awaitAsserted(() -> {
-assertThat(this.nodes.get(0).cluster().member("n2")).isEmpty();
-assertThat(this.nodes.get(1).cluster().member("n2")).isEmpty();
-}, 10);
+			assertThat(this.nodes.get(0).cluster().member("n2")).isEmpty();
+			assertThat(this.nodes.get(1).cluster().member("n2")).isEmpty();
+		}, 10);
 	}
 
 	@Test
@@ -174,9 +181,10 @@ assertThat(this.nodes.get(1).cluster().member("n2")).isEmpty();
 		SimulatedMember again = start("n2", (config) -> config,
 				(config) -> config.withSeeds((join) -> join.withAddresses(seeds)));
 		awaitAsserted(() -> {
-assertThat(this.nodes.get(1).statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
-assertThat(MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusLamportTime()).isGreaterThan(left);
-}, 20);
+			assertThat(this.nodes.get(1).statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
+			assertThat(MemberDetails.of(this.nodes.get(1).view("n2").orElseThrow()).statusLamportTime())
+				.isGreaterThan(left);
+		}, 20);
 		run(120);
 		assertThat(this.nodes.get(0).statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
 		assertThat(again.statusOf("n2")).isEqualTo(MemberStatus.ALIVE);

@@ -116,7 +116,9 @@ class CostTests extends ClusterScenario {
 			world.simulation().network().silent(lost.address(), true);
 			lost.crash();
 			Duration start = world.simulation().now();
-			world.awaitAsserted(() -> all.forEach((node) -> assertThat(node.statusOf("n1")).isEqualTo(MemberStatus.FAILED)), Duration.ofSeconds(30));
+			world.awaitAsserted(
+					() -> all.forEach((node) -> assertThat(node.statusOf("n1")).isEqualTo(MemberStatus.FAILED)),
+					Duration.ofSeconds(30));
 			sum += world.simulation().now().minus(start).toMillis();
 		}
 		return sum / seeds;

@@ -143,7 +143,9 @@ class DisseminationTests extends ClusterScenario {
 		this.simulation.network().inbound(late.address(), LinkConditions.GOOD.withPacketsBlocked());
 		this.simulation.network().outbound(late.address(), LinkConditions.GOOD.withoutRoute());
 		node(4).stop();
-		awaitAsserted(() -> assertThat(InternalMemberlist.of(late.memberlist()).metrics().count(MemberlistMetrics.Counter.PUSH_PULLS_FAILED)).isPositive(), 3);
+		awaitAsserted(() -> assertThat(
+				InternalMemberlist.of(late.memberlist()).metrics().count(MemberlistMetrics.Counter.PUSH_PULLS_FAILED))
+			.isPositive(), 3);
 		this.simulation.network().outbound(late.address(), null);
 		this.world.advance(Duration.ofMillis(2100));
 		assertThat(late.statusOf("n4")).isEqualTo(MemberStatus.LEFT);

@@ -136,7 +136,8 @@ class KeyRotationTests {
 		assertThat(stopped.phase()).isEqualTo(phase);
 		assertThat(stopped.notAnswered()).containsExactly("n4");
 		paused.faults().resume();
-		this.world.awaitAsserted(() -> five.forEach((one) -> assertThat(one.alive()).hasSize(5)), Duration.ofSeconds(60));
+		this.world.awaitAsserted(() -> five.forEach((one) -> assertThat(one.alive()).hasSize(5)),
+				Duration.ofSeconds(60));
 		for (SimulatedMember one : five.subList(0, 4)) {
 			for (SimulatedMember other : five.subList(0, 4)) {
 				assertThat(one.changesOf(other.name())).containsExactly(MemberChange.JOINED);
@@ -177,7 +178,8 @@ class KeyRotationTests {
 		assertThat(stopped.problem()).contains("name them as gone");
 		assertThat(stopped.notAnswered()).containsExactly("n2", "n3");
 		this.world.simulation().network().heal();
-		this.world.awaitAsserted(() -> four.forEach((one) -> assertThat(one.alive()).hasSize(4)), Duration.ofSeconds(300));
+		this.world.awaitAsserted(() -> four.forEach((one) -> assertThat(one.alive()).hasSize(4)),
+				Duration.ofSeconds(300));
 		assertThat(this.world.await(four.get(0).cluster().keys().rotate(NEW)).complete()).isTrue();
 	}
 
@@ -219,8 +221,10 @@ class KeyRotationTests {
 	/** Lets time pass until a phase's query has just been sent. */
 	private void begun(SimulatedMember from, Phase phase) {
 		long before = InternalCluster.of(from.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES);
-		this.world
-			.await("the phase has begun", () -> InternalCluster.of(from.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES) == before + phase.ordinal() + 1, Duration.ofSeconds(60));
+		this.world.await("the phase has begun",
+				() -> InternalCluster.of(from.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES) == before
+						+ phase.ordinal() + 1,
+				Duration.ofSeconds(60));
 	}
 
 	private void quiet(List<SimulatedMember> all) {

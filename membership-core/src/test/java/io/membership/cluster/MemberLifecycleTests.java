@@ -88,7 +88,9 @@ class MemberLifecycleTests extends ClusterScenario {
 		assertThat(node(0).cluster().allMembers()).noneMatch((ClusterMember each) -> MemberDetails.of(each).suspect());
 		this.simulation.network().silent(node(2).address(), true);
 		this.simulation.node(node(2).address()).crash();
-		awaitAsserted(() -> assertThat(MemberDetails.of(node(0).view("n2").orElseThrow()).suspect()).as("suspect").isTrue(), 30);
+		awaitAsserted(
+				() -> assertThat(MemberDetails.of(node(0).view("n2").orElseThrow()).suspect()).as("suspect").isTrue(),
+				30);
 		assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.SUSPECT);
 		assertThat(node(0).view("n2").orElseThrow()).hasToString("n2@" + node(2).address().getAddress().getHostAddress()
 				+ ":" + node(2).address().getPort() + "[alive, suspect]");
@@ -144,7 +146,8 @@ class MemberLifecycleTests extends ClusterScenario {
 	void twoLeavesInTheWrongOrderAreNotRebroadcastForever() {
 		form(3);
 		this.simulation.node(node(2).address()).crash();
-		awaitAsserted(() -> assertThat(Stream.of(node(0).statusOf("n2"), node(1).statusOf("n2"))).containsOnly(MemberStatus.FAILED), 60);
+		awaitAsserted(() -> assertThat(Stream.of(node(0).statusOf("n2"), node(1).statusOf("n2")))
+			.containsOnly(MemberStatus.FAILED), 60);
 		SentMessages sent = new SentMessages(this.simulation);
 		inject(node(0), new SerfMessage.Leave(101, "n2", false));
 		inject(node(0), new SerfMessage.Leave(100, "n2", false));
@@ -194,9 +197,9 @@ class MemberLifecycleTests extends ClusterScenario {
 		assertThat(node(1).statusOf("n2")).isEqualTo(MemberStatus.LEFT);
 		finish(node(0).cluster().forceLeave("n2", true));
 		awaitAsserted(() -> {
-assertThat(node(0).cluster().member("n2")).isEmpty();
-assertThat(node(1).cluster().member("n2")).isEmpty();
-}, 5);
+			assertThat(node(0).cluster().member("n2")).isEmpty();
+			assertThat(node(1).cluster().member("n2")).isEmpty();
+		}, 5);
 		run(1);
 		assertThat(node(1).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.LEFT,
 				MemberChange.REAPED);
@@ -211,9 +214,9 @@ assertThat(node(1).cluster().member("n2")).isEmpty();
 		finish(node(2).cluster().leave());
 		node(2).cluster().shutdown();
 		awaitAsserted(() -> {
-assertThat(node(0).cluster().member("n2")).isEmpty();
-assertThat(node(1).cluster().member("n2")).isEmpty();
-}, 30);
+			assertThat(node(0).cluster().member("n2")).isEmpty();
+			assertThat(node(1).cluster().member("n2")).isEmpty();
+		}, 30);
 		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.UPDATED,
 				MemberChange.LEFT, MemberChange.REAPED);
 	}
@@ -245,7 +248,8 @@ assertThat(node(1).cluster().member("n2")).isEmpty();
 		this.simulation.node(address).crash();
 		awaitAsserted(() -> assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.FAILED), 60);
 		startAt("n2", address, (config) -> config);
-		awaitAsserted(() -> assertThat(Stream.of(node(0).statusOf("n2"), node(1).statusOf("n2"))).containsOnly(MemberStatus.ALIVE), 300);
+		awaitAsserted(() -> assertThat(Stream.of(node(0).statusOf("n2"), node(1).statusOf("n2")))
+			.containsOnly(MemberStatus.ALIVE), 300);
 		run(1);
 		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.FAILED,
 				MemberChange.JOINED);
@@ -270,9 +274,9 @@ assertThat(node(1).cluster().member("n2")).isEmpty();
 		SimulatedMember back = startAt("n2", address, (config) -> config.withTags(Map.of("role", "bar")));
 		finish(back.join(node(0)));
 		awaitAsserted(() -> {
-assertThat(node(1).statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
-assertThat(back.cluster().allMembers()).hasSize(3);
-}, 30);
+			assertThat(node(1).statusOf("n2")).isEqualTo(MemberStatus.ALIVE);
+			assertThat(back.cluster().allMembers()).hasSize(3);
+		}, 30);
 		run(5);
 		assertThat(node(1).view("n2").orElseThrow().tags()).containsExactly(Map.entry("role", "bar"));
 		assertThat(node(1).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.LEFT,
@@ -343,7 +347,8 @@ assertThat(back.cluster().allMembers()).hasSize(3);
 	void aMemberThatIsForcedToLeaveIsForgottenBasedOnItsFailureTime() {
 		form(3, (config) -> config.withMembers((members) -> members.withTombstoneTimeout(Duration.ofMinutes(10))));
 		this.simulation.node(node(2).address()).crash();
-		awaitAsserted(() -> assertThat(Stream.of(node(0).statusOf("n2"), node(1).statusOf("n2"))).containsOnly(MemberStatus.FAILED), 60);
+		awaitAsserted(() -> assertThat(Stream.of(node(0).statusOf("n2"), node(1).statusOf("n2")))
+			.containsOnly(MemberStatus.FAILED), 60);
 		run(8 * 60);
 		finish(node(0).cluster().forceLeave("n2", false));
 		assertThat(node(0).statusOf("n2")).isEqualTo(MemberStatus.LEFT);

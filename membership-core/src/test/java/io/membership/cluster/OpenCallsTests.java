@@ -46,7 +46,8 @@ class OpenCallsTests extends ClusterScenario {
 		form(2);
 		Cluster cluster = node(0).cluster();
 		CompletableFuture<?> leave = cluster.leave();
-		this.world.await("the leave is in progress", () -> cluster.state() == LifecycleState.LEAVING && !leave.isDone(), Duration.ofSeconds(1));
+		this.world.await("the leave is in progress", () -> cluster.state() == LifecycleState.LEAVING && !leave.isDone(),
+				Duration.ofSeconds(1));
 		finish(cluster.shutdown());
 		assertThat(failure(leave)).isInstanceOf(IllegalStateException.class).hasMessage("Member 'n0' is not running");
 	}

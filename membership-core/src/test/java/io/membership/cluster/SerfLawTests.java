@@ -165,8 +165,8 @@ class SerfLawTests {
 		}
 
 		void assertAllSee(String name, MemberStatus status) {
-assertThat(this.nodes).map((node) -> node.statusOf(name)).containsOnly(status);
-}
+			assertThat(this.nodes).map((node) -> node.statusOf(name)).containsOnly(status);
+		}
 
 	}
 

@@ -97,7 +97,8 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		run(2);
 		assertThat(others(1))
 			.allSatisfy((node) -> assertThat(node.statusOf("n1")).isIn(MemberStatus.ALIVE, MemberStatus.SUSPECT));
-		awaitAsserted(() -> others(1).forEach((node) -> assertThat(node.statusOf("n1")).isEqualTo(MemberStatus.FAILED)), 15);
+		awaitAsserted(() -> others(1).forEach((node) -> assertThat(node.statusOf("n1")).isEqualTo(MemberStatus.FAILED)),
+				15);
 		assertThat(others(1)).allSatisfy((node) -> assertThat(node.cluster().member("n1")).get()
 			.returns(false, ClusterMember::failureConfirmed));
 	}
@@ -118,7 +119,8 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		List<SimulatedMember> others = others(1);
 		node(1).crash();
 		startAt("stranger", node(1).address(), (config) -> config);
-		awaitAsserted(() -> others.forEach((node) -> assertThat(node.statusOf("n1")).isEqualTo(MemberStatus.FAILED)), 15);
+		awaitAsserted(() -> others.forEach((node) -> assertThat(node.statusOf("n1")).isEqualTo(MemberStatus.FAILED)),
+				15);
 	}
 
 	@Test
@@ -130,7 +132,8 @@ class SocketFailureDetectorTests extends ClusterScenario {
 		this.simulation.runFor(Duration.ofMillis(400));
 		this.simulation.network().silent(node(1).address(), false);
 		assertThat(others(1)).allMatch((node) -> node.statusOf("n1") == MemberStatus.ALIVE);
-		awaitAsserted(() -> others(1).forEach((node) -> assertThat(node.statusOf("n1")).isEqualTo(MemberStatus.FAILED)), 8);
+		awaitAsserted(() -> others(1).forEach((node) -> assertThat(node.statusOf("n1")).isEqualTo(MemberStatus.FAILED)),
+				8);
 	}
 
 	private List<SimulatedMember> others(int index) {

@@ -254,8 +254,7 @@ class UserEventTests extends ClusterScenario {
 			assertThat(log.messages()).hasSize(1);
 			run(10 * 60);
 			assertThat(log.messages()).hasSize(2);
-			assertThat(log.messages().get(0))
-				.isEqualTo("The query queue has 50 broadcasts waiting to be gossiped");
+			assertThat(log.messages().get(0)).isEqualTo("The query queue has 50 broadcasts waiting to be gossiped");
 		}
 	}
 

@@ -153,7 +153,8 @@ class HostileTrafficTests {
 			this.cluster.advance(Duration.ofSeconds(30));
 		}
 		assertThat(log.messages()).hasSizeGreaterThan(20)
-			.allSatisfy((line) -> assertThat(line).doesNotContainPattern("[\\p{Cntrl}\\u202a-\\u202e\\u2028\\u2029]").hasSizeLessThan(1000));
+			.allSatisfy((line) -> assertThat(line).doesNotContainPattern("[\\p{Cntrl}\\u202a-\\u202e\\u2028\\u2029]")
+				.hasSizeLessThan(1000));
 	}
 
 	@Test

@@ -115,9 +115,11 @@ class UnreachableMemberTests {
 		SimulatedCluster cluster = Memberlists.cluster(1);
 		SimulatedMember a = cluster.start("a");
 		SimulatedMember member = cluster.startMemberlist("x", (config) -> withSeed(withWrongAddress(config), a));
-		cluster.awaitAsserted(() -> assertThat(member.memberlist().isActive()).as("isActive").isFalse(), Duration.ofSeconds(30));
+		cluster.awaitAsserted(() -> assertThat(member.memberlist().isActive()).as("isActive").isFalse(),
+				Duration.ofSeconds(30));
 		a.stop();
-		cluster.awaitAsserted(() -> assertThat(member.memberlist().isActive()).as("isActive").isTrue(), Duration.ofSeconds(15));
+		cluster.awaitAsserted(() -> assertThat(member.memberlist().isActive()).as("isActive").isTrue(),
+				Duration.ofSeconds(15));
 	}
 
 	@ParameterizedTest

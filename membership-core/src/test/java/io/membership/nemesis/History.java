@@ -17,9 +17,9 @@ import java.util.Set;
 import io.membership.testing.LoadScaledTimeout;
 
 /**
- * The events of all members in order, and those that were wrong. A
- * member may be told of a failure only while it has a reason: the other one is gone or
- * does not reach it. After the reason has ended, the news of it may still travel.
+ * The events of all members in order, and those that were wrong. A member may be told of
+ * a failure only while it has a reason: the other one is gone or does not reach it. After
+ * the reason has ended, the news of it may still travel.
  */
 final class History {
 

@@ -41,8 +41,8 @@ class NemesisTests {
 	@BeforeAll
 	void start() throws IOException {
 		Path parent = Files.createDirectories(Path.of(System.getProperty("basedir", ""), "target", "nemesis"));
-		this.cluster = new NemesisCluster(Files.createTempDirectory(parent, "run-"), Program.JAVA, Program.SERF, Program.JAVA,
-				Program.GO, Program.JAVA, Program.SERF);
+		this.cluster = new NemesisCluster(Files.createTempDirectory(parent, "run-"), Program.JAVA, Program.SERF,
+				Program.JAVA, Program.GO, Program.JAVA, Program.SERF);
 		this.cluster.start(this.cluster.nodes());
 	}
 

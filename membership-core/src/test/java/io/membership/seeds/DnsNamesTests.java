@@ -69,8 +69,7 @@ class DnsNamesTests {
 			DnsSeeds seeds = inPod("misspelled", dns);
 			assertThat(seeds.seeds()).isEmpty();
 			assertThat(seeds.seeds()).isEmpty();
-			assertThat(log.messages())
-				.filteredOn((line) -> line.contains("misspelled"))
+			assertThat(log.messages()).filteredOn((line) -> line.contains("misspelled"))
 				.singleElement()
 				.asString()
 				.contains("DNS has no SRV records of misspelled", "_gossip._tcp.misspelled.shop.svc.cluster.local");

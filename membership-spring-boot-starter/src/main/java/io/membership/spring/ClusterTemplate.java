@@ -123,7 +123,8 @@ public interface ClusterTemplate {
 	 * @param name the name of the event
 	 * @param payload its payload; {@code null} for none. An event has up to 512 bytes
 	 * @return completes when the event leaves the queue, which throttles bursts; fails if
-	 * the queue is full, which is also logged, or if this member has left or lost its name
+	 * the queue is full, which is also logged, or if this member has left or lost its
+	 * name
 	 */
 	CompletableFuture<@Nullable Void> publish(String name, @Nullable Object payload);
 
@@ -205,8 +206,8 @@ public interface ClusterTemplate {
 
 		/**
 		 * Sets how long to wait for a member that does not answer.
-		 * @param timeout the timeout, which is capped at a day; by default a few seconds, depending on the size of
-		 * the cluster
+		 * @param timeout the timeout, which is capped at a day; by default a few seconds,
+		 * depending on the size of the cluster
 		 * @return a copy with that timeout
 		 * @throws IllegalArgumentException if the timeout is not positive
 		 */
@@ -279,8 +280,8 @@ public interface ClusterTemplate {
 
 		/**
 		 * Sets how long to wait for a member that does not answer.
-		 * @param timeout the timeout, which is capped at a day; by default a few seconds, depending on the size of
-		 * the cluster
+		 * @param timeout the timeout, which is capped at a day; by default a few seconds,
+		 * depending on the size of the cluster
 		 * @return a copy with that timeout
 		 * @throws IllegalArgumentException if the timeout is not positive
 		 */

@@ -44,10 +44,11 @@ class AlertmanagerInteropTests {
 	void start() {
 		String files = TestCertificates.MEMBER.writeTo(this.folder.resolve("member")).toUri().toString();
 		String bundle = "spring.ssl.bundle.pem.members.";
-		ConfigurableApplicationContext application = this.applications.start("application", "membership.protocol=memberlist", "membership.ssl.bundle=members",
-					bundle + "keystore.certificate=" + files + "cert.pem",
-					bundle + "keystore.private-key=" + files + "key.pem",
-					bundle + "truststore.certificate=" + files + "ca.pem");
+		ConfigurableApplicationContext application = this.applications.start("application",
+				"membership.protocol=memberlist", "membership.ssl.bundle=members",
+				bundle + "keystore.certificate=" + files + "cert.pem",
+				bundle + "keystore.private-key=" + files + "key.pem",
+				bundle + "truststore.certificate=" + files + "ca.pem");
 		this.member = InternalMemberlist.of(application.getBean(Memberlist.class));
 		this.alertmanager = new Alertmanager(this.folder, address());
 		this.alertmanager.start();

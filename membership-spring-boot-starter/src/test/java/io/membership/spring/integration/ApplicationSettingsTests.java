@@ -45,16 +45,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ApplicationSettingsTests {
 
 	@RegisterExtension
-	private final TestApplications applications = TestApplications.of(Application.class)
-		.withWebServer();
+	private final TestApplications applications = TestApplications.of(Application.class).withWebServer();
 
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.main.lazy-initialization=true", "spring.threads.virtual.enabled=true",
 			"management.server.port=0" })
 	void theMemberReceivesEventsAndAnswersQueries(String setting) {
 		ConfigurableApplicationContext context = this.applications.start("one", setting,
-				"spring.application.name=orders", "membership.profile=local", "management.endpoints.web.exposure.include=*",
-				"management.prometheus.metrics.export.enabled=true");
+				"spring.application.name=orders", "membership.profile=local",
+				"management.endpoints.web.exposure.include=*", "management.prometheus.metrics.export.enabled=true");
 		ClusterTemplate template = context.getBean(ClusterTemplate.class);
 		template.publish("deployed", "v7").join();
 		Set<String> heard = context.getBean(Heard.class).events();
@@ -63,7 +62,8 @@ class ApplicationSettingsTests {
 		assertThat(template.query("size", null, Integer.class)).containsValue(42);
 		String port = context.getEnvironment()
 			.getProperty("local.management.port", context.getEnvironment().getProperty("local.server.port"));
-		assertThat(new JsonApi("http://127.0.0.1:" + port).send("GET", "actuator/prometheus", null).body()).contains("membership_members");
+		assertThat(new JsonApi("http://127.0.0.1:" + port).send("GET", "actuator/prometheus", null).body())
+			.contains("membership_members");
 	}
 
 	/** Virtual threads are not preempted, so requests that compute would starve them. */

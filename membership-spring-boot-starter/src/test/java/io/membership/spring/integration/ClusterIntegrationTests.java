@@ -46,7 +46,8 @@ class ClusterIntegrationTests {
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class)
-		.withProperties("membership.profile=local", "membership.protocol=memberlist", "membership.transport.tcp-timeout=1m");
+		.withProperties("membership.profile=local", "membership.protocol=memberlist",
+				"membership.transport.tcp-timeout=1m");
 
 	@Test
 	void twoApplicationsSeeEachOtherTalkAndLeaveCleanly() {
@@ -99,12 +100,13 @@ class ClusterIntegrationTests {
 		ConfigurableApplicationContext first = this.applications.start("first");
 		CountDownLatch unblock = new CountDownLatch(1);
 		CountDownLatch blocked = new CountDownLatch(1);
-		TestApplications blocking = this.applications.withInitializer((context) -> context.addApplicationListener((event) -> {
-			if (event instanceof MemberEvent) {
-				blocked.countDown();
-				awaitUninterruptibly(unblock);
-			}
-		}));
+		TestApplications blocking = this.applications
+			.withInitializer((context) -> context.addApplicationListener((event) -> {
+				if (event instanceof MemberEvent) {
+					blocked.countDown();
+					awaitUninterruptibly(unblock);
+				}
+			}));
 		ConfigurableApplicationContext second = blocking.start("second");
 		awaitLatch(blocked, "the listener to be called");
 		Memberlist one = first.getBean(Memberlist.class);

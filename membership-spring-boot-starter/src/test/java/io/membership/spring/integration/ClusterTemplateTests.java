@@ -295,7 +295,10 @@ class ClusterTemplateTests {
 		ClusterTemplate b = start("b", "membership.queries.max-concurrent-calls=16");
 		List<CompletableFuture<String>> calls = new ArrayList<>(askMany(a, "b", "forward", 40));
 		calls.addAll(askMany(b, "a", "forward", 40));
-		List<Handlers> handlers = this.applications.running().stream().map((context) -> context.getBean(Handlers.class)).toList();
+		List<Handlers> handlers = this.applications.running()
+			.stream()
+			.map((context) -> context.getBean(Handlers.class))
+			.toList();
 		eventually(() -> assertThat(handlers).allMatch((each) -> each.blocked.get() == 16));
 		handlers.forEach((each) -> each.answer.complete("go"));
 		eventually(() -> assertThat(calls).allMatch(CompletableFuture::isDone));

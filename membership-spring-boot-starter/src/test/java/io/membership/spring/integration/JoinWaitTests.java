@@ -53,7 +53,8 @@ class JoinWaitTests {
 	@Test
 	@Tag("ci")
 	void startupFailsWithAdviceIfTheMemberMustNotRunAlone(CapturedOutput output) {
-		assertThatThrownBy(() -> this.applications.start("node", "membership.wait-for-join=100ms", "membership.fail-fast=true"))
+		assertThatThrownBy(
+				() -> this.applications.start("node", "membership.wait-for-join=100ms", "membership.fail-fast=true"))
 			.hasRootCauseInstanceOf(MembershipJoinException.class);
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("No other member was reached within membership.wait-for-join=PT0.1S")
@@ -63,8 +64,7 @@ class JoinWaitTests {
 
 	@Test
 	void failFastRequiresAWaitTime(CapturedOutput output) {
-		assertThatThrownBy(() -> this.applications.start("node", "membership.fail-fast=true"))
-			.isNotNull();
+		assertThatThrownBy(() -> this.applications.start("node", "membership.fail-fast=true")).isNotNull();
 		assertThat(output).contains("The property membership.fail-fast is invalid")
 			.contains("Set membership.wait-for-join");
 	}

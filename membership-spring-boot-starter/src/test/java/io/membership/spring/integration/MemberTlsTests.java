@@ -216,9 +216,10 @@ class MemberTlsTests {
 		if (certificate != null) {
 			String files = certificate.writeTo(this.folder.resolve(name)).toUri().toString();
 			String bundle = "spring.ssl.bundle.pem.members.";
-			member = member.withProperties("membership.ssl.bundle=members", bundle + "keystore.certificate=" + files + "cert.pem",
-						bundle + "keystore.private-key=" + files + "key.pem",
-						bundle + "truststore.certificate=" + files + "ca.pem");
+			member = member.withProperties("membership.ssl.bundle=members",
+					bundle + "keystore.certificate=" + files + "cert.pem",
+					bundle + "keystore.private-key=" + files + "key.pem",
+					bundle + "truststore.certificate=" + files + "ca.pem");
 		}
 		return member.startAlone(name, properties).getBean(Cluster.class);
 	}

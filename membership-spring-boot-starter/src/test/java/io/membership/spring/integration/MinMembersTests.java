@@ -26,7 +26,8 @@ class MinMembersTests {
 	@Tag("slow")
 	void startupWaitsForTheRequiredNumberOfMembers(CapturedOutput output) {
 		this.applications.start("one");
-		assertThatThrownBy(() -> this.applications.start("two", "membership.start.min-members=3", "membership.wait-for-join=2s", "membership.fail-fast=true"))
+		assertThatThrownBy(() -> this.applications.start("two", "membership.start.min-members=3",
+				"membership.wait-for-join=2s", "membership.fail-fast=true"))
 			.isNotNull();
 		assertThat(output).contains("Only 2 of membership.start.min-members=3 members were present");
 	}

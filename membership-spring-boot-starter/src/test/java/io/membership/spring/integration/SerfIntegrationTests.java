@@ -101,8 +101,7 @@ class SerfIntegrationTests {
 	void aSuspicionIsReportedEvenThoughSerfHasNoEventForIt() {
 		// a confirmed exit would skip the suspicion
 		ConfigurableApplicationContext first = this.applications.start("first", "membership.probe.exit-watch=false");
-		ConfigurableApplicationContext second = this.applications.start("second",
-				"membership.leave.on-shutdown=false");
+		ConfigurableApplicationContext second = this.applications.start("second", "membership.leave.on-shutdown=false");
 		await("the members").until(() -> cluster(first).allMembers().size() == 2);
 		second.close();
 		eventually(() -> assertThat(events(first, MemberSuspectedEvent.class)).filteredOn(named("second"))

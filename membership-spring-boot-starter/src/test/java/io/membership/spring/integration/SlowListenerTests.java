@@ -121,8 +121,7 @@ class SlowListenerTests {
 	@Test
 	void aPrunedMemberIsNoLongerCounted() {
 		ConfigurableApplicationContext first = start("first");
-		ConfigurableApplicationContext second = start("second",
-				"membership.leave.on-shutdown=false");
+		ConfigurableApplicationContext second = start("second", "membership.leave.on-shutdown=false");
 		await("two members").until(() -> meter(first, "membership.members", "alive") == 2);
 		second.close();
 		await("a failed member").until(() -> meter(first, "membership.members", "failed") == 1);

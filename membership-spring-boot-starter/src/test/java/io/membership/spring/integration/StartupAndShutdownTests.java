@@ -55,7 +55,9 @@ class StartupAndShutdownTests {
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class)
-		.withProperties("membership.gossip.interval=20ms", "spring.lifecycle.timeout-per-shutdown-phase=2m", "spring.task.execution.shutdown.await-termination-period=2m", "spring.task.scheduling.shutdown.await-termination-period=2m");
+		.withProperties("membership.gossip.interval=20ms", "spring.lifecycle.timeout-per-shutdown-phase=2m",
+				"spring.task.execution.shutdown.await-termination-period=2m",
+				"spring.task.scheduling.shutdown.await-termination-period=2m");
 
 	private final ClusterTemplate peer = this.applications.start("peer").getBean(ClusterTemplate.class);
 
@@ -206,7 +208,8 @@ class StartupAndShutdownTests {
 
 	private ConfigurableApplicationContext start(String name, String properties,
 			ApplicationContextInitializer<GenericApplicationContext> beans) {
-		return this.applications.withInitializer(beans).startAlone(name, StringUtils.tokenizeToStringArray(properties, " "));
+		return this.applications.withInitializer(beans)
+			.startAlone(name, StringUtils.tokenizeToStringArray(properties, " "));
 	}
 
 	@Configuration(proxyBeanMethods = false)

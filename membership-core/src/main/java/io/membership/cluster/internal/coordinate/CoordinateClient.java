@@ -73,7 +73,8 @@ public final class CoordinateClient {
 	 * @param node the member that answered
 	 * @param other the coordinate in its answer; any content is safe
 	 * @param roundTrip the measured time
-	 * @return {@code null}, or the reason why the measurement was rejected; in that case the coordinate of the member should not be kept either
+	 * @return {@code null}, or the reason why the measurement was rejected; in that case
+	 * the coordinate of the member should not be kept either
 	 */
 	public @Nullable String update(String node, Coordinate other, Duration roundTrip) {
 		String fault = findValidationError(other);

@@ -167,8 +167,7 @@ final class ClusterParts {
 
 		this.stateExchange = new StateExchange(context.dropCounter(), this.clocks, this.members, rules, this.userEvents,
 				this.outgoingEvents, gossip::hasPendingNameClaim);
-		this.joinCoordinator = new JoinCoordinator(lifecycle, memberlist, this.stateExchange, this.intents,
-				calls);
+		this.joinCoordinator = new JoinCoordinator(lifecycle, memberlist, this.stateExchange, this.intents, calls);
 		this.leaveCoordinator = new LeaveCoordinator(context, lifecycle, gossip, this.intents, this.outgoingEvents,
 				calls);
 	}

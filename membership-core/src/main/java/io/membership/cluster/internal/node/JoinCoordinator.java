@@ -15,8 +15,8 @@ import io.membership.internal.runtime.LoopCalls;
  * Joins other members at the application's request, and announces this member after every
  * join. Confined to the event loop, except for {@link #join}.
  */
-record JoinCoordinator(Lifecycle lifecycle, Memberlist memberlist, StateExchange stateExchange,
-		Intents intents, LoopCalls loopCalls) {
+record JoinCoordinator(Lifecycle lifecycle, Memberlist memberlist, StateExchange stateExchange, Intents intents,
+		LoopCalls loopCalls) {
 
 	/**
 	 * Joins the cluster through known addresses, see {@link Cluster#join}. Any thread.

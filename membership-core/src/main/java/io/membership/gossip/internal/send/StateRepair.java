@@ -106,7 +106,8 @@ public final class StateRepair {
 	public void sendLocalAliveTo(String name) {
 		NodeRecord node = this.table.get(name);
 		NodeRecord self = this.table.get(this.context.name());
-		if (node != null && self != null && self.status().isPresent() && !this.context.addressStatus().isUnreachable()) {
+		if (node != null && self != null && self.status().isPresent()
+				&& !this.context.addressStatus().isUnreachable()) {
 			sendToNode(node, self.state().toAlive());
 		}
 	}

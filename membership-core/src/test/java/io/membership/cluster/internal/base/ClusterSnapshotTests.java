@@ -92,7 +92,8 @@ class ClusterSnapshotTests {
 		three.forEach(SimulatedMember::start);
 		this.world.advance(Duration.ofSeconds(60));
 		this.world.simulation().network().heal();
-		this.world.awaitAsserted(() -> three.forEach((member) -> assertThat(member.alive()).hasSize(3)), Duration.ofSeconds(300));
+		this.world.awaitAsserted(() -> three.forEach((member) -> assertThat(member.alive()).hasSize(3)),
+				Duration.ofSeconds(300));
 	}
 
 	@Test
@@ -143,9 +144,9 @@ class ClusterSnapshotTests {
 		this.world.await(three.get(2).cluster().shutdown());
 		SimulatedMember again = three.get(2).start();
 		this.world.awaitAsserted(() -> {
-assertThat(again.alive()).hasSize(3);
-assertThat(three.get(0).alive()).hasSize(3);
-}, Duration.ofSeconds(60));
+			assertThat(again.alive()).hasSize(3);
+			assertThat(three.get(0).alive()).hasSize(3);
+		}, Duration.ofSeconds(60));
 	}
 
 	@Test
@@ -158,9 +159,9 @@ assertThat(three.get(0).alive()).hasSize(3);
 		SimulatedMember here = this.world.create("ag-a", new InetSocketAddress("127.0.0.1", 27941), this::snapshot)
 			.start();
 		this.world.awaitAsserted(() -> {
-assertThat(here.alive()).hasSize(2);
-assertThat(there.alive()).hasSize(2);
-}, Duration.ofSeconds(5));
+			assertThat(here.alive()).hasSize(2);
+			assertThat(there.alive()).hasSize(2);
+		}, Duration.ofSeconds(5));
 		assertThat(InternalCluster.of(here.cluster()).metrics().value(ClusterMetrics.Gauge.MEMBER_TIME))
 			.isGreaterThan(4);
 	}

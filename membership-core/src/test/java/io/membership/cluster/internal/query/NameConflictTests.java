@@ -89,10 +89,10 @@ class NameConflictTests extends ClusterScenario {
 		node(2).crash();
 		awaitAsserted(() -> assertThat(intruder.cluster().state()).isEqualTo(LifecycleState.ALIVE), 1200);
 		awaitAsserted(() -> {
-assertSees(node(0), intruder);
-assertSees(node(1), intruder);
-assertSees(node(3), intruder);
-}, 60);
+			assertSees(node(0), intruder);
+			assertSees(node(1), intruder);
+			assertSees(node(3), intruder);
+		}, 60);
 		assertThat(intruder.alive()).hasSize(4);
 		finish(intruder.cluster().publish("deploy", bytes("v1"), false));
 		run(5);
@@ -124,9 +124,9 @@ assertSees(node(3), intruder);
 			SimulatedMember again = start("n2", (config) -> config, profile);
 			finish(again.join(node(0)));
 			awaitAsserted(() -> {
-assertSees(node(0), again);
-assertSees(node(1), again);
-}, 180);
+				assertSees(node(0), again);
+				assertSees(node(1), again);
+			}, 180);
 			assertThat(again.cluster().state()).isEqualTo(LifecycleState.ALIVE);
 			assertThat(conflicts(again)).isEmpty();
 			this.nodes.forEach((node) -> finish(node.cluster().shutdown()));
@@ -135,9 +135,9 @@ assertSees(node(1), again);
 	}
 
 	private static void assertSees(SimulatedMember node, SimulatedMember other) {
-assertThat(node.statusOf(other.name())).isEqualTo(MemberStatus.ALIVE);
-assertThat(node.view(other.name())).map(ClusterMember::address).contains(other.address());
-}
+		assertThat(node.statusOf(other.name())).isEqualTo(MemberStatus.ALIVE);
+		assertThat(node.view(other.name())).map(ClusterMember::address).contains(other.address());
+	}
 
 	@Test
 	void theOwnerOfANameIsNotifiedOfTheConflictAndStays() {
@@ -188,7 +188,10 @@ assertThat(node.view(other.name())).map(ClusterMember::address).contains(other.a
 		form(2);
 		SimulatedMember intruder = start("n1", (config) -> config);
 		finish(intruder.join(node(0)));
-		this.world.await("the conflict is noticed", () -> !conflicts(intruder).isEmpty() || InternalCluster.of(intruder.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES) > 0, Duration.ofSeconds(30));
+		this.world.await("the conflict is noticed",
+				() -> !conflicts(intruder).isEmpty()
+						|| InternalCluster.of(intruder.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES) > 0,
+				Duration.ofSeconds(30));
 		for (int i = 0; i < 10; i++) {
 			inject(intruder,
 					new SerfMessage.QueryResponse(

@@ -185,7 +185,8 @@ class ProbeTests {
 		targetIsSilent();
 		targetJoins();
 		this.a.faults().throttle(Duration.ofMillis(300), INTERVAL);
-		this.cluster.awaitAsserted(() -> assertThat(this.a.statusOf("target")).isEqualTo(MemberStatus.FAILED), Duration.ofMinutes(1));
+		this.cluster.awaitAsserted(() -> assertThat(this.a.statusOf("target")).isEqualTo(MemberStatus.FAILED),
+				Duration.ofMinutes(1));
 	}
 
 	@Test
@@ -239,7 +240,8 @@ class ProbeTests {
 		helpers(30);
 		targetIsSilent();
 		targetJoins();
-		this.cluster.awaitAsserted(() -> assertThat(this.a.statusOf("target")).isEqualTo(MemberStatus.SUSPECT), Duration.ofMinutes(2));
+		this.cluster.awaitAsserted(() -> assertThat(this.a.statusOf("target")).isEqualTo(MemberStatus.SUSPECT),
+				Duration.ofMinutes(2));
 		this.cluster.advance(Duration.ofMillis(100));
 		this.target.heard.clear();
 		this.cluster.advance(Duration.ofMillis(500));

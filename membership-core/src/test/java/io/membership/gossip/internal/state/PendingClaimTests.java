@@ -79,7 +79,8 @@ class PendingClaimTests {
 	}
 
 	private void assertThatTheNameMovesWithin(int seconds) {
-		this.cluster.awaitAsserted(() -> assertThat(this.a.memberlist().member("b").orElseThrow().address()).isEqualTo(this.claimant.address), Duration.ofSeconds(seconds));
+		this.cluster.awaitAsserted(() -> assertThat(this.a.memberlist().member("b").orElseThrow().address())
+			.isEqualTo(this.claimant.address), Duration.ofSeconds(seconds));
 	}
 
 }

@@ -109,8 +109,8 @@ class ReconnectorTests {
 
 	@Test
 	void halvesThatHaveForgottenEachOtherMergeThroughTheirSeeds() {
-		SimulatedCluster seeded = Memberlists.cluster(72,
-				(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946", "10.0.0.6:7946"))));
+		SimulatedCluster seeded = Memberlists.cluster(72, (config) -> config
+			.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946", "10.0.0.6:7946"))));
 		List<SimulatedMember> members = Memberlists.startAll(seeded, 10);
 		seeded.await("all agree", seeded::agreed, Duration.ofMinutes(1));
 		seeded.partition(List.of(members.subList(0, 5), members.subList(5, 10)));

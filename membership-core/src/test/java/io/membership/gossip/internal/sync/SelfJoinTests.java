@@ -69,7 +69,8 @@ class SelfJoinTests {
 		cluster.startMemberlist("first",
 				(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946"))));
 		cluster.advance(Duration.ofMinutes(5));
-		assertThat(this.log.messages()).containsExactly("The seeds lead only to this member, so it is the first of its cluster");
+		assertThat(this.log.messages())
+			.containsExactly("The seeds lead only to this member, so it is the first of its cluster");
 	}
 
 	@Test

@@ -142,8 +142,8 @@ class SilentSeedsTests {
 	}
 
 	private void assertJoined() {
-assertThat(this.live.alive()).contains("new");
-}
+		assertThat(this.live.alive()).contains("new");
+	}
 
 	private List<String> seeds(int silent) {
 		this.cluster.simulation().network().refuseConnections(false);

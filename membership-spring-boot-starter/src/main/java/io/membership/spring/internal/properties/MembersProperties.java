@@ -11,8 +11,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param max Maximum size of the member table, including failed and left members. These
  * are evicted early to make room, followed by members that have never responded to this
- * one. If there are none, new members are rejected. Protects memory against forged members; keep it well above the size of the
- * cluster.
+ * one. If there are none, new members are rejected. Protects memory against forged
+ * members; keep it well above the size of the cluster.
  * @param deadNodeReclaimTime Time after which a node with another address may take the
  * name of a member that failed, if the known address does not answer; the name of a
  * member that left is available immediately. Lower it where members often restart with a

@@ -173,7 +173,8 @@ class ClusterEndpointWebTests {
 	@Test
 	void anEventRequiresSerfsProtocol() {
 		start(WRITABLE);
-		HttpResponse<String> response = http(this.context).send("POST", "actuator/cluster/events", Map.of("name", "deploy"));
+		HttpResponse<String> response = http(this.context).send("POST", "actuator/cluster/events",
+				Map.of("name", "deploy"));
 		assertThat(response.statusCode()).isEqualTo(400);
 		assertThat(response.body()).contains("membership.protocol=serf");
 	}

@@ -64,7 +64,8 @@ class WriteOperationSecurityTests {
 		String[] access = Stream.of("cluster", "clusterkeys")
 			.map((id) -> "management.endpoint." + id + ".access=unrestricted")
 			.toArray(String[]::new);
-		ConfigurableApplicationContext context = this.applications.withSources(SecuredApplication.class).start("self", access);
+		ConfigurableApplicationContext context = this.applications.withSources(SecuredApplication.class)
+			.start("self", access);
 		for (String request : WRITES.keySet()) {
 			assertThat(send(context, request, null)).as(request).isEqualTo(401);
 			assertThat(send(context, request, "guest")).as(request).isEqualTo(403);

@@ -158,7 +158,8 @@ class ClusterMetersTests {
 
 	private void pauseUntilSuspected(SimulatedMember paused, SimulatedMember observer) {
 		paused.faults().pause();
-		this.cluster.awaitAsserted(() -> assertThat(observer.memberlist().count(MemberStatus.SUSPECT)).isPositive(), Duration.ofMinutes(1));
+		this.cluster.awaitAsserted(() -> assertThat(observer.memberlist().count(MemberStatus.SUSPECT)).isPositive(),
+				Duration.ofMinutes(1));
 		paused.faults().resume();
 	}
 

@@ -53,7 +53,10 @@ class RemoteEventsTests {
 
 	@RegisterExtension
 	private static final TestApplications applications = TestApplications.of(Application.class)
-		.withProperties("membership.profile=local", "membership.remote-events.enabled=true", "membership.remote-events.caches=prices", "membership.remote-events.packages=" + PriceChanged.class.getName(), "spring.jackson.property-naming-strategy=LOWER_CAMEL_CASE");
+		.withProperties("membership.profile=local", "membership.remote-events.enabled=true",
+				"membership.remote-events.caches=prices",
+				"membership.remote-events.packages=" + PriceChanged.class.getName(),
+				"spring.jackson.property-naming-strategy=LOWER_CAMEL_CASE");
 
 	private static final String TRACE_PARENT = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
 

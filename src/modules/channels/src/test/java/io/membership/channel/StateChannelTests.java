@@ -114,7 +114,8 @@ class StateChannelTests {
 			}
 			sender.add("last" + "x".repeat(20_000));
 		});
-		awaitAsserted(() -> this.nodes.forEach((node) -> assertThat(node.words).contains("last" + "x".repeat(20_000))), 5);
+		awaitAsserted(() -> this.nodes.forEach((node) -> assertThat(node.words).contains("last" + "x".repeat(20_000))),
+				5);
 		assertThat(count(0, Counter.DEFERRED)).isPositive();
 		this.world.await(sender.channel.flush());
 		assertThat(count(1, Counter.CHANGES_RECEIVED) + count(0, Counter.DEFERRED)).isEqualTo(301);
@@ -137,9 +138,9 @@ class StateChannelTests {
 		others.get(0).join(this.nodes.get(0));
 		this.nodes.addAll(others);
 		awaitAsserted(() -> {
-assertAllHave("here");
-assertAllHave("there");
-}, 8);
+			assertAllHave("here");
+			assertAllHave("there");
+		}, 8);
 	}
 
 	@Test
@@ -201,9 +202,9 @@ assertAllHave("there");
 		node.add("sent");
 		this.nodes.get(1).add("received");
 		awaitAsserted(() -> {
-assertAllHave("sent");
-assertAllHave("received");
-}, 2);
+			assertAllHave("sent");
+			assertAllHave("received");
+		}, 2);
 		assertThatIllegalStateException().isThrownBy(node::open).withMessageContaining("already open");
 	}
 
@@ -322,9 +323,17 @@ assertAllHave("received");
 		SimulatedMember observer = this.nodes.get(1).member;
 		awaitAsserted(() -> assertThat(observer.changesOf("late")).containsExactly(MemberChange.JOINED), 5);
 		late.open();
-		awaitAsserted(() -> assertThat(MemberDetails.of(observer.cluster().member("late").orElseThrow()).supportsChannels()).as("supportsChannels").isTrue(), 5);
+		awaitAsserted(
+				() -> assertThat(MemberDetails.of(observer.cluster().member("late").orElseThrow()).supportsChannels())
+					.as("supportsChannels")
+					.isTrue(),
+				5);
 		late.channel.close();
-		awaitAsserted(() -> assertThat(MemberDetails.of(observer.cluster().member("late").orElseThrow()).supportsChannels()).as("supportsChannels").isFalse(), 5);
+		awaitAsserted(
+				() -> assertThat(MemberDetails.of(observer.cluster().member("late").orElseThrow()).supportsChannels())
+					.as("supportsChannels")
+					.isFalse(),
+				5);
 		assertThat(observer.changesOf("late")).containsExactly(MemberChange.JOINED);
 		assertThat(late.member.changesOf("late")).containsExactly(MemberChange.JOINED);
 		late.cluster.replaceTags(Map.of("zone", "b"));
@@ -337,7 +346,10 @@ assertAllHave("received");
 		StateChannel closed = this.nodes.get(1).channel;
 		closed.close();
 		closed.close();
-		awaitAsserted(() -> assertThat(MemberDetails.of(this.nodes.get(0).cluster.member("n1").orElseThrow()).supportsChannels()).as("supportsChannels").isFalse(), 5);
+		awaitAsserted(() -> assertThat(
+				MemberDetails.of(this.nodes.get(0).cluster.member("n1").orElseThrow()).supportsChannels())
+			.as("supportsChannels")
+			.isFalse(), 5);
 		this.nodes.get(0).add("hello");
 		run(60);
 		assertThat(this.nodes.get(1).words).isEmpty();
@@ -429,8 +441,8 @@ assertAllHave("received");
 	}
 
 	private void assertAllHave(String word) {
-this.nodes.forEach((node) -> assertThat(node.words).as(node.cluster.name()).contains(word));
-}
+		this.nodes.forEach((node) -> assertThat(node.words).as(node.cluster.name()).contains(word));
+	}
 
 	@Test
 	void aLoneMemberDoesNotWaitForAMemberThatHasLeft() {
@@ -476,9 +488,11 @@ this.nodes.forEach((node) -> assertThat(node.words).as(node.cluster.name()).cont
 			}
 		}
 		awaitAsserted(() -> this.nodes.forEach((node) -> {
-assertThat(node.cluster.allMembers().size()).isEqualTo(count);
-node.cluster.allMembers().forEach((member) -> assertThat(MemberDetails.of(member).supportsChannels()).as("supportsChannels").isTrue());
-}), 30);
+			assertThat(node.cluster.allMembers().size()).isEqualTo(count);
+			node.cluster.allMembers()
+				.forEach((member) -> assertThat(MemberDetails.of(member).supportsChannels()).as("supportsChannels")
+					.isTrue());
+		}), 30);
 		run(5);
 	}
 
@@ -500,7 +514,7 @@ node.cluster.allMembers().forEach((member) -> assertThat(MemberDetails.of(member
 	}
 
 	private void awaitAsserted(Runnable assertion, int seconds) {
-this.world.awaitAsserted(assertion, Duration.ofSeconds(seconds));
+		this.world.awaitAsserted(assertion, Duration.ofSeconds(seconds));
 	}
 
 	private static byte[] bytes(String text) {

@@ -40,8 +40,8 @@ public sealed interface CatalogEvent {
 
 	/**
 	 * An attribute other than the health changed: address, port, tags, metadata, or
-	 * whether it is stale.
-	 * Also reports a change that was reverted before it could be delivered.
+	 * whether it is stale. Also reports a change that was reverted before it could be
+	 * delivered.
 	 *
 	 * @param instance the instance
 	 * @param before the instance before the change

@@ -24,8 +24,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * requests and tasks in progress, which may still depend on current instances. After the
  * refresh, they are called for each instance that is already known. A slow method delays
  * other {@code ServiceEvent} listeners, and an instance's pending changes are coalesced
- * as for a {@link io.membership.catalog.CatalogListener}. A method in a child context is called only for changes that
- * occur while that context is running, not for the instances that were known earlier. Exceptions are logged.
+ * as for a {@link io.membership.catalog.CatalogListener}. A method in a child context is
+ * called only for changes that occur while that context is running, not for the instances
+ * that were known earlier. Exceptions are logged.
  * <p>
  * Can also be used as a meta-annotation.
  *

@@ -75,16 +75,16 @@ final class CatalogCluster {
 	}
 
 	/** Waits until every catalog holds the services of all running members. */
-void awaitAgreement(int seconds) {
-this.world.poll(this::describe, this::agreed, Duration.ofSeconds(seconds));
-}
+	void awaitAgreement(int seconds) {
+		this.world.poll(this::describe, this::agreed, Duration.ofSeconds(seconds));
+	}
 
-void assertAgreement() {
-assertThat(agreed()).withFailMessage(this::describe).isTrue();
-}
+	void assertAgreement() {
+		assertThat(agreed()).withFailMessage(this::describe).isTrue();
+	}
 
-void awaitAsserted(Runnable assertion, int seconds) {
-this.world.awaitAsserted(assertion, Duration.ofSeconds(seconds));
+	void awaitAsserted(Runnable assertion, int seconds) {
+		this.world.awaitAsserted(assertion, Duration.ofSeconds(seconds));
 	}
 
 	Collection<Node> running() {

@@ -131,9 +131,9 @@ class CatalogLawTests {
 			rich.services.local().deregister("large" + i);
 		}
 		cluster.awaitAsserted(() -> {
-cluster.assertAgreement();
-assertThat(reader.services.catalog().services()).hasSize(4);
-}, 180);
+			cluster.assertAgreement();
+			assertThat(reader.services.catalog().services()).hasSize(4);
+		}, 180);
 	}
 
 	@Test

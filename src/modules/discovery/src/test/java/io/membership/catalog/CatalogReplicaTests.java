@@ -109,7 +109,10 @@ class CatalogReplicaTests {
 		this.cluster.awaitAsserted(() -> assertThat(this.reader.passing("db")).isEmpty(), 60);
 		assertThat(this.reader.services.catalog().service("db").stale()).isFalse();
 		this.owner.freeze();
-		this.cluster.awaitAsserted(() -> assertThat(this.reader.services.catalog().instances("web").get(0).isPassing()).as("isPassing").isFalse(), 120);
+		this.cluster.awaitAsserted(
+				() -> assertThat(this.reader.services.catalog().instances("web").get(0).isPassing()).as("isPassing")
+					.isFalse(),
+				120);
 		assertThat(this.reader.services.catalog().service("web").stale()).isTrue();
 		assertThat(this.reader.passing("web")).containsExactly("n1");
 	}

@@ -56,9 +56,9 @@ class CatalogTests {
 		this.cluster.node(0).register("stock", 8081);
 		this.cluster.node(2).register("web", 8080);
 		this.cluster.awaitAsserted(() -> {
-assertAllList("web", "n2");
-assertAllList("stock", "n0");
-}, 2);
+			assertAllList("web", "n2");
+			assertAllList("stock", "n0");
+		}, 2);
 		Node node = this.cluster.node(2);
 		node.services.close();
 		this.cluster.world.await(node.cluster.leave());
@@ -71,10 +71,10 @@ assertAllList("stock", "n0");
 		node.services.start();
 		assertThat(node.passing("stock")).containsExactly("n0");
 		this.cluster.awaitAsserted(() -> {
-assertAllList("web", "n2");
-assertAllList("stock", "n0");
-assertAllList("late", "n1");
-}, 10);
+			assertAllList("web", "n2");
+			assertAllList("stock", "n0");
+			assertAllList("late", "n1");
+		}, 10);
 		this.cluster.world.advance(Duration.ofSeconds(60));
 		assertThat(node.happened()).containsExactly("ServiceRegistered late/late@n1[passing]");
 		assertThat(this.cluster.agreed()).isTrue();
@@ -171,7 +171,8 @@ assertAllList("late", "n1");
 			.containsExactly(HealthStatus.CRITICAL, HealthStatus.PASSING);
 		this.cluster.world.await(this.cluster.node(2).cluster.leave());
 		this.cluster.node(2).cluster.shutdown();
-		this.cluster.awaitAsserted(() -> this.cluster.running().forEach((node) -> assertThat(node.services.catalog().instances("web")).hasSize(1)), 10);
+		this.cluster.awaitAsserted(() -> this.cluster.running()
+			.forEach((node) -> assertThat(node.services.catalog().instances("web")).hasSize(1)), 10);
 	}
 
 	@Test
@@ -185,9 +186,9 @@ assertAllList("late", "n1");
 		second.member.join(this.cluster.node(0).member);
 		second.register("new", 8081);
 		this.cluster.awaitAsserted(() -> this.cluster.running().forEach((node) -> {
-assertThat(node.passing("old")).isEmpty();
-assertThat(node.passing("new")).containsExactly("n1");
-}), 5);
+			assertThat(node.passing("old")).isEmpty();
+			assertThat(node.passing("new")).containsExactly("n1");
+		}), 5);
 		assertThat(this.cluster.node(0).services.catalog().services()).containsExactly("new");
 	}
 
@@ -205,10 +206,11 @@ assertThat(node.passing("new")).containsExactly("n1");
 		services.start();
 		services.local().register(ServiceRegistration.of(ServiceDefinition.of("new", 8081)));
 		second.member.join(this.cluster.node(0).member);
-		this.cluster.awaitAsserted(() -> this.cluster.running().stream().filter((node) -> node.services != null).forEach((node) -> {
-assertThat(node.passing("old")).isEmpty();
-assertThat(node.passing("new")).containsExactly("n1");
-}), 60);
+		this.cluster.awaitAsserted(
+				() -> this.cluster.running().stream().filter((node) -> node.services != null).forEach((node) -> {
+					assertThat(node.passing("old")).isEmpty();
+					assertThat(node.passing("new")).containsExactly("n1");
+				}), 60);
 		assertThat(services.catalog().services()).containsExactly("new");
 	}
 
@@ -222,17 +224,16 @@ assertThat(node.passing("new")).containsExactly("n1");
 					.withMetadata(Map.of("text", "x".repeat(i % 2 == 0 ? 20 : 2000)))));
 		}
 		this.cluster.awaitAsserted(() -> {
-assertThat(rich.services.local().services()).hasSize(60);
-this.cluster.assertAgreement();
-}, 30);
+			assertThat(rich.services.local().services()).hasSize(60);
+			this.cluster.assertAgreement();
+		}, 30);
 		assertThat(this.cluster.node(0).services.catalog().services()).hasSize(60);
 		rich.services.local().deregister("s7");
 		rich.services.local().deregister("s8");
-		this.cluster
-			.awaitAsserted(() -> {
-this.cluster.assertAgreement();
-assertThat(this.cluster.node(5).services.catalog().services()).hasSize(58);
-}, 5);
+		this.cluster.awaitAsserted(() -> {
+			this.cluster.assertAgreement();
+			assertThat(this.cluster.node(5).services.catalog().services()).hasSize(58);
+		}, 5);
 	}
 
 	@Test
@@ -257,10 +258,11 @@ assertThat(this.cluster.node(5).services.catalog().services()).hasSize(58);
 	void theTagSurvivesAChangeOfTheApplicationsTags() {
 		this.cluster.form(3);
 		this.cluster.world.await(this.cluster.node(1).cluster.replaceTags(Map.of("zone", "b")));
-		this.cluster.awaitAsserted(() -> { ClusterMember seen = this.cluster.node(0).cluster.member("n1").orElseThrow(); 
-assertThat(MemberDetails.of(seen).supportsChannels()).as("supportsChannels").isTrue();
-assertThat(seen.tags()).isEqualTo(Map.of("zone", "b"));
-}, 5);
+		this.cluster.awaitAsserted(() -> {
+			ClusterMember seen = this.cluster.node(0).cluster.member("n1").orElseThrow();
+			assertThat(MemberDetails.of(seen).supportsChannels()).as("supportsChannels").isTrue();
+			assertThat(seen.tags()).isEqualTo(Map.of("zone", "b"));
+		}, 5);
 		assertThat(this.cluster.node(1).cluster.tags()).isEqualTo(Map.of("zone", "b"));
 	}
 
@@ -361,7 +363,7 @@ assertThat(seen.tags()).isEqualTo(Map.of("zone", "b"));
 	}
 
 	private void assertAllList(String service, String... members) {
- this.cluster.running()
+		this.cluster.running()
 			.stream()
 			.filter((node) -> node.services != null)
 			.forEach((node) -> assertThat(node.passing(service)).as(node.member.name()).containsExactly(members));

@@ -60,7 +60,8 @@ class ChangeDeliveryTests {
 					CatalogConfig.DEFAULT.withExchangeInterval(Duration.ZERO));
 			services.start();
 			services.local().register(ServiceRegistration.of(ServiceDefinition.of("db", 1)));
-			lossy.awaitAsserted(() -> lossy.nodes.subList(0, 4).forEach((node) -> assertThat(node.passing("db")).hasSize(1)), 20);
+			lossy.awaitAsserted(
+					() -> lossy.nodes.subList(0, 4).forEach((node) -> assertThat(node.passing("db")).hasSize(1)), 20);
 		}
 	}
 

@@ -114,9 +114,9 @@ class LargeCatalogTests {
 		assertThat(received() - before).as("some twenty digests").isLessThan(bytes * 2 / 3);
 		memory().adjustUsed(-taken);
 		this.cluster.awaitAsserted(() -> {
-assertThat(instances()).isEqualTo(1000);
-assertThat(omitted()).isZero();
-}, 15);
+			assertThat(instances()).isEqualTo(1000);
+			assertThat(omitted()).isZero();
+		}, 15);
 	}
 
 	@Test
@@ -130,7 +130,8 @@ assertThat(omitted()).isZero();
 			.filter((index) -> kept.contains(SyntheticMembers.name(index)))
 			.forEach((index) -> announce(index, index + 1, MemberStatus.FAILED));
 		assertThat(this.reader.passing("stock")).isEmpty();
-		this.cluster.awaitAsserted(() -> assertThat(this.reader.passing("stock")).hasSizeGreaterThanOrEqualTo(kept.size() - 1), 15);
+		this.cluster.awaitAsserted(
+				() -> assertThat(this.reader.passing("stock")).hasSizeGreaterThanOrEqualTo(kept.size() - 1), 15);
 	}
 
 	@Test

@@ -30,9 +30,9 @@ class MaintenanceTests {
 		Node node = registered(this.cluster.node(1));
 		this.cluster.world.await(node.services.local().startMaintenance("web", Maintenance.of("new disk")));
 		this.cluster.awaitAsserted(() -> {
-assertThat(passing("web")).isEmpty();
-assertThat(passing("api")).containsExactly("n1");
-}, 2);
+			assertThat(passing("web")).isEmpty();
+			assertThat(passing("api")).containsExactly("n1");
+		}, 2);
 		this.cluster.world.advance(Duration.ofSeconds(1));
 		CatalogInstance seen = this.cluster.node(3).services.catalog().instances("web").get(0);
 		assertThat(seen.health()).isEqualTo(HealthStatus.CRITICAL);
@@ -178,7 +178,8 @@ assertThat(passing("api")).containsExactly("n1");
 	private Node registered(Node node) {
 		node.register("web", 8080);
 		node.register("api", 8081);
-		this.cluster.awaitAsserted(() -> assertThat(node.services.local().services()).hasSizeGreaterThanOrEqualTo(2), 1);
+		this.cluster.awaitAsserted(() -> assertThat(node.services.local().services()).hasSizeGreaterThanOrEqualTo(2),
+				1);
 		return node;
 	}
 

@@ -56,7 +56,10 @@ class SelfPreservationTests {
 		for (int i = 1; i <= 3; i++) {
 			this.cluster.node(i).freeze();
 		}
-		this.cluster.awaitAsserted(() -> assertThat(this.cluster.node(0).services.metrics().instanceCount(HealthStatus.CRITICAL)).isEqualTo(3), 60);
+		this.cluster.awaitAsserted(
+				() -> assertThat(this.cluster.node(0).services.metrics().instanceCount(HealthStatus.CRITICAL))
+					.isEqualTo(3),
+				60);
 		assertThat(passing(0)).containsExactly("n1", "n2");
 		this.cluster.world.advance(Duration.ofMinutes(7));
 		assertThat(passing(0)).isEmpty();
@@ -67,7 +70,9 @@ class SelfPreservationTests {
 		form(5, 1, 2);
 		this.cluster.node(1).member.crash();
 		this.cluster.node(2).member.crash();
-		this.cluster.awaitAsserted(() -> assertThat(this.cluster.node(0).services.catalog().count(HealthStatus.CRITICAL)).isEqualTo(2), 30);
+		this.cluster.awaitAsserted(
+				() -> assertThat(this.cluster.node(0).services.catalog().count(HealthStatus.CRITICAL)).isEqualTo(2),
+				30);
 		assertThat(passing(0)).isEmpty();
 		assertThat(this.cluster.node(0).services.catalog().isStale()).isFalse();
 	}
@@ -92,7 +97,8 @@ class SelfPreservationTests {
 	void aPreservedInstanceIsDroppedWhenItsMemberRestarts(boolean withCatalog) {
 		preserveBoth();
 		this.cluster.node(1).member.crash();
-		this.cluster.start("n1", this.cluster.node(1).member.address(), withCatalog).member.join(this.cluster.node(0).member);
+		this.cluster.start("n1", this.cluster.node(1).member.address(), withCatalog).member
+			.join(this.cluster.node(0).member);
 		this.cluster.awaitAsserted(() -> assertThat(passing(0)).containsExactly("n2"), 5);
 	}
 
@@ -151,7 +157,9 @@ class SelfPreservationTests {
 		for (int i = 1; i <= 4; i++) {
 			this.cluster.node(i).freeze();
 		}
-		this.cluster.awaitAsserted(() -> assertThat(this.cluster.node(0).services.catalog().service("web").stale()).as("stale").isTrue(), 60);
+		this.cluster.awaitAsserted(
+				() -> assertThat(this.cluster.node(0).services.catalog().service("web").stale()).as("stale").isTrue(),
+				60);
 		this.cluster.world.advance(Duration.ofMinutes(1));
 		CatalogService view = this.cluster.node(0).services.catalog().service("web");
 		assertThat(view.instances()).hasSize(6);
@@ -194,7 +202,8 @@ class SelfPreservationTests {
 		assertThat(this.cluster.node(0).services.catalog().service("web").stale()).isTrue();
 		assertThat(this.cluster.node(0).services.catalog().instances("web")).allMatch(CatalogInstance::stale);
 		this.cluster.world.simulation().network().heal();
-		this.cluster.awaitAsserted(() -> assertThat(this.cluster.node(0).services.catalog().isStale()).as("isStale").isFalse(), 120);
+		this.cluster.awaitAsserted(
+				() -> assertThat(this.cluster.node(0).services.catalog().isStale()).as("isStale").isFalse(), 120);
 		assertThat(passing(0)).containsExactly("n1", "n2", "n3");
 		assertThat(this.cluster.node(0).services.catalog().instances("web")).noneMatch(CatalogInstance::stale);
 	}
@@ -294,9 +303,9 @@ class SelfPreservationTests {
 			this.cluster.node(instance).register("web", 80);
 		}
 		this.cluster.awaitAsserted(() -> {
-assertThat(passing(0)).hasSize(instances.length);
-this.cluster.assertAgreement();
-}, 10);
+			assertThat(passing(0)).hasSize(instances.length);
+			this.cluster.assertAgreement();
+		}, 10);
 		this.cluster.world.advance(Duration.ofSeconds(40));
 	}
 

@@ -68,8 +68,11 @@ class ServiceLifeTests {
 		closing.register("stock", 8082);
 		this.cluster.awaitAsserted(() -> assertThat(this.observer.passing("stock")).containsExactly("n2"), 5);
 		closing.services.close();
-		this.cluster
-			.awaitAsserted(() -> assertThat(MemberDetails.of(this.observer.cluster.member("n2").orElseThrow()).supportsChannels()).as("supportsChannels").isFalse(), 5);
+		this.cluster.awaitAsserted(
+				() -> assertThat(MemberDetails.of(this.observer.cluster.member("n2").orElseThrow()).supportsChannels())
+					.as("supportsChannels")
+					.isFalse(),
+				5);
 		this.cluster.world.advance(Duration.ofMinutes(1));
 		assertThat(this.observer.passing("stock")).containsExactly("n2");
 		closing.member.crash();
@@ -79,7 +82,10 @@ class ServiceLifeTests {
 
 	/** Some members may hear of the new life later than others. */
 	private void expectNoServices() {
-		this.cluster.awaitAsserted(() -> this.cluster.running().stream().filter((node) -> node.services != null).forEach((node) -> assertThat(node.services.catalog().instances("web")).isEmpty()), 2);
+		this.cluster.awaitAsserted(() -> this.cluster.running()
+			.stream()
+			.filter((node) -> node.services != null)
+			.forEach((node) -> assertThat(node.services.catalog().instances("web")).isEmpty()), 2);
 		for (int i = 0; i < 60; i++) {
 			this.cluster.world.advance(Duration.ofSeconds(5));
 			assertThat(this.observer.services.catalog().instances("web")).isEmpty();

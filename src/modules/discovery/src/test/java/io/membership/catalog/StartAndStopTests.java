@@ -135,9 +135,9 @@ class StartAndStopTests {
 		restarted.member.join(this.cluster.node(0).member);
 		restarted.register("stock", 8080);
 		this.cluster.awaitAsserted(() -> {
-assertThat(this.cluster.node(1).passing("stock")).contains("n2");
-this.cluster.assertAgreement();
-}, 2);
+			assertThat(this.cluster.node(1).passing("stock")).contains("n2");
+			this.cluster.assertAgreement();
+		}, 2);
 	}
 
 	@Test
@@ -146,10 +146,12 @@ this.cluster.assertAgreement();
 		ServiceCatalog catalog = this.cluster.node(0).services.catalog();
 		LocalServices local = this.cluster.node(1).services.local();
 		local.setHealth("stock", HealthStatus.CRITICAL, "database is down");
-		Supplier<Stream<String>> reasons = () -> catalog.instances("stock").stream().flatMap((instance) -> instance.reason().stream());
-this.cluster.awaitAsserted(() -> assertThat(reasons.get()).contains("database is down"), 1);
-local.setHealth("stock", HealthStatus.CRITICAL);
-this.cluster.awaitAsserted(() -> assertThat(reasons.get()).doesNotContain("database is down"), 1);
+		Supplier<Stream<String>> reasons = () -> catalog.instances("stock")
+			.stream()
+			.flatMap((instance) -> instance.reason().stream());
+		this.cluster.awaitAsserted(() -> assertThat(reasons.get()).contains("database is down"), 1);
+		local.setHealth("stock", HealthStatus.CRITICAL);
+		this.cluster.awaitAsserted(() -> assertThat(reasons.get()).doesNotContain("database is down"), 1);
 	}
 
 	private void form(int members) {

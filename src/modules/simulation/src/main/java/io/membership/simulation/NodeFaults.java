@@ -91,8 +91,8 @@ public final class NodeFaults {
 
 	/**
 	 * Kills the process: no callback is called, nothing is sent, and the address can be
-	 * bound again. {@link Network#refuseConnections} and
-	 * {@link Network#silent} decide how its streams end.
+	 * bound again. {@link Network#refuseConnections} and {@link Network#silent} decide
+	 * how its streams end.
 	 */
 	public void crash() {
 		this.transport.crash();

@@ -9,8 +9,9 @@ import io.membership.cluster.SerfEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Member events arrive in a valid order. While faults affect only single members, no member without a fault is suspected or declared dead, whatever happens to
- * its observers.
+ * Member events arrive in a valid order. While faults affect only single members, no
+ * member without a fault is suspected or declared dead, whatever happens to its
+ * observers.
  */
 final class AccusationChecker implements Checker {
 

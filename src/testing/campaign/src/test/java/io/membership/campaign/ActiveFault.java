@@ -99,7 +99,8 @@ final class ActiveFault {
 
 	/** Returns a part of this fault that may end earlier. */
 	ActiveFault shortened(Duration limit) {
-		ActiveFault part = new ActiveFault(this.cluster, this.victim, (limit.compareTo(this.length) < 0) ? limit : this.length);
+		ActiveFault part = new ActiveFault(this.cluster, this.victim,
+				(limit.compareTo(this.length) < 0) ? limit : this.length);
 		undo(part::end);
 		return part;
 	}

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Something that must hold, whatever the faults. A checker reports what breaks at once
- * with {@link CampaignCluster#broken}, and what only has to hold some time after the heal with
- * {@link #missing}.
+ * with {@link CampaignCluster#broken}, and what only has to hold some time after the heal
+ * with {@link #missing}.
  */
 interface Checker {
 

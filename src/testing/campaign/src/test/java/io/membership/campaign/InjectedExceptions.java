@@ -131,7 +131,8 @@ final class InjectedExceptions implements Checker {
 		SentMessage event = this.cluster.ledger.send(run, MessageKind.EVENT, Long.BYTES);
 		run.node.tag("checked", Long.toString(this.cluster.now()));
 		for (MemberRun other : this.cluster.up()) {
-			CompletableFuture<Boolean> call = this.cluster.calls.call(run.cluster, other.node.name, this.cluster.random);
+			CompletableFuture<Boolean> call = this.cluster.calls.call(run.cluster, other.node.name,
+					this.cluster.random);
 			String pair = " from " + run + " to " + other;
 			this.expectations.put("the call" + pair, () -> call.getNow(false));
 			this.expectations.put("the event" + pair, () -> event.received.containsKey(other));

@@ -49,8 +49,8 @@ final class Intruder implements TransportHandler {
 	private Intruder(ActiveFault fault) {
 		this.fault = fault;
 		this.lies = new ForgedTraffic(fault.cluster, fault.random);
-		CodecSettings settings = new CodecSettings(fault.cluster.scenario.settings().label(), false, Keyring.empty(), true,
-				true, false, 2, CodecSettings.DEFAULT_MAX_PACKET_DECOMPRESSED_BYTES,
+		CodecSettings settings = new CodecSettings(fault.cluster.scenario.settings().label(), false, Keyring.empty(),
+				true, true, false, 2, CodecSettings.DEFAULT_MAX_PACKET_DECOMPRESSED_BYTES,
 				CodecSettings.DEFAULT_MAX_STREAM_DECOMPRESSED_BYTES);
 		this.packets = new PacketCodec(settings);
 		this.streams = new StreamCodec(settings);
@@ -80,7 +80,8 @@ final class Intruder implements TransportHandler {
 		fault.undo(() -> fault.network().observe(null));
 		fault.repeat(fault.millis(20, 1000), () -> {
 			if (!intruder.overheard.isEmpty()) {
-				intruder.send(fault.cluster.any(), intruder.overheard.get(fault.random.nextInt(intruder.overheard.size())));
+				intruder.send(fault.cluster.any(),
+						intruder.overheard.get(fault.random.nextInt(intruder.overheard.size())));
 			}
 		});
 	}

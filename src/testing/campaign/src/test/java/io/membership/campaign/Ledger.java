@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records every message that is sent, delivered or reported as lost, and checks each
  * delivery: intact and at most once in a run, and for a remote event also in order and
- * not from before the receiver's run. {@link RemoteEventChecker} checks that none is missing.
+ * not from before the receiver's run. {@link RemoteEventChecker} checks that none is
+ * missing.
  */
 final class Ledger implements Checker {
 

@@ -6,7 +6,8 @@ import io.membership.internal.runtime.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Data from peers stays within the memory budget, and released memory is no longer counted.
+ * Data from peers stays within the memory budget, and released memory is no longer
+ * counted.
  */
 final class Memory implements Checker {
 

@@ -65,7 +65,8 @@ final class Queries implements Checker {
 		Set<String> answered = new TreeSet<>();
 		for (QueryAnswer answer : result.answers()) {
 			if (!answered.add(answer.from()) || !matching.contains(answer.from())) {
-				this.cluster.broken("the query of " + asker + " for " + matching + " is answered by " + result.answers());
+				this.cluster
+					.broken("the query of " + asker + " for " + matching + " is answered by " + result.answers());
 			}
 		}
 		return answered.equals(matching) ? null : "only " + answered + " of " + matching + " answer " + asker;

@@ -10,8 +10,8 @@ import io.membership.campaign.Ledger.Account;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the remote events in the {@link Ledger}. Each is delivered or reported as lost at
- * each member whose run the sender knew, and nothing is lost without a cause. If the
+ * Checks the remote events in the {@link Ledger}. Each is delivered or reported as lost
+ * at each member whose run the sender knew, and nothing is lost without a cause. If the
  * sender has crashed, that holds for the messages that any survivor has received.
  */
 final class RemoteEventChecker implements Checker {

@@ -31,7 +31,8 @@ final class SenderFaults {
 		fault.disturb();
 		missed.forEach((to) -> fault.network().cut(from, to));
 		for (MessageKind kind : MessageKind.values()) {
-			fault.cluster.ledger.send(sender, kind, fault.random.nextInt(1, kind.isSerf() ? MessageKind.MAX_SERF_BYTES : 20_000));
+			fault.cluster.ledger.send(sender, kind,
+					fault.random.nextInt(1, kind.isSerf() ? MessageKind.MAX_SERF_BYTES : 20_000));
 		}
 		Runnable restore = () -> missed.forEach((to) -> fault.network().restore(from, to));
 		fault.undo(restore);

@@ -44,7 +44,8 @@ final class SentMessage {
 	/** The latest Lamport time of a user event. */
 	long lamportTime;
 
-	SentMessage(int id, int number, MessageKind kind, MemberRun sender, int size, Duration timeout, CampaignCluster cluster) {
+	SentMessage(int id, int number, MessageKind kind, MemberRun sender, int size, Duration timeout,
+			CampaignCluster cluster) {
 		this.id = id;
 		this.number = number;
 		this.kind = kind;

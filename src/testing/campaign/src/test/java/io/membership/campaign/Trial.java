@@ -19,10 +19,12 @@ final class Trial {
 		this.cluster = new CampaignCluster(variant, reached);
 		this.report = report;
 		this.checkers = new ArrayList<>(List.of(new MemberListChecker(this.cluster), new Tags(this.cluster),
-				new Catalogs(this.cluster), new ReplicatedStateChecker(this.cluster), new RemoteEventChecker(this.cluster),
-				new BestEffortChecker(this.cluster), new EventRepair(this.cluster), new DeliveryAfterHealChecker(this.cluster, MessageKind.EVENT),
-				new DeliveryAfterHealChecker(this.cluster, MessageKind.REMOTE_EVENT), new AccusationChecker(this.cluster), new EventLists(this.cluster),
-				this.cluster.secrets, new Queries(this.cluster), new Memory(this.cluster)));
+				new Catalogs(this.cluster), new ReplicatedStateChecker(this.cluster),
+				new RemoteEventChecker(this.cluster), new BestEffortChecker(this.cluster),
+				new EventRepair(this.cluster), new DeliveryAfterHealChecker(this.cluster, MessageKind.EVENT),
+				new DeliveryAfterHealChecker(this.cluster, MessageKind.REMOTE_EVENT),
+				new AccusationChecker(this.cluster), new EventLists(this.cluster), this.cluster.secrets,
+				new Queries(this.cluster), new Memory(this.cluster)));
 		if (Fault.EXCEPTIONS.contains(variant.focus())) {
 			this.cluster.exceptions.decorateTransports();
 			this.checkers.add(this.cluster.exceptions);

@@ -56,7 +56,8 @@ class ModuleArchitectureTests {
 			.stream()
 			.map((module) -> module.resolve("target/classes").normalize())
 			.toList();
-		assertThat(folders).allSatisfy((folder) -> assertThat(folder).isDirectoryRecursivelyContaining("glob:**.class"));
+		assertThat(folders)
+			.allSatisfy((folder) -> assertThat(folder).isDirectoryRecursivelyContaining("glob:**.class"));
 		classes = new ClassFileImporter().importPaths(folders);
 	}
 

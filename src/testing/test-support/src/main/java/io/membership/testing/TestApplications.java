@@ -57,7 +57,9 @@ public final class TestApplications implements BeforeAllCallback, AfterEachCallb
 
 	private final Consumer<SpringApplicationBuilder> customizer;
 
-	/** The test classes in progress that share the applications, including nested ones. */
+	/**
+	 * The test classes in progress that share the applications, including nested ones.
+	 */
 	private int openClasses;
 
 	private TestApplications(Deque<ConfigurableApplicationContext> contexts, List<String> properties,

@@ -42,7 +42,8 @@ class ModuleLifecycleTests {
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class)
-		.withProperties("membership.join=127.0.0.1:" + this.seedPort, "membership.remote-events.enabled=true", "membership.leadership.voters=seed");
+		.withProperties("membership.join=127.0.0.1:" + this.seedPort, "membership.remote-events.enabled=true",
+				"membership.leadership.voters=seed");
 
 	@Test
 	void everyKindOfListenerGetsWhatIsSentWhileTheStartupWaitsForMembers() {

@@ -65,8 +65,11 @@ class WebShop {
 	@LoadBalanced
 	RestClient.Builder client() {
 		JdkClientHttpRequestFactory requests = new JdkClientHttpRequestFactory();
-requests.setReadTimeout(Duration.ofMinutes(1));
-return RestClient.builder().requestFactory(requests).defaultCookie("XSRF-TOKEN", "token").defaultHeader("X-XSRF-TOKEN", "token");
+		requests.setReadTimeout(Duration.ofMinutes(1));
+		return RestClient.builder()
+			.requestFactory(requests)
+			.defaultCookie("XSRF-TOKEN", "token")
+			.defaultHeader("X-XSRF-TOKEN", "token");
 	}
 
 	@RemoteEvent

@@ -192,23 +192,25 @@ class WorkloadTests {
 
 	/** Waits for a run of the job, and for each kind of message between each pair. */
 	private void awaitWork() {
-		Map<String, Long> runsBefore = ((this.production != null) ? Stream.of("RAN job", "RAN report") : Stream.of("RAN job"))
+		Map<String, Long> runsBefore = ((this.production != null) ? Stream.of("RAN job", "RAN report")
+				: Stream.of("RAN job"))
 			.collect(Collectors.toMap((job) -> job, (job) -> lines(job).count()));
 		// each check reads megabytes of logs, with processor time that the members need
-			await("work on all members").pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-				if (problems().findAny().isEmpty()) {
-					assertThat(this.running.stream().flatMap(this::missingMessages)).as("missing messages").isEmpty();
-					runsBefore.forEach((job, runs) -> assertThat(lines(job).count()).as(job).isGreaterThan(runs));
-				}
-			});
-		
+		await("work on all members").pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+			if (problems().findAny().isEmpty()) {
+				assertThat(this.running.stream().flatMap(this::missingMessages)).as("missing messages").isEmpty();
+				runsBefore.forEach((job, runs) -> assertThat(lines(job).count()).as(job).isGreaterThan(runs));
+			}
+		});
+
 	}
 
 	private Stream<String> missingMessages(ApplicationProcess receiver) {
 		String log = receiver.log();
 		Stream<String> web = (this.production != null) ? Stream.of("request", "paid") : Stream.empty();
 		return Stream.concat(web, Stream.of("call", "confirm", "event", "shipped"))
-			.flatMap((kind) -> this.running.stream().map((sender) -> String.join(" ", "RAN", kind, receiver.name(), sender.name())))
+			.flatMap((kind) -> this.running.stream()
+				.map((sender) -> String.join(" ", "RAN", kind, receiver.name(), sender.name())))
 			.filter((line) -> !log.contains(line));
 	}
 

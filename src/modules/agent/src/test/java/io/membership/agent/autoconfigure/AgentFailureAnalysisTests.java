@@ -50,7 +50,8 @@ class AgentFailureAnalysisTests {
 
 	@Test
 	void anRpcServerThatOthersReachNeedsAKey(CapturedOutput output) {
-		assertThatThrownBy(() -> this.applications.run("membership.rpc.enabled=true", "membership.rpc.address=0.0.0.0:0"));
+		assertThatThrownBy(
+				() -> this.applications.run("membership.rpc.enabled=true", "membership.rpc.address=0.0.0.0:0"));
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("The property membership.rpc.address is invalid")
 			.contains("Set rpc.auth-key");
@@ -69,8 +70,8 @@ class AgentFailureAnalysisTests {
 
 	@Test
 	void anEmptyRpcKeyDoesNotTurnOffAuthentication(CapturedOutput output) {
-		assertThatThrownBy(() -> this.applications.run("membership.rpc.enabled=true", "membership.rpc.address=127.0.0.1:0",
-				"membership.rpc.auth-key="));
+		assertThatThrownBy(() -> this.applications.run("membership.rpc.enabled=true",
+				"membership.rpc.address=127.0.0.1:0", "membership.rpc.auth-key="));
 		assertThat(output).contains("membership.rpc.auth-key is invalid: it is set, but empty");
 	}
 

@@ -80,16 +80,16 @@ class AgentIntegrationTests {
 
 	@Test
 	void emptyPropertiesAreAcceptedWithMemberlistsProtocol() {
-		assertThat(
-				this.applications.start("plain", "membership.protocol=memberlist", "membership.seeds.mdns=", "membership.event-handlers=")
-					.getBeansOfType(AgentLifecycle.class))
-			.isEmpty();
+		assertThat(this.applications
+			.start("plain", "membership.protocol=memberlist", "membership.seeds.mdns=", "membership.event-handlers=")
+			.getBeansOfType(AgentLifecycle.class)).isEmpty();
 	}
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void theMemberIsAnnouncedByMulticastDns(CapturedOutput output) {
-		this.applications.start("announced", "membership.seeds.mdns=orders", "membership.seeds.mdns-interface=no-such-0");
+		this.applications.start("announced", "membership.seeds.mdns=orders",
+				"membership.seeds.mdns-interface=no-such-0");
 		await("the attempt").until(() -> output.getOut().contains("could not be announced by multicast DNS"));
 	}
 
@@ -99,7 +99,8 @@ class AgentIntegrationTests {
 				"membership.rpc.address=127.0.0.1:0");
 		AgentLog log = application.getBean(AgentLog.class);
 		LoggerFactory.getLogger(AgentIntegrationTests.class).warn("a line of the application");
-		assertThat(AgentLogs.lines(log, AgentLog.Level.WARN)).anyMatch((line) -> line.contains("a line of the application"));
+		assertThat(AgentLogs.lines(log, AgentLog.Level.WARN))
+			.anyMatch((line) -> line.contains("a line of the application"));
 		application.close();
 		LoggerFactory.getLogger(AgentIntegrationTests.class).warn("a line of nobody");
 		assertThat(AgentLogs.lines(log, AgentLog.Level.WARN)).noneMatch((line) -> line.contains("a line of nobody"));
@@ -125,7 +126,8 @@ class AgentIntegrationTests {
 		ConfigurableApplicationContext seed = this.applications.start("seed");
 		String address = "127.0.0.1:" + seed.getBean(Cluster.class).memberlist().localMember().address().getPort();
 		Path file = Files.writeString(folder.resolve("members"), "# the seed\n" + address + "\n");
-		ConfigurableApplicationContext byFile = this.applications.startAlone("by-file", "membership.seeds.file=" + file);
+		ConfigurableApplicationContext byFile = this.applications.startAlone("by-file",
+				"membership.seeds.file=" + file);
 		ConfigurableApplicationContext byBean = this.applications
 			.withInitializer((context) -> context.registerBean(SeedProvider.class, () -> () -> List.of(address)))
 			.startAlone("by-bean");

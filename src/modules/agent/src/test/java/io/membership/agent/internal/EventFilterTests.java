@@ -95,7 +95,8 @@ class EventFilterTests {
 		List<ClusterMember> leaving = List.of(ClusterMember.of("a", Map.of()).withStatus(MemberStatus.LEAVING));
 		assertThat(EventFilter.parse("*").matches(new SerfEvent.MembersChanged(MemberChange.UPDATED, leaving, true)))
 			.isFalse();
-		assertThat(EventFilter.parse("*").matches(new SerfEvent.MembersChanged(MemberChange.UPDATED, leaving))).isTrue();
+		assertThat(EventFilter.parse("*").matches(new SerfEvent.MembersChanged(MemberChange.UPDATED, leaving)))
+			.isTrue();
 	}
 
 }

@@ -31,8 +31,8 @@ class RpcServerConfigTests {
 
 	@Test
 	void theKeyIsNotShown() {
-		assertThat(RpcServerConfig.of(new InetSocketAddress("127.0.0.1", RpcServerConfig.DEFAULT_PORT), "s3cret").toString()).contains("hidden")
-			.doesNotContain("s3cret");
+		assertThat(RpcServerConfig.of(new InetSocketAddress("127.0.0.1", RpcServerConfig.DEFAULT_PORT), "s3cret")
+			.toString()).contains("hidden").doesNotContain("s3cret");
 	}
 
 }

@@ -325,7 +325,8 @@ class RpcSessionTests {
 	}
 
 	private RpcContext context() {
-		return new RpcContext(this.target, new AgentLog(), TestSession.NO_APPLICATION, TestSession.config(TestSession.KEY));
+		return new RpcContext(this.target, new AgentLog(), TestSession.NO_APPLICATION,
+				TestSession.config(TestSession.KEY));
 	}
 
 	private RpcContext contextAfterTooManyWrongKeys() {

@@ -14,8 +14,8 @@ public interface ClusterCaches {
 
 	/**
 	 * Evicts an entry on all members. A key can be a string, a number, a {@code UUID}, an
-	 * enum or a {@code java.time} value, or a record or collection of
-	 * such values. For any other key, the other members clear the whole cache.
+	 * enum or a {@code java.time} value, or a record or collection of such values. For
+	 * any other key, the other members clear the whole cache.
 	 * @param cache name of the cache
 	 * @param key the key of the entry
 	 */

@@ -71,9 +71,8 @@ class MembershipRemoteEventsAutoConfigurationTests {
 
 	@Test
 	void missingClusterCachesNameTheProperty(CapturedOutput output) {
-		assertThatThrownBy(() -> this.applications
-			.withInitializer((context) -> context.registerBean("needy", Object.class,
-					() -> context.getBean(ClusterCaches.class)))
+		assertThatThrownBy(() -> this.applications.withInitializer(
+				(context) -> context.registerBean("needy", Object.class, () -> context.getBean(ClusterCaches.class)))
 			.run());
 		assertThat(output).contains("APPLICATION FAILED TO START", "Set membership.remote-events.enabled=true")
 			.doesNotContain("Consider defining");

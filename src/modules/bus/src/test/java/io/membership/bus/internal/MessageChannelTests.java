@@ -52,7 +52,8 @@ class MessageChannelTests {
 				run(1);
 			}
 		}
-		this.world.awaitAsserted(() -> assertThat(this.nodes.get(4).received).hasSize(sent.size()), Duration.ofSeconds(250));
+		this.world.awaitAsserted(() -> assertThat(this.nodes.get(4).received).hasSize(sent.size()),
+				Duration.ofSeconds(250));
 		run(300);
 		assertThat(this.nodes.subList(2, 5))
 			.allSatisfy((node) -> assertThat(node.received).containsExactlyInAnyOrderElementsOf(sent));
@@ -66,7 +67,8 @@ class MessageChannelTests {
 		this.nodes.get(0).send("missed");
 		run(250);
 		cutOffLast(false);
-		this.world.awaitAsserted(() -> assertThat(this.nodes.get(3).received).contains("missed"), Duration.ofSeconds(120));
+		this.world.awaitAsserted(() -> assertThat(this.nodes.get(3).received).contains("missed"),
+				Duration.ofSeconds(120));
 	}
 
 	@Test
@@ -263,7 +265,10 @@ class MessageChannelTests {
 				node.member.join(this.nodes.get(0).member);
 			}
 		}
-		this.world.awaitAsserted(() -> this.nodes.forEach((node) -> assertThat(node.member.cluster().allMembers().size()).isEqualTo(count)), Duration.ofSeconds(30));
+		this.world.awaitAsserted(
+				() -> this.nodes
+					.forEach((node) -> assertThat(node.member.cluster().allMembers().size()).isEqualTo(count)),
+				Duration.ofSeconds(30));
 		run(40);
 	}
 

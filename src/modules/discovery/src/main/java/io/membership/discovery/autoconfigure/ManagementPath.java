@@ -72,7 +72,8 @@ final class ManagementPath {
 
 	private static boolean hasSeparateManagementPort(Environment environment) {
 		String port = environment.getProperty("management.server.port");
-		return StringUtils.hasText(port) && (port.equals("0") || !port.equals(environment.getProperty("server.port", "8080")));
+		return StringUtils.hasText(port)
+				&& (port.equals("0") || !port.equals(environment.getProperty("server.port", "8080")));
 	}
 
 	private static String readPathProperty(Environment environment, String property, String otherwise) {

@@ -44,8 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ApplicationSettingsTests {
 
 	@RegisterExtension
-	private final TestApplications applications = TestApplications.of(Application.class)
-		.withWebServer();
+	private final TestApplications applications = TestApplications.of(Application.class).withWebServer();
 
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.main.lazy-initialization=true", "spring.threads.virtual.enabled=true",

@@ -27,7 +27,8 @@ class JoinWaitTests {
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class)
-		.withProperties("membership.profile=local", "membership.join=127.0.0.1:1", "membership.services.registration.port=4711");
+		.withProperties("membership.profile=local", "membership.join=127.0.0.1:1",
+				"membership.services.registration.port=4711");
 
 	@Test
 	void closingTheContextEndsTheWaitImmediatelyAndRegistersNothing(CapturedOutput output) throws Exception {

@@ -78,7 +78,8 @@ class RoutingControlTests {
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class)
 		.withInitializer((starting) -> starting.getBeanFactory().registerSingleton("other", this.other))
-		.withProperties("spring.application.name=shop", "membership.profile=local", "membership.services.registration.port=4711");
+		.withProperties("spring.application.name=shop", "membership.profile=local",
+				"membership.services.registration.port=4711");
 
 	private ConfigurableApplicationContext context;
 

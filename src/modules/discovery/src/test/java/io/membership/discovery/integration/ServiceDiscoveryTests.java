@@ -55,7 +55,8 @@ class ServiceDiscoveryTests {
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class)
 		.withWebServer()
-		.withProperties("membership.profile=local", "management.endpoints.web.exposure.include=*", "spring.jmx.enabled=false");
+		.withProperties("membership.profile=local", "management.endpoints.web.exposure.include=*",
+				"spring.jmx.enabled=false");
 
 	@Test
 	void anApplicationFindsCallsAndLosesAnotherByItsName() {
@@ -99,8 +100,7 @@ class ServiceDiscoveryTests {
 	@Test
 	@Tag("ci")
 	void theEndpointShowsTheLocalServicesAndTheCatalogAndChangesOnlyTheFirst() {
-		ConfigurableApplicationContext shop = start("shop",
-				"management.endpoint.clusterservices.access=unrestricted");
+		ConfigurableApplicationContext shop = start("shop", "management.endpoint.clusterservices.access=unrestricted");
 		awaitCallable(shop, "shop", 1);
 		int port = httpPort(shop);
 		String all = get(port, "actuator/clusterservices").body();
@@ -153,8 +153,7 @@ class ServiceDiscoveryTests {
 	@Tag("slow")
 	void theLoadBalancerCallsThroughTheSupplierOfTheStarter() {
 		ConfigurableApplicationContext shop = start("shop", "membership.services.selector.default=env=test");
-		ConfigurableApplicationContext stock = start("stock",
-				"membership.services.registration.metadata.env=test");
+		ConfigurableApplicationContext stock = start("stock", "membership.services.registration.metadata.env=test");
 		awaitCallable(shop, "stock", 1);
 		assertThat(call(shop)).isEqualTo("stock " + httpPort(stock));
 		assertThat(shop.getBean(DiscoveryClient.class).getInstances("shop")).isEmpty();
@@ -181,7 +180,8 @@ class ServiceDiscoveryTests {
 		assertThat(get(httpPort(stock), path + "/local").body()).contains("_node_maintenance", "new disk");
 		assertThat(post(httpPort(stock), path, "{\"maintenance\":false}")).isEqualTo(204);
 		awaitCallable(shop, "stock", 1);
-		assertThat(post(httpPort(stock), path, "{\"maintenance\":true,\"reason\":\"x\",\"id\":\"other\"}")).isEqualTo(404);
+		assertThat(post(httpPort(stock), path, "{\"maintenance\":true,\"reason\":\"x\",\"id\":\"other\"}"))
+			.isEqualTo(404);
 		assertThat(answer(httpPort(stock), path, "{\"maintenance\":true}").body()).contains("needs a reason");
 		assertThat(answer(httpPort(stock), path, "{\"maintenance\":true,\"reason\":\"x\",\"persistent\":true}").body())
 			.contains("configure a snapshot path");

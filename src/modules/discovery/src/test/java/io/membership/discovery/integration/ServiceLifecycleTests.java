@@ -79,7 +79,8 @@ class ServiceLifecycleTests {
 				"membership.services.registration.port=4711");
 		await("stock").until(() -> catalog(seed).passing("stock").size() == 1);
 		for (int i = 0; i < starts; i++) {
-			try (ConfigurableApplicationContext shop = this.applications.withWebServer().start("shop", joining((i % 2 == 0) ? seed : stock))) {
+			try (ConfigurableApplicationContext shop = this.applications.withWebServer()
+				.start("shop", joining((i % 2 == 0) ? seed : stock))) {
 				assertThat(shop.getBean(Application.class).stocksAtStart).as("start " + i).isOne();
 			}
 		}
@@ -99,7 +100,8 @@ class ServiceLifecycleTests {
 		ConfigurableApplicationContext shop = child
 				? this.applications.start("shop", "membership.services.registration.port=4711")
 				: this.applications.withWebServer().start("shop", variant);
-		ConfigurableApplicationContext web = child ? this.applications.withWebServer().withParent(shop).startAlone("shop") : shop;
+		ConfigurableApplicationContext web = child
+				? this.applications.withWebServer().withParent(shop).startAlone("shop") : shop;
 		Application application = web.getBean(Application.class);
 		Application listener = shop.getBean(Application.class);
 		await("shop").until(() -> catalog(other).passing("shop").size() == 1);
@@ -150,10 +152,10 @@ class ServiceLifecycleTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "readiness", "traffic" })
 	void anInstanceFollowsItsHealthGroupAndItsLiveness(String group) {
-		ConfigurableApplicationContext stock = this.applications.withWebServer().start("stock",
-				"management.endpoint.health.group." + group + ".include=readinessState,database,cluster",
-				"membership.services.registration.health-group=" + (group.equals("readiness") ? "" : group),
-				"membership.services.registration.health-interval=20ms");
+		ConfigurableApplicationContext stock = this.applications.withWebServer()
+			.start("stock", "management.endpoint.health.group." + group + ".include=readinessState,database,cluster",
+					"membership.services.registration.health-group=" + (group.equals("readiness") ? "" : group),
+					"membership.services.registration.health-interval=20ms");
 		ServiceCatalog catalog = catalog(stock);
 		Application application = stock.getBean(Application.class);
 		await("passing").until(() -> catalog.passing("stock").size() == 1);
@@ -174,15 +176,15 @@ class ServiceLifecycleTests {
 
 	@Test
 	void aHealthGroupThatDoesNotExistFailsStartup(CapturedOutput output) {
-		assertThatThrownBy(() -> this.applications.withWebServer().start("stock", "membership.services.registration.health-group=typo"))
-			.isNotNull();
+		assertThatThrownBy(() -> this.applications.withWebServer()
+			.start("stock", "membership.services.registration.health-group=typo")).isNotNull();
 		assertThat(output).contains("membership.services.registration.health-group").contains("no group 'typo'");
 	}
 
 	@Test
 	void aValueThatIsInvalidInAUriIsHiddenFromSpringCloudAndReported(CapturedOutput output) {
-		ConfigurableApplicationContext context = this.applications.start("orders", "spring.application.name=Order Service",
-				"membership.services.registration.port=4711");
+		ConfigurableApplicationContext context = this.applications.start("orders",
+				"spring.application.name=Order Service", "membership.services.registration.port=4711");
 		List<ServiceDefinition> services = new ArrayList<>(List.of(ServiceDefinition.of("stock", 0),
 				ServiceDefinition.of("stock", 1).withId("host").withAddress("a b"),
 				ServiceDefinition.of("stock", 2).withId("good")));

@@ -60,8 +60,7 @@ class WebServerRegistrationTests {
 			"spring.jmx.enabled=false" };
 
 	@RegisterExtension
-	private final TestApplications applications = TestApplications.of(Application.class)
-		.withProperties(PROPERTIES);
+	private final TestApplications applications = TestApplications.of(Application.class).withProperties(PROPERTIES);
 
 	@Test
 	@Tag("ci")
@@ -76,11 +75,11 @@ class WebServerRegistrationTests {
 	@Test
 	@Tag("slow")
 	void theDeregisterDelayFollowsASlowLeave() {
-		Cluster silent = this.applications.run()
-			.getBean(Cluster.class);
+		Cluster silent = this.applications.run().getBean(Cluster.class);
 		ConfigurableApplicationContext context = this.applications.withWebServer()
-			.start("leaving", "spring.application.name=stock", "membership.profile=lan", "membership.probe.interval=10m",
-					"membership.probe.exit-watch=false", "membership.services.registration.deregister-delay=900ms");
+			.start("leaving", "spring.application.name=stock", "membership.profile=lan",
+					"membership.probe.interval=10m", "membership.probe.exit-watch=false",
+					"membership.services.registration.deregister-delay=900ms");
 		await("the join").until(() -> context.getBean(Cluster.class).allMembers().size() == 2);
 		silent.shutdown().join();
 		long start = System.nanoTime();
@@ -94,7 +93,10 @@ class WebServerRegistrationTests {
 		ConfigurableApplicationContext parent = this.applications.run();
 		assertThat(services(parent)).isEmpty();
 		for (int i = 0; i < 2; i++) {
-			ConfigurableApplicationContext child = this.applications.withWebServer().withSources(Handlers.class).withParent(parent).run();
+			ConfigurableApplicationContext child = this.applications.withWebServer()
+				.withSources(Handlers.class)
+				.withParent(parent)
+				.run();
 			eventually(() -> assertThat(services(parent)).singleElement()
 				.satisfies((service) -> assertThat(service.service().port()).isEqualTo(httpPort(child))));
 			parent.getBean(Cluster.class).publish("deployed", new byte[0], false).join();
@@ -112,7 +114,9 @@ class WebServerRegistrationTests {
 		ConfigurableApplicationContext parent = this.applications.withSources(ServiceHandlers.class).run();
 		ServiceHandlers outer = parent.getBean(ServiceHandlers.class);
 		for (int i = 1; i <= 2; i++) {
-			ConfigurableApplicationContext child = this.applications.withSources(ServiceHandlers.class).withParent(parent).run();
+			ConfigurableApplicationContext child = this.applications.withSources(ServiceHandlers.class)
+				.withParent(parent)
+				.run();
 			ServiceHandlers inner = child.getBean(ServiceHandlers.class);
 			parent.getBean(LocalServices.class)
 				.register(ServiceRegistration
@@ -270,9 +274,7 @@ class WebServerRegistrationTests {
 
 		@Override
 		protected SpringApplicationBuilder configure(SpringApplicationBuilder builder) {
-			return builder.sources(Application.class)
-				.properties(PROPERTIES)
-				.properties(this.properties);
+			return builder.sources(Application.class).properties(PROPERTIES).properties(this.properties);
 		}
 
 	}

@@ -42,8 +42,8 @@ class JobMetersTests {
 		WatchedSeries series = watch(self.getBean(MeterRegistry.class));
 		await("a missed trigger").until(() -> output.toString().contains("has no owner"));
 
-		series.assertRise(() -> this.applications.start("peer"), "quorum",
-				"job.owner", "job.runs:late", "job.runs:skipped", "job.runs:started");
+		series.assertRise(() -> this.applications.start("peer"), "quorum", "job.owner", "job.runs:late",
+				"job.runs:skipped", "job.runs:started");
 
 		CountDownLatch entered = new CountDownLatch(1);
 		CompletableFuture<?> call = CompletableFuture.runAsync(() -> work.block(entered),

@@ -16,6 +16,7 @@ import io.membership.jobs.event.OwnersChangedEvent;
 import io.membership.jobs.internal.actuate.JobsEndpointContributor.JobDescriptor;
 import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.actuate.ClusterEndpoint;
+import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.testing.Ports;
 import io.membership.testing.TestApplications;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -48,7 +49,8 @@ class OnOwnerTests {
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of()
-		.withProperties("membership.profile=local", "work=billing", "management.endpoints.web.exposure.include=cluster", "spring.jmx.enabled=false");
+		.withProperties("membership.profile=local", "work=billing", "management.endpoints.web.exposure.include=cluster",
+				"spring.jmx.enabled=false");
 
 	@Test
 	void aScheduledMethodRunsOnTheOwnerAndMovesWhenItLeaves() {
@@ -59,11 +61,10 @@ class OnOwnerTests {
 		assertThat(meters.get("membership.job.owner").tag("membership.job", "billing").gauge().value()).isOne();
 		assertThat(meters.get("membership.job.runs").tag("membership.job", "billing").functionCounters())
 			.anyMatch((runs) -> runs.count() > 0);
-		try (ConfigurableApplicationContext two = this.applications.withSources(Application.class).start("two",
-				"membership.wait-for-join=1m")) {
+		try (ConfigurableApplicationContext two = this.applications.withSources(Application.class)
+			.start("two", "membership.wait-for-join=1m")) {
 			Owners owners = one.getBean(Owners.class);
-			await("one owner")
-				.until(() -> owners.isOwner("billing") != two.getBean(Owners.class).isOwner("billing"));
+			await("one owner").until(() -> owners.isOwner("billing") != two.getBean(Owners.class).isOwner("billing"));
 			Work working = (owners.isOwner("billing") ? one : two).getBean(Work.class);
 			Work idle = (owners.isOwner("billing") ? two : one).getBean(Work.class);
 			await("the end of runs that had begun").until(() -> {
@@ -74,8 +75,7 @@ class OnOwnerTests {
 			});
 			List<JobDescriptor> expected = List
 				.of(new JobDescriptor("billing", owners.isOwner("billing") ? "one" : "two"));
-			await("the owner in both endpoints")
-				.until(() -> jobs(one).equals(expected) && jobs(two).equals(expected));
+			await("the owner in both endpoints").until(() -> jobs(one).equals(expected) && jobs(two).equals(expected));
 		}
 		int before = alone.runs();
 		await("the work of the member that is left").until(() -> alone.runs() > before);
@@ -86,8 +86,9 @@ class OnOwnerTests {
 	@Test
 	void theOnlyInstanceDoesNotWaitForASeedThatIsItsOwnLoopbackAddress(CapturedOutput output) {
 		int port = Ports.reserve();
-		ConfigurableApplicationContext context = this.applications.withSources(Application.class).start("one", "membership.bind-port=" + port,
-				"membership.join=localhost:" + port, "membership.quorum.grace=1h");
+		ConfigurableApplicationContext context = this.applications.withSources(Application.class)
+			.start("one", "membership.bind-port=" + port, "membership.join=localhost:" + port,
+					"membership.quorum.grace=1h");
 		await("the work").until(() -> context.getBean(Work.class).runs() > 0);
 		assertThat(context.getBean(Owners.class).isOwner("billing")).isTrue();
 		assertThat(output).doesNotContain("found no other member");
@@ -96,7 +97,8 @@ class OnOwnerTests {
 	@Test
 	@Tag("ci")
 	void aChildContextRunsJobsAndReceivesEventsThroughTheMemberOfItsParent() {
-		try (ConfigurableApplicationContext parent = this.applications.withSources(Parent.class).start("one", "spring.main.lazy-initialization=true");
+		try (ConfigurableApplicationContext parent = this.applications.withSources(Parent.class)
+			.start("one", "spring.main.lazy-initialization=true");
 				ConfigurableApplicationContext child = new SpringApplicationBuilder(Application.class).parent(parent)
 					.web(WebApplicationType.NONE)
 					.run()) {
@@ -121,7 +123,8 @@ class OnOwnerTests {
 	}
 
 	private void assertThatARunIsInterruptedBeforeTheLeave(String protocol) {
-		ConfigurableApplicationContext context = this.applications.withSources(Stuck.class).start("one", "membership.protocol=" + protocol);
+		ConfigurableApplicationContext context = this.applications.withSources(Stuck.class)
+			.start("one", "membership.protocol=" + protocol);
 		BlockingQueue<Object> events = context.getBean(Stuck.class).events();
 		await("the run").until(() -> !events.isEmpty());
 		context.getBean(DefaultLifecycleProcessor.class).setTimeoutForShutdownPhase(SmartLifecycle.DEFAULT_PHASE, 1);
@@ -131,14 +134,16 @@ class OnOwnerTests {
 
 	@Test
 	void theEndpointListsAJobWithoutAnOwner() {
-		ConfigurableApplicationContext context = this.applications.withSources(Application.class).start("one", "membership.quorum.size=2");
+		ConfigurableApplicationContext context = this.applications.withSources(Application.class)
+			.start("one", "membership.quorum.size=2");
 		assertThat(jobs(context)).containsExactly(new JobDescriptor("billing", null));
 		assertThat(context.getBean(MeterRegistry.class).get("membership.job.owner").gauge().value()).isZero();
 	}
 
 	@Test
 	void withoutAMemberEachInstanceRunsTheMethod() {
-		ConfigurableApplicationContext context = this.applications.withSources(Application.class).start("one", "membership.enabled=false");
+		ConfigurableApplicationContext context = this.applications.withSources(Application.class)
+			.start("one", "membership.enabled=false");
 		Work work = context.getBean(Work.class);
 		await("the work").until(() -> work.runs() > 0);
 	}

@@ -62,8 +62,8 @@ class QuorumIntegrationTests {
 				"membership.wait-for-join=1m")) {
 			await("the quorum").until(quorum::isPresent);
 			assertThat(health.healthForPath("readiness").getStatus()).isEqualTo(Status.UP);
-			assertThat(one.getBean(ClusterEndpoint.class).cluster(null, null, null).sections())
-				.containsEntry("quorum", new QuorumDescriptor("present", 2, 2));
+			assertThat(one.getBean(ClusterEndpoint.class).cluster(null, null, null).sections()).containsEntry("quorum",
+					new QuorumDescriptor("present", 2, 2));
 			assertThat(one.getBean(MeterRegistry.class).get("membership.quorum").gauge().value()).isOne();
 		}
 		List<String> heard = one.getBean(Listener.class).heard;

@@ -49,8 +49,7 @@ class CertificateRenewalTests {
 		await("the reload").until(() -> output.getAll().contains("Reloaded the certificates for connections"));
 		assertThat(Duration.ofSeconds((long) expiry.value()).toDays()).isEqualTo(29);
 		SessionKeeper sessions = start("new", renewed).getBean(SessionKeeper.class);
-		await("a lock").ignoreExceptionsInstanceOf(IOException.class)
-			.until(() -> sessions.tryLock("free").isPresent());
+		await("a lock").ignoreExceptionsInstanceOf(IOException.class).until(() -> sessions.tryLock("free").isPresent());
 		ConfigurableApplicationContext outdated = start("outdated", old);
 		await("the problem").untilAsserted(
 				() -> assertThat(ReportsApplication.health(outdated).getDetails().toString()).contains("certificates"));
@@ -60,10 +59,10 @@ class CertificateRenewalTests {
 		String bundle = "spring.ssl.bundle.jks.cluster.";
 		return this.applications.withProperties(ReportsApplication.properties(this.directory))
 			.start(name, joiningAll(this.applications.running()), "membership.leadership.voters=voter",
-				"membership.leadership.bind-address=127.0.0.1", "membership.leadership.ssl.bundle=cluster",
-				"spring.ssl.bundle.watch.file.quiet-period=200ms", bundle + "reload-on-update=true",
-				bundle + "keystore.location=file:" + store, bundle + "keystore.password=secret",
-				bundle + "truststore.location=file:" + store, bundle + "truststore.password=secret");
+					"membership.leadership.bind-address=127.0.0.1", "membership.leadership.ssl.bundle=cluster",
+					"spring.ssl.bundle.watch.file.quiet-period=200ms", bundle + "reload-on-update=true",
+					bundle + "keystore.location=file:" + store, bundle + "keystore.password=secret",
+					bundle + "truststore.location=file:" + store, bundle + "truststore.password=secret");
 	}
 
 	private Path store(String name, int days) {

@@ -38,7 +38,7 @@ class ElectedWorkTests {
 		Work work = context.getBean(Work.class);
 		await("the work").until(() -> work.runs() > 0);
 		assertThat(work.runs()).isOne();
-assertThat(context.getBean(JobsRuntime.class).coordination().lastRun("leader:reports/")).isPresent();
+		assertThat(context.getBean(JobsRuntime.class).coordination().lastRun("leader:reports/")).isPresent();
 	}
 
 	@Test
@@ -46,8 +46,8 @@ assertThat(context.getBean(JobsRuntime.class).coordination().lastRun("leader:rep
 	@ExtendWith(OutputCaptureExtension.class)
 	void aNewLeaderSkipsATriggerThatAnEarlierRunCovers(CapturedOutput output) {
 		Work work = this.applications.withSources(EarlierRun.class).run().getBean(Work.class);
-			await("the trigger").until(() -> work.runs() > 0 || output.getAll().contains("because it already ran"));
-			assertThat(work.runs()).isZero();
+		await("the trigger").until(() -> work.runs() > 0 || output.getAll().contains("because it already ran"));
+		assertThat(work.runs()).isZero();
 	}
 
 	/** Records a run, as the report of a former leader does, before scheduling starts. */

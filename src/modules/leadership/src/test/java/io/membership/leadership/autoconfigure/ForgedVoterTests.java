@@ -31,15 +31,18 @@ class ForgedVoterTests {
 	void aBundleWithoutATruststoreFailsTheStartupInsteadOfTrustingPublicAuthorities(@TempDir Path directory) {
 		String files = TestCertificates.MEMBER.writeTo(directory).toUri().toString();
 		String store = "spring.ssl.bundle.pem.web.keystore.";
-		assertThatThrownBy(() -> this.applications.withProperties(ReportsApplication.properties(directory)).start("a", "membership.leadership.ssl.bundle=web",
-				store + "certificate=" + files + "cert.pem", store + "private-key=" + files + "key.pem"))
+		assertThatThrownBy(() -> this.applications.withProperties(ReportsApplication.properties(directory))
+			.start("a", "membership.leadership.ssl.bundle=web", store + "certificate=" + files + "cert.pem",
+					store + "private-key=" + files + "key.pem"))
 			.rootCause()
 			.hasMessageContainingAll("leadership.ssl.bundle", "truststore");
 	}
 
 	@Test
 	void withoutTlsOnlyVotersOnTheLoopbackInterfaceAreCalled(@TempDir Path directory) {
-		ConfigurableApplicationContext application = this.applications.withProperties(ReportsApplication.properties(directory)).start("a");
+		ConfigurableApplicationContext application = this.applications
+			.withProperties(ReportsApplication.properties(directory))
+			.start("a");
 		GossipedVoters voters = application.getBean(GossipedVoters.class);
 		ClusterTemplate cluster = application.getBean(ClusterTemplate.class);
 		String rest = ":1/0000000000000001/00000000/" + new UUID(0, 1);

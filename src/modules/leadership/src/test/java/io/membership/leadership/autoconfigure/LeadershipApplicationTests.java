@@ -75,7 +75,8 @@ class LeadershipApplicationTests {
 		String voters = "membership.leadership.voters=one";
 		ConfigurableApplicationContext parent = instancesOf(Plain.class).start("one", voters);
 		for (int i = 0; i < 2; i++) {
-			ConfigurableApplicationContext child = instancesOf(Application.class).withParent(parent).startAlone("one", voters);
+			ConfigurableApplicationContext child = instancesOf(Application.class).withParent(parent)
+				.startAlone("one", voters);
 			Work work = child.getBean(Work.class);
 			await("the work of the child").until(() -> work.runs() > 0);
 			assertThat(leads(child)).isTrue();
@@ -127,17 +128,15 @@ class LeadershipApplicationTests {
 		long ahead = System.currentTimeMillis() + Duration.ofDays(365).toMillis();
 		first.getBean(VoterConnection.class).send(new Command.Floor(ahead));
 		ConfigurableApplicationContext client = members.start("client");
-		long token = await("a leader").until(() -> ReportsApplication.token(this.applications), (value) -> value > ahead);
+		long token = await("a leader").until(() -> ReportsApplication.token(this.applications),
+				(value) -> value > ahead);
 		assertThat(client.getBean(VoterConnection.class).read(Consistency.CONSISTENT).lastIssuedNumber())
 			.isGreaterThanOrEqualTo(token);
 		first.close();
 		VoterConnection second = members.start("second", "membership.leadership.voters=second")
 			.getBean(VoterConnection.class);
 		await("a higher token").ignoreExceptionsInstanceOf(IOException.class)
-			.until(() -> second.read(Consistency.CONSISTENT)
-				.locks()
-				.stream()
-				.anyMatch((lock) -> lock.token() > token));
+			.until(() -> second.read(Consistency.CONSISTENT).locks().stream().anyMatch((lock) -> lock.token() > token));
 		// while the voter still runs, so that the client can release its role
 		client.close();
 	}

@@ -65,7 +65,8 @@ class SingleInstanceTests {
 				"membership.leadership.lease=2s");
 		await("the warning")
 			.until(() -> output.getAll().contains("cannot acquire any role: waiting for the voters [three, two]"));
-assertThat(ReportsApplication.health(context).getDetails()).containsEntry("problem", "waiting for the voters [three, two]");
+		assertThat(ReportsApplication.health(context).getDetails()).containsEntry("problem",
+				"waiting for the voters [three, two]");
 		assertThat(ReportsApplication.health(context).getStatus()).isEqualTo(Status.UNKNOWN);
 		assertThat(ReportsApplication.token(this.applications)).isZero();
 	}

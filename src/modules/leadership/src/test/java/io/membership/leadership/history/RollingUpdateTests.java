@@ -26,9 +26,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RollingUpdateTests {
 
 	/**
-	 * A handover must beat the earliest expiry after a crash: the lease minus one
-	 * renewal interval. Its exact duration depends on the tests that share the CPU. On an
-	 * idle machine, use {@code -Dleadership.vacancy.millis=1500}.
+	 * A handover must beat the earliest expiry after a crash: the lease minus one renewal
+	 * interval. Its exact duration depends on the tests that share the CPU. On an idle
+	 * machine, use {@code -Dleadership.vacancy.millis=1500}.
 	 */
 	private static final int MAX_VACANCY_MILLIS = Integer.getInteger("leadership.vacancy.millis", 3750);
 

@@ -39,9 +39,9 @@ import io.membership.simulation.internal.InternalSimulation;
  * <p>
  * A method that waits fails with an {@link AssertionError} that names the seed, the
  * virtual time, what it waited for, what each member sees and the {@link #timeline()}. An
- * exception in {@link SimulatedMember#onEvent} or {@link SimulatedMember#onQuery}
- * fails the method that lets time pass, as {@link SimulationException}. One in another
- * listener or a delegate is only logged, as in production.
+ * exception in {@link SimulatedMember#onEvent} or {@link SimulatedMember#onQuery} fails
+ * the method that lets time pass, as {@link SimulationException}. One in another listener
+ * or a delegate is only logged, as in production.
  * <p>
  * Not thread-safe, and no other thread may take part: code that waits for another thread
  * waits forever, as time passes only in the methods of this class and its members.
@@ -284,8 +284,8 @@ public final class SimulatedCluster {
 
 	/**
 	 * Lets virtual time pass until every running member sees exactly the running members
-	 * of its side of a partition alive, and suspects none of them. A paused member counts as not running. Does not
-	 * wait for tags or user events to spread.
+	 * of its side of a partition alive, and suspects none of them. A paused member counts
+	 * as not running. Does not wait for tags or user events to spread.
 	 * <p>
 	 * On return, the listeners of each running member have received the events that led
 	 * to its view, and the {@link #timeline()} shows them. So the method also waits for

@@ -166,8 +166,10 @@ public final class SimulatedMember {
 		return this;
 	}
 
-	/** Starts the member again and joins it through the running members. As with
-	 * {@link #join}, it receives recent user events again. */
+	/**
+	 * Starts the member again and joins it through the running members. As with
+	 * {@link #join}, it receives recent user events again.
+	 */
 	public void restart() {
 		start();
 		List<String> others = this.simulatedCluster.members()

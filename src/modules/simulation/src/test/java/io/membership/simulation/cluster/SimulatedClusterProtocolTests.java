@@ -69,7 +69,8 @@ class SimulatedClusterProtocolTests {
 		SimulatedCluster cluster = start(memberlist);
 		SimulatedMember paused = cluster.member(4);
 		paused.faults().pause();
-		cluster.awaitAsserted(() -> assertThat(cluster.member(1).statusOf("member-4")).isEqualTo(MemberStatus.SUSPECT), LIMIT);
+		cluster.awaitAsserted(() -> assertThat(cluster.member(1).statusOf("member-4")).isEqualTo(MemberStatus.SUSPECT),
+				LIMIT);
 		assertThat(cluster.agreed()).isFalse();
 		paused.faults().resume();
 		cluster.awaitAgreement(LIMIT);
@@ -109,7 +110,8 @@ class SimulatedClusterProtocolTests {
 	@Test
 	void aWaitForAnAssertionFailsWithTheActualValue() {
 		SimulatedCluster cluster = SimulatedCluster.of(2).seed(7).start();
-		assertThatThrownBy(() -> cluster.awaitAsserted(() -> assertThat(cluster.member(1).alive()).hasSize(3), Duration.ofSeconds(1)))
+		assertThatThrownBy(() -> cluster.awaitAsserted(() -> assertThat(cluster.member(1).alive()).hasSize(3),
+				Duration.ofSeconds(1)))
 			.isInstanceOf(AssertionError.class)
 			.hasMessageContainingAll("Seed 7", "Expected size: 3 but was: 2");
 	}

@@ -203,7 +203,8 @@ class EventHandlersTests {
 				+ timeout;
 		// the next event is handled too, and a repeated warning is logged at DEBUG
 		eventually().until(() -> this.log.messagesAt(Level.DEBUG).contains(killed));
-		assertThat(this.log.messagesAt(Level.WARN)).contains(killed).allMatch((line) -> line.startsWith("Event handler killed: "));
+		assertThat(this.log.messagesAt(Level.WARN)).contains(killed)
+			.allMatch((line) -> line.startsWith("Event handler killed: "));
 	}
 
 	private boolean startsDescendantsWithin(Duration timeout) {
@@ -360,7 +361,9 @@ class EventHandlersTests {
 	void aMissingProgramIsLoggedOnceAndDoesNotAffectTheOthers() {
 		publish(handlers(DIRECT, "./no-such-program", "user=" + program("record-event got")), "a", "b");
 		expect("got a\ngot b\n");
-		assertThat(this.log.messagesAt(Level.WARN)).singleElement().asString().startsWith("Event handler cannot be started: ");
+		assertThat(this.log.messagesAt(Level.WARN)).singleElement()
+			.asString()
+			.startsWith("Event handler cannot be started: ");
 	}
 
 	@Test

@@ -105,10 +105,11 @@ class CacheKeysTests {
 
 	@Test
 	void theEncodingIsStable() {
-		assertThat(this.sender.encode(Arrays.asList(new Product(1, Size.LARGE), null))).containsExactly("List",
-				"2", Product.class.getName() + "(int id,Object detail)", "2", "Integer", "1",
-				"enum " + Size.class.getName(), "LARGE", "null");
-assertThat(this.receiver.decode(List.of("SimpleKey", "2", "String", "tea", "null"))).isEqualTo(new SimpleKey("tea", null));
+		assertThat(this.sender.encode(Arrays.asList(new Product(1, Size.LARGE), null))).containsExactly("List", "2",
+				Product.class.getName() + "(int id,Object detail)", "2", "Integer", "1", "enum " + Size.class.getName(),
+				"LARGE", "null");
+		assertThat(this.receiver.decode(List.of("SimpleKey", "2", "String", "tea", "null")))
+			.isEqualTo(new SimpleKey("tea", null));
 	}
 
 	private record Product(int id, Object detail) {

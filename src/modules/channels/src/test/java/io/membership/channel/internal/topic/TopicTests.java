@@ -227,7 +227,12 @@ class TopicTests {
 			int count = i;
 			Duration sent = this.cluster.now();
 			get(0).send(1, 64);
-			this.cluster.awaitAsserted(() -> this.endpoints.stream().skip(1).forEach((each) -> assertThat(each.from(0).size()).isEqualTo(count)), Duration.ofSeconds(1));
+			this.cluster
+				.awaitAsserted(
+						() -> this.endpoints.stream()
+							.skip(1)
+							.forEach((each) -> assertThat(each.from(0).size()).isEqualTo(count)),
+						Duration.ofSeconds(1));
 			delays.add(this.cluster.now().minus(sent));
 			this.cluster.advance(Duration.ofMillis(50));
 		}

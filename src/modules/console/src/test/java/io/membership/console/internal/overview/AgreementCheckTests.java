@@ -60,7 +60,8 @@ class AgreementCheckTests {
 	@Test
 	void aFailedMemberDoesNotCountAsADisagreementAndHasNoRoundTripTime() {
 		LocalNode node = new LocalNode(this.self.cluster());
-		this.cluster.awaitAsserted(() -> assertThat(node.estimateRoundTripTime(this.other.name())).isPresent(), Duration.ofMinutes(1));
+		this.cluster.awaitAsserted(() -> assertThat(node.estimateRoundTripTime(this.other.name())).isPresent(),
+				Duration.ofMinutes(1));
 		this.other.crash();
 		this.cluster.awaitAgreement(Duration.ofMinutes(2));
 		assertThat(watch(6).views()).hasSize(4).allMatch((view) -> view.state().equals("agrees"));

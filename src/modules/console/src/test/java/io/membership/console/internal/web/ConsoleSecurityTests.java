@@ -53,7 +53,9 @@ class ConsoleSecurityTests {
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class, Reload.class)
-		.withProperties("server.port=0", "server.shutdown=immediate", "membership.profile=local", "management.endpoints.web.exposure.include=*", "management.endpoint.clusterconsole.access=read-only", "spring.security.user.password=secret", "spring.security.user.roles=OPERATOR");
+		.withProperties("server.port=0", "server.shutdown=immediate", "membership.profile=local",
+				"management.endpoints.web.exposure.include=*", "management.endpoint.clusterconsole.access=read-only",
+				"spring.security.user.password=secret", "spring.security.user.roles=OPERATOR");
 
 	@BeforeAll
 	static void compileTheGuide(@TempDir Path output) throws Exception {

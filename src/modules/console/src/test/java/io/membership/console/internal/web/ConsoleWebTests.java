@@ -162,7 +162,8 @@ class ConsoleWebTests {
 	@Test
 	@Tag("ci")
 	void scriptsAreCachedByBrowsersAndNoOtherFileIsServed() throws Exception {
-		ConfigurableApplicationContext application = this.applications.run(OPEN, "management.endpoint.cluster.access=none");
+		ConfigurableApplicationContext application = this.applications.run(OPEN,
+				"management.endpoint.cluster.access=none");
 		URI page = root(application, "local.server.port", "/actuator/clusterconsole/");
 		HttpResponse<String> script = get(page.resolve("console.js"), "*/*");
 		assertThat(script.headers().firstValue("Content-Type")).hasValue("text/javascript;charset=UTF-8");
@@ -171,8 +172,8 @@ class ConsoleWebTests {
 			.header("If-None-Match", script.headers().firstValue("ETag").orElseThrow())
 			.build();
 		assertThat(HTTP.send(again, HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(304);
-		for (String other : List.of("index.html", "ConsoleFiles.class", "none.js", "..%2Fx.js", "a/b.js",
-				"overview", "events")) {
+		for (String other : List.of("index.html", "ConsoleFiles.class", "none.js", "..%2Fx.js", "a/b.js", "overview",
+				"events")) {
 			assertThat(get(URI.create(page + other), "*/*").statusCode()).as(other).isGreaterThanOrEqualTo(400);
 		}
 	}
@@ -258,7 +259,7 @@ class ConsoleWebTests {
 	private static TestApplications webApplications() {
 		return TestApplications.of(Application.class)
 			.withBuilder((builder) -> builder.web(WebApplicationType.SERVLET))
-		.withProperties("server.port=0", "membership.profile=local", "management.endpoints.web.exposure.include=*");
+			.withProperties("server.port=0", "membership.profile=local", "management.endpoints.web.exposure.include=*");
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -121,9 +121,9 @@ public final class CatalogSubscription {
 				this.listener.catalogEvent(new CatalogEvent.ServiceRegistered(now));
 			}
 			else if (!change.removed()) {
-				this.listener.catalogEvent((now.health() != before.health())
-						? new CatalogEvent.HealthChanged(now, before.health())
-						: new CatalogEvent.ServiceUpdated(now, before));
+				this.listener.catalogEvent(
+						(now.health() != before.health()) ? new CatalogEvent.HealthChanged(now, before.health())
+								: new CatalogEvent.ServiceUpdated(now, before));
 			}
 		}
 		finally {

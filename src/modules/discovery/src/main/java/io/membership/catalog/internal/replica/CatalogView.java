@@ -314,7 +314,9 @@ public final class CatalogView {
 		this.listeners.add(listener);
 	}
 
-	/** Reports the current instances to a paused subscription that has just been added. */
+	/**
+	 * Reports the current instances to a paused subscription that has just been added.
+	 */
 	public void reportInstancesTo(CatalogSubscription listener) {
 		// atomic for each instance, so that its next change cannot overtake this state
 		instanceKeys().forEach((key) -> this.instances.computeIfPresent(key, (same, instance) -> {

@@ -133,8 +133,7 @@ class CatalogSubscriptionTests {
 	}
 
 	private void subscribe(Executor executor, CatalogListener listener) {
-		this.view
-			.addSubscription(new CatalogSubscription(this.view, listener, executor, this.metrics, () -> 0));
+		this.view.addSubscription(new CatalogSubscription(this.view, listener, executor, this.metrics, () -> 0));
 	}
 
 	private void publish(String member, int port) {

@@ -28,7 +28,9 @@ class LeadershipMetersTests {
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Voter.class)
-		.withProperties("membership.profile=local", "membership.leadership.voters=one,two,three", "membership.leadership.port=0", "membership.leadership.lease=2s", "membership.leadership.ssl.bundle=voters", "membership.leadership.bind-address=127.0.0.1");
+		.withProperties("membership.profile=local", "membership.leadership.voters=one,two,three",
+				"membership.leadership.port=0", "membership.leadership.lease=2s",
+				"membership.leadership.ssl.bundle=voters", "membership.leadership.bind-address=127.0.0.1");
 
 	@TempDir
 	private Path folder;
@@ -45,7 +47,9 @@ class LeadershipMetersTests {
 		series.assertRise(() -> this.applications.get("worker").getBean(Leadership.class).stand("reports"),
 				"leadership.roles");
 
-		Runnable stopVoters = () -> this.applications.running().subList(0, 3).forEach(ConfigurableApplicationContext::close);
+		Runnable stopVoters = () -> this.applications.running()
+			.subList(0, 3)
+			.forEach(ConfigurableApplicationContext::close);
 		series.assertRise(() -> series.assertFall(stopVoters, "leadership.roles"), "leadership.lost");
 
 		series.assertAllMoved();
@@ -55,9 +59,9 @@ class LeadershipMetersTests {
 		Path tls = TestCertificates.MEMBER.writeTo(this.folder.resolve(name + "-tls"));
 		this.applications.start(name, joiningAll(this.applications.running()),
 				"membership.leadership.storage=" + this.folder.resolve(name),
-					"spring.ssl.bundle.pem.voters.keystore.certificate=" + tls.resolve("cert.pem").toUri(),
-					"spring.ssl.bundle.pem.voters.keystore.private-key=" + tls.resolve("key.pem").toUri(),
-					"spring.ssl.bundle.pem.voters.truststore.certificate=" + tls.resolve("ca.pem").toUri());
+				"spring.ssl.bundle.pem.voters.keystore.certificate=" + tls.resolve("cert.pem").toUri(),
+				"spring.ssl.bundle.pem.voters.keystore.private-key=" + tls.resolve("key.pem").toUri(),
+				"spring.ssl.bundle.pem.voters.truststore.certificate=" + tls.resolve("ca.pem").toUri());
 	}
 
 	/** Watches the highest value that a running application reports. */
@@ -66,7 +70,8 @@ class LeadershipMetersTests {
 		for (MeterDefinition meter : LeadershipMeterDefinitions.ALL) {
 			for (Tags tags : meter.tagCombinations()) {
 				series.add(meter.name(), tags.stream().map(Tag::getValue),
-						() -> this.applications.running().stream()
+						() -> this.applications.running()
+							.stream()
 							.flatMap((application) -> application.getBean(MeterRegistry.class)
 								.find(meter.name())
 								.tags(tags)

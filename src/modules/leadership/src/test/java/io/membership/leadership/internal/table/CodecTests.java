@@ -20,8 +20,8 @@ class CodecTests {
 
 	static Stream<Command> commands() {
 		return Stream.of(new Command.Open("one", 8000, 0), new Command.Renew(7), new Command.Close(8),
-				new Command.Acquire(9, "reports"), new Command.Floor(3),
-				new Command.Release(10, "Grüße", 11), new Command.Tick());
+				new Command.Acquire(9, "reports"), new Command.Floor(3), new Command.Release(10, "Grüße", 11),
+				new Command.Tick());
 	}
 
 	static Stream<byte[]> encoded() {

@@ -49,8 +49,8 @@ class LeadershipVectorTests {
 	@Test
 	void everyCommandMatchesItsVector() throws IOException {
 		List<Command> commands = List.of(new Command.Open("one", 8000, 1000), new Command.Renew(7),
-				new Command.Close(7), new Command.Acquire(7, "Grüße"),
-				new Command.Release(7, "reports", 9), new Command.Tick(), new Command.Floor(9));
+				new Command.Close(7), new Command.Acquire(7, "Grüße"), new Command.Release(7, "reports", 9),
+				new Command.Tick(), new Command.Floor(9));
 		assertThat(commands).hasSameSizeAs(Command.class.getPermittedSubclasses());
 		for (Command command : commands) {
 			byte[] vector = readVector(command.getClass().getSimpleName().toLowerCase(Locale.ROOT));

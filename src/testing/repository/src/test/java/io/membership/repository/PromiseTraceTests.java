@@ -1,0 +1,97 @@
+package io.membership.repository;
+
+import java.io.File;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
+
+/** Each guarantee and each security promise names tests that {@code .ci/run} runs. */
+@Tag("checks")
+class PromiseTraceTests {
+
+	private static final Path ROOT = Path.of("../../..");
+
+	private static final Pattern TEST = Pattern.compile("`(\\w+)#(\\w+)`");
+
+	private static final Pattern EXCLUDED = Pattern.compile("@Tag\\(\"slow\"\\)|@Disabled\\b");
+
+	@Test
+	void theListHasEveryGuaranteeAndNoOther() {
+		List<String> traced = rowsOf("internals/guarantee-tests.md").stream().map((row) -> row.get(0)).toList();
+		List<String> lines = readDocument("reference/guarantees.md").lines().toList();
+		Stream<String> bullets = lines.stream()
+			.filter((line) -> line.startsWith("- "))
+			.map((line) -> line.substring(2));
+		Stream<String> rows = rowsOf("reference/guarantees.md").stream().map((row) -> row.get(0));
+		assertThat(Stream.concat(bullets, rows).map(PromiseTraceTests::withoutLinks))
+			.as("each guarantee has a row with its first words")
+			.isNotEmpty()
+			.allMatch((guarantee) -> traced.stream().anyMatch(guarantee::startsWith));
+		assertThat(traced).as("each row quotes a guarantee").allMatch(withoutLinks(String.join("\n", lines))::contains);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "internals/guarantee-tests.md", "internals/security-tests.md" })
+	void everyRowNamesTestsThatExistAndAreNotSlow(String document) {
+		List<Path> sources = findJavaFiles(ROOT.toFile()).toList();
+		assertThat(rowsOf(document)).isNotEmpty().allSatisfy((row) -> {
+			assertThat(row.get(1).split(", ")).allMatch(TEST.asMatchPredicate());
+			assertThat(TEST.matcher(row.get(1))
+				.results()
+				.filter((test) -> sources.stream()
+					.noneMatch((file) -> file.endsWith(test.group(1) + ".java") && runsInCi(file, test.group(2))))
+				.map(MatchResult::group)).as("tests that do not exist or do not run in CI").isEmpty();
+		});
+	}
+
+	/** Skips build output, which changes while other modules are built. */
+	private static Stream<Path> findJavaFiles(File directory) {
+		return Stream.of(directory.listFiles((parent, name) -> !name.matches("target|node_modules|\\..*")))
+			.flatMap((file) -> file.isDirectory() ? findJavaFiles(file) : Stream.of(file.toPath()))
+			.filter((file) -> file.toString().endsWith(".java"));
+	}
+
+	private static boolean runsInCi(Path source, String method) {
+		String text = contentOf(source.toFile(), StandardCharsets.UTF_8);
+		String ofMethod = annotationsOf("void " + method + "(", text);
+		String all = ofMethod + annotationsOf("class " + source.getFileName().toString().replace(".java", ""), text);
+		// these modules are not part of the default build, so only a tag selects a test
+		boolean selected = !source.startsWith(ROOT.resolve("src/testing/compatibility")) || all.contains("@Tag(");
+		return ofMethod.matches("(?s).*@(\\w*Test\\w*|Property)\\b.*") && selected && !EXCLUDED.matcher(all).find();
+	}
+
+	/** The formatter puts a blank line before each declaration's annotations. */
+	private static String annotationsOf(String declaration, String source) {
+		int end = source.indexOf(declaration);
+		return (end < 0) ? "" : source.substring(source.lastIndexOf("\n\n", end), end);
+	}
+
+	/** Returns the cells of each table row, without the headers. */
+	private static List<List<String>> rowsOf(String document) {
+		return readDocument(document).replaceAll("(?m)^\\|.*\\n\\| ---.*$", "")
+			.lines()
+			.filter((line) -> line.startsWith("| "))
+			.map((line) -> Stream.of(withoutLinks(line).substring(1).split("\\|")).map(String::strip).toList())
+			.toList();
+	}
+
+	private static String withoutLinks(String text) {
+		return text.replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1");
+	}
+
+	private static String readDocument(String name) {
+		return contentOf(ROOT.resolve("src/docs").resolve(name).toFile(), StandardCharsets.UTF_8);
+	}
+
+}
